@@ -9,7 +9,7 @@ import { externalPackages } from './scripts/entries.ts'
 const root = import.meta.dirname
 
 const DependencyMap = z.record(z.string(), z.string()).optional()
-const Manifest = z.object({ dependencies: DependencyMap, optionalDependencies: DependencyMap })
+const PackageJson = z.object({ dependencies: DependencyMap, optionalDependencies: DependencyMap })
 
 /**
  * True if the file belongs in the packaged app. The app contains the bundles, the unbundled packages, the icons, and a
@@ -44,16 +44,17 @@ function isPackagedFile(file: string): boolean {
  */
 function listUnbundledPackages(): string[] {
   const packageNames = new Set<string>()
-  const add = (name: string) => {
+  const addWithDependencies = (name: string) => {
     const file = path.join(root, 'node_modules', name, 'package.json')
     if (packageNames.has(name) || !fs.existsSync(file)) return // Skip packages for other platforms, which are not installed.
     packageNames.add(name)
-    const { dependencies = {}, optionalDependencies = {} } = Manifest.parse(
+    const { dependencies = {}, optionalDependencies = {} } = PackageJson.parse(
       JSON.parse(fs.readFileSync(file, 'utf8')),
     )
-    for (const dependency of Object.keys({ ...dependencies, ...optionalDependencies })) add(dependency)
+    for (const dependency of Object.keys({ ...dependencies, ...optionalDependencies }))
+      addWithDependencies(dependency)
   }
-  for (const name of externalPackages) if (name !== 'electron') add(name)
+  for (const name of externalPackages) if (name !== 'electron') addWithDependencies(name)
   return [...packageNames]
 }
 
@@ -64,7 +65,7 @@ const config: ForgeConfig = {
     asar: { unpack: '**/{*.node,*.so,*.so.*,*.dylib,*.dll}' },
     ignore: (file: string) => !isPackagedFile(file),
     prune: false,
-    // On machines that cannot download Electron, set ELECTRON_ZIP_DIR to a folder that contains its zip file.
+    // On machines that cannot download Electron, set ELECTRON_ZIP_DIR to a folder that contains the Electron zip file.
     ...(process.env['ELECTRON_ZIP_DIR'] ? { electronZipDir: process.env['ELECTRON_ZIP_DIR'] } : {}),
   },
   rebuildConfig: { onlyModules: [] },

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test'
-import { scaledMs, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
+import { scaleTimeout, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
 /** Selects the main user flows: tests with the tag `@electron`, and all tests in the two spec files named here. */
 const MAIN_USER_FLOWS = [/@electron/, /(main-tasks|restored-state)\.spec/]
@@ -9,7 +9,7 @@ export default defineConfig({
   testDir: 'e2e/specs',
   fullyParallel: false,
   workers: 1,
-  timeout: scaledMs(90_000),
+  timeout: scaleTimeout(90_000),
   expect: { timeout: WAIT_TIMEOUT_MS },
   retries: 0,
   reporter: [['list'], ['json']],

@@ -12,8 +12,8 @@ export default defineConfig({
   cacheDir: '../node_modules/.vite-renderer',
   plugins: [react()],
   worker: { format: 'es' },
-  // Monaco and Recharts are loaded by dynamic imports. Listing their entry points makes Vite pre-bundle them at startup
-  // instead of on first use.
+  // Monaco and Recharts are loaded by dynamic imports. The modules that import them are listed here, so that Vite
+  // pre-bundles both libraries at startup instead of on first use.
   optimizeDeps: {
     entries: [
       'index.html',

@@ -1,6 +1,6 @@
 import os from 'node:os'
 import { configDefaults, defineConfig } from 'vitest/config'
-import { TEST_LIMIT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
+import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
 /** Test files that mock a module or measure the memory of their thread. Each file runs in a new thread. */
 const ISOLATED_TESTS = [
@@ -14,8 +14,8 @@ export default defineConfig({
     pool: 'threads',
     // Use more workers than cores, because a core is idle while a test waits for a timer.
     maxWorkers: os.availableParallelism() + 1,
-    testTimeout: TEST_LIMIT_MS,
-    hookTimeout: TEST_LIMIT_MS,
+    testTimeout: TEST_TIMEOUT_MS,
+    hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
     projects: [
       {

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config'
-import { scaledMs, TEST_LIMIT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
+import { scaleTimeout, TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
 /** Configures the tests that run Kafka clients against the built-in cluster. The test files run sequentially. */
 export default defineConfig({
@@ -7,8 +7,8 @@ export default defineConfig({
     include: ['e2e/wire/**/*.test.ts', '{broker,electron}/**/*.integration.test.ts'],
     environment: 'node',
     fileParallelism: false,
-    testTimeout: scaledMs(240_000),
-    hookTimeout: TEST_LIMIT_MS,
+    testTimeout: scaleTimeout(240_000),
+    hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
   },
 })

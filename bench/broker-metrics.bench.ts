@@ -28,8 +28,8 @@ const SAMPLE_COUNT = 36
  */
 const WORKLOAD_DURATION_MS = 8_000
 const WORKLOADS = [
-  { name: 'one record per request', count: 40_000, settings: ['-X', 'batch.num.messages=1'] },
-  { name: 'default batches', count: 200_000, settings: [] },
+  { name: 'one record per request', recordCount: 40_000, kcatArgs: ['-X', 'batch.num.messages=1'] },
+  { name: 'default batches', recordCount: 200_000, kcatArgs: [] },
 ]
 /** Limits the disk space that the benchmark uses. */
 const RETENTION_CONFIGS = {
@@ -50,12 +50,12 @@ export async function run(): Promise<readonly Metric[] | null> {
       ...(await compareSampledPercentiles(cluster)),
       await measureCollectorCpu(cluster, folder),
     ]
-    for (const { name, count, settings } of WORKLOADS) {
-      const { file } = writeRecordFile(folder, 1_000, count)
+    for (const { name, recordCount, kcatArgs } of WORKLOADS) {
+      const { file } = writeRecordFile(folder, 1_000, recordCount)
       const generateLoad = async () => {
         const endMs = performance.now() + WORKLOAD_DURATION_MS
         while (performance.now() < endMs)
-          await runProcess('kcat', ['-P', '-b', cluster.bootstrap, '-t', 'load', ...settings], file)
+          await runProcess('kcat', ['-P', '-b', cluster.bootstrap, '-t', 'load', ...kcatArgs], file)
       }
       await generateLoad()
       metrics.push({
@@ -89,7 +89,7 @@ async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Pr
   }
   supervisor.slowDisk(1, 0)
   await client.close()
-  return percentileRatios(supervisor, 'Produce', durationsMs)
+  return readPercentileRatios(supervisor, 'Produce', durationsMs)
 }
 
 /**
@@ -117,10 +117,10 @@ async function compareSampledPercentiles({ bootstrap, supervisor }: RunningClust
     await client.close()
   }
   await Promise.all(Array.from({ length: 45 }, poll))
-  return percentileRatios(supervisor, 'FetchConsumer', durationsMs)
+  return readPercentileRatios(supervisor, 'FetchConsumer', durationsMs)
 }
 
-async function percentileRatios(
+async function readPercentileRatios(
   { brokers }: RunningCluster['supervisor'],
   api: string,
   durationsMs: readonly number[],
@@ -130,15 +130,15 @@ async function percentileRatios(
   )
   const { value }: { readonly value: Record<string, number> } = Object(await response.json())
   const sortedDurationsMs = durationsMs.toSorted((a, b) => a - b)
-  const ratio = (attribute: string, expected = Number.NaN): Metric => ({
+  const createRatioMetric = (attribute: string, expected = Number.NaN): Metric => ({
     metric: `${api} time, ${attribute}, broker ÷ client`,
     unit: '×',
     value: Number(value[attribute]) / expected,
   })
   return [
-    ratio('Count', sortedDurationsMs.length),
+    createRatioMetric('Count', sortedDurationsMs.length),
     ...[50, 95, 99].map((percentile) =>
-      ratio(
+      createRatioMetric(
         `${percentile}thPercentile`,
         sortedDurationsMs[Math.ceil((percentile * sortedDurationsMs.length) / 100) - 1],
       ),
@@ -147,8 +147,8 @@ async function percentileRatios(
 }
 
 /**
- * Measures the cost of collecting one node's metrics every 10 seconds. The result is the CPU time per second of the app
- * and the node together.
+ * Measures the cost of collecting one node's metrics every 10 seconds. The result is the CPU time that the app and the
+ * node together use per second.
  */
 async function measureCollectorCpu(
   { bootstrap, supervisor }: RunningCluster,
@@ -162,7 +162,7 @@ async function measureCollectorCpu(
     platform: { dataDirectory, secretCipher: createFileCipher(dataDirectory), notify: null },
     clock,
     logger: silentLogger,
-    connections: { profiles: () => [], connectedIds: () => [], client: () => client, nameOf: String },
+    connections: { profiles: () => [], connectedIds: () => [], client: () => client, getName: String },
     localNodes: () => supervisor.nodes,
   })
   let cpuUsageBefore = process.cpuUsage()
@@ -182,7 +182,7 @@ async function measureCollectorCpu(
   }
 }
 
-/** Profiles the only worker thread while `task` runs. */
+/** Profiles the broker's worker thread while `task` runs. The process must have exactly one worker thread. */
 async function profileWorker(task: () => Promise<void>): Promise<Profiler.Profile> {
   const session = new Session()
   session.connect()
@@ -212,13 +212,13 @@ async function profileWorker(task: () => Promise<void>): Promise<Profiler.Profil
 /** The percentage of non-idle profiler samples that fall in the metrics code, including the functions that it calls. */
 function metricsCpuPercent({ nodes }: Profiler.Profile): number {
   const metricsNodeIds = new Set<number>()
-  let busyCount = 0
-  let metricsCount = 0
+  let busySampleCount = 0
+  let metricsSampleCount = 0
   for (const { id, callFrame, hitCount = 0, children = [] } of nodes) {
-    if (callFrame.functionName !== '(idle)') busyCount += hitCount
+    if (callFrame.functionName !== '(idle)') busySampleCount += hitCount
     if (!metricsNodeIds.has(id) && !METRICS_SOURCE_PATTERN.test(callFrame.url)) continue
-    metricsCount += hitCount
+    metricsSampleCount += hitCount
     for (const child of children) metricsNodeIds.add(child)
   }
-  return (100 * metricsCount) / busyCount
+  return (100 * metricsSampleCount) / busySampleCount
 }

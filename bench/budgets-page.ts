@@ -45,19 +45,20 @@ Measured on ${run.date} with \`npm run bench -- ${section} --record\`, on ${run.
 ${run.metrics.map(renderRow).join('\n')}
 `
   const [, ...existingSections] = page.split(/^(?=## )/m)
-  const existingSection = (name: BudgetsSection) =>
+  const findExistingSection = (name: BudgetsSection) =>
     existingSections.find((text) => text.startsWith(`## ${SECTIONS[name].title}\n`))?.trimEnd()
   const sections = (Object.keys(SECTIONS) as BudgetsSection[]) // The cast is safe, because `SECTIONS` is a constant.
-    .flatMap((name) => (name === section ? newSection.trimEnd() : (existingSection(name) ?? [])))
+    .flatMap((name) => (name === section ? newSection.trimEnd() : (findExistingSection(name) ?? [])))
   return `${[PAGE_TITLE, ...sections].join('\n\n')}\n`
 }
 
 function renderRow({ metric, unit, value, budget }: Metric): string {
-  if (budget === undefined) return `| ${metric} | ${format(value)} ${unit} | | |`
+  if (budget === undefined) return `| ${metric} | ${formatNumber(value)} ${unit} | | |`
   const isHigherBetter = HIGHER_IS_BETTER_UNITS.has(unit)
   const isMet = isHigherBetter ? value >= budget : value <= budget
-  const limit = `${isHigherBetter ? 'at least' : 'at most'} ${format(budget)} ${unit}`
-  return `| ${metric} | ${format(value)} ${unit} | ${limit} | ${isMet ? 'yes' : '**no**'} |`
+  const budgetText = `${isHigherBetter ? 'at least' : 'at most'} ${formatNumber(budget)} ${unit}`
+  return `| ${metric} | ${formatNumber(value)} ${unit} | ${budgetText} | ${isMet ? 'yes' : '**no**'} |`
 }
 
-const format = (value: number) => value.toLocaleString('en-US', { maximumFractionDigits: value < 10 ? 2 : 0 })
+const formatNumber = (value: number) =>
+  value.toLocaleString('en-US', { maximumFractionDigits: value < 10 ? 2 : 0 })

@@ -38,22 +38,22 @@ export async function run(): Promise<readonly Metric[]> {
     log.advanceHighWatermark(log.logEndOffset)
     await log.flush()
     const megabytes = log.sizeBytes / 1_000_000
-    const delays = monitorEventLoopDelay({ resolution: 1 })
-    delays.enable()
+    const eventLoopDelays = monitorEventLoopDelay({ resolution: 1 })
+    eventLoopDelays.enable()
     const cpuBefore = process.cpuUsage()
-    const startedAt = performance.now()
+    const startedAtMs = performance.now()
     await manager.runCleaner()
-    const seconds = (performance.now() - startedAt) / 1_000
+    const seconds = (performance.now() - startedAtMs) / 1_000
     const cpu = process.cpuUsage(cpuBefore)
-    delays.disable()
+    eventLoopDelays.disable()
     return [
       { metric: 'compaction, 1 M records of 100 B, 10,000 keys', unit: 'ms', value: seconds * 1_000 },
       { metric: 'compaction, cost', unit: 'CPU-ms/MB', value: (cpu.user + cpu.system) / 1_000 / megabytes },
-      { metric: 'compaction, longest block of the event loop', unit: 'ms', value: delays.max / 1e6 },
+      { metric: 'compaction, longest block of the event loop', unit: 'ms', value: eventLoopDelays.max / 1e6 },
       {
         metric: 'compaction, 99.9th percentile of event loop delays',
         unit: 'ms',
-        value: delays.percentile(99.9) / 1e6,
+        value: eventLoopDelays.percentile(99.9) / 1e6,
       },
       { metric: 'compaction, size before', unit: 'MB', value: megabytes },
       { metric: 'compaction, size after', unit: 'MB', value: log.sizeBytes / 1_000_000 },

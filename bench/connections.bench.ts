@@ -37,8 +37,8 @@ export async function run(): Promise<readonly Metric[]> {
   })
   let isFinished = false
   const blockEventLoop = () => {
-    const endsAt = performance.now() + LOOP_ITERATION_MS
-    while (performance.now() < endsAt);
+    const endMs = performance.now() + LOOP_ITERATION_MS
+    while (performance.now() < endMs);
     if (!isFinished) setImmediate(blockEventLoop)
   }
   blockEventLoop()

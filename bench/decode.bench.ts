@@ -5,7 +5,7 @@ import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { type RecordFilter, type ScanInput, searchFilter } from '#contract/messages'
+import { createSearchFilter, type RecordFilter, type ScanInput } from '#contract/messages'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { type ScanOptions, scan } from '../electron/services/messages/scan.ts'
 import { createSchemaCache } from '../electron/services/schema-decoders.ts'
@@ -17,7 +17,7 @@ const SCANNED_RECORD_COUNT = 200_000
 const SCAN_ROUNDS = 5
 const TOPIC = 'orders'
 
-const AVRO = {
+const AVRO_DEFINITION = {
   type: 'record',
   name: 'Order',
   fields: [
@@ -41,15 +41,15 @@ const AVRO = {
     },
   ],
 }
-const PROTO = `syntax = "proto3";
+const PROTOBUF_DEFINITION = `syntax = "proto3";
 message Order { int64 id = 1; string at = 2; double total = 3; repeated Line lines = 4; }
 message Line { string sku = 1; string label = 2; int32 quantity = 3; }`
 
-const AVRO_SCHEMA: SchemaText = { type: 'AVRO', text: JSON.stringify(AVRO), references: [] }
+const AVRO_SCHEMA: SchemaText = { type: 'AVRO', text: JSON.stringify(AVRO_DEFINITION), references: [] }
 
 const FORMATS: readonly (readonly [string, SchemaText])[] = [
   ['Avro', AVRO_SCHEMA],
-  ['Protobuf', { type: 'PROTOBUF', text: PROTO, references: [] }],
+  ['Protobuf', { type: 'PROTOBUF', text: PROTOBUF_DEFINITION, references: [] }],
   ['JSON Schema', { type: 'JSON', text: '{"type":"object"}', references: [] }],
 ]
 
@@ -104,10 +104,10 @@ async function measureScans(): Promise<readonly Metric[]> {
     clientId: 'bench',
     runtime: systemRuntime,
   })
-  const url = cluster.schemaRegistry ?? ''
+  const registryUrl = cluster.schemaRegistry ?? ''
   try {
     await client.admin.createTopics([{ name: TOPIC, partitionCount: 4, replicationFactor: 1 }])
-    await fetch(`${url}/subjects/${TOPIC}-value/versions`, {
+    await fetch(`${registryUrl}/subjects/${TOPIC}-value/versions`, {
       method: 'POST',
       body: JSON.stringify({ schema: AVRO_SCHEMA.text }),
     })
@@ -120,7 +120,9 @@ async function measureScans(): Promise<readonly Metric[]> {
       await Promise.all(pendingSends)
     }
     await producer.close()
-    const schemas = createSchemaCache(systemRuntime.clock)({ schemaRegistry: { url, authorization: null } })
+    const schemas = createSchemaCache(systemRuntime.clock)({
+      schemaRegistry: { url: registryUrl, authorization: null },
+    })
     const metrics: Metric[] = []
     for (const [name, filter] of SEARCHES) {
       const rates: number[] = []
@@ -143,8 +145,7 @@ async function measureScans(): Promise<readonly Metric[]> {
 }
 
 /**
- * Returns the number of scanned records per CPU second. Only the CPU time of this thread counts, not that of the
- * broker.
+ * Returns the number of scanned records per second of this thread's CPU time. The broker's CPU time is not included.
  */
 async function measureScanRate(options: Pick<ScanOptions, 'client' | 'schemas' | 'input'>): Promise<number> {
   const { signal } = new AbortController()
@@ -169,7 +170,7 @@ const SEARCHES: readonly (readonly [string, RecordFilter])[] = [
       isCaseSensitive: false,
     },
   ],
-  ['a text', searchFilter('nowhere')],
+  ['a text', createSearchFilter('nowhere')],
 ]
 
 const BASE_SCAN_INPUT: ScanInput = {

@@ -29,25 +29,25 @@ export async function run(): Promise<readonly Metric[]> {
     logLevel: 'error',
   })
   await cluster.start()
-  const controllerFailoversMs: number[] = []
-  const leaderFailoversMs: number[] = []
+  const controllerFailoverTimesMs: number[] = []
+  const leaderFailoverTimesMs: number[] = []
   try {
     const client = createClient(cluster.bootstrapServers.split(','))
     await client.admin.createTopics([{ name: 'failover', partitionCount: 1, replicationFactor: 3 }])
     for (let index = 0; index < RUN_COUNT; index += 1) {
       const { leaderId } = await client.admin.describeQuorum()
-      controllerFailoversMs.push(
+      controllerFailoverTimesMs.push(
         await measureMs(async () => {
           await cluster.act(leaderId, 'kill')
           await waitUntil(() => tryCreateTopic(client, `after-${index}`))
         }),
       )
       await cluster.act(leaderId, 'start')
-      await pause(PAUSE_AFTER_RESTART_MS)
+      await sleep(PAUSE_AFTER_RESTART_MS)
     }
     await client.close()
     for (let index = 0; index < RUN_COUNT; index += 1)
-      leaderFailoversMs.push(await measureLeaderFailoverMs(cluster))
+      leaderFailoverTimesMs.push(await measureLeaderFailoverMs(cluster))
   } finally {
     await cluster.dispose()
   }
@@ -55,22 +55,22 @@ export async function run(): Promise<readonly Metric[]> {
     {
       metric: 'controller killed, time to the next created topic (median of 7)',
       unit: 'ms',
-      value: median(controllerFailoversMs),
+      value: median(controllerFailoverTimesMs),
     },
     {
       metric: 'controller killed, time to the next created topic (longest of 7)',
       unit: 'ms',
-      value: Math.max(...controllerFailoversMs),
+      value: Math.max(...controllerFailoverTimesMs),
     },
     {
       metric: 'leader killed, time to the next acknowledged record (median of 7)',
       unit: 'ms',
-      value: median(leaderFailoversMs),
+      value: median(leaderFailoverTimesMs),
     },
     {
       metric: 'leader killed, time to the next acknowledged record (longest of 7)',
       unit: 'ms',
-      value: Math.max(...leaderFailoversMs),
+      value: Math.max(...leaderFailoverTimesMs),
     },
   ]
 }
@@ -93,14 +93,14 @@ async function measureLeaderFailoverMs(cluster: ReturnType<typeof openLocalClust
   await producer.close()
   await client.close()
   await cluster.act(leaderId, 'start')
-  await pause(PAUSE_AFTER_RESTART_MS)
+  await sleep(PAUSE_AFTER_RESTART_MS)
   return elapsedMs
 }
 
 const createClient = (bootstrapServers: readonly string[]) =>
   new KafkaClient({ bootstrapServers, clientId: 'bench', runtime: systemRuntime })
 
-const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms))
+const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms))
 
 async function tryCreateTopic(client: KafkaClient, name: string): Promise<boolean> {
   const [result] = await client.admin
@@ -110,11 +110,11 @@ async function tryCreateTopic(client: KafkaClient, name: string): Promise<boolea
 }
 
 async function waitUntil(isDone: () => Promise<boolean>): Promise<void> {
-  while (!(await isDone())) await pause(POLL_INTERVAL_MS)
+  while (!(await isDone())) await sleep(POLL_INTERVAL_MS)
 }
 
 async function measureMs(action: () => Promise<void>): Promise<number> {
-  const startedAt = performance.now()
+  const startedAtMs = performance.now()
   await action()
-  return performance.now() - startedAt
+  return performance.now() - startedAtMs
 }

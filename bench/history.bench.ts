@@ -1,7 +1,7 @@
 /**
  * Benchmarks the lag history of consumer groups. It measures the disk space that a month of samples needs, the time to
- * read a group's history, and the CPU time of sampling a cluster. There are 200 groups with 1,000 partitions in total.
- * The clock is simulated.
+ * read a group's history, and the CPU time of sampling a cluster. The benchmark uses 200 groups with 1,000 partitions
+ * in total. The clock is simulated.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -14,7 +14,7 @@ import { createHistoryService } from '../electron/services/history/history-servi
 import { HISTORY_SCHEMA, HistoryStore } from '../electron/services/history/history-store.ts'
 import { type OffsetsSnapshot, readOffsetsSnapshot } from '../electron/services/history/read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../electron/services/history/sampler.ts'
-import { samplesBetween } from '../electron/services/history/snapshot-samples.ts'
+import { computeSamples } from '../electron/services/history/snapshot-samples.ts'
 import { Database } from '../electron/store/database.ts'
 import type { Metric } from './metric.ts'
 
@@ -23,14 +23,14 @@ const GROUP_COUNT = 200
 const PARTITIONS_PER_GROUP = 5
 const TOPIC_COUNT = 100
 const PARTITIONS_PER_TOPIC = 10
-const START_S = 1_700_000_000 - (1_700_000_000 % 3_600)
-const HOUR_S = 3_600
-const DAY_S = 24 * HOUR_S
+const START_SECONDS = 1_700_000_000 - (1_700_000_000 % 3_600)
+const HOUR_SECONDS = 3_600
+const DAY_SECONDS = 24 * HOUR_SECONDS
 const DAY_COUNT = 30
 /** Number of recent days whose samples are kept at full resolution. */
 const DETAILED_DAY_COUNT = 7
-const SUMMARY_INTERVAL_S = 60
-const SAMPLE_INTERVAL_S = SAMPLE_INTERVAL_MS / 1_000
+const SUMMARY_INTERVAL_SECONDS = 60
+const SAMPLE_INTERVAL_SECONDS = SAMPLE_INTERVAL_MS / 1_000
 const READ_COUNT = 15
 const SNAPSHOT_COUNT = 20
 const IDLE_MS = 10_000
@@ -77,18 +77,25 @@ function snapshotAt(timeMs: number): OffsetsSnapshot {
 /** Stores a month of samples. Measures the database size, and the time to read the last hour of a group's history. */
 async function measureMonth(database: Database, dataDirectory: string): Promise<readonly Metric[]> {
   const store = new HistoryStore(database)
-  const firstMs = START_S * 1_000
-  const samples = samplesBetween(snapshotAt(firstMs - SAMPLE_INTERVAL_MS), snapshotAt(firstMs))
-  await store.add(CONNECTION_ID, { timeMs: firstMs, seconds: SAMPLE_INTERVAL_S, samples })
-  const detailedFromS = START_S + (DAY_COUNT - DETAILED_DAY_COUNT) * DAY_S
+  const firstSampleTimeMs = START_SECONDS * 1_000
+  const samples = computeSamples(
+    snapshotAt(firstSampleTimeMs - SAMPLE_INTERVAL_MS),
+    snapshotAt(firstSampleTimeMs),
+  )
+  await store.add(CONNECTION_ID, { timeMs: firstSampleTimeMs, seconds: SAMPLE_INTERVAL_SECONDS, samples })
+  const detailedStartSeconds = START_SECONDS + (DAY_COUNT - DETAILED_DAY_COUNT) * DAY_SECONDS
   for (let day = 0; day < DAY_COUNT; day++) {
-    const fromS = START_S + day * DAY_S
-    await insertDay(database, fromS, fromS < detailedFromS ? SUMMARY_INTERVAL_S : SAMPLE_INTERVAL_S)
+    const dayStartSeconds = START_SECONDS + day * DAY_SECONDS
+    await insertDay(
+      database,
+      dayStartSeconds,
+      dayStartSeconds < detailedStartSeconds ? SUMMARY_INTERVAL_SECONDS : SAMPLE_INTERVAL_SECONDS,
+    )
   }
-  await database.run(`INSERT INTO history_summarized VALUES (${detailedFromS})`)
+  await database.run(`INSERT INTO history_summarized VALUES (${detailedStartSeconds})`)
   // Summarizes the oldest hour that is not summarized yet.
-  await store.applyRetention((START_S + DAY_COUNT * DAY_S + HOUR_S) * 1_000)
-  const nowMs = (START_S + DAY_COUNT * DAY_S) * 1_000
+  await store.applyRetention((START_SECONDS + DAY_COUNT * DAY_SECONDS + HOUR_SECONDS) * 1_000)
+  const nowMs = (START_SECONDS + DAY_COUNT * DAY_SECONDS) * 1_000
   const service = createHistoryService({
     store,
     clock: new ManualClock(nowMs),
@@ -102,18 +109,19 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
         connectionId: CONNECTION_ID,
         groupId: groupIdAt(index * 13),
         partition: null,
-        fromMs: nowMs - HOUR_S * 1_000,
+        fromMs: nowMs - HOUR_SECONDS * 1_000,
         toMs: nowMs,
         pointCount: 300,
       },
       { signal: new AbortController().signal },
     )
     durationsMs.push(performance.now() - startedAtMs)
-    if (points.length < 100 || points.some(({ lagRecords }) => lagRecords === null) || stats?.behind === null)
+    if (points.length < 100 || points.some(({ lagRecords }) => lagRecords === null) || stats?.lagAge === null)
       throw new TypeError('the history is incomplete')
   }
   const [oldestRow] = await database.run('SELECT min(time)::DOUBLE AS time FROM history_partitions')
-  if (oldestRow?.['time'] !== START_S) throw new TypeError('the store has deleted samples to limit its size')
+  if (oldestRow?.['time'] !== START_SECONDS)
+    throw new TypeError('the store has deleted samples to limit its size')
   const sizeBytes = fs
     .readdirSync(dataDirectory)
     .reduce((sum, name) => sum + fs.statSync(path.join(dataDirectory, name)).size, 0)
@@ -132,17 +140,25 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
  * Inserts the rows of one day in the order in which the store writes them. The values are pseudo-random, so that they
  * compress like real data.
  */
-async function insertDay(database: Database, fromS: number, intervalS: number): Promise<void> {
+async function insertDay(
+  database: Database,
+  dayStartSeconds: number,
+  intervalSeconds: number,
+): Promise<void> {
   for (const [table, condition] of [
     ['history_totals', 'part < 0'],
     ['history_partitions', 'part >= 0'],
   ] as const) {
     // Insert one hour at a time, because sorting a whole day would exceed the memory limit of the database.
-    for (let hourS = fromS; hourS < fromS + DAY_S; hourS += HOUR_S) {
+    for (
+      let hourStartSeconds = dayStartSeconds;
+      hourStartSeconds < dayStartSeconds + DAY_SECONDS;
+      hourStartSeconds += HOUR_SECONDS
+    ) {
       await database.run(
-        `INSERT INTO ${table} SELECT time, ${intervalS}, id, (hash(time + id) % 900)::BIGINT,
-           ${80 * intervalS} + (hash(time * 3 + id) % 400)::BIGINT, ${80 * intervalS} + (hash(time * 7 + id) % 400)::BIGINT
-         FROM range(${hourS}, ${hourS + HOUR_S}, ${intervalS}) AS times(time),
+        `INSERT INTO ${table} SELECT time, ${intervalSeconds}, id, (hash(time + id) % 900)::BIGINT,
+           ${80 * intervalSeconds} + (hash(time * 3 + id) % 400)::BIGINT, ${80 * intervalSeconds} + (hash(time * 7 + id) % 400)::BIGINT
+         FROM range(${hourStartSeconds}, ${hourStartSeconds + HOUR_SECONDS}, ${intervalSeconds}) AS times(time),
            (SELECT id FROM history_series WHERE connection = '${CONNECTION_ID}' AND ${condition})
          ORDER BY time, id`,
       )
@@ -170,30 +186,30 @@ async function measureSampling(store: HistoryStore): Promise<Metric> {
   }
   const connectionId = ConnectionId.parse('sampled')
   const signal = new AbortController().signal
-  const sample = async (previous: OffsetsSnapshot | null) => {
+  const takeSample = async (previous: OffsetsSnapshot | null) => {
     const current = await readOffsetsSnapshot(client, { nowMs: () => Date.now(), signal })
     if (current.groups.length !== GROUP_COUNT) throw new TypeError('groups are missing in the sample')
     await store.add(connectionId, {
       timeMs: current.timeMs,
-      seconds: SAMPLE_INTERVAL_S,
-      samples: samplesBetween(previous, current),
+      seconds: SAMPLE_INTERVAL_SECONDS,
+      samples: computeSamples(previous, current),
     })
     return current
   }
-  let lastSnapshot = await sample(null)
+  let lastSnapshot = await takeSample(null)
   const cpuUsageBeforeIdle = process.cpuUsage()
   await new Promise<void>((resolve) => void setTimeout(resolve, IDLE_MS))
   const idleCpuFraction = cpuMsSince(cpuUsageBeforeIdle) / IDLE_MS
-  const previousUsage = process.cpuUsage()
+  const cpuUsageBeforeSampling = process.cpuUsage()
   const startedAtMs = performance.now()
-  for (let index = 0; index < SNAPSHOT_COUNT; index++) lastSnapshot = await sample(lastSnapshot)
-  const cpuMs = cpuMsSince(previousUsage) - idleCpuFraction * (performance.now() - startedAtMs)
+  for (let index = 0; index < SNAPSHOT_COUNT; index++) lastSnapshot = await takeSample(lastSnapshot)
+  const cpuMs = cpuMsSince(cpuUsageBeforeSampling) - idleCpuFraction * (performance.now() - startedAtMs)
   await client.close()
   await cluster.stop()
   return {
-    metric: `sampling ${GROUP_COUNT} groups on 3 brokers every ${SAMPLE_INTERVAL_S} s`,
+    metric: `sampling ${GROUP_COUNT} groups on 3 brokers every ${SAMPLE_INTERVAL_SECONDS} s`,
     unit: 'CPU-ms/s',
-    value: cpuMs / SNAPSHOT_COUNT / SAMPLE_INTERVAL_S,
+    value: cpuMs / SNAPSHOT_COUNT / SAMPLE_INTERVAL_SECONDS,
   }
 }
 

@@ -5,13 +5,13 @@ import type { Metric } from './metric.ts'
 const SETTLE_MS = 2_000
 const MEASUREMENT_MS = 30_000
 
-const pause = (durationMs: number) => new Promise<void>((resolve) => void setTimeout(resolve, durationMs))
+const sleep = (durationMs: number) => new Promise<void>((resolve) => void setTimeout(resolve, durationMs))
 
 export async function run(): Promise<readonly Metric[]> {
   const cluster = await startCluster({ brokers: 3 })
-  await pause(SETTLE_MS)
+  await sleep(SETTLE_MS)
   const previousUsage = process.cpuUsage()
-  await pause(MEASUREMENT_MS)
+  await sleep(MEASUREMENT_MS)
   const { user, system } = process.cpuUsage(previousUsage)
   await cluster.stop()
   const value = (user + system) / 1_000 / (MEASUREMENT_MS / 1_000)

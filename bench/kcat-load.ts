@@ -13,41 +13,41 @@ export const KCAT_PRODUCE_ARGS = ['-X', 'queue.buffering.max.messages=1000000', 
 export interface Measurement {
   readonly seconds: number
   readonly cpuMs: number
-  readonly kernelMs: number
+  readonly kernelCpuMs: number
 }
 
 export interface RecordFile {
   readonly recordSizeBytes: number
-  readonly count: number
+  readonly recordCount: number
   /** The path of the file, which contains one record per line. */
   readonly file: string
 }
 
-/** Writes a file with `count` lines of equal size. kcat produces each line as one record. */
-export function writeRecordFile(folder: string, recordSizeBytes: number, count: number): RecordFile {
-  const file = path.join(folder, `${recordSizeBytes}-${count}.txt`)
-  fs.writeFileSync(file, `${'x'.repeat(recordSizeBytes - 1)}\n`.repeat(count))
-  return { recordSizeBytes, count, file }
+/** Writes a file with `recordCount` lines of equal size. kcat produces each line as one record. */
+export function writeRecordFile(folder: string, recordSizeBytes: number, recordCount: number): RecordFile {
+  const file = path.join(folder, `${recordSizeBytes}-${recordCount}.txt`)
+  fs.writeFileSync(file, `${'x'.repeat(recordSizeBytes - 1)}\n`.repeat(recordCount))
+  return { recordSizeBytes, recordCount, file }
 }
 
 /** Runs the task three times. Returns the measurement of the run that has the median CPU time. */
 export async function measureMedianRun(task: (run: 0 | 1 | 2) => Promise<void>): Promise<Measurement> {
   const runs: Measurement[] = []
   for (const run of [0, 1, 2] as const) {
-    await pause(PAUSE_MS)
+    await sleep(PAUSE_MS)
     const cpuBefore = process.cpuUsage()
-    const startedAt = performance.now()
+    const startedAtMs = performance.now()
     await task(run)
     const { user, system } = process.cpuUsage(cpuBefore)
-    const seconds = (performance.now() - startedAt) / 1_000
-    runs.push({ seconds, cpuMs: (user + system) / 1_000, kernelMs: system / 1_000 })
+    const seconds = (performance.now() - startedAtMs) / 1_000
+    runs.push({ seconds, cpuMs: (user + system) / 1_000, kernelCpuMs: system / 1_000 })
   }
   const [, medianRun] = runs.toSorted((left, right) => left.cpuMs - right.cpuMs)
   if (medianRun === undefined) throw new TypeError('the median run is missing')
   return medianRun
 }
 
-const pause = (durationMs: number) => new Promise<void>((resolve) => void setTimeout(resolve, durationMs))
+const sleep = (durationMs: number) => new Promise<void>((resolve) => void setTimeout(resolve, durationMs))
 
 /** Runs a command and waits until it exits. Rejects if the command fails. */
 export function runProcess(

@@ -31,9 +31,9 @@ export async function run(): Promise<readonly Metric[]> {
       clientId: 'bench',
       runtime: systemRuntime,
     })
-  const client = openClient()
+  const producerClient = openClient()
   const adminClient = openClient()
-  await client.admin.createTopics([
+  await producerClient.admin.createTopics([
     { name: 'busy', partitionCount: 1, replicationFactor: REPLICATION_FACTOR },
   ])
   const metrics: Metric[] = []
@@ -46,7 +46,7 @@ export async function run(): Promise<readonly Metric[]> {
       replicationFactor: REPLICATION_FACTOR,
     }))
     const measureDuring = (operation: string, change: () => Promise<unknown>) =>
-      longestProduceLatencyMs(client, change).then((value) =>
+      measureLongestProduceLatencyMs(producerClient, change).then((value) =>
         metrics.push({
           metric: `longest produce latency while 10,000 partitions of ${topicCount} topics are ${operation}`,
           unit: 'ms',
@@ -56,7 +56,7 @@ export async function run(): Promise<readonly Metric[]> {
     await measureDuring('created', () => adminClient.admin.createTopics(topics, { timeoutMs: 120_000 }))
     await measureDuring('deleted', () => adminClient.admin.deleteTopics(names, { timeoutMs: 120_000 }))
   }
-  await Promise.all([client.close(), adminClient.close()])
+  await Promise.all([producerClient.close(), adminClient.close()])
   await cluster.stop()
   return metrics
 }
@@ -64,17 +64,20 @@ export async function run(): Promise<readonly Metric[]> {
 /**
  * Sends records one by one during `change` and for `SETTLE_MS` after it. Returns the longest latency in milliseconds.
  */
-async function longestProduceLatencyMs(client: KafkaClient, change: () => Promise<unknown>): Promise<number> {
+async function measureLongestProduceLatencyMs(
+  client: KafkaClient,
+  change: () => Promise<unknown>,
+): Promise<number> {
   const producer = client.producer({ lingerMs: 0 })
   const send = () => producer.send({ topic: 'busy', key: null, value: Buffer.from('x') })
   await send()
-  let endsAt = Number.POSITIVE_INFINITY
-  const whenChanged = change().finally(() => (endsAt = performance.now() + SETTLE_MS))
+  let endMs = Number.POSITIVE_INFINITY
+  const whenChanged = change().finally(() => (endMs = performance.now() + SETTLE_MS))
   let longestMs = 0
-  while (performance.now() < endsAt) {
-    const startedAt = performance.now()
+  while (performance.now() < endMs) {
+    const startedAtMs = performance.now()
     await send()
-    longestMs = Math.max(longestMs, performance.now() - startedAt)
+    longestMs = Math.max(longestMs, performance.now() - startedAtMs)
   }
   await whenChanged
   await producer.close()

@@ -17,7 +17,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   if (executablePath === null) return null
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   try {
-    await fillMetrics(folder, { dayCount: 1, stepS: 1 })
+    await fillMetrics(folder, { dayCount: 1, stepSeconds: 1 })
     return await startAppAndMeasure(folder, executablePath)
   } finally {
     fs.rmSync(folder, { recursive: true, force: true })

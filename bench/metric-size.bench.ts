@@ -8,7 +8,7 @@ import type { Metric } from './metric.ts'
 export async function run(): Promise<readonly Metric[]> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   try {
-    await fillMetrics(folder, { dayCount: 30, stepS: 10 })
+    await fillMetrics(folder, { dayCount: 30, stepSeconds: 10 })
     const { size } = fs.statSync(path.join(folder, 'loupe.duckdb'))
     return [{ metric: 'database after 30 days of 300 series', unit: 'MB', value: size / 1e6 }]
   } finally {

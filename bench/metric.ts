@@ -15,7 +15,7 @@ export interface Metric {
     | '%'
     | 'frames/s'
   readonly value: number
-  /** The limit for `value`: the highest allowed duration, or the lowest allowed rate. */
+  /** The limit for `value`: a maximum for costs such as time or memory, and a minimum for rates. */
   readonly budget?: number
 }
 

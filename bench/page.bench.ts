@@ -11,7 +11,7 @@ import { findChromium } from '../scripts/test-tools.ts'
 import { type Metric, median } from './metric.ts'
 
 const RUN_COUNT = 5
-const root = path.resolve(import.meta.dirname, '..')
+const repositoryRoot = path.resolve(import.meta.dirname, '..')
 const BROWSER_FLAGS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -27,11 +27,11 @@ export async function run(): Promise<readonly Metric[] | null> {
   const usableTimesMs: number[] = []
   for (let index = 0; index < RUN_COUNT; index += 1) {
     const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-    const startedAt = performance.now()
+    const startedAtMs = performance.now()
     const child = spawn(
       process.execPath,
       ['scripts/bootstrap.mjs', 'start', '--headless', '--no-demo', '--data-dir', dataDirectory],
-      { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] },
+      { cwd: repositoryRoot, stdio: ['ignore', 'pipe', 'inherit'] },
     )
     const url = await new Promise<string>((resolve) =>
       child.stdout.on('data', (chunk) => {
@@ -39,11 +39,11 @@ export async function run(): Promise<readonly Metric[] | null> {
         if (address !== undefined) resolve(address)
       }),
     )
-    readyTimesMs.push(performance.now() - startedAt)
+    readyTimesMs.push(performance.now() - startedAtMs)
     const page = await browser.newPage()
     await page.goto(url)
     await page.getByRole('link', { name: 'Topics', exact: true }).first().waitFor()
-    usableTimesMs.push(performance.now() - startedAt)
+    usableTimesMs.push(performance.now() - startedAtMs)
     await page.close()
     const whenExited = new Promise((resolve) => child.once('exit', resolve))
     child.kill('SIGTERM')

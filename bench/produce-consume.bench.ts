@@ -1,7 +1,7 @@
 /**
  * Measures the CPU time of one broker. The clients run in other processes, so this process runs only the broker. kcat
- * (librdkafka) produces and consumes records of 100 B and 1 KiB. Four more runs consume records of 1 KiB: with large
- * fetches, with Loupe's client, from four partitions, and while another client produces.
+ * (librdkafka) produces and consumes records of 100 B and 1 KiB. Four more measurements consume records of 1 KiB: with
+ * large fetches, with Loupe's client, from four partitions, and while another client produces.
  *
  * Sizes in MB include only the record values, without protocol and batch headers. A separate metric reports the CPU
  * time of system calls. These calls copy data from the page cache to the socket.
@@ -25,12 +25,12 @@ import type { Metric } from './metric.ts'
 const MB = 1_000_000
 /** Large enough to make the startup time of kcat negligible. */
 const LOAD_BYTES = 200 * MB
-const WARM_UP_RECORDS = 20_000
+const WARM_UP_RECORD_COUNT = 20_000
 /** One topic for each of the three runs of a measurement. */
 const TOPICS = ['load-0', 'load-1', 'load-2'] as const
 
 const RECORD_SIZES = [100, 1_024] as const
-/** The record size for the additional consumer runs in `compareConsumers`. */
+/** The record size for the additional consumer measurements in `compareConsumers`. */
 const COMPARISON_RECORD_BYTES = 1_024
 
 interface BenchContext {
@@ -44,32 +44,39 @@ export async function run(): Promise<readonly Metric[] | null> {
   const tempFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const metrics: Metric[] = []
   for (const size of RECORD_SIZES) {
-    const load = writeRecordFile(tempFolder, size, Math.floor(LOAD_BYTES / size))
-    const warmUpLoad = writeRecordFile(tempFolder, size, WARM_UP_RECORDS)
+    const recordFile = writeRecordFile(tempFolder, size, Math.floor(LOAD_BYTES / size))
+    const warmUpFile = writeRecordFile(tempFolder, size, WARM_UP_RECORD_COUNT)
     await withBroker(async (bench) => {
       await bench.createTopic('warm', 1)
-      await produce(bench, 'warm', warmUpLoad)
+      await produce(bench, 'warm', warmUpFile)
       await consume(bench, 'warm')
       for (const topic of TOPICS) await bench.createTopic(topic, 1)
       metrics.push(
         ...toThroughputMetrics(
           'produce',
-          load,
-          await measureMedianRun((run) => produce(bench, TOPICS[run], load)),
+          recordFile,
+          await measureMedianRun((run) => produce(bench, TOPICS[run], recordFile)),
         ),
       )
       metrics.push(
-        ...toThroughputMetrics('consume', load, await measureMedianRun((run) => consume(bench, TOPICS[run]))),
+        ...toThroughputMetrics(
+          'consume',
+          recordFile,
+          await measureMedianRun((run) => consume(bench, TOPICS[run])),
+        ),
       )
-      if (size === COMPARISON_RECORD_BYTES) metrics.push(...(await compareConsumers(bench, load)))
+      if (size === COMPARISON_RECORD_BYTES) metrics.push(...(await compareConsumers(bench, recordFile)))
     })
   }
   fs.rmSync(tempFolder, { recursive: true, force: true })
   return metrics
 }
 
-/** Consumes the same records with other settings and clients. */
-async function compareConsumers(bench: BenchContext, load: RecordFile): Promise<readonly Metric[]> {
+/**
+ * Measures four more consumers: with large fetches, with Loupe's client, with four partitions, and while a producer
+ * writes.
+ */
+async function compareConsumers(bench: BenchContext, recordFile: RecordFile): Promise<readonly Metric[]> {
   const { bootstrap } = bench
   const largeFetchArgs = [
     '-X',
@@ -82,19 +89,27 @@ async function compareConsumers(bench: BenchContext, load: RecordFile): Promise<
     runProcess(process.execPath, [BATCH_READER_SCRIPT, bootstrap, TOPICS[run]], null),
   )
   await bench.createTopic('spread', 4)
-  await runProcess('kcat', [...PRODUCE_ARGS, '-b', bootstrap, '-t', 'spread'], load.file)
+  await runProcess('kcat', [...PRODUCE_ARGS, '-b', bootstrap, '-t', 'spread'], recordFile.file)
   const multiPartitionRun = await measureMedianRun(() => consume(bench, 'spread'))
   const tailRun = await measureMedianRun(async (run) => {
     const topic = `tail-${run}`
     await bench.createTopic(topic, 1)
-    const tailConsumerArgs = [...CONSUME_ARGS, '-b', bootstrap, '-t', topic, '-c', String(load.count)]
-    await Promise.all([runProcess('kcat', tailConsumerArgs, null), produce(bench, topic, load)])
+    const tailConsumerArgs = [
+      ...CONSUME_ARGS,
+      '-b',
+      bootstrap,
+      '-t',
+      topic,
+      '-c',
+      String(recordFile.recordCount),
+    ]
+    await Promise.all([runProcess('kcat', tailConsumerArgs, null), produce(bench, topic, recordFile)])
   })
   return [
-    ...toThroughputMetrics('consume in 8 MiB fetches', load, largeFetchRun),
-    ...toThroughputMetrics("consume with Loupe's client in 8 MiB fetches", load, loupeClientRun),
-    ...toThroughputMetrics('consume 4 partitions', load, multiPartitionRun),
-    ...toThroughputMetrics('produce and consume at the tail', load, tailRun),
+    ...toThroughputMetrics('consume in 8 MiB fetches', recordFile, largeFetchRun),
+    ...toThroughputMetrics("consume with Loupe's client in 8 MiB fetches", recordFile, loupeClientRun),
+    ...toThroughputMetrics('consume 4 partitions', recordFile, multiPartitionRun),
+    ...toThroughputMetrics('produce and consume at the tail', recordFile, tailRun),
   ]
 }
 
@@ -135,15 +150,19 @@ async function withBroker(use: (bench: BenchContext) => Promise<void>): Promise<
 
 function toThroughputMetrics(
   label: string,
-  { recordSizeBytes, count }: RecordFile,
-  { seconds, cpuMs, kernelMs }: Measurement,
+  { recordSizeBytes, recordCount }: RecordFile,
+  { seconds, cpuMs, kernelCpuMs }: Measurement,
 ): Metric[] {
   const name = `${label} ${recordSizeBytes} B, 1 broker${label.includes("Loupe's client") ? '' : ', librdkafka'}`
-  const megabytes = (count * recordSizeBytes) / MB
+  const megabytes = (recordCount * recordSizeBytes) / MB
   return [
     { metric: name, unit: 'MB/s', value: megabytes / seconds },
-    { metric: name, unit: 'records/s', value: count / seconds },
+    { metric: name, unit: 'records/s', value: recordCount / seconds },
     { metric: `${name}, broker`, unit: 'CPU-ms/MB', value: cpuMs / megabytes },
-    { metric: `${name}, broker, CPU time of system calls`, unit: 'CPU-ms/MB', value: kernelMs / megabytes },
+    {
+      metric: `${name}, broker, CPU time of system calls`,
+      unit: 'CPU-ms/MB',
+      value: kernelCpuMs / megabytes,
+    },
   ]
 }

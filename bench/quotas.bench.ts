@@ -11,8 +11,8 @@ import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { Metric } from './metric.ts'
 
 /**
- * The length of the broker's quota window. A client can use a whole window's quota in one burst, so the measurement
- * starts between two bursts and covers whole windows.
+ * The length of the broker's quota window. A client can use a whole window's quota in one burst. To avoid counting part
+ * of a burst, the measurement starts between two bursts and covers whole windows.
  */
 const WINDOW_MS = 11_000
 const WARM_UP_MS = 1.5 * WINDOW_MS
@@ -50,22 +50,27 @@ interface Workload {
   /** The `compression.type` of the topic. */
   readonly codec?: string
   /** Performs one operation, and returns its cost in the unit of the quota. */
-  readonly step: (context: WorkloadContext) => Promise<number>
+  readonly runOperation: (context: WorkloadContext) => Promise<number>
 }
 
 const WORKLOADS: readonly Workload[] = [
-  { quotaKey: 'producer_byte_rate', quotaPerSecond: 1_000_000, step: produce },
-  { quotaKey: 'consumer_byte_rate', quotaPerSecond: 1_000_000, step: consume },
-  { quotaKey: 'request_percentage', quotaPerSecond: 5, step: sendExpensiveRequest, codec: 'zstd' },
-  { quotaKey: 'controller_mutation_rate', quotaPerSecond: 4, step: createAndDelete },
-  { quotaKey: 'connection_creation_rate', quotaPerSecond: 5, step: connect },
+  { quotaKey: 'producer_byte_rate', quotaPerSecond: 1_000_000, runOperation: produce },
+  { quotaKey: 'consumer_byte_rate', quotaPerSecond: 1_000_000, runOperation: consume },
+  { quotaKey: 'request_percentage', quotaPerSecond: 5, runOperation: sendExpensiveRequest, codec: 'zstd' },
+  { quotaKey: 'controller_mutation_rate', quotaPerSecond: 4, runOperation: createAndDeleteTopic },
+  { quotaKey: 'connection_creation_rate', quotaPerSecond: 5, runOperation: connect },
 ]
 
 export function run(): Promise<readonly Metric[]> {
-  return Promise.all(WORKLOADS.map(measure))
+  return Promise.all(WORKLOADS.map(measureWorkload))
 }
 
-async function measure({ quotaKey, quotaPerSecond, step, codec = 'producer' }: Workload): Promise<Metric> {
+async function measureWorkload({
+  quotaKey,
+  quotaPerSecond,
+  runOperation,
+  codec = 'producer',
+}: Workload): Promise<Metric> {
   const cluster = await startCluster({ brokers: 1, combined: true })
   const client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
@@ -82,7 +87,7 @@ async function measure({ quotaKey, quotaPerSecond, step, codec = 'producer' }: W
     const startMs = performance.now()
     let totalCost = 0
     while (performance.now() - startMs < durationMs) {
-      const cost = await step(context)
+      const cost = await runOperation(context)
       if (cost === 0) await sleep(RETRY_DELAY_MS)
       totalCost += cost
     }
@@ -128,13 +133,13 @@ async function consume({ client }: WorkloadContext): Promise<number> {
 async function sendExpensiveRequest({ client, metricsUrl }: WorkloadContext): Promise<number> {
   const topicId = (await client.metadata({ topics: [TOPIC.name] })).topics.get(TOPIC.name)?.topicId ?? ''
   const topicData = [{ topicId, partitionData: [{ index: 0, records: EXPENSIVE_BATCH }] }]
-  const beforeMs = await readTotalProduceTimeMs(metricsUrl)
+  const initialProduceTimeMs = await readTotalProduceTimeMs(metricsUrl)
   await client.send(
     produceApi,
     { transactionalId: null, acks: 1, timeoutMs: WINDOW_MS, topicData },
     { broker: 'any' },
   )
-  return ((await readTotalProduceTimeMs(metricsUrl)) - beforeMs) / MS_PER_PERCENT
+  return ((await readTotalProduceTimeMs(metricsUrl)) - initialProduceTimeMs) / MS_PER_PERCENT
 }
 
 /**
@@ -151,7 +156,7 @@ async function readTotalProduceTimeMs(metricsUrl: string): Promise<number> {
   return value.Count * value.Mean
 }
 
-async function createAndDelete({ client: { admin } }: WorkloadContext): Promise<number> {
+async function createAndDeleteTopic({ client: { admin } }: WorkloadContext): Promise<number> {
   const createResults = await admin.createTopics([{ ...TOPIC, name: 'temporary' }])
   const deleteResults = await admin.deleteTopics(['temporary'])
   return [...createResults, ...deleteResults].filter(({ error }) => error === null).length

@@ -20,7 +20,7 @@ const TOPICS = ['load-0', 'load-1', 'load-2'] as const
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
   const tempFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-  const load = writeRecordFile(tempFolder, RECORD_BYTES, RECORD_COUNT)
+  const recordFile = writeRecordFile(tempFolder, RECORD_BYTES, RECORD_COUNT)
   const cluster = await startCluster({ brokers: 3 })
   const client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
@@ -31,12 +31,12 @@ export async function run(): Promise<readonly Metric[] | null> {
     runProcess(
       'kcat',
       ['-P', '-X', 'acks=all', ...KCAT_PRODUCE_ARGS, '-b', cluster.bootstrap, '-t', topic],
-      load.file,
+      recordFile.file,
     )
   for (const name of ['warm', ...TOPICS])
     await client.admin.createTopics([{ name, partitionCount: 3, replicationFactor: 3 }])
   await produce('warm')
-  const { seconds, cpuMs, kernelMs } = await measureMedianRun((index) => produce(TOPICS[index]))
+  const { seconds, cpuMs, kernelCpuMs } = await measureMedianRun((index) => produce(TOPICS[index]))
   await client.close()
   await cluster.stop()
   fs.rmSync(tempFolder, { recursive: true, force: true })
@@ -48,7 +48,7 @@ export async function run(): Promise<readonly Metric[] | null> {
     {
       metric: `${name}, all brokers, CPU time of system calls`,
       unit: 'CPU-ms/MB',
-      value: kernelMs / megabytes,
+      value: kernelCpuMs / megabytes,
     },
   ]
 }

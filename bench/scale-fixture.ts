@@ -96,7 +96,7 @@ async function produceOrders(bootstrap: string): Promise<void> {
   })
   fs.writeFileSync(file, lines.join(''))
   const args = ['-P', '-K', '|', '-z', 'lz4', ...KCAT_PRODUCE_ARGS, '-b', bootstrap, '-t', ORDERS_TOPIC]
-  for (let count = 0; count < ORDERS_RECORD_COUNT; count += LINES_PER_FILE) {
+  for (let producedCount = 0; producedCount < ORDERS_RECORD_COUNT; producedCount += LINES_PER_FILE) {
     await runProcess('kcat', args, file)
   }
   fs.rmSync(folder, { recursive: true, force: true })
@@ -105,10 +105,10 @@ async function produceOrders(bootstrap: string): Promise<void> {
 async function produceLargeAndExtremeValues(client: KafkaClient): Promise<void> {
   const producer = client.producer({ lingerMs: 0 })
   const items: string[] = []
-  for (let bytes = 0; bytes < LARGE_VALUE_BYTES; ) {
+  for (let sizeBytes = 0; sizeBytes < LARGE_VALUE_BYTES; ) {
     const item = `{"sku":"sku-${items.length}","quantity":${items.length % 9}}`
     items.push(item)
-    bytes += item.length + 1
+    sizeBytes += item.length + 1
   }
   await producer.send({
     topic: LARGE_VALUE_TOPIC,

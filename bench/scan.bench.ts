@@ -1,7 +1,7 @@
 /**
  * Measures how fast the message browser searches a topic. For comparison, the same client fetches the same batches
- * without decoding them. The search and the fetch both run in a worker thread with the heap settings of the message
- * reader, as in the app.
+ * without decoding them. The search and the fetch both run in a worker thread with the same heap settings as the app's
+ * reader worker.
  */
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -13,8 +13,8 @@ import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
 import { launchThread, withReaderHeap } from '#broker/cluster/launch'
 import { splitBatches } from '#broker/wire/record-batch'
-import { BatchRecords } from '#broker/wire/record-batch-records'
-import { type ScanEvent, type ScanInput, searchFilter } from '#contract/messages'
+import { BatchRecordReader } from '#broker/wire/record-batch-records'
+import { createSearchFilter, type ScanEvent, type ScanInput } from '#contract/messages'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { scan } from '../electron/services/messages/scan.ts'
 import { KCAT_PRODUCE_ARGS, runProcess } from './kcat-load.ts'
@@ -41,7 +41,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
   const tempFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const cluster = await startCluster({ brokers: 1 })
-  const client = connect(cluster.bootstrap)
+  const client = createClient(cluster.bootstrap)
   const file = writeOrders(tempFolder)
   const metrics: Metric[] = []
   for (const compression of COMPRESSIONS) {
@@ -56,8 +56,8 @@ export async function run(): Promise<readonly Metric[] | null> {
         workerData: { bootstrap: cluster.bootstrap, topic, datasetLabel } satisfies WorkerInput,
       }),
     )
-    const [results]: Metric[][] = await once(worker, 'message')
-    metrics.push(...(results ?? []))
+    const [workerMetrics]: Metric[][] = await once(worker, 'message')
+    metrics.push(...(workerMetrics ?? []))
     await worker.terminate()
   }
   await client.close()
@@ -66,7 +66,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   return metrics
 }
 
-function connect(bootstrap: string): KafkaClient {
+function createClient(bootstrap: string): KafkaClient {
   return new KafkaClient({
     bootstrapServers: bootstrap.split(','),
     clientId: 'bench',
@@ -80,14 +80,14 @@ function connect(bootstrap: string): KafkaClient {
  * include the broker.
  */
 async function compareSearches({ bootstrap, topic, datasetLabel }: WorkerInput): Promise<Metric[]> {
-  const client = connect(bootstrap)
+  const client = createClient(bootstrap)
   const tasks = {
     fetch: () => fetchAll(client, topic, () => {}),
     decompression: () =>
       fetchAll(client, topic, (bytes) => {
-        for (const batch of splitBatches(bytes, 'tolerant')) new BatchRecords(bytes, batch)
+        for (const batch of splitBatches(bytes, 'tolerant')) new BatchRecordReader(bytes, batch)
       }),
-    search: () => scanAll(client, topic, { filters: [searchFilter('not there')], predicate: '' }),
+    search: () => scanAll(client, topic, { filters: [createSearchFilter('not there')], predicate: '' }),
     condition: () => scanAll(client, topic, { filters: [], predicate: 'value.customer === "absent"' }),
   }
   const { seconds, cpuSeconds } = await measureMedianTimes(tasks)
@@ -126,13 +126,13 @@ async function measureMedianTimes<Name extends string>(
   const runs: { name: Name; seconds: number; cpuSeconds: number }[] = []
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const name of names) {
-      const startedAt = performance.now()
+      const startedAtMs = performance.now()
       const previousUsage = process.threadCpuUsage()
       await tasks[name]()
       const { user, system } = process.threadCpuUsage(previousUsage)
       runs.push({
         name,
-        seconds: (performance.now() - startedAt) / 1_000,
+        seconds: (performance.now() - startedAtMs) / 1_000,
         cpuSeconds: (user + system) / 1_000_000,
       })
     }

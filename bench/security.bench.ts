@@ -24,7 +24,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   for (const security of ['plaintext', 'sasl_plaintext', 'sasl_ssl'] as const) {
     const cluster = await startCluster({ brokers: 1, ...(security === 'plaintext' ? {} : { security }) })
     const { client, kcatArgs } = await setUpTopicsAndUser(cluster, security)
-    const runs = {
+    const measurements = {
       produce: await measureMedianRun((index) =>
         runProcess('kcat', [...kcatArgs, '-P', ...KCAT_PRODUCE_ARGS, '-t', `load-${index}`], file),
       ),
@@ -32,7 +32,7 @@ export async function run(): Promise<readonly Metric[] | null> {
         runProcess('kcat', [...kcatArgs, '-C', '-q', '-e', '-t', `load-${index}`], null),
       ),
     }
-    for (const [name, { cpuMs }] of Object.entries(runs))
+    for (const [name, { cpuMs }] of Object.entries(measurements))
       metrics.push({ metric: `${name}, ${security}, broker`, unit: 'CPU-ms/MB', value: cpuMs / LOAD_MB })
     await client.close()
     await cluster.stop()

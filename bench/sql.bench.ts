@@ -1,6 +1,6 @@
 /**
- * Measures SQL over topics. The broker runs in its own process, so the CPU time and memory results include only the
- * app.
+ * Measures the speed of SQL queries on topics. The broker runs in its own process, so the CPU time and memory results
+ * include only the app.
  */
 import { execFile, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -41,7 +41,7 @@ export async function run(): Promise<readonly Metric[]> {
   }
 }
 
-async function measure(task: () => Promise<unknown>) {
+async function measureTimes(task: () => Promise<unknown>) {
   const startMs = performance.now()
   const cpuUsageBefore = process.cpuUsage()
   await task()
@@ -49,7 +49,7 @@ async function measure(task: () => Promise<unknown>) {
   return { ms: performance.now() - startMs, cpuMs: (user + system) / 1_000 }
 }
 
-async function runAndTakeMedian(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
+async function repeatAndTakeMedian(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
   const runs: Times[] = []
   while (runs.length < rounds) runs.push(await task())
   return medianTimes(runs)
@@ -72,7 +72,7 @@ async function compareWithPython(
     process.stdout.write(`  SKIPPED: ${name} with Python needs confluent-kafka, pyarrow and duckdb\n`)
     return []
   }
-  const pythonTimes = await runAndTakeMedian(async () => {
+  const pythonTimes = await repeatAndTakeMedian(async () => {
     const script = path.join(import.meta.dirname, 'sql-python.py')
     const { stdout } = await promisify(execFile)('python3', [script, ...args], { timeout: PYTHON_TIMEOUT_MS })
     return Times.extend({ rowCount: z.literal(DISTINCT_KEY_COUNT) }).parse(JSON.parse(stdout))
@@ -94,14 +94,14 @@ function createOrderJson(id: number): string {
     quantity: line,
     price: (id % 5_000) / 100,
   }))
-  const head = JSON.stringify({
+  const unpaddedJson = JSON.stringify({
     id,
     customer: `c-${id % DISTINCT_KEY_COUNT}`,
     placedAt: new Date(id * 1_000).toISOString(),
     lines,
     note: '',
   })
-  return `${head.slice(0, -2).padEnd(1_022, 'x')}"}`
+  return `${unpaddedJson.slice(0, -2).padEnd(1_022, 'x')}"}`
 }
 
 async function measureLoad(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
@@ -117,7 +117,7 @@ async function measureLoad(app: SqlFixture, bootstrap: string): Promise<Metric[]
   const loadFile = async () => {
     const instance = await DuckDBInstance.create()
     const connection = await instance.connect()
-    const times = await measure(() => connection.run(`CREATE TABLE orders AS FROM read_json('${file}')`))
+    const times = await measureTimes(() => connection.run(`CREATE TABLE orders AS FROM read_json('${file}')`))
     connection.closeSync()
     instance.closeSync()
     return times
@@ -125,13 +125,15 @@ async function measureLoad(app: SqlFixture, bootstrap: string): Promise<Metric[]
   const query = 'SELECT customer, sum(id) FROM orders GROUP BY 1'
   // Alternate between the DuckDB baseline and Loupe, so that a change in the machine's speed affects both equally.
   const baselineRuns: Times[] = []
-  const loadTimes = await runAndTakeMedian(async () => {
+  const loadTimes = await repeatAndTakeMedian(async () => {
     baselineRuns.push(await loadFile())
     await app.services.sql.deleteSnapshots({}, CALL_CONTEXT)
-    return measure(() => app.run(query))
+    return measureTimes(() => app.run(query))
   }, LOAD_ROUNDS)
   const duckDbBaseline = medianTimes(baselineRuns)
-  const snapshotTimes = await runAndTakeMedian(() => measure(() => app.run(query, { scope: 'snapshot' })))
+  const snapshotTimes = await repeatAndTakeMedian(() =>
+    measureTimes(() => app.run(query, { scope: 'snapshot' })),
+  )
   return [
     { metric: 'load of 1 KiB JSON', unit: 'records/s', value: (LARGE_RECORD_COUNT * 1_000) / loadTimes.ms },
     {
@@ -140,7 +142,11 @@ async function measureLoad(app: SqlFixture, bootstrap: string): Promise<Metric[]
       value: duckDbBaseline.ms / loadTimes.ms,
       budget: 0.5,
     },
-    { metric: 'load, the same by CPU time', unit: '×', value: duckDbBaseline.cpuMs / loadTimes.cpuMs },
+    {
+      metric: 'load, speed relative to DuckDB by CPU time',
+      unit: '×',
+      value: duckDbBaseline.cpuMs / loadTimes.cpuMs,
+    },
     ...(await compareWithPython('load', loadTimes, {
       args: [bootstrap, 'orders', String(LARGE_RECORD_COUNT), query],
       rounds: ROUNDS,
@@ -158,15 +164,15 @@ async function measureGroupBy(app: SqlFixture, bootstrap: string): Promise<Metri
   for (let producedCount = 0; producedCount < SMALL_RECORD_COUNT; producedCount += RECORDS_PER_BATCH)
     await app.produce('clicks', batch)
   const statement = 'SELECT page, count(*), avg(ms) FROM clicks GROUP BY 1'
-  const query = async (scope: 'all' | 'snapshot') => {
+  const runQuery = async (scope: 'all' | 'snapshot') => {
     const { rows } = await app.run(statement, { scope })
     assert(
       rows.reduce((sum, row) => sum + Number(row[1]), 0) === SMALL_RECORD_COUNT,
       'the query counts all records',
     )
   }
-  const firstRunTimes = await measure(() => query('all'))
-  const snapshotTimes = await runAndTakeMedian(() => measure(() => query('snapshot')))
+  const firstRunTimes = await measureTimes(() => runQuery('all'))
+  const snapshotTimes = await repeatAndTakeMedian(() => measureTimes(() => runQuery('snapshot')))
   return [
     { metric: 'GROUP BY over 5,000,000 records', unit: 'ms', value: firstRunTimes.ms },
     { metric: 'GROUP BY, CPU time', unit: 'ms', value: firstRunTimes.cpuMs },
@@ -185,13 +191,16 @@ async function measureGroupBy(app: SqlFixture, bootstrap: string): Promise<Metri
   ]
 }
 
-/** Measures cancellation by timing the next statement, which cannot start until the cancelled one has stopped. */
+/**
+ * Measures how long it takes to cancel a statement. It times the next statement, which cannot start until the cancelled
+ * statement has stopped.
+ */
 async function measureCancellation(app: SqlFixture): Promise<Metric> {
   await Promise.allSettled([
     app.run('SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b', {
       signal: AbortSignal.timeout(1_000),
     }),
   ])
-  const { ms } = await measure(() => app.run('SELECT 1'))
+  const { ms } = await measureTimes(() => app.run('SELECT 1'))
   return { metric: 'from a cancellation to the next result', unit: 'ms', value: ms, budget: 300 }
 }

@@ -7,7 +7,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { type Metric, median } from './metric.ts'
 
-const bundle = path.resolve(import.meta.dirname, '../dist/main/cluster.js')
+const bundlePath = path.resolve(import.meta.dirname, '../dist/main/cluster.js')
 const RUN_COUNT = 5
 const IDLE_MS = 3_000
 
@@ -16,14 +16,14 @@ export async function run(): Promise<readonly Metric[] | null> {
   const jsonLineTimesMs: number[] = []
   const idleMemorySamplesMb: number[] = []
   for (let index = 0; index < RUN_COUNT; index += 1) {
-    const startedAt = performance.now()
-    const child = spawn(process.execPath, [bundle, '--port', '0', '--ephemeral'], {
+    const startedAtMs = performance.now()
+    const child = spawn(process.execPath, [bundlePath, '--port', '0', '--ephemeral'], {
       stdio: ['ignore', 'pipe', 'inherit'],
     })
     const line = await new Promise<string>((resolve) =>
       child.stdout.once('data', (chunk) => resolve(String(chunk))),
     )
-    jsonLineTimesMs.push(performance.now() - startedAt)
+    jsonLineTimesMs.push(performance.now() - startedAtMs)
     const output: unknown = JSON.parse(line)
     if (typeof output === 'object' && output !== null && 'readyMs' in output)
       readyTimesMs.push(Number(output.readyMs))
@@ -57,7 +57,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   ]
 }
 
-/** Resident memory from /proc; null on systems other than Linux. */
+/** Reads the resident memory of a process from `/proc`. Returns null on systems other than Linux. */
 function readResidentMemoryMb(pid: number | undefined): number | null {
   try {
     const [, kib] = /VmRSS:\s+(\d+) kB/.exec(fs.readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []

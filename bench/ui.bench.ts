@@ -1,6 +1,6 @@
 /**
- * Measures the UI in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000 records, and a value
- * of 20 MB. With `--record`, the results are also written to `docs/reference/budgets.md`.
+ * Measures the speed of the UI in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000
+ * records, and a value of 20 MB. With `--record`, the results are also written to `docs/reference/budgets.md`.
  */
 
 import { spawn } from 'node:child_process'
@@ -16,14 +16,14 @@ import { CHROMIUM_FLAGS, findChromium, findKcat } from '../scripts/test-tools.ts
 import { type Metric, median } from './metric.ts'
 import { fillCluster, LARGE_VALUE_TOPIC, ORDERS_RECORD_COUNT, ORDERS_TOPIC } from './scale-fixture.ts'
 
-const root = path.resolve(import.meta.dirname, '..')
+const repositoryRoot = path.resolve(import.meta.dirname, '..')
 const TIMEOUT_MS = 60_000
 const SCROLL_STEPS = 120
 const LIVE_RECORDS_PER_SECOND = 50_000
 const LIVE_SECONDS = 10
 const SUBJECT_COUNT = 5_000
 const TICK_MS = 10
-/** Time for the requests of the previous measurement to finish. */
+/** How long to wait between measurements, so that pending requests can finish. */
 const SETTLE_MS = 1_000
 
 /** Returns null if Chromium or kcat is not installed. */
@@ -33,7 +33,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const flags = ['--headless', '--no-demo', '--brokers', '1', '--data-dir', dataDirectory]
   const appProcess = spawn(process.execPath, ['scripts/bootstrap.mjs', 'start', ...flags], {
-    cwd: root,
+    cwd: repositoryRoot,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const url = await new Promise<string>((resolve) =>
@@ -60,7 +60,7 @@ async function measurePages(browser: Browser, url: string): Promise<readonly Met
   await page.goto(url)
   await waitForLocalCluster(page)
   const bootstrap = await readBrokerAddress(page)
-  const subjectsMetric = await measureSubjects(page, bootstrap)
+  const subjectsMetric = await measureSubjectList(page, bootstrap)
   await fillCluster(bootstrap)
   return [
     subjectsMetric,
@@ -72,7 +72,7 @@ async function measurePages(browser: Browser, url: string): Promise<readonly Met
   ]
 }
 
-async function measureSubjects(page: Page, bootstrap: string): Promise<Metric> {
+async function measureSubjectList(page: Page, bootstrap: string): Promise<Metric> {
   const registryUrl = await readRegistryUrl(page)
   const createSchemaRequest = (index: number) => ({
     schema: JSON.stringify({ type: 'record', name: `Event${index}`, fields: [{ name: 'id', type: 'long' }] }),
@@ -98,7 +98,7 @@ async function measureLists(page: Page): Promise<readonly Metric[]> {
     ['Topics', 'topics', 'topic-9876'],
     ['Consumer groups', 'groups', 'scale-group-9876'],
   ] as const) {
-    const listMs = await measureOpening(page, routePath, name)
+    const openMs = await measureOpening(page, routePath, name)
     const framesPerSecond = await scrollGrid(page)
     await page.keyboard.press('/')
     const filterMs = await measureTyping(page, text, 'grid')
@@ -106,7 +106,7 @@ async function measureLists(page: Page): Promise<readonly Metric[]> {
       {
         metric: `List of 10,000 ${name.toLowerCase()}: first rows`,
         unit: 'ms',
-        value: listMs,
+        value: openMs,
         budget: 1_000,
       },
       { metric: `List of 10,000 ${name.toLowerCase()}: filter`, unit: 'ms', value: filterMs, budget: 50 },
@@ -182,7 +182,7 @@ async function measureLargeValue(page: Page): Promise<readonly Metric[]> {
   const { longestMs } = await readFrameStats()
   return [
     { metric: 'Value of 20 MB: time until it is visible', unit: 'ms', value: openMs, budget: 500 },
-    { metric: 'Value of 20 MB: longest pause of the page', unit: 'ms', value: longestMs, budget: 100 },
+    { metric: 'Value of 20 MB: longest gap between frames', unit: 'ms', value: longestMs, budget: 100 },
   ]
 }
 
@@ -198,15 +198,15 @@ async function measureLiveTail(page: Page, bootstrap: string): Promise<readonly 
   const value = Buffer.from('{"orderId":1,"customer":"c-live","totalCents":100,"currency":"EUR"}')
   const readFrameStats = await watchFrames(page)
   const startedAt = performance.now()
-  const sends: Promise<unknown>[] = []
+  const pendingSends: Promise<unknown>[] = []
   let sentCount = 0
   for (let elapsedMs = 0; elapsedMs < LIVE_SECONDS * 1_000; elapsedMs = performance.now() - startedAt) {
     const dueCount = (elapsedMs / 1_000) * LIVE_RECORDS_PER_SECOND
     for (; sentCount < dueCount; sentCount += 1)
-      sends.push(producer.send({ topic: ORDERS_TOPIC, key: null, value }))
+      pendingSends.push(producer.send({ topic: ORDERS_TOPIC, key: null, value }))
     await new Promise((resolve) => setTimeout(resolve, TICK_MS))
   }
-  await Promise.all(sends)
+  await Promise.all(pendingSends)
   const { perSecond } = await readFrameStats()
   const heapBytes = await measureHeapBytesAfterGc(page)
   await producer.close()

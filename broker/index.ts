@@ -8,13 +8,13 @@ export * from './client/index.ts'
 export { MAX_DISK_LATENCY_MS } from './cluster/cluster-faults.ts'
 export { DataDirectoryError, lockDirectory } from './cluster/directory-lock.ts'
 export { LocalCluster } from './cluster/local-cluster.ts'
-export type { PortMove } from './cluster/local-cluster-options.ts'
+export type { PortChange } from './cluster/local-cluster-options.ts'
 export { NodeStartError } from './cluster/node-handle.ts'
 export { ISOLATIONS, type Isolation } from './cluster/node-host.ts'
 export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
-export { createClientRuntime, internalAccessTo } from './internal-access.ts'
+export { createClientRuntime, internalAccessOf } from './internal-access.ts'
 export type { SaslLogin } from './net/sasl-login.ts'
-export { type ClientAccess, securedNetwork } from './net/secured-network.ts'
+export { type ClientAccess, createSecuredNetwork } from './net/secured-network.ts'
 export type { PasswordStore } from './node/development-security.ts'
 export {
   type AdditionalListener,
@@ -25,11 +25,11 @@ export {
   startCluster,
 } from './start-cluster.ts'
 export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './start-options.ts'
-export { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
+export { type RunningRegistry, registrySettingsForCluster, startRegistry } from './start-registry.ts'
 export { TIMER_PROFILES, type TimerProfile } from './timer-profiles.ts'
 export { KafkaError } from './wire/kafka-error.ts'
 export type { RecordView } from './wire/record.ts'
 export type { BatchHeader } from './wire/record-batch.ts'
 
-/** The clock, random numbers and network of this process, for a Kafka client. */
+/** The runtime for a Kafka client: the system clock, the system's random number generator and TCP. */
 export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const

@@ -5,7 +5,7 @@
 import type { KafkaClientOptions } from './client/index.ts'
 import type { LocalCluster } from './cluster/local-cluster.ts'
 import type { NodeSecurity } from './cluster/node-security.ts'
-import { type ClientAccess, securedNetwork } from './net/secured-network.ts'
+import { type ClientAccess, createSecuredNetwork } from './net/secured-network.ts'
 import { nodeAccessFor } from './node/node-credentials.ts'
 import { tcpNetwork } from './node/node-network.ts'
 import { systemClock } from './node/system-clock.ts'
@@ -19,7 +19,7 @@ export interface InternalAccess {
 }
 
 /** Returns the internal addresses and credentials of a running cluster. */
-export function internalAccessTo({ internalServers, options }: LocalCluster): InternalAccess {
+export function internalAccessOf({ internalServers, options }: LocalCluster): InternalAccess {
   return { bootstrapServers: internalServers, credentials: internalCredentials(options) }
 }
 
@@ -34,5 +34,5 @@ export function internalCredentials(options: {
 /** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
 export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {
   const runtime = { clock: systemClock, random: systemRandom, network: tcpNetwork }
-  return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
+  return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
 }

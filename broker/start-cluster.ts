@@ -12,13 +12,13 @@ import { checkDrain, drainBroker } from './client/admin/drain-broker.ts'
 import { KafkaClient } from './client/index.ts'
 import type { RemovalSteps } from './cluster/broker-removal.ts'
 import { LocalCluster } from './cluster/local-cluster.ts'
-import type { PortMove } from './cluster/local-cluster-options.ts'
+import type { PortChange } from './cluster/local-cluster-options.ts'
 import type { Isolation } from './cluster/node-host.ts'
 import type { ClientSettings, SecurityProtocol } from './cluster/node-security.ts'
 import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
-import { type ListenerLayout, listenerLayoutOf } from './node/listener-layout.ts'
+import { type ListenerLayout, resolveListenerLayout } from './node/listener-layout.ts'
 import { newUuid } from './node/new-uuid.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
@@ -29,7 +29,7 @@ import {
   checkStartOptions,
   stringifyConfigs,
 } from './start-options.ts'
-import { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
+import { type RunningRegistry, registrySettingsForCluster, startRegistry } from './start-registry.ts'
 import { PROFILE_CONFIGS, type TimerProfile } from './timer-profiles.ts'
 
 /** Options of `startCluster`. All are optional. */
@@ -67,7 +67,7 @@ export interface StartClusterOptions {
    * (default), the cluster uses Kafka's default timeouts.
    */
   readonly profile?: TimerProfile
-  /** The Kafka release that the cluster emulates, `2.8` to `4.3`. Default: the newest. */
+  /** The Kafka release that the cluster emulates, `2.8` to `4.3`. Default: the newest release. */
   readonly kafkaVersion?: string
   /** Racks, assigned to the brokers round-robin, for example `['a', 'b', 'c']`. Default: none. */
   readonly racks?: readonly string[]
@@ -79,8 +79,8 @@ export interface StartClusterOptions {
   /** True to start a schema registry on a free port. Default: false. */
   readonly schemaRegistry?: boolean
   /**
-   * Secures the cluster: `ssl`, `sasl_plaintext` or `sasl_ssl`. `RunningCluster.client` then contains the client
-   * settings. Default: no authentication and no encryption.
+   * The security protocol for clients: `ssl`, `sasl_plaintext` or `sasl_ssl`. `RunningCluster.client` then contains the
+   * client settings. Default: no authentication and no encryption.
    */
   readonly security?: ClusterProtocol
   /**
@@ -125,7 +125,7 @@ export interface RunningCluster {
 /** Maps each value of the `security` option to Kafka's name for that security protocol. */
 const PROTOCOLS = { ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SASL_SSL' } as const
 
-/** Kafka's default replication factor for internal topics. A cluster with fewer brokers gets one replica per broker. */
+/** Kafka's default replication factor for internal topics. A cluster with fewer brokers uses one replica per broker. */
 const INTERNAL_REPLICATION_FACTOR = 3
 
 /** Returns the configs that override Kafka's defaults in a small local cluster. */
@@ -152,7 +152,10 @@ function localClusterConfigs(brokerCount: number): Readonly<Record<string, strin
  */
 const RACK_CONFIGS = { 'replica.selector.class': RACK_AWARE_SELECTOR }
 
-/** Creates the supervisor of a cluster. Does not start any node. @throws KafkaError INVALID_CONFIG, DataDirectoryError. */
+/**
+ * Creates the `LocalCluster` that supervises the nodes of a cluster. Does not start any node. @throws KafkaError
+ * INVALID_CONFIG, DataDirectoryError.
+ */
 export function openLocalCluster(options: {
   readonly brokers: number
   /** Default: the number stored in the directory, or 1 in a new directory. */
@@ -164,7 +167,7 @@ export function openLocalCluster(options: {
   readonly combined?: boolean | undefined
   readonly port: number
   readonly isPortStrict: boolean
-  readonly onPortsMoved?: ((move: PortMove) => void) | undefined
+  readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
   readonly dataDir: string
   readonly ephemeral: boolean
   readonly profile: TimerProfile
@@ -195,7 +198,7 @@ export function openLocalCluster(options: {
     host: '127.0.0.1',
     port: options.port,
     isPortStrict: options.isPortStrict,
-    onPortsMoved: options.onPortsMoved,
+    onPortsChanged: options.onPortsChanged,
     dataDirectory: options.dataDir,
     isEphemeral: options.ephemeral,
     logDirectoryCount: options.logDirs ?? 1,
@@ -227,7 +230,7 @@ export function planListeners(
 ): ListenerLayout | null {
   checkSecurity(options)
   const { security, listeners = [], configs = {} } = options
-  return listenerLayoutOf(
+  return resolveListenerLayout(
     security && PROTOCOLS[security],
     listeners.map(({ name, protocol, port = 0, advertisedHost = null }) => ({
       name,
@@ -240,8 +243,8 @@ export function planListeners(
 }
 
 /**
- * Returns the steps that remove a broker: check, drain and unregister. They send Kafka requests to
- * the remaining brokers.
+ * Returns the steps that remove a broker: check, drain and unregister. The steps send Kafka requests to the remaining
+ * brokers.
  */
 function createRemovalSteps(bootstrapServers: readonly string[], { options }: LocalCluster): RemovalSteps {
   const client = new KafkaClient({
@@ -291,7 +294,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
   try {
     await supervisor.start()
     if (options.schemaRegistry === true) {
-      registry = await startRegistry({ ...registrySettingsOf(supervisor), port: 0 })
+      registry = await startRegistry({ ...registrySettingsForCluster(supervisor), port: 0 })
     }
   } catch (error) {
     await supervisor.dispose()

@@ -50,10 +50,10 @@ describe('the options of startCluster', () => {
     ['3', 'not "3"'],
     [[], 'not a list'],
     [{ broker: 1 }, 'Unknown option "broker"'],
-  ])('rejects %j', (options, message) => {
+  ])('rejects %j', (options, expectedMessage) => {
     const [errorName, actualMessage] = validationError(options)
     expect(errorName).toBe('INVALID_REQUEST')
-    expect(actualMessage).toContain(message)
+    expect(actualMessage).toContain(expectedMessage)
   })
 
   it.each([
@@ -71,10 +71,10 @@ describe('the options of startCluster', () => {
     [{ 'retention.ms': '1' }, 'retention.ms'],
     [{ listeners: 'PLAINTEXT://:1' }, 'listeners'],
     [{ 'log.dirs': '/data' }, 'log.dirs'],
-  ])('rejects the configs %j with an error that names the invalid config', (configs, message) => {
+  ])('rejects the configs %j with an error that names the invalid config', (configs, expectedMessage) => {
     const [errorName, actualMessage] = validationError({ configs })
     expect(errorName).toBe('INVALID_CONFIG')
-    expect(actualMessage).toContain(message)
+    expect(actualMessage).toContain(expectedMessage)
   })
 
   it('converts number and boolean config values to strings', () => {

@@ -36,7 +36,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'listeners',
 ])
 
-/** How clients connect to a secured cluster. */
+/** The security protocols that clients can use to connect to a secured cluster. */
 export const CLUSTER_PROTOCOLS = ['ssl', 'sasl_plaintext', 'sasl_ssl'] as const
 
 /** One of `CLUSTER_PROTOCOLS`. */
@@ -114,7 +114,8 @@ export function checkSecurity({
 }: Readonly<Record<string, unknown>>): void {
   if (security !== undefined) checkChoice(security, 'security', CLUSTER_PROTOCOLS)
   if (!Array.isArray(listeners)) throw invalidOptionError('listeners must be a list')
-  if (listeners.length > 0 && security === undefined) throw invalidOptionError('listeners requires security')
+  if (listeners.length > 0 && security === undefined)
+    throw invalidOptionError('The listeners option requires the security option')
   const usedListenerNames = new Set<unknown>([String(security).toUpperCase()])
   for (const listener of listeners) {
     const { name, protocol, port = 0 } = isObject(listener) ? listener : {}
@@ -142,7 +143,7 @@ export function checkEphemeral(options: { readonly dataDir?: string; readonly ep
   const existingFiles = DataDirectory.existingFiles(options.dataDir)
   if (existingFiles.length === 0) return
   throw invalidOptionError(
-    `ephemeral would delete the existing cluster in ${path.resolve(options.dataDir)} (${existingFiles.join(', ')}): omit ephemeral to keep it, or choose an empty dataDir`,
+    `ephemeral would delete the existing cluster in ${path.resolve(options.dataDir)} (${existingFiles.join(', ')}): omit ephemeral to keep that cluster, or choose an empty dataDir`,
   )
 }
 
@@ -176,7 +177,7 @@ function checkNodeOptions(options: Readonly<Record<string, unknown>>): void {
   if (typeof combined !== 'boolean') throw invalidOptionError('combined must be true or false')
   if (combined && Number(controllers) > Number(brokers)) {
     throw invalidOptionError(
-      `With combined, controllers can be at most ${String(brokers)}, the number of brokers`,
+      `If combined is true, controllers can be at most ${String(brokers)}, the number of brokers`,
     )
   }
 }
@@ -195,11 +196,11 @@ export function checkConfigs(configs: unknown): void {
   }
   // Report unknown names before invalid values, because a wrong name is the most likely mistake.
   const unknownNames = Object.keys(configs).filter((name) => !brokerConfigs.has(name))
-  const values =
+  const configEntries =
     unknownNames.length > 0
       ? unknownNames.map((name) => [name, ''] as const)
       : Object.entries(stringifyConfigs(configs))
-  const problems = findStaticConfigProblems(new Map(values))
+  const problems = findStaticConfigProblems(new Map(configEntries))
   if (problems.length > 0) throw invalidConfigError(problems.join('; '))
 }
 

@@ -1,4 +1,4 @@
-/** Kills the schema registry while it registers schemas. */
+/** Tests that no acknowledged schema is lost if the schema registry is killed while it registers schemas. */
 import { once } from 'node:events'
 import { MessageChannel, type Worker } from 'node:worker_threads'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -24,7 +24,7 @@ async function startKillableRegistry(): Promise<{ readonly worker: Worker; reado
 }
 
 /** Returns the id of the new schema, or null if the registry does not respond. */
-async function register(url: string, name: string): Promise<number | null> {
+async function registerSchema(url: string, name: string): Promise<number | null> {
   try {
     const response = await fetch(`${url}/subjects/${name}/versions`, {
       method: 'POST',
@@ -37,25 +37,25 @@ async function register(url: string, name: string): Promise<number | null> {
   }
 }
 
-const ROUNDS = 3
+const ROUND_COUNT = 3
 const CLIENT_COUNT = 4
 /**
- * The registry is killed after this number of responses, while other requests are in flight. There is one number for
- * each round.
+ * For each round, the number of responses after which the registry is killed. Other requests are still in flight at
+ * that time.
  */
 const RESPONSES_BEFORE_KILL = [1, 7, 12] as const
 
 describe('a registry that is killed while it registers schemas', () => {
   it('keeps every acknowledged schema id and assigns no id twice', async () => {
     const acknowledgedIds = new Map<string, number>()
-    for (let round = 0; round < ROUNDS; round += 1) {
+    for (let round = 0; round < ROUND_COUNT; round += 1) {
       const { worker, url } = await startKillableRegistry()
       let responseCount = 0
       let isRunning = true
       const runClient = async (clientIndex: number) => {
         for (let index = 0; isRunning; index += 1) {
           const name = `r${round}_${clientIndex}_${index}`
-          const id = await register(url, name)
+          const id = await registerSchema(url, name)
           if (id === null) return
           acknowledgedIds.set(name, id)
           responseCount += 1
@@ -68,7 +68,7 @@ describe('a registry that is killed while it registers schemas', () => {
       expect(responseCount).toBeGreaterThanOrEqual(RESPONSES_BEFORE_KILL[round] ?? 0)
     }
     const registry = await startRegistry({ bootstrapServers: cluster.bootstrap.split(','), port: 0 })
-    acknowledgedIds.set('last', (await register(registry.url, 'last')) ?? 0)
+    acknowledgedIds.set('last', (await registerSchema(registry.url, 'last')) ?? 0)
     const schemas = (await (await fetch(`${registry.url}/schemas`)).json()) as readonly {
       readonly subject: string
       readonly id: number

@@ -1,10 +1,10 @@
 /** Starts a cluster's schema registry in a separate worker thread. */
 import { once } from 'node:events'
 import type { LocalCluster } from './cluster/local-cluster.ts'
-import { clientListenersOf, usesSasl, usesTls } from './cluster/node-security.ts'
+import { additionalClientListeners, usesSasl, usesTls } from './cluster/node-security.ts'
 import { startWorker } from './cluster/start-worker.ts'
 import { basicAuthorization, type HttpEndpoint } from './http/http-client.ts'
-import { internalAccessTo } from './internal-access.ts'
+import { internalAccessOf } from './internal-access.ts'
 import type { RegistryWorkerData } from './node/registry-worker.ts'
 
 /** A running schema registry. */
@@ -17,19 +17,19 @@ export interface RunningRegistry {
 }
 
 /** Returns the settings for the registry of a running cluster. The registry of a secured cluster is also secured. */
-export function registrySettingsOf(cluster: LocalCluster): Omit<RegistryWorkerData, 'port'> {
+export function registrySettingsForCluster(cluster: LocalCluster): Omit<RegistryWorkerData, 'port'> {
   const { security, client, configs } = cluster.options
-  if (security === null || client === null) return internalAccessTo(cluster)
+  if (security === null || client === null) return internalAccessOf(cluster)
   const listeners = [
     { protocol: security.protocol, servers: cluster.bootstrapServers },
-    ...clientListenersOf(security).map(({ name, protocol }) => ({
+    ...additionalClientListeners(security).map(({ name, protocol }) => ({
       protocol,
       servers: cluster.listenerServers[name] ?? '',
     })),
   ]
   const saslListener = listeners.find(({ protocol }) => usesSasl(protocol)) ?? null
   return {
-    ...internalAccessTo(cluster),
+    ...internalAccessOf(cluster),
     security: { hasTls: usesTls(security.protocol), admin: client, saslListener, configs },
   }
 }
@@ -40,19 +40,19 @@ export function registrySettingsOf(cluster: LocalCluster): Omit<RegistryWorkerDa
  * in use.
  */
 export async function startRegistry(
-  data: Omit<RegistryWorkerData, 'credentials'> & Partial<RegistryWorkerData>,
+  workerData: Omit<RegistryWorkerData, 'credentials'> & Partial<RegistryWorkerData>,
 ): Promise<RunningRegistry> {
   const worker = await startWorker('schema-registry', {
     name: 'schema-registry',
-    data: { credentials: null, ...data } satisfies RegistryWorkerData,
+    data: { credentials: null, ...workerData } satisfies RegistryWorkerData,
   })
   const [port] = await once(worker.port, 'message')
   worker.port.unref()
-  const endpoint = endpointOf(port, data.security)
+  const endpoint = createRegistryEndpoint(port, workerData.security)
   return { url: endpoint.url, endpoint, stop: () => worker.stop() }
 }
 
-function endpointOf(port: number, security: RegistryWorkerData['security']): HttpEndpoint {
+function createRegistryEndpoint(port: number, security: RegistryWorkerData['security']): HttpEndpoint {
   const url = `${security?.hasTls ? 'https' : 'http'}://127.0.0.1:${port}`
   if (security === undefined) return { url, authorization: null }
   const { username, password, authority } = security.admin

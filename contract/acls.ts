@@ -32,7 +32,7 @@ export const AclOperation = z.enum([
 export type AclOperation = z.infer<typeof AclOperation>
 
 /** The name of the only resource of type CLUSTER. */
-export const CLUSTER_RESOURCE = 'kafka-cluster'
+export const CLUSTER_RESOURCE_NAME = 'kafka-cluster'
 
 /** The wildcard for the resource name or host of an ACL. */
 export const ACL_WILDCARD = '*'
@@ -44,7 +44,7 @@ const Principal = z
   .regex(/^[^:]+:./, 'A principal has a type and a name, for example User:billing.')
 const Host = z.string().min(1).max(255)
 
-/** An ACL, which allows or denies a principal one operation on a resource. */
+/** An ACL. It allows or denies one operation on a resource for one principal. */
 export const Acl = z.object({
   principal: Principal,
   /** The IP address of the client, or `*` for all hosts. */
@@ -115,16 +115,16 @@ export const AccessCheckResult = z.object({
 export type AccessCheckResult = z.infer<typeof AccessCheckResult>
 
 /**
- * The authorization decision for one operation. There is no `Grant` for an operation that is denied only because no ACL
- * allows it.
+ * The authorization decision for one operation. There is no `OperationDecision` for an operation that is denied only
+ * because no ACL allows it.
  */
-export const Grant = z.object({
+export const OperationDecision = z.object({
   operation: AclOperation,
   isAllowed: z.boolean(),
   /** The ACL that allows or denies the operation. Null if the resource has no ACLs and is open to all principals. */
   acl: Acl.nullable(),
 })
-export type Grant = z.infer<typeof Grant>
+export type OperationDecision = z.infer<typeof OperationDecision>
 
 /** Maximum number of cells (principals × resources) in one request for a permission matrix. */
 export const MAX_MATRIX_CELLS = 2_400
@@ -145,13 +145,13 @@ export const MatrixRequest = z
 export type MatrixRequest = z.infer<typeof MatrixRequest>
 
 /**
- * The permissions of one principal. The row has one cell for each requested resource. For a super user, the cells
- * contain no grants.
+ * The permissions of one principal. The row has one cell for each requested resource. For a super user, the cells are
+ * empty.
  */
 export const MatrixRow = z.object({
   principal: z.string(),
   isSuperUser: z.boolean(),
-  cells: z.array(z.array(Grant)),
+  cells: z.array(z.array(OperationDecision)),
 })
 export type MatrixRow = z.infer<typeof MatrixRow>
 
@@ -238,7 +238,7 @@ export function aclKey(acl: Acl): string {
 }
 
 /** The option of kafka-acls.sh for each type of resource. */
-export const RESOURCE_FLAGS: Readonly<Record<Acl['resourceType'], string>> = {
+export const RESOURCE_CLI_OPTIONS: Readonly<Record<Acl['resourceType'], string>> = {
   TOPIC: '--topic',
   GROUP: '--group',
   CLUSTER: '--cluster',
@@ -260,7 +260,7 @@ export function aclCommand(action: '--add' | '--remove', acl: Acl): readonly str
     ...(host === ACL_WILDCARD ? [] : [`${prefix}-host`, host]),
     '--operation',
     toKafkaCliName(operation),
-    RESOURCE_FLAGS[resourceType],
+    RESOURCE_CLI_OPTIONS[resourceType],
     ...(resourceType === 'CLUSTER' ? [] : [resourceName]),
     ...(pattern === 'PREFIXED' ? ['--resource-pattern-type', 'prefixed'] : []),
   ]

@@ -94,19 +94,19 @@ export const brokers = {
     errors: ['not-found'],
   }),
   events: stream({
-    doc: 'Cluster events, such as leader changes: first the stored events, oldest first, then each new event.',
+    doc: 'Cluster events, such as leader changes. Sends the stored events from oldest to newest, and then each new event.',
     input: z.object({ connectionId: ConnectionId }),
     item: ClusterEvent,
     errors: ['not-found'],
   }),
   quorum: query({
-    doc: 'Returns the feature levels and the state of the metadata quorum: its leader, voters and observers, and their lag.',
+    doc: 'Returns the feature levels and the state of the metadata quorum: its leader, voters and observers, and the lag of each.',
     input: z.object({ connectionId: ConnectionId }),
     output: Quorum,
     errors: ['not-connected', 'timeout', 'broker-error', 'unsupported'],
   }),
   electPreferred: mutation({
-    doc: 'Elects the preferred leader of each partition, if this replica is in sync.',
+    doc: 'Elects the preferred leader of each partition whose preferred replica is in sync.',
     input: z.object({ connectionId: ConnectionId, confirmation: Confirmation }),
     output: ElectionResult,
     errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],

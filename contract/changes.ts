@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { Acl } from './acls.ts'
 import { mutation, query, stream } from './define.ts'
-import { entityText, QuotaEntity, QuotaName } from './quotas.ts'
+import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
 import { ScramMechanism, UserName } from './users.ts'
 import { Confirmation, ConnectionId } from './values.ts'
@@ -155,8 +155,8 @@ export const changes = {
           z.object({
             change: ClusterChange,
             /**
-             * The old value that the user saw. If the cluster has a different value, the change fails.
-             * Undefined skips this check.
+             * The `before` value that the user saw in the preview. If the cluster has a different value, the change
+             * fails. Undefined skips this check.
              */
             expectedBefore: z.string().nullable().optional(),
           }),
@@ -171,16 +171,16 @@ export const changes = {
 } as const
 
 /** The name of the changed object; null if the change applies to the whole schema registry. */
-export function objectNameOf(change: ClusterChange): string | null {
+export function getChangedObjectName(change: ClusterChange): string | null {
   if ('acl' in change) return change.acl.principal
-  if ('entity' in change) return entityText(change.entity)
+  if ('entity' in change) return formatQuotaEntity(change.entity)
   if ('user' in change) return change.user
   return 'topic' in change ? change.topic : change.subject
 }
 
 /**
  * True if the change deletes an object permanently. To confirm such a change, the user must type the text that
- * `confirmationNameOf` returns.
+ * `getConfirmationText` returns.
  */
 export function isPermanentDeletion(change: ClusterChange): boolean {
   return (
@@ -191,17 +191,18 @@ export function isPermanentDeletion(change: ClusterChange): boolean {
 }
 
 /**
- * Returns the text that the user types to confirm changes. For several permanent deletions, it is their count, for
- * example `3 topics`. For one, it is the name of the deleted object. Otherwise, it is the name of the changed object,
- * or the connection name if the changes affect several objects or the whole registry.
+ * Returns the text that the user types to confirm changes. For several permanent deletions, the text is their count,
+ * for example `3 topics`. For one permanent deletion, it is the name of the deleted object. Without a permanent
+ * deletion, it is the name of the changed object, or the connection name if the changes affect several objects or the
+ * whole registry.
  */
-export function confirmationNameOf(changes: readonly ClusterChange[], connectionName: string): string {
+export function getConfirmationText(changes: readonly ClusterChange[], connectionName: string): string {
   const deletions = changes.filter(isPermanentDeletion)
   if (deletions.length > 1) {
     const isOnlyTopics = deletions.every(({ type }) => type === 'deleteTopic')
     return `${deletions.length} ${isOnlyTopics ? 'topics' : 'deletions'}`
   }
-  const names = new Set((deletions.length === 1 ? deletions : changes).map(objectNameOf))
+  const names = new Set((deletions.length === 1 ? deletions : changes).map(getChangedObjectName))
   const [name] = names
   return names.size === 1 && typeof name === 'string' ? name : connectionName
 }

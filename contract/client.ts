@@ -51,10 +51,10 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
   }
   const clientState: ClientState = { transport, calls, registerCall, isClosed: () => isClosed }
   const client: Record<string, Record<string, unknown>> = {}
-  for (const [area, entries] of Object.entries(contract)) {
+  for (const [area, definitions] of Object.entries(contract)) {
     const methods: Record<string, unknown> = {}
-    for (const [method, entry] of Object.entries(entries)) {
-      methods[method] = createMethod(clientState, { area, method, entry })
+    for (const [method, definition] of Object.entries(definitions)) {
+      methods[method] = createMethod(clientState, { area, method, definition })
     }
     client[area] = methods
   }
@@ -76,11 +76,11 @@ interface ClientState {
 interface MethodDescriptor {
   readonly area: string
   readonly method: string
-  readonly entry: MethodDefinition
+  readonly definition: MethodDefinition
 }
 
 function createMethod(clientState: ClientState, descriptor: MethodDescriptor): unknown {
-  return descriptor.entry.kind === 'stream'
+  return descriptor.definition.kind === 'stream'
     ? (input: unknown, options: { signal?: AbortSignal } = {}) =>
         openStream(clientState, descriptor, { input, ...options })
     : (input: unknown, options: { signal?: AbortSignal } = {}) =>
@@ -131,7 +131,7 @@ async function* openStream(
   if (clientState.isClosed()) throw disconnectedError()
   if (args.signal?.aborted) throw cancelledError()
   const credit =
-    (descriptor.entry.kind === 'stream' ? descriptor.entry.maxUnread : undefined) ?? STREAM_CREDIT
+    (descriptor.definition.kind === 'stream' ? descriptor.definition.maxUnread : undefined) ?? STREAM_CREDIT
   const unreadItems: unknown[] = []
   let failure: AppError | null = null
   let isDone = false

@@ -1,13 +1,13 @@
 /**
- * Defines the replica map and cluster events. The map shows the replicas on each broker. An event reports a change of a
- * leader, a replica set or a broker.
+ * Defines the replica map and cluster events. The map shows the replicas on each broker. An event reports that a
+ * leader, a replica set or the state of a broker has changed.
  */
 import { z } from 'zod'
 import { BrokerId, PartitionIndex, TimestampMs } from './values.ts'
 
 /**
- * Maximum number of events that are kept per cluster. With these events, a page can show what happened before it was
- * opened.
+ * Maximum number of events that are kept per cluster. A page uses these events to show what happened before the user
+ * opened the page.
  */
 export const MAX_RETAINED_EVENTS = 2_000
 
@@ -92,7 +92,7 @@ export const ClusterEvent = z.object({
       from: BrokerId,
       to: BrokerId,
       leaderEpoch: z.number().int(),
-      /** Time without a leader, in ms; null when the partition had a leader in every metadata poll. */
+      /** How long the partition had no leader, in ms; null when the partition had a leader in every metadata poll. */
       afterMs: z.number().nullable(),
     }),
     z.object({

@@ -5,7 +5,7 @@
 
 const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/
 
-/** Maximum number of digits that a JavaScript number stores without rounding. */
+/** Maximum number of digits that a JavaScript number always stores without rounding. */
 const SAFE_DIGITS = 15
 
 /** Numbers with a larger exponent are compared as JavaScript numbers, with rounding. */

@@ -211,10 +211,10 @@ export type ConnectionProfile = z.infer<typeof ConnectionProfile>
 
 /**
  * Returns the folder that contains `client.properties` and `kcat.conf`, for use in the CLI commands that the UI shows.
- * Returns undefined if the connection uses neither TLS nor SASL. For a remote cluster, returns `.`, because the user
- * must create these files in the working directory.
+ * Returns undefined if the connection uses neither TLS nor SASL. For a remote cluster with TLS or SASL, returns `.`,
+ * because the user must create these files in the working directory.
  */
-export function securityFolderOf(profile: ConnectionProfile | null | undefined): string | undefined {
+export function getClientConfigFolder(profile: ConnectionProfile | null | undefined): string | undefined {
   return profile && profile.security.protocol !== 'PLAINTEXT' ? '.' : profile?.securityFolder
 }
 
@@ -239,7 +239,7 @@ export const ConnectionState = z.object({
   state: z.enum(['idle', 'connecting', 'connected', 'failed']),
   /** Set when connected. */
   clusterId: z.string().nullable(),
-  /** Number of brokers in the cluster, and number of running brokers. */
+  /** Number of brokers in the cluster. `upBrokerCount` is the number of running brokers. */
   brokerCount: z.number().int(),
   upBrokerCount: z.number().int(),
   /** Kafka version derived from the feature levels, for example `4.3`; null when unknown. */
@@ -272,13 +272,13 @@ export const TestStep = z.object({
   /** `warning` means that the connection works, but some features are unavailable. */
   outcome: z.enum(['ok', 'warning', 'failed']),
   durationMs: z.number(),
-  /** The result, or the error and a suggestion. */
+  /** Describes the result of the step. After a failure, contains the error and a suggested fix. */
   detail: z.string(),
   /** An alternative address that reaches the same broker. Set only if the advertised address is unreachable. */
   suggestedAddress: z.string().nullable().default(null),
   /**
-   * The tested broker and the number of partitions that it leads. The counts include only partitions that the user may
-   * describe. Set only for the `advertised` step.
+   * The tested broker, the number of partitions that it leads, and the total number of partitions. The counts include
+   * only partitions that the user is authorized to describe. Set only for the `advertised` step.
    */
   broker: z
     .object({ id: z.number().int(), leaderCount: z.number().int(), partitionCount: z.number().int() })
@@ -341,7 +341,7 @@ export const connections = {
     errors: ['not-found', 'invalid-input'],
   }),
   export: mutation({
-    doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. If `folder` is an empty string, uses the download folder.',
+    doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. If `folder` is an empty string, the file is written to the download folder.',
     input: z.object({ folder: z.string().max(4_096), passphrase: z.string().max(1_000) }),
     output: z.object({ filePath: z.string() }),
     errors: ['invalid-input'],

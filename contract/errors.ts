@@ -1,6 +1,6 @@
 /**
  * Errors that services send to the UI. Any error that is not an `AppError` is sent with the code `internal` and a
- * correlation id. Its stack trace is logged but not sent.
+ * correlation id. The stack trace of such an error is logged but not sent.
  */
 import { z } from 'zod'
 
@@ -21,7 +21,7 @@ export const AppErrorCode = z.enum([
   /** The connection's write protection requires a confirmation, and the confirmation is missing or wrong. */
   'confirmation-required',
   /**
-   * The local cluster cannot perform the action in its current state (already running, port in use, directory
+   * The local cluster cannot perform the action in its current state (already running, port in use, data directory
    * locked).
    */
   'cluster-error',

@@ -1,5 +1,5 @@
 /**
- * Matches the characters whose escaping is optional in JSON, but which some serializers escape. Python escapes all
+ * Matches the characters that some serializers escape although JSON does not require it. Python escapes all
  * characters outside ASCII, PHP also escapes `/`, and Go, Gson and .NET escape characters that have a meaning in HTML.
  */
 const OPTIONAL_ESCAPE = /[&'+/<=>\u{80}-\u{10ffff}]/u
@@ -9,13 +9,13 @@ const OPTIONAL_ESCAPE = /[&'+/<=>\u{80}-\u{10ffff}]/u
  * `\u00fc`. Returns null if the text contains no character whose escaping is optional. Compile the pattern
  * with the `u` flag, and add the `i` flag to ignore case.
  */
-export function escapedTextPattern(text: string, isCaseSensitive: boolean): string | null {
+export function buildEscapedTextPattern(text: string, isCaseSensitive: boolean): string | null {
   if (!OPTIONAL_ESCAPE.test(text)) return null
   return Array.from(text, (character) => {
     const literal = character.replace(/[$()*+./?[\\\]^{|}]/, String.raw`\$&`)
     if (!OPTIONAL_ESCAPE.test(character)) return literal
     const caseVariants = isCaseSensitive ? [character] : [character.toLowerCase(), character.toUpperCase()]
-    const escapes = [...new Set(caseVariants)].map(unicodeEscapePattern)
+    const escapes = [...new Set(caseVariants)].map(buildUnicodeEscapePattern)
     if (character === '/') escapes.push(String.raw`\\\/`)
     return `(?:${[literal, ...escapes].join('|')})`
   }).join('')
@@ -25,7 +25,7 @@ export function escapedTextPattern(text: string, isCaseSensitive: boolean): stri
  * Returns a pattern for the JSON escape of a character. JSON escapes each UTF-16 code unit separately, and the
  * hexadecimal digits can be upper or lower case.
  */
-function unicodeEscapePattern(character: string): string {
+function buildUnicodeEscapePattern(character: string): string {
   return character
     .split('')
     .map((unit) => {

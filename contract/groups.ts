@@ -79,7 +79,7 @@ export const GroupPartition = z.object({
   endOffset: Offset.nullable(),
   /**
    * End offset minus committed offset. For a share group, this is the number of unacknowledged records that the broker
-   * reports. That number is null before Kafka 4.2, because older brokers do not report it.
+   * reports. The lag of a share group is null before Kafka 4.2, because older brokers do not report it.
    */
   lagRecords: z.number().int().nullable(),
   metadata: z.string(),
@@ -141,7 +141,7 @@ export const groups = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   delete: mutation({
-    doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects this while the group has members.',
+    doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects the deletion while the group has members.',
     input: z.object({ ...GroupIdentityFields, confirmation: Confirmation }),
     output: z.object({}),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],

@@ -33,7 +33,8 @@ export const GroupHistoryPoint = z.object({
 export type GroupHistoryPoint = z.infer<typeof GroupHistoryPoint>
 
 /**
- * A period in which the membership of a group did not change. A gap between two spans is a period without samples.
+ * A period in which the membership of a group did not change. A gap between two such periods means that there are no
+ * samples for that time.
  */
 export const MemberSpan = z.object({
   fromMs: TimestampMs,
@@ -47,7 +48,7 @@ export type MemberSpan = z.infer<typeof MemberSpan>
 export const LagAge = z.object({
   seconds: z.number(),
   /** True if the record is older than the oldest sample. `seconds` is then a lower bound. */
-  isMinimum: z.boolean(),
+  isLowerBound: z.boolean(),
 })
 export type LagAge = z.infer<typeof LagAge>
 
@@ -58,11 +59,11 @@ export const GroupStats = z.object({
   topics: z.array(z.string()),
   lagRecords: z.number().nullable(),
   /** Age of the oldest unconsumed record in the partition with the largest lag; null when unknown. */
-  behind: LagAge.nullable(),
+  lagAge: LagAge.nullable(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
   /** Time until the lag is zero at the current rates; null when the lag is not decreasing. */
-  zeroInSeconds: z.number().nullable(),
+  secondsUntilCaughtUp: z.number().nullable(),
   sampledAtMs: TimestampMs,
 })
 export type GroupStats = z.infer<typeof GroupStats>
@@ -70,7 +71,7 @@ export type GroupStats = z.infer<typeof GroupStats>
 /** The `history` service. */
 export const history = {
   storageProblem: query({
-    doc: 'The reason why the last sample was not stored, for example a full disk. Null if it was stored.',
+    doc: 'The reason why the last sample was not stored, for example a full disk. Null if the sample was stored.',
     input: z.object({}),
     output: z.string().nullable(),
     errors: [],
@@ -91,7 +92,7 @@ export const history = {
     output: z.object({
       points: z.array(GroupHistoryPoint),
       /** The age of the oldest unconsumed record in each partition. Partitions with an unknown lag are omitted. */
-      behind: z.array(LagAge.extend({ topic: z.string(), partition: PartitionIndex })),
+      lagAges: z.array(LagAge.extend({ topic: z.string(), partition: PartitionIndex })),
       /** Null until the group has a sample. */
       stats: GroupStats.nullable(),
     }),

@@ -11,7 +11,7 @@ export const JobProgress = z.object({
   done: z.number(),
   /** Null when the total is unknown. */
   total: z.number().nullable(),
-  /** The unit of `done` and `total`, in the plural: `records`, `bytes`. */
+  /** The unit of `done` and `total`, in the plural, for example `records` or `bytes`. */
   unit: z.string(),
   /** A detail for the user, such as the number of matches. */
   text: z.string().nullable(),
@@ -45,7 +45,7 @@ export const jobs = {
     errors: [],
   }),
   cancel: mutation({
-    doc: 'Stops a running job. Its partial results are kept. Has no effect on a finished job.',
+    doc: 'Stops a running job and keeps its partial results. Has no effect on a finished job.',
     input: z.object({ id: z.string() }),
     output: z.object({}),
     errors: ['not-found'],

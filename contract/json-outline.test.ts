@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { findJsonValue, jsonChildren, jsonPathAt, jsonRoot, jsonScalarText } from './json-outline.ts'
+import {
+  findJsonPathAtPosition,
+  findJsonRoot,
+  findJsonValue,
+  listJsonChildren,
+  readJsonScalar,
+} from './json-outline.ts'
 
 const summarizeChildren = (text: string, limit = 100) => {
-  const { children, count } = jsonChildren(text, jsonRoot(text), limit)
+  const { children, count } = listJsonChildren(text, findJsonRoot(text), limit)
   return { count, rows: children.map(({ name, type, start, end }) => [name, type, text.slice(start, end)]) }
 }
 
-describe('jsonChildren', () => {
+describe('listJsonChildren', () => {
   it('returns the children of one level with their source text', () => {
     const text =
       ' { "a\\"b" : [1, {"x": "]"}] , "id":12345678901234567890,"n": null, "n": true, "s":"\\\\" } '
@@ -22,7 +28,7 @@ describe('jsonChildren', () => {
     })
   })
 
-  it('names array items by their index, and counts the items beyond the limit', () => {
+  it('names array items by their index, and includes the items beyond the limit in `count`', () => {
     expect(summarizeChildren('[ "a", -1.50 ,{}, [ ] ]', 2)).toEqual({
       count: 4,
       rows: [
@@ -44,7 +50,7 @@ describe('jsonChildren', () => {
   )
 
   it('accepts a document that is a single number', () => {
-    expect(jsonRoot(' -0.10 ')).toEqual({ type: 'number', start: 1, end: 6 })
+    expect(findJsonRoot(' -0.10 ')).toEqual({ type: 'number', start: 1, end: 6 })
   })
 })
 
@@ -52,7 +58,7 @@ describe('findJsonValue', () => {
   const text = '{"items":[{"sku":"a\\n"},{"sku":12345678901234567890}],"x":1,"x":2}'
   const valueAtPath = (...path: string[]) => {
     const span = findJsonValue(text, path)
-    return span === null ? null : jsonScalarText(text, span)
+    return span === null ? null : readJsonScalar(text, span)
   }
 
   it('returns the value at a path without rounding large numbers', () => {
@@ -70,7 +76,7 @@ describe('findJsonValue', () => {
   })
 })
 
-describe('jsonPathAt', () => {
+describe('findJsonPathAtPosition', () => {
   const text = '{"a":1,"customer":{"id":"c-1","tags":["x","y"]},"b":2}'
   it.each([
     ['1,', ['a'], '1'],
@@ -78,13 +84,13 @@ describe('jsonPathAt', () => {
     ['c-1', ['customer', 'id'], '"c-1"'],
     ['y', ['customer', 'tags', '1'], '"y"'],
   ])('returns the path and the value at the position of %s', (searchText, path, source) => {
-    const match = jsonPathAt(text, text.indexOf(searchText))
+    const match = findJsonPathAtPosition(text, text.indexOf(searchText))
     expect(match?.path).toEqual(path)
     expect(match === null ? '' : text.slice(match.span.start, match.span.end)).toBe(source)
   })
 
   it('returns null if the position is not inside a child of the root value', () => {
-    expect(jsonPathAt(text, 0)).toBeNull()
-    expect(jsonPathAt('plain text', 3)).toBeNull()
+    expect(findJsonPathAtPosition(text, 0)).toBeNull()
+    expect(findJsonPathAtPosition('plain text', 3)).toBeNull()
   })
 })

@@ -20,9 +20,9 @@ export interface JsonChild extends JsonSpan {
   readonly name: string
 }
 
-/** The listed children of an object or array, and the total number of its children. */
+/** The first children of an object or array, and the total number of its children. */
 export interface JsonChildren {
-  /** The first `limit` children. */
+  /** The first children, up to the limit that the caller requested. */
   readonly children: readonly JsonChild[]
   /** Total number of children. */
   readonly count: number
@@ -39,13 +39,13 @@ const CLOSE_ARRAY = 0x5d
 const SPACE = 0x20
 
 /** Returns the span of the top-level value. */
-export function jsonRoot(text: string): JsonSpan {
+export function findJsonRoot(text: string): JsonSpan {
   const start = skipWhitespace(text, 0)
-  return { type: typeAt(text, start), start, end: endOfValue(text, start) }
+  return { type: detectType(text, start), start, end: findValueEnd(text, start) }
 }
 
 /** Returns the first `limit` children of an object or array, and the total number of its children. */
-export function jsonChildren(text: string, parent: JsonSpan, limit: number): JsonChildren {
+export function listJsonChildren(text: string, parent: JsonSpan, limit: number): JsonChildren {
   const children: JsonChild[] = []
   const isObject = parent.type === 'object'
   let count = 0
@@ -57,21 +57,21 @@ export function jsonChildren(text: string, parent: JsonSpan, limit: number): Jso
     const keyStart = position
     if (isObject) {
       if (text.charCodeAt(position) !== QUOTE) break
-      position = endOfString(text, position)
+      position = findStringEnd(text, position)
       const keyEnd = position
       position = skipWhitespace(text, skipWhitespace(text, position) + 1) // skip the colon
-      const end = endOfValue(text, position)
+      const end = findValueEnd(text, position)
       if (end === position) break
       if (count < limit) {
         const name = readString(text.slice(keyStart, keyEnd))
-        children.push({ name, type: typeAt(text, position), start: position, end })
+        children.push({ name, type: detectType(text, position), start: position, end })
       }
       position = end
     } else {
-      const end = endOfValue(text, position)
+      const end = findValueEnd(text, position)
       if (end === position) break
       if (count < limit)
-        children.push({ name: String(count), type: typeAt(text, position), start: position, end })
+        children.push({ name: String(count), type: detectType(text, position), start: position, end })
       position = end
     }
     count += 1
@@ -81,7 +81,7 @@ export function jsonChildren(text: string, parent: JsonSpan, limit: number): Jso
   return { children, count }
 }
 
-function typeAt(text: string, position: number): JsonType {
+function detectType(text: string, position: number): JsonType {
   switch (text.charCodeAt(position)) {
     case OPEN_OBJECT:
       return 'object'
@@ -105,10 +105,10 @@ function skipWhitespace(text: string, from: number): number {
   return position
 }
 
-function endOfValue(text: string, start: number): number {
+function findValueEnd(text: string, start: number): number {
   const firstCharCode = text.charCodeAt(start)
-  if (firstCharCode === QUOTE) return endOfString(text, start)
-  if (firstCharCode === OPEN_OBJECT || firstCharCode === OPEN_ARRAY) return endOfContainer(text, start)
+  if (firstCharCode === QUOTE) return findStringEnd(text, start)
+  if (firstCharCode === OPEN_OBJECT || firstCharCode === OPEN_ARRAY) return findContainerEnd(text, start)
   let position = start
   while (position < text.length && !isScalarDelimiter(text.charCodeAt(position))) position += 1
   return position
@@ -118,11 +118,11 @@ function isScalarDelimiter(code: number): boolean {
   return code <= SPACE || code === COMMA || code === CLOSE_OBJECT || code === CLOSE_ARRAY || code === COLON
 }
 
-function endOfContainer(text: string, start: number): number {
+function findContainerEnd(text: string, start: number): number {
   let depth = 0
   for (let position = start; position < text.length; position += 1) {
     const code = text.charCodeAt(position)
-    if (code === QUOTE) position = endOfString(text, position) - 1
+    if (code === QUOTE) position = findStringEnd(text, position) - 1
     else if (code === OPEN_OBJECT || code === OPEN_ARRAY) depth += 1
     else if (code === CLOSE_OBJECT || code === CLOSE_ARRAY) {
       depth -= 1
@@ -133,7 +133,7 @@ function endOfContainer(text: string, start: number): number {
 }
 
 /** Returns the position after the closing quote of the string that begins at `start`. */
-function endOfString(text: string, start: number): number {
+function findStringEnd(text: string, start: number): number {
   for (
     let position = text.indexOf('"', start + 1);
     position >= 0;
@@ -151,10 +151,10 @@ function endOfString(text: string, start: number): number {
  * not exist. If a key is repeated, its last value is used, as in JSON.parse.
  */
 export function findJsonValue(text: string, path: readonly string[]): JsonSpan | null {
-  let span = jsonRoot(text)
+  let span = findJsonRoot(text)
   for (const name of path) {
     if (span.type !== 'object' && span.type !== 'array') return null
-    const { children } = jsonChildren(text, span, Number.POSITIVE_INFINITY)
+    const { children } = listJsonChildren(text, span, Number.POSITIVE_INFINITY)
     const child = children.findLast((candidate) => candidate.name === name)
     if (child === undefined) return null
     span = child
@@ -166,15 +166,15 @@ export function findJsonValue(text: string, path: readonly string[]): JsonSpan |
  * Returns the path and the span of the innermost value at a character position. Returns null if the position is not
  * inside a child of the root value.
  */
-export function jsonPathAt(
+export function findJsonPathAtPosition(
   text: string,
   position: number,
 ): { readonly path: readonly string[]; readonly span: JsonSpan } | null {
   const path: string[] = []
-  let span = jsonRoot(text)
+  let span = findJsonRoot(text)
   for (;;) {
     if (span.type !== 'object' && span.type !== 'array') break
-    const { children } = jsonChildren(text, span, Number.POSITIVE_INFINITY)
+    const { children } = listJsonChildren(text, span, Number.POSITIVE_INFINITY)
     // Find the child at this position. A position inside a key selects the value of that key.
     const child = children.find(({ end }) => position < end)
     if (child === undefined || position <= span.start) break
@@ -185,7 +185,7 @@ export function jsonPathAt(
 }
 
 /** Returns the text of a scalar value: a string without quotes and escapes, any other value unchanged. */
-export function jsonScalarText(text: string, { type, start, end }: JsonSpan): string {
+export function readJsonScalar(text: string, { type, start, end }: JsonSpan): string {
   const source = text.slice(start, end)
   return type === 'string' ? readString(source) : source
 }

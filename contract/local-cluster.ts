@@ -50,7 +50,9 @@ export const LocalNode = z.object({
   partitionCount: z.number().int(),
   leaderCount: z.number().int(),
   connectionCount: z.number().int(),
-  /** Bytes received, bytes sent and records received in the last second. */
+  /**
+   * This field and the next two count the bytes received, the bytes sent and the records received in the last second.
+   */
   bytesInPerSec: z.number(),
   bytesOutPerSec: z.number(),
   recordsInPerSec: z.number(),
@@ -102,8 +104,8 @@ export const BrokerRemoval = z.object({
   nodeId: BrokerId,
   state: z.enum(['moving', 'stopping', 'done', 'cancelled', 'failed']),
   /**
-   * Number of replicas on the broker when the removal started. `movedCount` counts those whose replacement on another
-   * broker is in sync.
+   * Number of replicas on the broker when the removal started. `movedCount` counts the replicas whose replacement on
+   * another broker is in sync.
    */
   replicaCount: z.number().int(),
   movedCount: z.number().int(),
@@ -141,7 +143,10 @@ export const LocalClusterStatus = z.object({
   rollingRestart: RollingRestart.nullable(),
   /** The current or latest broker removal; null if there has been none. */
   removal: BrokerRemoval.nullable(),
-  /** Groups of nodes that cannot reach each other; empty if no network partition is being simulated. */
+  /**
+   * The sides of the simulated network partition. A node cannot reach the nodes on another side. Empty if no network
+   * partition is being simulated.
+   */
   isolatedNodeGroups: z.array(z.array(BrokerId)),
 })
 export type LocalClusterStatus = z.infer<typeof LocalClusterStatus>
@@ -229,7 +234,7 @@ export const localCluster = {
     errors: [],
   }),
   addBroker: mutation({
-    doc: 'Adds a broker with the lowest free id; resolves when it accepts requests.',
+    doc: 'Adds a broker with the lowest unused id; resolves when the broker accepts requests.',
     input: z.object({}),
     output: LocalClusterStatus,
     errors: ['cluster-error'],
@@ -265,7 +270,7 @@ export const localCluster = {
     errors: ['cluster-error', 'confirmation-required'],
   }),
   secure: mutation({
-    doc: 'Restarts the cluster with or without TLS, SASL and ACLs, and saves this setting. The data is kept.',
+    doc: 'Enables or disables security (TLS, SASL and ACLs), saves this setting and restarts the cluster. The data is kept.',
     input: z.object({ isSecured: z.boolean() }),
     output: LocalClusterStatus,
     errors: ['cluster-error'],
@@ -283,7 +288,7 @@ export const localCluster = {
     errors: ['cluster-error'],
   }),
   traffic: query({
-    doc: 'Splits a time range into short intervals and returns the number of records that the cluster received in each interval. The UI uses it to show how a failure affects throughput.',
+    doc: 'Splits a time range into short intervals and returns the number of records that the cluster received in each interval. The UI uses these counts to show how a failure affects throughput.',
     input: z.object({ fromMs: TimestampMs, toMs: TimestampMs }),
     output: Traffic,
     errors: [],

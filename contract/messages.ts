@@ -47,7 +47,7 @@ export type PayloadFormats = z.infer<typeof PayloadFormats>
 export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 
 /** Returns the key under which the `workspace` service stores the `PayloadFormats` of a topic. */
-export function formatsKey(connectionId: string, topic: string): string {
+export function getFormatsStorageKey(connectionId: string, topic: string): string {
   return `formats.${connectionId}.${topic}`
 }
 
@@ -63,7 +63,8 @@ export const PayloadSchema = z.object({
   /** Null if the schema could not be loaded. */
   type: SchemaType.nullable(),
   /**
-   * A subject and version that use this schema. If there are several subjects, the topic's own subject is preferred.
+   * A subject and version that use this schema. If several subjects use the schema, the subject that is named after the
+   * topic is preferred.
    */
   subject: z.string().nullable(),
   version: z.number().int().nullable(),
@@ -106,7 +107,7 @@ export const Payload = z.object({
    * original bytes.
    */
   schema: PayloadSchema.optional(),
-  /** The `.proto` files with which `text` was decoded. */
+  /** The `.proto` files that were used to decode the payload into `text`. */
   protoSchema: ProtoSchema.optional(),
   /** True if `text` and `base64` contain only the beginning of a large value. `readValue` returns the whole value. */
   isPartial: z.boolean().optional(),
@@ -196,7 +197,7 @@ export const RecordFilter = z.object({
 export type RecordFilter = z.infer<typeof RecordFilter>
 
 /** Returns a filter for records that contain a text in the key, the value or a header. */
-export function searchFilter(value: string, isCaseSensitive = false): RecordFilter {
+export function createSearchFilter(value: string, isCaseSensitive = false): RecordFilter {
   return { target: { type: 'any' }, operator: 'contains', value, isNegated: false, isCaseSensitive }
 }
 
@@ -255,9 +256,9 @@ export const ScanInput = z.object({
   /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
   /**
-   * Maximum number of records to read, whether they match or not. `order` determines whether the oldest or the newest
-   * records are read. The limit is divided among the partitions in proportion to their size. Null reads the whole
-   * range.
+   * Maximum number of records to read, including those that do not match the filters. `order` determines whether the
+   * oldest or the newest records are read. The limit is divided among the partitions in proportion to their size. Null
+   * reads the whole range.
    */
   readLimit: z.number().int().min(1).nullable(),
   filters: z.array(RecordFilter).max(32),
@@ -411,7 +412,7 @@ export const messages = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
   }),
   histogram: query({
-    doc: 'Estimates the number of records over time. Reads offsets only, no records.',
+    doc: 'Estimates the number of records over time. Reads only offsets, not records.',
     input: RangeInput.extend({ bucketCount: z.number().int().min(1).max(MAX_HISTOGRAM_BUCKETS) }),
     output: Histogram,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],

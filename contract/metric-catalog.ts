@@ -42,7 +42,7 @@ const VERIFICATION_METRICS = 'kafka.server:type=AddPartitionsToTxnManager,name=V
 const GARBAGE_COLLECTORS = 'java.lang:type=GarbageCollector,name=*'
 
 type MetricOrigin = Pick<MetricDefinition, 'source' | 'prometheus'>
-const metricFactory =
+const createMetricBuilder =
   (combine: MetricDefinition['combine']) =>
   (title: string, unit: MetricUnit, origin: MetricOrigin = {}): MetricDefinition => ({
     title,
@@ -50,9 +50,9 @@ const metricFactory =
     combine,
     ...origin,
   })
-const sum = metricFactory('sum')
-const max = metricFactory('max')
-const min = metricFactory('min')
+const sum = createMetricBuilder('sum')
+const max = createMetricBuilder('max')
+const min = createMetricBuilder('min')
 const gauge = (mbean: string, options: Partial<MBeanSource> = {}): MetricOrigin => ({
   source: { mbean, attribute: 'Value', ...options },
 })
@@ -227,7 +227,7 @@ export const METRICS = {
   verification_failures: sum('Failed verifications', '/s', counter(`${VERIFICATION_METRICS}FailureRate`)),
   heap_used: max('Heap used', 'bytes', gauge('java.lang:type=Memory', { attribute: 'HeapMemoryUsage.used' })),
   non_heap_used: max(
-    'Memory outside the heap',
+    'Non-heap memory',
     'bytes',
     gauge('java.lang:type=Memory', { attribute: 'NonHeapMemoryUsage.used' }),
   ),
@@ -250,15 +250,15 @@ export type MetricId = keyof typeof METRICS
 const METRICS_BY_ID: ReadonlyMap<string, MetricDefinition> = new Map(Object.entries(METRICS))
 
 /** Returns the metric id for an MBean attribute. The attribute does not have to be in `METRICS`. */
-export function attributeMetricId({ mbean, attribute }: MBeanSource): string {
+export function getAttributeMetricId({ mbean, attribute }: MBeanSource): string {
   return `${mbean}#${attribute}`
 }
 
 /**
- * Returns the definition of a built-in metric, or creates a definition for an id from `attributeMetricId`. Returns null
- * for an unknown id.
+ * Returns the definition of a built-in metric, or creates a definition for an id from `getAttributeMetricId`. Returns
+ * null for an unknown id.
  */
-export function metricDefinitionOf(id: string): MetricDefinition | null {
+export function resolveMetricDefinition(id: string): MetricDefinition | null {
   const [, mbean, attribute] = /^([^:]+:.+)#([^#]+)$/.exec(id) ?? []
   if (mbean === undefined || attribute === undefined) return METRICS_BY_ID.get(id) ?? null
   const [, name = mbean] = /[:,]name=([^,]+)/.exec(mbean) ?? /[:,]type=([^,]+)/.exec(mbean) ?? []

@@ -1,7 +1,7 @@
 /** Metric time series and alerts. Metrics come from the admin API and the nodes' Jolokia or Prometheus endpoints. */
 import { z } from 'zod'
 import { mutation, query } from './define.ts'
-import { metricDefinitionOf } from './metric-catalog.ts'
+import { resolveMetricDefinition } from './metric-catalog.ts'
 import { ConnectionId, TimestampMs } from './values.ts'
 
 /** Time between two samples. */
@@ -10,11 +10,11 @@ export const METRICS_INTERVAL_MS = 10_000
 /** Maximum number of MBean names that a search returns. */
 export const MAX_MBEAN_NAMES = 20_000
 
-/** The id of a metric in the catalog (`METRICS`) or of an MBean attribute (`attributeMetricId`). */
-export const MetricName = z
+/** The id of a metric in the catalog (`METRICS`) or of an MBean attribute (`getAttributeMetricId`). */
+export const MetricIdInput = z
   .string()
   .max(2_000)
-  .refine((id) => metricDefinitionOf(id) !== null, 'Unknown metric')
+  .refine((id) => resolveMetricDefinition(id) !== null, 'Unknown metric')
 
 /** An HTTP or HTTPS address. */
 export const WebAddress = z
@@ -28,7 +28,7 @@ const NodeName = z.string().min(1).max(200)
  * metric, an item is a topic, a group, an API or an error code.
  */
 export const MetricQuery = z.object({
-  metric: MetricName,
+  metric: MetricIdInput,
   /** How to group the result: one series per node, one series per item, or (`none`) a single combined series. */
   by: z.enum(['none', 'node', 'item']),
   nodes: z.array(NodeName).max(200).optional(),
@@ -86,11 +86,14 @@ export const MetricsStatus = z.object({
 })
 export type MetricsStatus = z.infer<typeof MetricsStatus>
 
-/** An alert rule. It fires if any series of its metric stays beyond the threshold for `forMs`. */
+/**
+ * An alert rule. It fires if any series of its metric stays above or below the threshold (see `comparison`) for `forMs`
+ * milliseconds.
+ */
 export const AlertRule = z.object({
   id: z.string().min(1).max(100),
   name: z.string().trim().min(1).max(200),
-  metric: MetricName,
+  metric: MetricIdInput,
   /** The topic, group or API that the rule applies to. An empty string selects all of them. */
   item: z.string().max(1_000),
   comparison: z.enum(['above', 'below']),
@@ -145,7 +148,7 @@ export const metrics = {
     errors: [],
   }),
   series: query({
-    doc: 'Returns the series for each query, downsampled to about 300 points at most. Each point is the mean of its samples for a rate, and the most critical sample for any other metric.',
+    doc: 'Returns the series for each query, downsampled to at most about 300 points. For a rate, each point is the mean of its samples. For any other metric, each point is the most critical sample.',
     input: TimeRangeRequest.extend({ queries: z.array(MetricQuery).max(10) }),
     output: z.object({ timesMs: z.array(TimestampMs), results: z.array(MetricSeries) }),
     errors: ['unsupported', 'invalid-input'],
@@ -161,7 +164,7 @@ export const metrics = {
   }),
   names: query({
     doc: 'The sorted names of the nodes or items (such as topics or groups) that have samples of a metric.',
-    input: ConnectionRequest.extend({ metric: MetricName, by: z.enum(['node', 'item']) }),
+    input: ConnectionRequest.extend({ metric: MetricIdInput, by: z.enum(['node', 'item']) }),
     output: z.array(z.string()),
     errors: ['unsupported'],
   }),
@@ -190,7 +193,7 @@ export const metrics = {
     errors: ['not-found', 'broker-error'],
   }),
   addEndpoint: mutation({
-    doc: 'Tests an endpoint and saves it. Replaces the endpoint of the same node. The credentials are stored encrypted.',
+    doc: 'Tests an endpoint and saves it. If the node already has an endpoint, the new endpoint replaces it. The credentials are stored encrypted.',
     input: ConnectionRequest.extend({
       endpoint: MetricsEndpoint,
       login: z.object({ user: z.string().max(1_000), password: z.string().max(1_000) }).nullable(),
@@ -211,7 +214,7 @@ export const metrics = {
     errors: ['invalid-input'],
   }),
   listAlerts: query({
-    doc: 'The rules with their states, and the latest 200 alerts.',
+    doc: 'The alert rules with their states, and the latest 200 alerts.',
     input: ConnectionRequest,
     output: AlertListing,
     errors: [],

@@ -7,11 +7,14 @@ import { Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex, Tim
 /** Maximum number of partitions in one plan. */
 export const MAX_RESET_PARTITIONS = 10_000
 
-/** Maximum number of topics that a plan request can add (`topics`) to those that the group already consumes. */
+/**
+ * Maximum length of `topics` in a plan request. That field lists topics to reset in addition to the topics that the
+ * group already consumes.
+ */
 export const MAX_ADDED_TOPICS = 100
 
-/** Maximum number of partitions in one `lanes` query. A lane shows the offsets of one partition over time. */
-export const MAX_LANES = 500
+/** Maximum number of partitions in one `timelines` query. That query returns the offsets of each partition over time. */
+export const MAX_TIMELINES = 500
 
 /** Maximum number of positions in one `firstRecords` query. */
 export const MAX_FIRST_RECORDS = 50
@@ -51,12 +54,12 @@ export type ResetStrategy = z.infer<typeof ResetStrategy>
 /** The planned offset of one partition. */
 export const PlannedOffset = z.object({
   ...TopicPartitionFields,
-  /** True if the offset of this partition changes. */
+  /** True if this partition is selected for the reset. */
   isSelected: z.boolean(),
   committedOffset: Int64.nullable(),
   startOffset: Offset.nullable(),
   endOffset: Offset.nullable(),
-  /** Null when the partition does not change. */
+  /** Null if the reset does not change the offset of this partition. */
   newOffset: Offset.nullable(),
   /** Number of records that the group reads again, because its offset moves back. */
   readAgainCount: z.number(),
@@ -79,8 +82,8 @@ export const PlannedOffset = z.object({
 export type PlannedOffset = z.infer<typeof PlannedOffset>
 
 /**
- * Counts the records that a group rereads or skips when its offset moves. Both counts are 0 if the group had no
- * committed offset.
+ * Counts the records that a group reads again or skips when its committed offset moves. Both counts are 0 if the group
+ * had no committed offset.
  */
 export function countRereadAndSkipped(
   offsetChange: { readonly from: number | null; readonly to: number },
@@ -104,7 +107,7 @@ export const OffsetSnapshot = z.object({
 })
 export type OffsetSnapshot = z.infer<typeof OffsetSnapshot>
 
-/** The offsets after a change, as read from the cluster. */
+/** The committed offsets of a group after a change, as read back from the cluster. */
 export const OffsetsResult = z.object({
   appliedAtMs: TimestampMs,
   partitions: z.array(
@@ -154,7 +157,7 @@ const OffsetChangeFields = {
     )
     .min(1)
     .max(MAX_RESET_PARTITIONS),
-  /** A name for the snapshot and the activity log, for example `Earliest`. */
+  /** Describes the reset in the snapshot and in the activity log, for example `Earliest`. */
   reason: Reason,
   confirmation: Confirmation,
 }
@@ -162,7 +165,7 @@ const OffsetChangeFields = {
 /** The `offsets` service. */
 export const offsets = {
   plan: query({
-    doc: 'Computes the new offsets of a group, by topic and partition, and the equivalent command. Does not change the group. The group does not have to exist.',
+    doc: 'Previews an offset reset: computes the new offset of each partition and the equivalent CLI command. Does not change the group. The group does not have to exist.',
     input: z.object(PlanInput),
     output: z.object({
       partitions: z.array(PlannedOffset),
@@ -175,12 +178,15 @@ export const offsets = {
     }),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
   }),
-  lanes: query({
+  timelines: query({
     doc: 'The offset of each partition at `bucketCount + 1` evenly spaced times. The leaders look up the offsets by timestamp; no records are read.',
     input: z.object({
       connectionId: ConnectionId,
-      partitions: z.array(z.object(TopicPartitionFields)).min(1).max(MAX_LANES),
-      /** The start of the time range. A null `fromMs` or `toMs` extends the range to that end of the log. */
+      partitions: z.array(z.object(TopicPartitionFields)).min(1).max(MAX_TIMELINES),
+      /**
+       * The start of the time range. If `fromMs` is null, the range begins at the start of the log. If `toMs` is null,
+       * the range ends at the end of the log.
+       */
       fromMs: TimestampMs.nullable(),
       toMs: TimestampMs.nullable(),
       bucketCount: z.number().int().min(1).max(200),
@@ -188,7 +194,7 @@ export const offsets = {
     output: z.object({
       fromMs: TimestampMs,
       toMs: TimestampMs,
-      lanes: z.array(
+      timelines: z.array(
         z.object({
           ...TopicPartitionFields,
           startOffset: Offset,
@@ -215,7 +221,7 @@ export const offsets = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   apply: mutation({
-    doc: 'Saves a snapshot of the current offsets, commits the new offsets and reads them back. Kafka rejects this while the group has members. Creates the group if it does not exist.',
+    doc: 'Saves a snapshot of the current offsets, commits the new offsets and reads them back. Kafka rejects the commit while the group has members. Creates the group if it does not exist.',
     input: z.object(OffsetChangeFields),
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],
@@ -227,7 +233,7 @@ export const offsets = {
     errors: ['not-connected', 'read-only', 'confirmation-required'],
   }),
   waiting: stream({
-    doc: 'The state of the latest `applyWhenEmpty` call for a group: still waiting, or its result. Sent again after each update.',
+    doc: 'Sends the state of the latest `applyWhenEmpty` call for a group, and its result when the call has finished. Sent again after each update.',
     input: z.object(GroupIdentityFields),
     item: z.object({
       state: z.enum(['none', 'waiting', 'applied', 'failed', 'stopped']),
@@ -274,7 +280,7 @@ export const offsets = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   deleteTopicOffsets: mutation({
-    doc: 'Deletes the committed offsets of a group for one topic. Kafka rejects this while the group is subscribed to the topic.',
+    doc: 'Deletes the committed offsets of a group for one topic. Kafka rejects the deletion while the group is subscribed to the topic.',
     input: z.object({ ...GroupIdentityFields, topic: z.string(), confirmation: Confirmation }),
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],

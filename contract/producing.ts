@@ -14,7 +14,7 @@ import {
   TimestampMs,
 } from './values.ts'
 
-/** The schema with which a JSON text is encoded. */
+/** The schema that is used to encode JSON text before it is produced. */
 export const EncodingSchema = z
   .object({
     /** The schema id in the schema registry. */
@@ -101,7 +101,7 @@ export const RunKeys = z.object({
 })
 export type RunKeys = z.infer<typeof RunKeys>
 
-/** The settings of a run, which produces records from a template at a constant rate. */
+/** The settings of a bulk produce run, which produces records from a template at a constant rate. */
 export const RunInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
@@ -134,7 +134,7 @@ export const RunSample = z.object({
 })
 export type RunSample = z.infer<typeof RunSample>
 
-/** The state of a run. */
+/** The state of a bulk produce run. */
 export const RunStatus = z.object({
   /** The id of the run. It is also the value of the `run` header in each record. */
   id: z.string(),
@@ -151,8 +151,8 @@ export const RunStatus = z.object({
   /** Number of acknowledged records in each partition. The array index is the partition. */
   partitionCounts: z.array(z.number().int()),
   /**
-   * Throughput and latency over time. When there are 600 samples, the interval between samples is doubled to stay
-   * within that limit.
+   * Throughput and latency over time. The list has at most 600 samples. When it is full, the interval between samples
+   * is doubled.
    */
   samples: z.array(RunSample),
   /** Latency over the whole run. */
@@ -182,7 +182,7 @@ export const producing = {
     errors: [...sendErrors],
   }),
   describeSchema: query({
-    doc: 'Describes the JSON text that the given schema can encode, with a JSON Schema and an example value. The editor uses them to help the user write a valid value.',
+    doc: 'Returns a JSON Schema and an example value that describe the JSON text that the given schema can encode. The editor uses them to help the user write a valid value.',
     input: z.object({ connectionId: ConnectionId, schema: EncodingSchema }),
     output: z.object({
       /** The names of the message types in a Protobuf schema; empty for other formats. */

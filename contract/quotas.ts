@@ -36,7 +36,7 @@ export const quotas = {
 } as const
 
 /** Returns the components of an entity (type and name) in a fixed order: user, client id, IP address. */
-export function entityComponents(
+export function getEntityComponents(
   entity: QuotaEntity,
 ): readonly { readonly entityType: QuotaEntityType; readonly entityName: string | null }[] {
   return QuotaEntityType.options.flatMap((entityType) => {
@@ -47,7 +47,7 @@ export function entityComponents(
 
 /** Returns a key that uniquely identifies an entity. */
 export function entityKey(entity: QuotaEntity): string {
-  return JSON.stringify(entityComponents(entity))
+  return JSON.stringify(getEntityComponents(entity))
 }
 
 const ENTITY_TYPE_LABELS: Readonly<Record<QuotaEntityType, string>> = {
@@ -57,8 +57,8 @@ const ENTITY_TYPE_LABELS: Readonly<Record<QuotaEntityType, string>> = {
 }
 
 /** Returns text such as `user billing, default client id`. */
-export function entityText(entity: QuotaEntity): string {
-  return entityComponents(entity)
+export function formatQuotaEntity(entity: QuotaEntity): string {
+  return getEntityComponents(entity)
     .map(({ entityType, entityName }) =>
       entityName === null
         ? `default ${ENTITY_TYPE_LABELS[entityType]}`

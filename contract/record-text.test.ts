@@ -34,13 +34,13 @@ describe('records as text', () => {
   })
 
   it('adds an encoding field to a base64 payload, so that it cannot be confused with text', () => {
-    const binary: TextRecord = { ...record, value: { kind: 'binary', text: '/w==' } }
-    for (const text of [recordAsJson(binary), recordAsFlatJson(binary)]) {
+    const binaryRecord: TextRecord = { ...record, value: { kind: 'binary', text: '/w==' } }
+    for (const text of [recordAsJson(binaryRecord), recordAsFlatJson(binaryRecord)]) {
       expect(JSON.parse(text)).toMatchObject({ value: '/w==', valueEncoding: 'base64' })
       expect(text).not.toContain('keyEncoding')
     }
-    expect(recordAsJson(binary)).toContain('"value":"3q2+7w==","valueEncoding":"base64"')
-    expect(recordAsCsv(binary)).toMatch(/,\/w==,,base64\r\n$/)
+    expect(recordAsJson(binaryRecord)).toContain('"value":"3q2+7w==","valueEncoding":"base64"')
+    expect(recordAsCsv(binaryRecord)).toMatch(/,\/w==,,base64\r\n$/)
   })
 
   it('writes different CSV cells for a null payload and an empty payload', () => {

@@ -20,7 +20,7 @@ export interface TextRecord extends Pick<RecordPreview, 'partition' | 'offset' |
  * A binary payload is encoded as base64, and marked with an additional field such as `"valueEncoding":"base64"`.
  */
 export function recordAsJson({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${encodingField('key', key)}${encodingField('value', value)}}`
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}}`
 }
 
 /**
@@ -36,7 +36,7 @@ export function recordAsFlatJson({
   headers,
 }: TextRecord): string {
   const formatColumn = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${formatColumn(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${formatColumn(value)}${encodingField('key', key)}${encodingField('value', value)}}`
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${formatColumn(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${formatColumn(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}}`
 }
 
 /** The header line of CSV files. */
@@ -49,7 +49,7 @@ export function recordAsCsv({ partition, offset, timestampMs, key, value, header
     offset,
     timestampMs,
     payloadAsCsv(key),
-    csvCell(headersAsJson(headers)),
+    quoteCsvCell(headersAsJson(headers)),
     payloadAsCsv(value),
   ]
   const encodings = [key, value].map(({ kind }) => (kind === 'binary' ? 'base64' : ''))
@@ -58,7 +58,7 @@ export function recordAsCsv({ partition, offset, timestampMs, key, value, header
 
 /** Returns the headers as a JSON array. An object would lose headers that have the same key. */
 function headersAsJson(headers: TextRecord['headers']): string {
-  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${encodingField('value', value)}}`).join(',')}]`
+  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${formatEncodingField('value', value)}}`).join(',')}]`
 }
 
 function payloadAsJson({ kind, text }: TextPayload): string {
@@ -68,14 +68,14 @@ function payloadAsJson({ kind, text }: TextPayload): string {
 }
 
 /** Returns the JSON field that marks a binary payload as base64, so that it cannot be mistaken for text. */
-function encodingField(part: 'key' | 'value', { kind }: TextPayload): string {
+function formatEncodingField(part: 'key' | 'value', { kind }: TextPayload): string {
   return kind === 'binary' ? `,"${part}Encoding":"base64"` : ''
 }
 
 function payloadAsCsv({ kind, text }: TextPayload): string {
-  return kind === 'empty' ? '""' : csvCell(text)
+  return kind === 'empty' ? '""' : quoteCsvCell(text)
 }
 
-function csvCell(text: string): string {
+function quoteCsvCell(text: string): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }

@@ -14,10 +14,10 @@ export function generateRunKey(
 ): string | null {
   if (distribution === 'none') return null
   const digitCount = String(count).length
-  return prefix + String(keyNumber(distribution, count, context)).padStart(digitCount, '0')
+  return prefix + String(pickKeyNumber(distribution, count, context)).padStart(digitCount, '0')
 }
 
-function keyNumber(
+function pickKeyNumber(
   distribution: 'zipf' | 'even' | 'inTurn',
   count: number,
   context: Pick<TemplateContext, 'seed' | 'index'>,

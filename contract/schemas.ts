@@ -29,8 +29,8 @@ export const CompatibilityLevel = z.enum([
 export type CompatibilityLevel = z.infer<typeof CompatibilityLevel>
 
 /**
- * The registry mode: read-write, read-only, or import (the client specifies the schema ids, to migrate from another
- * registry).
+ * The registry mode: read-write, read-only or import. In import mode, the client specifies the schema ids. That mode is
+ * used to migrate from another registry.
  */
 export const RegistryMode = z.enum(['READWRITE', 'READONLY', 'IMPORT'])
 export type RegistryMode = z.infer<typeof RegistryMode>
@@ -40,8 +40,8 @@ export const SubjectName = z.string().min(1).max(2_000)
 export type SubjectName = z.infer<typeof SubjectName>
 
 /**
- * A reference to a schema in another subject. `name` is the name that the schema text uses for it, such as an import
- * path.
+ * A reference to a schema in another subject. `name` is the name that the schema text uses for the referenced schema,
+ * such as an import path.
  */
 export const SchemaReference = z.object({
   name: z.string().min(1).max(2_000),
@@ -173,7 +173,10 @@ export const DraftCheck = z.discriminatedUnion('type', [
 ])
 export type DraftCheck = z.infer<typeof DraftCheck>
 
-/** Shows how a draft schema decodes the newest records in the topics of a subject. */
+/**
+ * The result of decoding records with a draft schema. The records are the newest records in the topics that use the
+ * subject.
+ */
 export const DraftImpact = z.object({
   topics: z.array(z.string()),
   readCount: z.number().int(),

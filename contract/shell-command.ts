@@ -1,11 +1,11 @@
 /** Returns a command for a POSIX shell, with quotes where they are necessary. */
-export function shellCommand(words: readonly string[]): string {
+export function formatShellCommand(words: readonly string[]): string {
   return words.map(quote).join(' ')
 }
 
 /**
  * Returns the `--command-config` arguments that Kafka's CLI tools need for a secured cluster. `securityFolder` comes
- * from `securityFolderOf`, and is undefined for a cluster without security.
+ * from `getClientConfigFolder`, and is undefined for a cluster without security.
  */
 export function commandConfigArgs(securityFolder: string | undefined): readonly string[] {
   return securityFolder === undefined ? [] : ['--command-config', `${securityFolder}/client.properties`]
@@ -20,7 +20,7 @@ function quote(text: string): string {
  * `kcat.conf` contains no password, so the password comes from `$KAFKA_PASSWORD`.
  */
 export function kcatSecurityOptions(securityFolder: string): readonly string[] {
-  const configFileOption = shellCommand(['-F', `${securityFolder}/kcat.conf`])
+  const configFileOption = formatShellCommand(['-F', `${securityFolder}/kcat.conf`])
   return securityFolder === '.'
     ? [configFileOption]
     : [configFileOption, '-X sasl.password="$KAFKA_PASSWORD"']

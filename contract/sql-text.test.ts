@@ -1,18 +1,17 @@
 import { expect, it } from 'vitest'
 import { SavedQueryName } from './sql.ts'
-import { rowJson, sqlParameters, sqlStatements } from './sql-text.ts'
+import { findSqlParameters, formatRowAsJson, splitSqlStatements } from './sql-text.ts'
 
 it('splits statements at semicolons, except inside literals and comments', () => {
   expect(
-    sqlStatements(`-- a;\nSELECT ';', ";", $x$;$x$;; /* ; */ FROM t -- end`).map(({ text }) => text),
+    splitSqlStatements(`-- a;\nSELECT ';', ";", $x$;$x$;; /* ; */ FROM t -- end`).map(({ text }) => text),
   ).toEqual([`SELECT ';', ";", $x$;$x$`, 'FROM t'])
 })
 
 it('distinguishes parameters from casts, structs and slices', () => {
-  expect(sqlParameters("SELECT :a::INT, {'k':v}, l[1:n], ':no' WHERE x=:b").map(({ text }) => text)).toEqual([
-    'a',
-    'b',
-  ])
+  expect(
+    findSqlParameters("SELECT :a::INT, {'k':v}, l[1:n], ':no' WHERE x=:b").map(({ text }) => text),
+  ).toEqual(['a', 'b'])
 })
 
 it('converts a row to valid JSON without rounding its numbers', () => {
@@ -20,7 +19,7 @@ it('converts a row to valid JSON without rounding its numbers', () => {
     name: String(index),
     type,
   }))
-  expect(rowJson(columns, ['9007199254740993', 'inf', '[NaN]', '-.50'])).toBe(
+  expect(formatRowAsJson(columns, ['9007199254740993', 'inf', '[NaN]', '-.50'])).toBe(
     '{"0":9007199254740993,"1":"inf","2":["NaN"],"3":-0.50}',
   )
 })

@@ -24,17 +24,17 @@ const TOKEN = new RegExp(
 )
 
 /** Returns words, literals, parameters and punctuation, without comments. */
-export function sqlTokens(text: string): SqlSpan[] {
+export function tokenizeSql(text: string): SqlSpan[] {
   return [...text.matchAll(TOKEN)]
     .filter(([token]) => !/^(--|\/\*)/.test(token))
     .map(({ 0: token, index }) => ({ text: token, start: index, end: index + token.length }))
 }
 
 /** Splits a text into statements. The result excludes the semicolons and any comments between statements. */
-export function sqlStatements(text: string): SqlSpan[] {
+export function splitSqlStatements(text: string): SqlSpan[] {
   const ranges: { start: number; end: number }[] = []
   let isInStatement = false
-  for (const token of sqlTokens(text)) {
+  for (const token of tokenizeSql(text)) {
     const currentRange = isInStatement ? ranges.at(-1) : undefined
     isInStatement = token.text !== ';'
     if (!isInStatement) continue
@@ -44,9 +44,9 @@ export function sqlStatements(text: string): SqlSpan[] {
   return ranges.map((range) => ({ ...range, text: text.slice(range.start, range.end) }))
 }
 
-/** Returns each use of a `:parameter`. Its `text` is the name without the colon. */
-export function sqlParameters(text: string): SqlSpan[] {
-  return sqlTokens(text)
+/** Returns a span for each use of a `:parameter`. The `text` of the span is the name without the colon. */
+export function findSqlParameters(text: string): SqlSpan[] {
+  return tokenizeSql(text)
     .filter((token) => /^:\w/.test(token.text))
     .map((token) => ({ ...token, text: token.text.slice(1) }))
 }
@@ -73,14 +73,14 @@ export function classifySqlType(type: string): 'nested' | 'number' | 'boolean' |
  * Formats a row as a JSON object. Numbers do not lose precision. NaN and ±Infinity become strings, because JSON has no
  * such numbers.
  */
-export function rowJson(columns: readonly SqlColumn[], row: SqlRow): string {
+export function formatRowAsJson(columns: readonly SqlColumn[], row: SqlRow): string {
   const fields = columns.map(
-    ({ name, type }, index) => `${JSON.stringify(name)}:${valueJson(type, row[index] ?? null)}`,
+    ({ name, type }, index) => `${JSON.stringify(name)}:${formatValueAsJson(type, row[index] ?? null)}`,
   )
   return `{${fields.join(',')}}`
 }
 
-function valueJson(type: string, value: string | null): string {
+function formatValueAsJson(type: string, value: string | null): string {
   if (value === null) return 'null'
   const kind = classifySqlType(type)
   if (kind === 'boolean') return value

@@ -40,7 +40,7 @@ export type SqlRow = z.infer<typeof SqlRow>
 export const TopicScan = z.object({
   topic: z.string(),
   partitionCount: z.number(),
-  /** Number of records to read from Kafka if the scope is `all`. */
+  /** Number of records to read from Kafka if the `SqlScope` is `all`. */
   recordCount: z.number(),
   /** Number of records that are not read because a condition or `LIMIT` excludes them. */
   skippedCount: z.number(),
@@ -53,8 +53,8 @@ export const TopicScan = z.object({
   isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
   /**
-   * Estimated time to read the records. It is based on the speed of the last large read, or on a default speed if there
-   * has been no large read.
+   * Estimated time to read the records. It is based on the throughput of the last query that read many records, or on a
+   * default throughput if there has been no such query.
    */
   durationMs: z.number(),
   snapshot: z.object({ takenAtMs: TimestampMs, newerCount: z.number() }).nullable(),
@@ -139,10 +139,10 @@ export const sql = {
     errors,
   }),
   run: stream({
-    doc: 'Runs one SELECT statement and stores its result. Sends the progress, and then the finished run. Only one statement runs at a time.',
+    doc: 'Runs one SELECT statement and stores its result. Sends progress updates, and then the finished `SqlRun`. Only one statement runs at a time.',
     input: SqlStatement.extend({ scope: SqlScope }),
     item: z.union([SqlProgress, SqlRun]),
-    maxUnread: 1, // so that a busy UI skips outdated progress updates
+    maxUnread: 1, // with this limit, a busy UI skips outdated progress updates
     errors,
   }),
   rows: query({

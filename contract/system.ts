@@ -1,4 +1,4 @@
-/** The app and the machine it runs on. */
+/** Information about the app and about the machine that it runs on. */
 import { z } from 'zod'
 import { mutation, query } from './define.ts'
 import { SizeBytes } from './values.ts'

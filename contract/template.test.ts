@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
   fillTemplate,
-  hasTemplate,
+  hasTemplateExpression,
   parseTemplate,
-  TEMPLATE_VALUES,
+  TEMPLATE_EXPRESSION_HELP,
   type TemplateContext,
 } from './template.ts'
 
@@ -16,7 +16,7 @@ const firstParseError = (text: string) => parseTemplate(text)[0]?.problem
 describe('fillTemplate', () => {
   it('leaves text without expressions unchanged', () => {
     const text = '{"a":{"b":{}}}\r\n{ {x} } ${y}'
-    expect(hasTemplate(text)).toBe(false)
+    expect(hasTemplateExpression(text)).toBe(false)
     expect(expand(text)).toBe(text)
   })
 
@@ -36,16 +36,16 @@ describe('fillTemplate', () => {
     expect(expand(text)).toBe(expand(text))
     expect(expand(text, { index: 1 })).not.toBe(expand(text))
     expect(expand(text, { seed: 2 })).not.toBe(expand(text))
-    const [first, second] = expand('{{uuid}} {{uuid}}').split(' ')
-    expect(first).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
-    expect(first).not.toBe(second)
+    const [firstUuid, secondUuid] = expand('{{uuid}} {{uuid}}').split(' ')
+    expect(firstUuid).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
+    expect(firstUuid).not.toBe(secondUuid)
   })
 
-  it('never repeats a UUID in a run', () => {
-    const tags = parseTemplate('{{uuid}}')
+  it('returns a different UUID for each of 200,000 records', () => {
+    const expressions = parseTemplate('{{uuid}}')
     const uuids = new Set<string>()
     for (let index = 0; index < 200_000; index += 1) {
-      uuids.add(fillTemplate('{{uuid}}', tags, { ...CONTEXT, index }))
+      uuids.add(fillTemplate('{{uuid}}', expressions, { ...CONTEXT, index }))
     }
     expect(uuids.size).toBe(200_000)
   })
@@ -84,7 +84,8 @@ describe('fillTemplate', () => {
     }
   })
 
-  it('accepts the example of every template function', () => {
-    for (const { sample } of TEMPLATE_VALUES) expect(firstParseError(`{{${sample}}}`), sample).toBeNull()
+  it('accepts every example in `TEMPLATE_EXPRESSION_HELP`', () => {
+    for (const { sample } of TEMPLATE_EXPRESSION_HELP)
+      expect(firstParseError(`{{${sample}}}`), sample).toBeNull()
   })
 })

@@ -1,8 +1,8 @@
 /**
  * Replaces template expressions such as `{{uuid}}`, `{{seq 100}}` and `{{pick a b}}` in the key, value and headers of
  * produced records. The UI (for previews) and the service use the same code. The result depends only on the template
- * and on `TemplateContext`. Except for `{{now}}`, a preview therefore matches the sent record, and two runs with the
- * same seed produce the same records.
+ * and on `TemplateContext`. Therefore, a preview matches the produced record, and two bulk produce runs with the same
+ * seed produce the same records. The only exception is `{{now}}`.
  */
 
 /** The input for the template expressions of one record. */
@@ -31,20 +31,20 @@ export interface TemplateExpression {
 }
 
 /** Describes one kind of template expression, for code completion and documentation. */
-export interface TemplateValue {
+export interface TemplateExpressionHelp {
   /** The expression with sample arguments, without braces. */
   readonly sample: string
   readonly description: string
 }
 
-/** All template expressions, the most useful first. */
-export const TEMPLATE_VALUES: readonly TemplateValue[] = [
+/** The help for all kinds of template expressions, the most useful first. */
+export const TEMPLATE_EXPRESSION_HELP: readonly TemplateExpressionHelp[] = [
   { sample: 'now', description: 'Time as ISO 8601' },
   { sample: 'now ms', description: 'Time in milliseconds since 1970' },
   { sample: 'uuid', description: 'Random UUID' },
   { sample: 'seq 1', description: 'Counts up from this number' },
   { sample: 'number 1 100', description: 'Random integer from 1 to 100' },
-  { sample: 'pick red green', description: 'One of these words; put words with spaces in quotes' },
+  { sample: 'pick red green', description: 'One of these words; quote a choice that contains spaces' },
   { sample: 'name', description: 'Name of a fictional person' },
   { sample: 'letters 8', description: 'Random letters' },
   { sample: 'key', description: 'Key of the record' },
@@ -63,7 +63,7 @@ const SALTS_PER_PART = 65_536
 const EXPRESSION_PATTERN = /\{\{([^{}]*)\}\}/g
 
 /** Returns true if a text contains an expression in double braces, even an invalid one. */
-export function hasTemplate(text: string): boolean {
+export function hasTemplateExpression(text: string): boolean {
   return text.search(EXPRESSION_PATTERN) >= 0
 }
 
@@ -133,31 +133,31 @@ function compileExpression(expression: string, salt: number): Evaluator | string
   const [name = '', ...args] = (expression.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
     word.replace(/^"(.*)"$/s, '$1'),
   )
-  const random = (context: TemplateContext) => new TemplateRandom(context, salt)
+  const createRandom = (context: TemplateContext) => new TemplateRandom(context, salt)
   switch (name) {
     case 'now':
       return compileNow(args)
     case 'uuid':
-      return args.length > 0 ? 'uuid takes no arguments.' : (context) => randomUuid(random(context))
+      return args.length > 0 ? 'uuid takes no arguments.' : (context) => randomUuid(createRandom(context))
     case 'key':
       return args.length > 0 ? 'key takes no arguments.' : ({ key }) => key
     case 'name':
       return args.length > 0
         ? 'name takes no arguments.'
         : (context) => {
-            const generator = random(context)
+            const generator = createRandom(context)
             return `${pickRandom(GIVEN_NAMES, generator)} ${pickRandom(FAMILY_NAMES, generator)}`
           }
     case 'pick':
       return args.length === 0
         ? 'Enter the words to pick from, for example {{pick red green}}.'
-        : (context) => pickRandom(args, random(context))
+        : (context) => pickRandom(args, createRandom(context))
     case 'seq':
       return compileSeq(args)
     case 'number':
-      return compileNumber(args, random)
+      return compileNumber(args, createRandom)
     case 'letters':
-      return compileLetters(args, random)
+      return compileLetters(args, createRandom)
     default:
       return name === ''
         ? 'The braces are empty. Press Ctrl+Space for the template values.'
@@ -181,26 +181,26 @@ function compileSeq(args: readonly string[]): Evaluator | string {
 
 function compileNumber(
   args: readonly string[],
-  random: (context: TemplateContext) => TemplateRandom,
+  createRandom: (context: TemplateContext) => TemplateRandom,
 ): Evaluator | string {
   const [from = Number.NaN, to = Number.NaN] = args.map(Number)
   const isValid = args.length === 2 && Number.isSafeInteger(from) && Number.isSafeInteger(to) && from <= to
   if (!isValid || !Number.isSafeInteger(to - from + 1)) {
     return 'Enter the minimum and the maximum as integers, for example {{number 1 100}}.'
   }
-  return (context) => String(from + random(context).nextIntBelow(to - from + 1))
+  return (context) => String(from + createRandom(context).nextIntBelow(to - from + 1))
 }
 
 function compileLetters(
   args: readonly string[],
-  random: (context: TemplateContext) => TemplateRandom,
+  createRandom: (context: TemplateContext) => TemplateRandom,
 ): Evaluator | string {
   const count = Number(args[0])
   if (args.length !== 1 || !Number.isInteger(count) || count < 1 || count > MAX_LETTERS) {
     return `Enter the number of letters (at most ${MAX_LETTERS}), for example {{letters 8}}.`
   }
   return (context) => {
-    const generator = random(context)
+    const generator = createRandom(context)
     return Array.from({ length: count }, () => String.fromCharCode(97 + generator.nextIntBelow(26))).join('')
   }
 }

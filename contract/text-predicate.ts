@@ -1,6 +1,6 @@
 import { compareValues } from './compare-values.ts'
 import { AppError } from './errors.ts'
-import { escapedTextPattern } from './escaped-text.ts'
+import { buildEscapedTextPattern } from './escaped-text.ts'
 import type { RecordFilter } from './messages.ts'
 
 /**
@@ -19,7 +19,7 @@ export function compileTextPredicate({
     case 'exists':
       return () => true
     case 'contains': {
-      const source = escapedTextPattern(value, isCaseSensitive)
+      const source = buildEscapedTextPattern(value, isCaseSensitive)
       const escapedPattern = source === null ? null : parsePattern(source, isCaseSensitive)
       return (text) => normalizeCase(text).includes(searchText) || escapedPattern?.test(text) === true
     }
@@ -45,6 +45,6 @@ function parsePattern(source: string, isCaseSensitive: boolean): RegExp {
     return new RegExp(source, isCaseSensitive ? 'u' : 'iu')
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message.replace(/^Invalid regular expression: /, '') : ''
-    throw new AppError('invalid-input', `The regular expression cannot be read: ${reason}`, { cause })
+    throw new AppError('invalid-input', `The regular expression is invalid: ${reason}`, { cause })
   }
 }

@@ -24,9 +24,9 @@ export const TopicSummary = z.object({
   isInternal: z.boolean(),
   partitionCount: z.number().int(),
   replicationFactor: z.number().int(),
-  /** Partitions without a leader. */
+  /** Number of partitions without a leader. */
   leaderlessCount: z.number().int(),
-  /** Partitions with fewer in-sync replicas than assigned replicas. */
+  /** Number of partitions with fewer in-sync replicas than assigned replicas. */
   underReplicatedCount: z.number().int(),
 })
 export type TopicSummary = z.infer<typeof TopicSummary>
@@ -123,8 +123,8 @@ export type TopicConsumer = z.infer<typeof TopicConsumer>
 export const CreateTopicInput = z.object({
   connectionId: ConnectionId,
   name: TopicName,
-  partitionCount: z.number().int().min(1, 'At least one partition.').max(10_000),
-  replicationFactor: z.number().int().min(1, 'At least one replica.').max(32_767),
+  partitionCount: z.number().int().min(1, 'A topic needs at least one partition.').max(10_000),
+  replicationFactor: z.number().int().min(1, 'A topic needs at least one replica.').max(32_767),
   configs: z.record(z.string(), z.string()),
   confirmation: Confirmation,
 })

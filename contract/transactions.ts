@@ -49,8 +49,8 @@ export const Producer = z.object({
   /** The transactional id, if a coordinator reports it; otherwise null. */
   transactionalId: z.string().nullable(),
   /**
-   * True if the producer has a hanging transaction: it is open in the partition, but no transaction coordinator tracks
-   * it, so it will never end.
+   * True if the producer has a hanging transaction. Such a transaction is open in the partition, but it will never end,
+   * because no transaction coordinator tracks it.
    */
   isHanging: z.boolean(),
 })
@@ -64,7 +64,7 @@ export const TransactionOverview = z.object({
   producers: z.array(Producer),
   /**
    * Brokers whose transactions could not be read. If this list is not empty, Loupe reports no hanging transactions,
-   * because their coordinator might be one of these brokers.
+   * because one of these brokers might be the coordinator of a transaction that appears to hang.
    */
   unreachable: z.array(BrokerId),
   /** Number of partitions that were skipped, or whose producers could not be read. */

@@ -57,7 +57,7 @@ export const TopicName = z
   .string()
   .min(1, 'A topic needs a name.')
   .max(249, 'A topic name must not be longer than 249 characters.')
-  .regex(/^[a-zA-Z0-9._-]+$/, 'Only letters, digits, dot, underscore and dash.')
+  .regex(/^[a-zA-Z0-9._-]+$/, 'Use only letters, digits, dots, underscores and dashes.')
   .refine((name) => name !== '.' && name !== '..', 'A topic cannot be named "." or "..".')
 
 /** A consumer group's id. */

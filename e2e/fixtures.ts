@@ -8,7 +8,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { _electron, chromium } from 'playwright'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { CHROMIUM_FLAGS } from '../scripts/test-tools.ts'
 
 export { expect }
@@ -74,17 +74,17 @@ export const test = base.extend<{ readonly loupe: LoupeApp }, { readonly perFile
     // Playwright requires an empty destructuring pattern when a fixture uses no other fixtures.
     // oxlint-disable-next-line no-empty-pattern -- required by the fixtures of Playwright
     async ({}, use, { project }) => {
-      const apps = new PerFileApp(APP_LAUNCHERS[project.name] ?? openBrowser)
-      await use(apps)
-      await apps.close()
+      const perFileApp = new PerFileApp(APP_LAUNCHERS[project.name] ?? openBrowser)
+      await use(perFileApp)
+      await perFileApp.close()
     },
-    { scope: 'worker', timeout: scaledMs(60_000) },
+    { scope: 'worker', timeout: scaleTimeout(60_000) },
   ],
   loupe: [
     async ({ perFileApp }, use, { file }) => {
       await use(await perFileApp.getForFile(file))
     },
-    { scope: 'test', timeout: scaledMs(60_000) },
+    { scope: 'test', timeout: scaleTimeout(60_000) },
   ],
 })
 
@@ -189,12 +189,16 @@ async function launchElectron(
 async function openDisplay(): Promise<{ readonly name: string; readonly close: () => void } | null> {
   const xvfbPath = process.env['LOUPE_XVFB']
   if (!xvfbPath) return null
-  const server = spawn(xvfbPath, ['-displayfd', '1', '-screen', '0', '1680x1050x24', '-nolisten', 'tcp'], {
-    stdio: ['ignore', 'pipe', 'ignore'],
-  })
+  const xvfbProcess = spawn(
+    xvfbPath,
+    ['-displayfd', '1', '-screen', '0', '1680x1050x24', '-nolisten', 'tcp'],
+    {
+      stdio: ['ignore', 'pipe', 'ignore'],
+    },
+  )
   const displayNumber = await new Promise<string>((resolve, reject) => {
-    server.stdout.once('data', (chunk) => resolve(String(chunk).trim()))
-    server.once('exit', (code) => reject(new TypeError(`Xvfb exited with code ${code}`)))
+    xvfbProcess.stdout.once('data', (chunk) => resolve(String(chunk).trim()))
+    xvfbProcess.once('exit', (code) => reject(new TypeError(`Xvfb exited with code ${code}`)))
   })
-  return { name: `:${displayNumber}`, close: () => void server.kill() }
+  return { name: `:${displayNumber}`, close: () => void xvfbProcess.kill() }
 }

@@ -27,7 +27,7 @@ describe('flags on Electron’s command line', () => {
     })
   })
 
-  it('are ignored without `--` in a source checkout', () => {
+  it('are ignored in a source checkout if the command line has no `--`', () => {
     expect(extractLoupeArguments(['electron', '.', '--data-dir', '/d'], false)).toEqual([])
   })
 

@@ -1,5 +1,5 @@
 /** The command-line flags of `npm start`. They are the same with and without an Electron window. */
-import { dataDirectoryOption, integerOption, parseOptions } from './options.ts'
+import { parseDataDirectoryOption, parseIntegerOption, parseOptions } from './options.ts'
 import { defaultDataDirectory } from './platform/data-directory.ts'
 
 export interface AppFlags {
@@ -13,8 +13,8 @@ export interface AppFlags {
   readonly isHeadless: boolean
   /** Why the app runs in a browser instead of an Electron window. The UI shows this text. */
   readonly notice: string | null
-  readonly isHelp: boolean
-  readonly isVersion: boolean
+  readonly shouldPrintHelp: boolean
+  readonly shouldPrintVersion: boolean
 }
 
 export const APP_HELP = `npm start -- [options]
@@ -41,7 +41,8 @@ const FLAGS = {
 
 /**
  * Extracts Loupe's flags from Electron's command line. Everything after `--` belongs to Loupe. The packaged app also
- * accepts flags without `--`. In that case, unknown flags are skipped, because they belong to Electron or Chromium.
+ * accepts flags without the `--` separator. In that case, unknown flags are skipped, because they belong to Electron or
+ * Chromium.
  */
 export function extractLoupeArguments(argv: readonly string[], isPackaged: boolean): readonly string[] {
   const separatorIndex = argv.indexOf('--')
@@ -63,16 +64,16 @@ export function extractLoupeArguments(argv: readonly string[], isPackaged: boole
 export function parseAppFlags(argv: readonly string[]): AppFlags {
   const values = parseOptions(argv, FLAGS)
   return {
-    port: integerOption(values.port, { name: 'port', min: 0, max: 65_535 }),
-    dataDirectory: dataDirectoryOption(values['data-dir'], defaultDataDirectory),
+    port: parseIntegerOption(values.port, { name: 'port', min: 0, max: 65_535 }),
+    dataDirectory: parseDataDirectoryOption(values['data-dir'], defaultDataDirectory),
     brokerCount:
       values.brokers === undefined
         ? undefined
-        : integerOption(values.brokers, { name: 'brokers', min: 1, max: 9 }),
+        : parseIntegerOption(values.brokers, { name: 'brokers', min: 1, max: 9 }),
     isDemoAllowed: !values['no-demo'],
     isHeadless: values.headless,
     notice: values.notice ?? null,
-    isHelp: values.help,
-    isVersion: values.version,
+    shouldPrintHelp: values.help,
+    shouldPrintVersion: values.version,
   }
 }

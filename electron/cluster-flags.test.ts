@@ -9,7 +9,7 @@ function parseSettings(...argv: string[]): ClusterSettings {
 }
 
 describe('the flags of the cluster command', () => {
-  it('use the documented defaults, and leave the controller options unset so that an existing cluster keeps its controllers', () => {
+  it('use the documented defaults, and leave the controller options unset so that an existing cluster keeps its quorum', () => {
     expect(parseSettings()).toMatchObject({ brokers: 3, port: 9_092, racks: [], controlPort: null })
     expect(parseSettings()).toMatchObject({ controllers: undefined, combined: undefined })
     expect(parseSettings('--combined', '--controllers', '3')).toMatchObject({

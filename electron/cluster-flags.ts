@@ -16,7 +16,13 @@ import {
   TIMER_PROFILES,
   type TimerProfile,
 } from '#broker'
-import { dataDirectoryOption, firstPortOption, integerOption, parseOptions, UsageError } from './options.ts'
+import {
+  parseDataDirectoryOption,
+  parseFirstPortOption,
+  parseIntegerOption,
+  parseOptions,
+  UsageError,
+} from './options.ts'
 import { defaultDataDirectory } from './platform/data-directory.ts'
 
 const MAX_CONTROLLERS = 5
@@ -113,27 +119,27 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
   if (values.ephemeral && values['data-dir'] !== undefined) {
     throw new UsageError('--ephemeral uses a temporary directory and cannot be combined with --data-dir.')
   }
-  const brokers = integerOption(values.brokers, { name: 'brokers', min: 1, max: 9 })
-  const port = firstPortOption(values.port, brokers)
+  const brokers = parseIntegerOption(values.brokers, { name: 'brokers', min: 1, max: 9 })
+  const port = parseFirstPortOption(values.port, brokers)
   return checkListeners({
     brokers,
-    controllers: controllersOption(values.controllers, { brokers, isCombined: values.combined }),
+    controllers: parseControllersOption(values.controllers, { brokers, isCombined: values.combined }),
     combined: values.combined || undefined,
     port,
-    dataDir: values.ephemeral ? null : dataDirectoryOption(values['data-dir'], defaultDataDirectory),
-    profile: choiceOption(values.profile, 'profile', TIMER_PROFILES),
-    isolation: choiceOption(values.isolation, 'isolation', ISOLATIONS),
-    logDirs: integerOption(values['log-dirs'], { name: 'log-dirs', min: 1, max: 8 }),
-    racks: racksOption(values.racks),
-    otlp: otlpOption(values.otlp),
-    release: releaseOption(values['kafka-version']),
+    dataDir: values.ephemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory),
+    profile: parseChoiceOption(values.profile, 'profile', TIMER_PROFILES),
+    isolation: parseChoiceOption(values.isolation, 'isolation', ISOLATIONS),
+    logDirs: parseIntegerOption(values['log-dirs'], { name: 'log-dirs', min: 1, max: 8 }),
+    racks: parseRacksOption(values.racks),
+    otlp: parseOtlpOption(values.otlp),
+    release: parseReleaseOption(values['kafka-version']),
     security:
       values.security === undefined
         ? undefined
-        : choiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
-    listeners: (values.listener ?? []).map(listenerOption),
-    configs: configsOption(values.config ?? []),
-    controlPort: controlPortOption(values['control-port'], { port, brokerCount: brokers }),
+        : parseChoiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
+    listeners: (values.listener ?? []).map(parseListenerOption),
+    configs: parseConfigOptions(values.config ?? []),
+    controlPort: parseControlPortOption(values['control-port'], { port, brokerCount: brokers }),
     hasRegistry: !values['no-registry'],
     demo: values.demo,
     verbose: values.verbose,
@@ -141,7 +147,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
 }
 
 /** @throws UsageError. */
-function listenerOption(text: string): AdditionalListener {
+function parseListenerOption(text: string): AdditionalListener {
   const [, name, protocolName, port = 0, advertisedHost] =
     /^(\w+):(\w+)(?::(\d+)(?::(.+))?)?$/.exec(text) ?? []
   const protocol = SECURITY_PROTOCOLS.find((candidate) => candidate === protocolName?.toUpperCase())
@@ -163,14 +169,18 @@ function checkListeners(settings: ClusterSettings): ClusterSettings {
 }
 
 /** @throws UsageError. */
-function choiceOption<Choice extends string>(text: string, name: string, choices: readonly Choice[]): Choice {
+function parseChoiceOption<Choice extends string>(
+  text: string,
+  name: string,
+  choices: readonly Choice[],
+): Choice {
   const choice = choices.find((candidate) => candidate === text)
   if (choice === undefined) throw new UsageError(`--${name} must be ${choices.join(' or ')}, not "${text}".`)
   return choice
 }
 
 /** @throws UsageError. */
-function releaseOption(text: string): KafkaRelease {
+function parseReleaseOption(text: string): KafkaRelease {
   const release = parseRelease(text)
   if (release === null) {
     throw new UsageError(`--kafka-version must be one of ${KAFKA_RELEASES.join(', ')}, not "${text}".`)
@@ -179,12 +189,12 @@ function releaseOption(text: string): KafkaRelease {
 }
 
 /** @throws UsageError. */
-function controllersOption(
+function parseControllersOption(
   text: string | undefined,
   { brokers, isCombined }: { readonly brokers: number; readonly isCombined: boolean },
 ): number | undefined {
   if (text === undefined) return undefined
-  return integerOption(text, {
+  return parseIntegerOption(text, {
     name: 'controllers',
     min: 1,
     max: isCombined ? Math.min(MAX_CONTROLLERS, brokers) : MAX_CONTROLLERS,
@@ -193,7 +203,7 @@ function controllersOption(
 }
 
 /** @throws UsageError. */
-function configsOption(pairs: readonly string[]): Readonly<Record<string, string>> {
+function parseConfigOptions(pairs: readonly string[]): Readonly<Record<string, string>> {
   const entries = pairs.map((pair) => {
     const separatorIndex = pair.indexOf('=')
     if (separatorIndex < 1) throw new UsageError(`--config expects name=value, not "${pair}".`)
@@ -209,8 +219,8 @@ function configsOption(pairs: readonly string[]): Readonly<Record<string, string
 }
 
 /**
- * Returns a hint if the controller count is even, because one controller fewer would tolerate as many failures. Returns
- * null for an odd count.
+ * Returns a hint if the controller count is even, because a quorum with one controller fewer tolerates the same number
+ * of failures. Returns null for an odd count.
  */
 export function evenQuorumHint(controllerCount: number): string | null {
   if (controllerCount % 2 === 1) return null
@@ -220,13 +230,13 @@ export function evenQuorumHint(controllerCount: number): string | null {
 }
 
 /** @throws UsageError. */
-function otlpOption(text: string | undefined): string | undefined {
+function parseOtlpOption(text: string | undefined): string | undefined {
   if (text === undefined || (/^https?:/.test(text) && URL.canParse(text))) return text
   throw new UsageError(`--otlp expects an address such as http://localhost:4318/v1/metrics, not "${text}".`)
 }
 
 /** @throws UsageError for an empty rack name. */
-function racksOption(text: string | undefined): readonly string[] {
+function parseRacksOption(text: string | undefined): readonly string[] {
   if (text === undefined) return []
   const racks = text.split(',').map((rack) => rack.trim())
   if (racks.includes(''))
@@ -235,12 +245,12 @@ function racksOption(text: string | undefined): readonly string[] {
 }
 
 /** Returns null if `--control-port` is not given. @throws UsageError if a broker uses this port. */
-function controlPortOption(
+function parseControlPortOption(
   text: string | undefined,
   brokerPorts: { readonly port: number; readonly brokerCount: number },
 ): number | null {
   if (text === undefined) return null
-  const controlPort = integerOption(text, { name: 'control-port', min: 0, max: 65_535 })
+  const controlPort = parseIntegerOption(text, { name: 'control-port', min: 0, max: 65_535 })
   const brokerId = controlPort - brokerPorts.port + 1
   if (controlPort > 0 && brokerPorts.port > 0 && brokerId >= 1 && brokerId <= brokerPorts.brokerCount) {
     throw new UsageError(

@@ -8,12 +8,12 @@ import path from 'node:path'
 import {
   createClientRuntime,
   DataDirectoryError,
-  internalAccessTo,
+  internalAccessOf,
   type LocalCluster,
   NodeStartError,
   openLocalCluster,
   type RunningRegistry,
-  registrySettingsOf,
+  registrySettingsForCluster,
   startRegistry,
 } from '#broker'
 import { describeError } from '#broker/base/logger'
@@ -23,8 +23,8 @@ import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags }
 import { openControlPort } from './control-port.ts'
 import { onStopRequest } from './lifetime.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
-import { claimDataDirectory, clusterDirectoryIn } from './platform/data-directory.ts'
-import { localAddressWriter } from './platform/local-address.ts'
+import { lockDataDirectory, resolveClusterDirectory } from './platform/data-directory.ts'
+import { createLocalAddressWriter } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
 
 async function main(): Promise<void> {
@@ -34,11 +34,11 @@ async function main(): Promise<void> {
     return
   }
   const { dataDir } = settings
-  const releaseDataDirectory = dataDir === null ? () => {} : claimDataDirectory(dataDir)
-  const writeAddress = dataDir === null ? null : localAddressWriter(dataDir)
+  const releaseDataDirectory = dataDir === null ? () => {} : lockDataDirectory(dataDir)
+  const writeAddress = dataDir === null ? null : createLocalAddressWriter(dataDir)
   const cluster = openCluster(settings)
-  const advice = evenQuorumHint(cluster.options.controllerCount)
-  if (advice !== null) process.stderr.write(`loupe: ${advice}\n`)
+  const hint = evenQuorumHint(cluster.options.controllerCount)
+  if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
   if (settings.verbose) printLogs(cluster)
   let demo: ReturnType<typeof startDemo> | null = null
   let controlServer: HttpServer | null = null
@@ -60,9 +60,9 @@ async function main(): Promise<void> {
     await cluster.start()
   } catch (error) {
     if (!(error instanceof NodeStartError)) throw error
-    const advice =
+    const hint =
       error.code === 'ADDRESS_IN_USE' ? '. Choose another port with --port; 0 picks free ports.' : ''
-    process.stderr.write(`loupe: ${error.message}${advice}\n`)
+    process.stderr.write(`loupe: ${error.message}${hint}\n`)
     return stop(1)
   }
   if (settings.controlPort !== null) {
@@ -75,7 +75,8 @@ async function main(): Promise<void> {
       return stop(1)
     }
   }
-  if (settings.hasRegistry) registry = await startRegistry({ ...registrySettingsOf(cluster), port: null })
+  if (settings.hasRegistry)
+    registry = await startRegistry({ ...registrySettingsForCluster(cluster), port: null })
   writeAddress?.({
     bootstrapServers: cluster.bootstrapServers,
     schemaRegistry: registry?.url ?? null,
@@ -96,7 +97,7 @@ function openCluster(settings: ClusterSettings): LocalCluster {
     dataDir:
       dataDir === null
         ? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-cluster-'))
-        : clusterDirectoryIn(dataDir),
+        : resolveClusterDirectory(dataDir),
     ephemeral: dataDir === null,
     profile: settings.profile,
     isolation: settings.isolation,
@@ -145,7 +146,7 @@ function describeCluster(
 }
 
 function startClusterDemo(cluster: LocalCluster, registry: RunningRegistry | null) {
-  const access = internalAccessTo(cluster)
+  const access = internalAccessOf(cluster)
   return startDemo({
     bootstrap: access.bootstrapServers.join(','),
     runtime: createClientRuntime(access.credentials),

@@ -1,8 +1,14 @@
-/** The composition root: it creates all services and connects them. */
+/** The composition root: creates all services and passes each service its dependencies. */
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { createClientRuntime, type PortMove, registrySettingsOf, startRegistry, systemRuntime } from '#broker'
+import {
+  createClientRuntime,
+  type PortChange,
+  registrySettingsForCluster,
+  startRegistry,
+  systemRuntime,
+} from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -10,11 +16,11 @@ import type { AppServices } from '#contract'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { APP_ROOT } from './platform/app-root.ts'
-import { clusterDirectoryIn } from './platform/data-directory.ts'
-import { localAddressWriter } from './platform/local-address.ts'
+import { resolveClusterDirectory } from './platform/data-directory.ts'
+import { createLocalAddressWriter } from './platform/local-address.ts'
 import type { Platform } from './platform/platform.ts'
 import { createAclsService } from './services/acls/acls-service.ts'
-import { ACTIVITY_SCHEMA, Activity } from './services/activity/activity.ts'
+import { ACTIVITY_SCHEMA, ActivityLog } from './services/activity/activity.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EVENTS_SCHEMA, EventStore } from './services/brokers/event-store.ts'
@@ -23,18 +29,18 @@ import { Connections } from './services/connections/connections-service.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
 import { createHistoryService } from './services/history/history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './services/history/history-store.ts'
-import { Sampler } from './services/history/sampler.ts'
-import { Jobs } from './services/jobs/jobs.ts'
+import { HistorySampler } from './services/history/sampler.ts'
+import { JobManager } from './services/jobs/jobs.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
-import { countOutOfSync, RollingRestarts } from './services/local-cluster/rolling-restart.ts'
+import { countOutOfSync, RollingRestartManager } from './services/local-cluster/rolling-restart.ts'
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
 import { Collector } from './services/metrics/collector.ts'
 import { METRICS_SCHEMA, MetricStore } from './services/metrics/metric-store.ts'
 import { createMetricsService } from './services/metrics/metrics-service.ts'
 import { createOffsetsService } from './services/offsets/offsets-service.ts'
-import { SNAPSHOTS_SCHEMA, Snapshots } from './services/offsets/snapshots.ts'
+import { SNAPSHOTS_SCHEMA, SnapshotStore } from './services/offsets/snapshot-store.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
 import { createQuotasService } from './services/quotas/quotas-service.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
@@ -86,7 +92,7 @@ export interface App {
 /** The arguments that all setup steps share. */
 interface AppContext extends AppOptions {
   readonly clock: Clock
-  /** Each setup step adds the resources that it opens. They are closed in reverse order when the app stops. */
+  /** Each setup step adds the resources that it opens. The resources are closed in reverse order when the app stops. */
   readonly resources: DisposableStack
 }
 
@@ -96,7 +102,7 @@ type Stores = Awaited<ReturnType<typeof openStores>>
 interface CoreComponents extends Stores {
   readonly clusterHost: ClusterHost
   readonly connections: Connections
-  readonly jobs: Jobs
+  readonly jobs: JobManager
   readonly reader: ReaderThread
 }
 
@@ -107,7 +113,10 @@ export async function createApp(options: AppOptions): Promise<App> {
   const stores = await openStores(context)
   const clusterHost = createClusterHost(context, stores)
   const connections = createConnections(context, stores, clusterHost)
-  const jobs = new Jobs({ clock: context.clock, recordActivity: (entry) => stores.activity.record(entry) })
+  const jobs = new JobManager({
+    clock: context.clock,
+    recordActivity: (entry) => stores.activity.record(entry),
+  })
   resources.defer(() => jobs.dispose())
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
@@ -149,7 +158,7 @@ async function openStores({ platform, logger, clock, resources }: AppContext) {
     schema: ACTIVITY_SCHEMA + SNAPSHOTS_SCHEMA + HISTORY_SCHEMA + EVENTS_SCHEMA + METRICS_SCHEMA,
   })
   resources.defer(() => database.close())
-  const activity = new Activity({ database, clock, logger: logger.child('activity') })
+  const activity = new ActivityLog({ database, clock, logger: logger.child('activity') })
   resources.defer(() => activity.close())
   return { settings, profiles, secrets, workspace, database, activity }
 }
@@ -159,16 +168,16 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
   const clusterHost: ClusterHost = new ClusterHost({
     clock,
     logger: logger.child('local-cluster'),
-    dataDirectory: clusterDirectoryIn(platform.dataDirectory),
+    dataDirectory: resolveClusterDirectory(platform.dataDirectory),
     isEphemeral: false,
     port: LOCAL_CLUSTER_PORT,
-    onPortsMoved: (move) => context.printNotice(formatPortChangeNotice(move)),
+    onPortsChanged: (portChange) => context.printNotice(formatPortChangeNotice(portChange)),
     brokerCount: () => context.brokerCount ?? settings.value.localBrokerCount,
     isSecured: settings.value.isLocalClusterSecured,
     passwordStore: secrets.clusterPasswords,
-    onSecured: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
+    onSecurityChange: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
     isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
-    startRegistry: (cluster) => startRegistry({ ...registrySettingsOf(cluster), port: null }),
+    startRegistry: (cluster) => startRegistry({ ...registrySettingsForCluster(cluster), port: null }),
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
         bootstrap: bootstrapServers.join(','),
@@ -194,7 +203,7 @@ function createConnections(
     logger: logger.child('client'),
     localBootstrapServers: () => clusterHost.bootstrapServers,
     localAccess: () => clusterHost.adminAccess,
-    masking: () => activeMaskingRules(settings),
+    masking: () => getActiveMaskingRules(settings),
     localSchemaRegistry: () => clusterHost.registryEndpoint,
     localSecurityFolder: () => clusterHost.securityFolder,
     recordActivity: (entry) => activity.record(entry),
@@ -218,7 +227,7 @@ function createMonitors(
     localNodes: { read: () => clusterHost.nodes, onChange: (listener) => clusterHost.onChange(listener) },
   })
   resources.defer(() => watches.dispose())
-  const rollingRestarts = new RollingRestarts({
+  const rollingRestarts = new RollingRestartManager({
     clock,
     host: clusterHost,
     outOfSyncCount: (signal) => countOutOfSync(connections.client(LOCAL_CONNECTION_ID), signal),
@@ -234,7 +243,7 @@ function createMonitors(
   })
   resources.defer(() => collector.dispose())
   const historyStore = new HistoryStore(database)
-  const sampler = new Sampler({
+  const sampler = new HistorySampler({
     store: historyStore,
     clock,
     logger: logger.child('history'),
@@ -263,7 +272,7 @@ function createServices(
   const sql = new SqlService({
     ...context.sql,
     workspace,
-    masking: () => activeMaskingRules(settings),
+    masking: () => getActiveMaskingRules(settings),
     dataDirectory: platform.dataDirectory,
     access: connections,
     services: () => services,
@@ -284,7 +293,7 @@ function createServices(
       clock,
       scan: messages.scan,
       jobs,
-      snapshots: new Snapshots({ database, clock, logger: logger.child('offsets') }),
+      snapshots: new SnapshotStore({ database, clock, logger: logger.child('offsets') }),
     }),
     history: createHistoryService({
       store: historyStore,
@@ -299,7 +308,7 @@ function createServices(
     schemas: createSchemasService(connections, schemaThread),
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
-      nameOf: (connectionId) => connections.nameOf(connectionId),
+      getConnectionName: (connectionId) => connections.getName(connectionId),
       clock,
     }),
     sql: sql.service,
@@ -320,7 +329,7 @@ async function openSqlEndpoint(
   try {
     const { address: sqlPort, close } = await openSqlPort(runQuery, logger.child('sql'))
     resources.defer(close)
-    const writeAddress = localAddressWriter(platform.dataDirectory)
+    const writeAddress = createLocalAddressWriter(platform.dataDirectory)
     const updateAddress = () =>
       writeAddress({
         bootstrapServers: clusterHost.bootstrapServers,
@@ -331,16 +340,16 @@ async function openSqlEndpoint(
     resources.defer(() => writeAddress(null))
     resources.defer(clusterHost.onChange(updateAddress))
   } catch (error) {
-    logger.warn('the port for npm run sql did not open', { error: describeError(error) })
+    logger.warn('could not open the port for npm run sql', { error: describeError(error) })
   }
 }
 
 /** Returns undefined if masking is turned off. */
-function activeMaskingRules({ value }: SettingsStore) {
+function getActiveMaskingRules({ value }: SettingsStore) {
   return value.isMasking ? value.maskingRules : undefined
 }
 
-function formatPortChangeNotice({ from, to }: PortMove): string {
+function formatPortChangeNotice({ from, to }: PortChange): string {
   const portsText = from.includes('-') ? `The ports ${from} are` : `The port ${from} is`
   return `${portsText} in use. The local cluster listens on ${to}.`
 }

@@ -53,20 +53,20 @@ export function openControlPort(cluster: ControlledCluster, port: number): Promi
     sink: ({ source, message, fields }) =>
       process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
   })
-  return openHttpServer({ port, routes: createRoutes(cluster), origins: 'none', logger })
+  return openHttpServer({ port, routes: createRoutes(cluster), originPolicy: 'deny-all', logger })
 }
 
-/** Creates the routes. Each route completes its action, and then responds with the cluster's status. */
+/** Creates the routes. Each route waits until its action is complete, and then responds with the cluster's status. */
 function createRoutes(cluster: ControlledCluster): HttpRoute[] {
   const route = (
     method: HttpRoute['method'],
     path: string,
     act: (request: HttpRequest) => Promise<object | void> | void,
-    query: readonly string[] = [],
+    queryParameterNames: readonly string[] = [],
   ): HttpRoute => ({
     method,
     path,
-    query,
+    query: queryParameterNames,
     handle: async (request) => {
       const details = await withConflictStatus(() => act(request))
       return jsonReply({ ...details, ...describeClusterStatus(cluster) })
@@ -119,16 +119,16 @@ async function removeBroker(cluster: ControlledCluster, nodeId: number): Promise
 
 function cancelRemoval(cluster: ControlledCluster, nodeId: number): void {
   if (cluster.cancellableRemovalId === nodeId) return cluster.cancelRemoval()
-  throw new HttpError(409, `Broker ${nodeId} is not being removed, or its removal is nearly complete.`)
+  throw new HttpError(409, `Broker ${nodeId} is not being removed, or it is too late to cancel its removal.`)
 }
 
 function freeze(cluster: ControlledCluster, nodeId: number, { query }: HttpRequest): void {
   const seconds = query.get('seconds')
   if (seconds !== null && !isValidFreezeSeconds(seconds)) {
-    const range = `a whole number from 1 to ${MAX_FREEZE_SECONDS}`
-    throw new HttpError(400, `seconds must be ${range}, not "${seconds}".`)
+    const expectedRange = `a whole number from 1 to ${MAX_FREEZE_SECONDS}`
+    throw new HttpError(400, `seconds must be ${expectedRange}, not "${seconds}".`)
   }
-  const state = stateOf(cluster, nodeId)
+  const state = getNodeState(cluster, nodeId)
   if (state !== 'running') {
     throw new HttpError(409, `Node ${nodeId} is ${state}. Only a running node can be frozen.`)
   }
@@ -136,7 +136,7 @@ function freeze(cluster: ControlledCluster, nodeId: number, { query }: HttpReque
 }
 
 async function unfreeze(cluster: ControlledCluster, nodeId: number): Promise<void> {
-  const state = stateOf(cluster, nodeId)
+  const state = getNodeState(cluster, nodeId)
   if (state !== 'frozen') {
     throw new HttpError(409, `Node ${nodeId} is ${state}. Only a frozen node can be unfrozen.`)
   }
@@ -146,20 +146,20 @@ async function unfreeze(cluster: ControlledCluster, nodeId: number): Promise<voi
 function parseDiskLatency(query: URLSearchParams): number {
   const ms = query.get('ms') ?? ''
   if (/^\d{1,5}$/.test(ms) && Number(ms) <= MAX_DISK_LATENCY_MS) return Number(ms)
-  const range = `a whole number from 0 (full speed) to ${MAX_DISK_LATENCY_MS}`
-  throw new HttpError(400, `ms must be ${range}, not "${ms}".`)
+  const expectedRange = `a whole number from 0 (full speed) to ${MAX_DISK_LATENCY_MS}`
+  throw new HttpError(400, `ms must be ${expectedRange}, not "${ms}".`)
 }
 
 /** Returns the state of a node. A killed node has the state `killed` instead of `stopped`. */
-function stateOf(cluster: ControlledCluster, nodeId: number): string {
+function getNodeState(cluster: ControlledCluster, nodeId: number): string {
   const node = cluster.nodes.find((candidate) => candidate.nodeId === nodeId)
   return node?.state === 'stopped' && node.isKilled ? 'killed' : `${node?.state}`
 }
 
 /**
- * Parses the node groups of a simulated network partition. A single parameter such as `?nodes=1,2` isolates the listed
- * nodes from all other nodes. If there are several `nodes` parameters, each is a group that is isolated from the other
- * groups.
+ * Parses the sets of nodes for a simulated network partition. A single parameter such as `?nodes=1,2` isolates the
+ * listed nodes from all other nodes. If there are several `nodes` parameters, each parameter lists a set of nodes that
+ * is isolated from the other sets.
  */
 function parseNodeGroups(cluster: ControlledCluster, query: URLSearchParams): number[][] {
   const groups = query.getAll('nodes').map((text) => {
@@ -170,7 +170,7 @@ function parseNodeGroups(cluster: ControlledCluster, query: URLSearchParams): nu
   })
   const [firstGroup] = groups
   if (firstGroup === undefined) {
-    throw new HttpError(400, 'Name the nodes to cut off: ?nodes=1,2, or ?nodes=1&nodes=2,3.')
+    throw new HttpError(400, 'Specify the nodes to isolate: ?nodes=1,2, or ?nodes=1&nodes=2,3.')
   }
   if (groups.length > 1) return groups
   return [firstGroup, cluster.nodes.map(({ nodeId }) => nodeId).filter((id) => !firstGroup.includes(id))]
@@ -190,16 +190,16 @@ function describeClusterStatus(cluster: ControlledCluster) {
     nodes: cluster.nodes.map((node) => ({
       id: node.nodeId,
       role: node.role,
-      state: stateOf(cluster, node.nodeId),
+      state: getNodeState(cluster, node.nodeId),
       fenced: cluster.isFenced(node.nodeId),
-      sinceMs: node.sinceMs,
+      sinceMs: node.stateChangedAtMs,
       host: cluster.options.host,
       port: node.port,
       pid: node.pid,
       dataDir: cluster.directory.nodeDirectory(node.nodeId),
       error: node.error,
-      diskLatencyMs: cluster.faults.diskLatencyMsOf(node.nodeId),
-      cutFrom: cluster.faults.unreachableNodesOf(node.nodeId),
+      diskLatencyMs: cluster.faults.getDiskLatencyMs(node.nodeId),
+      cutFrom: cluster.faults.getUnreachableNodeIds(node.nodeId),
     })),
     partitions: cluster.faults.groups,
     removal: cluster.removal,

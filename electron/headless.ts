@@ -9,7 +9,7 @@ import { type HttpHost, openHttpHost } from './host/http-host.ts'
 import { onStopRequest } from './lifetime.ts'
 import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { APP_ROOT } from './platform/app-root.ts'
-import { claimDataDirectory } from './platform/data-directory.ts'
+import { lockDataDirectory } from './platform/data-directory.ts'
 import { createHeadlessPlatform, openInBrowser } from './platform/headless/headless-platform.ts'
 import { openAppLogger } from './platform/log-file.ts'
 import { readVersion } from './platform/version.ts'
@@ -18,11 +18,11 @@ import { readVersion } from './platform/version.ts'
 const UI_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
 
 async function main(flags: AppFlags): Promise<void> {
-  if (flags.isHelp || flags.isVersion) {
-    process.stdout.write(flags.isHelp ? APP_HELP : `${readVersion()}\n`)
+  if (flags.shouldPrintHelp || flags.shouldPrintVersion) {
+    process.stdout.write(flags.shouldPrintHelp ? APP_HELP : `${readVersion()}\n`)
     return
   }
-  const releaseDataDirectory = claimDataDirectory(flags.dataDirectory)
+  const releaseDataDirectory = lockDataDirectory(flags.dataDirectory)
   if (flags.notice !== null) printNotice(flags.notice)
   const logger = openAppLogger(flags.dataDirectory, () => systemRuntime.clock.nowMs())
   const app = await createApp({

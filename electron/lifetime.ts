@@ -16,5 +16,5 @@ export function onStopRequest(stop: () => void): void {
 export function onParentExit(stop: () => void): void {
   if (!process.channel) return
   process.once('disconnect', stop)
-  process.channel.unref() // the open channel must not prevent the program from exiting
+  process.channel.unref() // the open channel must not prevent this process from exiting
 }

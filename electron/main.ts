@@ -9,7 +9,7 @@ import { serveWindows } from './host/ipc-host.ts'
 import { onParentExit } from './lifetime.ts'
 import { formatUsageError, START_FAILED_EXIT_CODE, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { APP_ROOT } from './platform/app-root.ts'
-import { claimDataDirectory } from './platform/data-directory.ts'
+import { lockDataDirectory } from './platform/data-directory.ts'
 import { createElectronPlatform } from './platform/electron/electron-platform.ts'
 import { openAppLogger } from './platform/log-file.ts'
 import { readVersion } from './platform/version.ts'
@@ -23,8 +23,8 @@ const PRELOAD_PATH = path.join(APP_ROOT, 'dist', 'preload', 'preload.cjs')
 type ShutdownState = 'no' | 'disposing' | 'disposed'
 
 function start(flags: AppFlags): void {
-  if (flags.isHelp || flags.isVersion) {
-    process.stdout.write(flags.isHelp ? APP_HELP : `${readVersion()}\n`)
+  if (flags.shouldPrintHelp || flags.shouldPrintVersion) {
+    process.stdout.write(flags.shouldPrintHelp ? APP_HELP : `${readVersion()}\n`)
     app.quit()
     return
   }
@@ -97,7 +97,7 @@ function start(flags: AppFlags): void {
 function lockDirectoryOrFocusOwner(dataDirectory: string): (() => void) | null {
   let releaseDataDirectory: () => void
   try {
-    releaseDataDirectory = claimDataDirectory(dataDirectory)
+    releaseDataDirectory = lockDataDirectory(dataDirectory)
   } catch (error) {
     const isLocked = error instanceof DataDirectoryError && error.code === 'LOCKED'
     if (isLocked && !app.requestSingleInstanceLock()) return null

@@ -1,18 +1,18 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import {
-  dataDirectoryOption,
-  firstPortOption,
   formatUsageError,
+  parseDataDirectoryOption,
+  parseFirstPortOption,
   parseOptions,
   UsageError,
 } from './options.ts'
 
 describe('the port of the first broker', () => {
   it('is accepted if the ports of all other brokers are also valid', () => {
-    expect(firstPortOption('65535', 1)).toBe(65_535)
-    expect(firstPortOption('65533', 3)).toBe(65_533)
-    expect(firstPortOption('0', 9)).toBe(0)
+    expect(parseFirstPortOption('65535', 1)).toBe(65_535)
+    expect(parseFirstPortOption('65533', 3)).toBe(65_533)
+    expect(parseFirstPortOption('0', 9)).toBe(0)
   })
 
   it.each([
@@ -23,7 +23,7 @@ describe('the port of the first broker', () => {
   ])(
     'is rejected if it is %j with %i brokers, and the error names the highest allowed port',
     (text, brokerCount, message) => {
-      expect(() => firstPortOption(text, brokerCount)).toThrow(new UsageError(message))
+      expect(() => parseFirstPortOption(text, brokerCount)).toThrow(new UsageError(message))
     },
   )
 })
@@ -54,11 +54,11 @@ describe('an invalid command line', () => {
 
 describe('the data directory', () => {
   it('is resolved to an absolute path, and falls back to the default if the flag is missing', () => {
-    expect(dataDirectoryOption('data', () => '/usual')).toBe(path.resolve('data'))
-    expect(dataDirectoryOption(undefined, () => '/usual')).toBe(path.resolve('/usual'))
+    expect(parseDataDirectoryOption('data', () => '/usual')).toBe(path.resolve('data'))
+    expect(parseDataDirectoryOption(undefined, () => '/usual')).toBe(path.resolve('/usual'))
   })
 
   it.each(['', ' '])('is rejected if it is %j, instead of defaulting to the current directory', (text) => {
-    expect(() => dataDirectoryOption(text, () => '/usual')).toThrow(UsageError)
+    expect(() => parseDataDirectoryOption(text, () => '/usual')).toThrow(UsageError)
   })
 })

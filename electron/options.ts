@@ -8,7 +8,7 @@ export const USAGE_EXIT_CODE = 2
 
 /**
  * Exit code for a startup failure in the app itself, as opposed to a failure of Electron. The app has already printed
- * the reason, so `npm start` just exits with 1.
+ * the reason, so `npm start` exits with code 1 and prints nothing more.
  */
 export const START_FAILED_EXIT_CODE = 3
 
@@ -38,7 +38,7 @@ export function formatUsageError({ message }: UsageError): string {
 }
 
 /** Parses a whole number within a range. @throws UsageError. */
-export function integerOption(text: string, limits: IntegerLimits): number {
+export function parseIntegerOption(text: string, limits: IntegerLimits): number {
   const value = Number(text)
   if (!/^\d+$/.test(text) || value < limits.min || value > limits.max) {
     const range = `${limits.min} to ${limits.max}${limits.condition ?? ''}`
@@ -61,18 +61,18 @@ const MAX_PORT = 65_535
  * Parses the port of the first broker. The other brokers use the next higher ports. 0 selects free ports. @throws
  * UsageError.
  */
-export function firstPortOption(text: string, brokerCount: number): number {
+export function parseFirstPortOption(text: string, brokerCount: number): number {
   const condition = brokerCount === 1 ? '' : ` with ${brokerCount} brokers`
-  return integerOption(text, { name: 'port', min: 0, max: MAX_PORT + 1 - brokerCount, condition })
+  return parseIntegerOption(text, { name: 'port', min: 0, max: MAX_PORT + 1 - brokerCount, condition })
 }
 
 /**
  * Returns the absolute path of `--data-dir`, or of `fallback()` if the option is missing. @throws UsageError for an
  * empty path.
  */
-export function dataDirectoryOption(text: string | undefined, fallback: () => string): string {
-  // Reject an empty path, which would resolve to the current directory. It usually comes from a shell variable that is
-  // not set.
+export function parseDataDirectoryOption(text: string | undefined, fallback: () => string): string {
+  // Reject an empty path, which would resolve to the current directory. An empty path usually comes from a shell
+  // variable that is not set.
   if (text?.trim() === '') throw new UsageError(`--data-dir expects a directory, not "${text}".`)
   return path.resolve(text ?? fallback())
 }

@@ -9,8 +9,8 @@ const CONNECT_CHANNEL = 'loupe:connect'
 contextBridge.exposeInMainWorld('loupe', { host: 'electron' })
 
 window.addEventListener('message', (event: MessageEvent<unknown>) => {
-  const isRequest = typeof event.data === 'object' && event.data !== null && 'type' in event.data
-  if (event.source !== window || !isRequest || event.data.type !== 'loupe-ready') return
+  const hasType = typeof event.data === 'object' && event.data !== null && 'type' in event.data
+  if (event.source !== window || !hasType || event.data.type !== 'loupe-ready') return
   ipcRenderer.send(CONNECT_CHANNEL)
 })
 

@@ -6,8 +6,8 @@ import { parseSqlFlags, SQL_HELP, type SqlFlags } from './terminal/sql-flags.ts'
 import { runInApp } from './terminal/sql-port.ts'
 import { type TerminalOutput, TerminalQuery } from './terminal/terminal-query.ts'
 
-const STOPPED_EXIT_CODE = 130
-/** The default ports of `npm run cluster`. */
+const INTERRUPTED_EXIT_CODE = 130
+/** The default addresses of `npm run cluster`. */
 const DEFAULT_ADDRESS = { bootstrapServers: '127.0.0.1:9092', schemaRegistry: 'http://127.0.0.1:8081' }
 
 async function main(): Promise<number> {
@@ -22,7 +22,7 @@ async function main(): Promise<number> {
     if (output.notice !== undefined) printNotice(output.notice)
     exitCode = output.exitCode ?? exitCode
   }
-  return abortController.signal.aborted ? STOPPED_EXIT_CODE : exitCode
+  return abortController.signal.aborted ? INTERRUPTED_EXIT_CODE : exitCode
 }
 
 async function* runQuery(flags: SqlFlags, signal: AbortSignal): AsyncGenerator<TerminalOutput> {

@@ -2,7 +2,7 @@ import './styles/all.ts'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/app.tsx'
 import { type BackendConnection, createBackendConnection } from './bridge/backend-connection.ts'
-import { createMessagePortTransport, readPreload, receivePort } from './bridge/message-port-transport.ts'
+import { createMessagePortTransport, readPreloadInfo, receivePort } from './bridge/message-port-transport.ts'
 import { openWebSocketTransport, socketUrl, takeToken } from './bridge/websocket-transport.ts'
 
 const root = document.getElementById('root')
@@ -10,7 +10,7 @@ if (root !== null) createRoot(root).render(<App connection={connectToBackend()} 
 
 /** In Electron, the UI receives a message port. In a browser, it connects to the host that served the UI. */
 function connectToBackend(): BackendConnection {
-  if (readPreload(window) !== null) {
+  if (readPreloadInfo(window) !== null) {
     document.documentElement.dataset['host'] = 'electron'
     return createBackendConnection(async () => createMessagePortTransport(await receivePort(window)))
   }

@@ -11,20 +11,23 @@ import { parseArgs } from 'node:util'
 import { isBudgetsSection, updateBudgetsPage } from '../bench/budgets-page.ts'
 import type { Metric } from '../bench/metric.ts'
 
-const folder = path.resolve(import.meta.dirname, '../bench')
-const BUDGETS_PAGE = path.resolve(folder, '../docs/reference/budgets.md')
+const benchFolder = path.resolve(import.meta.dirname, '../bench')
+const BUDGETS_PAGE = path.resolve(benchFolder, '../docs/reference/budgets.md')
 const { values, positionals } = parseArgs({
   options: { record: { type: 'boolean', default: false } },
   allowPositionals: true,
 })
 const nameFilter = positionals[0] ?? ''
 const machine = `${os.platform()}-${os.arch()} ${os.cpus().length}×${os.cpus()[0]?.model.trim() ?? 'unknown'}`
-const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: folder, encoding: 'utf8' }).trim()
+const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], {
+  cwd: benchFolder,
+  encoding: 'utf8',
+}).trim()
 
 for (const name of fs
-  .readdirSync(folder)
+  .readdirSync(benchFolder)
   .filter((file) => file.endsWith('.bench.ts') && file.includes(nameFilter))) {
-  const bench = (await import(path.join(folder, name))) as { run(): Promise<readonly Metric[] | null> } // every benchmark exports `run`
+  const bench = (await import(path.join(benchFolder, name))) as { run(): Promise<readonly Metric[] | null> } // every benchmark exports `run`
   process.stdout.write(`\n${name}\n`)
   const metrics = await bench.run()
   if (metrics === null) {
@@ -48,6 +51,6 @@ for (const name of fs
       value: Number(value.toFixed(3)),
     }
     if (values.record)
-      fs.appendFileSync(path.join(folder, 'history.jsonl'), `${JSON.stringify(historyEntry)}\n`)
+      fs.appendFileSync(path.join(benchFolder, 'history.jsonl'), `${JSON.stringify(historyEntry)}\n`)
   }
 }

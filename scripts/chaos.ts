@@ -27,14 +27,18 @@ const plan = {
   victims: parseChoice('victims', values.victims, ['brokers', 'all']),
   onProgress: (line: string) => process.stdout.write(`${line}\n`),
 }
-const workloads = { produce, copy, transactions }
+const workloads = {
+  produce: checkProduceWorkload,
+  copy: checkCopyWorkload,
+  transactions: checkTransactionWorkload,
+}
 const workload = parseChoice('workload', values.workload, ['produce', 'copy', 'transactions'])
 process.stdout.write(`seed ${plan.seed}\n`)
 const hasPassed = await workloads[workload]()
 process.stdout.write(hasPassed ? 'ok\n' : 'FAILED\n')
 process.exitCode = hasPassed ? 0 : 1
 
-async function produce(): Promise<boolean> {
+async function checkProduceWorkload(): Promise<boolean> {
   const outcome = await runProduceWorkload(plan)
   process.stdout.write(`${JSON.stringify(outcome, null, 2)}\n`)
   const { acknowledgedCount, lostCount, duplicateCount, outOfOrderCount, replicas } = outcome
@@ -44,7 +48,7 @@ async function produce(): Promise<boolean> {
   )
 }
 
-async function copy(): Promise<boolean> {
+async function checkCopyWorkload(): Promise<boolean> {
   const outcome = await runCopyWorkload(plan)
   process.stdout.write(`${JSON.stringify(outcome, null, 2)}\n`)
   const { sum, copiedSum, missingCount, duplicateCount, replicas } = outcome
@@ -55,10 +59,12 @@ async function copy(): Promise<boolean> {
   )
 }
 
-async function transactions(): Promise<boolean> {
+async function checkTransactionWorkload(): Promise<boolean> {
   const outcome = await runTransactionWorkload(plan)
   process.stdout.write(`${JSON.stringify(outcome, null, 2)}\n`)
-  return outcome.records > 0 && outcome.differences.length + outcome.replicas.differentPartitions.length === 0
+  return (
+    outcome.recordCount > 0 && outcome.differences.length + outcome.replicas.differentPartitions.length === 0
+  )
 }
 
 function parsePositiveNumber(name: string, text: string): number {

@@ -22,7 +22,7 @@ export async function runChecks(unitReportFile: string | null): Promise<StepResu
 }
 
 if (import.meta.main) {
-  process.env['LOUPE_QUICK_TESTS'] = '1' // Randomized tests run fewer cases (broker/testing/run-counts.ts).
+  process.env['LOUPE_QUICK_TESTS'] = '1' // Randomized tests run fewer cases (broker/testing/case-counts.ts).
   const results = await runChecks(null)
   const totalMs = results.reduce((sum, { durationMs }) => sum + durationMs, 0)
   const failedChecks = results.filter(({ isOk }) => !isOk)

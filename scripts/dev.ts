@@ -20,23 +20,23 @@ let backEnd: ChildProcess | null = null
 let isStopping = false
 
 const initialEndpoint = await startBackEnd()
-const server = await createServer({
+const viteServer = await createServer({
   configFile: path.join(root, 'vite.renderer.config.ts'),
   server: {
     host: '127.0.0.1',
     proxy: { '/rpc': { target: `http://127.0.0.1:${initialEndpoint.port}`, ws: true, changeOrigin: false } },
   },
 })
-await server.listen()
-const address = server.resolvedUrls?.local[0] ?? ''
-process.stdout.write(`loupe: page with hot reload at ${address}#token=${initialEndpoint.token}\n`)
+await viteServer.listen()
+const pageUrl = viteServer.resolvedUrls?.local[0] ?? ''
+process.stdout.write(`loupe: page with hot reload at ${pageUrl}#token=${initialEndpoint.token}\n`)
 watchSources()
 
 onStopRequest(() => {
   if (isStopping) return
   isStopping = true
   backEnd?.kill('SIGTERM')
-  void server.close().then(() => process.exit(0))
+  void viteServer.close().then(() => process.exit(0))
 })
 
 function startBackEnd(port = 0): Promise<{ readonly port: string; readonly token: string }> {
@@ -80,7 +80,7 @@ async function restart(changedFile: string): Promise<void> {
   }
   try {
     const newEndpoint = await startBackEnd(Number(initialEndpoint.port))
-    process.stdout.write(`loupe: reload with ${address}#token=${newEndpoint.token}\n`)
+    process.stdout.write(`loupe: reload with ${pageUrl}#token=${newEndpoint.token}\n`)
   } catch (error) {
     process.stdout.write(
       `loupe: ${error instanceof Error ? error.message : String(error)}; waiting for the next change\n`,

@@ -10,13 +10,13 @@ const chromium = findChromium()
 const electron = findElectronRuntime()
 if (chromium.path === null) process.stdout.write(`SKIPPED Chromium: ${chromium.reason}\n`)
 if (electron.path === null) process.stdout.write(`SKIPPED Electron: ${electron.reason}\n`)
-const projects = [
+const projectArgs = [
   ...(chromium.path === null ? [] : ['--project=chromium']),
   ...(electron.path === null ? [] : ['--project=electron']),
 ]
-// Without a `--project` argument, Playwright would run all projects.
-if (projects.length === 0) process.exit(0)
-const playwrightArgs = args.some((arg) => arg.startsWith('--project')) ? args : [...projects, ...args]
+// Exit if neither program is installed. Without a `--project` argument, Playwright would run all projects.
+if (projectArgs.length === 0) process.exit(0)
+const playwrightArgs = args.some((arg) => arg.startsWith('--project')) ? args : [...projectArgs, ...args]
 const { isOk } = await runStep('end to end', ['playwright', 'test', '--reporter=list', ...playwrightArgs], {
   ...(chromium.path === null ? {} : { LOUPE_CHROMIUM: chromium.path }),
   ...(electron.path === null

@@ -3,16 +3,16 @@ import { clientMetricsConfigs } from '../broker/config/client-metrics-configs.ts
 import type { ConfigCatalogue, ConfigDefinition } from '../broker/config/definition.ts'
 import { groupConfigs } from '../broker/config/group-configs.ts'
 import { topicConfigs } from '../broker/config/topic-configs.ts'
-import type { Generation } from './generate-files.ts'
+import type { GeneratorOutput } from './generate-files.ts'
 
 /** Generates docs/reference/configs.md from the definitions in broker/config. */
 
 /** The entry point that `scripts/generate.ts` calls. */
-export function generateConfigs(): Generation {
+export function generateConfigs(): GeneratorOutput {
   return { files: [{ path: 'docs/reference/configs.md', text: generateConfigReference() }], ownedFolders: [] }
 }
 
-/** The text of `docs/reference/configs.md`. */
+/** Returns the text of `docs/reference/configs.md`. */
 export function generateConfigReference(): string {
   return [
     '<!-- Generated from broker/config by scripts/generate-configs.ts; do not edit. -->',

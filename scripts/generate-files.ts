@@ -10,24 +10,24 @@ export interface GeneratedFile {
 }
 
 /** The result of a generator. */
-export interface Generation {
+export interface GeneratorOutput {
   readonly files: readonly GeneratedFile[]
   /** Folders that must contain only generated files. Any other file in these folders is deleted. */
   readonly ownedFolders: readonly string[]
 }
 
 /** Returns the sorted paths of the files that are missing, out of date, or no longer generated. */
-export function findStaleFiles(root: string, generation: Generation): string[] {
-  const outdatedFiles = generation.files.filter((file) => readText(join(root, file.path)) !== file.text)
-  return [...outdatedFiles.map((file) => file.path), ...findOrphans(root, generation)].sort()
+export function findStaleFiles(root: string, output: GeneratorOutput): string[] {
+  const outdatedFiles = output.files.filter((file) => readTextIfExists(join(root, file.path)) !== file.text)
+  return [...outdatedFiles.map((file) => file.path), ...findOrphans(root, output)].sort()
 }
 
 /** Writes the outdated files and deletes the files that are no longer generated. Returns the changed paths. */
-export function writeFiles(root: string, generation: Generation): string[] {
-  const changedPaths = findStaleFiles(root, generation)
-  const orphans = new Set(findOrphans(root, generation))
+export function writeFiles(root: string, output: GeneratorOutput): string[] {
+  const changedPaths = findStaleFiles(root, output)
+  const orphans = new Set(findOrphans(root, output))
   for (const path of orphans) rmSync(join(root, path))
-  for (const file of generation.files) {
+  for (const file of output.files) {
     if (!changedPaths.includes(file.path)) continue
     mkdirSync(dirname(join(root, file.path)), { recursive: true })
     writeFileSync(join(root, file.path), file.text)
@@ -35,9 +35,9 @@ export function writeFiles(root: string, generation: Generation): string[] {
   return changedPaths
 }
 
-function findOrphans(root: string, generation: Generation): string[] {
-  const generatedPaths = new Set(generation.files.map((file) => file.path))
-  return generation.ownedFolders.flatMap((folder) =>
+function findOrphans(root: string, output: GeneratorOutput): string[] {
+  const generatedPaths = new Set(output.files.map((file) => file.path))
+  return output.ownedFolders.flatMap((folder) =>
     listFolder(join(root, folder))
       .map((name) => `${folder}/${name}`)
       .filter((path) => !generatedPaths.has(path)),
@@ -53,7 +53,7 @@ function listFolder(folder: string): string[] {
   }
 }
 
-function readText(path: string): string | null {
+function readTextIfExists(path: string): string | null {
   try {
     return readFileSync(path, 'utf8')
   } catch {

@@ -4,7 +4,7 @@ import {
   intersect,
   type MessageModel,
   minElementBytes,
-  renderCondition,
+  renderVersionCondition,
   type StructModel,
   type TypeModel,
 } from './generate-protocol-model.ts'
@@ -12,11 +12,11 @@ import {
   encodingSegments,
   hasLengthPrefix,
   indent,
-  lengthMethod,
+  lengthPrefixedMethodName,
   renderConditional,
   renderIfChain,
   renderIsNonDefault,
-  scalarMethod,
+  scalarMethodName,
 } from './generate-protocol-text.ts'
 import { baseType, fieldType } from './generate-protocol-types.ts'
 
@@ -77,9 +77,9 @@ class StructRenderer {
     const { typeName, fields } = this.#struct
     const body: string[] = []
     for (const field of fields) if (field.tag === null) body.push(...this.#encodeField(field))
-    body.push(...this.#encodeTagged())
-    const nameIfUsed = (name: string): string => parameterName(name, body)
-    const parameters = `${nameIfUsed('writer')}: Writer, ${nameIfUsed('message')}: ${typeName}Input, ${nameIfUsed('version')}: number`
+    body.push(...this.#encodeTaggedFields())
+    const markIfUnused = (name: string): string => prefixIfUnused(name, body)
+    const parameters = `${markIfUnused('writer')}: Writer, ${markIfUnused('message')}: ${typeName}Input, ${markIfUnused('version')}: number`
     return [`function encode${typeName}(${parameters}): void {`, ...indent(body), '}'].join('\n')
   }
 
@@ -94,7 +94,7 @@ class StructRenderer {
   }
 
   #encodeField(field: FieldModel): string[] {
-    const condition = renderCondition(field.range, this.#struct.range)
+    const condition = renderVersionCondition(field.range, this.#struct.range)
     const writeLines = this.#writeField(field, { localName: localVariableName(field), writer: 'writer' })
     if (condition === null) return [this.#declareLocal(field), ...writeLines]
     if (field.isIgnorable)
@@ -107,16 +107,16 @@ class StructRenderer {
     ]
   }
 
-  #encodeTagged(): string[] {
+  #encodeTaggedFields(): string[] {
     if (this.#flexibleVersions === null) return []
-    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
+    const versionCondition = renderVersionCondition(this.#flexibleVersions, this.#struct.range)
     const taggedFields = this.#struct.fields.filter((field) => field.tag !== null)
     if (taggedFields.length === 0) {
-      return [`${guard === null ? '' : `if (${guard}) `}writer.unsignedVarint(0)`]
+      return [`${versionCondition === null ? '' : `if (${versionCondition}) `}writer.unsignedVarint(0)`]
     }
     const lines: string[] = []
     for (const field of taggedFields) {
-      const condition = renderCondition(field.range, this.#struct.range)
+      const condition = renderVersionCondition(field.range, this.#struct.range)
       const nonDefaultCondition = renderIsNonDefault(field, localVariableName(field))
       lines.push(this.#declareLocal(field))
       lines.push(
@@ -139,13 +139,13 @@ class StructRenderer {
       )
       taggedFieldLines.push('  })', '}')
     }
-    if (guard === null) return [...lines, ...taggedFieldLines]
-    return [...lines, `if (${guard}) {`, ...indent(taggedFieldLines), '}']
+    if (versionCondition === null) return [...lines, ...taggedFieldLines]
+    return [...lines, `if (${versionCondition}) {`, ...indent(taggedFieldLines), '}']
   }
 
-  #writeField(field: FieldModel, target: { localName: string; writer: string }): string[] {
-    const { localName, writer } = target
-    if (field.isArray) return this.#writeArray(field, target)
+  #writeField(field: FieldModel, variableNames: { localName: string; writer: string }): string[] {
+    const { localName, writer } = variableNames
+    if (field.isArray) return this.#writeArray(field, variableNames)
     if (field.type.kind === 'struct') {
       const encode = `encode${field.type.struct.typeName}(${writer}, ${localName}, version)`
       if (!field.mayBeNull) return [encode]
@@ -155,17 +155,17 @@ class StructRenderer {
         `if (${localName} !== null) ${encode}`,
       ]
     }
-    if (!hasLengthPrefix(field.type)) return [`${writer}.${scalarMethod(field.type)}(${localName})`]
+    if (!hasLengthPrefix(field.type)) return [`${writer}.${scalarMethodName(field.type)}(${localName})`]
     const nullCheck = field.mayBeNull ? this.#renderNullCheck(field, localName) : []
     const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
-      text: `${writer}.${lengthMethod(field.type, segment.isFlexible, field.mayBeNull)}(${localName})`,
+      text: `${writer}.${lengthPrefixedMethodName(field.type, segment.isFlexible, field.mayBeNull)}(${localName})`,
     }))
     return [...nullCheck, ...renderIfChain(calls, field.range)]
   }
 
-  #writeArray(field: FieldModel, target: { localName: string; writer: string }): string[] {
-    const { localName, writer } = target
+  #writeArray(field: FieldModel, variableNames: { localName: string; writer: string }): string[] {
+    const { localName, writer } = variableNames
     const length = field.mayBeNull
       ? `${localName} === null ? -1 : ${localName}.length`
       : `${localName}.length`
@@ -183,12 +183,14 @@ class StructRenderer {
 
   #writeElement(type: TypeModel, writer: string): string {
     if (type.kind === 'struct') return `encode${type.struct.typeName}(${writer}, item, version)`
-    if (!hasLengthPrefix(type)) return `${writer}.${scalarMethod(type)}(item)`
-    const compactCall = `${writer}.${lengthMethod(type, true, false)}(item)`
-    const nonCompactCall = `${writer}.${lengthMethod(type, false, false)}(item)`
+    if (!hasLengthPrefix(type)) return `${writer}.${scalarMethodName(type)}(item)`
+    const compactCall = `${writer}.${lengthPrefixedMethodName(type, true, false)}(item)`
+    const nonCompactCall = `${writer}.${lengthPrefixedMethodName(type, false, false)}(item)`
     if (this.#flexibleVersions === null) return nonCompactCall
-    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
-    return guard === null ? compactCall : `{ if (${guard}) ${compactCall}; else ${nonCompactCall} }`
+    const versionCondition = renderVersionCondition(this.#flexibleVersions, this.#struct.range)
+    return versionCondition === null
+      ? compactCall
+      : `{ if (${versionCondition}) ${compactCall}; else ${nonCompactCall} }`
   }
 
   /**
@@ -196,14 +198,14 @@ class StructRenderer {
    * enforce this, because one type covers all versions.
    */
   #renderNullCheck(field: FieldModel, localName: string): string[] {
-    const guard =
-      field.nullableVersions === null ? 'false' : renderCondition(field.nullableVersions, field.range)
-    if (guard === null) return []
+    const versionCondition =
+      field.nullableVersions === null ? 'false' : renderVersionCondition(field.nullableVersions, field.range)
+    if (versionCondition === null) return []
     const throwStatement = `throw unsupportedNull('${field.name}', version)`
     return [
-      guard === 'false'
+      versionCondition === 'false'
         ? `if (${localName} === null) ${throwStatement}`
-        : `if (${localName} === null && !(${guard})) ${throwStatement}`,
+        : `if (${localName} === null && !(${versionCondition})) ${throwStatement}`,
     ]
   }
 
@@ -216,17 +218,17 @@ class StructRenderer {
       if (field.tag === null) body.push(...this.#decodeField(field))
       else body.push(`let ${localVariableName(field)}: ${fieldType(field, '')} = ${field.defaultText}`)
     }
-    body.push(...this.#decodeTagged())
+    body.push(...this.#decodeTaggedFields())
     const properties = fields.map((field) =>
       localVariableName(field) === field.name ? field.name : `${field.name}: ${localVariableName(field)}`,
     )
     body.push(`return {${properties.length === 0 ? '' : ` ${properties.join(', ')} `}}`)
-    const parameters = `${parameterName('reader', body)}: Reader, ${parameterName('version', body)}: number`
+    const parameters = `${prefixIfUnused('reader', body)}: Reader, ${prefixIfUnused('version', body)}: number`
     return [`function decode${typeName}(${parameters}): ${typeName} {`, ...indent(body), '}'].join('\n')
   }
 
   #decodeField(field: FieldModel): string[] {
-    const condition = renderCondition(field.range, this.#struct.range)
+    const condition = renderVersionCondition(field.range, this.#struct.range)
     const localName = localVariableName(field)
     if (!field.isArray) {
       const readExpression = this.#readValue(field)
@@ -241,19 +243,19 @@ class StructRenderer {
     return [declaration, `if (${condition}) {`, ...indent(this.#readArray(field)), '}']
   }
 
-  #decodeTagged(): string[] {
+  #decodeTaggedFields(): string[] {
     if (this.#flexibleVersions === null) return []
-    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
+    const versionCondition = renderVersionCondition(this.#flexibleVersions, this.#struct.range)
     const taggedFields = this.#struct.fields.filter((field) => field.tag !== null)
     if (taggedFields.length === 0)
-      return [`${guard === null ? '' : `if (${guard}) `}reader.skipTaggedFields()`]
+      return [`${versionCondition === null ? '' : `if (${versionCondition}) `}reader.skipTaggedFields()`]
     const loop = [
       'for (let rest = reader.taggedFieldCount(); rest > 0; rest--) {',
       '  const tag = reader.unsignedVarint()',
       '  const end = reader.taggedFieldEnd()',
     ]
     for (const [index, field] of taggedFields.entries()) {
-      const condition = renderCondition(field.range, this.#flexibleVersions)
+      const condition = renderVersionCondition(field.range, this.#flexibleVersions)
       const tagCondition =
         condition === null ? `tag === ${field.tag}` : `tag === ${field.tag} && ${condition}`
       loop.push(`  ${index === 0 ? '' : '} else '}if (${tagCondition}) {`)
@@ -263,14 +265,14 @@ class StructRenderer {
       loop.push(...indent(indent([...readLines, 'reader.expectOffset(end)'])))
     }
     loop.push('  } else reader.offset = end', '}')
-    return guard === null ? loop : [`if (${guard}) {`, ...indent(loop), '}']
+    return versionCondition === null ? loop : [`if (${versionCondition}) {`, ...indent(loop), '}']
   }
 
   #readArray(field: FieldModel): string[] {
     const minBytesPerElement = minElementBytes(field.type, field.range, this.#message.firstFlexibleVersion)
     const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
-      text: `reader.${lengthMethod('array', segment.isFlexible, segment.isNullable)}(${minBytesPerElement})`,
+      text: `reader.${lengthPrefixedMethodName('array', segment.isFlexible, segment.isNullable)}(${minBytesPerElement})`,
     }))
     const element = this.#readElement(field.type)
     return [
@@ -283,12 +285,14 @@ class StructRenderer {
 
   #readElement(type: TypeModel): string {
     if (type.kind === 'struct') return `decode${type.struct.typeName}(reader, version)`
-    if (!hasLengthPrefix(type)) return `reader.${scalarMethod(type)}()`
-    const compactCall = `reader.${lengthMethod(type, true, false)}()`
-    const nonCompactCall = `reader.${lengthMethod(type, false, false)}()`
+    if (!hasLengthPrefix(type)) return `reader.${scalarMethodName(type)}()`
+    const compactCall = `reader.${lengthPrefixedMethodName(type, true, false)}()`
+    const nonCompactCall = `reader.${lengthPrefixedMethodName(type, false, false)}()`
     if (this.#flexibleVersions === null) return nonCompactCall
-    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
-    return guard === null ? compactCall : `${guard} ? ${compactCall} : ${nonCompactCall}`
+    const versionCondition = renderVersionCondition(this.#flexibleVersions, this.#struct.range)
+    return versionCondition === null
+      ? compactCall
+      : `${versionCondition} ? ${compactCall} : ${nonCompactCall}`
   }
 
   #readValue(field: FieldModel): string {
@@ -296,10 +300,10 @@ class StructRenderer {
       const decode = `decode${field.type.struct.typeName}(reader, version)`
       return field.mayBeNull ? `(reader.structPresent() ? ${decode} : null)` : decode
     }
-    if (!hasLengthPrefix(field.type)) return `reader.${scalarMethod(field.type)}()`
+    if (!hasLengthPrefix(field.type)) return `reader.${scalarMethodName(field.type)}()`
     const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
-      text: `reader.${lengthMethod(field.type, segment.isFlexible, segment.isNullable)}()`,
+      text: `reader.${lengthPrefixedMethodName(field.type, segment.isFlexible, segment.isNullable)}()`,
     }))
     return calls.length === 1 ? renderConditional(calls) : `(${renderConditional(calls)})`
   }
@@ -346,6 +350,6 @@ function needsDefault(message: MessageModel, struct: StructModel): boolean {
 }
 
 /** Prefixes the name with an underscore if the body does not use the parameter. */
-function parameterName(name: string, body: readonly string[]): string {
+function prefixIfUnused(name: string, body: readonly string[]): string {
   return new RegExp(`(?<![.\\w])${name}\\b(?!:)`).test(body.join('\n')) ? name : `_${name}`
 }

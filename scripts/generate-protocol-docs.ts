@@ -3,7 +3,7 @@ import type { ApiSchema } from '../broker/wire/schema/schema-dsl.ts'
 
 /** Generates the protocol reference. */
 
-/** Renders the text of `docs/reference/errors.md`. */
+/** Renders `docs/reference/errors.md`. */
 export function renderErrorsPage(): string {
   const rows = Object.entries(errors).map(
     ([name, error]) =>

@@ -9,8 +9,8 @@ import {
 } from '../broker/wire/schema/schema-dsl.ts'
 
 /**
- * The resolved schema of a message. Every struct has a name, and every default is source text. The version range of a
- * field is clamped to the range of its struct. The code generators use only this model.
+ * The resolved schema of a message. Every struct has a name, and every default value is stored as TypeScript source
+ * text. The version range of a field is clamped to the range of its struct. The code generators use only this model.
  */
 
 /** The type of a field or of an array element. */
@@ -87,7 +87,7 @@ export function minElementBytes(type: TypeModel, range: VersionRange, firstFlexi
  * Returns source text that checks whether `version` is in `range`. Returns null if every version in `enclosingRange` is
  * in `range`.
  */
-export function renderCondition(range: VersionRange, enclosingRange: VersionRange): string | null {
+export function renderVersionCondition(range: VersionRange, enclosingRange: VersionRange): string | null {
   const needsMinimum = range.min > enclosingRange.min
   const needsMaximum = range.max < enclosingRange.max
   if (!needsMinimum && !needsMaximum) return null
@@ -114,7 +114,7 @@ const FIXED_BYTES: Partial<Record<ScalarKind, number>> = {
   uuid: 16,
 }
 
-const DEFAULTS: Record<ScalarKind, string> = {
+const SCALAR_DEFAULTS: Record<ScalarKind, string> = {
   int8: '0',
   int16: '0',
   int32: '0',
@@ -190,8 +190,8 @@ class Resolver {
       assertionDetails,
     )
     const nullableText = field.options.nullable
-    const nullableDeclared = nullableText === undefined ? null : parseVersionRange(nullableText)
-    const nullableVersions = nullableDeclared === null ? null : intersect(nullableDeclared, range)
+    const declaredNullableRange = nullableText === undefined ? null : parseVersionRange(nullableText)
+    const nullableVersions = declaredNullableRange === null ? null : intersect(declaredNullableRange, range)
     const isAbsentInSomeVersions = range.min > enclosingRange.min || range.max < enclosingRange.max
     const type = this.#resolveType(name, field, range)
     return {
@@ -245,7 +245,7 @@ function defaultText(field: Field, type: TypeModel): string {
   if (defaultValue === null) return 'null'
   if (field.kind === 'array') return '[]' // An array defaults to either null or empty.
   if (type.kind === 'struct') return `default${type.struct.typeName}`
-  if (defaultValue === undefined) return DEFAULTS[type.kind]
+  if (defaultValue === undefined) return SCALAR_DEFAULTS[type.kind]
   return typeof defaultValue === 'string' ? `'${defaultValue}'` : String(defaultValue)
 }
 

@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url'
 import type { Difference } from '../broker/handlers/differences.ts'
 import type { HandlerTable } from '../broker/handlers/handler.ts'
 import type { ApiSchema } from '../broker/wire/schema/schema-dsl.ts'
-import type { Generation } from './generate-files.ts'
+import type { GeneratorOutput } from './generate-files.ts'
 import { loadApiSchemas } from './generate-protocol.ts'
 import { renderApi } from './generate-protocol-docs.ts'
 
@@ -12,17 +12,19 @@ import { renderApi } from './generate-protocol-docs.ts'
  * from Apache Kafka. The handler tables import the generated codecs, so this generator runs last and imports the tables
  * dynamically.
  */
-export async function generateProtocolReference(root: string): Promise<Generation> {
-  const load = (file: string) => import(pathToFileURL(join(root, 'broker/handlers', file)).href)
-  const { brokerTable, controllerTable } = (await load('table.ts')) as {
-    brokerTable: HandlerTable<never>
-    controllerTable: HandlerTable<never>
+export async function generateProtocolReference(root: string): Promise<GeneratorOutput> {
+  const importFromHandlers = (file: string) => import(pathToFileURL(join(root, 'broker/handlers', file)).href)
+  const { brokerHandlerTable, controllerHandlerTable } = (await importFromHandlers('table.ts')) as {
+    brokerHandlerTable: HandlerTable<never>
+    controllerHandlerTable: HandlerTable<never>
   } // the file exports these values
-  const { DIFFERENCES } = (await load('differences.ts')) as { DIFFERENCES: readonly Difference[] }
+  const { DIFFERENCES } = (await importFromHandlers('differences.ts')) as {
+    DIFFERENCES: readonly Difference[]
+  }
   const text = renderProtocolPage({
     schemas: await loadApiSchemas(root),
-    brokerTable,
-    controllerTable,
+    brokerHandlerTable,
+    controllerHandlerTable,
     differences: DIFFERENCES,
   })
   return { files: [{ path: 'docs/reference/protocol.md', text }], ownedFolders: [] }
@@ -30,16 +32,18 @@ export async function generateProtocolReference(root: string): Promise<Generatio
 
 interface ProtocolInfo {
   readonly schemas: readonly ApiSchema[]
-  readonly brokerTable: HandlerTable<never>
-  readonly controllerTable: HandlerTable<never>
+  readonly brokerHandlerTable: HandlerTable<never>
+  readonly controllerHandlerTable: HandlerTable<never>
   readonly differences: readonly Difference[]
 }
 
-/** The text of `docs/reference/protocol.md`. */
+/** Renders `docs/reference/protocol.md`. */
 export function renderProtocolPage(protocol: ProtocolInfo): string {
-  const { schemas, brokerTable, controllerTable, differences } = protocol
-  const supportedApis = schemas.filter(({ key }) => brokerTable.has(key) || controllerTable.has(key))
-  const names = new Map(schemas.map(({ key, name }) => [key, name]))
+  const { schemas, brokerHandlerTable, controllerHandlerTable, differences } = protocol
+  const supportedApis = schemas.filter(
+    ({ key }) => brokerHandlerTable.has(key) || controllerHandlerTable.has(key),
+  )
+  const apiNamesByKey = new Map(schemas.map(({ key, name }) => [key, name]))
   return [
     '<!-- Generated from broker/wire/schema and broker/handlers by scripts/generate-protocol-reference.ts; do not edit. -->',
     '# Protocol',
@@ -50,15 +54,15 @@ export function renderProtocolPage(protocol: ProtocolInfo): string {
     '|--:|---|---|---|---|---|---|',
     ...supportedApis.map(
       (schema) =>
-        `| ${schema.key} | [${schema.name}](#${schema.name.toLowerCase()}) | ${formatVersionRange(brokerTable, schema.key)} | ${formatVersionRange(controllerTable, schema.key)} | ${schema.flexible} | ${schema.internal === true ? 'nodes' : 'clients'} | ${schema.doc} |`,
+        `| ${schema.key} | [${schema.name}](#${schema.name.toLowerCase()}) | ${formatVersionRange(brokerHandlerTable, schema.key)} | ${formatVersionRange(controllerHandlerTable, schema.key)} | ${schema.flexible} | ${schema.internal === true ? 'nodes' : 'clients'} | ${schema.doc} |`,
     ),
     '',
     '## What differs from Apache Kafka',
     '',
     'All deliberate differences. Any other difference is a bug.',
     '',
-    ...differences.map(({ key, text }) => {
-      const name = key === null ? undefined : names.get(key)
+    ...differences.map(({ apiKey, text }) => {
+      const name = apiKey === null ? undefined : apiNamesByKey.get(apiKey)
       return name === undefined ? `- ${text}` : `- **${name}.** ${text}`
     }),
     ...schemas.flatMap(renderApi),

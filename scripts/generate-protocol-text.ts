@@ -1,5 +1,5 @@
 import type { VersionRange } from '../broker/wire/schema/schema-dsl.ts'
-import { type FieldModel, renderCondition, type TypeModel } from './generate-protocol-model.ts'
+import { type FieldModel, renderVersionCondition, type TypeModel } from './generate-protocol-model.ts'
 
 /** Helpers that render fragments of TypeScript source for the generated protocol codecs. */
 
@@ -57,10 +57,10 @@ export function renderIfChain(calls: readonly VersionedCall[], enclosingRange: V
   const newestFirst = mergeCalls(calls).reverse()
   return newestFirst.map((call, index) => {
     const isLast = index === newestFirst.length - 1
-    const test = isLast
+    const condition = isLast
       ? null
-      : renderCondition({ min: call.range.min, max: enclosingRange.max }, enclosingRange)
-    return `${index === 0 ? '' : 'else '}${test === null ? '' : `if (${test}) `}${call.text}`
+      : renderVersionCondition({ min: call.range.min, max: enclosingRange.max }, enclosingRange)
+    return `${index === 0 ? '' : 'else '}${condition === null ? '' : `if (${condition}) `}${call.text}`
   })
 }
 
@@ -78,7 +78,7 @@ export function renderConditional(calls: readonly VersionedCall[]): string {
 export function renderIsNonDefault(field: FieldModel, value: string): string {
   if (field.defaultText === 'null') return `${value} !== null`
   const orNull = field.mayBeNull ? `${value} === null || ` : ''
-  const withNullCheck = (test: string): string => (orNull === '' ? test : `(${orNull}${test})`)
+  const withNullCheck = (condition: string): string => (orNull === '' ? condition : `(${orNull}${condition})`)
   if (field.isArray || field.type.kind === 'bytes' || field.type.kind === 'records') {
     return withNullCheck(`${value}.length > 0`)
   }
@@ -92,12 +92,16 @@ export function hasLengthPrefix(type: TypeModel): boolean {
 }
 
 /** Name of the Reader and Writer method for a type without a length prefix. */
-export function scalarMethod(type: TypeModel): string {
+export function scalarMethodName(type: TypeModel): string {
   return type.kind === 'bool' ? 'boolean' : type.kind
 }
 
 /** Name of the Reader and Writer method for a length-prefixed type. */
-export function lengthMethod(type: TypeModel | 'array', isFlexible: boolean, isNullable: boolean): string {
+export function lengthPrefixedMethodName(
+  type: TypeModel | 'array',
+  isFlexible: boolean,
+  isNullable: boolean,
+): string {
   const baseName = type === 'array' ? 'arrayLength' : type.kind
   const words = [...(isFlexible ? ['compact'] : []), ...(isNullable ? ['nullable'] : []), baseName]
   return words.map((part, index) => (index === 0 ? part : part[0]?.toUpperCase() + part.slice(1))).join('')

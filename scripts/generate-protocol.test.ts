@@ -17,14 +17,14 @@ import { renderCodecs } from './generate-protocol-codec.ts'
 import { buildMessageModel } from './generate-protocol-model.ts'
 
 const root = join(import.meta.dirname, '..')
-const folders: string[] = []
+const temporaryFolders: string[] = []
 
 function createModel(fields: Fields, flexible = '2+'): ReturnType<typeof buildMessageModel> {
   return buildMessageModel({ name: 'Sample', doc: 'A sample.', versions: '0-3', flexible, fields })
 }
 
 afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true })
+  for (const folder of temporaryFolders.splice(0)) rmSync(folder, { recursive: true })
 })
 
 describe('the protocol generator', () => {
@@ -72,7 +72,7 @@ describe('the protocol generator', () => {
 describe('generated files', () => {
   it('are written if they have changed, and deleted if they are no longer generated', () => {
     const folder = mkdtempSync(join(tmpdir(), 'loupe-generate-'))
-    folders.push(folder)
+    temporaryFolders.push(folder)
     const generation = { files: [{ path: 'out/a.ts', text: 'a' }], ownedFolders: ['out'] }
     expect(writeFiles(folder, generation)).toEqual(['out/a.ts'])
     expect(writeFiles(folder, generation)).toEqual([])

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { assert } from '../broker/base/assert.ts'
 import type { ApiSchema, MessageSchema } from '../broker/wire/schema/schema-dsl.ts'
-import type { GeneratedFile, Generation } from './generate-files.ts'
+import type { GeneratedFile, GeneratorOutput } from './generate-files.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'
 import { renderErrorsPage } from './generate-protocol-docs.ts'
 import { buildMessageModel, type MessageModel } from './generate-protocol-model.ts'
@@ -19,14 +19,14 @@ const GENERATED_FOLDER = 'broker/wire/generated'
 
 interface LoadedSchema<Schema> {
   /** Path of the schema file in the repository. */
-  readonly source: string
+  readonly schemaPath: string
   /** The schema name in kebab case. It is the base name of the generated file. */
-  readonly stem: string
+  readonly fileBaseName: string
   readonly schema: Schema
 }
 
 /** Reads every schema and generates all files. */
-export async function generateProtocol(root: string): Promise<Generation> {
+export async function generateProtocol(root: string): Promise<GeneratorOutput> {
   const apis = await loadSchemas<ApiSchema>(root, SCHEMA_FOLDER, 'api')
   const messages = await loadSchemas<MessageSchema>(root, `${SCHEMA_FOLDER}/records`, 'message')
   apis.sort((left, right) => left.schema.key - right.schema.key)
@@ -54,14 +54,14 @@ async function loadSchemas<Schema extends ApiSchema | MessageSchema>(
   const schemas: LoadedSchema<Schema>[] = []
   const names = readdirSync(join(root, folder)).filter((name) => name.endsWith('.ts'))
   for (const name of names.sort()) {
-    const source = `${folder}/${name}`
-    const moduleExports: Record<string, unknown> = await import(pathToFileURL(join(root, source)).href)
+    const schemaPath = `${folder}/${name}`
+    const moduleExports: Record<string, unknown> = await import(pathToFileURL(join(root, schemaPath)).href)
     for (const [exportName, value] of Object.entries(moduleExports)) {
       if (!isSchema<Schema>(value, kind)) continue
-      const stem = toKebabCase(value.name)
+      const fileBaseName = toKebabCase(value.name)
       if (kind === 'api') {
         assert(
-          name === `${apiKeyPrefix(value)}-${stem}.ts`,
+          name === `${apiKeyPrefix(value)}-${fileBaseName}.ts`,
           'the file name of an API schema must be <API key>-<name>.ts',
           { name },
         )
@@ -73,7 +73,7 @@ async function loadSchemas<Schema extends ApiSchema | MessageSchema>(
           exportName,
         },
       )
-      schemas.push({ source, stem, schema: value })
+      schemas.push({ schemaPath, fileBaseName, schema: value })
     }
   }
   return schemas
@@ -90,16 +90,16 @@ function apiKeyPrefix(schema: ApiSchema | MessageSchema): string {
   return schema.kind === 'api' ? String(schema.key).padStart(2, '0') : ''
 }
 
-function renderApiFile({ source, stem, schema }: LoadedSchema<ApiSchema>): GeneratedFile {
-  const base = { versions: schema.versions, flexible: schema.flexible }
+function renderApiFile({ schemaPath, fileBaseName, schema }: LoadedSchema<ApiSchema>): GeneratedFile {
+  const versionRanges = { versions: schema.versions, flexible: schema.flexible }
   const request = buildMessageModel({
-    ...base,
+    ...versionRanges,
     name: `${schema.name}Request`,
     doc: `${schema.doc}`,
     fields: schema.request,
   })
   const response = buildMessageModel({
-    ...base,
+    ...versionRanges,
     name: `${schema.name}Response`,
     doc: `The response to ${schema.name}.`,
     fields: schema.response,
@@ -119,11 +119,11 @@ function renderApiFile({ source, stem, schema }: LoadedSchema<ApiSchema>): Gener
     '  },',
     '}',
   ].join('\n')
-  const text = renderFile(source, [codec, ...renderMessage(request), ...renderMessage(response)])
-  return { path: `${GENERATED_FOLDER}/${stem}.ts`, text }
+  const text = renderFile(schemaPath, [codec, ...renderMessage(request), ...renderMessage(response)])
+  return { path: `${GENERATED_FOLDER}/${fileBaseName}.ts`, text }
 }
 
-function renderMessageFile({ source, stem, schema }: LoadedSchema<MessageSchema>): GeneratedFile {
+function renderMessageFile({ schemaPath, fileBaseName, schema }: LoadedSchema<MessageSchema>): GeneratedFile {
   const model = buildMessageModel(schema)
   const codec = [
     `/** ${schema.doc} */`,
@@ -134,8 +134,8 @@ function renderMessageFile({ source, stem, schema }: LoadedSchema<MessageSchema>
     '}',
   ].join('\n')
   return {
-    path: `${GENERATED_FOLDER}/${stem}.ts`,
-    text: renderFile(source, [codec, ...renderMessage(model)]),
+    path: `${GENERATED_FOLDER}/${fileBaseName}.ts`,
+    text: renderFile(schemaPath, [codec, ...renderMessage(model)]),
   }
 }
 
@@ -154,14 +154,14 @@ function renderCodecProperties(name: string, model: MessageModel): string[] {
 
 function renderMethods(model: MessageModel, indent: string): string[] {
   const { typeName, range } = model.root
-  const check = `checkVersion('${typeName}', version, { min: ${range.min}, max: ${range.max} })`
+  const versionCheck = `checkVersion('${typeName}', version, { min: ${range.min}, max: ${range.max} })`
   return [
     `encode(writer, message, version) {`,
-    `  ${check}`,
+    `  ${versionCheck}`,
     `  encode${typeName}(writer, message, version)`,
     `},`,
     `decode(reader, version) {`,
-    `  ${check}`,
+    `  ${versionCheck}`,
     `  return decode${typeName}(reader, version)`,
     `},`,
   ].map((line) => indent + line)
@@ -171,19 +171,19 @@ function renderMessage(model: MessageModel): string[] {
   return [...model.structs.map(renderInterfaces), renderCodecs(model)]
 }
 
-function renderFile(source: string, parts: readonly string[]): string {
+function renderFile(schemaPath: string, parts: readonly string[]): string {
   const body = parts.join('\n\n')
   const isUsedInBody = (name: string): boolean => new RegExp(`\\b${name}\\b`).test(body)
   const importLine = (names: readonly string[], path: string): string[] => {
     const usedNames = names.filter((name) => isUsedInBody(name.replace(/^type /, '')))
     if (usedNames.length === 0) return []
     const isTypeOnlyImport = usedNames.every((name) => name.startsWith('type '))
-    const list = isTypeOnlyImport ? usedNames.map((name) => name.replace(/^type /, '')) : usedNames
-    return [`import ${isTypeOnlyImport ? 'type ' : ''}{ ${list.join(', ')} } from '${path}.ts'`]
+    const importedNames = isTypeOnlyImport ? usedNames.map((name) => name.replace(/^type /, '')) : usedNames
+    return [`import ${isTypeOnlyImport ? 'type ' : ''}{ ${importedNames.join(', ')} } from '${path}.ts'`]
   }
   const constants = isUsedInBody('EMPTY_BYTES') ? ['', 'const EMPTY_BYTES = Buffer.alloc(0)'] : []
   return [
-    `// Generated from ${source} by scripts/generate-protocol.ts; do not edit.`,
+    `// Generated from ${schemaPath} by scripts/generate-protocol.ts; do not edit.`,
     ...importLine(['type Int64'], '../../base/int64'),
     ...importLine(['type ApiCodec', 'type RecordCodec'], '../codec'),
     ...importLine(['unsupportedNull', 'unsupportedField', 'checkVersion'], '../codec-support'),
@@ -202,7 +202,9 @@ function renderTable(apis: readonly LoadedSchema<ApiSchema>[]): string {
   return [
     `// Generated from ${SCHEMA_FOLDER} by scripts/generate-protocol.ts; do not edit.`,
     "import type { AnyApiCodec } from '../codec.ts'",
-    ...apis.map(({ stem, schema }) => `import { ${toCamelCase(schema.name)} } from './${stem}.ts'`),
+    ...apis.map(
+      ({ fileBaseName, schema }) => `import { ${toCamelCase(schema.name)} } from './${fileBaseName}.ts'`,
+    ),
     '',
     '/** The codecs of all APIs, sorted by key. */',
     'export const apis: readonly AnyApiCodec[] = [',

@@ -15,8 +15,8 @@ const root = join(import.meta.dirname, '..')
 const isCheck = process.argv.includes('--check')
 const changedPaths: string[] = []
 for (const generate of generators) {
-  const generation = await generate(root)
-  changedPaths.push(...(isCheck ? findStaleFiles(root, generation) : writeFiles(root, generation)))
+  const output = await generate(root)
+  changedPaths.push(...(isCheck ? findStaleFiles(root, output) : writeFiles(root, output)))
 }
 
 for (const path of changedPaths) process.stdout.write(`${isCheck ? 'out of date' : 'written'}: ${path}\n`)

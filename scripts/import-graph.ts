@@ -29,7 +29,7 @@ const IMPORT_PATTERN =
   /(?:^|\n)\s*(?:import|export)\s[^'"`;]*?from\s*['"]([^'"]+)['"]|(?:^|\n)\s*import\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/g
 
 /** Returns the paths of all source files in `SOURCE_ROOTS`, relative to `root`, with forward slashes. */
-export function sourceFiles(root: string): string[] {
+export function listSourceFiles(root: string): string[] {
   return SOURCE_ROOTS.filter((folder) => fs.existsSync(path.join(root, folder))).flatMap((folder) =>
     fs
       .readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
@@ -39,8 +39,8 @@ export function sourceFiles(root: string): string[] {
 }
 
 /** Returns the imports of all files. */
-export function importGraph(root: string): Import[] {
-  return sourceFiles(root).flatMap((from) =>
+export function readImportGraph(root: string): Import[] {
+  return listSourceFiles(root).flatMap((from) =>
     parseImports(from, fs.readFileSync(path.join(root, from), 'utf8')),
   )
 }
@@ -50,11 +50,11 @@ export function parseImports(from: string, text: string): Import[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|\s)\/\/.*$/gm, '')
   return [...code.matchAll(IMPORT_PATTERN)].flatMap((match) => {
     const specifier = match[1] ?? match[2] ?? match[3]
-    return specifier === undefined ? [] : [{ from, to: resolve(from, specifier) }]
+    return specifier === undefined ? [] : [{ from, to: resolveSpecifier(from, specifier) }]
   })
 }
 
-function resolve(from: string, specifier: string): string {
+function resolveSpecifier(from: string, specifier: string): string {
   const pathWithoutQuery = specifier.split('?')[0] ?? specifier
   if (pathWithoutQuery.startsWith('node:')) return pathWithoutQuery
   if (pathWithoutQuery.startsWith('.'))
@@ -75,18 +75,18 @@ export function findCycle(edges: readonly Import[]): string[] | null {
   const importsByFile = new Map<string, string[]>()
   for (const { from, to } of edges) importsByFile.set(from, [...(importsByFile.get(from) ?? []), to])
   const visitedFiles = new Set<string>()
-  const walk = (file: string, importChain: readonly string[]): string[] | null => {
+  const findCycleFrom = (file: string, importChain: readonly string[]): string[] | null => {
     if (importChain.includes(file)) return [...importChain.slice(importChain.indexOf(file)), file]
     if (visitedFiles.has(file)) return null
     for (const importedFile of importsByFile.get(file) ?? []) {
-      const cycle = walk(importedFile, [...importChain, file])
+      const cycle = findCycleFrom(importedFile, [...importChain, file])
       if (cycle !== null) return cycle
     }
     visitedFiles.add(file)
     return null
   }
   for (const file of importsByFile.keys()) {
-    const cycle = walk(file, [])
+    const cycle = findCycleFrom(file, [])
     if (cycle !== null) return cycle
   }
   return null

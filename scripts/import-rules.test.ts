@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { findCycle, importGraph, parseImports } from './import-graph.ts'
+import { findCycle, parseImports, readImportGraph } from './import-graph.ts'
 import { findViolations, importRules } from './import-rules.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
@@ -69,11 +69,11 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
 
 describe('import rules', () => {
   it('are followed by all files of the repository', () => {
-    expect(findViolations(importGraph(root))).toEqual([])
+    expect(findViolations(readImportGraph(root))).toEqual([])
   })
 
-  it('find no import cycle in the repository', () => {
-    expect(findCycle(importGraph(root))).toBeNull()
+  it('report no import cycle in the repository', () => {
+    expect(findCycle(readImportGraph(root))).toBeNull()
   })
 
   it.each(importRules.map((rule) => rule.name))('"%s" detects its sample violation', (name) => {
@@ -98,7 +98,7 @@ describe('import rules', () => {
     )
   })
 
-  it('find an import cycle', () => {
+  it('report the files that form an import cycle', () => {
     const edges = [
       { from: 'a.ts', to: 'b.ts' },
       { from: 'b.ts', to: 'c.ts' },

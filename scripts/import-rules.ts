@@ -1,7 +1,7 @@
 /**
  * The allowed imports between folders. The `comment` field of a rule appears in its violation message.
- * `import-rules.test.ts` checks the repository, and checks that every rule detects a sample violation. Existing
- * dependency checkers do not support TypeScript 7, so `import-graph.ts` reads the imports.
+ * `import-rules.test.ts` checks the repository, and checks that every rule detects a sample violation. Third-party
+ * dependency checkers do not support TypeScript 7, so this project parses the imports itself (`import-graph.ts`).
  */
 import type { Import } from './import-graph.ts'
 
@@ -15,8 +15,8 @@ export interface ImportRule {
 const TEST_FILE = /[.]test[.]tsx?$|\/testing\//
 
 /**
- * Creates a rule: files that match `from` must not import files that match `to`. Files that match `allowedSources` or
- * `allowedTargets` are exempt.
+ * Creates a rule: files that match `from` must not import files that match `to`. An import is exempt if the importing
+ * file matches `allowedSources` or the imported file matches `allowedTargets`.
  */
 function forbid(
   name: string,
@@ -67,11 +67,15 @@ export const importRules: readonly ImportRule[] = [
     to: /^(contract|broker|electron|renderer|e2e|scripts)\//,
     allowedTargets: /^broker\/base\//,
   }),
-  forbid('base-uses-no-node-module', 'base/ uses no Node module, because wire/ and raft/ depend on it.', {
-    from: /^broker\/base\//,
-    to: NODE_BUILTIN,
-    allowedSources: TEST_FILE,
-  }),
+  forbid(
+    'base-uses-no-node-module',
+    'base/ must not use Node modules, because wire/ and raft/ import base/ and must be free of I/O.',
+    {
+      from: /^broker\/base\//,
+      to: NODE_BUILTIN,
+      allowedSources: TEST_FILE,
+    },
+  ),
   forbid('contract-imports-only-zod', 'contract/ imports only zod.', {
     from: /^contract\//,
     to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!zod$)/,
@@ -135,7 +139,7 @@ export const importRules: readonly ImportRule[] = [
   }),
   forbid(
     'metrics-imports-only-base',
-    'metrics/ imports only base/. node/ registers the metrics of the other components.',
+    'metrics/ imports only base/. The metrics of the other components are registered in node/.',
     {
       from: /^broker\/metrics\//,
       to: /^broker\/(?!base\/|metrics\/)/,
@@ -187,11 +191,15 @@ export const importRules: readonly ImportRule[] = [
       allowedSources: TEST_FILE,
     },
   ),
-  forbid('coordinator-is-generic', 'coordinator/ is independent of the state that a coordinator stores.', {
-    from: /^broker\/coordinator\//,
-    to: /^broker\/(group|transaction|share|handlers|node|cluster|client)\//,
-    allowedSources: TEST_FILE,
-  }),
+  forbid(
+    'coordinator-is-generic',
+    'coordinator/ is the generic coordinator runtime, so it must not depend on a specific coordinator.',
+    {
+      from: /^broker\/coordinator\//,
+      to: /^broker\/(group|transaction|share|handlers|node|cluster|client)\//,
+      allowedSources: TEST_FILE,
+    },
+  ),
   forbid(
     'services-are-passed-in',
     'Do not import node/ or cluster/. They create the services and pass them to the other folders as arguments.',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { markAsEarlierResult, NOT_RUN, type ProgramRow, parsePage, renderPage } from './interop-page.ts'
+import { markAsEarlierResult, NOT_RUN, type ProgramResultRow, parsePage, renderPage } from './interop-page.ts'
 
-const row: ProgramRow = {
+const row: ProgramResultRow = {
   name: 'kafka-topics',
   version: '4.3.2',
   checksDescription: 'create | delete, with <angles> & `ticks`',
@@ -19,7 +19,7 @@ describe('the compatibility page', () => {
     ])
   })
 
-  it('is parsed as no rows if it is empty', () => {
+  it('is parsed as an empty list of rows if its text is empty', () => {
     expect(parsePage('')).toEqual([])
   })
 

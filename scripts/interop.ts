@@ -6,24 +6,24 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { CheckFailure } from '../e2e/interop/checks.ts'
-import { Commands } from '../e2e/interop/commands.ts'
+import { CommandRunner } from '../e2e/interop/commands.ts'
 import type { Program } from '../e2e/interop/program.ts'
 import { programs } from '../e2e/interop/programs.ts'
 import { runProgram } from '../e2e/interop/run-program.ts'
 import {
   CACHE_FOLDER,
   fetchAndBuild,
+  findUnavailableReason,
   readPinnedVersion,
   type ToolchainName,
   toolchains,
-  unavailableReason,
 } from '../e2e/interop/toolchains.ts'
 import {
   BROKER_COUNTS,
   type BrokerCount,
   markAsEarlierResult,
   NOT_RUN,
-  type ProgramRow,
+  type ProgramResultRow,
   parsePage,
   type RunResult,
   renderPage,
@@ -49,12 +49,12 @@ const counts = { passed: 0, failed: 0, skipped: 0 }
 for (const toolchain of new Set(selectedPrograms.map((program) => program.toolchain))) {
   const toolchainPrograms = selectedPrograms.filter((program) => program.toolchain === toolchain)
   const problem = await prepareToolchain(toolchain)
-  if (problem?.isMissing) skip(toolchain, toolchainPrograms, problem.reason)
+  if (problem?.shouldSkip) reportSkipped(toolchain, toolchainPrograms, problem.reason)
   else {
     for (const program of toolchainPrograms) {
       const reason = program.skipReason?.() ?? null
       if (reason === null) await runForEachBrokerCount(program, problem?.reason ?? null)
-      else skip(program.name, [program], reason)
+      else reportSkipped(program.name, [program], reason)
     }
   }
 }
@@ -62,15 +62,17 @@ process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed, ${coun
 process.exitCode = counts.failed === 0 && !interruptController.signal.aborted ? 0 : 1
 
 /**
- * Downloads packages and compiles programs. Returns null if the programs can run. `isMissing` is true if a required
+ * Downloads packages and compiles programs. Returns null if the programs can run. `shouldSkip` is true if a required
  * tool is not installed or a download failed.
  */
-async function prepareToolchain(name: ToolchainName): Promise<{ reason: string; isMissing: boolean } | null> {
-  const missingToolReason = unavailableReason(name)
-  if (missingToolReason !== null) return { reason: missingToolReason, isMissing: true }
+async function prepareToolchain(
+  name: ToolchainName,
+): Promise<{ reason: string; shouldSkip: boolean } | null> {
+  const missingToolReason = findUnavailableReason(name)
+  if (missingToolReason !== null) return { reason: missingToolReason, shouldSkip: true }
   fs.mkdirSync(path.join(CACHE_FOLDER, name), { recursive: true })
   const outputPath = path.join(CACHE_FOLDER, `prepare-${name}.txt`)
-  const commands = new Commands(outputPath)
+  const commands = new CommandRunner(outputPath)
   const createStopHandler = (reason: string) => () => void commands.killAll(reason)
   const timer = setTimeout(
     createStopHandler(`not finished after ${PREPARE_TIMEOUT_MS / 60_000} minutes`),
@@ -92,7 +94,7 @@ async function prepareToolchain(name: ToolchainName): Promise<{ reason: string; 
       : 'packages could not be downloaded'
     return {
       reason: `${failedStep}: ${error.message} (${displayPath(outputPath)})`,
-      isMissing: !isDownloaded,
+      shouldSkip: !isDownloaded,
     }
   } finally {
     clearTimeout(timer)
@@ -113,10 +115,12 @@ async function runForEachBrokerCount(program: Program, prepareError: string | nu
         ? await runProgram(program, brokerCount, interruptController.signal)
         : { failure: prepareError, durationMs: 0, outputPath: '' }
     if (interruptController.signal.aborted) return
-    const seconds = `${(durationMs / 1_000).toFixed(1)} s`
-    if (failure === null) process.stdout.write(`ok      ${title} (${seconds})\n`)
+    const durationText = `${(durationMs / 1_000).toFixed(1)} s`
+    if (failure === null) process.stdout.write(`ok      ${title} (${durationText})\n`)
     else
-      process.stdout.write(`FAILED  ${title} (${seconds}): ${failure}\n        ${displayPath(outputPath)}\n`)
+      process.stdout.write(
+        `FAILED  ${title} (${durationText}): ${failure}\n        ${displayPath(outputPath)}\n`,
+      )
     counts[failure === null ? 'passed' : 'failed'] += 1
     saveResult(program, brokerCount, () => ({
       result: failure === null ? 'passed' : `failed: ${failure}`,
@@ -126,10 +130,10 @@ async function runForEachBrokerCount(program: Program, prepareError: string | nu
 }
 
 function brokerCountsFor({ isSingleBroker = false }: Program): readonly BrokerCount[] {
-  return brokerCounts.filter((brokers) => brokers === 1 || !isSingleBroker)
+  return brokerCounts.filter((brokerCount) => brokerCount === 1 || !isSingleBroker)
 }
 
-function skip(name: string, skippedPrograms: readonly Program[], reason: string): void {
+function reportSkipped(name: string, skippedPrograms: readonly Program[], reason: string): void {
   process.stdout.write(`SKIPPED ${name}: ${reason}\n`)
   for (const program of skippedPrograms) {
     counts.skipped += 1
@@ -141,7 +145,7 @@ function skip(name: string, skippedPrograms: readonly Program[], reason: string)
 function saveResult(
   program: Program,
   brokerCount: BrokerCount,
-  updateResult: (previousResult: RunResult) => RunResult,
+  updateResult: (previousRow: RunResult) => RunResult,
 ): void {
   const rowByProgramName = new Map(
     parsePage(fs.existsSync(PAGE_FILE) ? fs.readFileSync(PAGE_FILE, 'utf8') : '').map((row) => [
@@ -149,13 +153,12 @@ function saveResult(
       row,
     ]),
   )
-  const rows = programs.map((testProgram): ProgramRow => {
+  const rows = programs.map((testProgram): ProgramResultRow => {
     const { name, checksDescription } = testProgram
     const version = readPinnedVersion(testProgram.toolchain, testProgram.package)
-    const previousResult = rowByProgramName.get(name)
-    const isCurrent =
-      previousResult?.version === version && previousResult.checksDescription === checksDescription
-    const runs = isCurrent ? previousResult.runs : { 1: NOT_RUN, 3: NOT_RUN }
+    const previousRow = rowByProgramName.get(name)
+    const isCurrent = previousRow?.version === version && previousRow.checksDescription === checksDescription
+    const runs = isCurrent ? previousRow.runs : { 1: NOT_RUN, 3: NOT_RUN }
     const row = { name, version, checksDescription, runs }
     return testProgram === program
       ? { ...row, runs: { ...runs, [brokerCount]: updateResult(runs[brokerCount]) } }
@@ -167,7 +170,7 @@ function saveResult(
 function selectBrokerCounts(): readonly BrokerCount[] {
   if (values.brokers === undefined) return BROKER_COUNTS
   const requestedCounts = values.brokers.split(',').map(Number)
-  const validCounts = BROKER_COUNTS.filter((brokers) => requestedCounts.includes(brokers))
+  const validCounts = BROKER_COUNTS.filter((brokerCount) => requestedCounts.includes(brokerCount))
   return validCounts.length === requestedCounts.length
     ? validCounts
     : exitWithUsageError(`--brokers must be ${BROKER_COUNTS.join(' or ')}`)

@@ -17,7 +17,8 @@ const FORWARDED_SIGNALS = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])
 export const LONG_RUNNING_NODE_FLAGS = ['--max-semi-space-size=16']
 
 /**
- * How often to check that npm is still running. The shell between npm and this process can outlive npm.
+ * How often to check that npm is still running. Watching only the parent process is not enough, because the parent is a
+ * shell that can outlive npm.
  */
 const PARENT_CHECK_INTERVAL_MS = 400
 

@@ -11,7 +11,10 @@ import { LONG_RUNNING_NODE_FLAGS, runProgram } from './run-program.mjs'
 const root = path.resolve(import.meta.dirname, '..')
 const args = process.argv.slice(2)
 
-/** If Electron exits with an unknown code within this time after its launch, the app runs in the browser instead. */
+/**
+ * If Electron exits within this time after its launch, and the exit code is not in `APP_EXIT_CODES`, the app runs in
+ * the browser instead.
+ */
 const STARTUP_PERIOD_MS = 15_000
 
 /** Exit codes of the app. Any other code means that Electron could not start. */

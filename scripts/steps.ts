@@ -41,9 +41,9 @@ export function runCommand(
   [program, ...args]: readonly [string, ...string[]],
   env: Readonly<Record<string, string>> = {},
 ): Promise<boolean> {
-  const bin = path.join(root, 'node_modules', '.bin')
+  const binFolder = path.join(root, 'node_modules', '.bin')
   const isNode = program === 'node'
-  const child = spawn(isNode ? process.execPath : path.join(bin, program), args, {
+  const child = spawn(isNode ? process.execPath : path.join(binFolder, program), args, {
     cwd: root,
     stdio: ['ignore', 'inherit', 'inherit'],
     shell: process.platform === 'win32' && !isNode,
@@ -52,7 +52,7 @@ export function runCommand(
       // Without this cache, each broker of each test compiles the TypeScript sources again.
       NODE_COMPILE_CACHE: path.join(root, 'node_modules', '.cache', 'node'),
       ...process.env,
-      PATH: `${path.dirname(process.execPath)}${path.delimiter}${bin}${path.delimiter}${process.env['PATH'] ?? ''}`,
+      PATH: `${path.dirname(process.execPath)}${path.delimiter}${binFolder}${path.delimiter}${process.env['PATH'] ?? ''}`,
       ...env,
     },
   })

@@ -9,8 +9,8 @@ export interface TestCounts {
   readonly skipped: number
 }
 
-export const NO_COUNTS: TestCounts = { passed: 0, failed: 0, skipped: 0 }
-const MISSING_REPORT: TestCounts = { passed: 0, failed: 1, skipped: 0 }
+export const ZERO_COUNTS: TestCounts = { passed: 0, failed: 0, skipped: 0 }
+const MISSING_REPORT_COUNTS: TestCounts = { passed: 0, failed: 1, skipped: 0 }
 
 export function addCounts(a: TestCounts, b: TestCounts): TestCounts {
   return { passed: a.passed + b.passed, failed: a.failed + b.failed, skipped: a.skipped + b.skipped }
@@ -22,7 +22,7 @@ export function addCounts(a: TestCounts, b: TestCounts): TestCounts {
  */
 export function readVitestReport(file: string): TestCounts {
   const report = readJson(file)
-  if (report === null) return MISSING_REPORT
+  if (report === null) return MISSING_REPORT_COUNTS
   const passed = readCount(report, 'numPassedTests')
   const failed = readCount(report, 'numFailedTests')
   const skipped = readCount(report, 'numPendingTests') + readCount(report, 'numTodoTests')
@@ -44,7 +44,7 @@ export function readVitestFailures(file: string): string[] {
 /** Reads the counts from Playwright's JSON report. If no test ran, the run counts as one failure. */
 export function readPlaywrightReport(file: string): TestCounts {
   const stats = readJson(file)?.['stats']
-  if (typeof stats !== 'object' || stats === null) return MISSING_REPORT
+  if (typeof stats !== 'object' || stats === null) return MISSING_REPORT_COUNTS
   const statsByName = stats as Record<string, unknown> // the type is checked above
   const passed = readCount(statsByName, 'expected') + readCount(statsByName, 'flaky')
   const failed = readCount(statsByName, 'unexpected')

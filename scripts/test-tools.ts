@@ -1,6 +1,6 @@
 /**
- * Finds the programs that tests need. As root on Debian, the `find…` functions try to install Chromium, kcat or Xvfb if
- * it is missing. If a program is not available, they return the reason.
+ * Finds the programs that tests need. If Chromium, kcat or Xvfb is missing and this process runs as root on Debian, the
+ * `find…` functions try to install it. If a program is not available, the result contains the reason.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -46,7 +46,7 @@ export function findChromium(): ToolLookup {
   ].find((file) => fs.existsSync(file))
   if (executable !== undefined) return { path: executable }
   if (installDebianPackages(['chromium']))
-    return toolOrReason('chromium', 'Debian’s chromium was installed but is not on the PATH')
+    return lookUpTool('chromium', 'Debian’s chromium was installed but is not on the PATH')
   return {
     path: null,
     reason: 'Chromium was not found, and could not be installed',
@@ -57,7 +57,7 @@ export function findKcat(): ToolLookup {
   const executable = findExecutable('kcat')
   if (executable !== null) return { path: executable }
   if (installDebianPackages(['kcat']))
-    return toolOrReason('kcat', 'Debian’s kcat was installed but is not on the PATH')
+    return lookUpTool('kcat', 'Debian’s kcat was installed but is not on the PATH')
   return {
     path: null,
     reason: 'kcat is not installed, and could not be installed (automatic installation needs root on Debian)',
@@ -88,7 +88,7 @@ export function findElectronRuntime():
   return { path: folder, xvfbPath: findExecutable('Xvfb') ?? '' }
 }
 
-function toolOrReason(name: string, reason: string): ToolLookup {
+function lookUpTool(name: string, reason: string): ToolLookup {
   const executable = findExecutable(name)
   return executable === null ? { path: null, reason } : { path: executable }
 }

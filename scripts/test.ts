@@ -10,17 +10,17 @@ import { runChecks } from './check.ts'
 import { runStep } from './steps.ts'
 import {
   addCounts,
-  NO_COUNTS,
   readPlaywrightReport,
   readVitestFailures,
   readVitestReport,
   type TestCounts,
+  ZERO_COUNTS,
 } from './test-counts.ts'
 import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 
 const reportFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
 const reportPath = (name: string) => path.join(reportFolder, `${name}.json`)
-let counts: TestCounts = NO_COUNTS
+let counts: TestCounts = ZERO_COUNTS
 
 const checkResults = await runChecks(reportPath('unit'))
 counts = addCounts(counts, readVitestReport(reportPath('unit')))
@@ -31,7 +31,7 @@ for (const { name, isOk } of checkResults) {
 }
 
 const kcat = findKcat()
-if (kcat.path === null) skip('kcat tests', kcat.reason)
+if (kcat.path === null) reportSkipped('kcat tests', kcat.reason)
 await runStep(
   'tests with Kafka clients',
   [
@@ -49,8 +49,8 @@ counts = addCounts(counts, readVitestReport(reportPath('wire')))
 
 const chromium = findChromium()
 if (chromium.path === null) {
-  skip('component tests', chromium.reason)
-  skip('end-to-end tests in Chromium', chromium.reason)
+  reportSkipped('component tests', chromium.reason)
+  reportSkipped('end-to-end tests in Chromium', chromium.reason)
 } else {
   await runStep('component tests', [
     'vitest',
@@ -66,7 +66,7 @@ if (chromium.path === null) {
 }
 
 const electron = findElectronRuntime()
-if (electron.path === null) skip('end-to-end tests in Electron', electron.reason)
+if (electron.path === null) reportSkipped('end-to-end tests in Electron', electron.reason)
 else {
   const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }
   await runEndToEndTests('electron', env)
@@ -74,7 +74,7 @@ else {
     const { isOk } = await runStep('package', ['node', 'scripts/package.ts'], env)
     if (isOk) await runEndToEndTests('packaged', env)
     else counts = addCounts(counts, { passed: 0, failed: 1, skipped: 0 })
-  } else skip('the packaged app', 'this test runs on Linux only')
+  } else reportSkipped('the packaged app', 'this test runs on Linux only')
 }
 
 // Print the failures again, because CI may keep only the end of the output.
@@ -93,7 +93,7 @@ async function runEndToEndTests(project: string, env: Readonly<Record<string, st
   counts = addCounts(counts, readPlaywrightReport(reportPath(project)))
 }
 
-function skip(testName: string, reason: string): void {
+function reportSkipped(testName: string, reason: string): void {
   process.stdout.write(`\nSKIPPED ${testName}: ${reason}\n`)
   counts = addCounts(counts, { passed: 0, failed: 0, skipped: 1 })
 }

@@ -10,12 +10,12 @@ export interface SourceFile {
 const EXCLUDED_FILES = /^STYLE\.md|^scripts\/tidy|^docs\/reference\//
 
 /** A banned phrase, and what to write instead. */
-interface Phrase {
+interface BannedPhrase {
   readonly pattern: RegExp
   readonly replacement: string
 }
 
-const PHRASES: readonly Phrase[] = [
+const BANNED_PHRASES: readonly BannedPhrase[] = [
   { pattern: /\bnobody\b/i, replacement: 'name the subject: "no client", "no member", "no leader"' },
   { pattern: /\b(somebody|anybody|whoever)\b/i, replacement: 'name the subject: "the caller", "a client"' },
   { pattern: /\banew\b/i, replacement: '"again"' },
@@ -58,7 +58,7 @@ const CONTEXT_LENGTH = 30
 export function findBannedPhrases({ name, text }: SourceFile): string[] {
   if (EXCLUDED_FILES.test(name)) return []
   const singleLine = text.replace(/\s*\n\s*(?:\*(?!\/)|\/\/)?\s*/g, ' ') // a phrase can span two lines
-  return PHRASES.flatMap(({ pattern, replacement }) => {
+  return BANNED_PHRASES.flatMap(({ pattern, replacement }) => {
     const match = pattern.exec(singleLine)
     if (match === null) return []
     const start = Math.max(0, match.index - CONTEXT_LENGTH)

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import { sourceFiles } from './import-graph.ts'
+import { listSourceFiles } from './import-graph.ts'
 import { findBannedPhrases, type SourceFile } from './tidy-phrases.ts'
 
 export interface RepositoryTree {
@@ -144,13 +144,13 @@ function checkHandlers({ files, exists, read }: RepositoryTree): string[] {
   return files
     .map(({ name }) => /^broker\/handlers\/(\d\d)-([a-z-]+)[.]ts$/.exec(name))
     .filter((match) => match !== null)
-    .flatMap(([, key, stem]) => [
-      ...(exists(`broker/wire/schema/${key}-${stem}.ts`)
+    .flatMap(([, apiKey, apiName]) => [
+      ...(exists(`broker/wire/schema/${apiKey}-${apiName}.ts`)
         ? []
-        : [`handlers/${key}-${stem}.ts: no schema of that name`]),
-      ...(new RegExp(`\\|\\s*${Number(key)}\\s*\\|`).test(reference)
+        : [`handlers/${apiKey}-${apiName}.ts: no schema of that name`]),
+      ...(new RegExp(`\\|\\s*${Number(apiKey)}\\s*\\|`).test(reference)
         ? []
-        : [`handlers/${key}-${stem}.ts: not in docs/reference/protocol.md`]),
+        : [`handlers/${apiKey}-${apiName}.ts: not in docs/reference/protocol.md`]),
     ])
 }
 
@@ -206,7 +206,7 @@ export function readRepositoryTree(root: string): RepositoryTree {
     return fs.statSync(file).isDirectory() ? fs.readdirSync(file).join('\n') : fs.readFileSync(file, 'utf8')
   }
   return {
-    files: sourceFiles(root).map((name) => ({ name, text: readPath(name) })),
+    files: listSourceFiles(root).map((name) => ({ name, text: readPath(name) })),
     markdownFiles: findMarkdownFiles(root).map((name) => ({ name, text: readPath(name) })),
     exists: (name) => fs.existsSync(path.join(root, name)),
     read: readPath,

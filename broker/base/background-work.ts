@@ -4,10 +4,10 @@
  */
 import type { CancelTimer, Clock } from './clock.ts'
 
-/** Time budget for one slice; the last step may exceed it. */
+/** Time budget for one slice. A slice can run longer, because a step is never interrupted. */
 export const SLICE_MS = 4
 
-/** Runs one step. Returns false when the task is complete. */
+/** Runs one step of a task. Returns false when the task is complete. */
 export type WorkStep = () => boolean
 
 const schedulerByClock = new WeakMap<Clock, SliceScheduler>()
@@ -75,15 +75,15 @@ class SliceScheduler {
       while (this.#steps.size > 0 && this.#clock.monotonicMs() < endMs)
     } finally {
       this.#usedMs += this.#clock.monotonicMs() - startedMs
-      // Many short tasks can start in one turn of the event loop, for example when their timers are late. New
-      // tasks therefore wait if the earlier tasks have used up the slice's time budget.
+      // Many short tasks can start in one turn of the event loop, for example when their timers are late. If these
+      // tasks have used up the time budget, new tasks must wait for the next slice.
       this.#isRunning = this.#steps.size > 0 || this.#usedMs >= SLICE_MS
       // The event loop serves requests between two slices.
-      if (this.#isRunning) this.#clock.after(0, () => this.#startTurn())
+      if (this.#isRunning) this.#clock.after(0, () => this.#startNextSlice())
     }
   }
 
-  #startTurn(): void {
+  #startNextSlice(): void {
     this.#usedMs = 0
     this.#isRunning = false
     if (this.#steps.size > 0) this.#runSlice()

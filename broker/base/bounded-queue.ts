@@ -7,7 +7,7 @@ import { assert } from './assert.ts'
 export class BoundedQueue<T> {
   readonly capacity: number
   #items: (T | undefined)[] = []
-  #head = 0
+  #headIndex = 0
 
   /** @param capacity maximum number of items, at least 1. */
   constructor(capacity: number) {
@@ -17,7 +17,7 @@ export class BoundedQueue<T> {
   }
 
   get size(): number {
-    return this.#items.length - this.#head
+    return this.#items.length - this.#headIndex
   }
 
   get isFull(): boolean {
@@ -33,27 +33,27 @@ export class BoundedQueue<T> {
 
   /** Returns the oldest item without removing it. */
   peek(): T | undefined {
-    return this.#items[this.#head]
+    return this.#items[this.#headIndex]
   }
 
   /** Removes and returns the oldest item, or undefined if the queue is empty. */
   shift(): T | undefined {
     if (this.size === 0) return undefined
-    const item = this.#items[this.#head]
-    this.#items[this.#head] = undefined
-    this.#head += 1
-    if (this.#head >= COMPACT_AFTER_REMOVED_ITEMS && this.#head * 2 >= this.#items.length) {
-      this.#items = this.#items.slice(this.#head)
-      this.#head = 0
+    const item = this.#items[this.#headIndex]
+    this.#items[this.#headIndex] = undefined
+    this.#headIndex += 1
+    if (this.#headIndex >= COMPACT_AFTER_REMOVED_ITEMS && this.#headIndex * 2 >= this.#items.length) {
+      this.#items = this.#items.slice(this.#headIndex)
+      this.#headIndex = 0
     }
     return item
   }
 
   /** Removes and returns all items, oldest first. */
   drain(): T[] {
-    const items = this.#items.slice(this.#head) as T[] // every slot at or after `#head` contains an item
+    const items = this.#items.slice(this.#headIndex) as T[] // every slot at or after `#headIndex` contains an item
     this.#items = []
-    this.#head = 0
+    this.#headIndex = 0
     return items
   }
 }

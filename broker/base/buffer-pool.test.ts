@@ -100,10 +100,10 @@ describe('BufferPool', () => {
         openLeases.push({ lease, bytes, fillByte: step & 0xff })
         continue
       }
-      const [entry] = openLeases.splice(random.below(Math.max(1, openLeases.length)), 1)
-      if (entry === undefined) continue
-      expect([entry.bytes[0], entry.bytes.at(-1)]).toEqual([entry.fillByte, entry.fillByte])
-      entry.lease.release()
+      const [openLease] = openLeases.splice(random.below(Math.max(1, openLeases.length)), 1)
+      if (openLease === undefined) continue
+      expect([openLease.bytes[0], openLease.bytes.at(-1)]).toEqual([openLease.fillByte, openLease.fillByte])
+      openLease.lease.release()
     }
     for (const { lease } of openLeases) lease.release()
     expect(pool.leasedBytes).toBe(0)

@@ -1,7 +1,7 @@
 /**
- * Reusable memory for large requests and responses. For example, a fetch reads records into buffers of the
- * pool, and releases the buffers after the socket has sent them. Allocating memory for each read would take more time
- * than the read itself, because of page faults and garbage collection.
+ * Reusable memory for large requests and responses. For example, a fetch reads records into pooled buffers, and
+ * releases the buffers after the socket has sent them. Allocating memory for each read would take more time than the
+ * read itself, because of page faults and garbage collection.
  *
  * A buffer is either free or belongs to one open lease. Do not use it after its lease is released. Buffers are
  * not cleared: overwrite all bytes that you use. If a lease is never released, the garbage collector frees its
@@ -38,7 +38,7 @@ export interface BufferLease {
 /** A pool of reusable buffers, grouped by size. All sizes are powers of two. */
 export class BufferPool {
   readonly #limitBytes: number
-  /** Free buffers by size. The most recently used size is the last entry. */
+  /** Free buffers by size. The last entry belongs to the most recently used size. */
   readonly #freeBuffersBySize = new Map<number, Buffer[]>()
   #freeBytes = 0
   #leasedBytes = 0

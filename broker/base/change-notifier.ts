@@ -12,23 +12,23 @@ export class ChangeNotifier {
   }
 
   /**
-   * Resolves at the next `notify`, or immediately if `notify` was called after the last `wait`. Resolves
-   * after `timeoutMs` at the latest. If `signal` is aborted, rejects with the abort reason.
+   * Resolves at the next `notify`, or immediately if `notify` has been called since the previous `wait` finished.
+   * Resolves after `timeoutMs` at the latest. If `signal` is aborted, rejects with the abort reason.
    */
   wait(clock: Clock, timeoutMs: number, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
-      const settle = () => {
+      const cleanUp = () => {
         cancelTimer()
         signal?.removeEventListener('abort', onAbort)
         this.#wake = null
         this.#hasChanged = false
       }
       const onAbort = () => {
-        settle()
+        cleanUp()
         reject(signal?.reason)
       }
       const wake = () => {
-        settle()
+        cleanUp()
         resolve()
       }
       const cancelTimer = Number.isFinite(timeoutMs) ? clock.after(timeoutMs, wake) : () => {}

@@ -26,10 +26,10 @@ export function delay(clock: Clock, delayMs: number, signal?: AbortSignal): Prom
       return
     }
     const onAbort = () => {
-      cancel()
+      cancelTimer()
       reject(signal?.reason)
     }
-    const cancel = clock.after(delayMs, () => {
+    const cancelTimer = clock.after(delayMs, () => {
       signal?.removeEventListener('abort', onAbort)
       resolve()
     })
@@ -50,7 +50,7 @@ interface ManualTimer {
  */
 export class ManualClock implements Clock {
   #nowMs: number
-  #sequence = 0
+  #nextSequence = 0
   readonly #timers = new Set<ManualTimer>()
 
   constructor(startMs = 1_700_000_000_000) {
@@ -107,7 +107,7 @@ export class ManualClock implements Clock {
   #addTimer(delayMs: number, intervalMs: number | null, task: () => void): CancelTimer {
     const timer: ManualTimer = {
       dueMs: this.#nowMs + Math.max(0, delayMs),
-      sequence: this.#sequence++,
+      sequence: this.#nextSequence++,
       intervalMs,
       task,
     }

@@ -42,7 +42,7 @@ export interface DiskFile {
   close(): void
 }
 
-/** Size and free space of a volume in bytes. */
+/** The total size and the free space of a volume, in bytes. */
 export interface DiskSpace {
   readonly totalBytes: number
   readonly usableBytes: number

@@ -5,7 +5,7 @@ export interface Disposable {
 
 /**
  * Collects resources and disposes them in reverse order. If disposing one resource throws an error, the other resources
- * are still disposed. The first error is thrown at the end.
+ * are still disposed. After all resources are disposed, `dispose` throws the first error.
  */
 export class DisposableStack implements Disposable {
   #cleanups: (() => void | Promise<void>)[] = []

@@ -3,8 +3,8 @@ import { assert } from './assert.ts'
 /**
  * An exact signed 64-bit integer: a `number` if it is a safe integer, otherwise a `bigint`. Each value has only one
  * representation, so `===`, `<`, Map keys and template strings work. TypeScript rejects `+` and `-` on this type; use
- * `addInt64` and `subtractInt64`. Nearly all values fit in a `number`, which is ten times faster to decode than a
- * `bigint` (ADR 4).
+ * `addInt64` and `subtractInt64`. Nearly all values fit in a `number`, and decoding a `number` is ten times faster than
+ * decoding a `bigint` (ADR 4).
  */
 export type Int64 = number | bigint
 
@@ -41,8 +41,8 @@ export function maxInt64(left: Int64, right: Int64): Int64 {
 }
 
 /**
- * Returns the nearest safe integer. Use it to compare `value` with offsets or timestamps that are always safe
- * integers.
+ * Returns the nearest safe integer. Use this function to compare `value` with offsets or timestamps that are always
+ * safe integers.
  */
 export function clampInt64(value: Int64): number {
   if (typeof value === 'number') return value

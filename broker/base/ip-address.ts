@@ -1,11 +1,11 @@
-/** Checks and compares IP addresses. */
+/** Validates and normalizes IP addresses. */
 
-const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/
-const IPV6 = /^[0-9a-f:.]*:[0-9a-f:.]*$/i
+const IPV4_PATTERN = /^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/
+const IPV6_PATTERN = /^[0-9a-f:.]*:[0-9a-f:.]*$/i
 
 /** Returns true for an IPv4 or IPv6 address. */
 export function isIpAddress(text: string): boolean {
-  return IPV4.test(text) || (IPV6.test(text) && URL.canParse(`http://[${text}]`))
+  return IPV4_PATTERN.test(text) || (IPV6_PATTERN.test(text) && URL.canParse(`http://[${text}]`))
 }
 
 /**

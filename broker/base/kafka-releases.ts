@@ -2,7 +2,7 @@
  * The API versions and feature levels that each release of Apache Kafka since 2.8 advertises to clients. With
  * `--kafka-version`, a cluster advertises only the versions that both Loupe and that release support. Sources: the
  * protocol pages of the releases, and the source code of the releases (MetadataVersion and the feature
- * enums). The data for releases up to 3.2 is from ZooKeeper brokers; for 3.3 and later, it is from KRaft brokers.
+ * enums). The data describes brokers in ZooKeeper mode up to release 3.2, and brokers in KRaft mode from release 3.3.
  */
 /** Releases, oldest first. */
 export const KAFKA_RELEASES = [
@@ -39,8 +39,8 @@ export interface ApiHistory {
   /** The highest version of the API, for each release that changed it. */
   readonly maxVersionByRelease: Partial<Readonly<Record<KafkaRelease, number>>>
   /**
-   * The lowest version of the API, for each release that changed it. Omitted if Loupe's own minimum version is high
-   * enough for every release.
+   * The lowest version of the API, for each release that changed it. Omitted if no release has a higher minimum version
+   * than Loupe.
    */
   readonly minVersionByRelease?: Partial<Readonly<Record<KafkaRelease, number>>>
 }

@@ -1,7 +1,7 @@
 /**
  * The parsed configuration of one partition log. `logConfigFrom` in `broker/config` creates it, and `broker/log`
  * applies it; the type is defined here so that these two modules do not import each other. Kafka uses -1 or 2^63-1 for
- * "no limit", depending on the config. Here, -1 is unchanged and 2^63-1 becomes `Infinity`.
+ * "no limit", depending on the config. In this type, -1 stays -1, and 2^63-1 becomes `Infinity`.
  */
 export interface LogConfig {
   readonly segmentBytes: number

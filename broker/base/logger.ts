@@ -32,9 +32,9 @@ export function createLogger(options: {
   readonly nowMs: () => number
   readonly sink: (record: LogRecord) => void
 }): Logger {
-  const threshold = RANK_BY_LEVEL[options.level]
+  const minRank = RANK_BY_LEVEL[options.level]
   const write = (level: LogLevel, message: string, fields: LogFields = {}) => {
-    if (RANK_BY_LEVEL[level] < threshold) return
+    if (RANK_BY_LEVEL[level] < minRank) return
     options.sink({ timeMs: options.nowMs(), level, source: options.source, message, fields })
   }
   return {

@@ -26,7 +26,10 @@ export class NetworkError extends Error {
   }
 }
 
-/** The callbacks of a connection. Set them once, in the same turn of the event loop in which the connection opens. */
+/**
+ * The callbacks of a connection. Call `setHandler` once, in the same turn of the event loop in which the connection
+ * opens.
+ */
 export interface ConnectionHandler {
   /**
    * Called with received bytes. Incoming connections reuse their read buffer after `onData` returns, so copy any bytes
@@ -35,7 +38,7 @@ export interface ConnectionHandler {
   onData(chunk: Buffer): void
   /**
    * Returns the buffer that the next socket read fills, or null to use the connection's own buffer. `onData` then
-   * receives a slice of that buffer. Called only for connections that reuse their read buffer.
+   * receives a slice of the returned buffer. Only connections that reuse their read buffer call `getReadBuffer`.
    */
   getReadBuffer?(): Buffer | null
   /** Called when the operating system has accepted all queued bytes. */
@@ -58,8 +61,8 @@ export interface NetworkConnection {
   readonly remotePort: number
   readonly localPort: number
   /**
-   * The distinguished name in the client's verified TLS certificate, for example `CN=alice`. Null if there is no such
-   * certificate.
+   * The distinguished name in the client's verified TLS certificate, for example `CN=alice`. Null if the client has no
+   * verified certificate.
    */
   readonly peerName: string | null
   /**
@@ -81,7 +84,7 @@ export interface NetworkConnection {
   /** Delays all writes until `uncork`, so that many small responses need only one system call. */
   cork(): void
   uncork(): void
-  /** Stops reading: `onData` is not called until `resume` is called. */
+  /** Stops reading. The connection does not call `onData` until you call `resume`. */
   pause(): void
   resume(): void
   /** Sends the queued bytes, then closes the connection. */
@@ -104,8 +107,8 @@ export interface TlsIdentity {
 /** The TLS settings of outgoing connections. If `trustedCertificates` is not set, the client trusts the public CAs. */
 export interface TlsClientOptions extends TlsIdentity {
   /**
-   * False disables host name verification, like an empty `ssl.endpoint.identification.algorithm` in Kafka. Default:
-   * true.
+   * If false, the client does not verify the host name, as with an empty `ssl.endpoint.identification.algorithm` in
+   * Kafka. Default: true.
    */
   readonly checksHostName?: boolean
 }
@@ -114,13 +117,13 @@ export interface TlsClientOptions extends TlsIdentity {
 export interface ProxyServer {
   readonly type: 'socks5' | 'http' | 'ssh'
   readonly host: string
-  /** For SSH, 0 uses the port from the OpenSSH config. */
+  /** For SSH, port 0 selects the port from the OpenSSH config. */
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null
   /**
-   * Environment variables for `ssh`, for example SSH_AUTH_SOCK. They are passed explicitly, because worker threads do
-   * not inherit them.
+   * Environment variables for `ssh`, for example SSH_AUTH_SOCK. The caller must pass the variables explicitly, because
+   * worker threads do not inherit them.
    */
   readonly environment?: Readonly<Record<string, string | undefined>>
 }
@@ -149,8 +152,8 @@ export interface NetworkListener {
 /** Opens listening sockets and connections. */
 export interface Network {
   /**
-   * Port 0 selects a free port. Incoming connections reuse their read buffer. On failure, rejects with a
-   * `NetworkError`, for example ADDRESS_IN_USE.
+   * Opens a listening socket. Port 0 selects a free port. Incoming connections reuse their read buffer. On failure,
+   * rejects with a `NetworkError`, for example ADDRESS_IN_USE.
    */
   listen(options: {
     readonly host: string

@@ -5,7 +5,7 @@
  */
 import type { Clock } from './clock.ts'
 
-/** The length of the window. */
+/** The size of a window: its number of samples and the duration of each sample. */
 export interface WindowSize {
   readonly sampleCount: number
   readonly sampleMs: number
@@ -41,7 +41,7 @@ export class RateWindow {
     else this.#samples.push({ startMs: nowMs, value })
   }
 
-  /** Removes expired samples, and returns the sum of the remaining samples with the window length. */
+  /** Removes expired samples, and returns the window length and the sum of the remaining samples. */
   total(size: WindowSize): WindowTotal {
     const nowMs = this.#clock.monotonicMs()
     this.#removeExpiredSamples(nowMs, size)

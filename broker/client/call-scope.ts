@@ -38,26 +38,26 @@ export class CallScope {
    */
   race<T>(promise: Promise<T>, operation: string): Promise<T> {
     return new Promise<T>((resolve, reject) => {
-      const settle = () => {
+      const cleanUp = () => {
         cancelTimer()
         this.signal.removeEventListener('abort', onAbort)
       }
       const onAbort = () => {
-        settle()
+        cleanUp()
         reject(this.signal.reason)
       }
       const cancelTimer = this.#clock.after(this.remainingMs, () => {
-        settle()
+        cleanUp()
         reject(this.#timeoutError(operation))
       })
       this.signal.addEventListener('abort', onAbort, { once: true })
       promise.then(
         (value) => {
-          settle()
+          cleanUp()
           resolve(value)
         },
         (error: unknown) => {
-          settle()
+          cleanUp()
           reject(error)
         },
       )

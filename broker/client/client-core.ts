@@ -1,7 +1,7 @@
 /**
  * Sends requests, and manages the connections, metadata and coordinators of one client. The client's producers,
- * consumers and admin methods all share it. Callers must retry failed requests themselves; only metadata requests are
- * retried here.
+ * consumers and admin methods all share one `ClientCore`. Callers must retry failed requests themselves; `ClientCore`
+ * retries only metadata requests.
  */
 import { type Logger, silentLogger } from '../base/logger.ts'
 import type { ApiCodec } from '../wire/codec.ts'
@@ -127,8 +127,8 @@ export class ClientCore {
 
   /**
    * Sends one request in the highest version that the client and the broker support. Returns the response, even if it
-   * contains error codes. Rejects with UnreachableError if the client cannot connect to the broker, so the request was
-   * not sent. Rejects with NETWORK_EXCEPTION or REQUEST_TIMED_OUT if no response arrives. Rejects with
+   * contains error codes. Rejects with UnreachableError if the client cannot connect to the broker. In that case, the
+   * request was not sent. Rejects with NETWORK_EXCEPTION or REQUEST_TIMED_OUT if no response arrives. Rejects with
    * BROKER_NOT_AVAILABLE if `broker` is `'any'` and no broker is reachable.
    */
   async request<Req, ReqInput, Res, ResInput>(
@@ -139,7 +139,7 @@ export class ClientCore {
     const { scope } = options
     scope.throwIfAbortedOrExpired(api.name)
     const openConnection = await this.open(options.broker, options.connectionName ?? SHARED_CONNECTION, scope)
-    const version = openConnection.versions.pick(api, options.maxVersion)
+    const version = openConnection.versions.selectVersion(api, options.maxVersion)
     const fullTimeoutMs = this.requestTimeoutMs + (options.waitMs ?? 0)
     try {
       return await openConnection.connection.send(api, createRequest(version), {
@@ -150,9 +150,9 @@ export class ClientCore {
     } catch (error) {
       scope.signal.throwIfAborted()
       // An unanswered request blocks all later requests on its connection. Close the connection if the request timeout
-      // expired, but not if only the call's deadline did.
-      const isUnresponsive = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
-      if (isUnresponsive && scope.remainingMs > 0) openConnection.connection.close()
+      // expired. Keep it open if the request failed because the call reached its deadline.
+      const isTimeout = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
+      if (isTimeout && scope.remainingMs > 0) openConnection.connection.close()
       throw error
     }
   }
@@ -183,11 +183,11 @@ export class ClientCore {
       const brokerId = broker === 'controller' ? this.#metadata.controllerId : broker
       return this.#metadata.brokers.find((candidate) => candidate.brokerId === brokerId)
     }
-    const knownBroker = findBroker()
-    if (knownBroker !== undefined) return knownBroker
+    const cachedBroker = findBroker()
+    if (cachedBroker !== undefined) return cachedBroker
     await this.metadata({ topics: [], fresh: true }, scope)
-    const newBroker = findBroker()
-    if (newBroker !== undefined) return newBroker
+    const refreshedBroker = findBroker()
+    if (refreshedBroker !== undefined) return refreshedBroker
     throw new UnreachableError(
       broker === 'controller'
         ? 'The cluster reports no controller'
@@ -196,23 +196,23 @@ export class ClientCore {
   }
 
   async #openAny(connectionName: string, scope: CallScope): Promise<OpenConnection> {
-    const failures: string[] = []
+    const errorMessages: string[] = []
     for (const endpoint of this.#candidateEndpoints(connectionName)) {
       try {
         return await this.pool.acquire(endpoint, connectionName, scope)
       } catch (error) {
         if (!(error instanceof UnreachableError)) throw error
-        failures.push(error.message)
+        errorMessages.push(error.message)
       }
     }
-    throw new KafkaError('BROKER_NOT_AVAILABLE', `No broker could be reached: ${failures.join('; ')}`)
+    throw new KafkaError('BROKER_NOT_AVAILABLE', `No broker could be reached: ${errorMessages.join('; ')}`)
   }
 
   /** Returns the brokers to try. Brokers with an open connection come first, and the bootstrap servers come last. */
   #candidateEndpoints(connectionName: string): Endpoint[] {
     const brokers = [...this.#metadata.brokers]
-    const start = brokers.length === 0 ? 0 : this.runtime.random.below(brokers.length)
-    const rotatedBrokers: Endpoint[] = [...brokers.slice(start), ...brokers.slice(0, start)]
+    const startIndex = brokers.length === 0 ? 0 : this.runtime.random.below(brokers.length)
+    const rotatedBrokers: Endpoint[] = [...brokers.slice(startIndex), ...brokers.slice(0, startIndex)]
     const isOpen = (endpoint: Endpoint) => this.pool.isOpen(endpoint, connectionName)
     const candidates = [
       ...rotatedBrokers.filter(isOpen),

@@ -80,7 +80,7 @@ export interface FetchedPartition extends TopicPartition {
   readonly error: KafkaError | null
   readonly highWatermark: number
   readonly lastStableOffset: number
-  /** -1 if the broker does not report it. */
+  /** -1 if the broker does not report the log start offset. */
   readonly logStartOffset: number
   readonly abortedTransactions: readonly { readonly producerId: Int64; readonly firstOffset: number }[]
   /** Record batches. The last batch may be incomplete. Readers skip an incomplete batch. */

@@ -9,12 +9,12 @@ import { splitBatches } from '../wire/record-batch.ts'
 import { type Consumer, type ConsumerRecord, KafkaClient } from './index.ts'
 
 /** A recent timestamp, so that retention does not delete the records. */
-const BASE_MS = Math.floor(systemClock.nowMs()) - 600_000
+const BASE_TIMESTAMP_MS = Math.floor(systemClock.nowMs()) - 600_000
 
 let cluster: RunningCluster
 let client: KafkaClient
 
-const connect = () =>
+const createClient = () =>
   new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId: 'integration',
@@ -23,7 +23,7 @@ const connect = () =>
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3 })
-  client = connect()
+  client = createClient()
 })
 
 afterAll(async () => {
@@ -36,13 +36,13 @@ async function createTopic(name: string, partitionCount: number): Promise<void> 
   expect(result?.error).toBeNull()
 }
 
-const value = (index: number) => Buffer.from(`value-${index}-${'x'.repeat(index % 50)}`)
+const createValue = (index: number) => Buffer.from(`value-${index}-${'x'.repeat(index % 50)}`)
 
 async function produce(topic: string, count: number): Promise<void> {
   const producer = client.producer()
   await Promise.all(
     Array.from({ length: count }, (_, index) =>
-      producer.send({ topic, key: Buffer.from(`key-${index}`), value: value(index) }),
+      producer.send({ topic, key: Buffer.from(`key-${index}`), value: createValue(index) }),
     ),
   )
   await producer.close()
@@ -72,9 +72,9 @@ describe('produce and consume', () => {
             topic,
             partition: index % 2,
             key: index % 3 === 0 ? null : Buffer.from(`k${index}`),
-            value: index % 7 === 0 ? null : value(index),
+            value: index % 7 === 0 ? null : createValue(index),
             headers: [{ key: 'index', value: Buffer.from(String(index)) }],
-            timestampMs: BASE_MS + index,
+            timestampMs: BASE_TIMESTAMP_MS + index,
           }),
         ),
       )
@@ -89,10 +89,10 @@ describe('produce and consume', () => {
       expect(records).toHaveLength(1_000)
       for (const record of records) {
         const index = record.offset * 2 + record.partition
-        expect(record.value).toEqual(index % 7 === 0 ? null : value(index))
+        expect(record.value).toEqual(index % 7 === 0 ? null : createValue(index))
         expect(record.key).toEqual(index % 3 === 0 ? null : Buffer.from(`k${index}`))
         expect(record.headers).toEqual([{ key: 'index', value: Buffer.from(String(index)) }])
-        expect(record.timestampMs).toBe(BASE_MS + index)
+        expect(record.timestampMs).toBe(BASE_TIMESTAMP_MS + index)
       }
       for (const partition of [0, 1]) {
         const offsets = records.filter((record) => record.partition === partition).map(({ offset }) => offset)
@@ -118,7 +118,7 @@ describe('produce and consume', () => {
     await produce('raw', 10)
     const { topics } = await client.metadata({ topics: ['raw'] })
     const broker = topics.get('raw')?.partitions[0]?.leaderId ?? -1
-    const [row] = await client.fetchBatches({
+    const [result] = await client.fetchBatches({
       broker,
       partitions: [{ topic: 'raw', partition: 0, fetchOffset: 0, maxBytes: 1 << 20 }],
       maxWaitMs: 100,
@@ -126,16 +126,16 @@ describe('produce and consume', () => {
       maxBytes: 1 << 20,
       isolation: 'readUncommitted',
     })
-    expect(row).toMatchObject({ topic: 'raw', partition: 0, error: null, highWatermark: 10 })
-    expect(splitBatches(row?.records ?? Buffer.alloc(0), 'strict').at(-1)?.lastOffset).toBe(9)
+    expect(result).toMatchObject({ topic: 'raw', partition: 0, error: null, highWatermark: 10 })
+    expect(splitBatches(result?.records ?? Buffer.alloc(0), 'strict').at(-1)?.lastOffset).toBe(9)
   })
 })
 
 describe('a consumer group', () => {
-  it('assigns partitions to two members, reassigns them after a member has left, and resumes at committed offsets', async () => {
+  it('assigns partitions to two members, reassigns the partitions after a member leaves, and resumes from the committed offsets', async () => {
     await createTopic('shared', 4)
     await produce('shared', 400)
-    const otherClient = connect()
+    const otherClient = createClient()
     const options = { groupId: 'pair', autoOffsetReset: 'earliest', heartbeatIntervalMs: 100 } as const
     const firstConsumer = client.consumer(options)
     await firstConsumer.subscribe(['shared'])
@@ -186,7 +186,7 @@ describe('a consumer group', () => {
     await otherClient.close()
   })
 
-  it('keeps a single member in the group when a static member restarts', async () => {
+  it('does not add a second member when a static member restarts', async () => {
     await createTopic('static', 2)
     const options = { groupId: 'static', groupInstanceId: 'one', autoOffsetReset: 'earliest' } as const
     for (let round = 0; round < 2; round += 1) {
@@ -201,8 +201,8 @@ describe('a consumer group', () => {
   })
 })
 
-describe('a broker that is killed', () => {
-  it('loses no acknowledged records, and producers and consumer groups recover after the restart', async () => {
+describe('broker failures', () => {
+  it('the producer and the consumer group recover without losing acknowledged records when brokers are killed and restarted', async () => {
     await createTopic('robust', 3)
     const producer = client.producer({ lingerMs: 1 })
     const consumer = client.consumer({
@@ -211,16 +211,16 @@ describe('a broker that is killed', () => {
       heartbeatIntervalMs: 200,
     })
     await consumer.subscribe(['robust'])
-    const acknowledgedPositions: string[] = []
+    const acknowledgedOffsets: string[] = []
     const send = async (start: number, end: number) => {
       for (let index = start; index < end; index += 1) {
         const sentRecord = await producer.send({
           topic: 'robust',
           partition: index % 3,
           key: null,
-          value: value(index),
+          value: createValue(index),
         })
-        acknowledgedPositions.push(`${sentRecord.partition}/${sentRecord.offset}`)
+        acknowledgedOffsets.push(`${sentRecord.partition}/${sentRecord.offset}`)
       }
     }
     await send(0, 30)
@@ -230,17 +230,17 @@ describe('a broker that is killed', () => {
       await cluster.supervisor.act(nodeId, 'kill')
       await cluster.supervisor.act(nodeId, 'start')
     }
-    const consumedPositions = () => new Set(records.map(({ partition, offset }) => `${partition}/${offset}`))
-    for (let polls = 0; polls < MAX_POLLS && consumedPositions().size < 90; polls += 1) {
+    const consumedOffsets = () => new Set(records.map(({ partition, offset }) => `${partition}/${offset}`))
+    for (let polls = 0; polls < MAX_POLLS && consumedOffsets().size < 90; polls += 1) {
       records.push(...(await consumer.poll({ maxWaitMs: 200 })))
     }
     await sends
-    expect(new Set(acknowledgedPositions)).toEqual(consumedPositions())
+    expect(new Set(acknowledgedOffsets)).toEqual(consumedOffsets())
     expect(new Set(records.map((record) => String(record.value))).size).toBe(90)
     await Promise.all([consumer.close(), producer.close()])
   })
 
-  it('makes the client fail with an error that lists every bootstrap server, if none is reachable', async () => {
+  it('the client fails with an error that lists every bootstrap server if no server is reachable', async () => {
     const unreachableClient = new KafkaClient({
       bootstrapServers: ['127.0.0.1:1', '127.0.0.1:2'],
       clientId: 'lonely',
@@ -288,8 +288,8 @@ describe('administration', () => {
   it('reads and changes configs', async () => {
     await createTopic('tuned', 1)
     const readConfigs = async () => {
-      const [row] = await client.admin.describeConfigs([{ type: 'topic', name: 'tuned' }])
-      return new Map(row?.configs.map((config) => [config.name, config]))
+      const [result] = await client.admin.describeConfigs([{ type: 'topic', name: 'tuned' }])
+      return new Map(result?.configs.map((config) => [config.name, config]))
     }
     await client.admin.alterConfigs({ type: 'topic', name: 'tuned' }, [
       { name: 'retention.ms', operation: 'set', value: '60000' },
@@ -324,11 +324,11 @@ describe('administration', () => {
         partition: 0,
         key: null,
         value: Buffer.alloc(100),
-        timestampMs: BASE_MS + index * 1_000,
+        timestampMs: BASE_TIMESTAMP_MS + index * 1_000,
       })
     }
     await producer.close()
-    const queries = [-2, -1, BASE_MS + 2_500, -3].map((timestampMs) => ({
+    const queries = [-2, -1, BASE_TIMESTAMP_MS + 2_500, -3].map((timestampMs) => ({
       topic: 'measured',
       partition: 0,
       timestampMs,
@@ -337,8 +337,8 @@ describe('administration', () => {
     const results = await client.admin.deleteRecords('measured', [{ partition: 0, offset: 2 }])
     expect(results).toEqual([{ partition: 0, lowWatermark: 2, error: null }])
     expect((await client.admin.listOffsets(queries))[0]?.offset).toBe(2)
-    const dirs = await client.admin.describeLogDirs([1, 2, 3])
-    const replicas = dirs.flatMap((row) => row.replicas).filter(({ topic }) => topic === 'measured')
+    const logDirs = await client.admin.describeLogDirs([1, 2, 3])
+    const replicas = logDirs.flatMap((result) => result.replicas).filter(({ topic }) => topic === 'measured')
     expect(replicas).toHaveLength(1)
     expect(replicas[0]?.sizeBytes).toBeGreaterThan(500)
   })

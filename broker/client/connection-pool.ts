@@ -64,13 +64,13 @@ export class ConnectionPool {
     const existingConnection = this.#connections.get(key)
     const openConnection =
       existingConnection?.open?.connection.isClosed === false ? existingConnection.open : null
-    if (openConnection !== null && !openConnection.connection.isOutdated) return openConnection
+    if (openConnection !== null && !openConnection.connection.shouldBeReplaced) return openConnection
     openConnection?.connection.closeWhenIdle()
-    const connection =
+    const pooledConnection =
       existingConnection !== undefined && existingConnection.open === null
         ? existingConnection
         : this.#addConnection(key, endpoint)
-    return scope.race(connection.openPromise, `Connecting to ${endpoint.host}:${endpoint.port}`)
+    return scope.race(pooledConnection.openPromise, `Connecting to ${endpoint.host}:${endpoint.port}`)
   }
 
   /** Closes every connection that has this name, regardless of the broker. */
@@ -116,7 +116,8 @@ export class ConnectionPool {
       signal.throwIfAborted()
       if (error instanceof KafkaError && !error.isRetriable) throw error
       if (error instanceof NetworkError && error.cause instanceof KafkaError && !error.cause.isRetriable) {
-        // Another attempt with the same credentials would fail, and could lock the user's account.
+        // Do not retry an authentication failure. Another attempt with the same credentials would fail, and could lock
+        // the user's account.
         throw new KafkaError(error.cause.errorName, error.message, { cause: error })
       }
       const address = `${endpoint.host}:${endpoint.port}`

@@ -1,6 +1,6 @@
 /**
- * Caches the coordinators of groups and transactional ids. An entry is removed when the broker reports that
- * it is not the coordinator.
+ * Caches the coordinators of groups and transactional ids. An entry is removed when the cached broker is unreachable or
+ * reports that it is not the coordinator.
  */
 import type { Clock } from '../base/clock.ts'
 import type { Random } from '../base/random.ts'
@@ -11,7 +11,7 @@ import type {
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { BrokerAddress } from './client-types.ts'
-import { COORDINATOR_ERRORS, errorOf, isKafkaError } from './failures.ts'
+import { COORDINATOR_ERRORS, errorFromCode, isKafkaError } from './failures.ts'
 import { withRetries } from './retry.ts'
 
 /** Maximum number of cached coordinators; the oldest entries are removed first. */
@@ -69,27 +69,23 @@ export class Coordinators {
   }
 
   /** Removes the cached coordinator of a group or transactional id. */
-  invalidate(groupId: string): void {
-    this.#coordinatorIdByKey.delete(groupId)
+  invalidate(key: string): void {
+    this.#coordinatorIdByKey.delete(key)
   }
 
   /**
-   * Calls `attempt` with the broker id of the coordinator. If the coordinator changes, retries until the call times
-   * out.
+   * Calls `attempt` with the broker id of the coordinator. If the coordinator has moved, finds the new coordinator and
+   * retries, until the call times out.
    */
-  withCoordinator<T>(
-    groupId: string,
-    scope: CallScope,
-    attempt: (brokerId: number) => Promise<T>,
-  ): Promise<T> {
+  withCoordinator<T>(key: string, scope: CallScope, attempt: (brokerId: number) => Promise<T>): Promise<T> {
     return withRetries(this.#options.runtime, scope, {
       attempt: async () => {
-        const brokerId = (await this.find([groupId], scope)).get(groupId)
+        const brokerId = (await this.find([key], scope)).get(key)
         if (typeof brokerId === 'number') return attempt(brokerId)
         throw brokerId ?? new KafkaError('COORDINATOR_NOT_AVAILABLE')
       },
       onFailure: (error) => {
-        if (isKafkaError(error, COORDINATOR_ERRORS)) this.invalidate(groupId)
+        if (isKafkaError(error, COORDINATOR_ERRORS)) this.invalidate(key)
       },
     })
   }
@@ -108,8 +104,8 @@ export class Coordinators {
     }, scope)
     this.#cacheResponse(firstResponse, keys[0] ?? '', outcomeByKey)
     if (isBatched) return
-    for (const groupId of keys.slice(1)) {
-      this.#cacheResponse(await this.#send(() => [groupId], scope), groupId, outcomeByKey)
+    for (const key of keys.slice(1)) {
+      this.#cacheResponse(await this.#send(() => [key], scope), key, outcomeByKey)
     }
   }
 
@@ -128,13 +124,13 @@ export class Coordinators {
 
   #cacheResponse(
     response: FindCoordinatorResponse,
-    groupId: string,
+    requestedKey: string,
     outcomeByKey: Map<string, number | KafkaError>,
   ): void {
     const coordinators =
-      response.coordinators.length > 0 ? response.coordinators : [{ ...response, key: groupId }]
+      response.coordinators.length > 0 ? response.coordinators : [{ ...response, key: requestedKey }]
     for (const coordinator of coordinators) {
-      const error = errorOf(coordinator.errorCode, coordinator.errorMessage, 'Describe')
+      const error = errorFromCode(coordinator.errorCode, coordinator.errorMessage, 'Describe')
       if (error !== null) {
         outcomeByKey.set(coordinator.key, error)
         continue

@@ -28,10 +28,10 @@ const RESOURCE_BY_AUTHORIZATION_ERROR: Readonly<Partial<Record<ErrorName, string
 }
 
 /**
- * Returns the error for an error code; null for success. For an authorization error, the message names
+ * Returns the error for an error code; null for success. For an authorization error, the message includes
  * `requiredOperation`, because brokers do not report which permission is missing.
  */
-export function errorOf(
+export function errorFromCode(
   code: number,
   message?: string | null,
   requiredOperation?: AclOperationName,
@@ -53,7 +53,7 @@ export function throwIfError(
   message?: string | null,
   requiredOperation?: AclOperationName,
 ): void {
-  const error = errorOf(code, message, requiredOperation)
+  const error = errorFromCode(code, message, requiredOperation)
   if (error !== null) throw error
 }
 
@@ -63,7 +63,7 @@ export function isKafkaError(error: unknown, names?: ReadonlySet<ErrorName>): er
 }
 
 /** Errors that mean that the cached metadata is outdated. */
-export const LEADERSHIP_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
+export const STALE_METADATA_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'LEADER_NOT_AVAILABLE',
   'NOT_LEADER_OR_FOLLOWER',

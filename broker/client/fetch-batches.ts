@@ -2,8 +2,8 @@
  * Sends Fetch requests to partition leaders on dedicated connections.
  *
  * The client opens several fetch connections to each broker, and sends only one fetch at a time on each, so that a long
- * poll does not delay other fetches. Cancelling a fetch closes its connection. Otherwise, the next fetch on that
- * connection would have to wait for the cancelled long poll.
+ * poll does not delay other fetches. Cancelling a fetch closes its connection. If the connection stayed open, the next
+ * fetch would have to wait for the cancelled long poll.
  */
 
 import { deferred } from '../base/deferred.ts'
@@ -12,7 +12,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { ClientCore } from './client-core.ts'
 import type { FetchedPartition, Isolation, TopicPartition } from './client-types.ts'
-import { errorOf, throwIfError } from './failures.ts'
+import { errorFromCode, throwIfError } from './failures.ts'
 
 /** Maximum number of concurrent fetches per broker. Further fetches are queued. */
 const MAX_FETCHES_PER_BROKER = 16
@@ -94,7 +94,7 @@ export class FetchConnections {
       } catch (error) {
         const index = slots.waitingFetches.indexOf(freeSlot.resolve)
         if (index >= 0) slots.waitingFetches.splice(index, 1)
-        else slots.waitingFetches.shift()?.() // this fetch was already woken, so wake the next one instead
+        else slots.waitingFetches.shift()?.() // a free slot was already offered to this fetch, so offer it to the next waiting fetch
         throw error
       }
     }
@@ -108,7 +108,7 @@ export class FetchConnections {
 async function sendFetch(
   core: ClientCore,
   query: FetchQuery,
-  target: { readonly scope: CallScope; readonly connectionName: string },
+  options: { readonly scope: CallScope; readonly connectionName: string },
 ): Promise<FetchedPartition[]> {
   const topicNames = [...new Set(query.partitions.map(({ topic }) => topic))]
   const idByName = new Map(topicNames.map((name) => [name, core.peekTopic(name)?.topicId ?? null]))
@@ -140,8 +140,8 @@ async function sendFetch(
     }),
     {
       broker: query.broker,
-      scope: target.scope,
-      connectionName: target.connectionName,
+      scope: options.scope,
+      connectionName: options.connectionName,
       waitMs: query.maxWaitMs,
       ...(hasAllIds ? {} : { maxVersion: LAST_VERSION_BY_NAME }),
     },
@@ -157,17 +157,17 @@ const NO_RECORDS = Buffer.alloc(0)
 
 function toFetchedPartitions(
   response: FetchResponse,
-  topicNameOf: (topic: FetchResponse['responses'][number]) => string | undefined,
+  resolveTopicName: (topic: FetchResponse['responses'][number]) => string | undefined,
 ): FetchedPartition[] {
   const fetchedPartitions: FetchedPartition[] = []
   for (const topic of response.responses) {
-    const name = topicNameOf(topic)
+    const name = resolveTopicName(topic)
     if (name === undefined) continue // skip topics that were not requested
     for (const partitionData of topic.partitions) {
       fetchedPartitions.push({
         topic: name,
         partition: partitionData.partitionIndex,
-        error: errorOf(partitionData.errorCode, null, 'Read'),
+        error: errorFromCode(partitionData.errorCode, null, 'Read'),
         highWatermark: partitionData.highWatermark,
         lastStableOffset: partitionData.lastStableOffset,
         logStartOffset: partitionData.logStartOffset,

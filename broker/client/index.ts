@@ -1,6 +1,6 @@
 /** The public API of the Kafka client. Other folders import only this file. */
 export type * from './admin/admin.ts'
-export { dynamicConfigsOf } from './admin/configs-admin.ts'
+export { getDynamicConfigs } from './admin/configs-admin.ts'
 export type { Assignment, Assignor, GroupMember } from './assignors/assignor.ts'
 export { ASSIGNORS, type AssignorName } from './assignors/index.ts'
 export type {
@@ -18,7 +18,7 @@ export type { CommittingMember } from './consumer/commit-offsets.ts'
 export type { Consumer, ConsumerOptions, ConsumerRecord } from './consumer/consumer-types.ts'
 export type { FetchQuery } from './fetch-batches.ts'
 export { KafkaClient, type RequestOrFactory } from './kafka-client.ts'
-export { murmur2, partitionOfKey } from './partitioner.ts'
+export { murmur2, partitionForKey } from './partitioner.ts'
 export type {
   Producer,
   ProducerOptions,

@@ -15,7 +15,7 @@ const expectKafkaError = (promise: Promise<unknown>): Promise<KafkaError> =>
     () => expect.fail('expected an error'),
     (error: unknown) => {
       expect(error).toBeInstanceOf(KafkaError)
-      return error as KafkaError // checked in the line above
+      return error as KafkaError // The `expect` above checks the type.
     },
   )
 
@@ -78,7 +78,7 @@ describe('a client', () => {
       connectTimeoutMs: 500,
     })
     expect((await runWithClock(client.metadata())).topics.size).toBe(1)
-    expect(brokers[1]?.requestsOf(metadata)).toHaveLength(1)
+    expect(brokers[1]?.requestsForApi(metadata)).toHaveLength(1)
     await client.close()
   })
 
@@ -89,23 +89,23 @@ describe('a client', () => {
     await runWithClock(Promise.all([client.metadata(), client.metadata(), client.metadata()]))
     await client.metadata()
     await client.metadata({ topics: ['t'] })
-    expect(broker.requestsOf(metadata)).toHaveLength(1)
+    expect(broker.requestsForApi(metadata)).toHaveLength(1)
     await runWithClock(client.metadata({ fresh: true }))
-    expect(broker.requestsOf(metadata)).toHaveLength(2)
+    expect(broker.requestsForApi(metadata)).toHaveLength(2)
     clock.advance(31_000)
     await runWithClock(client.metadata())
-    expect(broker.requestsOf(metadata)).toHaveLength(3)
+    expect(broker.requestsForApi(metadata)).toHaveLength(3)
     await client.close()
   })
 
-  it('returns an error for missing topics and requests them again in the next call', async () => {
+  it('returns an error for a missing topic, and does not cache that error', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     const { client, runWithClock } = createTestClient([broker])
     const { topics } = await runWithClock(client.metadata({ topics: ['gone'] }))
     expect(topics.get('gone')?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     await runWithClock(client.metadata({ topics: ['gone'] }))
-    expect(broker.requestsOf(metadata)).toHaveLength(2)
+    expect(broker.requestsForApi(metadata)).toHaveLength(2)
     await client.close()
   })
 
@@ -139,7 +139,7 @@ describe('a client', () => {
     await client.close()
   })
 
-  it('rejects all pending and later calls after it was closed', async () => {
+  it('rejects pending calls and new calls after `close`', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     broker.on(listOffsets, () => NO_RESPONSE)
@@ -201,14 +201,14 @@ describe('a client', () => {
 
 describe('version negotiation', () => {
   it.each(['answer', 'hangUp'] as const)(
-    'falls back to ApiVersions v0 if the broker does not support v3 (broker reaction: %s)',
-    async (reaction) => {
+    'falls back to ApiVersions v0 if the broker does not support v3 (broker behavior: `%s`)',
+    async (brokerBehavior) => {
       const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
-      broker.unsupportedApiVersionsBehavior = reaction
+      broker.unsupportedApiVersionsBehavior = brokerBehavior
       serveMetadata([broker], { t: [1] })
       const { client, runWithClock } = createTestClient([broker])
       expect((await runWithClock(client.metadata())).topics.get('t')?.topicId).toBeNull()
-      expect(broker.requestsOf(metadata)[0]?.version).toBe(7)
+      expect(broker.requestsForApi(metadata)[0]?.version).toBe(7)
       expect(broker.requests[0]).toMatchObject({ api: 'ApiVersions', version: 0 })
       await client.close()
     },

@@ -14,7 +14,7 @@ import { ClientCore } from './client-core.ts'
 import type { CallOptions, ClusterMetadata, FetchedPartition, KafkaClientOptions } from './client-types.ts'
 import type { Consumer, ConsumerOptions } from './consumer/consumer-types.ts'
 import { KafkaConsumer } from './consumer/kafka-consumer.ts'
-import { isKafkaError, LEADERSHIP_ERRORS } from './failures.ts'
+import { isKafkaError, STALE_METADATA_ERRORS } from './failures.ts'
 import { FetchConnections, type FetchQuery } from './fetch-batches.ts'
 import { KafkaProducer } from './producer/kafka-producer.ts'
 import type {
@@ -25,7 +25,7 @@ import type {
 } from './producer/producer-types.ts'
 import { KafkaTransactionalProducer } from './producer/transactional-producer.ts'
 
-/** A request, or a function that creates it for the negotiated version. */
+/** A request, or a function that creates the request for the negotiated API version. */
 export type RequestOrFactory<ReqInput> = ReqInput | ((version: number) => ReqInput)
 
 /** A client for one Kafka cluster. */
@@ -37,7 +37,10 @@ export class KafkaClient {
   readonly #openProducersAndConsumers = new Set<{ abort(reason: KafkaError): void }>()
   #isClosed = false
 
-  /** Does not connect yet. @throws KafkaError INVALID_REQUEST for invalid bootstrap servers. */
+  /**
+   * Creates the client without connecting to a broker. @throws KafkaError INVALID_REQUEST for invalid bootstrap
+   * servers.
+   */
   constructor(options: KafkaClientOptions) {
     this.#core = new ClientCore(options)
     this.#fetchConnections = new FetchConnections(this.#core)
@@ -104,7 +107,7 @@ export class KafkaClient {
     this.#throwIfClosed()
     const consumer: KafkaConsumer = new KafkaConsumer(this.#core, options, {
       source: this,
-      onEnd: () => this.#openProducersAndConsumers.delete(consumer),
+      onClose: () => this.#openProducersAndConsumers.delete(consumer),
     })
     this.#openProducersAndConsumers.add(consumer)
     return consumer
@@ -119,15 +122,15 @@ export class KafkaClient {
     const topics = [...new Set(options.partitions.map(({ topic }) => topic))]
     await this.#core.metadata({ topics }, scope)
     const fetchedPartitions = await this.#fetchConnections.fetch(options, scope)
-    // After a leadership error, the next call must refresh the metadata.
-    if (fetchedPartitions.some(({ error }) => isKafkaError(error, LEADERSHIP_ERRORS)))
+    // These errors mean that the cached metadata is outdated, so the next call must refresh it.
+    if (fetchedPartitions.some(({ error }) => isKafkaError(error, STALE_METADATA_ERRORS)))
       this.#core.invalidateMetadata()
     return fetchedPartitions
   }
 
   /**
-   * Closes the client. Pending calls fail with NETWORK_EXCEPTION. Close producers and consumers first, so that
-   * producers deliver their records and consumers leave their groups.
+   * Closes the client. Pending calls fail with NETWORK_EXCEPTION. Before you call this method, close the producers and
+   * consumers, so that producers deliver their records and consumers leave their groups.
    */
   async close(): Promise<void> {
     if (this.#isClosed) return

@@ -10,7 +10,7 @@ import type {
 } from '../wire/generated/metadata.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import type { BrokerAddress, ClusterMetadata, PartitionMetadata, TopicMetadata } from './client-types.ts'
-import { errorOf } from './failures.ts'
+import { errorFromCode } from './failures.ts'
 
 /** Maximum age of cached metadata. Older metadata is requested again. */
 export const METADATA_MAX_AGE_MS = 30_000
@@ -48,8 +48,8 @@ export class MetadataCache {
   #generation = 0
 
   /**
-   * `send` sends one metadata request. Several callers can share the request, so it has its own timeout and cannot be
-   * cancelled.
+   * `send` sends one metadata request. Several callers can share one request, so the request has its own timeout and
+   * cannot be cancelled.
    */
   constructor(clock: Clock, send: (query: MetadataQuery) => Promise<MetadataResponse>) {
     this.#clock = clock
@@ -138,7 +138,10 @@ export class MetadataCache {
   }
 }
 
-/** Converts a response to the client's types. Skips topics without a name (requested by id). */
+/**
+ * Converts a response to the client's types. Skips topics without a name, which occur only in responses to requests by
+ * topic id.
+ */
 export function toClusterMetadata(response: MetadataResponse): ClusterMetadata {
   const topics = new Map<string, TopicMetadata>()
   for (const topic of response.topics) {
@@ -159,7 +162,7 @@ function toTopicMetadata(name: string, topic: MetadataResponseTopic): TopicMetad
     name,
     topicId: topic.topicId === ZERO_UUID ? null : topic.topicId,
     isInternal: topic.isInternal,
-    error: errorOf(topic.errorCode, null, 'Describe'),
+    error: errorFromCode(topic.errorCode, null, 'Describe'),
     partitions: topic.partitions.map(toPartitionMetadata).sort((a, b) => a.partition - b.partition),
   }
 }
@@ -172,6 +175,6 @@ function toPartitionMetadata(partition: MetadataResponsePartition): PartitionMet
     replicas: partition.replicaNodes,
     inSyncReplicas: partition.isrNodes,
     offlineReplicas: partition.offlineReplicas,
-    error: errorOf(partition.errorCode),
+    error: errorFromCode(partition.errorCode),
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { murmur2, partitionOfKey } from './partitioner.ts'
+import { murmur2, partitionForKey } from './partitioner.ts'
 
 describe('murmur2', () => {
   it.each([
@@ -13,8 +13,8 @@ describe('murmur2', () => {
     expect(murmur2(Buffer.from(text))).toBe(hash)
   })
 
-  it('ignores the sign of the hash when it selects a partition', () => {
-    expect(partitionOfKey(Buffer.from('21'), 7)).toBe((-973932308 & 0x7fffffff) % 7)
-    expect(partitionOfKey(Buffer.alloc(0), 3)).toBeGreaterThanOrEqual(0)
+  it('clears the sign bit of the hash before it selects a partition', () => {
+    expect(partitionForKey(Buffer.from('21'), 7)).toBe((-973932308 & 0x7fffffff) % 7)
+    expect(partitionForKey(Buffer.alloc(0), 3)).toBeGreaterThanOrEqual(0)
   })
 })

@@ -30,7 +30,7 @@ export function murmur2(bytes: Uint8Array): number {
   return hash ^ (hash >>> 15)
 }
 
-/** The partition of a key: the hash with its sign bit cleared, modulo the number of partitions. */
-export function partitionOfKey(key: Uint8Array, partitionCount: number): number {
+/** Returns the partition for a key: the key's hash with its sign bit cleared, modulo the number of partitions. */
+export function partitionForKey(key: Uint8Array, partitionCount: number): number {
   return (murmur2(key) & 0x7fff_ffff) % partitionCount
 }

@@ -10,7 +10,7 @@ const FIRST_BACKOFF_MS = 50
 export const MAX_BACKOFF_MS = 1_000
 /** Maximum number of attempts. The time limit of the call usually ends the retries earlier. */
 export const MAX_ATTEMPTS = 60
-/** Maximum number of attempts if a topic is unknown. A new topic may not be in the broker's metadata yet. */
+/** Maximum number of attempts if a topic is unknown. A new topic might not be in the broker's metadata yet. */
 export const MAX_MISSING_TOPIC_ATTEMPTS = 4
 /**
  * Maximum number of attempts if a broker cannot be reached. The number is low, because a user is waiting for the
@@ -25,7 +25,7 @@ export function backoffMs(attempt: number, random: Random): number {
 }
 
 /** Returns the maximum number of attempts for a call that fails with `error`; 1 if the error is not retriable. */
-export function attemptLimitOf(error: unknown): number {
+export function maxAttemptsForError(error: unknown): number {
   if (error instanceof UnreachableError) return MAX_UNREACHABLE_ATTEMPTS
   if (isKafkaError(error, MISSING_TOPIC_ERRORS)) return MAX_MISSING_TOPIC_ATTEMPTS
   return error instanceof KafkaError && error.isRetriable ? MAX_ATTEMPTS : 1
@@ -35,13 +35,13 @@ export function attemptLimitOf(error: unknown): number {
  * Waits for the backoff and returns true. Returns false without waiting if the maximum number of attempts or the time
  * limit is reached.
  */
-export async function pauseBeforeRetry(
+export async function waitBeforeRetry(
   runtime: { readonly clock: Clock; readonly random: Random },
   scope: CallScope,
   failure: { readonly error: unknown; readonly attempt: number; readonly attemptLimit?: number },
 ): Promise<boolean> {
   scope.signal.throwIfAborted()
-  if (failure.attempt + 1 >= (failure.attemptLimit ?? attemptLimitOf(failure.error))) return false
+  if (failure.attempt + 1 >= (failure.attemptLimit ?? maxAttemptsForError(failure.error))) return false
   const pauseMs = backoffMs(failure.attempt, runtime.random)
   if (pauseMs >= scope.remainingMs) return false
   await delay(runtime.clock, pauseMs, scope.signal)
@@ -56,7 +56,7 @@ export async function pauseBeforeRetry(
 export async function withRetries<T>(
   runtime: { readonly clock: Clock; readonly random: Random },
   scope: CallScope,
-  work: {
+  operation: {
     readonly attempt: () => Promise<T>
     readonly onFailure?: (error: KafkaError) => void
     /** Overrides the maximum number of attempts for an error. */
@@ -65,12 +65,12 @@ export async function withRetries<T>(
 ): Promise<T> {
   for (let attempt = 0; ; attempt += 1) {
     try {
-      return await work.attempt()
+      return await operation.attempt()
     } catch (error) {
       scope.signal.throwIfAborted()
-      if (error instanceof KafkaError && error.isRetriable) work.onFailure?.(error)
-      const attemptLimit = (work.attemptLimit ?? attemptLimitOf)(error)
-      if (!(await pauseBeforeRetry(runtime, scope, { error, attempt, attemptLimit }))) throw error
+      if (error instanceof KafkaError && error.isRetriable) operation.onFailure?.(error)
+      const attemptLimit = (operation.attemptLimit ?? maxAttemptsForError)(error)
+      if (!(await waitBeforeRetry(runtime, scope, { error, attempt, attemptLimit }))) throw error
     }
   }
 }

@@ -1,8 +1,8 @@
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import type { ClientCore } from './client-core.ts'
-import { COORDINATOR_ERRORS, isKafkaError, LEADERSHIP_ERRORS } from './failures.ts'
-import { attemptLimitOf, pauseBeforeRetry } from './retry.ts'
+import { COORDINATOR_ERRORS, isKafkaError, STALE_METADATA_ERRORS } from './failures.ts'
+import { maxAttemptsForError, waitBeforeRetry } from './retry.ts'
 
 /** How to route and send a list of items, such as partitions or group ids. */
 export interface ItemHandlers<Item, Value> {
@@ -11,8 +11,11 @@ export interface ItemHandlers<Item, Value> {
    * rejects, the whole call fails.
    */
   readonly route: (items: readonly Item[]) => Promise<ReadonlyMap<Item, number | KafkaError>>
-  /** Sends one request. Items that are missing from the result count as failed. */
-  readonly call: (brokerId: number, items: readonly Item[]) => Promise<ReadonlyMap<Item, Value | KafkaError>>
+  /** Sends one request. An item that is missing from the returned map is treated as failed. */
+  readonly sendRequest: (
+    brokerId: number,
+    items: readonly Item[],
+  ) => Promise<ReadonlyMap<Item, Value | KafkaError>>
   /** Called for retriable errors, so that the handler can invalidate cached metadata. */
   readonly onFailure: (item: Item, error: KafkaError) => void
 }
@@ -25,24 +28,24 @@ export interface ItemHandlers<Item, Value> {
 export async function sendItems<Item, Value>(
   core: ClientCore,
   scope: CallScope,
-  batch: { readonly items: readonly Item[]; readonly work: ItemHandlers<Item, Value> },
+  options: { readonly items: readonly Item[]; readonly handlers: ItemHandlers<Item, Value> },
 ): Promise<Map<Item, Value | KafkaError>> {
-  const { items, work } = batch
+  const { items, handlers } = options
   const outcomeByItem = new Map<Item, Value | KafkaError>()
   let remainingItems = items
   for (let attempt = 0; remainingItems.length > 0; attempt += 1) {
-    const outcomes = await sendOnce(scope, remainingItems, work)
+    const outcomes = await sendOnce(scope, remainingItems, handlers)
     const failures: { item: Item; error: KafkaError }[] = []
     for (const [item, outcome] of outcomes) {
       outcomeByItem.set(item, outcome)
-      if (outcome instanceof KafkaError && attempt + 1 < attemptLimitOf(outcome)) {
+      if (outcome instanceof KafkaError && attempt + 1 < maxAttemptsForError(outcome)) {
         failures.push({ item, error: outcome })
-        work.onFailure(item, outcome)
+        handlers.onFailure(item, outcome)
       }
     }
     const [firstFailure] = failures
     if (firstFailure === undefined) break
-    if (!(await pauseBeforeRetry(core.runtime, scope, { error: firstFailure.error, attempt }))) break
+    if (!(await waitBeforeRetry(core.runtime, scope, { error: firstFailure.error, attempt }))) break
     remainingItems = failures.map(({ item }) => item)
   }
   return new Map(items.map((item) => [item, outcomeByItem.get(item) as Value | KafkaError])) // every item has a result
@@ -51,7 +54,7 @@ export async function sendItems<Item, Value>(
 async function sendOnce<Item, Value>(
   scope: CallScope,
   items: readonly Item[],
-  work: ItemHandlers<Item, Value>,
+  handlers: ItemHandlers<Item, Value>,
 ): Promise<Map<Item, Value | KafkaError>> {
   const missingResultError = new KafkaError(
     'UNKNOWN_SERVER_ERROR',
@@ -59,7 +62,7 @@ async function sendOnce<Item, Value>(
   )
   const outcomes = new Map<Item, Value | KafkaError>(items.map((item) => [item, missingResultError]))
   const itemsByBroker = new Map<number, Item[]>()
-  for (const [item, brokerIdOrError] of await work.route(items)) {
+  for (const [item, brokerIdOrError] of await handlers.route(items)) {
     if (brokerIdOrError instanceof KafkaError) outcomes.set(item, brokerIdOrError)
     else if (itemsByBroker.has(brokerIdOrError)) itemsByBroker.get(brokerIdOrError)?.push(item)
     else itemsByBroker.set(brokerIdOrError, [item])
@@ -67,7 +70,8 @@ async function sendOnce<Item, Value>(
   await Promise.all(
     [...itemsByBroker].map(async ([brokerId, brokerItems]) => {
       try {
-        for (const [item, outcome] of await work.call(brokerId, brokerItems)) outcomes.set(item, outcome)
+        for (const [item, outcome] of await handlers.sendRequest(brokerId, brokerItems))
+          outcomes.set(item, outcome)
       } catch (error) {
         scope.signal.throwIfAborted()
         if (!(error instanceof KafkaError)) throw error
@@ -82,7 +86,7 @@ async function sendOnce<Item, Value>(
 export function leaderHandlers<Item extends { readonly topic: string; readonly partition: number }, Value>(
   core: ClientCore,
   scope: CallScope,
-  call: ItemHandlers<Item, Value>['call'],
+  sendRequest: ItemHandlers<Item, Value>['sendRequest'],
 ): ItemHandlers<Item, Value> {
   return {
     async route(items) {
@@ -99,9 +103,9 @@ export function leaderHandlers<Item extends { readonly topic: string; readonly p
         }),
       )
     },
-    call,
+    sendRequest,
     onFailure: (_item, error) => {
-      if (isKafkaError(error, LEADERSHIP_ERRORS)) core.invalidateMetadata()
+      if (isKafkaError(error, STALE_METADATA_ERRORS)) core.invalidateMetadata()
     },
   }
 }
@@ -110,11 +114,11 @@ export function leaderHandlers<Item extends { readonly topic: string; readonly p
 export function coordinatorHandlers<Value>(
   core: ClientCore,
   scope: CallScope,
-  call: ItemHandlers<string, Value>['call'],
+  sendRequest: ItemHandlers<string, Value>['sendRequest'],
 ): ItemHandlers<string, Value> {
   return {
     route: (groupIds) => core.coordinators.find(groupIds, scope),
-    call,
+    sendRequest,
     onFailure: (groupId, error) => {
       if (isKafkaError(error, COORDINATOR_ERRORS)) core.coordinators.invalidate(groupId)
     },
@@ -134,14 +138,14 @@ export function groupByTopic<Item extends { readonly topic: string }>(
 ): [string, Item[]][] {
   const itemsByTopic = new Map<string, Item[]>()
   for (const item of items) {
-    const group = itemsByTopic.get(item.topic)
-    if (group === undefined) itemsByTopic.set(item.topic, [item])
-    else group.push(item)
+    const topicItems = itemsByTopic.get(item.topic)
+    if (topicItems === undefined) itemsByTopic.set(item.topic, [item])
+    else topicItems.push(item)
   }
   return [...itemsByTopic]
 }
 
-/** A unique key of a partition. */
+/** Returns a string that identifies the partition in a set or map. */
 export function partitionKey(item: { readonly topic: string; readonly partition: number }): string {
   return `${item.topic}/${item.partition}`
 }

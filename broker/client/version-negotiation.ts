@@ -22,16 +22,19 @@ class BrokerVersions {
 
   constructor(response: Pick<ApiVersionsResponse, 'apiKeys' | 'finalizedFeatures'>) {
     this.#versionRangeByApiKey = new Map(
-      response.apiKeys.map((row) => [row.apiKey, { min: row.minVersion, max: row.maxVersion }]),
+      response.apiKeys.map((entry) => [entry.apiKey, { min: entry.minVersion, max: entry.maxVersion }]),
     )
-    this.features = new Map(response.finalizedFeatures.map((row) => [row.name, row.maxVersionLevel]))
+    this.features = new Map(response.finalizedFeatures.map((entry) => [entry.name, entry.maxVersionLevel]))
   }
 
   /**
    * Returns the highest version that the client and the broker support, up to `maxVersion`. @throws KafkaError
    * UNSUPPORTED_VERSION if there is no such version.
    */
-  pick(api: Pick<AnyApiCodec, 'key' | 'name' | 'minVersion' | 'maxVersion'>, maxVersion?: number): number {
+  selectVersion(
+    api: Pick<AnyApiCodec, 'key' | 'name' | 'minVersion' | 'maxVersion'>,
+    maxVersion?: number,
+  ): number {
     const brokerRange = this.#versionRangeByApiKey.get(api.key)
     if (brokerRange === undefined) {
       throw new KafkaError('UNSUPPORTED_VERSION', `The broker does not support ${api.name}`)
@@ -78,7 +81,7 @@ export async function negotiateVersions(options: {
   }
 }
 
-/** Sends one ApiVersions request. Returns null if the broker does not support the version. */
+/** Sends one ApiVersions request. Returns null if the broker does not support this version of the request. */
 async function requestVersions(
   connection: ClientConnection,
   version: number,

@@ -11,10 +11,10 @@ export type NodeAction = 'start' | 'stop' | 'kill' | 'restart' | 'unfreeze'
 
 const NODE_ACTIONS: readonly NodeAction[] = ['start', 'stop', 'kill', 'restart', 'unfreeze']
 
-/** Maximum duration of a timed freeze. A freeze suspends a node. */
+/** Maximum duration for which a node can be frozen (suspended), unless the freeze has no time limit. */
 export const MAX_FREEZE_MS = DAY_MS
 
-/** @throws NodeStartError NO_SUCH_ACTION. */
+/** Checks that `action` is a `NodeAction`. @throws NodeStartError NO_SUCH_ACTION. */
 export function checkAction(action: unknown): void {
   if (NODE_ACTIONS.some((knownAction) => knownAction === action)) return
   throw new NodeStartError(
@@ -23,7 +23,7 @@ export function checkAction(action: unknown): void {
   )
 }
 
-/** @throws NodeStartError INVALID_TIME. */
+/** Checks the duration of a freeze. Null means no time limit. @throws NodeStartError INVALID_TIME. */
 export function checkFreezeDuration(durationMs: unknown): void {
   if (
     durationMs === null ||
@@ -36,7 +36,7 @@ export function checkFreezeDuration(durationMs: unknown): void {
   )
 }
 
-/** @throws NodeStartError INVALID_LATENCY. */
+/** Checks a simulated disk latency. @throws NodeStartError INVALID_LATENCY. */
 export function checkLatency(latencyMs: unknown): void {
   if (typeof latencyMs === 'number' && latencyMs >= 0 && latencyMs <= MAX_DISK_LATENCY_MS) return
   throw new NodeStartError(
@@ -47,7 +47,8 @@ export function checkLatency(latencyMs: unknown): void {
 
 /**
  * Validates the node groups of a network partition. At least two groups must contain nodes, and no node may be in two
- * groups. An empty list is also valid. @throws NodeStartError INVALID_GROUPS if the groups are invalid.
+ * groups. An empty list is valid too: it removes the network partition. @throws NodeStartError INVALID_GROUPS if the
+ * groups are invalid.
  */
 export function checkNodeGroups(groups: unknown): void {
   if (!Array.isArray(groups) || !groups.every(isNodeGroup)) {

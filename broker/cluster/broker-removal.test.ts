@@ -4,7 +4,7 @@ import { ManualClock } from '../base/clock.ts'
 import { type BrokerRemoval, type RemovalSteps, removeBroker } from './broker-removal.ts'
 
 async function startRemoval(steps: Partial<RemovalSteps>, stop: () => Promise<void> = async () => {}) {
-  const changes: BrokerRemoval[] = []
+  const progressUpdates: BrokerRemoval[] = []
   const executedSteps: string[] = []
   const abortController = new AbortController()
   const whenRemoved = removeBroker({
@@ -22,21 +22,21 @@ async function startRemoval(steps: Partial<RemovalSteps>, stop: () => Promise<vo
       close: async () => {},
       ...steps,
     },
-    stop: async () => {
+    stopBroker: async () => {
       executedSteps.push('stop')
       await stop()
     },
-    onChange: (removal) => void changes.push(removal),
+    onChange: (removal) => void progressUpdates.push(removal),
   })
-  return { changes, executedSteps, abortController, whenRemoved }
+  return { progressUpdates, executedSteps, abortController, whenRemoved }
 }
 
 describe('the removal of a broker', () => {
   it('moves the replicas, stops the broker and then unregisters it', async () => {
-    const { changes, executedSteps, whenRemoved } = await startRemoval({})
+    const { progressUpdates, executedSteps, whenRemoved } = await startRemoval({})
     expect(await whenRemoved).toMatchObject({ nodeId: 2, state: 'done', movedCount: 3, replicaCount: 3 })
     expect(executedSteps).toEqual(['drain', 'stop', 'unregister'])
-    expect(changes.map(({ state, movedCount }) => `${state} ${movedCount}`)).toEqual([
+    expect(progressUpdates.map(({ state, movedCount }) => `${state} ${movedCount}`)).toEqual([
       'moving 0',
       'moving 1',
       'moving 3',
@@ -55,7 +55,7 @@ describe('the removal of a broker', () => {
     expect(executedSteps).toEqual([])
   })
 
-  it('returns the error message of a failed step', async () => {
+  it('ends in the `failed` state with the error message if a step fails', async () => {
     const { whenRemoved } = await startRemoval({
       unregister: () => Promise.reject(new TypeError('connection refused')),
     })

@@ -49,7 +49,7 @@ export interface BrokerRemovalOptions {
   readonly steps: RemovalSteps
   readonly signal: AbortSignal
   /** Stops the broker cleanly. Called after all replicas have moved. */
-  readonly stop: () => Promise<void>
+  readonly stopBroker: () => Promise<void>
   readonly onChange: (removal: BrokerRemoval) => void
 }
 
@@ -76,7 +76,7 @@ export async function removeBroker(options: BrokerRemovalOptions): Promise<Broke
   try {
     await steps.drain({ nodeId, signal, onProgress: update })
     update({ state: 'stopping' })
-    await options.stop()
+    await options.stopBroker()
     await steps.unregister(nodeId)
     update({ state: 'done', endedAtMs: clock.nowMs() })
   } catch (error) {

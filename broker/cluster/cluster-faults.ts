@@ -12,11 +12,11 @@ export class ClusterFaults {
    * The groups of nodes on each side of a network partition. Nodes in different groups cannot reach each other. A node
    * that is not in any group can reach all nodes.
    */
-  #groups: readonly (readonly number[])[] = []
+  #nodeGroups: readonly (readonly number[])[] = []
   readonly #diskLatencyMsByNode = new Map<number, number>()
 
   get groups(): readonly (readonly number[])[] {
-    return this.#groups
+    return this.#nodeGroups
   }
 
   /**
@@ -24,7 +24,7 @@ export class ClusterFaults {
    * nodes.
    */
   setNetworkPartition(groups: readonly (readonly number[])[]): void {
-    this.#groups = groups.map((group) => [...group])
+    this.#nodeGroups = groups.map((group) => [...group])
   }
 
   /** Sets the disk latency of a node. 0 removes the latency. */
@@ -36,18 +36,21 @@ export class ClusterFaults {
   /** Clears the faults of a deleted node. */
   removeNode(nodeId: number): void {
     this.#diskLatencyMsByNode.delete(nodeId)
-    this.#groups = this.#groups.map((group) => group.filter((id) => id !== nodeId))
+    this.#nodeGroups = this.#nodeGroups.map((group) => group.filter((id) => id !== nodeId))
   }
 
-  /** Latency added to each write and flush, in milliseconds. 0 without a simulated latency. */
-  diskLatencyMsOf(nodeId: number): number {
+  /**
+   * Returns the latency that is added to each write and flush of the node, in milliseconds. Returns 0 if no latency is
+   * simulated.
+   */
+  getDiskLatencyMs(nodeId: number): number {
     return this.#diskLatencyMsByNode.get(nodeId) ?? 0
   }
 
   /** Returns the ids of the nodes that `nodeId` cannot reach. */
-  unreachableNodesOf(nodeId: number): readonly number[] {
-    const ownGroupIndex = this.#groups.findIndex((group) => group.includes(nodeId))
+  getUnreachableNodeIds(nodeId: number): readonly number[] {
+    const ownGroupIndex = this.#nodeGroups.findIndex((group) => group.includes(nodeId))
     if (ownGroupIndex < 0) return []
-    return this.#groups.flatMap((group, index) => (index === ownGroupIndex ? [] : group))
+    return this.#nodeGroups.flatMap((group, index) => (index === ownGroupIndex ? [] : group))
   }
 }

@@ -12,7 +12,7 @@ export type NodeRole = 'broker' | 'controller' | 'combined'
 
 const NODE_ROLES: ReadonlySet<unknown> = new Set<NodeRole>(['broker', 'controller', 'combined'])
 
-/** Starts a node. Contains all settings of the node. */
+/** The message that starts a node. It contains all settings of the node. */
 export interface StartMessage {
   readonly type: 'start'
   readonly nodeId: number
@@ -82,7 +82,7 @@ export interface StopMessage {
   readonly isControllerUp: boolean
 }
 
-/** The simulated faults of the node. They replace all earlier faults. */
+/** Sets the simulated faults of the node, and replaces all earlier faults. */
 export interface FaultsMessage {
   readonly type: 'faults'
   /** Ports of the nodes that this node cannot reach. */
@@ -101,7 +101,7 @@ export interface QuorumLeadership {
   readonly fencedBrokers: readonly number[]
 }
 
-/** The metrics of a node. The node sends them every second. Rates are averages since the last message. */
+/** The metrics of a node. The node reports them every second. Rates are averages since the previous report. */
 export interface NodeMetrics {
   /** Time of the measurement. */
   readonly atMs: number
@@ -115,7 +115,8 @@ export interface NodeMetrics {
   readonly bytesOutPerSec: number
   readonly recordsInPerSec: number
   /**
-   * Samples of the cumulative record count, taken several times per second, oldest first. Consecutive reports overlap.
+   * Samples of the cumulative record count, taken several times per second, oldest first. The same sample can appear in
+   * consecutive reports.
    */
   readonly recordCounts: readonly { readonly atMs: number; readonly total: number }[]
   readonly busyRatio: number
@@ -128,7 +129,7 @@ export type WorkerMessage =
   | {
       readonly type: 'ready'
       readonly port: number
-      /** The ports of a broker by listener name. */
+      /** The ports of a broker, by listener name. */
       readonly listenerPorts: Readonly<Record<string, number>>
       readonly metricsPort: number
       readonly durationMs: number

@@ -10,7 +10,9 @@ export const FIRST_CONTROLLER_ID = 101
 /** Maximum number of voters in a local cluster. */
 export const MAX_CONTROLLERS = 5
 
-/** The number of controllers, and whether they run in combined mode on the brokers with the lowest ids. */
+/**
+ * The number of controllers and their mode. In combined mode, the brokers with the lowest ids are also the controllers.
+ */
 export interface ControllerLayout {
   readonly controllerCount: number
   readonly isCombined: boolean
@@ -39,7 +41,7 @@ export function resolveControllerLayout(
   options: RequestedLayout,
 ): ControllerLayout {
   checkLogDirectories(directory, options.logDirectoryCount)
-  const existingLayout = storedLayout(directory)
+  const existingLayout = readStoredLayout(directory)
   const { controllerCount, isCombined } = existingLayout ?? DEFAULT_LAYOUT
   if (controllerCount > MAX_CONTROLLERS) {
     throw new DataDirectoryError(
@@ -68,7 +70,7 @@ export function resolveControllerLayout(
   return layout
 }
 
-/** @throws DataDirectoryError INCOMPATIBLE. */
+/** Checks that the number of log directories does not decrease. @throws DataDirectoryError INCOMPATIBLE. */
 function checkLogDirectories(directory: DataDirectory, requestedCount: number): void {
   const existingCount = directory.logDirectoryCount()
   if (requestedCount >= existingCount) return
@@ -78,8 +80,8 @@ function checkLogDirectories(directory: DataDirectory, requestedCount: number): 
   )
 }
 
-/** Returns the stored layout, or null if the directory contains no controllers. */
-function storedLayout(directory: DataDirectory): ControllerLayout | null {
+/** Returns the stored layout, or null if the directory contains no controller data. */
+function readStoredLayout(directory: DataDirectory): ControllerLayout | null {
   const controllerIds = directory.nodeIds().filter((nodeId) => nodeId >= FIRST_CONTROLLER_ID)
   if (controllerIds.length > 0)
     return { controllerCount: Math.max(...controllerIds) - FIRST_CONTROLLER_ID + 1, isCombined: false }

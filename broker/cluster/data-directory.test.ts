@@ -10,16 +10,16 @@ import { DataDirectoryError } from './directory-lock.ts'
 const isLinux = process.platform === 'linux'
 
 describe('the data directory', () => {
-  let parent: string
+  let parentDirectory: string
   let directory: string
   const openDirectories: DataDirectory[] = []
   beforeEach(() => {
-    parent = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-dir-'))
-    directory = path.join(parent, 'données du cluster ✓', 'a b')
+    parentDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-dir-'))
+    directory = path.join(parentDirectory, 'données du cluster ✓', 'a b')
   })
   afterEach(() => {
     for (const dataDirectory of openDirectories.splice(0)) dataDirectory.release({ remove: false })
-    fs.rmSync(parent, { recursive: true, force: true })
+    fs.rmSync(parentDirectory, { recursive: true, force: true })
   })
 
   const lockDataDirectory = (path = directory) => {
@@ -92,7 +92,7 @@ describe('the data directory', () => {
   })
 
   it.each([
-    ['the lock of a process that has ended', JSON.stringify({ pid: 2 ** 22 + 7, startedAt: null })],
+    ['the lock of a process that has exited', JSON.stringify({ pid: 2 ** 22 + 7, startedAt: null })],
     ['a truncated lock file', '{"pid":'],
     ['an empty lock file', ''],
     ['an invalid lock file', '[1,2]'],
@@ -125,7 +125,7 @@ describe('the data directory', () => {
   })
 
   it.each([
-    ['a newer layout', JSON.stringify({ layoutVersion: LAYOUT_VERSION + 1, clusterId: 'c' })],
+    ['a newer layout version', JSON.stringify({ layoutVersion: LAYOUT_VERSION + 1, clusterId: 'c' })],
     ['a cluster.json that is not JSON', 'not json'],
     ['a cluster.json without a cluster id', JSON.stringify({ layoutVersion: LAYOUT_VERSION })],
   ])('rejects a directory with %s and does not lock or change it', (_what, description) => {
@@ -142,15 +142,15 @@ describe('the data directory', () => {
     [
       'a file with the same path',
       () => {
-        fs.writeFileSync(path.join(parent, 'file'), '')
-        return path.join(parent, 'file')
+        fs.writeFileSync(path.join(parentDirectory, 'file'), '')
+        return path.join(parentDirectory, 'file')
       },
     ],
     [
       'a file in place of the parent directory',
       () => {
-        fs.writeFileSync(path.join(parent, 'file'), '')
-        return path.join(parent, 'file', 'below')
+        fs.writeFileSync(path.join(parentDirectory, 'file'), '')
+        return path.join(parentDirectory, 'file', 'below')
       },
     ],
   ])('cannot create the directory if there is %s', (_what, createInvalidPath) => {
@@ -161,11 +161,11 @@ describe('the data directory', () => {
     expect(message).toContain('--data-dir')
   })
 
-  it.runIf(isLinux)('rejects a directory without write permission', () => {
+  it.runIf(isLinux)('rejects a directory that is not writable', () => {
     expect(captureError(() => lockDataDirectory('/proc/loupe'))[0]).toBe('NOT_WRITABLE')
   })
 
-  it('deletes only the files of the cluster', () => {
+  it('deletes only the files of the cluster when it is released with `remove: true`', () => {
     const dataDirectory = lockDataDirectory()
     fs.mkdirSync(dataDirectory.nodeDirectory(1))
     fs.mkdirSync(path.join(directory, 'node-projects'))
@@ -174,7 +174,7 @@ describe('the data directory', () => {
     expect(listFiles()).toEqual(['node-projects', 'thesis.txt'])
   })
 
-  it('lists the files of a cluster without creating any', () => {
+  it('lists the existing files of a cluster without creating the directory', () => {
     expect(DataDirectory.existingFiles(directory)).toEqual([])
     expect(fs.existsSync(directory)).toBe(false)
     const dataDirectory = lockDataDirectory()
@@ -185,7 +185,7 @@ describe('the data directory', () => {
     expect(DataDirectory.existingFiles(path.join(directory, 'thesis.txt'))).toEqual([])
   })
 
-  it('deletes the directory if it contains no other files', () => {
+  it('is deleted on release with `remove: true` if it contains only files of the cluster', () => {
     const dataDirectory = lockDataDirectory()
     fs.mkdirSync(dataDirectory.nodeDirectory(101))
     dataDirectory.release({ remove: true })

@@ -16,10 +16,10 @@ const NODE_DIRECTORY_PATTERN = /^node-\d+$/
 const ADDITIONAL_LOG_DIRECTORY_PATTERN = /^node-(\d+)\.dir-(\d+)$/
 const DESCRIPTION_FILE = 'cluster.json'
 
-/** Stores the ports that the last run used. */
+/** The file that stores the first broker's port from the previous run. */
 const PORTS_FILE = 'ports.json'
 
-/** Stores the broker ids. It is written only when a broker is added or removed. */
+/** The file that stores the broker ids. It is written only when a broker is added or removed. */
 const BROKERS_FILE = 'brokers.json'
 
 /** The subdirectory with the passwords and certificates of a secured cluster. */
@@ -72,7 +72,10 @@ export class DataDirectory {
     return fs.readdirSync(directory).filter(isClusterFile).sort()
   }
 
-  /** Returns the stored port of the first broker, or null. Only runs that choose ports automatically store it. */
+  /**
+   * Returns the stored port of the first broker, or null. The port is stored only if the cluster selected its ports
+   * automatically.
+   */
   storedPort(): number | null {
     const { firstPort } = this.#readJsonFile(PORTS_FILE)
     if (typeof firstPort !== 'number' || !Number.isInteger(firstPort)) return null
@@ -130,13 +133,13 @@ export class DataDirectory {
    * Returns the log directories of a node: `node-<id>`, then `node-<id>.dir-2`, `node-<id>.dir-3` and so on.
    */
   logDirectories(nodeId: number, count: number): string[] {
-    const ownDirectory = this.nodeDirectory(nodeId)
+    const firstDirectory = this.nodeDirectory(nodeId)
     return Array.from({ length: count }, (_, index) =>
-      index === 0 ? ownDirectory : `${ownDirectory}.dir-${index + 1}`,
+      index === 0 ? firstDirectory : `${firstDirectory}.dir-${index + 1}`,
     )
   }
 
-  /** The largest log directory count among all nodes. */
+  /** Returns the highest number of log directories that any node has. */
   logDirectoryCount(): number {
     return this.#additionalLogDirectories(null).reduce(
       (largestCount, name) =>
@@ -185,8 +188,8 @@ export class DataDirectory {
   }
 
   /**
-   * Unlocks the directory. With `remove`, deletes the files of the cluster first. It then also deletes the directory if
-   * no other files remain.
+   * Unlocks the directory. With `remove`, deletes the files of the cluster first. If no other files remain, also
+   * deletes the directory itself.
    */
   release(options: { readonly remove: boolean }): void {
     if (this.#isReleased) return // another process may have locked the directory since it was released
@@ -220,7 +223,7 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
   if (layoutVersion === LAYOUT_VERSION && typeof clusterId === 'string') return { layoutVersion, clusterId }
   throw new DataDirectoryError(
     'INCOMPATIBLE',
-    `${file} was not written by this version of Loupe, which reads layout ${LAYOUT_VERSION}. Choose another directory with --data-dir, or move this one away.`,
+    `${file} was not written by this version of Loupe, which reads layout ${LAYOUT_VERSION}. Choose another directory with --data-dir, or move this directory to another location.`,
   )
 }
 
@@ -234,7 +237,7 @@ function replaceFileAtomically(file: string, text: string): void {
 function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   try {
     const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : null // any object can be indexed
+    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : null // Safe cast: `value` is a non-null object.
   } catch {
     return null // the caller handles corrupt files
   }

@@ -40,7 +40,7 @@ export function lockDirectory(directory: string, lockFile: string): () => void {
     if (error instanceof DataDirectoryError) throw error
     throw new DataDirectoryError(
       'NOT_WRITABLE',
-      `The data directory ${absolutePath} cannot be written: ${describeSystemError(error, absolutePath)}. Choose another with --data-dir.`,
+      `The data directory ${absolutePath} cannot be written: ${describeSystemError(error, absolutePath)}. Choose another directory with --data-dir.`,
       { cause: error },
     )
   }
@@ -75,7 +75,10 @@ function makeDirectories(directory: string): void {
 /** Creates the lock file with its content in one step, so that no process reads an incomplete file. */
 function acquireLock(directory: string, file: string): void {
   const tempFile = `${file}.${process.pid}`
-  fs.writeFileSync(tempFile, JSON.stringify({ pid: process.pid, startedAt: startTimeOf(process.pid) }))
+  fs.writeFileSync(
+    tempFile,
+    JSON.stringify({ pid: process.pid, startedAt: readProcessStartTime(process.pid) }),
+  )
   try {
     for (let attempt = 0; attempt < MAX_LOCK_ATTEMPTS; attempt += 1) {
       if (tryCreateLock(tempFile, file)) return
@@ -109,8 +112,8 @@ function tryCreateLock(tempFile: string, file: string): boolean {
 }
 
 /**
- * Removes the lock of a crashed process. If the removed file turns out to be a new lock of a running process, restores
- * it.
+ * Removes the lock of a crashed process. A running process might have locked the directory in the meantime. In that
+ * case, this function restores the lock that it removed.
  */
 function removeStaleLock(file: string, renamedFile: string): void {
   try {
@@ -128,7 +131,7 @@ function lockedError(directory: string, pid: number): DataDirectoryError {
   const owner = pid === process.pid ? 'this process' : `process ${pid}`
   return new DataDirectoryError(
     'LOCKED',
-    `The data directory ${directory} is in use by ${owner}. Stop it, or choose another with --data-dir.`,
+    `The data directory ${directory} is in use by ${owner}. Stop that process, or choose another directory with --data-dir.`,
   )
 }
 
@@ -160,7 +163,7 @@ function isAlive(owner: LockOwner): boolean {
   }
   const stat = readProcessStat(owner.pid)
   if (stat !== null && DEAD_STATES.has(stat.state)) return false
-  return owner.startedAt === null || owner.startedAt === startTimeOf(owner.pid)
+  return owner.startedAt === null || owner.startedAt === readProcessStartTime(owner.pid)
 }
 
 /** The states "zombie" and "dead" in proc(5). */
@@ -170,7 +173,7 @@ const DEAD_STATES: ReadonlySet<string> = new Set(['Z', 'X', 'x'])
  * Returns the start time of a process as `<boot id>:<clock ticks since boot>`. Returns null on systems other than
  * Linux.
  */
-function startTimeOf(pid: number): string | null {
+function readProcessStartTime(pid: number): string | null {
   const stat = readProcessStat(pid)
   if (stat === null) return null
   try {

@@ -1,4 +1,4 @@
-/** Finds free ports for nodes that must know the ports of the other nodes before they start. */
+/** Finds free ports in advance, because some nodes must know the ports of the other nodes before they start. */
 import net from 'node:net'
 
 /** Maximum number of port ranges that the cluster tries if ports are in use. */

@@ -12,9 +12,9 @@ const IS_SOURCE = import.meta.url.endsWith('.ts')
 const MAX_HEAP_MIB = 512
 
 /**
- * Maximum size of the young generation in a worker's heap. V8's default is several times larger, and V8 does not
- * return this memory to the system. A much lower limit costs CPU time: with 12 MiB, a busy broker would spend 7 % of
- * its CPU time on garbage collection instead of 3 %.
+ * Maximum size of the young generation in a worker's heap. V8's default is several times larger, which wastes memory,
+ * because V8 does not return it to the system. A much lower limit costs CPU time: with 12 MiB, a busy broker would
+ * spend 7 % of its CPU time on garbage collection instead of 3 %.
  */
 const MAX_YOUNG_HEAP_MIB = 48
 
@@ -63,9 +63,9 @@ export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): 
 }
 
 /**
- * Starts a thread with the initial heap size of the message reader. `resourceLimits` has no such setting, so this
- * function sets a process-wide V8 flag, and resets it when the thread has created its heap. The flag also affects other
- * threads that start during this time.
+ * Starts a thread with the initial heap size of the message reader. `resourceLimits` has no setting for the initial
+ * size, so this function sets a process-wide V8 flag. It resets the flag when the thread has created its heap. The flag
+ * also affects other threads that start during this time.
  */
 export function withReaderHeap(launch: () => Worker): Worker {
   const setInitialHeap = (sizeMib: number) => v8.setFlagsFromString(`--initial-old-space-size=${sizeMib}`)

@@ -19,11 +19,11 @@ export interface LocalClusterOptions {
   readonly port: number
   /**
    * If true, the start fails when a port is already in use. If false, the cluster tries the ports of the previous run,
-   * then the configured port, then higher ports. It stores the selected port in the data directory.
+   * then the configured port, then higher ports. The cluster stores the selected port in the data directory.
    */
   readonly isPortStrict: boolean
   /** Called if the cluster had to fall back to different ports. */
-  readonly onPortsMoved?: ((move: PortMove) => void) | undefined
+  readonly onPortsChanged?: ((move: PortChange) => void) | undefined
   readonly dataDirectory: string
   /** If true, `dispose` deletes the data directory. */
   readonly isEphemeral: boolean
@@ -40,7 +40,7 @@ export interface LocalClusterOptions {
   readonly configs: Readonly<Record<string, string>>
   /** Null for a cluster without authentication and encryption. */
   readonly security: NodeSecurity | null
-  /** The settings for clients of a secured cluster; otherwise null. */
+  /** The settings that clients need to connect to a secured cluster. Null for a cluster without security. */
   readonly client: ClientSettings | null
   readonly logLevel: LogLevel
   readonly clock: Clock
@@ -61,7 +61,7 @@ export type OpenOptions = Omit<LocalClusterOptions, keyof RequestedLayout | 'sec
   }
 
 /** The requested and the actual broker ports, each formatted as `9092` or `9092-9094`. */
-export interface PortMove {
+export interface PortChange {
   readonly from: string
   readonly to: string
 }

@@ -44,7 +44,7 @@ describe('the supervisor', () => {
     afterAll(() => cluster.dispose())
 
     it.each(['zap', 'freeze', '', undefined, 1])(
-      'lists the valid actions in the error if the action is %j',
+      'rejects the action %j, and lists the valid actions in the error',
       async (action) => {
         // JavaScript callers can pass values that the types do not allow.
         await expect(cluster.act(2, action as 'kill')).rejects.toMatchObject({
@@ -71,7 +71,7 @@ describe('the supervisor', () => {
       expect(cluster.faults.groups).toEqual([])
     })
 
-    it('rejects a network partition that contains an unknown node', () => {
+    it('rejects a network partition whose node groups contain an unknown node', () => {
       expect(() => cluster.cutOff([[7], [1]])).toThrow('There is no node 7')
       cluster.cutOff([[2], [1, 101]])
       cluster.cutOff([])
@@ -82,7 +82,7 @@ describe('the supervisor', () => {
       expect(() => cluster.slowDisk(2, latencyMs as number)).toThrow(
         expect.objectContaining({ name: 'NodeStartError', code: 'INVALID_LATENCY' }),
       )
-      expect(cluster.faults.diskLatencyMsOf(2)).toBe(0)
+      expect(cluster.faults.getDiskLatencyMs(2)).toBe(0)
     })
 
     it.each(['x', -1, 0, Number.NaN, 1e12])('rejects a freeze of %j ms', (durationMs) => {
@@ -93,8 +93,9 @@ describe('the supervisor', () => {
   })
 
   describe('with an existing data directory', () => {
-    const createOpener = (name: string, folders: readonly string[]) => {
-      for (const folder of folders) fs.mkdirSync(path.join(dataDir, name, folder), { recursive: true })
+    const prepareDataDirectory = (name: string, subdirectories: readonly string[]) => {
+      for (const subdirectory of subdirectories)
+        fs.mkdirSync(path.join(dataDir, name, subdirectory), { recursive: true })
       return (layout: { controllers?: number; combined?: boolean; brokers?: number } = {}) =>
         openLocalCluster({
           brokers: 3,
@@ -122,7 +123,13 @@ describe('the supervisor', () => {
     const COMBINED_ROLES = ['1 combined', '2 combined', '3 combined']
 
     it('reuses the stored controller layout and rejects options that conflict with it', async () => {
-      const openCluster = createOpener('own', ['node-1', 'node-2', 'node-101', 'node-102', 'node-103'])
+      const openCluster = prepareDataDirectory('own', [
+        'node-1',
+        'node-2',
+        'node-101',
+        'node-102',
+        'node-103',
+      ])
       expect(await readRolesAndDispose(openCluster())).toEqual(DEDICATED_ROLES)
       expect(await readRolesAndDispose(openCluster({ controllers: 3, combined: false }))).toEqual(
         DEDICATED_ROLES,
@@ -130,11 +137,15 @@ describe('the supervisor', () => {
       const hint = 'separate controllers: open it with --controllers 3, or omit --combined and --controllers.'
       expect(() => openCluster({ controllers: 1 })).toThrow(hint)
       expect(() => openCluster({ combined: true })).toThrow(hint)
-      expect(await readRolesAndDispose(openCluster())).toEqual(DEDICATED_ROLES) // the failed attempts did not leave the directory locked
+      expect(await readRolesAndDispose(openCluster())).toEqual(DEDICATED_ROLES) // The failed attempts did not leave the directory locked.
     })
 
     it('reuses a stored layout with combined nodes and rejects options that conflict with it', async () => {
-      const openCluster = createOpener('combined', ['node-1/metadata', 'node-2/metadata', 'node-3/metadata'])
+      const openCluster = prepareDataDirectory('combined', [
+        'node-1/metadata',
+        'node-2/metadata',
+        'node-3/metadata',
+      ])
       expect(await readRolesAndDispose(openCluster())).toEqual(COMBINED_ROLES)
       expect(await readRolesAndDispose(openCluster({ combined: true }))).toEqual(COMBINED_ROLES)
       expect(await readRolesAndDispose(openCluster({ controllers: 3 }))).toEqual(COMBINED_ROLES)
@@ -147,7 +158,7 @@ describe('the supervisor', () => {
     })
 
     it('rejects a data directory with too many controllers', () => {
-      const openCluster = createOpener('many', ['node-150'])
+      const openCluster = prepareDataDirectory('many', ['node-150'])
       expect(() => openCluster()).toThrow('contains data of 50 controllers: a local cluster has at most 5.')
     })
   })

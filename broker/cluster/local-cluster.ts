@@ -2,7 +2,7 @@
  * The supervisor of the local cluster. It runs the controllers and one to nine brokers. Each node runs in its own
  * thread or process, and has its own directory and port. The supervisor starts, stops and kills nodes, adds and removes
  * brokers, simulates faults and reports the state. It communicates with the nodes only through control messages, and
- * does not access their partition logs. This class coordinates all operations on nodes, because their order matters.
+ * does not access their partition logs. All operations on nodes are in this one class, because their order matters.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
@@ -22,8 +22,8 @@ import { DataDirectory } from './data-directory.ts'
 import { findFreePorts, portsToTry } from './free-ports.ts'
 import type { LocalClusterOptions, OpenOptions } from './local-cluster-options.ts'
 import { NodeHandle, NodeStartError } from './node-handle.ts'
-import { clientListenersOf, withListenerPorts } from './node-security.ts'
-import { hasQuorum, noControllerError, type QuorumLeader, quorumLeaderOf } from './quorum.ts'
+import { additionalClientListeners, withListenerPorts } from './node-security.ts'
+import { findQuorumLeader, hasQuorum, noControllerError, type QuorumLeader } from './quorum.ts'
 
 /** Maximum number of brokers in a local cluster. */
 export const MAX_BROKERS = 9
@@ -121,7 +121,7 @@ export class LocalCluster {
     const addressesForListener = (name: string) =>
       this.brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(',')
     return Object.fromEntries(
-      clientListenersOf(security).map(({ name }) => [name, addressesForListener(name)]),
+      additionalClientListeners(security).map(({ name }) => [name, addressesForListener(name)]),
     )
   }
 
@@ -130,10 +130,10 @@ export class LocalCluster {
    * inter-broker listener. Otherwise, they are the same as `bootstrapServers`.
    */
   get internalServers(): readonly string[] {
-    return this.brokers.map((node) => this.#internalAddressOf(node))
+    return this.brokers.map((node) => this.#getInternalAddress(node))
   }
 
-  #internalAddressOf({ listenerPorts, port }: NodeHandle): string {
+  #getInternalAddress({ listenerPorts, port }: NodeHandle): string {
     const { host, security } = this.options
     return `${host}:${security === null ? port : (listenerPorts[security.interBroker.name] ?? 0)}`
   }
@@ -153,8 +153,8 @@ export class LocalCluster {
   /**
    * Starts all stopped nodes. Resolves when every node serves requests. If the cluster is stopping, first waits until
    * it has stopped. On failure, rejects with a `NodeStartError`, for example ADDRESS_IN_USE (its message contains the
-   * port). The code is STOPPED if `stop` was called during the start. After a failure, nodes that have already started
-   * continue to run.
+   * port). The error code is STOPPED if `stop` was called during the start. After a failure, nodes that have already
+   * started continue to run.
    */
   async start(): Promise<void> {
     await this.#stopPromise
@@ -179,9 +179,9 @@ export class LocalCluster {
   }
 
   /**
-   * Runs an action on a node. A broker can start only while a majority of the controllers is running. If no node is running,
-   * the controllers start first. @throws NodeStartError if the node does not start. If the code is NO_SUCH_NODE,
-   * NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged.
+   * Runs an action on a node. A broker can start only while a majority of the controllers is running. If the whole
+   * cluster is stopped, this method starts the controllers first. @throws NodeStartError if the node does not start. If
+   * the error code is NO_SUCH_NODE, NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged.
    */
   async act(nodeId: number, action: NodeAction): Promise<void> {
     const node = this.#requireNode(nodeId)
@@ -201,7 +201,8 @@ export class LocalCluster {
   }
 
   /**
-   * Freezes a running node for `durationMs`, or until it is unfrozen, stopped or killed.
+   * Freezes a running node for `durationMs`. Without a duration, the node stays frozen until it is unfrozen, stopped or
+   * killed.
    * @throws NodeStartError NO_SUCH_NODE or INVALID_TIME for an invalid argument.
    */
   freeze(nodeId: number, durationMs: number | null = null): void {
@@ -258,7 +259,7 @@ export class LocalCluster {
     const cancellation = new AbortController()
     this.#activeRemoval = { nodeId, cancel: () => cancellation.abort() }
     const otherBrokers = this.brokers.filter((broker) => broker !== node && broker.state === 'running')
-    const steps = this.options.removalSteps(otherBrokers.map((broker) => this.#internalAddressOf(broker)))
+    const steps = this.options.removalSteps(otherBrokers.map((broker) => this.#getInternalAddress(broker)))
     try {
       await steps.check({ nodeId, isRunning: node.state === 'running' })
     } catch (error) {
@@ -271,7 +272,7 @@ export class LocalCluster {
       clock: this.options.clock,
       steps,
       signal: cancellation.signal,
-      stop: () => node.stop(),
+      stopBroker: () => node.stop(),
       onChange: (removal) => {
         this.#latestRemoval = removal
         this.#notifyChangeListeners()
@@ -297,7 +298,7 @@ export class LocalCluster {
     return this.#latestRemoval?.state === 'stopping' ? null : (this.#activeRemoval?.nodeId ?? null)
   }
 
-  get faults(): Pick<ClusterFaults, 'groups' | 'diskLatencyMsOf' | 'unreachableNodesOf'> {
+  get faults(): Pick<ClusterFaults, 'groups' | 'getDiskLatencyMs' | 'getUnreachableNodeIds'> {
     return this.#faults
   }
 
@@ -390,7 +391,7 @@ export class LocalCluster {
     for (const node of this.nodes) node.applyFaults()
   }
 
-  /** @throws NodeStartError. */
+  /** Checks that the broker can be removed. @throws NodeStartError IS_VOTER, BUSY or NOT_ENOUGH_BROKERS. */
   #checkRemovable(node: NodeHandle): void {
     const { nodeId } = node
     if (node.isController) {
@@ -433,18 +434,22 @@ export class LocalCluster {
    * change.
    */
   isFenced(nodeId: number): boolean {
-    const { isBroker, state, sinceMs } = this.#requireNode(nodeId)
+    const { isBroker, state, stateChangedAtMs } = this.#requireNode(nodeId)
     if (!isBroker || state !== 'running') return false
-    const leader = this.quorumLeader
-    return leader !== null && leader.atMs > sinceMs && leader.fencedBrokers.includes(nodeId)
+    const leaderReport = this.quorumLeader
+    return (
+      leaderReport !== null &&
+      leaderReport.reportedAtMs > stateChangedAtMs &&
+      leaderReport.fencedBrokers.includes(nodeId)
+    )
   }
 
   /**
-   * The leader of the metadata quorum with its latest report, which is at most one second old. Null if the leader is
-   * unknown.
+   * The leader of the metadata quorum and its latest report. The report is at most one second old. Null if the leader
+   * is unknown.
    */
   get quorumLeader(): QuorumLeader | null {
-    return quorumLeaderOf(this.controllers)
+    return findQuorumLeader(this.controllers)
   }
 
   async #startBrokers(stopCount: number): Promise<void> {
@@ -458,12 +463,12 @@ export class LocalCluster {
         throw new NodeStartError('STOPPED', 'The cluster was stopped while it was starting')
       }
       const results = await Promise.allSettled(this.brokers.map((node) => node.start())) // at most 9 brokers
-      const failures = results.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []))
-      if (failures.length === 0) return this.#storePorts(requestedPort)
-      const isPortTaken = failures.every(
+      const startErrors = results.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []))
+      if (startErrors.length === 0) return this.#storePorts(requestedPort)
+      const isPortTaken = startErrors.every(
         (failure) => failure instanceof NodeStartError && failure.code === 'ADDRESS_IN_USE',
       )
-      if (!this.#canChangePorts || !isPortTaken) throw failures[0]
+      if (!this.#canChangePorts || !isPortTaken) throw startErrors[0]
     }
     throw new NodeStartError('ADDRESS_IN_USE', `No free ports were found above ${this.options.port}`)
   }
@@ -477,12 +482,12 @@ export class LocalCluster {
   #storePorts(requestedPort: number): void {
     if (!this.#canChangePorts) return
     if (this.#firstBrokerPort !== requestedPort) {
-      const move = {
+      const portChange = {
         from: this.#formatPortRange(requestedPort),
         to: this.#formatPortRange(this.#firstBrokerPort),
       }
-      this.#warn('the configured ports are in use; the brokers use other ports', { ...move })
-      this.options.onPortsMoved?.(move)
+      this.#warn('the configured ports are in use; the brokers use other ports', { ...portChange })
+      this.options.onPortsChanged?.(portChange)
     }
     if (this.#firstBrokerPort === this.directory.storedPort()) return
     try {
@@ -508,18 +513,18 @@ export class LocalCluster {
       nodeId,
       role,
       clock: this.options.clock,
-      startMessage: () => this.#startMessage(node),
+      createStartMessage: () => this.#createStartMessage(node),
       isolation: this.options.isolation,
       isControllerUp: () => hasQuorum(this.controllers),
-      faults: () => ({
+      getFaults: () => ({
         unreachablePorts: this.#faults
-          .unreachableNodesOf(nodeId)
+          .getUnreachableNodeIds(nodeId)
           .flatMap((id) => this.#nodes.get(id)?.ports ?? []),
-        diskLatencyMs: this.#faults.diskLatencyMsOf(nodeId),
+        diskLatencyMs: this.#faults.getDiskLatencyMs(nodeId),
       }),
       onChange: () => {
-        // The node might have a new port. A network partition blocks traffic by port, so resend the list of blocked
-        // ports to all nodes.
+        // The node might have a new port. The simulated network partition blocks traffic by port, so resend the list of
+        // blocked ports to all nodes.
         if (this.#faults.groups.length > 0) this.#applyFaults()
         this.#notifyChangeListeners()
       },
@@ -530,7 +535,7 @@ export class LocalCluster {
   }
 
   /** Creates the start message for a node. A node keeps its port after a restart, so that clients can reconnect. */
-  #startMessage(node: NodeHandle): Omit<StartMessage, 'sharedMemory'> {
+  #createStartMessage(node: NodeHandle): Omit<StartMessage, 'sharedMemory'> {
     const defaultPort =
       node.role === 'controller' || this.#firstBrokerPort === 0 ? 0 : this.#firstBrokerPort + node.nodeId - 1
     return {
@@ -549,7 +554,7 @@ export class LocalCluster {
       })),
       dataDirectory: this.directory.nodeDirectory(node.nodeId),
       logDirectories: this.directory.logDirectories(node.nodeId, this.options.logDirectoryCount),
-      rack: this.#rackOf(node),
+      rack: this.#selectRack(node),
       release: this.options.release,
       configs: this.options.configs,
       security: withListenerPorts(this.options.security, node),
@@ -557,7 +562,7 @@ export class LocalCluster {
     }
   }
 
-  #rackOf(node: NodeHandle): string | null {
+  #selectRack(node: NodeHandle): string | null {
     const { racks } = this.options
     return node.role === 'controller' ? null : (racks[(node.nodeId - 1) % racks.length] ?? null)
   }

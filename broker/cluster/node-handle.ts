@@ -33,7 +33,7 @@ export const STOP_TIMEOUT_MS = 15 * SECOND_MS
 const RESTART_DELAYS_MS = [500, 2 * SECOND_MS, 5 * SECOND_MS, 15 * SECOND_MS, 30 * SECOND_MS] as const
 
 /** Uptime after which the failure count is reset. */
-const STABLE_AFTER_MS = 60 * SECOND_MS
+const STABLE_UPTIME_MS = 60 * SECOND_MS
 
 /**
  * Thrown when a node fails to start or when the supervisor rejects an action. `code` identifies the reason, for example
@@ -58,10 +58,10 @@ export interface NodeHandleOptions {
    * Creates the start message. It is called for every start, because the controller's port might have changed since the
    * previous start.
    */
-  readonly startMessage: () => Omit<StartMessage, 'sharedMemory'>
+  readonly createStartMessage: () => Omit<StartMessage, 'sharedMemory'>
   readonly isolation: Isolation
   /** Returns the current simulated faults of the node. */
-  readonly faults: () => Omit<FaultsMessage, 'type'>
+  readonly getFaults: () => Omit<FaultsMessage, 'type'>
   /** Returns true if a controller can respond to a controlled shutdown. */
   readonly isControllerUp: () => boolean
   readonly onChange: () => void
@@ -73,7 +73,7 @@ export class NodeHandle {
   readonly nodeId: number
   readonly role: NodeRole
   state: NodeState = 'stopped'
-  sinceMs: number
+  stateChangedAtMs: number
   port = 0
   /** The ports of a broker by listener name. Empty before the first start. */
   listenerPorts: Readonly<Record<string, number>> = {}
@@ -100,7 +100,7 @@ export class NodeHandle {
     this.#options = options
     this.nodeId = options.nodeId
     this.role = options.role
-    this.sinceMs = options.clock.nowMs()
+    this.stateChangedAtMs = options.clock.nowMs()
   }
 
   get isBroker(): boolean {
@@ -132,7 +132,10 @@ export class NodeHandle {
     return this.#host?.pid ?? process.pid
   }
 
-  /** Preloads the node's code without starting it. The loading can then overlap with the startup of another node. */
+  /**
+   * Preloads the node's code without starting the node. Loading the code can then overlap with the startup of another
+   * node.
+   */
   prepare(): void {
     if (this.#host === null) this.#host = this.#spawn()
   }
@@ -155,7 +158,7 @@ export class NodeHandle {
     this.error = null
     this.#setState('starting')
     this.applyFaults()
-    this.#host?.start(this.#options.startMessage())
+    this.#host?.start(this.#options.createStartMessage())
     const cancelTimeout = this.#options.clock.after(START_TIMEOUT_MS, () => {
       this.#fail(
         new NodeStartError('TIMED_OUT', `Node ${this.nodeId} did not start within ${START_TIMEOUT_MS} ms`),
@@ -196,9 +199,9 @@ export class NodeHandle {
   }
 
   /**
-   * Suspends the node, like a long garbage collection pause. Connections stay open, but the node does not respond.
-   * Does nothing if the node is not running. @param durationMs duration in milliseconds; with null, the node is
-   * frozen until `unfreeze`, `stop` or `kill`.
+   * Suspends the node, to simulate a long garbage collection pause. Connections stay open, but the node does not
+   * respond. Does nothing if the node is not running. @param durationMs duration in milliseconds; with null, the node
+   * is frozen until `unfreeze`, `stop` or `kill`.
    */
   freeze(durationMs: number | null): void {
     if (this.state !== 'running') return
@@ -212,7 +215,7 @@ export class NodeHandle {
 
   /** Applies the current simulated faults. A stopped node receives them when it starts. */
   applyFaults(): void {
-    this.#host?.applyFaults({ type: 'faults', ...this.#options.faults() })
+    this.#host?.applyFaults({ type: 'faults', ...this.#options.getFaults() })
   }
 
   /** Unfreezes the node, if it is frozen. */
@@ -225,7 +228,7 @@ export class NodeHandle {
   }
 
   /**
-   * Kills the thread or process immediately, like a crash. Data is not flushed, and partition leadership is not
+   * Kills the thread or process immediately, to simulate a crash. Data is not flushed, and partition leadership is not
    * transferred first.
    */
   async kill(): Promise<void> {
@@ -239,7 +242,7 @@ export class NodeHandle {
     await this.#terminate()
   }
 
-  /** Resolves when no shutdown is pending. */
+  /** If the thread or process is shutting down, waits until it has exited. */
   async #waitForShutdown(): Promise<void> {
     if (this.#stoppingHost !== null) await this.#whenExited.promise
   }
@@ -291,7 +294,7 @@ export class NodeHandle {
         return
       case 'log':
         return this.#options.onLog(message.record)
-      case 'frozen': // the node has acknowledged a `faults` or `freeze` message; no action is needed
+      case 'frozen': // the node has acknowledged a `getFaults` or `freeze` message; no action is needed
       case 'stopped':
         return
     }
@@ -311,7 +314,7 @@ export class NodeHandle {
     this.#cancelUnfreeze()
     if (this.state === 'stopping') return this.#setState('stopped')
     if (this.state === 'stopped' || this.state === 'failed') return
-    const uptimeMs = this.#options.clock.nowMs() - this.sinceMs
+    const uptimeMs = this.#options.clock.nowMs() - this.stateChangedAtMs
     const wasRunning = this.state === 'running' || this.state === 'frozen'
     this.#logWarning('node ended unexpectedly', {
       exitCode: code,
@@ -335,7 +338,7 @@ export class NodeHandle {
   }
 
   #scheduleRestart(uptimeMs: number): void {
-    if (uptimeMs >= STABLE_AFTER_MS) this.#consecutiveFailureCount = 0
+    if (uptimeMs >= STABLE_UPTIME_MS) this.#consecutiveFailureCount = 0
     const delayMs = RESTART_DELAYS_MS[this.#consecutiveFailureCount]
     this.#consecutiveFailureCount += 1
     if (delayMs === undefined) return
@@ -348,7 +351,7 @@ export class NodeHandle {
 
   #setState(state: NodeState): void {
     this.state = state
-    this.sinceMs = this.#options.clock.nowMs()
+    this.stateChangedAtMs = this.#options.clock.nowMs()
     this.#options.onChange()
   }
 }

@@ -41,7 +41,7 @@ export interface NodeHost {
   /** Freezes the node. Connections stay open, but the node does not respond. */
   freeze(): void
   unfreeze(): void
-  /** Kills the thread or process immediately, like a crash. */
+  /** Kills the thread or process immediately, without a clean shutdown. */
   terminate(): void
 }
 

@@ -56,7 +56,7 @@ export interface NodeSecurity {
   /** The listener that other brokers and internal clients connect to. */
   readonly interBroker: NodeListener
   readonly controller: NodeListener
-  /** The user that nodes and internal clients authenticate as. */
+  /** The credentials with which nodes and internal clients authenticate. */
   readonly internal: {
     readonly username: string
     readonly password: string
@@ -66,7 +66,9 @@ export interface NodeSecurity {
      */
     readonly tls?: { readonly pem: string; readonly authority: string } | undefined
   }
-  /** Passwords by user name. PLAIN accepts these users. The controller stores SCRAM credentials for them. */
+  /**
+   * Passwords by user name. PLAIN accepts these users. The controller also stores SCRAM credentials for these users.
+   */
   readonly users: Readonly<Record<string, string>>
 }
 
@@ -113,6 +115,6 @@ export function withListenerPorts(
 }
 
 /** Returns the additional listeners that accept clients. */
-export function clientListenersOf(security: NodeSecurity | null): readonly ListenerSettings[] {
+export function additionalClientListeners(security: NodeSecurity | null): readonly ListenerSettings[] {
   return security?.listeners.filter(({ name }) => name !== INTERNAL_LISTENER) ?? []
 }

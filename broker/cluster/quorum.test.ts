@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeMetrics, QuorumLeadership } from './control-messages.ts'
 import type { NodeHandle } from './node-handle.ts'
-import { hasQuorum, noControllerError, quorumLeaderOf } from './quorum.ts'
+import { findQuorumLeader, hasQuorum, noControllerError } from './quorum.ts'
 
-function voter(nodeId: number, leadership: QuorumLeadership | null) {
+function createVoter(nodeId: number, leadership: QuorumLeadership | null) {
   const metrics: NodeMetrics = {
     atMs: 5_000 + nodeId,
     diskBytes: 0,
@@ -22,22 +22,27 @@ function voter(nodeId: number, leadership: QuorumLeadership | null) {
   return { nodeId, metrics }
 }
 
-describe('quorumLeaderOf', () => {
-  it('returns the voter that reports that it is the leader', () => {
-    const voters = [voter(101, null), voter(102, { epoch: 4, fencedBrokers: [2] })]
-    expect(quorumLeaderOf(voters)).toEqual({ nodeId: 102, atMs: 5_102, epoch: 4, fencedBrokers: [2] })
+describe('findQuorumLeader', () => {
+  it('returns the voter that claims to be the leader', () => {
+    const voters = [createVoter(101, null), createVoter(102, { epoch: 4, fencedBrokers: [2] })]
+    expect(findQuorumLeader(voters)).toEqual({
+      nodeId: 102,
+      reportedAtMs: 5_102,
+      epoch: 4,
+      fencedBrokers: [2],
+    })
   })
 
-  it('returns the voter with the highest epoch if two voters report that they are the leader', () => {
-    const isolatedLeader = voter(101, { epoch: 4, fencedBrokers: [2, 3] })
-    const newLeader = voter(103, { epoch: 5, fencedBrokers: [] })
-    expect(quorumLeaderOf([isolatedLeader, newLeader])?.nodeId).toBe(103)
-    expect(quorumLeaderOf([newLeader, isolatedLeader])?.nodeId).toBe(103)
+  it('returns the voter with the highest epoch if two voters claim to be the leader', () => {
+    const isolatedLeader = createVoter(101, { epoch: 4, fencedBrokers: [2, 3] })
+    const newLeader = createVoter(103, { epoch: 5, fencedBrokers: [] })
+    expect(findQuorumLeader([isolatedLeader, newLeader])?.nodeId).toBe(103)
+    expect(findQuorumLeader([newLeader, isolatedLeader])?.nodeId).toBe(103)
   })
 
-  it('returns null if no voter reports that it is the leader', () => {
-    expect(quorumLeaderOf([voter(101, null), { nodeId: 102, metrics: null }])).toBeNull()
-    expect(quorumLeaderOf([])).toBeNull()
+  it('returns null if no voter claims to be the leader', () => {
+    expect(findQuorumLeader([createVoter(101, null), { nodeId: 102, metrics: null }])).toBeNull()
+    expect(findQuorumLeader([])).toBeNull()
   })
 })
 

@@ -5,22 +5,22 @@ import { type NodeHandle, NodeStartError } from './node-handle.ts'
 /** The leader of the metadata quorum and its latest report. */
 export interface QuorumLeader extends QuorumLeadership {
   readonly nodeId: number
-  readonly atMs: number
+  readonly reportedAtMs: number
 }
 
 /**
  * Returns the current quorum leader with its latest status report, which is at most one second old. Returns null if the
- * leader is unknown. A disconnected node may still report that it is the leader. Therefore, the report with the highest
- * epoch wins.
+ * leader is unknown. A disconnected node may still report that it is the leader. Therefore, this function uses the
+ * report with the highest epoch.
  */
-export function quorumLeaderOf(
+export function findQuorumLeader(
   voters: readonly Pick<NodeHandle, 'nodeId' | 'metrics'>[],
 ): QuorumLeader | null {
   let leader: QuorumLeader | null = null
   for (const { nodeId, metrics } of voters) {
     if (metrics === null || metrics.leadership === null) continue
-    const { atMs, leadership } = metrics
-    if (leader === null || leadership.epoch > leader.epoch) leader = { nodeId, atMs, ...leadership }
+    const { atMs: reportedAtMs, leadership } = metrics
+    if (leader === null || leadership.epoch > leader.epoch) leader = { nodeId, reportedAtMs, ...leadership }
   }
   return leader
 }

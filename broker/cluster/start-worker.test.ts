@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest'
 import type { FixtureData } from '../testing/worker-fixture.ts'
 import { startWorker } from './start-worker.ts'
 
-const entry = new URL('../testing/worker-fixture.ts', import.meta.url)
+const workerScriptUrl = new URL('../testing/worker-fixture.ts', import.meta.url)
 
-const startFixtureWorker = (data: FixtureData) => startWorker(entry, { name: 'fixture', data })
+const startFixtureWorker = (data: FixtureData) => startWorker(workerScriptUrl, { name: 'fixture', data })
 
 describe('startWorker', () => {
-  it('sends data and messages to the worker, and stops the service before the thread ends', async () => {
+  it('sends data and messages to the worker, and stops the service before the thread exits', async () => {
     const worker = await startFixtureWorker({ prefix: 'echo ' })
     worker.port.postMessage('hello')
     expect(await once(worker.port, 'message')).toEqual(['echo hello'])
@@ -18,7 +18,7 @@ describe('startWorker', () => {
     expect(await worker.whenEnded).toBeNull()
   })
 
-  it('rejects with the error of a service that cannot start', async () => {
+  it('rejects with the startup error if the service cannot start', async () => {
     await expect(startFixtureWorker({ prefix: '', isBroken: true })).rejects.toThrow(
       'the service cannot start',
     )

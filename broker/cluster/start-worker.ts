@@ -12,7 +12,10 @@ const STOP_TIMEOUT_MS = 10_000
 export interface RunningWorker {
   /** The message port to the service. The service holds the other end. */
   readonly port: MessagePort
-  /** Resolves when the thread exits. The value is null if `stop()` was called, or the error if the thread crashed. */
+  /**
+   * Resolves when the thread exits. It resolves with null if `stop()` was called, or with the error if the thread
+   * crashed.
+   */
   readonly whenEnded: Promise<unknown>
   /** Stops the service and ends the thread. */
   stop(): Promise<void>
@@ -20,8 +23,7 @@ export interface RunningWorker {
 
 /**
  * Starts a worker thread. Resolves when the service has started. If the service cannot start, rejects with its error.
- * The code of the worker must call `runWorker()`, which receives `data`. `entry` can also be the URL of a module, for
- * tests.
+ * The code of the worker must call `runWorker()`, which receives `data`. Tests can pass the URL of a module as `entry`.
  */
 export async function startWorker<Data>(
   entry: WorkerEntry | URL,

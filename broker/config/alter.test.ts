@@ -24,7 +24,7 @@ function captureErrorText(change: () => unknown): string {
   return 'accepted'
 }
 
-function alter(
+function applyChanges(
   currentOverrides: object,
   operations: [string, number, string | null][],
   scope: ConfigScope = 'topic',
@@ -45,20 +45,24 @@ describe('applyIncrementalChanges', () => {
       ['retention.ms', '5'],
       ['segment.bytes', '2000000'],
     ])
-    const result = applyIncrementalChanges('topic', currentOverrides, [
+    const newOverrides = applyIncrementalChanges('topic', currentOverrides, [
       { name: 'retention.ms', operation: DELETE, value: null },
       { name: 'max.message.bytes', operation: SET, value: '7' },
     ])
-    expect(Object.fromEntries(result)).toEqual({ 'segment.bytes': '2000000', 'max.message.bytes': '7' })
+    expect(Object.fromEntries(newOverrides)).toEqual({ 'segment.bytes': '2000000', 'max.message.bytes': '7' })
     expect(currentOverrides.size).toBe(2)
   })
 
   it('appends and subtracts list items, starting from the default value if there is no override', () => {
-    expect(alter({}, [['cleanup.policy', APPEND, 'compact']])).toEqual({ 'cleanup.policy': 'delete,compact' })
-    expect(alter({ 'cleanup.policy': 'compact' }, [['cleanup.policy', APPEND, 'compact']])).toEqual({
+    expect(applyChanges({}, [['cleanup.policy', APPEND, 'compact']])).toEqual({
+      'cleanup.policy': 'delete,compact',
+    })
+    expect(applyChanges({ 'cleanup.policy': 'compact' }, [['cleanup.policy', APPEND, 'compact']])).toEqual({
       'cleanup.policy': 'compact',
     })
-    expect(alter({ 'cleanup.policy': 'compact,delete' }, [['cleanup.policy', SUBTRACT, 'delete']])).toEqual({
+    expect(
+      applyChanges({ 'cleanup.policy': 'compact,delete' }, [['cleanup.policy', SUBTRACT, 'delete']]),
+    ).toEqual({
       'cleanup.policy': 'compact',
     })
     const brokerConfigLayers = { ...NO_BROKER_CONFIGS, static: new Map([['log.cleanup.policy', 'compact']]) }
@@ -92,13 +96,17 @@ describe('applyIncrementalChanges', () => {
       ],
     ]
     for (const [operations, expected] of cases)
-      expect(captureErrorText(() => alter({}, operations))).toContain(expected)
+      expect(captureErrorText(() => applyChanges({}, operations))).toContain(expected)
   })
 
-  it('rejects read-only broker configs, and rejects per-broker configs as cluster-wide defaults', () => {
-    expect(alter({}, [['message.max.bytes', SET, '5']], 'all-brokers')).toEqual({ 'message.max.bytes': '5' })
+  it('rejects read-only broker configs, and rejects a cluster-wide default for a per-broker config', () => {
+    expect(applyChanges({}, [['message.max.bytes', SET, '5']], 'all-brokers')).toEqual({
+      'message.max.bytes': '5',
+    })
     const listenerConfigName = 'listener.name.external.ssl.keystore.location'
-    expect(alter({}, [[listenerConfigName, SET, '/k']], 'broker')).toEqual({ [listenerConfigName]: '/k' })
+    expect(applyChanges({}, [[listenerConfigName, SET, '/k']], 'broker')).toEqual({
+      [listenerConfigName]: '/k',
+    })
     const cases: [ConfigScope, string, string, string][] = [
       ['broker', 'node.id', '5', 'Cannot update this config dynamically'],
       ['broker', 'advertised.listeners', 'PLAINTEXT://h:1', 'Cannot update this config dynamically'],
@@ -109,25 +117,25 @@ describe('applyIncrementalChanges', () => {
       ['all-brokers', listenerConfigName, '/k', 'only per broker'],
     ]
     for (const [scope, name, value, expected] of cases) {
-      const message = captureErrorText(() => alter({}, [[name, SET, value]], scope))
+      const message = captureErrorText(() => applyChanges({}, [[name, SET, value]], scope))
       expect(message).toContain('INVALID_REQUEST: ')
       expect(message).toContain(expected)
       expect(captureErrorText(() => replaceOverrides(scope, [[name, value]]))).toBe(message)
     }
-    expect(alter({}, [['consumer.session.timeout.ms', SET, '50000']], 'group')).toEqual({
+    expect(applyChanges({}, [['consumer.session.timeout.ms', SET, '50000']], 'group')).toEqual({
       'consumer.session.timeout.ms': '50000',
     })
   })
 
   it('accepts unknown broker configs, but rejects the `APPEND` operation on an unknown config', () => {
-    expect(alter({}, [['my.plugin.path', SET, '/p']], 'broker')).toEqual({ 'my.plugin.path': '/p' })
-    expect(captureErrorText(() => alter({}, [['my.plugin.path', APPEND, '/p']], 'broker'))).toContain(
+    expect(applyChanges({}, [['my.plugin.path', SET, '/p']], 'broker')).toEqual({ 'my.plugin.path': '/p' })
+    expect(captureErrorText(() => applyChanges({}, [['my.plugin.path', APPEND, '/p']], 'broker'))).toContain(
       'INVALID_CONFIG',
     )
   })
 
   it('ignores the deletion of an unknown config', () => {
-    expect(alter({ 'retention.ms': '5' }, [['no.such.config', DELETE, null]])).toEqual({
+    expect(applyChanges({ 'retention.ms': '5' }, [['no.such.config', DELETE, null]])).toEqual({
       'retention.ms': '5',
     })
   })
@@ -142,7 +150,7 @@ describe('applyIncrementalChanges for groups', () => {
   ])(
     'rejects %s=%s, because the value is outside the range that the broker configs allow',
     (name, value, problem) => {
-      expect(captureErrorText(() => alter({}, [[name, SET, value]], 'group'))).toContain(problem)
+      expect(captureErrorText(() => applyChanges({}, [[name, SET, value]], 'group'))).toContain(problem)
     },
   )
 })

@@ -46,7 +46,7 @@ export interface ConfigOperation {
 
 /**
  * Returns an error message if the value is invalid or the config name is unknown. Otherwise, returns null.
- * @param scope the type of the resource.
+ *
  */
 export function validateConfig(scope: ConfigScope, name: string, value: string): string | null {
   const definition = catalogueForScope(scope).get(name)
@@ -54,20 +54,20 @@ export function validateConfig(scope: ConfigScope, name: string, value: string):
 }
 
 /**
- * Applies `operations` to the `current` overrides, and returns the new overrides. Does not change its arguments. As in
+ * Applies `operations` to the `currentOverrides` overrides, and returns the new overrides. Does not change its arguments. As in
  * Kafka, unknown broker config names are accepted, because plugins can have their own configs.
- * @param defaults the broker configs. If a topic has no override for a config, APPEND and SUBTRACT start from the value
- * that the topic inherits from these configs.
+ * @param brokerConfigSources the broker configs. If a topic has no override for a config, APPEND and SUBTRACT start
+ * from the value that the topic inherits from these configs.
  * @throws KafkaError INVALID_REQUEST for a malformed or duplicate operation, or if a broker config cannot be set to the
  * value. All other errors are INVALID_CONFIG.
  */
 export function applyIncrementalChanges(
   scope: ConfigScope,
-  current: ConfigValues,
+  currentOverrides: ConfigValues,
   operations: readonly ConfigOperation[],
-  defaults: BrokerConfigSources = NO_BROKER_CONFIGS,
+  brokerConfigSources: BrokerConfigSources = NO_BROKER_CONFIGS,
 ): Map<string, string> {
-  const newOverrides = new Map(current)
+  const newOverrides = new Map(currentOverrides)
   const seenNames = new Set<string>()
   for (const operation of operations) {
     if (seenNames.has(operation.name)) {
@@ -82,32 +82,32 @@ export function applyIncrementalChanges(
       const override = newOverrides.get(operation.name)
       if (override !== undefined) return override
       return scope === 'topic'
-        ? resolveTopicConfig(operation.name, newOverrides, defaults)
+        ? resolveTopicConfig(operation.name, newOverrides, brokerConfigSources)
         : (definitionFor(scope, operation.name)?.default ?? '')
     })
-    checkChange(scope, operation.name, value)
+    checkConfigValue(scope, operation.name, value)
     newOverrides.set(operation.name, value)
   }
-  checkCrossConfigRules(scope, newOverrides, defaults)
+  checkCrossConfigRules(scope, newOverrides, brokerConfigSources)
   return newOverrides
 }
 
 /**
- * Validates `entries` and returns them as the new overrides, which replace all existing ones.
+ * Validates `requestedConfigs` and returns them as the new overrides, which replace all existing ones.
  * @throws KafkaError INVALID_REQUEST for a null value or an invalid broker config. All other errors are INVALID_CONFIG.
  */
 export function replaceOverrides(
   scope: ConfigScope,
-  entries: Iterable<readonly [string, string | null]>,
-  defaults: BrokerConfigSources = NO_BROKER_CONFIGS,
+  requestedConfigs: Iterable<readonly [string, string | null]>,
+  brokerConfigSources: BrokerConfigSources = NO_BROKER_CONFIGS,
 ): Map<string, string> {
   const newOverrides = new Map<string, string>()
-  for (const [name, value] of entries) {
+  for (const [name, value] of requestedConfigs) {
     if (value === null) throw new KafkaError('INVALID_REQUEST', `Null value not supported for: ${name}`)
-    checkChange(scope, name, value)
+    checkConfigValue(scope, name, value)
     newOverrides.set(name, value)
   }
-  checkCrossConfigRules(scope, newOverrides, defaults)
+  checkCrossConfigRules(scope, newOverrides, brokerConfigSources)
   return newOverrides
 }
 
@@ -119,7 +119,10 @@ export function validateTopicConfigs(configs: ReadonlyMap<string, string | null>
   replaceOverrides('topic', configs)
 }
 
-/** Returns one error message for each invalid static config of a broker. Unknown names are also invalid. */
+/**
+ * Returns one error message for each invalid static config of a broker. A config with an unknown name counts as
+ * invalid.
+ */
 export function findStaticConfigProblems(configs: ConfigValues): string[] {
   const problems: string[] = []
   for (const [name, value] of configs) {
@@ -160,7 +163,7 @@ function isBrokerScope(scope: ConfigScope): boolean {
  * Throws a KafkaError if the config cannot be set to `value`: INVALID_REQUEST for brokers, INVALID_CONFIG for all other
  * resources.
  */
-function checkChange(scope: ConfigScope, name: string, value: string): void {
+function checkConfigValue(scope: ConfigScope, name: string, value: string): void {
   const definition = definitionFor(scope, name)
   if (!isBrokerScope(scope)) {
     throwIfInvalid(
@@ -209,10 +212,10 @@ function applyOperation(
           `Can't ${isAppend ? 'APPEND' : 'SUBTRACT'} to config ${name}: its type is not LIST`,
         )
       }
-      const items = listItems(getCurrentValue())
+      const currentItems = listItems(getCurrentValue())
       const changedItems = listItems(value)
-      if (!isAppend) return items.filter((item) => !changedItems.includes(item)).join(',')
-      return [...new Set([...items, ...changedItems])].join(',')
+      if (!isAppend) return currentItems.filter((item) => !changedItems.includes(item)).join(',')
+      return [...new Set([...currentItems, ...changedItems])].join(',')
     }
     default:
       throw new KafkaError('INVALID_REQUEST', `Unknown config operation ${operation} for ${name}`)
@@ -222,11 +225,11 @@ function applyOperation(
 function checkCrossConfigRules(
   scope: ConfigScope,
   overrides: ConfigValues,
-  defaults: BrokerConfigSources,
+  brokerConfigSources: BrokerConfigSources,
 ): void {
-  if (scope === 'group') throwIfInvalid(findGroupConfigProblem(overrides, defaults))
+  if (scope === 'group') throwIfInvalid(findGroupConfigProblem(overrides, brokerConfigSources))
   if (scope !== 'topic') return
-  throwIfInvalid(findTopicConfigProblem((name) => resolveTopicConfig(name, overrides, defaults)))
+  throwIfInvalid(findTopicConfigProblem((name) => resolveTopicConfig(name, overrides, brokerConfigSources)))
 }
 
 function unknownNameMessage(scope: ConfigScope, name: string): string {

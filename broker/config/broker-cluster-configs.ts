@@ -40,7 +40,7 @@ export const brokerClusterConfigs = [
   list(
     'controller.quorum.bootstrap.servers',
     '',
-    'Addresses of controllers, as a list of host:port. A node connects to them to find the metadata quorum.',
+    'Addresses of controllers, as a list of host:port. A node connects to these addresses to discover the metadata quorum.',
     {
       firstRelease: '3.9',
     },
@@ -124,7 +124,7 @@ export const brokerClusterConfigs = [
   long(
     'metadata.max.retention.bytes',
     104_857_600,
-    'Maximum size in bytes of the metadata log and its snapshots. When it is exceeded, old segments and snapshots are deleted.',
+    'Maximum size in bytes of the metadata log and its snapshots. When this size is exceeded, old segments and snapshots are deleted.',
     {
       firstRelease: '3.0',
     },
@@ -165,7 +165,7 @@ export const brokerClusterConfigs = [
   boolean(
     'auto.leader.rebalance.enable',
     true,
-    'Whether the controller elects preferred leaders automatically. It checks all partitions at regular intervals.',
+    'Whether the controller checks all partitions at regular intervals and elects their preferred leaders.',
   ),
   boolean('delete.topic.enable', true, 'Whether clients can delete topics.'),
   int('num.partitions', 1, 'Default number of partitions of a topic.', { min: 1 }),
@@ -179,7 +179,7 @@ export const brokerClusterConfigs = [
   int(
     'leader.imbalance.per.broker.percentage',
     10,
-    'Allowed leader imbalance per broker: the percentage of its preferred partitions that it does not lead. When it is exceeded, the controller elects preferred leaders.',
+    'Maximum leader imbalance of a broker, in percent. A partition counts as imbalanced if the broker is its preferred leader but not its current leader. Above this limit, the controller elects preferred leaders.',
   ),
   boolean(
     'unclean.leader.election.enable',

@@ -2,18 +2,18 @@ import { brokerClusterConfigs } from './broker-cluster-configs.ts'
 import { brokerCoordinatorConfigs } from './broker-coordinator-configs.ts'
 import { brokerLogConfigs } from './broker-log-configs.ts'
 import { brokerNetworkConfigs } from './broker-network-configs.ts'
-import { catalogueOf } from './definition.ts'
+import { createCatalogue } from './definition.ts'
 
 /** All broker configs that DescribeConfigs returns, by name, as in Kafka 4.3. */
-export const brokerConfigs = catalogueOf(
+export const brokerConfigs = createCatalogue(
   [...brokerClusterConfigs, ...brokerCoordinatorConfigs, ...brokerLogConfigs, ...brokerNetworkConfigs].sort(
     (a, b) => (a.name < b.name ? -1 : 1),
   ),
 )
 
 /**
- * Groups of configs with the same meaning, in order of precedence. The first config in a group that has a value takes
- * effect. DescribeConfigs lists them as synonyms.
+ * Groups of configs with the same meaning, in order of precedence. If several configs of a group have a value, the
+ * first one takes effect. DescribeConfigs lists the configs of a group as synonyms.
  */
 const BROKER_SYNONYM_GROUPS: readonly (readonly string[])[] = [
   ['log.retention.ms', 'log.retention.minutes', 'log.retention.hours'],
@@ -24,10 +24,10 @@ const BROKER_SYNONYM_GROUPS: readonly (readonly string[])[] = [
 ]
 
 /** Returns the synonyms of a config in order of precedence, starting with the config itself. */
-export function brokerSynonymsOf(name: string): readonly string[] {
-  for (const group of BROKER_SYNONYM_GROUPS) {
-    const index = group.indexOf(name)
-    if (index >= 0) return group.slice(index)
+export function brokerConfigSynonyms(name: string): readonly string[] {
+  for (const synonyms of BROKER_SYNONYM_GROUPS) {
+    const index = synonyms.indexOf(name)
+    if (index >= 0) return synonyms.slice(index)
   }
   return [name]
 }

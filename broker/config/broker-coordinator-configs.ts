@@ -96,7 +96,7 @@ export const brokerCoordinatorConfigs = [
   int(
     'group.consumer.regex.refresh.interval.ms',
     600_000,
-    'Milliseconds after which the coordinator evaluates the regular expressions of subscriptions again.',
+    'Milliseconds after which the coordinator matches the subscribed regular expressions against the topic names again.',
     { min: 10_000, firstRelease: '4.1' },
   ),
   int(
@@ -118,7 +118,7 @@ export const brokerCoordinatorConfigs = [
   int(
     'group.share.initialize.retry.interval.ms',
     30_000,
-    'Milliseconds after which the group coordinator retries the initialization of a share partition if it got no response.',
+    'Milliseconds after which the group coordinator retries an unanswered request to initialize a share partition.',
     { min: 1, firstRelease: '4.1' },
   ),
   int(
@@ -349,13 +349,13 @@ export const brokerCoordinatorConfigs = [
   boolean(
     'transaction.partition.verification.enable',
     true,
-    'Whether the leader of a partition verifies with the transaction coordinator that the partition belongs to the transaction, before it appends the first batch.',
+    'Whether a partition leader checks with the transaction coordinator that the partition is part of the transaction. The check runs before the first batch is appended.',
     clusterWide({ firstRelease: '3.6' }),
   ),
   int(
     'add.partitions.to.txn.retry.backoff.ms',
     20,
-    'Maximum backoff in milliseconds before a broker retries adding a partition to a transaction. It retries while the previous transaction is still completing.',
+    'Maximum backoff in milliseconds before a broker retries adding a partition to a transaction. The broker retries while the previous transaction is still completing.',
     { min: 1, firstRelease: '4.0' },
   ),
   int(

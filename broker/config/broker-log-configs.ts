@@ -23,7 +23,7 @@ const GZIP_LEVEL_RULE = {
     /^(-1|[1-9])$/.test(value.trim()) ? null : 'it must be -1 (default) or 1 to 9',
 }
 
-const NON_ZERO_RETENTION_RULE = {
+const RETENTION_MS_RULE = {
   validValues: '-1, or at least 1',
   findProblem: (value: string) =>
     Number(value) === -1 || Number(value) >= 1 ? null : 'it must be -1 or at least 1',
@@ -56,7 +56,7 @@ export const brokerLogConfigs = [
   boolean(
     'log.cleaner.enable',
     true,
-    'Whether the log cleaner runs. Without it, compacted topics are not compacted.',
+    'Whether the log cleaner runs. If it is disabled, topics with cleanup.policy=compact are not compacted.',
     { firstRelease: '0.8.1' },
   ),
   long(
@@ -213,7 +213,7 @@ export const brokerLogConfigs = [
     'log.retention.ms',
     null,
     'Default of the topic config retention.ms; -1 means no limit.',
-    clusterWide({ rule: NON_ZERO_RETENTION_RULE }),
+    clusterWide({ rule: RETENTION_MS_RULE }),
   ),
   int(
     'log.roll.hours',
@@ -283,7 +283,7 @@ export const brokerLogConfigs = [
   int(
     'producer.id.expiration.ms',
     86_400_000,
-    'Milliseconds after the last write of a producer until the broker removes the state of that producer.',
+    'Milliseconds for which the broker keeps the state of a producer after its last write.',
     clusterWide({ min: 1, firstRelease: '3.4' }),
   ),
   int(

@@ -23,7 +23,7 @@ function perBroker(options: DefinitionOptions = {}): DefinitionOptions {
   return { updateMode: 'per-broker', ...options }
 }
 
-const STORE_TYPES = ['JKS', 'PKCS12', 'PEM']
+const KEY_STORE_TYPES = ['JKS', 'PKCS12', 'PEM']
 
 /** The network and security part of `brokerConfigs`. */
 export const brokerNetworkConfigs = [
@@ -236,9 +236,14 @@ export const brokerNetworkConfigs = [
     'JAAS login module of a SASL listener, with its options.',
     perBroker({ firstRelease: '1.1' }),
   ),
-  int('sasl.server.max.receive.size', 524_288, 'Maximum size of a SASL message before authentication.', {
-    firstRelease: '3.4',
-  }),
+  int(
+    'sasl.server.max.receive.size',
+    524_288,
+    'Maximum size in bytes of a SASL message from a client that is not yet authenticated.',
+    {
+      firstRelease: '3.4',
+    },
+  ),
   className(
     'sasl.server.callback.handler.class',
     null,
@@ -299,7 +304,7 @@ export const brokerNetworkConfigs = [
     'ssl.keystore.type',
     'JKS',
     'Format of the key store.',
-    perBroker({ oneOf: STORE_TYPES, firstRelease: '0.9' }),
+    perBroker({ oneOf: KEY_STORE_TYPES, firstRelease: '0.9' }),
   ),
   password('ssl.keystore.key', null, 'Private key in PEM format.', perBroker({ firstRelease: '2.7' })),
   password(
@@ -324,7 +329,7 @@ export const brokerNetworkConfigs = [
     'ssl.truststore.type',
     'JKS',
     'Format of the trust store.',
-    perBroker({ oneOf: STORE_TYPES, firstRelease: '0.9' }),
+    perBroker({ oneOf: KEY_STORE_TYPES, firstRelease: '0.9' }),
   ),
   password(
     'ssl.truststore.certificates',
@@ -348,7 +353,9 @@ export const brokerNetworkConfigs = [
   ),
   int('metrics.num.samples', 2, 'Number of samples per metric.', { min: 1 }),
   long('metrics.sample.window.ms', 30_000, 'Length of one metrics sample in milliseconds.', { min: 1 }),
-  string('metrics.recording.level', 'INFO', 'Minimum level of recorded metrics.', { firstRelease: '0.10.2' }),
+  string('metrics.recording.level', 'INFO', 'Level of detail of the recorded metrics.', {
+    firstRelease: '0.10.2',
+  }),
   long(
     'telemetry.max.bytes',
     MIB,

@@ -4,7 +4,7 @@ import { isTrue, listItems, parseNumericValue } from './definition.ts'
 import { type BrokerConfigSources, resolveBrokerConfig } from './resolve.ts'
 
 /** The parsed configs of a broker. Contains only the configs that Loupe's broker implements. */
-export interface BrokerConfigs {
+export interface BrokerSettings {
   readonly autoCreateTopics: boolean
   readonly isDeleteTopicEnabled: boolean
   readonly numPartitions: number
@@ -44,7 +44,7 @@ export interface BrokerConfigs {
    */
   readonly leaderThrottledRate: number
   readonly followerThrottledRate: number
-  readonly alterLogDirsRate: number
+  readonly alterLogDirsBytesPerSecond: number
   /** The sliding window over which rates are measured for client quotas. */
   readonly quotaWindow: { readonly sampleCount: number; readonly sampleMs: number }
   readonly replicationQuotaSampleCount: number
@@ -90,7 +90,7 @@ export interface BrokerLogSettings {
   readonly cleanerBytesPerSecond: number
 }
 
-/** Settings of the share coordinator, its topic, and share sessions. */
+/** Settings of the share coordinator, the share state topic and share sessions. */
 export interface BrokerShareSettings {
   readonly topicPartitionCount: number
   readonly topicReplicationFactor: number
@@ -133,11 +133,11 @@ export interface ShareGroupLimits {
 /** The allowed values of `group.consumer.migration.policy`. */
 export type MigrationPolicy = 'bidirectional' | 'upgrade' | 'downgrade' | 'disabled'
 
-/** The rack-aware replica selector of Kafka. Without it, consumers always fetch from the leader. */
+/** The rack-aware replica selector of Kafka. Without this selector, consumers always fetch from the leader. */
 export const RACK_AWARE_SELECTOR = 'org.apache.kafka.common.replica.RackAwareReplicaSelector'
 
 /** Converts the configs of a broker to typed values. The values were validated when they were set. */
-export function brokerConfigsFrom(sources: BrokerConfigSources): BrokerConfigs {
+export function brokerSettingsFrom(sources: BrokerConfigSources): BrokerSettings {
   const readString = (name: string) =>
     resolveBrokerConfig(name, sources) ?? unreachable('the broker config has a default', { name })
   const readNumber = (name: string) => parseNumericValue(readString(name))
@@ -176,7 +176,7 @@ export function brokerConfigsFrom(sources: BrokerConfigSources): BrokerConfigs {
     replicaFetchBackoffMs: readNumber('replica.fetch.backoff.ms'),
     leaderThrottledRate: readNumber('leader.replication.throttled.rate'),
     followerThrottledRate: readNumber('follower.replication.throttled.rate'),
-    alterLogDirsRate: readNumber('replica.alter.log.dirs.io.max.bytes.per.second'),
+    alterLogDirsBytesPerSecond: readNumber('replica.alter.log.dirs.io.max.bytes.per.second'),
     quotaWindow: {
       sampleCount: readNumber('quota.window.num'),
       sampleMs: readNumber('quota.window.size.seconds') * 1000,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { brokerConfigs, brokerSynonymsOf } from './broker-configs.ts'
+import { brokerConfigSynonyms, brokerConfigs } from './broker-configs.ts'
 import { type ConfigDefinition, int, list, long, parseNumericValue, validateValue } from './definition.ts'
 import { groupConfigs } from './group-configs.ts'
 import { NO_BROKER_CONFIGS, resolveGroupConfig, resolveTopicConfig } from './resolve.ts'
@@ -19,7 +19,7 @@ describe('config catalogue', () => {
     }
   })
 
-  it('has a broker config for each synonym, with the same default as the topic config or group config', () => {
+  it('defines each synonym of a topic or group config as a broker config with the same default', () => {
     for (const definition of [...topicConfigs.values(), ...groupConfigs.values()]) {
       for (const synonym of definition.synonyms)
         expect(brokerConfigs.has(synonym.name), synonym.name).toBe(true)
@@ -46,14 +46,14 @@ describe('config catalogue', () => {
       expect(isSensitive, name).toBe(type === 'PASSWORD')
   })
 
-  it('lists log.retention.ms before its synonyms in minutes and hours', () => {
-    expect(brokerSynonymsOf('log.retention.ms')).toEqual([
+  it('lists `log.retention.ms` before its synonyms in minutes and hours', () => {
+    expect(brokerConfigSynonyms('log.retention.ms')).toEqual([
       'log.retention.ms',
       'log.retention.minutes',
       'log.retention.hours',
     ])
-    expect(brokerSynonymsOf('log.retention.hours')).toEqual(['log.retention.hours'])
-    expect(brokerSynonymsOf('num.partitions')).toEqual(['num.partitions'])
+    expect(brokerConfigSynonyms('log.retention.hours')).toEqual(['log.retention.hours'])
+    expect(brokerConfigSynonyms('num.partitions')).toEqual(['num.partitions'])
   })
 })
 

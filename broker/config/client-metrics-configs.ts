@@ -1,5 +1,5 @@
 import { RE2JS } from 're2js'
-import { catalogueOf, type DefinitionOptions, int, list, listItems } from './definition.ts'
+import { createCatalogue, type DefinitionOptions, int, list, listItems } from './definition.ts'
 
 /** Configs of a client metrics subscription (resource type CLIENT_METRICS). Source: KIP-714. */
 
@@ -19,8 +19,8 @@ export const CLIENT_ATTRIBUTES = [
 /** A client attribute that a subscription can match. */
 export type ClientAttribute = (typeof CLIENT_ATTRIBUTES)[number]
 
-/** One condition in the `match` config. The regular expression must match the whole attribute. */
-export interface ClientMatch {
+/** One condition in the `match` config. The regular expression must match the whole value of the attribute. */
+export interface ClientMatchCondition {
   readonly attribute: ClientAttribute
   /** RE2 matches in linear time, so a client cannot slow down the broker with a crafted attribute value. */
   readonly pattern: RE2JS
@@ -29,7 +29,7 @@ export interface ClientMatch {
 const MATCH_RULE = {
   validValues: 'attribute=regular expression pairs',
   findProblem: (value: string) =>
-    parseClientMatches(value) === null
+    parseMatchConditions(value) === null
       ? `it must be a list of attribute=regular expression; the attributes are ${CLIENT_ATTRIBUTES.join(', ')}`
       : null,
 }
@@ -39,7 +39,7 @@ function clusterWide(options: DefinitionOptions = {}): DefinitionOptions {
 }
 
 /** All configs of a client metrics subscription. */
-export const clientMetricsConfigs = catalogueOf([
+export const clientMetricsConfigs = createCatalogue([
   int(
     'interval.ms',
     DEFAULT_PUSH_INTERVAL_MS,
@@ -61,17 +61,17 @@ export const clientMetricsConfigs = catalogueOf([
 ])
 
 /** Parses the `match` config. Returns null if the value is invalid. */
-export function parseClientMatches(value: string): readonly ClientMatch[] | null {
-  const matches: ClientMatch[] = []
+export function parseMatchConditions(value: string): readonly ClientMatchCondition[] | null {
+  const conditions: ClientMatchCondition[] = []
   for (const item of listItems(value)) {
     const separatorIndex = item.indexOf('=')
     const attribute = CLIENT_ATTRIBUTES.find((name) => name === item.slice(0, separatorIndex).trim())
     if (separatorIndex < 0 || attribute === undefined) return null
     try {
-      matches.push({ attribute, pattern: RE2JS.compile(item.slice(separatorIndex + 1).trim()) })
+      conditions.push({ attribute, pattern: RE2JS.compile(item.slice(separatorIndex + 1).trim()) })
     } catch {
       return null
     }
   }
-  return matches
+  return conditions
 }

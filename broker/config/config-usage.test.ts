@@ -1,4 +1,4 @@
-/** Checks that the broker uses every config, or that the config is marked as having no effect. */
+/** Checks that each config is either read by the broker or marked as having no effect. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -42,19 +42,20 @@ const usedIdentifiers = new Set(
   ),
 )
 
-/** Returns the files that use a config. */
-function findFilesThatRead(name: string): string[] {
+/** Returns the files that read the config with this name. */
+function findFilesReadingConfig(name: string): string[] {
   const literal = `'${name}'`
   return [...sourceTextByFile].flatMap(([file, text]) => {
     if (!text.includes(literal)) return []
     if (!SETTINGS_FILES.has(file)) return [file]
     const escapedLiteral = literal.replaceAll('.', '\\.')
     const [, field] = new RegExp(`(\\w+):\\s[^,{}']*${escapedLiteral}`).exec(text) ?? []
-    return field === undefined || usedIdentifiers.has(field) ? [file] : []
+    // The settings file itself reads a config whose name is stored in a field such as `minConfigName`.
+    return field === undefined || field.endsWith('ConfigName') || usedIdentifiers.has(field) ? [file] : []
   })
 }
 
-const definitions: readonly ConfigDefinition[] = [
+const nonBrokerConfigs: readonly ConfigDefinition[] = [
   ...topicConfigs.values(),
   ...groupConfigs.values(),
   ...clientMetricsConfigs.values(),
@@ -62,27 +63,27 @@ const definitions: readonly ConfigDefinition[] = [
 
 /** Broker configs that provide the default for a topic config or group config that the broker reads. */
 const brokerSynonymNames = new Set(
-  definitions
-    .filter(({ name }) => findFilesThatRead(name).length > 0)
+  nonBrokerConfigs
+    .filter(({ name }) => findFilesReadingConfig(name).length > 0)
     .flatMap(({ synonyms }) => synonyms.map((synonym) => synonym.name)),
 )
 
 describe('every config', () => {
-  const allConfigs = [...definitions, ...brokerConfigs.values()]
+  const allConfigs = [...nonBrokerConfigs, ...brokerConfigs.values()]
   const isRead = ({ name }: ConfigDefinition) =>
-    findFilesThatRead(name).length > 0 || brokerSynonymNames.has(name)
+    findFilesReadingConfig(name).length > 0 || brokerSynonymNames.has(name)
 
-  it('is used by the broker, or is marked as having no effect', () => {
+  it('is read by the broker, or is marked as having no effect', () => {
     const unusedConfigs = allConfigs.filter((config) => config.hasEffect && !isRead(config))
     expect(unusedConfigs.map(({ name }) => name)).toEqual([])
   })
 
-  it('is not marked as having no effect if the broker uses it', () => {
+  it('is not marked as having no effect if the broker reads it', () => {
     const usedConfigs = allConfigs.filter((config) => !config.hasEffect && isRead(config))
-    expect(usedConfigs.map(({ name }) => `${name}: ${findFilesThatRead(name).join(', ')}`)).toEqual([])
+    expect(usedConfigs.map(({ name }) => `${name}: ${findFilesReadingConfig(name).join(', ')}`)).toEqual([])
   })
 
-  it('that is listed in CONFIGS_WITHOUT_EFFECT exists and is documented as having no effect', () => {
+  it('in `CONFIGS_WITHOUT_EFFECT` exists and is documented as having no effect', () => {
     const configsByName = new Map(allConfigs.map((config) => [config.name, config]))
     for (const name of CONFIGS_WITHOUT_EFFECT)
       expect(configsByName.get(name)?.documentation, name).toMatch(/Has no effect in this cluster\.$/)

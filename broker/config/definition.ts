@@ -39,7 +39,7 @@ export const CONFIG_SOURCES = {
  */
 export type UpdateMode = 'read-only' | 'per-broker' | 'cluster-wide'
 
-/** A broker config whose value is the default of a topic config or group config. */
+/** A broker config that provides the default value for a topic config or a group config. */
 export interface BrokerSynonym {
   readonly name: string
   /**
@@ -66,9 +66,12 @@ export interface ConfigDefinition {
   readonly findProblem: (value: string) => string | null
   readonly updateMode: UpdateMode
   readonly isSensitive: boolean
-  /** False if the built-in cluster ignores the config. In that case, `documentation` ends with a note that says so. */
+  /**
+   * False if the built-in cluster ignores the config. In that case, `documentation` ends with "Has no effect in this
+   * cluster."
+   */
   readonly hasEffect: boolean
-  /** The first release of Apache Kafka with this config. */
+  /** The Apache Kafka release that introduced this config. */
   readonly firstRelease: string
   /** The broker configs that provide the default, in order of precedence. */
   readonly synonyms: readonly BrokerSynonym[]
@@ -93,8 +96,8 @@ export interface DefinitionOptions {
   readonly firstRelease?: string
   readonly synonyms?: readonly BrokerSynonym[]
   /**
-   * A custom restriction, for values that `min`, `max` and `oneOf` cannot describe. If it is set, those options are
-   * ignored.
+   * A custom restriction, for values that `min`, `max` and `oneOf` cannot describe. If `rule` is set, these three
+   * options are ignored.
    */
   readonly rule?: { readonly validValues: string; readonly findProblem: (value: string) => string | null }
 }
@@ -126,7 +129,7 @@ export const className = createDefineFunction('CLASS')
 export const password = createDefineFunction('PASSWORD')
 
 /** Creates a catalogue from definitions. */
-export function catalogueOf(definitions: readonly ConfigDefinition[]): ConfigCatalogue {
+export function createCatalogue(definitions: readonly ConfigDefinition[]): ConfigCatalogue {
   return new Map(definitions.map((definition) => [definition.name, definition]))
 }
 
@@ -160,7 +163,7 @@ export function isTrue(value: string): boolean {
 
 function createDefineFunction(type: ConfigType): DefineConfig {
   return (name, defaultValue, documentation, options = {}) => {
-    const rule = options.rule ?? ruleFrom(type, options)
+    const rule = options.rule ?? createRule(type, options)
     const hasEffect = !CONFIGS_WITHOUT_EFFECT.has(name)
     return {
       name,
@@ -178,7 +181,7 @@ function createDefineFunction(type: ConfigType): DefineConfig {
   }
 }
 
-function ruleFrom(type: ConfigType, options: DefinitionOptions): DefinitionOptions['rule'] {
+function createRule(type: ConfigType, options: DefinitionOptions): DefinitionOptions['rule'] {
   if (options.oneOf !== undefined)
     return type === 'LIST' ? listRule(options.oneOf, options) : choiceRule(options.oneOf)
   if (options.min !== undefined || options.max !== undefined) return rangeRule(options)

@@ -1,4 +1,4 @@
-import { catalogueOf, type DefinitionOptions, int, string } from './definition.ts'
+import { createCatalogue, type DefinitionOptions, int, string } from './definition.ts'
 
 /** Configs of a group (resource type GROUP), with the broker configs that provide their defaults. */
 
@@ -15,7 +15,7 @@ const AUTO_OFFSET_RESET_RULE = {
 }
 
 /** All configs of a group. */
-export const groupConfigs = catalogueOf([
+export const groupConfigs = createCatalogue([
   int(
     'consumer.heartbeat.interval.ms',
     5_000,

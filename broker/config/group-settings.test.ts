@@ -13,7 +13,7 @@ describe('group configs', () => {
     ['share.session.timeout.ms', '44999', '45000', '60001'],
     ['share.record.lock.duration.ms', '14999', '15000', '60001'],
   ])(
-    'rejects a value outside the minimum and maximum that the broker configs set: %s',
+    'rejects a value of %s that is outside the range that the broker configs allow',
     (name, belowMinimum, minimum, aboveMaximum) => {
       expect(findProblem(name, belowMinimum)).toContain('must be greater than or equal to')
       expect(findProblem(name, minimum)).toBeNull()

@@ -33,51 +33,55 @@ export function groupSettingsFrom(
   }
 }
 
-/** Group configs that have an allowed range. `min` and `max` are the names of the broker configs that define it. */
+/** Group configs that have an allowed range. Two broker configs define the minimum and the maximum of each range. */
 const BOUNDED_CONFIGS: readonly {
   readonly name: string
-  readonly min: string
-  readonly max: string
+  readonly minConfigName: string
+  readonly maxConfigName: string
 }[] = [
   {
     name: 'consumer.heartbeat.interval.ms',
-    min: 'group.consumer.min.heartbeat.interval.ms',
-    max: 'group.consumer.max.heartbeat.interval.ms',
+    minConfigName: 'group.consumer.min.heartbeat.interval.ms',
+    maxConfigName: 'group.consumer.max.heartbeat.interval.ms',
   },
   {
     name: 'consumer.session.timeout.ms',
-    min: 'group.consumer.min.session.timeout.ms',
-    max: 'group.consumer.max.session.timeout.ms',
+    minConfigName: 'group.consumer.min.session.timeout.ms',
+    maxConfigName: 'group.consumer.max.session.timeout.ms',
   },
   {
     name: 'share.heartbeat.interval.ms',
-    min: 'group.share.min.heartbeat.interval.ms',
-    max: 'group.share.max.heartbeat.interval.ms',
+    minConfigName: 'group.share.min.heartbeat.interval.ms',
+    maxConfigName: 'group.share.max.heartbeat.interval.ms',
   },
   {
     name: 'share.session.timeout.ms',
-    min: 'group.share.min.session.timeout.ms',
-    max: 'group.share.max.session.timeout.ms',
+    minConfigName: 'group.share.min.session.timeout.ms',
+    maxConfigName: 'group.share.max.session.timeout.ms',
   },
   {
     name: 'share.record.lock.duration.ms',
-    min: 'group.share.min.record.lock.duration.ms',
-    max: 'group.share.max.record.lock.duration.ms',
+    minConfigName: 'group.share.min.record.lock.duration.ms',
+    maxConfigName: 'group.share.max.record.lock.duration.ms',
   },
 ]
 
-/** Validates a group's overrides against this broker's configs. Returns an error message, or null if they are valid. */
+/**
+ * Validates a group's overrides against this broker's configs. Returns an error message, or null if the overrides are
+ * valid.
+ */
 export function findGroupConfigProblem(
   overrides: ConfigValues,
   brokerSources: BrokerConfigSources,
 ): string | null {
-  for (const { name, min, max } of BOUNDED_CONFIGS) {
+  for (const { name, minConfigName, maxConfigName } of BOUNDED_CONFIGS) {
     const text = overrides.get(name)
     if (text === undefined) continue
     const value = parseNumericValue(text)
-    if (value < numericBrokerConfig(min, brokerSources))
-      return `${name} must be greater than or equal to ${min}`
-    if (value > numericBrokerConfig(max, brokerSources)) return `${name} must be less than or equal to ${max}`
+    if (value < readNumericBrokerConfig(minConfigName, brokerSources))
+      return `${name} must be greater than or equal to ${minConfigName}`
+    if (value > readNumericBrokerConfig(maxConfigName, brokerSources))
+      return `${name} must be less than or equal to ${maxConfigName}`
   }
   const settings = groupSettingsFrom(overrides, brokerSources)
   if (settings.consumerSessionTimeoutMs <= settings.consumerHeartbeatIntervalMs) {
@@ -89,6 +93,6 @@ export function findGroupConfigProblem(
   return null
 }
 
-function numericBrokerConfig(name: string, brokerSources: BrokerConfigSources): number {
+function readNumericBrokerConfig(name: string, brokerSources: BrokerConfigSources): number {
   return parseNumericValue(resolveBrokerConfig(name, brokerSources) ?? '')
 }

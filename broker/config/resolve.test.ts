@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { brokerConfigsFrom } from './broker-settings.ts'
+import { brokerSettingsFrom } from './broker-settings.ts'
 import { CONFIG_SOURCES } from './definition.ts'
 import {
   type BrokerConfigSources,
@@ -18,7 +18,9 @@ function createConfigSources(parts: {
   dynamic?: object
 }): BrokerConfigSources {
   const toConfigMap = (part: object = {}) =>
-    new Map(Object.entries(part).map(([name, value]) => [name, String(value)]))
+    new Map(
+      Object.entries(part).map(([name, resolveMaxMessageBytes]) => [name, String(resolveMaxMessageBytes)]),
+    )
   return {
     static: toConfigMap(parts.static),
     dynamicDefault: toConfigMap(parts.dynamicDefault),
@@ -34,16 +36,20 @@ describe('effective config values', () => {
       dynamicDefault: { 'message.max.bytes': 3 },
       dynamic: { 'message.max.bytes': 2 },
     })
-    const value = (overrides: ReadonlyMap<string, string>, brokerSources: BrokerConfigSources) =>
-      resolveTopicConfig('max.message.bytes', overrides, brokerSources)
-    expect(value(overrides, brokerConfigSources)).toBe('1')
-    expect(value(new Map(), brokerConfigSources)).toBe('2')
-    expect(value(new Map(), { ...brokerConfigSources, dynamic: new Map() })).toBe('3')
-    expect(value(new Map(), { ...NO_BROKER_CONFIGS, static: brokerConfigSources.static })).toBe('4')
-    expect(value(new Map(), NO_BROKER_CONFIGS)).toBe('1048588')
+    const resolveMaxMessageBytes = (
+      overrides: ReadonlyMap<string, string>,
+      brokerSources: BrokerConfigSources,
+    ) => resolveTopicConfig('max.message.bytes', overrides, brokerSources)
+    expect(resolveMaxMessageBytes(overrides, brokerConfigSources)).toBe('1')
+    expect(resolveMaxMessageBytes(new Map(), brokerConfigSources)).toBe('2')
+    expect(resolveMaxMessageBytes(new Map(), { ...brokerConfigSources, dynamic: new Map() })).toBe('3')
+    expect(
+      resolveMaxMessageBytes(new Map(), { ...NO_BROKER_CONFIGS, static: brokerConfigSources.static }),
+    ).toBe('4')
+    expect(resolveMaxMessageBytes(new Map(), NO_BROKER_CONFIGS)).toBe('1048588')
   })
 
-  it('convert hours and minutes to milliseconds, and prefer the config with the smaller unit', () => {
+  it('are converted from hours and minutes to milliseconds, and come from the config with the smallest unit', () => {
     const resolveRetentionMs = (parts: object) =>
       resolveTopicConfig('retention.ms', new Map(), createConfigSources({ static: parts }))
     expect(resolveRetentionMs({ 'log.retention.hours': 2 })).toBe('7200000')
@@ -69,15 +75,15 @@ describe('effective config values', () => {
       segmentBytes: 1_073_741_824,
       messageTimestampType: 'CreateTime',
     })
-    const brokerConfigSources = brokerConfigsFrom(
+    const brokerSettings = brokerSettingsFrom(
       createConfigSources({ static: { 'num.partitions': 4 }, dynamicDefault: { 'fetch.max.bytes': 2048 } }),
     )
-    expect(brokerConfigSources).toMatchObject({
+    expect(brokerSettings).toMatchObject({
       numPartitions: 4,
       fetchMaxBytes: 2048,
       autoCreateTopics: true,
     })
-    expect(brokerConfigSources.groups).toMatchObject({
+    expect(brokerSettings.groups).toMatchObject({
       minSessionTimeoutMs: 6000,
       offsetsRetentionMs: 604_800_000,
     })

@@ -1,5 +1,5 @@
 import { unreachable } from '../base/assert.ts'
-import { brokerConfigs, brokerSynonymsOf } from './broker-configs.ts'
+import { brokerConfigSynonyms, brokerConfigs } from './broker-configs.ts'
 import { clientMetricsConfigs } from './client-metrics-configs.ts'
 import { CONFIG_SOURCES, CONFIG_TYPE_IDS, type ConfigCatalogue, type ConfigDefinition } from './definition.ts'
 import { groupConfigs } from './group-configs.ts'
@@ -9,7 +9,7 @@ import { topicConfigs } from './topic-configs.ts'
  * Finds the effective value of a config. The order of precedence is: the override on the topic or group, the dynamic
  * config of the broker, the dynamic default of the cluster, the static config, and the default in the
  * catalogue. If a config has synonyms in several time units (such as `log.retention.ms` and `log.retention.hours`), the
- * synonym with the smallest unit wins, if it is set. All functions are pure.
+ * synonym with the smallest unit that has a value takes effect. All functions are pure.
  */
 
 /** Config values by name. */
@@ -60,9 +60,9 @@ export interface DescribedConfig {
 export function resolveTopicConfig(
   name: string,
   overrides: ConfigValues,
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
 ): string {
-  const value = effectiveValue(definitionOf(topicConfigs, name), overrides, broker)
+  const value = effectiveValue(requireDefinition(topicConfigs, name), overrides, brokerSources)
   return value ?? unreachable('every topic config has a default', { name })
 }
 
@@ -70,26 +70,26 @@ export function resolveTopicConfig(
 export function resolveGroupConfig(
   name: string,
   overrides: ConfigValues,
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
 ): string {
-  const value = effectiveValue(definitionOf(groupConfigs, name), overrides, broker)
+  const value = effectiveValue(requireDefinition(groupConfigs, name), overrides, brokerSources)
   return value ?? unreachable('every group config has a default', { name })
 }
 
-/** Returns the effective value of a broker config, or null. Does not check synonyms. */
-export function resolveBrokerConfig(name: string, broker: BrokerConfigSources): string | null {
-  return layersOf(name, broker)[0]?.value ?? null
+/** Returns the effective value of a broker config, or null if it has no value. Does not fall back to synonyms. */
+export function resolveBrokerConfig(name: string, brokerSources: BrokerConfigSources): string | null {
+  return valuesBySource(name, brokerSources)[0]?.value ?? null
 }
 
 /** Describes the topic configs in `names`, or all topic configs if `names` is null. Ignores unknown names. */
 export function describeTopicConfigs(
   overrides: ConfigValues,
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
   const source = CONFIG_SOURCES.DYNAMIC_TOPIC
   return selectDefinitions(topicConfigs, names).map((definition) =>
-    describeOverridableConfig(definition, { overrides, source, broker }),
+    describeOverridableConfig(definition, { overrides, source, brokerSources }),
   )
 }
 
@@ -99,21 +99,21 @@ export function describeClientMetricsConfigs(
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
   const source = CONFIG_SOURCES.DYNAMIC_CLIENT_METRICS
-  const broker = NO_BROKER_CONFIGS
+  const brokerSources = NO_BROKER_CONFIGS
   return selectDefinitions(clientMetricsConfigs, names).map((definition) =>
-    describeOverridableConfig(definition, { overrides, source, broker }),
+    describeOverridableConfig(definition, { overrides, source, brokerSources }),
   )
 }
 
 /** Describes the group configs in `names`, or all group configs if `names` is null. Ignores unknown names. */
 export function describeGroupConfigs(
   overrides: ConfigValues,
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
   const source = CONFIG_SOURCES.DYNAMIC_GROUP
   return selectDefinitions(groupConfigs, names).map((definition) =>
-    describeOverridableConfig(definition, { overrides, source, broker }),
+    describeOverridableConfig(definition, { overrides, source, brokerSources }),
   )
 }
 
@@ -122,16 +122,18 @@ export function describeGroupConfigs(
  * set but are not in the catalogue.
  */
 export function describeBrokerConfigs(
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
   const catalogueConfigs = selectDefinitions(brokerConfigs, names).map((definition) => {
-    const layers = brokerSynonymsOf(definition.name).flatMap((name) => layersOf(name, broker))
-    const ownLayer = layers.find((layer) => layer.name === definition.name)
-    return describeConfig(definition, ownLayer?.value ?? null, layers)
+    const sourcedValues = brokerConfigSynonyms(definition.name).flatMap((name) =>
+      valuesBySource(name, brokerSources),
+    )
+    const ownValue = sourcedValues.find((sourcedValue) => sourcedValue.name === definition.name)
+    return describeConfig(definition, ownValue?.value ?? null, sourcedValues)
   })
-  const configuredNames = new Set([...broker.dynamic.keys(), ...broker.dynamicDefault.keys()])
-  return [...catalogueConfigs, ...describeUnknownConfigs(configuredNames, broker, names)]
+  const configuredNames = new Set([...brokerSources.dynamic.keys(), ...brokerSources.dynamicDefault.keys()])
+  return [...catalogueConfigs, ...describeUnknownConfigs(configuredNames, brokerSources, names)]
 }
 
 /** Describes the dynamic cluster-wide defaults (the broker resource with an empty name). */
@@ -155,33 +157,33 @@ export function describeDefaultBrokerConfigs(
 /** Describes the configs that were set but are not in the catalogue. Hides their values, because they may be secret. */
 function describeUnknownConfigs(
   configuredNames: ReadonlySet<string>,
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
   names: readonly string[] | null,
 ): DescribedConfig[] {
   const unknownNames = [...configuredNames].filter(
     (name) => !brokerConfigs.has(name) && (names === null || names.includes(name)),
   )
   return unknownNames.map((name) => {
-    const layers = layersOf(name, broker)
+    const sourcedValues = valuesBySource(name, brokerSources)
     return {
       name,
       value: null,
-      source: layers[0]?.source ?? CONFIG_SOURCES.DEFAULT,
+      source: sourcedValues[0]?.source ?? CONFIG_SOURCES.DEFAULT,
       isReadOnly: true,
       isSensitive: true,
       typeId: 0,
       documentation: null,
-      synonyms: layers.map((layer) => ({ ...layer, value: null })),
+      synonyms: sourcedValues.map((sourcedValue) => ({ ...sourcedValue, value: null })),
     }
   })
 }
 
 /** Returns the definition of a config, which must be in the catalogue. */
-export function definitionOf(catalogue: ConfigCatalogue, name: string): ConfigDefinition {
+export function requireDefinition(catalogue: ConfigCatalogue, name: string): ConfigDefinition {
   return catalogue.get(name) ?? unreachable('the config is in the catalogue', { name })
 }
 
-interface ConfigLayer {
+interface SourcedValue {
   readonly name: string
   readonly value: string
   readonly source: number
@@ -195,12 +197,12 @@ function selectDefinitions(catalogue: ConfigCatalogue, names: readonly string[] 
 function effectiveValue(
   definition: ConfigDefinition,
   overrides: ConfigValues,
-  broker: BrokerConfigSources,
+  brokerSources: BrokerConfigSources,
 ): string | null {
   const override = overrides.get(definition.name)
   if (override !== undefined) return override
   for (const synonym of definition.synonyms) {
-    const value = resolveBrokerConfig(synonym.name, broker)
+    const value = resolveBrokerConfig(synonym.name, brokerSources)
     if (value !== null) return convertUnit(value, synonym.factor ?? 1)
   }
   return definition.default
@@ -211,44 +213,46 @@ function describeOverridableConfig(
   context: {
     readonly overrides: ConfigValues
     readonly source: number
-    readonly broker: BrokerConfigSources
+    readonly brokerSources: BrokerConfigSources
   },
 ): DescribedConfig {
-  const { overrides, source, broker } = context
-  const layers = definition.synonyms.flatMap((synonym) => layersOf(synonym.name, broker))
+  const { overrides, source, brokerSources } = context
+  const sourcedValues = definition.synonyms.flatMap((synonym) => valuesBySource(synonym.name, brokerSources))
   const override = overrides.get(definition.name)
-  if (override !== undefined) layers.unshift({ name: definition.name, value: override, source })
-  return describeConfig(definition, effectiveValue(definition, overrides, broker), layers)
+  if (override !== undefined) sourcedValues.unshift({ name: definition.name, value: override, source })
+  return describeConfig(definition, effectiveValue(definition, overrides, brokerSources), sourcedValues)
 }
 
-/** Returns the sources in which a broker config has a value, in order of precedence. */
-function layersOf(name: string, broker: BrokerConfigSources): ConfigLayer[] {
-  const layers: ConfigLayer[] = []
+/** Returns the value of a broker config in each source that sets it, in order of precedence. */
+function valuesBySource(name: string, brokerSources: BrokerConfigSources): SourcedValue[] {
+  const sourcedValues: SourcedValue[] = []
   const add = (value: string | null | undefined, source: number) => {
-    if (value !== undefined && value !== null) layers.push({ name, value, source })
+    if (value !== undefined && value !== null) sourcedValues.push({ name, value, source })
   }
-  add(broker.dynamic.get(name), CONFIG_SOURCES.DYNAMIC_BROKER)
-  add(broker.dynamicDefault.get(name), CONFIG_SOURCES.DYNAMIC_DEFAULT_BROKER)
-  add(broker.static.get(name), CONFIG_SOURCES.STATIC_BROKER)
+  add(brokerSources.dynamic.get(name), CONFIG_SOURCES.DYNAMIC_BROKER)
+  add(brokerSources.dynamicDefault.get(name), CONFIG_SOURCES.DYNAMIC_DEFAULT_BROKER)
+  add(brokerSources.static.get(name), CONFIG_SOURCES.STATIC_BROKER)
   add(brokerConfigs.get(name)?.default, CONFIG_SOURCES.DEFAULT)
-  return layers
+  return sourcedValues
 }
 
 function describeConfig(
   definition: ConfigDefinition,
   value: string | null,
-  layers: readonly ConfigLayer[],
+  sourcedValues: readonly SourcedValue[],
 ): DescribedConfig {
   const { isSensitive } = definition
   return {
     name: definition.name,
     value: isSensitive ? null : value,
-    source: layers[0]?.source ?? CONFIG_SOURCES.DEFAULT,
+    source: sourcedValues[0]?.source ?? CONFIG_SOURCES.DEFAULT,
     isReadOnly: definition.updateMode === 'read-only',
     isSensitive,
     typeId: CONFIG_TYPE_IDS[definition.type],
     documentation: definition.documentation,
-    synonyms: isSensitive ? layers.map((layer) => ({ ...layer, value: null })) : layers,
+    synonyms: isSensitive
+      ? sourcedValues.map((sourcedValue) => ({ ...sourcedValue, value: null }))
+      : sourcedValues,
   }
 }
 

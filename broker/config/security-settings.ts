@@ -17,7 +17,7 @@ export interface BrokerSecuritySettings {
   readonly clientAuth: 'none' | 'requested' | 'required'
   readonly tls: TlsStoreSettings
   readonly oauth: OAuthSettings
-  readonly tokens: DelegationTokenSettings
+  readonly delegationTokens: DelegationTokenSettings
 }
 
 /** The settings of delegation tokens. */
@@ -42,7 +42,7 @@ export interface TlsStoreSettings {
 
 /** Settings for the validation of OAuth tokens. */
 export interface OAuthSettings {
-  /** The JWKS endpoint. If null, the broker accepts unsigned tokens. */
+  /** The URL of the JWKS endpoint. If null, the broker accepts unsigned tokens. */
   readonly jwksUrl: string | null
   readonly audiences: readonly string[]
   readonly issuer: string | null
@@ -51,40 +51,40 @@ export interface OAuthSettings {
 
 /** Converts the security configs of a broker to typed values. */
 export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuritySettings {
-  const text = (name: string) => resolveBrokerConfig(name, sources) ?? ''
-  const textOrNull = (name: string) => resolveBrokerConfig(name, sources) || null
-  const clientAuth = text('ssl.client.auth')
+  const readString = (name: string) => resolveBrokerConfig(name, sources) ?? ''
+  const readStringOrNull = (name: string) => resolveBrokerConfig(name, sources) || null
+  const clientAuth = readString('ssl.client.auth')
   return {
-    hasAuthorizer: text('authorizer.class.name') !== '',
-    hasAuditLog: isTrue(text('audit.log.enable')),
-    superUsers: text('super.users')
+    hasAuthorizer: readString('authorizer.class.name') !== '',
+    hasAuditLog: isTrue(readString('audit.log.enable')),
+    superUsers: readString('super.users')
       .split(';')
       .map((user) => user.trim())
       .filter((user) => user !== ''),
-    allowEveryoneIfNoAclFound: isTrue(text('allow.everyone.if.no.acl.found')),
-    saslMechanisms: listItems(text('sasl.enabled.mechanisms')),
-    maxReauthMs: parseNumericValue(text('connections.max.reauth.ms')),
-    failedAuthenticationDelayMs: parseNumericValue(text('connection.failed.authentication.delay.ms')),
-    maxBytesBeforeAuthentication: parseNumericValue(text('sasl.server.max.receive.size')),
-    principalMappingRules: text('ssl.principal.mapping.rules'),
+    allowEveryoneIfNoAclFound: isTrue(readString('allow.everyone.if.no.acl.found')),
+    saslMechanisms: listItems(readString('sasl.enabled.mechanisms')),
+    maxReauthMs: parseNumericValue(readString('connections.max.reauth.ms')),
+    failedAuthenticationDelayMs: parseNumericValue(readString('connection.failed.authentication.delay.ms')),
+    maxBytesBeforeAuthentication: parseNumericValue(readString('sasl.server.max.receive.size')),
+    principalMappingRules: readString('ssl.principal.mapping.rules'),
     clientAuth: clientAuth === 'required' || clientAuth === 'requested' ? clientAuth : 'none',
     tls: {
-      keyStore: textOrNull('ssl.keystore.location'),
-      keyStorePassword: text('ssl.keystore.password'),
-      keyPassword: text('ssl.key.password'),
-      trustStore: textOrNull('ssl.truststore.location'),
-      trustStorePassword: text('ssl.truststore.password'),
+      keyStore: readStringOrNull('ssl.keystore.location'),
+      keyStorePassword: readString('ssl.keystore.password'),
+      keyPassword: readString('ssl.key.password'),
+      trustStore: readStringOrNull('ssl.truststore.location'),
+      trustStorePassword: readString('ssl.truststore.password'),
     },
-    tokens: {
-      secretKey: textOrNull('delegation.token.secret.key'),
-      maxLifetimeMs: parseNumericValue(text('delegation.token.max.lifetime.ms')),
-      renewalPeriodMs: parseNumericValue(text('delegation.token.expiry.time.ms')),
+    delegationTokens: {
+      secretKey: readStringOrNull('delegation.token.secret.key'),
+      maxLifetimeMs: parseNumericValue(readString('delegation.token.max.lifetime.ms')),
+      renewalPeriodMs: parseNumericValue(readString('delegation.token.expiry.time.ms')),
     },
     oauth: {
-      jwksUrl: textOrNull('sasl.oauthbearer.jwks.endpoint.url'),
-      audiences: listItems(text('sasl.oauthbearer.expected.audience')),
-      issuer: textOrNull('sasl.oauthbearer.expected.issuer'),
-      subjectClaim: text('sasl.oauthbearer.sub.claim.name'),
+      jwksUrl: readStringOrNull('sasl.oauthbearer.jwks.endpoint.url'),
+      audiences: listItems(readString('sasl.oauthbearer.expected.audience')),
+      issuer: readStringOrNull('sasl.oauthbearer.expected.issuer'),
+      subjectClaim: readString('sasl.oauthbearer.sub.claim.name'),
     },
   }
 }

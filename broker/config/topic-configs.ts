@@ -2,7 +2,7 @@ import { MIB } from '../base/units.ts'
 import {
   type BrokerSynonym,
   boolean,
-  catalogueOf,
+  createCatalogue,
   type DefinitionOptions,
   double,
   int,
@@ -23,14 +23,15 @@ const MINUTES_TO_MS = 60_000
 const HOURS_TO_MS = 3_600_000
 
 /**
- * Returns the options of a topic config. `synonym` names the broker configs that provide its default value. Every topic
- * config is dynamic: it can be changed while the cluster runs.
+ * Returns the options of a topic config. `brokerConfigNames` lists the broker configs that provide its default value.
+ * Every topic config is dynamic: it can be changed while the cluster runs.
  */
 function dynamicOptions(
-  synonym: string | readonly BrokerSynonym[] | null,
+  brokerConfigNames: string | readonly BrokerSynonym[] | null,
   options: DefinitionOptions = {},
 ): DefinitionOptions {
-  const synonyms = typeof synonym === 'string' ? [{ name: synonym }] : (synonym ?? [])
+  const synonyms =
+    typeof brokerConfigNames === 'string' ? [{ name: brokerConfigNames }] : (brokerConfigNames ?? [])
   return { updateMode: 'cluster-wide', synonyms, ...options }
 }
 
@@ -64,11 +65,11 @@ const SUBJECT_NAME_STRATEGIES = [
 ]
 
 /** All configs of a topic. */
-export const topicConfigs = catalogueOf([
+export const topicConfigs = createCatalogue([
   list(
     'cleanup.policy',
     'delete',
-    'How old records are deleted. The "delete" policy removes segments that exceed the retention; the "compact" policy keeps the latest record of each key. Both policies can be combined. Without a policy, all records are kept.',
+    'How old records are deleted. The "delete" policy removes segments that exceed the retention time or size; the "compact" policy keeps the latest record of each key. Both policies can be combined. Without a policy, all records are kept.',
     dynamicOptions('log.cleanup.policy', {
       oneOf: ['compact', 'delete'],
       canBeEmpty: true,
@@ -273,7 +274,7 @@ export const topicConfigs = catalogueOf([
   long(
     'retention.ms',
     604_800_000,
-    'Milliseconds that records are kept before the segment can be deleted; -1 means no limit.',
+    'Milliseconds that records are kept before their segment can be deleted; -1 means no limit.',
     dynamicOptions(
       [
         { name: 'log.retention.ms' },
@@ -321,10 +322,10 @@ export const topicConfigs = catalogueOf([
   ),
 ])
 
-/** Checks for conflicts between topic configs. Returns the problem, or null. */
-export function findTopicConfigProblem(valueOf: (name: string) => string): string | null {
-  const min = BigInt(valueOf('min.compaction.lag.ms').trim())
-  const max = BigInt(valueOf('max.compaction.lag.ms').trim())
+/** Checks for conflicts between topic configs. Returns an error message, or null if there is no conflict. */
+export function findTopicConfigProblem(readConfig: (name: string) => string): string | null {
+  const min = BigInt(readConfig('min.compaction.lag.ms').trim())
+  const max = BigInt(readConfig('max.compaction.lag.ms').trim())
   if (min > max) return `min.compaction.lag.ms (${min}) is larger than max.compaction.lag.ms (${max})`
   return null
 }

@@ -29,60 +29,63 @@ export type ThrottledReplicas = 'all' | ReadonlySet<string>
  * Returns the settings of a topic from its overrides and the broker configs. Assumes that the values are valid, because
  * they are validated when they are set.
  */
-export function topicSettingsFrom(overrides: ConfigValues, broker: BrokerConfigSources): TopicSettings {
-  const text = (name: string) => resolveTopicConfig(name, overrides, broker).trim()
+export function topicSettingsFrom(
+  overrides: ConfigValues,
+  brokerSources: BrokerConfigSources,
+): TopicSettings {
+  const readString = (name: string) => resolveTopicConfig(name, overrides, brokerSources).trim()
   return {
-    logConfig: logConfigFrom(text),
-    minInSyncReplicas: parseNumericValue(text('min.insync.replicas')),
-    isUncleanLeaderElectionEnabled: isTrue(text('unclean.leader.election.enable')),
-    leaderThrottledReplicas: throttledReplicasFrom(text('leader.replication.throttled.replicas')),
-    followerThrottledReplicas: throttledReplicasFrom(text('follower.replication.throttled.replicas')),
-    keyValidationStrategy: isTrue(text('confluent.key.schema.validation'))
-      ? strategyFrom(text('confluent.key.subject.name.strategy'))
+    logConfig: logConfigFrom(readString),
+    minInSyncReplicas: parseNumericValue(readString('min.insync.replicas')),
+    isUncleanLeaderElectionEnabled: isTrue(readString('unclean.leader.election.enable')),
+    leaderThrottledReplicas: parseThrottledReplicas(readString('leader.replication.throttled.replicas')),
+    followerThrottledReplicas: parseThrottledReplicas(readString('follower.replication.throttled.replicas')),
+    keyValidationStrategy: isTrue(readString('confluent.key.schema.validation'))
+      ? parseSubjectNameStrategy(readString('confluent.key.subject.name.strategy'))
       : null,
-    valueValidationStrategy: isTrue(text('confluent.value.schema.validation'))
-      ? strategyFrom(text('confluent.value.subject.name.strategy'))
+    valueValidationStrategy: isTrue(readString('confluent.value.schema.validation'))
+      ? parseSubjectNameStrategy(readString('confluent.value.subject.name.strategy'))
       : null,
   }
 }
 
-function strategyFrom(className: string): SubjectNameStrategy {
+function parseSubjectNameStrategy(className: string): SubjectNameStrategy {
   if (className.endsWith('.RecordNameStrategy')) return 'record'
   return className.endsWith('.TopicRecordNameStrategy') ? 'topic and record' : 'topic'
 }
 
-function throttledReplicasFrom(value: string): ThrottledReplicas {
+function parseThrottledReplicas(value: string): ThrottledReplicas {
   return value === '*' ? 'all' : new Set(listItems(value))
 }
 
 /** Returns the settings of a log from the effective configs of its topic. */
-export function logConfigFrom(valueOf: (name: string) => string): LogConfig {
-  const number = (name: string) => parseNumericValue(valueOf(name))
-  const policies = listItems(valueOf('cleanup.policy'))
+export function logConfigFrom(readConfig: (name: string) => string): LogConfig {
+  const readNumber = (name: string) => parseNumericValue(readConfig(name))
+  const policies = listItems(readConfig('cleanup.policy'))
   return {
-    segmentBytes: number('segment.bytes'),
-    segmentMs: number('segment.ms'),
-    segmentJitterMs: number('segment.jitter.ms'),
-    segmentIndexBytes: number('segment.index.bytes'),
-    indexIntervalBytes: number('index.interval.bytes'),
-    retentionMs: number('retention.ms'),
-    retentionBytes: number('retention.bytes'),
-    maxMessageBytes: number('max.message.bytes'),
-    messageTimestampType: parseTimestampType(valueOf('message.timestamp.type')),
-    messageTimestampBeforeMaxMs: number('message.timestamp.before.max.ms'),
-    messageTimestampAfterMaxMs: number('message.timestamp.after.max.ms'),
+    segmentBytes: readNumber('segment.bytes'),
+    segmentMs: readNumber('segment.ms'),
+    segmentJitterMs: readNumber('segment.jitter.ms'),
+    segmentIndexBytes: readNumber('segment.index.bytes'),
+    indexIntervalBytes: readNumber('index.interval.bytes'),
+    retentionMs: readNumber('retention.ms'),
+    retentionBytes: readNumber('retention.bytes'),
+    maxMessageBytes: readNumber('max.message.bytes'),
+    messageTimestampType: parseTimestampType(readConfig('message.timestamp.type')),
+    messageTimestampBeforeMaxMs: readNumber('message.timestamp.before.max.ms'),
+    messageTimestampAfterMaxMs: readNumber('message.timestamp.after.max.ms'),
     cleanupPolicy: { isDelete: policies.includes('delete'), isCompact: policies.includes('compact') },
-    deleteRetentionMs: number('delete.retention.ms'),
-    minCompactionLagMs: number('min.compaction.lag.ms'),
-    maxCompactionLagMs: number('max.compaction.lag.ms'),
-    minCleanableDirtyRatio: number('min.cleanable.dirty.ratio'),
-    compressionType: parseCompressionType(valueOf('compression.type')),
-    compressionGzipLevel: number('compression.gzip.level'),
-    compressionLz4Level: number('compression.lz4.level'),
-    compressionZstdLevel: number('compression.zstd.level'),
-    fileDeleteDelayMs: number('file.delete.delay.ms'),
-    flushMessages: number('flush.messages'),
-    flushMs: number('flush.ms'),
+    deleteRetentionMs: readNumber('delete.retention.ms'),
+    minCompactionLagMs: readNumber('min.compaction.lag.ms'),
+    maxCompactionLagMs: readNumber('max.compaction.lag.ms'),
+    minCleanableDirtyRatio: readNumber('min.cleanable.dirty.ratio'),
+    compressionType: parseCompressionType(readConfig('compression.type')),
+    compressionGzipLevel: readNumber('compression.gzip.level'),
+    compressionLz4Level: readNumber('compression.lz4.level'),
+    compressionZstdLevel: readNumber('compression.zstd.level'),
+    fileDeleteDelayMs: readNumber('file.delete.delay.ms'),
+    flushMessages: readNumber('flush.messages'),
+    flushMs: readNumber('flush.ms'),
   }
 }
 

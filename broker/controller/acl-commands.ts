@@ -55,7 +55,7 @@ export function deleteAcls(
   }
 }
 
-/** Returns a key that is equal for identical ACLs. */
+/** Returns a string that identifies an ACL by its content. */
 function aclKey(acl: Acl): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType])

@@ -46,18 +46,22 @@ export function registerBroker(
       `Broker ${request.brokerId} belongs to cluster ${request.clusterId}, but this cluster is ${context.clusterId}`,
     )
   }
-  const previous = image.brokers.get(request.brokerId)
-  if (previous?.incarnationId === request.incarnationId) {
-    return { records: [], response: { brokerEpoch: previous.brokerEpoch } }
+  const previousRegistration = image.brokers.get(request.brokerId)
+  if (previousRegistration?.incarnationId === request.incarnationId) {
+    return { records: [], response: { brokerEpoch: previousRegistration.brokerEpoch } }
   }
-  if (previous !== undefined && !previous.isFenced && context.isPreviousIncarnationAlive) {
+  if (
+    previousRegistration !== undefined &&
+    !previousRegistration.isFenced &&
+    context.isPreviousIncarnationAlive
+  ) {
     throw new KafkaError(
       'DUPLICATE_BROKER_REGISTRATION',
       `Another broker is running with id ${request.brokerId}`,
     )
   }
   const partitionChangeRecords =
-    previous === undefined ? [] : recordsForLostBroker(image, request.brokerId, context.policy)
+    previousRegistration === undefined ? [] : recordsForLostBroker(image, request.brokerId, context.policy)
   const brokerEpoch = image.lastOffset + 1 + partitionChangeRecords.length
   return {
     records: [...partitionChangeRecords, registrationRecord(request, brokerEpoch)],
@@ -123,8 +127,8 @@ export function handleBrokerHeartbeat(
     { broker, offlineLogDirs: request.offlineLogDirs },
     policy,
   )
-  // If log directories have failed, handle only that failure. A request for fencing or shutdown is handled in the next
-  // heartbeat, with the updated image.
+  // If log directories have failed, handle only that failure. If this heartbeat also asks for fencing or shutdown, the
+  // next heartbeat repeats that request, and is handled with the updated image.
   if (offlineDirectoryRecords.length > 0)
     return { records: offlineDirectoryRecords, response: buildResponse(broker.isFenced, false) }
   if (request.wantShutDown)
@@ -137,8 +141,7 @@ export function handleBrokerHeartbeat(
 }
 
 /**
- * Removes a broker from the cluster. Before that, elects new leaders for the broker's partitions and removes the broker
- * from every ISR.
+ * Elects new leaders for the broker's partitions, removes the broker from every ISR, and then removes its registration.
  * @throws KafkaError BROKER_ID_NOT_REGISTERED.
  */
 export function unregisterBroker(
@@ -195,7 +198,7 @@ function shutdownRecords(image: ClusterImage, broker: BrokerImage, policy: Elect
 }
 
 /**
- * Returns the metadata records for the log directories that have failed since the last heartbeat. If all directories
+ * Returns the metadata records that mark newly failed log directories as offline. If all directories
  * have failed, the records fence the broker.
  */
 function recordsForOfflineDirectories(

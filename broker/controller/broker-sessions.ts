@@ -19,7 +19,7 @@ export class BrokerSessions {
   readonly #sessionTimeoutMs: number
   readonly #sessions = new Map<number, BrokerSession>()
 
-  /** @param sessionTimeoutMs broker.session.timeout.ms */
+  /** @param sessionTimeoutMs the value of `broker.session.timeout.ms`. */
   constructor(clock: Clock, sessionTimeoutMs: number) {
     this.#clock = clock
     this.#sessionTimeoutMs = sessionTimeoutMs
@@ -32,9 +32,9 @@ export class BrokerSessions {
       lastHeartbeatMs: this.#clock.monotonicMs(),
       isConnected: !connectionClosed.aborted,
     }
-    const previous = this.#sessions.get(brokerId)
-    if (previous?.brokerEpoch === brokerEpoch && previous.isConnected) {
-      previous.lastHeartbeatMs = session.lastHeartbeatMs
+    const existingSession = this.#sessions.get(brokerId)
+    if (existingSession?.brokerEpoch === brokerEpoch && existingSession.isConnected) {
+      existingSession.lastHeartbeatMs = session.lastHeartbeatMs
       return
     }
     this.#sessions.set(brokerId, session)
@@ -56,8 +56,8 @@ export class BrokerSessions {
 
   /**
    * Returns true if this incarnation of the broker may still be running. In Kafka, a broker counts as running
-   * until its session expires. In Loupe, it counts as stopped as soon as its heartbeat connection closes, so that a
-   * killed broker can register again immediately.
+   * until its session expires. In Loupe, a broker counts as stopped as soon as its heartbeat connection closes, so that
+   * a killed broker can register again immediately.
    */
   isAlive(brokerId: number): boolean {
     const session = this.#sessions.get(brokerId)

@@ -1,6 +1,6 @@
 /**
- * Config commands. The functions are pure: their result depends only on the metadata image and the request. The
- * response has a separate result for each resource.
+ * Commands that change configs. The functions are pure: their result depends only on the metadata image and the
+ * request. The response has a separate result for each resource.
  */
 import { applyIncrementalChanges, type ConfigScope, replaceOverrides } from '../config/alter.ts'
 import type { BrokerConfigSources } from '../config/resolve.ts'
@@ -81,7 +81,7 @@ function alterResources<R extends Resource>(
       if (seenResourceKeys.has(key))
         throw new KafkaError('INVALID_REQUEST', 'The request contains the resource more than once')
       seenResourceKeys.add(key)
-      const scope = scopeOf(image, resource)
+      const scope = resolveConfigScope(image, resource)
       const currentConfigs = image.configs.get(resourceType, resourceName)
       const newConfigs = applyChange(resource, currentConfigs, scope)
       for (const [name, value] of newConfigs) checkConfigLength(name, value)
@@ -102,7 +102,7 @@ function alterResources<R extends Resource>(
 }
 
 /** Returns the config scope of a resource. @throws KafkaError if the resource does not exist or cannot have configs. */
-function scopeOf(image: ClusterImage, { resourceType, resourceName }: Resource): ConfigScope {
+function resolveConfigScope(image: ClusterImage, { resourceType, resourceName }: Resource): ConfigScope {
   switch (resourceType) {
     case CONFIG_RESOURCE.TOPIC:
       if (image.topics.get(resourceName) === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
@@ -130,8 +130,8 @@ function scopeOf(image: ClusterImage, { resourceType, resourceName }: Resource):
 
 function recordsForConfigChanges(
   { resourceType, resourceName }: Resource,
-  before: ReadonlyMap<string, string>,
-  after: ReadonlyMap<string, string>,
+  oldConfigs: ReadonlyMap<string, string>,
+  newConfigs: ReadonlyMap<string, string>,
 ): MetadataRecord[] {
   const configRecord = (name: string, value: string | null): MetadataRecord => ({
     type: 'ConfigRecord',
@@ -141,10 +141,10 @@ function recordsForConfigChanges(
     value,
   })
   return [
-    ...[...after]
-      .filter(([name, value]) => before.get(name) !== value)
+    ...[...newConfigs]
+      .filter(([name, value]) => oldConfigs.get(name) !== value)
       .map(([name, value]) => configRecord(name, value)),
-    ...[...before.keys()].filter((name) => !after.has(name)).map((name) => configRecord(name, null)),
+    ...[...oldConfigs.keys()].filter((name) => !newConfigs.has(name)).map((name) => configRecord(name, null)),
   ]
 }
 

@@ -27,7 +27,7 @@ export class ControllerMetrics {
     this.uncleanElections = new Meter(clock)
   }
 
-  /** Updates the metrics for a command's records. Call it before the records are applied to the image. */
+  /** Updates the metrics for a command's records. Call this method before the records are applied to the image. */
   countRecords(records: readonly MetadataRecord[], image: ClusterImage): void {
     this.appendedRecords.mark(records.length)
     for (const record of records) {
@@ -48,19 +48,19 @@ export class ControllerMetrics {
 export class ElectionMetrics {
   votedId: number | null = null
   leaderChangeCount = 0
-  readonly timer: Timer
+  readonly electionTimer: Timer
   #stopElectionTimer: (() => void) | null = null
-  #leaderEpoch = -1
+  #latestLeaderEpoch = -1
 
   constructor(clock: Clock) {
-    this.timer = new Timer(clock)
+    this.electionTimer = new Timer(clock)
   }
 
   onVoteChanged({ epoch, leaderId, votedFor }: ElectionState): void {
     this.votedId = votedFor
-    if (leaderId === null) this.#stopElectionTimer ??= this.timer.start()
-    else if (epoch > this.#leaderEpoch) {
-      this.#leaderEpoch = epoch
+    if (leaderId === null) this.#stopElectionTimer ??= this.electionTimer.start()
+    else if (epoch > this.#latestLeaderEpoch) {
+      this.#latestLeaderEpoch = epoch
       this.leaderChangeCount += 1
       this.#stopElectionTimer?.()
       this.#stopElectionTimer = null

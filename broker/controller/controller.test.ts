@@ -10,7 +10,7 @@ import {
 import { KafkaError } from '../wire/kafka-error.ts'
 import { allocateProducerIds, PRODUCER_ID_BLOCK_SIZE } from './producer-id-commands.ts'
 
-const errorNameOf = (error: unknown) => (error instanceof KafkaError ? error.errorName : String(error))
+const getErrorName = (error: unknown) => (error instanceof KafkaError ? error.errorName : String(error))
 
 describe('a controller', () => {
   it('keeps a broker fenced until it has replayed its own registration', async () => {
@@ -29,7 +29,7 @@ describe('a controller', () => {
     const first = await registerAndUnfenceBroker(controller, 1, 'a')
     const second = await registerAndUnfenceBroker(controller, 1, 'b')
     expect(second).toBeGreaterThan(first)
-    await expect(sendHeartbeat(controller, 1, { brokerEpoch: first }).catch(errorNameOf)).resolves.toBe(
+    await expect(sendHeartbeat(controller, 1, { brokerEpoch: first }).catch(getErrorName)).resolves.toBe(
       'STALE_BROKER_EPOCH',
     )
   })
@@ -38,12 +38,12 @@ describe('a controller', () => {
     const { controller } = await openController()
     const epoch = await registerAndUnfenceBroker(controller, 1, 'a')
     controller.sessions.recordHeartbeat(1, epoch, new AbortController().signal)
-    await expect(registerAndUnfenceBroker(controller, 1, 'b').catch(errorNameOf)).resolves.toBe(
+    await expect(registerAndUnfenceBroker(controller, 1, 'b').catch(getErrorName)).resolves.toBe(
       'DUPLICATE_BROKER_REGISTRATION',
     )
   })
 
-  it('accepts the registration of a killed broker after its connection has closed', async () => {
+  it('accepts a new incarnation of a killed broker after the old connection has closed', async () => {
     const { controller } = await openController()
     const connection = new AbortController()
     controller.sessions.recordHeartbeat(
@@ -57,12 +57,12 @@ describe('a controller', () => {
 
   it('rejects heartbeats of an unregistered broker', async () => {
     const { controller } = await openController()
-    await expect(sendHeartbeat(controller, 5, { brokerEpoch: 1 }).catch(errorNameOf)).resolves.toBe(
+    await expect(sendHeartbeat(controller, 5, { brokerEpoch: 1 }).catch(getErrorName)).resolves.toBe(
       'BROKER_ID_NOT_REGISTERED',
     )
   })
 
-  it('fences a broker after its session has expired, and removes it as the leader of its partitions', async () => {
+  it('fences a broker whose session has expired, and removes that broker from partition leadership', async () => {
     const fixture = await openController()
     const { controller, clock } = fixture
     controller.sessions.recordHeartbeat(
@@ -112,11 +112,11 @@ describe('a controller', () => {
   it('does not reuse producer ids after a restart', async () => {
     const first = await openController()
     const epoch = await registerAndUnfenceBroker(first.controller, 1)
-    const allocate = (controller: typeof first.controller, brokerEpoch: number) =>
+    const allocateBlock = (controller: typeof first.controller, brokerEpoch: number) =>
       controller.submit((image) => allocateProducerIds(image, { brokerId: 1, brokerEpoch }))
-    const firstBlock = await allocate(first.controller, epoch)
+    const firstBlock = await allocateBlock(first.controller, epoch)
     const second = await openController({ disk: first.disk, clock: first.clock })
-    const secondBlock = await allocate(second.controller, epoch)
+    const secondBlock = await allocateBlock(second.controller, epoch)
     expect(secondBlock.firstProducerId).toBe(firstBlock.firstProducerId + PRODUCER_ID_BLOCK_SIZE)
   })
 
@@ -137,13 +137,15 @@ describe('a controller', () => {
 
   it('runs commands one after another', async () => {
     const { controller } = await openController()
-    const order: number[] = []
+    const completionOrder: number[] = []
     await Promise.all(
       [1, 2, 3].map((value) =>
-        controller.submit(() => ({ records: [], response: value })).then((result) => order.push(result)),
+        controller
+          .submit(() => ({ records: [], response: value }))
+          .then((result) => completionOrder.push(result)),
       ),
     )
-    expect(order).toEqual([1, 2, 3])
+    expect(completionOrder).toEqual([1, 2, 3])
   })
 
   it('runs later commands after a command has failed', async () => {

@@ -46,12 +46,12 @@ export interface ControllerSettings {
   readonly brokerSessionTimeoutMs: number
   /**
    * Interval between automatic preferred leader elections (leader.imbalance.check.interval.seconds). Null disables
-   * them.
+   * these elections.
    */
   readonly leaderBalanceIntervalMs: number | null
   /** The Kafka release that determines the feature levels of a new cluster. */
   readonly release: KafkaRelease
-  /** Static configs. They are the same on every node of the cluster. */
+  /** Static broker configs. They are the same on every node of the cluster. */
   readonly staticConfigs: ReadonlyMap<string, string>
   /**
    * SCRAM credentials of the configured users. The controller stores them, but does not overwrite credentials that an
@@ -72,7 +72,7 @@ export class Controller implements QuorumListener {
   #lastCommand: Promise<unknown> = Promise.resolve()
   #queuedCommandCount = 0
   #isActive = false
-  readonly #timerCancellers: CancelTimer[] = []
+  readonly #cancelTimerFunctions: CancelTimer[] = []
 
   constructor(
     runtime: Pick<Runtime, 'clock' | 'random'>,
@@ -91,7 +91,7 @@ export class Controller implements QuorumListener {
   }
 
   /** Returns the leader election settings of the topics, based on the current metadata image. */
-  electionPolicy(): ElectionPolicy {
+  currentElectionPolicy(): ElectionPolicy {
     return createElectionPolicy(this.image, this.settings.staticConfigs)
   }
 
@@ -134,10 +134,10 @@ export class Controller implements QuorumListener {
     const { clock } = this.#runtime
     const { brokerSessionTimeoutMs, leaderBalanceIntervalMs } = this.settings
     const sessionCheckIntervalMs = Math.min(MAX_SESSION_CHECK_INTERVAL_MS, brokerSessionTimeoutMs / 4)
-    this.#timerCancellers.push(clock.every(sessionCheckIntervalMs, () => this.#fenceExpiredBrokers()))
-    this.#timerCancellers.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
+    this.#cancelTimerFunctions.push(clock.every(sessionCheckIntervalMs, () => this.#fenceExpiredBrokers()))
+    this.#cancelTimerFunctions.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
     if (leaderBalanceIntervalMs !== null) {
-      this.#timerCancellers.push(clock.every(leaderBalanceIntervalMs, () => this.#balanceLeaders()))
+      this.#cancelTimerFunctions.push(clock.every(leaderBalanceIntervalMs, () => this.#balanceLeaders()))
     }
     this.#submitInBackground(
       (image) => ({
@@ -156,20 +156,20 @@ export class Controller implements QuorumListener {
 
   onInactive(): void {
     this.#isActive = false
-    for (const cancel of this.#timerCancellers.splice(0)) cancel()
+    for (const cancel of this.#cancelTimerFunctions.splice(0)) cancel()
     this.#logger.info('controller is no longer active', { epoch: this.quorum.epoch })
   }
 
   stop(): void {
-    for (const cancel of this.#timerCancellers.splice(0)) cancel()
+    for (const cancel of this.#cancelTimerFunctions.splice(0)) cancel()
   }
 
   /**
-   * Runs the command `decide` with an image that contains the results of all earlier commands. Resolves with
-   * the response after the records are committed and replayed. If `decide` throws an error, only this command
-   * is rejected.
+   * Runs `command` with an image that contains the results of all earlier commands. Resolves with
+   * the response after the records are committed and replayed. If `command` throws an error, only this call rejects,
+   * and later commands still run.
    */
-  submit<Response>(decide: (image: ClusterImage) => Decision<Response>): Promise<Response> {
+  submit<Response>(command: (image: ClusterImage) => Decision<Response>): Promise<Response> {
     if (!this.#isActive) return Promise.reject(new KafkaError('NOT_CONTROLLER'))
     if (this.#queuedCommandCount >= MAX_QUEUED_COMMANDS) {
       return Promise.reject(
@@ -181,14 +181,14 @@ export class Controller implements QuorumListener {
     const commandResult = this.#lastCommand
       .then(() => {
         stopQueueTimer()
-        return this.#run(decide)
+        return this.#run(command)
       })
       .finally(() => (this.#queuedCommandCount -= 1))
     this.#lastCommand = commandResult.catch(() => {})
     return commandResult
   }
 
-  async #run<Response>(decide: (image: ClusterImage) => Decision<Response>): Promise<Response> {
+  async #run<Response>(command: (image: ClusterImage) => Decision<Response>): Promise<Response> {
     if (!this.#isActive) throw new KafkaError('NOT_CONTROLLER')
     assert(
       this.image.lastOffset + 1 === this.quorum.log.logEndOffset,
@@ -196,7 +196,7 @@ export class Controller implements QuorumListener {
     )
     this.metrics.startedCommandCount += 1
     const stopProcessingTimer = this.metrics.processingTimer.start()
-    const { records, response } = decide(this.image)
+    const { records, response } = command(this.image)
     stopProcessingTimer()
     if (records.length === 0) return response
     this.metrics.countRecords(records, this.image)
@@ -213,8 +213,8 @@ export class Controller implements QuorumListener {
     this.image.lastEpoch = epoch
   }
 
-  #submitInBackground(decide: (image: ClusterImage) => Decision<null>, taskName: string): void {
-    this.submit(decide).catch((error: unknown) =>
+  #submitInBackground(command: (image: ClusterImage) => Decision<null>, taskName: string): void {
+    this.submit(command).catch((error: unknown) =>
       this.#logger.warn(`${taskName} failed`, { error: describeError(error) }),
     )
   }
@@ -230,7 +230,10 @@ export class Controller implements QuorumListener {
 
   #balanceLeaders(): void {
     this.#submitInBackground(
-      (image) => ({ records: recordsForPreferredLeaders(image, this.electionPolicy()), response: null }),
+      (image) => ({
+        records: recordsForPreferredLeaders(image, this.currentElectionPolicy()),
+        response: null,
+      }),
       'balancing leaders',
     )
   }
@@ -242,7 +245,7 @@ export class Controller implements QuorumListener {
       this.metrics.expiredSessionCount += 1
       this.#logger.warn('broker session expired', { brokerId })
       this.#submitInBackground(
-        (image) => fenceBroker(image, brokerId, this.electionPolicy()),
+        (image) => fenceBroker(image, brokerId, this.currentElectionPolicy()),
         `fencing broker ${brokerId}`,
       )
     }
@@ -251,7 +254,8 @@ export class Controller implements QuorumListener {
 
 /**
  * Returns true if a configured SCRAM credential is not stored yet, or if its password has changed. A stored credential
- * with the same salt but a different key indicates a changed password.
+ * with the same salt but a different key means that the configured password has changed. A different salt means that an
+ * admin client has set the credential.
  */
 function isMissingOrOutdated(
   { security }: ClusterImage,

@@ -9,10 +9,10 @@ import {
   sendHeartbeat,
 } from '../testing/controller-fixture.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { assignReplicas } from './directory-commands.ts'
+import { assignReplicasToDirectories } from './directory-commands.ts'
 
-const directoryIdOf = (name: string) => `${name.padEnd(21, '0')}A`
-const [A1, A2, B1, B2, SINGLE_DIRECTORY] = ['a1', 'a2', 'b1', 'b2', 'lone'].map(directoryIdOf) as [
+const createDirectoryId = (name: string) => `${name.padEnd(21, '0')}A`
+const [A1, A2, B1, B2, SINGLE_DIRECTORY] = ['a1', 'a2', 'b1', 'b2', 'lone'].map(createDirectoryId) as [
   string,
   string,
   string,
@@ -30,9 +30,9 @@ async function createTwoBrokerCluster() {
   return { ...fixture, epochs: brokerEpochs }
 }
 
-function partitionOf({ controller }: Pick<ControllerFixture, 'controller'>, index: number) {
+function getPartition({ controller }: Pick<ControllerFixture, 'controller'>, partitionIndex: number) {
   const topic = controller.image.topics.get('t')
-  const partition = topic?.partitions[index]
+  const partition = topic?.partitions[partitionIndex]
   if (topic === undefined || partition === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
   return { topicId: topic.topicId, ...partition }
 }
@@ -46,9 +46,9 @@ function assignDirectory(
     readonly index: number
   },
 ) {
-  const { topicId } = partitionOf({ controller }, assignment.index)
+  const { topicId } = getPartition({ controller }, assignment.index)
   return controller.submit((image) =>
-    assignReplicas(
+    assignReplicasToDirectories(
       image,
       {
         brokerId: assignment.brokerId,
@@ -57,19 +57,19 @@ function assignDirectory(
           { id: assignment.id, topics: [{ topicId, partitions: [{ partitionIndex: assignment.index }] }] },
         ],
       },
-      controller.electionPolicy(),
+      controller.currentElectionPolicy(),
     ),
   )
 }
 
 describe('the controller', () => {
-  it('assigns the directory of a new replica only if the broker has a single directory', async () => {
+  it('assigns a new replica to a log directory only if the broker has a single log directory', async () => {
     const fixture = await openController()
     await registerAndUnfenceBroker(fixture.controller, 1, 'a', [SINGLE_DIRECTORY])
     await createTopic(fixture, { name: 't' })
-    expect(partitionOf(fixture, 0).directories).toEqual([SINGLE_DIRECTORY])
+    expect(getPartition(fixture, 0).directories).toEqual([SINGLE_DIRECTORY])
     const multiDirectoryCluster = await createTwoBrokerCluster()
-    expect(partitionOf(multiDirectoryCluster, 0).directories).toEqual([
+    expect(getPartition(multiDirectoryCluster, 0).directories).toEqual([
       UNASSIGNED_DIRECTORY,
       UNASSIGNED_DIRECTORY,
     ])
@@ -79,10 +79,10 @@ describe('the controller', () => {
     const cluster = await createTwoBrokerCluster()
     const assignment = { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A2, index: 0 }
     await assignDirectory(cluster, assignment)
-    const { replicas, directories, partitionEpoch } = partitionOf(cluster, 0)
+    const { replicas, directories, partitionEpoch } = getPartition(cluster, 0)
     expect(directories[replicas.indexOf(1)]).toBe(A2)
     await assignDirectory(cluster, assignment)
-    expect(partitionOf(cluster, 0).partitionEpoch).toBe(partitionEpoch)
+    expect(getPartition(cluster, 0).partitionEpoch).toBe(partitionEpoch)
     const records = imageToRecords(cluster.controller.image)
     expect(records).toContainEqual(expect.objectContaining({ type: 'PartitionRecord', directories }))
   })
@@ -93,16 +93,16 @@ describe('the controller', () => {
     await expect(assignDirectory(cluster, assignment)).rejects.toThrow(/registered again/)
     await expect(assignDirectory(cluster, { ...assignment, brokerId: 9 })).rejects.toThrow(/not registered/)
     const unknownTopicResponse = await cluster.controller.submit((image) =>
-      assignReplicas(
+      assignReplicasToDirectories(
         image,
         {
           brokerId: 1,
           brokerEpoch: cluster.epochs[1],
           directories: [
-            { id: A1, topics: [{ topicId: directoryIdOf('none'), partitions: [{ partitionIndex: 0 }] }] },
+            { id: A1, topics: [{ topicId: createDirectoryId('none'), partitions: [{ partitionIndex: 0 }] }] },
           ],
         },
-        cluster.controller.electionPolicy(),
+        cluster.controller.currentElectionPolicy(),
       ),
     )
     expect(unknownTopicResponse[0]?.topics[0]?.partitions[0]?.errorCode).toBe(100)
@@ -113,11 +113,11 @@ describe('the controller', () => {
     for (const [index, id] of [A1, A2].entries()) {
       await assignDirectory(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id, index })
     }
-    const leaderBefore = partitionOf(cluster, 1).leaderId
+    const leaderBefore = getPartition(cluster, 1).leaderId
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
-    expect(partitionOf(cluster, 0)).toMatchObject({ leaderId: 2, inSyncReplicas: [2] })
-    expect(partitionOf(cluster, 1).leaderId).toBe(leaderBefore)
-    expect(new Set(partitionOf(cluster, 1).inSyncReplicas)).toEqual(new Set([1, 2]))
+    expect(getPartition(cluster, 0)).toMatchObject({ leaderId: 2, inSyncReplicas: [2] })
+    expect(getPartition(cluster, 1).leaderId).toBe(leaderBefore)
+    expect(new Set(getPartition(cluster, 1).inSyncReplicas)).toEqual(new Set([1, 2]))
     expect(cluster.controller.image.brokers.get(1)).toMatchObject({ logDirectoryIds: [A2], isFenced: false })
     const { lastOffset } = cluster.controller.image
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
@@ -130,22 +130,22 @@ describe('the controller', () => {
       await assignDirectory(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A1, index })
     }
     await sendHeartbeat(cluster.controller, 2, { brokerEpoch: cluster.epochs[2], wantShutDown: true })
-    expect(partitionOf(cluster, 0).leaderId).toBe(1)
+    expect(getPartition(cluster, 0).leaderId).toBe(1)
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
-    expect(partitionOf(cluster, 0).leaderId).toBe(-1)
+    expect(getPartition(cluster, 0).leaderId).toBe(-1)
     cluster.clock.advance(60_000)
     await registerAndUnfenceBroker(cluster.controller, 1, 'b', [A2])
-    expect(partitionOf(cluster, 0).leaderId).toBe(-1)
+    expect(getPartition(cluster, 0).leaderId).toBe(-1)
     cluster.clock.advance(60_000)
     await registerAndUnfenceBroker(cluster.controller, 1, 'c', [A1, A2])
-    expect(partitionOf(cluster, 0).leaderId).toBe(1)
+    expect(getPartition(cluster, 0).leaderId).toBe(1)
   })
 
   it('elects another leader if a replica is assigned to a directory that has already failed', async () => {
     const cluster = await createTwoBrokerCluster()
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
-    expect(new Set(partitionOf(cluster, 0).inSyncReplicas)).toEqual(new Set([1, 2]))
+    expect(new Set(getPartition(cluster, 0).inSyncReplicas)).toEqual(new Set([1, 2]))
     await assignDirectory(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A1, index: 0 })
-    expect(partitionOf(cluster, 0)).toMatchObject({ leaderId: 2, inSyncReplicas: [2] })
+    expect(getPartition(cluster, 0)).toMatchObject({ leaderId: 2, inSyncReplicas: [2] })
   })
 })

@@ -24,7 +24,7 @@ import { partitionChangeRecords } from './partition-change.ts'
  * replicas in that directory lose leadership and leave the ISR. @throws KafkaError
  * BROKER_ID_NOT_REGISTERED or STALE_BROKER_EPOCH if the request does not match a current registration.
  */
-export function assignReplicas(
+export function assignReplicasToDirectories(
   image: ClusterImage,
   request: AssignReplicasToDirsRequest,
   policy: ElectionPolicy,
@@ -43,14 +43,14 @@ export function assignReplicas(
   const seenPartitionKeys = new Set<string>()
   const assignDirectory = (topicId: Uuid, partitionIndex: number, directoryId: Uuid): ErrorName | null => {
     const topic = image.topics.getById(topicId)
-    const before = topic?.partitions[partitionIndex]
+    const partitionBefore = topic?.partitions[partitionIndex]
     if (topic === undefined) return 'UNKNOWN_TOPIC_ID'
-    if (before === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION'
-    if (!before.replicas.includes(request.brokerId)) return 'NOT_LEADER_OR_FOLLOWER'
+    if (partitionBefore === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION'
+    if (!partitionBefore.replicas.includes(request.brokerId)) return 'NOT_LEADER_OR_FOLLOWER'
     const key = `${topicId}/${partitionIndex}`
     if (seenPartitionKeys.has(key)) return 'INVALID_REQUEST' // The request contains the partition twice.
     seenPartitionKeys.add(key)
-    records.push(...assignmentRecords(image, { broker, topic, before, directoryId }, policy))
+    records.push(...assignmentRecords(image, { broker, topic, partitionBefore, directoryId }, policy))
     return null
   }
   const response = request.directories.map(({ id, topics }) => ({
@@ -71,24 +71,26 @@ function assignmentRecords(
   assignment: {
     readonly broker: BrokerImage
     readonly topic: TopicImage
-    readonly before: PartitionImage
+    readonly partitionBefore: PartitionImage
     readonly directoryId: Uuid
   },
   policy: ElectionPolicy,
 ): MetadataRecord[] {
-  const { broker, topic, before, directoryId } = assignment
+  const { broker, topic, partitionBefore, directoryId } = assignment
   const { brokerId } = broker
-  if (directoryOf(before, brokerId) === directoryId) return []
+  if (directoryOf(partitionBefore, brokerId) === directoryId) return []
   const settings = policy(topic.name)
   const isDirectoryOffline = !isDirectoryOnline(broker, directoryId)
-  const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
+  const remainingIsr = partitionBefore.inSyncReplicas.filter((replica) => replica !== brokerId)
   const keepsLastIsrMember = remainingIsr.length === 0 && !settings.isElrEnabled
   return partitionChangeRecords({
     topic,
-    before,
+    before: partitionBefore,
     requestedFields: {
-      directories: before.replicas.map((replica, index) =>
-        replica === brokerId ? directoryId : (before.directories[index] ?? directoryOf(before, replica)),
+      directories: partitionBefore.replicas.map((replica, index) =>
+        replica === brokerId
+          ? directoryId
+          : (partitionBefore.directories[index] ?? directoryOf(partitionBefore, replica)),
       ),
       ...(isDirectoryOffline && !keepsLastIsrMember ? { inSyncReplicas: remainingIsr } : {}),
     },

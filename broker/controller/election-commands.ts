@@ -18,8 +18,8 @@ import { createLeaderEligibilityCheck, type ElectionPolicy } from './elections.t
 import { partitionChangeRecords } from './partition-change.ts'
 
 /** Values of `electionType` in an ElectLeaders request. */
-const PREFERRED = 0
-const UNCLEAN = 1
+const PREFERRED_ELECTION = 0
+const UNCLEAN_ELECTION = 1
 
 /**
  * Elects leaders for the requested partitions, or for all partitions. If the request is for all partitions,
@@ -70,32 +70,35 @@ function electPartitionLeader(
   policy: ElectionPolicy,
 ): ElectionOutcome {
   const topic = image.topics.get(electionRequest.topic)
-  const before = topic?.partitions[electionRequest.partition]
-  if (topic === undefined || before === undefined) {
+  const partitionBefore = topic?.partitions[electionRequest.partition]
+  if (topic === undefined || partitionBefore === undefined) {
     return failedElection(
       'UNKNOWN_TOPIC_OR_PARTITION',
       `Partition ${electionRequest.topic}-${electionRequest.partition} does not exist`,
     )
   }
-  if (electionRequest.electionType !== PREFERRED && electionRequest.electionType !== UNCLEAN) {
+  if (
+    electionRequest.electionType !== PREFERRED_ELECTION &&
+    electionRequest.electionType !== UNCLEAN_ELECTION
+  ) {
     return failedElection('INVALID_REQUEST', `Unknown election type ${electionRequest.electionType}`)
   }
-  const isPreferred = electionRequest.electionType === PREFERRED
+  const isPreferred = electionRequest.electionType === PREFERRED_ELECTION
   const isElectionNeeded = isPreferred
-    ? before.leaderId !== before.replicas[0]
-    : before.leaderId === NO_LEADER
+    ? partitionBefore.leaderId !== partitionBefore.replicas[0]
+    : partitionBefore.leaderId === NO_LEADER
   if (!isElectionNeeded)
     return failedElection('ELECTION_NOT_NEEDED', 'The partition already has the requested leader')
   const records = partitionChangeRecords({
     topic,
-    before,
+    before: partitionBefore,
     election: isPreferred ? 'preferred' : 'unclean',
     canLead: createLeaderEligibilityCheck(image),
     settings: policy(topic.name),
   })
-  const change = records[0]
-  const leaderId = change?.type === 'PartitionChangeRecord' ? change.leader : NO_LEADER
-  const isLeaderElected = isPreferred ? leaderId === before.replicas[0] : leaderId >= 0
+  const changeRecord = records[0]
+  const leaderId = changeRecord?.type === 'PartitionChangeRecord' ? changeRecord.leader : NO_LEADER
+  const isLeaderElected = isPreferred ? leaderId === partitionBefore.replicas[0] : leaderId >= 0
   if (isLeaderElected) return { records, error: null, message: null }
   return isPreferred
     ? failedElection('PREFERRED_LEADER_NOT_AVAILABLE', 'The preferred leader is offline or not in sync')

@@ -10,7 +10,7 @@ import { CONFIG_RESOURCE } from '../metadata/configs.ts'
 import { replay } from '../metadata/replay.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
 import { TEST_TOPIC_ID } from '../testing/log-fixture.ts'
-import { describeTranscripts, EventWords, type RunEvent } from '../testing/transcripts.ts'
+import { describeTranscripts, EventLine, type RunEvent } from '../testing/transcripts.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import {
@@ -37,76 +37,76 @@ class ElectionTranscript {
   readonly #image = createImageWithElrEnabled()
 
   readonly run: RunEvent = (line) => {
-    const words = new EventWords(line)
+    const event = new EventLine(line)
     try {
-      return this.#runEvent(words)
+      return this.#runEvent(event)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       return [error.errorName]
     }
   }
 
-  #runEvent(words: EventWords): string[] {
-    switch (words.verb) {
+  #runEvent(event: EventLine): string[] {
+    switch (event.verb) {
       case 'brokers':
-        for (const brokerId of words.list('brokers')) this.#putBroker(brokerId, {})
+        for (const brokerId of event.list('brokers')) this.#upsertBroker(brokerId, {})
         return []
       case 'partition':
-        return this.#createPartition(words)
+        return this.#createPartition(event)
       case 'config': {
         const resource = { type: CONFIG_RESOURCE.TOPIC, name: TOPIC }
-        this.#image.configs.put(resource, words.text('config'), words.text('is'))
+        this.#image.configs.put(resource, event.text('config'), event.text('is'))
         return []
       }
       case 'lost': {
-        const brokerId = words.number('lost')
+        const brokerId = event.number('lost')
         const records = recordsForLostBroker(this.#image, brokerId, this.#policy)
-        this.#putBroker(brokerId, { isFenced: true })
+        this.#upsertBroker(brokerId, { isFenced: true })
         return this.#apply(records)
       }
       case 'leaving': {
-        const brokerId = words.number('leaving')
+        const brokerId = event.number('leaving')
         const records = recordsForLostBroker(this.#image, brokerId, this.#policy)
-        this.#putBroker(brokerId, { isInControlledShutdown: true })
+        this.#upsertBroker(brokerId, { isInControlledShutdown: true })
         return this.#apply(records)
       }
       case 'back': {
-        const brokerId = words.number('back')
+        const brokerId = event.number('back')
         const previousBrokerEpoch = this.#image.brokers.get(brokerId)?.brokerEpoch ?? 0
-        this.#putBroker(brokerId, { brokerEpoch: previousBrokerEpoch + 100 })
+        this.#upsertBroker(brokerId, { brokerEpoch: previousBrokerEpoch + 100 })
         return this.#apply(recordsForAvailableBroker(this.#image, brokerId, this.#policy))
       }
       case 'balance':
         return this.#apply(recordsForPreferredLeaders(this.#image, this.#policy))
       case 'elect':
-        return this.#elect(words.has('unclean') ? 'unclean' : 'preferred')
+        return this.#elect(event.has('unclean') ? 'unclean' : 'preferred')
       case 'proposed':
-        return this.#proposeIsr(words)
+        return this.#proposeIsr(event)
       case 'reassign':
-        return this.#reassign(words)
+        return this.#reassign(event)
       default:
-        throw new TypeError(`unknown event "${words.verb}"`)
+        throw new TypeError(`unknown event "${event.verb}"`)
     }
   }
 
-  #createPartition(words: EventWords): string[] {
-    const replicas = words.list('replicas')
+  #createPartition(event: EventLine): string[] {
+    const replicas = event.list('replicas')
     const partition: PartitionImage = {
       partition: 0,
       replicas,
       directories: replicas.map(() => UNASSIGNED_DIRECTORY),
-      inSyncReplicas: words.list('isr', replicas),
+      inSyncReplicas: event.list('isr', replicas),
       removingReplicas: [],
       addingReplicas: [],
-      eligibleLeaderReplicas: words.list('elr', []),
-      lastKnownLeaders: words.list('last', []),
-      leaderId: words.number('leader', replicas[0]),
-      leaderEpoch: words.number('epoch', 0),
+      eligibleLeaderReplicas: event.list('elr', []),
+      lastKnownLeaders: event.list('last', []),
+      leaderId: event.number('leader', replicas[0]),
+      leaderEpoch: event.number('epoch', 0),
       partitionEpoch: 0,
     }
     this.#image.topics.put({ name: TOPIC, topicId: TEST_TOPIC_ID, partitions: [partition] })
     const resource = { type: CONFIG_RESOURCE.TOPIC, name: TOPIC }
-    this.#image.configs.put(resource, 'min.insync.replicas', String(words.number('min', 1)))
+    this.#image.configs.put(resource, 'min.insync.replicas', String(event.number('min', 1)))
     return []
   }
 
@@ -125,14 +125,14 @@ class ElectionTranscript {
   }
 
   /** Runs `proposed 1,2 by 1 [epoch N] [partition-epoch N] [broker-epoch-of 2 is N]`. */
-  #proposeIsr(words: EventWords): string[] {
-    const leaderId = words.number('by')
-    const staleBrokerId = words.number('broker-epoch-of', -1)
+  #proposeIsr(event: EventLine): string[] {
+    const leaderId = event.number('by')
+    const staleBrokerId = event.number('broker-epoch-of', -1)
     const { records, response } = alterPartitions(
       this.#image,
       {
         brokerId: leaderId,
-        brokerEpoch: words.number('sender-epoch', this.#image.brokers.get(leaderId)?.brokerEpoch ?? -1),
+        brokerEpoch: event.number('sender-epoch', this.#image.brokers.get(leaderId)?.brokerEpoch ?? -1),
         topics: [
           {
             topicName: '',
@@ -140,17 +140,17 @@ class ElectionTranscript {
             partitions: [
               {
                 partitionIndex: 0,
-                leaderEpoch: words.number('epoch', this.#partition.leaderEpoch),
+                leaderEpoch: event.number('epoch', this.#partition.leaderEpoch),
                 newIsr: [],
-                newIsrWithEpochs: words.list('proposed').map((brokerId) => ({
+                newIsrWithEpochs: event.list('proposed').map((brokerId) => ({
                   brokerId,
                   brokerEpoch:
                     brokerId === staleBrokerId
-                      ? words.number('is')
+                      ? event.number('is')
                       : (this.#image.brokers.get(brokerId)?.brokerEpoch ?? -1),
                 })),
                 leaderRecoveryState: 0,
-                partitionEpoch: words.number('partition-epoch', this.#partition.partitionEpoch),
+                partitionEpoch: event.number('partition-epoch', this.#partition.partitionEpoch),
               },
             ],
           },
@@ -163,16 +163,16 @@ class ElectionTranscript {
   }
 
   /** Runs `reassign to 3,4 [resize]` or `reassign cancel`. */
-  #reassign(words: EventWords): string[] {
+  #reassign(event: EventLine): string[] {
     const { records, response } = alterReassignments(
       this.#image,
       {
         timeoutMs: 1_000,
-        allowReplicationFactorChange: words.has('resize'),
+        allowReplicationFactorChange: event.has('resize'),
         topics: [
           {
             name: TOPIC,
-            partitions: [{ partitionIndex: 0, replicas: words.has('cancel') ? null : [...words.list('to')] }],
+            partitions: [{ partitionIndex: 0, replicas: event.has('cancel') ? null : [...event.list('to')] }],
           },
         ],
       },
@@ -200,7 +200,7 @@ class ElectionTranscript {
     ]
   }
 
-  #putBroker(
+  #upsertBroker(
     brokerId: number,
     change: {
       readonly brokerEpoch?: number

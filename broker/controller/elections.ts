@@ -41,7 +41,10 @@ export function createElectionPolicy(
   }
 }
 
-/** Returns a function that checks whether a replica can be the leader, given its broker and its log directory. */
+/**
+ * Returns a function that checks whether a replica can be the leader: its broker must be eligible, and its log
+ * directory must be online.
+ */
 export function createLeaderEligibilityCheck(
   image: ClusterImage,
 ): (brokerId: number, directoryId: Uuid) => boolean {
@@ -79,9 +82,9 @@ function recordsForLostReplicas(
   policy: ElectionPolicy,
 ): MetadataRecord[] {
   const { brokerId } = failure
-  const isAvailable = createLeaderEligibilityCheck(image)
-  const canLead = (candidate: number, directoryId: Uuid) =>
-    candidate !== brokerId && isAvailable(candidate, directoryId)
+  const isEligible = createLeaderEligibilityCheck(image)
+  const canLead = (candidateId: number, directoryId: Uuid) =>
+    candidateId !== brokerId && isEligible(candidateId, directoryId)
   return recordsForChangedPartitions(image, (topic, before) => {
     if (!failure.isLost(before)) return null
     if (!before.inSyncReplicas.includes(brokerId) && before.leaderId !== brokerId) return null
@@ -95,17 +98,17 @@ function recordsForLostReplicas(
 }
 
 /**
- * Called when `brokerId` becomes available. Elects leaders for the leaderless partitions that have a replica on that
- * broker.
+ * Returns records that elect leaders for the leaderless partitions that have a replica on `brokerId`. Call this
+ * function when that broker becomes available.
  */
 export function recordsForAvailableBroker(
   image: ClusterImage,
   brokerId: number,
   policy: ElectionPolicy,
 ): MetadataRecord[] {
-  const canLead = (candidate: number, directoryId: Uuid) => {
-    const broker = image.brokers.get(candidate)
-    return (candidate === brokerId || isEligibleBroker(broker)) && isDirectoryOnline(broker, directoryId)
+  const canLead = (candidateId: number, directoryId: Uuid) => {
+    const broker = image.brokers.get(candidateId)
+    return (candidateId === brokerId || isEligibleBroker(broker)) && isDirectoryOnline(broker, directoryId)
   }
   return recordsForChangedPartitions(image, (topic, before) => {
     if (before.leaderId !== NO_LEADER || !before.replicas.includes(brokerId)) return null
@@ -119,7 +122,10 @@ export function recordsForAvailableBroker(
  */
 export const MAX_PREFERRED_ELECTIONS_PER_ROUND = 1_000
 
-/** Elects the preferred replicas as leaders if they are in sync. Source: auto.leader.rebalance.enable. */
+/**
+ * Returns records that elect the preferred replicas as leaders if they are in sync. Source:
+ * auto.leader.rebalance.enable.
+ */
 export function recordsForPreferredLeaders(image: ClusterImage, policy: ElectionPolicy): MetadataRecord[] {
   const canLead = createLeaderEligibilityCheck(image)
   return recordsForChangedPartitions(image, (topic, before) => {

@@ -45,7 +45,7 @@ async function submitFeatureUpdates(
 }
 
 describe('the controller', () => {
-  const levelsOf = ({ image }: Controller, ...names: FeatureName[]) =>
+  const getFeatureLevels = ({ image }: Controller, ...names: FeatureName[]) =>
     names.map((name) => featureLevel(image, name))
 
   it('enables the highest supported feature levels in a new cluster', async () => {
@@ -57,9 +57,9 @@ describe('the controller', () => {
   it('downgrades and upgrades a feature', async () => {
     const { controller } = await openController()
     expect(await submitFeatureUpdates(controller, [['transaction.version', 0, SAFE_DOWNGRADE]])).toBe('NONE')
-    expect(levelsOf(controller, 'transaction.version')).toEqual([0])
+    expect(getFeatureLevels(controller, 'transaction.version')).toEqual([0])
     expect(await submitFeatureUpdates(controller, [['transaction.version', 1]])).toBe('NONE')
-    expect(levelsOf(controller, 'transaction.version')).toEqual([1])
+    expect(getFeatureLevels(controller, 'transaction.version')).toEqual([1])
   })
 
   it('keeps a feature disabled after a restart', async () => {
@@ -67,7 +67,7 @@ describe('the controller', () => {
     expect(await submitFeatureUpdates(first.controller, [['share.version', 0, SAFE_DOWNGRADE]])).toBe('NONE')
     const second = await openController({ disk: first.disk, clock: first.clock })
     await second.controller.submit(() => ({ records: [], response: null }))
-    expect(levelsOf(second.controller, 'share.version', 'group.version')).toEqual([0, 1])
+    expect(getFeatureLevels(second.controller, 'share.version', 'group.version')).toEqual([0, 1])
   })
 
   it.each<readonly [string, FeatureUpdate, string]>([
@@ -132,7 +132,7 @@ describe('the controller', () => {
   it('accepts a metadata.version downgrade that cannot lose metadata', async () => {
     const { controller } = await openController()
     expect(await submitFeatureUpdates(controller, [['metadata.version', 23, SAFE_DOWNGRADE]])).toBe('NONE')
-    expect(levelsOf(controller, 'metadata.version')).toEqual([23])
+    expect(getFeatureLevels(controller, 'metadata.version')).toEqual([23])
   })
 
   it('does not change any feature level if one of the updates is invalid', async () => {
@@ -142,7 +142,7 @@ describe('the controller', () => {
       ['share.version', 7],
     ]
     expect(await submitFeatureUpdates(controller, updates)).toContain('share.version')
-    expect(levelsOf(controller, 'transaction.version')).toEqual([2])
+    expect(getFeatureLevels(controller, 'transaction.version')).toEqual([2])
   })
 
   it('does not change any feature level if `validateOnly` is set', async () => {
@@ -150,12 +150,12 @@ describe('the controller', () => {
     expect(await submitFeatureUpdates(controller, [['transaction.version', 0, SAFE_DOWNGRADE]], true)).toBe(
       'NONE',
     )
-    expect(levelsOf(controller, 'transaction.version')).toEqual([2])
+    expect(getFeatureLevels(controller, 'transaction.version')).toEqual([2])
   })
 
   it('rejects a feature level that a registered broker does not support', async () => {
     const { controller } = await openController()
-    await registerAndUnfenceBroker(controller, 1) // this broker registers without features
+    await registerAndUnfenceBroker(controller, 1) // This broker registers without any supported features.
     await submitFeatureUpdates(controller, [['transaction.version', 0, SAFE_DOWNGRADE]])
     expect(await submitFeatureUpdates(controller, [['transaction.version', 1]])).toBe(
       'Invalid update version 1 for feature transaction.version. Broker 1 does not support this feature.',
@@ -168,7 +168,7 @@ describe('the controller', () => {
     await registerAndUnfenceBroker(controller, 1)
     await createTopic(fixture, { name: 'orders' })
     await submitFeatureUpdates(controller, [['eligible.leader.replicas.version', 0, SAFE_DOWNGRADE]])
-    await controller.submit((image) => fenceBroker(image, 1, controller.electionPolicy()))
+    await controller.submit((image) => fenceBroker(image, 1, controller.currentElectionPolicy()))
     expect(controller.image.topics.get('orders')?.partitions[0]).toMatchObject({
       leaderId: NO_LEADER,
       inSyncReplicas: [1],

@@ -21,8 +21,8 @@ const METADATA_CHANGING_LEVELS: readonly number[] = [7, 8, 11, 13, 14, 15, 17, 2
 const UPGRADE_TYPES: ReadonlySet<number> = new Set(Object.values(UPGRADE_TYPE))
 
 /**
- * Returns records that initialize the features missing from the metadata log. Features are missing in a new cluster,
- * and after a Loupe update that adds a feature.
+ * Returns records that set the initial level of each feature that has no level in the metadata log yet. This applies to
+ * a new cluster, and to an existing cluster after a Loupe update adds a feature.
  */
 export function initialFeatureRecords(image: ClusterImage, release: KafkaRelease): MetadataRecord[] {
   const records = FEATURES.filter(({ name }) => !image.features.has(name)).flatMap(({ name, min, max }) => {

@@ -44,14 +44,14 @@ export function alterPartitions(
     return {
       topicId,
       partitions: partitions.map((proposal): AlterPartitionResponsePartitionInput => {
-        const before = topic?.partitions[proposal.partitionIndex]
+        const currentPartition = topic?.partitions[proposal.partitionIndex]
         if (topic === undefined) return rejectedProposal(proposal, 'UNKNOWN_TOPIC_ID')
-        if (before === undefined) return rejectedProposal(proposal, 'UNKNOWN_TOPIC_OR_PARTITION')
-        const error = findProposalError(image, before, { proposal, leaderId: request.brokerId })
+        if (currentPartition === undefined) return rejectedProposal(proposal, 'UNKNOWN_TOPIC_OR_PARTITION')
+        const error = findProposalError(image, currentPartition, { proposal, leaderId: request.brokerId })
         if (error !== null) return rejectedProposal(proposal, error)
         const changeRecords = partitionChangeRecords({
           topic,
-          before,
+          before: currentPartition,
           requestedFields: { inSyncReplicas: proposedReplicas(proposal).map(({ brokerId }) => brokerId) },
           election: 'online',
           canLead: createLeaderEligibilityCheck(image),
@@ -59,12 +59,12 @@ export function alterPartitions(
         })
         records.push(...changeRecords)
         return {
-          partitionIndex: before.partition,
+          partitionIndex: currentPartition.partition,
           errorCode: 0,
-          leaderId: before.leaderId,
-          leaderEpoch: before.leaderEpoch,
+          leaderId: currentPartition.leaderId,
+          leaderEpoch: currentPartition.leaderEpoch,
           isr: proposedReplicas(proposal).map(({ brokerId }) => brokerId),
-          partitionEpoch: before.partitionEpoch + (changeRecords.length > 0 ? 1 : 0),
+          partitionEpoch: currentPartition.partitionEpoch + (changeRecords.length > 0 ? 1 : 0),
         }
       }),
     }
@@ -74,24 +74,29 @@ export function alterPartitions(
 
 function findProposalError(
   image: ClusterImage,
-  before: PartitionImage,
+  currentPartition: PartitionImage,
   { proposal, leaderId }: { readonly proposal: AlterPartitionRequestPartition; readonly leaderId: number },
 ): ErrorName | null {
-  if (before.leaderId !== leaderId) return 'INVALID_REQUEST'
-  if (proposal.leaderEpoch < before.leaderEpoch) return 'FENCED_LEADER_EPOCH'
-  if (proposal.leaderEpoch > before.leaderEpoch) return 'NOT_CONTROLLER'
-  if (proposal.partitionEpoch < before.partitionEpoch) return 'INVALID_UPDATE_VERSION'
-  if (proposal.partitionEpoch > before.partitionEpoch) return 'NOT_CONTROLLER'
+  if (currentPartition.leaderId !== leaderId) return 'INVALID_REQUEST'
+  if (proposal.leaderEpoch < currentPartition.leaderEpoch) return 'FENCED_LEADER_EPOCH'
+  if (proposal.leaderEpoch > currentPartition.leaderEpoch) return 'NOT_CONTROLLER'
+  if (proposal.partitionEpoch < currentPartition.partitionEpoch) return 'INVALID_UPDATE_VERSION'
+  if (proposal.partitionEpoch > currentPartition.partitionEpoch) return 'NOT_CONTROLLER'
   const proposedIsr = proposedReplicas(proposal)
-  const ids = proposedIsr.map(({ brokerId }) => brokerId)
-  const hasNoDuplicates = new Set(ids).size === ids.length
-  if (!hasNoDuplicates || !ids.includes(leaderId) || !ids.every((id) => before.replicas.includes(id))) {
+  const proposedBrokerIds = proposedIsr.map(({ brokerId }) => brokerId)
+  const hasNoDuplicates = new Set(proposedBrokerIds).size === proposedBrokerIds.length
+  if (
+    !hasNoDuplicates ||
+    !proposedBrokerIds.includes(leaderId) ||
+    !proposedBrokerIds.every((id) => currentPartition.replicas.includes(id))
+  ) {
     return 'INVALID_REQUEST'
   }
   const areAllReplicasEligible = proposedIsr.every(({ brokerId, brokerEpoch }) => {
     const broker = image.brokers.get(brokerId)
-    const isOnline = isEligibleBroker(broker) && isDirectoryOnline(broker, directoryOf(before, brokerId))
-    return isOnline && (brokerEpoch === ANY_EPOCH || brokerEpoch === broker?.brokerEpoch)
+    const isEligible =
+      isEligibleBroker(broker) && isDirectoryOnline(broker, directoryOf(currentPartition, brokerId))
+    return isEligible && (brokerEpoch === ANY_EPOCH || brokerEpoch === broker?.brokerEpoch)
   })
   return areAllReplicasEligible ? null : 'INELIGIBLE_REPLICA'
 }

@@ -13,7 +13,7 @@ import type { Uuid } from '../wire/reader.ts'
  * The type of a leader election. `online` keeps the current leader if it can still lead. `preferred` elects the first
  * replica if it can lead. `unclean` can elect any live replica.
  */
-export type Election = 'online' | 'preferred' | 'unclean'
+export type ElectionType = 'online' | 'preferred' | 'unclean'
 
 /** The settings of a topic that affect elections. */
 export interface ElectionSettings {
@@ -36,7 +36,7 @@ export interface PartitionChange {
     /** The log directory of each replica. */
     readonly directories?: readonly Uuid[]
   }
-  readonly election: Election
+  readonly election: ElectionType
   /** Returns true if the broker is active and the directory is online. */
   readonly canLead: (brokerId: number, directoryId: Uuid) => boolean
   readonly settings: ElectionSettings
@@ -71,15 +71,15 @@ export function partitionChangeRecords(change: PartitionChange): MetadataRecord[
     type: 'PartitionChangeRecord',
     topicId: change.topic.topicId,
     partitionId: before.partition,
-    isr: listIfChanged(before.inSyncReplicas, after.inSyncReplicas),
+    isr: copyIfChanged(before.inSyncReplicas, after.inSyncReplicas),
     leader: isSameLeader ? LEADER_UNCHANGED : after.leaderId,
-    replicas: listIfChanged(before.replicas, after.replicas),
-    addingReplicas: listIfChanged(before.addingReplicas, after.addingReplicas),
-    removingReplicas: listIfChanged(before.removingReplicas, after.removingReplicas),
-    eligibleLeaderReplicas: listIfChanged(before.eligibleLeaderReplicas, after.eligibleLeaderReplicas),
-    lastKnownElr: listIfChanged(before.lastKnownLeaders, after.lastKnownLeaders),
+    replicas: copyIfChanged(before.replicas, after.replicas),
+    addingReplicas: copyIfChanged(before.addingReplicas, after.addingReplicas),
+    removingReplicas: copyIfChanged(before.removingReplicas, after.removingReplicas),
+    eligibleLeaderReplicas: copyIfChanged(before.eligibleLeaderReplicas, after.eligibleLeaderReplicas),
+    lastKnownElr: copyIfChanged(before.lastKnownLeaders, after.lastKnownLeaders),
     leaderRecoveryState: -1,
-    directories: listIfChanged(before.directories, directories),
+    directories: copyIfChanged(before.directories, directories),
   }
   const isEmpty =
     isSameLeader &&
@@ -107,12 +107,12 @@ function completeReassignment(after: ChangedPartition): void {
 
 /**
  * Updates the eligible leader replicas (KIP-966). While the ISR is smaller than min.insync.replicas, no write with
- * acks=all is acknowledged. So if a replica leaves the ISR and the ISR is then below this minimum, the replica still
- * has all acknowledged records and remains eligible as leader.
+ * acks=all is acknowledged. A replica whose removal leaves the ISR below this minimum therefore still has all
+ * acknowledged records, and remains eligible as leader.
  */
 function updateEligibleReplicas(after: ChangedPartition, { before, settings }: PartitionChange): void {
-  const minInSync = Math.min(settings.minInSyncReplicas, after.replicas.length)
-  if (after.inSyncReplicas.length >= minInSync || !settings.isElrEnabled) {
+  const effectiveMinIsr = Math.min(settings.minInSyncReplicas, after.replicas.length)
+  if (after.inSyncReplicas.length >= effectiveMinIsr || !settings.isElrEnabled) {
     after.eligibleLeaderReplicas = []
     after.lastKnownLeaders = []
     return
@@ -147,8 +147,9 @@ function electLeader(after: ChangedPartition, change: PartitionChange): void {
 }
 
 /**
- * Selects a leader that might lack acknowledged records. If unclean elections are allowed, this is any live replica.
- * Otherwise it is the last known leader, but only if both the ISR and the list of eligible leader replicas are empty.
+ * Selects a leader that might lack acknowledged records. If unclean elections are allowed, selects any live replica.
+ * Otherwise, selects the last known leader, but only if both the ISR and the list of eligible leader replicas are
+ * empty.
  */
 function selectUncleanLeader(after: ChangedPartition, change: PartitionChange): number | undefined {
   const { election, settings } = change
@@ -188,7 +189,7 @@ function setLeader(after: ChangedPartition, leaderId: number): void {
   after.lastKnownLeaders = []
 }
 
-function listIfChanged<Value>(before: readonly Value[], after: readonly Value[]): Value[] | null {
+function copyIfChanged<Value>(before: readonly Value[], after: readonly Value[]): Value[] | null {
   const isSame = before.length === after.length && before.every((value, index) => value === after[index])
   return isSame ? null : [...after]
 }

@@ -76,11 +76,11 @@ function alternateRacks(brokers: readonly BrokerImage[]): number[] {
     const rack = broker.rack ?? ''
     brokerIdsByRack.set(rack, [...(brokerIdsByRack.get(rack) ?? []), broker.brokerId])
   }
-  const racks = [...brokerIdsByRack.values()]
-  const largestRackSize = Math.max(0, ...racks.map((rack) => rack.length))
+  const brokerIdsOfRacks = [...brokerIdsByRack.values()]
+  const largestRackSize = Math.max(0, ...brokerIdsOfRacks.map((rack) => rack.length))
   const orderedBrokerIds: number[] = []
   for (let index = 0; index < largestRackSize; index += 1) {
-    for (const rack of racks) {
+    for (const rack of brokerIdsOfRacks) {
       const brokerId = rack[index]
       if (brokerId !== undefined) orderedBrokerIds.push(brokerId)
     }

@@ -1,7 +1,7 @@
 /**
  * Runs the metadata quorum on this node. `Raft` does no I/O and returns a list of actions ("effects") instead. This
  * class executes them: it writes the log and the vote file, sets timers and sends requests to the other voters. The
- * controller appends records to the quorum and receives committed records from it.
+ * controller appends records through this class, and receives the committed records from it.
  *
  * Invariants: this node writes its vote to the vote file before it sends the vote to another node. Committed records
  * are delivered to the controller once and in order. An append resolves after its records are delivered, or rejects
@@ -34,7 +34,7 @@ import {
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import { ElectionMetrics } from './controller-metrics.ts'
-import { MetadataSnapshots, type SnapshotLimits } from './metadata-snapshots.ts'
+import { MetadataSnapshotWriter, type SnapshotLimits } from './metadata-snapshot-writer.ts'
 import { endOffsetForEpoch, QuorumFollower, startLogAtSnapshot } from './quorum-follower.ts'
 import type { QuorumPeers } from './quorum-peers.ts'
 import { QuorumWaiters } from './quorum-waiters.ts'
@@ -42,16 +42,16 @@ import { type LoadedSnapshot, SnapshotStore } from './snapshot-store.ts'
 import { readVote, writeVote } from './vote-file.ts'
 
 /** Maximum number of log bytes that one `onCommitted` call delivers to the controller. */
-const LOAD_CHUNK_BYTES = 4 * MIB
+const MAX_DELIVERY_BYTES = 4 * MIB
 
-/** Maximum time to wait for the other voters when the leader shuts down. */
+/** Maximum time that a leader waits for the responses to EndQuorumEpoch when it shuts down. */
 const RESIGN_TIMEOUT_MS = SECOND_MS
 
 /** The controller's callbacks. The driver calls them in log order. */
 export interface QuorumListener {
   /** Receives committed records. */
   onCommitted(records: readonly MetadataLogEntry[]): void
-  /** Called when this node leads the quorum and all records of earlier epochs are delivered. */
+  /** Called when this node leads the quorum and the controller has received all records of earlier epochs. */
   onActive(epoch: number): void
   onInactive(): void
   /** Receives a snapshot, which replaces all previously delivered state. */
@@ -74,8 +74,8 @@ export interface QuorumDriverOptions {
   readonly log: PartitionLog
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>
   readonly peers: QuorumPeers
-  readonly timers: QuorumTimeouts
-  readonly snapshots: SnapshotLimits
+  readonly timeouts: QuorumTimeouts
+  readonly snapshotLimits: SnapshotLimits
   readonly logger: Logger
   /** Called after an unexpected error, which is a bug. */
   readonly onFatal: (error: unknown) => void
@@ -87,7 +87,7 @@ interface PendingAppend {
   readonly reject: (error: KafkaError) => void
 }
 
-/** Runs Raft on this node. */
+/** Runs the Raft state machine on this node, and executes its effects. */
 export class QuorumDriver {
   readonly electionMetrics: ElectionMetrics
   readonly log: PartitionLog
@@ -97,13 +97,13 @@ export class QuorumDriver {
   readonly #raft: Raft
   readonly #stopController = new AbortController()
   readonly #waiters: QuorumWaiters
-  readonly #snapshots: MetadataSnapshots
+  readonly #snapshotWriter: MetadataSnapshotWriter
   /** The snapshot that existed at startup. Null after it has been delivered. */
   #startupSnapshot: LoadedSnapshot | null
   #listener: QuorumListener | null = null
   #pendingAppends: PendingAppend[] = []
   #deliveredEndOffset: number
-  #lastRecord = { epoch: 0, timestampMs: 0 }
+  #lastDeliveredRecord = { epoch: 0, timestampMs: 0 }
   #activeEpoch: number | null = null
   /** Offset of the first record that this node appended as the leader of the current epoch. */
   #epochStartOffset = 0
@@ -123,8 +123,8 @@ export class QuorumDriver {
     this.log = log
     this.#waiters = new QuorumWaiters(runtime.clock)
     this.snapshotStore = new SnapshotStore(runtime.disk, log.directory)
-    this.#snapshots = new MetadataSnapshots(
-      { log, store: this.snapshotStore, limits: options.snapshots, logger },
+    this.#snapshotWriter = new MetadataSnapshotWriter(
+      { log, store: this.snapshotStore, limits: options.snapshotLimits, logger },
       this.#nowMs,
     )
     this.#startupSnapshot = this.snapshotStore.load(logger)
@@ -140,7 +140,7 @@ export class QuorumDriver {
       nodeId: options.nodeId,
       voters: options.voters,
       random: runtime.random,
-      ...options.timers,
+      ...options.timeouts,
       logEnd: () => ({ endOffset: log.logEndOffset, lastEpoch: Math.max(0, log.latestLeaderEpoch) }),
       syncedEndOffset: () => log.acknowledgeableEndOffset,
       vote: readVote(runtime.disk, log.directory) ?? {
@@ -158,7 +158,7 @@ export class QuorumDriver {
       raft: this.#raft,
       peers: options.peers,
       clock: runtime.clock,
-      fetchTimeoutMs: options.timers.fetchTimeoutMs,
+      fetchTimeoutMs: options.timeouts.fetchTimeoutMs,
       logger,
       stopSignal: this.#stopController.signal,
       runEffects: (effects) => this.#runEffects(effects),
@@ -175,7 +175,7 @@ export class QuorumDriver {
     const { clock } = this.#options.runtime
     if (this.#startupSnapshot !== null) this.#deliverSnapshot(this.#startupSnapshot)
     this.#startupSnapshot = null
-    const { maxIntervalMs } = this.#options.snapshots
+    const { maxIntervalMs } = this.#options.snapshotLimits
     if (maxIntervalMs > 0) this.#cancelSnapshotTimer = clock.every(maxIntervalMs, () => this.#snapshotIfDue())
     this.#follower.run().catch(this.#options.onFatal)
     this.#runEffects(this.#raft.tick(this.#nowMs))
@@ -220,7 +220,7 @@ export class QuorumDriver {
   }
 
   get lastSnapshot() {
-    return this.#snapshots.lastWrittenSnapshot
+    return this.#snapshotWriter.lastWrittenSnapshot
   }
 
   get isLeader(): boolean {
@@ -233,7 +233,7 @@ export class QuorumDriver {
   }
 
   /** Returns the replication progress of another voter if this node is the leader, otherwise undefined. */
-  progressOf(voterId: number) {
+  voterProgress(voterId: number) {
     return this.#raft.progressOf(voterId)
   }
 
@@ -242,7 +242,10 @@ export class QuorumDriver {
     return this.#raft.observers(this.#nowMs)
   }
 
-  /** Checks a replica's fetch offset and epoch: the replica can continue, must truncate, or needs a snapshot. */
+  /**
+   * Checks a replica's fetch offset and epoch. Returns whether the replica can continue, must truncate its log, or
+   * needs a snapshot.
+   */
   checkFetchPosition(position: FetchPosition): FetchPositionCheck {
     const { log, snapshotStore } = this
     const copySnapshotId = (id: SnapshotId | null) => (id === null ? null : { ...id })
@@ -307,12 +310,12 @@ export class QuorumDriver {
     this.#runEffects(this.#raft.onEndQuorumEpoch(epoch, this.#nowMs))
   }
 
-  /** Records the fetch offset of a voter or an observer. */
+  /** Handles a Fetch request: stores the fetch offset of a voter or an observer. */
   onFetch(replicaId: number, fetchOffset: number): void {
     this.#runEffects(this.#raft.onFetch(replicaId, fetchOffset, this.#nowMs))
   }
 
-  /** Records that a voter is alive, because it is fetching a snapshot. */
+  /** Marks a voter as alive, because it has sent a FetchSnapshot request. */
   onSnapshotFetch(voterId: number): void {
     this.#raft.onSnapshotFetch(voterId, this.#nowMs)
   }
@@ -395,7 +398,7 @@ export class QuorumDriver {
   #afterAppend(): void {
     this.#runEffects(this.#raft.onAppended())
     this.#waiters.recheck()
-    if (this.log.isSyncDue && !this.#isFlushing) this.#flushLog().catch(this.#options.onFatal)
+    if (this.log.isFlushDueByMessageCount && !this.#isFlushing) this.#flushLog().catch(this.#options.onFatal)
   }
 
   /**
@@ -405,7 +408,7 @@ export class QuorumDriver {
   async #flushLog(): Promise<void> {
     this.#isFlushing = true
     try {
-      while (this.log.isSyncDue && !this.#stopController.signal.aborted) {
+      while (this.log.isFlushDueByMessageCount && !this.#stopController.signal.aborted) {
         await this.log.flush()
         if (this.isLeader) this.#runEffects(this.#raft.onAppended())
       }
@@ -423,7 +426,7 @@ export class QuorumDriver {
     while (this.#deliveredEndOffset < highWatermark) {
       const { records } = this.log.read({
         fetchOffset: this.#deliveredEndOffset,
-        maxBytes: LOAD_CHUNK_BYTES,
+        maxBytes: MAX_DELIVERY_BYTES,
         upperBoundOffset: highWatermark,
         minOneMessage: true,
       })
@@ -431,8 +434,8 @@ export class QuorumDriver {
       const lastRecord = decodedRecords.at(-1)
       assert(lastRecord !== undefined, 'a read below the high watermark returns records')
       this.#deliveredEndOffset = lastRecord.offset + 1
-      this.#lastRecord = lastRecord
-      this.#snapshots.addCommittedBytes(records.length)
+      this.#lastDeliveredRecord = lastRecord
+      this.#snapshotWriter.addCommittedBytes(records.length)
       this.#listener?.onCommitted(decodedRecords)
     }
     this.#snapshotIfDue()
@@ -448,9 +451,9 @@ export class QuorumDriver {
 
   #snapshotIfDue(): void {
     const listener = this.#listener
-    if (listener === null || !this.#snapshots.isDue(this.#nowMs)) return
-    const { epoch, timestampMs } = this.#lastRecord
-    this.#snapshots.takeSnapshot(
+    if (listener === null || !this.#snapshotWriter.isDue(this.#nowMs)) return
+    const { epoch, timestampMs } = this.#lastDeliveredRecord
+    this.#snapshotWriter.takeSnapshot(
       listener.snapshotRecords(),
       { endOffset: this.#deliveredEndOffset, epoch, timestampMs },
       { monotonicMs: this.#nowMs, wallMs: this.#options.runtime.clock.nowMs() },
@@ -460,7 +463,7 @@ export class QuorumDriver {
   /** Delivers a snapshot to the controller. */
   #deliverSnapshot(snapshot: LoadedSnapshot): void {
     this.#deliveredEndOffset = snapshot.id.endOffset
-    this.#lastRecord = { epoch: snapshot.id.epoch, timestampMs: this.#options.runtime.clock.nowMs() }
+    this.#lastDeliveredRecord = { epoch: snapshot.id.epoch, timestampMs: this.#options.runtime.clock.nowMs() }
     this.#listener?.onSnapshot(snapshot)
   }
 

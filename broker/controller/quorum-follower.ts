@@ -15,7 +15,10 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { QuorumFetchResult, QuorumPeers } from './quorum-peers.ts'
 import type { LoadedSnapshot, SnapshotStore } from './snapshot-store.ts'
 
-/** Maximum time that the leader may hold a fetch (long poll). It must be much shorter than the fetch timeout. */
+/**
+ * Maximum time that the leader may delay its response to a fetch (long poll). This time must be much shorter than the
+ * fetch timeout.
+ */
 const MAX_FETCH_WAIT_MS = 500
 
 /** Backoff after a failed fetch, like controller.quorum.retry.backoff.ms. */
@@ -50,7 +53,10 @@ export class QuorumFollower {
     this.#options = options
   }
 
-  /** Stops waiting for the current fetch and restarts the fetch loop. Call this when the leader may have changed. */
+  /**
+   * Stops waiting for the current fetch and restarts the fetch loop. Call this method when the leader might have
+   * changed.
+   */
   wake(): void {
     this.#wake()
   }
@@ -86,7 +92,7 @@ export class QuorumFollower {
     const { log, peers, raft, fetchTimeoutMs } = this.#options
     // Flush the log before the fetch, because the leader assumes that all records below the fetch offset are on this
     // voter's disk.
-    while (log.isSyncDue) await log.flush()
+    while (log.isFlushDueByMessageCount) await log.flush()
     const fetchResult = await peers.fetch(leaderId, {
       epoch,
       fetchOffset: log.logEndOffset,
@@ -102,7 +108,7 @@ export class QuorumFollower {
     else this.#applyFetchResult(fetchResult, epoch)
   }
 
-  /** Loads a snapshot, because the leader's log no longer contains the fetch offset. */
+  /** Downloads and applies a snapshot. This is necessary when the leader's log no longer contains the fetch offset. */
   async #loadSnapshot(leaderId: number, epoch: number, id: SnapshotId): Promise<void> {
     const { log, store, peers, raft, logger, runEffects, deliveredEndOffset, deliverSnapshot } = this.#options
     if (id.endOffset <= deliveredEndOffset()) {
@@ -133,14 +139,14 @@ export class QuorumFollower {
   ): void {
     const { log, raft, runEffects, deliveredEndOffset } = this.#options
     if (fetchResult.type === 'diverging') {
-      const endOfMatchingLog = truncationOffset(
+      const commonEndOffset = truncationOffset(
         { endOfEpoch: (requestedEpoch) => endOffsetForEpoch(log, requestedEpoch) },
         fetchResult,
       )
-      assert(endOfMatchingLog >= deliveredEndOffset(), 'committed records are never truncated', {
-        endOfMatchingLog,
+      assert(commonEndOffset >= deliveredEndOffset(), 'committed records are never truncated', {
+        endOfMatchingLog: commonEndOffset,
       })
-      log.truncateTo(endOfMatchingLog)
+      log.truncateTo(commonEndOffset)
       runEffects(raft.onFetchResponse({ epoch, highWatermark: 0 }, this.#nowMs))
       return
     }

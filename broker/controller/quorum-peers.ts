@@ -12,7 +12,7 @@ import { fetchSnapshot } from '../wire/generated/fetch-snapshot.ts'
 import { vote } from '../wire/generated/vote.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 
-/** controller.quorum.request.timeout.ms */
+/** Timeout for a request to another voter, like `controller.quorum.request.timeout.ms`. */
 const REQUEST_TIMEOUT_MS = 2 * SECOND_MS
 
 const MAX_FETCH_BYTES = 8 * 1024 * 1024
@@ -94,7 +94,7 @@ export class TcpQuorumPeers implements QuorumPeers {
     const partition = response.topics[0]?.partitions[0]
     throwOnErrorCode(response.errorCode)
     if (partition === undefined)
-      throw new KafkaError('INVALID_REQUEST', 'The response of a Vote request has no partition')
+      throw new KafkaError('INVALID_REQUEST', 'The Vote response contains no partition')
     throwOnErrorCode(partition.errorCode)
     return {
       epoch: partition.leaderEpoch,
@@ -171,12 +171,12 @@ export class TcpQuorumPeers implements QuorumPeers {
     throwOnErrorCode(response.errorCode)
     const partition = response.responses[0]?.partitions[0]
     if (partition === undefined)
-      throw new KafkaError('INVALID_REQUEST', 'The response of a Fetch request has no partition')
+      throw new KafkaError('INVALID_REQUEST', 'The Fetch response contains no partition')
     const { currentLeader, divergingEpoch, snapshotId } = partition
     const error = errorNameOf(partition.errorCode)
     if (NOT_LEADER_ERRORS.has(error)) {
-      const leader = currentLeader.leaderId < 0 ? null : currentLeader.leaderId
-      return { type: 'notLeader', epoch: currentLeader.leaderEpoch, leaderId: leader }
+      const currentLeaderId = currentLeader.leaderId < 0 ? null : currentLeader.leaderId
+      return { type: 'notLeader', epoch: currentLeader.leaderEpoch, leaderId: currentLeaderId }
     }
     throwOnErrorCode(partition.errorCode)
     if (snapshotId.endOffset >= 0) return { type: 'snapshot', id: snapshotId }

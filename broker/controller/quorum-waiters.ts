@@ -6,7 +6,7 @@ interface WaitingFetch {
   readonly wake: () => void
 }
 
-/** Holds the long polls on the metadata log. */
+/** Holds Fetch requests (long polls) until the metadata log changes. */
 export class QuorumWaiters {
   readonly #clock: Clock
   readonly #waiters = new Set<WaitingFetch>()
@@ -38,12 +38,12 @@ export class QuorumWaiters {
     })
   }
 
-  /** Completes each waiting request whose `isDone` returns true. Call this after each change of the log. */
+  /** Completes each waiting request whose `isDone` returns true. Call this method after each change of the log. */
   recheck(): void {
     for (const waiter of Array.from(this.#waiters)) if (waiter.isDone()) waiter.wake()
   }
 
-  /** Completes all waiting requests. Call this at shutdown. */
+  /** Completes all waiting requests. Call this method at shutdown. */
   completeAll(): void {
     for (const waiter of Array.from(this.#waiters)) waiter.wake()
   }

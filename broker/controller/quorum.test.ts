@@ -50,7 +50,7 @@ describe('a quorum of controllers', () => {
     })
   })
 
-  it('elects a leader that brokers return in DescribeQuorum, and replicates records to all voters', async () => {
+  it('elects a leader, reports it in DescribeQuorum, and replicates records to all voters', async () => {
     const fixture = await startQuorumCluster(3)
     await fixture.topic('orders', { partitions: 3 })
     const quorum = await fetchQuorumState(fixture, 2)
@@ -148,15 +148,15 @@ describe('a quorum with metadata snapshots', () => {
   it('sends a snapshot to a voter and a broker whose fetch offset is below the log start offset', async () => {
     const fixture = await startWithFrequentSnapshots()
     const leaderId = (await fetchQuorumState(fixture))?.leaderId
-    const disconnectedId = [101, 102, 103].find((nodeId) => nodeId !== leaderId) ?? 0
-    fixture.isolate(disconnectedId)
+    const isolatedVoterId = [101, 102, 103].find((nodeId) => nodeId !== leaderId) ?? 0
+    fixture.isolate(isolatedVoterId)
     fixture.isolate(2)
-    for (const name of TOPIC_NAMES) await fixture.topic(name, { assignment: [1], knownBy: [1] })
-    fixture.reconnect(disconnectedId)
+    for (const name of TOPIC_NAMES) await fixture.topic(name, { assignment: [1], waitForBrokers: [1] })
+    fixture.reconnect(isolatedVoterId)
     fixture.reconnect(2)
     await fixture.until(async () => {
       const currentQuorum = await fetchQuorumState(fixture)
-      const voter = currentQuorum?.currentVoters.find(({ replicaId }) => replicaId === disconnectedId)
+      const voter = currentQuorum?.currentVoters.find(({ replicaId }) => replicaId === isolatedVoterId)
       return currentQuorum !== null && voter?.logEndOffset === currentQuorum.highWatermark
     })
     for (const name of TOPIC_NAMES) {
@@ -166,7 +166,7 @@ describe('a quorum with metadata snapshots', () => {
     }
     const snapshotLoadedLogs = fixture.logs.filter(({ message }) => message.includes('snapshot loaded'))
     expect(snapshotLoadedLogs.map(({ source }) => source.replace(/\/.*/, ''))).toEqual(
-      expect.arrayContaining(['node-2', `node-${disconnectedId}`]),
+      expect.arrayContaining(['node-2', `node-${isolatedVoterId}`]),
     )
     expect(fixture.fatalErrors).toEqual([])
   })
@@ -184,13 +184,13 @@ describe('a quorum with metadata snapshots', () => {
     expect(fixture.fatalErrors).toEqual([])
   })
 
-  it('lists the brokers as observers, with the time when they last caught up', async () => {
+  it('lists the brokers as observers, each with its last caught-up timestamp', async () => {
     const fixture = await startQuorumCluster(1)
     await fixture.until(async () => {
       const currentQuorum = await fetchQuorumState(fixture)
-      const ids = currentQuorum?.observers.map(({ replicaId }) => replicaId).sort()
+      const observerIds = currentQuorum?.observers.map(({ replicaId }) => replicaId).sort()
       return (
-        ids?.join() === '1,2' &&
+        observerIds?.join() === '1,2' &&
         currentQuorum?.observers.every(({ lastCaughtUpTimestamp }) => lastCaughtUpTimestamp > 0) === true
       )
     })

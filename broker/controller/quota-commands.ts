@@ -59,11 +59,11 @@ function recordsForAlteration(image: ClusterImage, { entity, ops }: QuotaAlterat
 
 /** @throws KafkaError. */
 function checkEntity(entity: readonly AlterClientQuotasRequestEntity[]): void {
-  const types = new Set(entity.map(({ entityType }) => entityType))
-  if (types.size === 0) throw invalidRequestError('Invalid empty client quota entity')
-  if (types.size < entity.length) throw invalidRequestError('An entity type appears more than once')
-  if (types.has('ip') && types.size > 1)
-    throw invalidRequestError('An ip cannot be combined with a user or client-id')
+  const entityTypes = new Set(entity.map(({ entityType }) => entityType))
+  if (entityTypes.size === 0) throw invalidRequestError('Invalid empty client quota entity')
+  if (entityTypes.size < entity.length) throw invalidRequestError('An entity type appears more than once')
+  if (entityTypes.has('ip') && entityTypes.size > 1)
+    throw invalidRequestError('The entity type ip cannot be combined with user or client-id')
   for (const { entityType, entityName } of entity) {
     if (!ENTITY_TYPES.has(entityType))
       throw invalidRequestError(`Unhandled client quota entity type: ${entityType}`)

@@ -29,16 +29,16 @@ export function alterReassignments(
     name,
     partitions: partitions.map(({ partitionIndex, replicas }) => {
       try {
-        const { topic, before } = findPartition(image, name, partitionIndex)
+        const { topic, currentPartition } = findPartition(image, name, partitionIndex)
         const allowReplicationFactorChange = request.allowReplicationFactorChange
         const requestedFields =
           replicas === null
-            ? fieldsToCancelReassignment(before)
-            : fieldsToStartReassignment(image, before, { replicas, allowReplicationFactorChange })
+            ? fieldsToCancelReassignment(currentPartition)
+            : fieldsToStartReassignment(image, currentPartition, { replicas, allowReplicationFactorChange })
         records.push(
           ...partitionChangeRecords({
             topic,
-            before,
+            before: currentPartition,
             requestedFields,
             election: 'online',
             canLead: createLeaderEligibilityCheck(image),
@@ -58,22 +58,23 @@ function findPartition(
   image: ClusterImage,
   topicName: string,
   partitionIndex: number,
-): { readonly topic: TopicImage; readonly before: PartitionImage } {
+): { readonly topic: TopicImage; readonly currentPartition: PartitionImage } {
   const topic = image.topics.get(topicName)
-  const before = topic?.partitions[partitionIndex]
-  if (topic === undefined || before === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
-  return { topic, before }
+  const currentPartition = topic?.partitions[partitionIndex]
+  if (topic === undefined || currentPartition === undefined)
+    throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
+  return { topic, currentPartition }
 }
 
 /** Returns the partition fields that restore the original replicas. */
-function fieldsToCancelReassignment(before: PartitionImage) {
-  if (before.addingReplicas.length === 0 && before.removingReplicas.length === 0) {
+function fieldsToCancelReassignment(currentPartition: PartitionImage) {
+  if (currentPartition.addingReplicas.length === 0 && currentPartition.removingReplicas.length === 0) {
     throw new KafkaError('NO_REASSIGNMENT_IN_PROGRESS')
   }
-  const isAdded = (replica: number) => before.addingReplicas.includes(replica)
+  const isAddingReplica = (replica: number) => currentPartition.addingReplicas.includes(replica)
   return {
-    replicas: before.replicas.filter((replica) => !isAdded(replica)),
-    inSyncReplicas: before.inSyncReplicas.filter((replica) => !isAdded(replica)),
+    replicas: currentPartition.replicas.filter((replica) => !isAddingReplica(replica)),
+    inSyncReplicas: currentPartition.inSyncReplicas.filter((replica) => !isAddingReplica(replica)),
     addingReplicas: [],
     removingReplicas: [],
   }
@@ -86,7 +87,7 @@ function fieldsToCancelReassignment(before: PartitionImage) {
  */
 function fieldsToStartReassignment(
   image: ClusterImage,
-  before: PartitionImage,
+  currentPartition: PartitionImage,
   {
     replicas,
     allowReplicationFactorChange,
@@ -100,7 +101,9 @@ function fieldsToStartReassignment(
   if (unregisteredBrokerId !== undefined) {
     throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${unregisteredBrokerId} is not registered`)
   }
-  const originalReplicas = before.replicas.filter((replica) => !before.addingReplicas.includes(replica))
+  const originalReplicas = currentPartition.replicas.filter(
+    (replica) => !currentPartition.addingReplicas.includes(replica),
+  )
   if (!allowReplicationFactorChange && replicas.length !== originalReplicas.length) {
     throw new KafkaError(
       'INVALID_REPLICATION_FACTOR',
@@ -111,7 +114,7 @@ function fieldsToStartReassignment(
   const allReplicas = [...replicas, ...removingReplicas]
   return {
     replicas: allReplicas,
-    inSyncReplicas: before.inSyncReplicas.filter((replica) => allReplicas.includes(replica)),
+    inSyncReplicas: currentPartition.inSyncReplicas.filter((replica) => allReplicas.includes(replica)),
     addingReplicas: replicas.filter((replica) => !originalReplicas.includes(replica)),
     removingReplicas,
   }

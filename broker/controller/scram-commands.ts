@@ -1,6 +1,6 @@
 /** Sets and removes SCRAM credentials. The response has one result for each user. Source: ScramControlManager. */
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import { deriveScramKeys, SCRAM_ITERATIONS, scramNameOf } from '../security/sasl/scram.ts'
+import { deriveScramKeys, SCRAM_ITERATIONS, scramNameById } from '../security/sasl/scram.ts'
 import type {
   AlterUserScramCredentialsRequest,
   AlterUserScramCredentialsResponseResult,
@@ -9,21 +9,21 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Decision } from './decision.ts'
 
-type Request = Pick<AlterUserScramCredentialsRequest, 'deletions' | 'upsertions'>
+type CredentialChanges = Pick<AlterUserScramCredentialsRequest, 'deletions' | 'upsertions'>
 
 /** Applies AlterUserScramCredentials. A request can change at most one credential per user. */
 export function alterScramCredentials(
   image: ClusterImage,
-  { deletions, upsertions }: Request,
+  { deletions, upsertions }: CredentialChanges,
 ): Decision<readonly AlterUserScramCredentialsResponseResult[]> {
   const changes = [
     ...deletions.map((deletion) => ({
       user: deletion.name,
-      decide: () => buildDeletionRecord(image, deletion),
+      buildRecord: () => buildDeletionRecord(image, deletion),
     })),
     ...upsertions.map((upsertion) => ({
       user: upsertion.name,
-      decide: () => buildUpsertionRecord(upsertion),
+      buildRecord: () => buildUpsertionRecord(upsertion),
     })),
   ]
   const users = changes.map(({ user }) => user)
@@ -36,7 +36,7 @@ export function alterScramCredentials(
           'A user credential cannot be altered twice in the same request',
         )
       }
-      for (const change of changes) if (change.user === user) records.push(change.decide())
+      for (const change of changes) if (change.user === user) records.push(change.buildRecord())
       return { user, errorCode: 0, errorMessage: null }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
@@ -49,7 +49,7 @@ export function alterScramCredentials(
 /** @throws KafkaError. */
 function buildDeletionRecord(
   image: ClusterImage,
-  { name, mechanism }: Request['deletions'][number],
+  { name, mechanism }: CredentialChanges['deletions'][number],
 ): MetadataRecord {
   validateUserAndGetMechanismName(name, mechanism)
   if (image.security.credential({ name, mechanism }) === undefined) {
@@ -59,7 +59,7 @@ function buildDeletionRecord(
 }
 
 /** @throws KafkaError. */
-function buildUpsertionRecord(upsertion: Request['upsertions'][number]): MetadataRecord {
+function buildUpsertionRecord(upsertion: CredentialChanges['upsertions'][number]): MetadataRecord {
   const { name, mechanism, iterations, salt, saltedPassword } = upsertion
   const mechanismName = validateUserAndGetMechanismName(name, mechanism)
   if (iterations < SCRAM_ITERATIONS.min) throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Too few iterations')
@@ -78,7 +78,7 @@ function buildUpsertionRecord(upsertion: Request['upsertions'][number]): Metadat
 /** @throws KafkaError. */
 function validateUserAndGetMechanismName(name: string, mechanism: number) {
   if (name === '') throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Username must not be empty')
-  const mechanismName = scramNameOf(mechanism)
+  const mechanismName = scramNameById(mechanism)
   if (mechanismName === null) throw new KafkaError('UNSUPPORTED_SASL_MECHANISM', 'Unknown SCRAM mechanism')
   return mechanismName
 }

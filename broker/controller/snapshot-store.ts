@@ -41,17 +41,17 @@ export class SnapshotStore {
     this.#ids.sort((a, b) => a.endOffset - b.endOffset)
   }
 
-  /** The newest snapshot, or null. */
+  /** The id of the newest snapshot, or null. */
   get latest(): SnapshotId | null {
     return this.#ids.at(-1) ?? null
   }
 
-  /** The oldest snapshot, or null. */
+  /** The id of the oldest snapshot, or null. */
   get earliest(): SnapshotId | null {
     return this.#ids[0] ?? null
   }
 
-  /** All snapshots, oldest first. */
+  /** The ids of all snapshots, oldest first. */
   get ids(): readonly SnapshotId[] {
     return this.#ids
   }
@@ -63,11 +63,11 @@ export class SnapshotStore {
   load(logger: Logger): LoadedSnapshot | null {
     for (const id of this.#ids.toReversed()) {
       try {
-        return { id, records: decodeSnapshot(Buffer.from(this.#disk.readFile(this.#pathOf(id)))) }
+        return { id, records: decodeSnapshot(Buffer.from(this.#disk.readFile(this.#filePath(id)))) }
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
         logger.warn('ignoring a corrupt snapshot', {
-          file: this.#pathOf(id),
+          file: this.#filePath(id),
           error: describeError(error),
         })
         this.#ids = this.#ids.filter((otherId) => otherId !== id)
@@ -83,7 +83,7 @@ export class SnapshotStore {
   write(id: SnapshotId, bytes: Buffer): void {
     const { latest } = this
     assert(latest === null || id.endOffset > latest.endOffset, 'a new snapshot ends after the previous one')
-    wrapDiskErrors('Writing a snapshot', () => this.#disk.replaceFile(this.#pathOf(id), bytes))
+    wrapDiskErrors('Writing a snapshot', () => this.#disk.replaceFile(this.#filePath(id), bytes))
     this.#ids.push(id)
   }
 
@@ -103,7 +103,7 @@ export class SnapshotStore {
   }
 
   #readRange(id: SnapshotId, range: { readonly position: number; readonly maxBytes: number }) {
-    const file = this.#disk.open(this.#pathOf(id), { create: false })
+    const file = this.#disk.open(this.#filePath(id), { create: false })
     try {
       const sizeBytes = file.sizeBytes()
       assert(sizeBytes <= MAX_SNAPSHOT_BYTES, 'a snapshot is within the size limit')
@@ -124,12 +124,12 @@ export class SnapshotStore {
     const { latest } = this
     for (const id of Array.from(this.#ids)) {
       if (id.endOffset >= offset || id === latest) continue
-      wrapDiskErrors('Removing a snapshot', () => this.#disk.removeFile(this.#pathOf(id)))
+      wrapDiskErrors('Removing a snapshot', () => this.#disk.removeFile(this.#filePath(id)))
       this.#ids = this.#ids.filter((otherId) => otherId !== id)
     }
   }
 
-  #pathOf(id: SnapshotId): string {
+  #filePath(id: SnapshotId): string {
     return this.#disk.join(this.#directory, snapshotFileName(id))
   }
 }

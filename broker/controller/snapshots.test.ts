@@ -5,6 +5,7 @@ import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { imageToRecords } from '../metadata/image-records.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'
 import { decodeSnapshot, encodeSnapshot } from '../metadata/snapshot-format.ts'
+import { testSeeds } from '../testing/case-counts.ts'
 import {
   type ControllerFixture,
   createTopic,
@@ -12,7 +13,6 @@ import {
   registerAndUnfenceBroker,
 } from '../testing/controller-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
-import { testSeeds } from '../testing/run-counts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { allocateProducerIds } from './producer-id-commands.ts'
@@ -22,7 +22,7 @@ import { deleteTopics } from './topic-commands.ts'
 const DIRECTORY = '/data/__cluster_metadata-0'
 
 /** Returns the content of an image as plain objects, for comparisons. */
-function contentOf(image: ClusterImage) {
+function toComparableImage(image: ClusterImage) {
   return {
     brokers: [...image.brokers.values()],
     topics: [...image.topics.all()],
@@ -34,7 +34,7 @@ function contentOf(image: ClusterImage) {
   }
 }
 
-async function controllerWithTopics(): Promise<ControllerFixture> {
+async function openControllerWithTopics(): Promise<ControllerFixture> {
   const fixture = await openController()
   const brokerEpoch = await registerAndUnfenceBroker(fixture.controller, 1)
   await registerAndUnfenceBroker(fixture.controller, 2)
@@ -77,7 +77,7 @@ async function createTopicsUntilError(fixture: ControllerFixture, count: number)
 
 describe('a snapshot', () => {
   it('restores the same image as the log', async () => {
-    const { controller } = await controllerWithTopics()
+    const { controller } = await openControllerWithTopics()
     const { image } = controller
     const id = { endOffset: image.lastOffset + 1, epoch: image.lastEpoch }
     const bytes = encodeSnapshot(id, {
@@ -87,11 +87,11 @@ describe('a snapshot', () => {
     })
     const restoredImage = new ClusterImage()
     loadSnapshot(restoredImage, { records: decodeSnapshot(bytes), ...id }, new ImageChanges())
-    expect(contentOf(restoredImage)).toEqual(contentOf(image))
+    expect(toComparableImage(restoredImage)).toEqual(toComparableImage(image))
   })
 
-  it('reports all differences when it is loaded into an older image', async () => {
-    const { controller } = await controllerWithTopics()
+  it('reports all image changes when it is loaded into an older image', async () => {
+    const { controller } = await openControllerWithTopics()
     const updatedImage = new ClusterImage()
     const before = await openController()
     await registerAndUnfenceBroker(before.controller, 3)
@@ -127,7 +127,7 @@ describe('a snapshot', () => {
       },
     ],
   ])('rejects %s', async (_what, corrupt) => {
-    const { controller } = await controllerWithTopics()
+    const { controller } = await openControllerWithTopics()
     const bytes = encodeSnapshot(
       { endOffset: 10, epoch: 1 },
       { records: imageToRecords(controller.image), nowMs: 5, lastContainedLogTimestampMs: 4 },
@@ -135,7 +135,7 @@ describe('a snapshot', () => {
     expect(() => decodeSnapshot(corrupt(bytes))).toThrow(KafkaError)
   })
 
-  it('names snapshot files as Kafka does', () => {
+  it('has the same file name as in Kafka', () => {
     expect(snapshotFileName({ endOffset: 1234, epoch: 7 })).toBe('00000000000000001234-0000000007.checkpoint')
   })
 })
@@ -154,8 +154,8 @@ describe('a controller with metadata snapshots', () => {
       clock: first.clock,
       snapshots: SNAPSHOT_LIMITS,
     })
-    const { lastEpoch: _, lastOffset, ...before } = contentOf(first.controller.image)
-    const contentAfterRestart = contentOf(second.controller.image)
+    const { lastEpoch: _, lastOffset, ...before } = toComparableImage(first.controller.image)
+    const contentAfterRestart = toComparableImage(second.controller.image)
     expect(contentAfterRestart).toMatchObject(before)
     expect(contentAfterRestart.lastOffset).toBeGreaterThan(lastOffset) // The restarted controller has appended the first record of its new epoch.
     expect(await createTopicsUntilError(second, 1)).toEqual([])

@@ -45,15 +45,15 @@ export function createToken(
 }
 
 /**
- * Renews a token. The response is the new expiry time. @throws KafkaError if the token has expired or `findToken`
- * fails.
+ * Renews a token. The response is the new expiry time. @throws KafkaError if the token does not exist or has expired,
+ * or if the requester is neither its owner nor a renewer.
  */
 export function renewToken(
   image: ClusterImage,
   { hmac, renewPeriodMs }: { readonly hmac: Buffer; readonly renewPeriodMs: Int64 },
   context: TokenContext,
 ): Decision<number> {
-  const token = findToken(image, hmac, context)
+  const token = requireOwnedToken(image, hmac, context)
   if (!isTokenValid(token, context.nowMs)) throw new KafkaError('DELEGATION_TOKEN_EXPIRED')
   return changeExpiry(
     token,
@@ -63,14 +63,15 @@ export function renewToken(
 
 /**
  * Changes when a token expires. The response is the new expiry time. A negative `expiryTimePeriodMs` removes the token
- * immediately. @throws KafkaError.
+ * immediately. @throws KafkaError if the token does not exist or has expired, or if the requester is neither its owner
+ * nor a renewer.
  */
 export function expireToken(
   image: ClusterImage,
   { hmac, expiryTimePeriodMs }: { readonly hmac: Buffer; readonly expiryTimePeriodMs: Int64 },
   context: TokenContext,
 ): Decision<number> {
-  const token = findToken(image, hmac, context)
+  const token = requireOwnedToken(image, hmac, context)
   const { nowMs } = context
   if (expiryTimePeriodMs < 0) {
     return { records: [{ type: 'RemoveDelegationTokenRecord', tokenId: token.tokenId }], response: nowMs }
@@ -98,7 +99,7 @@ function changeExpiry(token: DelegationTokenRecord, requestedExpiryMs: number): 
  * Returns the token with this HMAC. The requester must be its owner or one of its renewers. @throws KafkaError
  * DELEGATION_TOKEN_NOT_FOUND, DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_AUTH_DISABLED.
  */
-function findToken(
+function requireOwnedToken(
   { security }: ClusterImage,
   hmac: Buffer,
   { requester, settings }: TokenContext,

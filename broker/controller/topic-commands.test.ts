@@ -16,7 +16,7 @@ beforeEach(async () => {
   for (const brokerId of [1, 2, 3]) await registerAndUnfenceBroker(fixture.controller, brokerId)
 })
 
-const resultErrorName = (result: { errorCode: number } | undefined) => errorNameOf(result?.errorCode ?? -1)
+const getErrorName = (result: { errorCode: number } | undefined) => errorNameOf(result?.errorCode ?? -1)
 
 async function tryCreateTopic(topic: Parameters<typeof createTopic>[1]) {
   const [result] = await createTopic(fixture, topic)
@@ -35,7 +35,7 @@ function createTopicWithAssignments(
         timeoutMs: 1_000,
         validateOnly: false,
       },
-      fixture.createSettings,
+      fixture.topicCreationSettings,
     ),
   )
 }
@@ -57,37 +57,33 @@ describe('createTopics', () => {
     ['a slash', '../escape', 'INVALID_TOPIC_EXCEPTION'],
     ['250 characters', 'x'.repeat(250), 'INVALID_TOPIC_EXCEPTION'],
   ])('rejects an invalid topic name: %s', async (_what, name, error) => {
-    expect(resultErrorName(await tryCreateTopic({ name }))).toBe(error)
+    expect(getErrorName(await tryCreateTopic({ name }))).toBe(error)
     expect(fixture.controller.image.topics.count).toBe(0)
   })
 
   it('rejects a name that already exists or that differs from an existing name only in dots and underscores', async () => {
     await tryCreateTopic({ name: 'shop.orders' })
-    expect(resultErrorName(await tryCreateTopic({ name: 'shop.orders' }))).toBe('TOPIC_ALREADY_EXISTS')
-    expect(resultErrorName(await tryCreateTopic({ name: 'shop_orders' }))).toBe('INVALID_TOPIC_EXCEPTION')
+    expect(getErrorName(await tryCreateTopic({ name: 'shop.orders' }))).toBe('TOPIC_ALREADY_EXISTS')
+    expect(getErrorName(await tryCreateTopic({ name: 'shop_orders' }))).toBe('INVALID_TOPIC_EXCEPTION')
   })
 
-  it('rejects zero partitions, zero replicas and more replicas than brokers', async () => {
-    expect(resultErrorName(await tryCreateTopic({ name: 'a', partitions: 0 }))).toBe('INVALID_PARTITIONS')
-    expect(resultErrorName(await tryCreateTopic({ name: 'a', replicas: 0 }))).toBe(
-      'INVALID_REPLICATION_FACTOR',
-    )
-    expect(resultErrorName(await tryCreateTopic({ name: 'a', replicas: 4 }))).toBe(
-      'INVALID_REPLICATION_FACTOR',
-    )
+  it('rejects a partition count of 0, and a replication factor that is 0 or exceeds the broker count', async () => {
+    expect(getErrorName(await tryCreateTopic({ name: 'a', partitions: 0 }))).toBe('INVALID_PARTITIONS')
+    expect(getErrorName(await tryCreateTopic({ name: 'a', replicas: 0 }))).toBe('INVALID_REPLICATION_FACTOR')
+    expect(getErrorName(await tryCreateTopic({ name: 'a', replicas: 4 }))).toBe('INVALID_REPLICATION_FACTOR')
   })
 
   it('rejects too many partitions in one request and creates no topic', async () => {
-    expect(resultErrorName(await tryCreateTopic({ name: 'a', partitions: 2_000_000_000 }))).toBe(
+    expect(getErrorName(await tryCreateTopic({ name: 'a', partitions: 2_000_000_000 }))).toBe(
       'POLICY_VIOLATION',
     )
   })
 
   it('rejects unknown configs and invalid values', async () => {
-    expect(resultErrorName(await tryCreateTopic({ name: 'a', configs: { 'no.such.config': '1' } }))).toBe(
+    expect(getErrorName(await tryCreateTopic({ name: 'a', configs: { 'no.such.config': '1' } }))).toBe(
       'INVALID_CONFIG',
     )
-    expect(resultErrorName(await tryCreateTopic({ name: 'a', configs: { 'retention.ms': 'soon' } }))).toBe(
+    expect(getErrorName(await tryCreateTopic({ name: 'a', configs: { 'retention.ms': 'soon' } }))).toBe(
       'INVALID_CONFIG',
     )
   })
@@ -113,7 +109,7 @@ describe('createTopics', () => {
     ]
     for (const assignments of invalidAssignments) {
       const [result] = await createTopicWithAssignments('b', assignments)
-      expect(resultErrorName(result)).toBe('INVALID_REPLICA_ASSIGNMENT')
+      expect(getErrorName(result)).toBe('INVALID_REPLICA_ASSIGNMENT')
     }
   })
 
@@ -123,10 +119,10 @@ describe('createTopics', () => {
       createTopics(
         image,
         { topics: [topicRequest, topicRequest], timeoutMs: 1_000, validateOnly: false },
-        fixture.createSettings,
+        fixture.topicCreationSettings,
       ),
     )
-    expect(results.map(resultErrorName)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
+    expect(results.map(getErrorName)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
   })
 
   it('does not create the topic if `validateOnly` is set', async () => {
@@ -135,7 +131,7 @@ describe('createTopics', () => {
       createTopics(
         image,
         { topics: [topicRequest], timeoutMs: 1_000, validateOnly: true },
-        fixture.createSettings,
+        fixture.topicCreationSettings,
       ),
     )
     expect(result).toMatchObject({ errorCode: 0, topicId: ZERO_UUID, numPartitions: 3 })
@@ -159,7 +155,7 @@ describe('deleteTopics', () => {
     expect(fixture.controller.image.topics.count).toBe(0)
   })
 
-  it('deletes the configs of the topic', async () => {
+  it('deletes the configs of a deleted topic', async () => {
     await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
     await submitDeleteTopics([], ['a'])
     await tryCreateTopic({ name: 'a' })
@@ -169,7 +165,7 @@ describe('deleteTopics', () => {
   it('rejects unknown topics', async () => {
     const [resultByName] = await submitDeleteTopics([], ['gone'])
     const [resultById] = await submitDeleteTopics([{ name: null, topicId: 'gone-gone-gone-gone-go' }])
-    expect([resultByName, resultById].map(resultErrorName)).toEqual([
+    expect([resultByName, resultById].map(getErrorName)).toEqual([
       'UNKNOWN_TOPIC_OR_PARTITION',
       'UNKNOWN_TOPIC_ID',
     ])
@@ -186,14 +182,14 @@ describe('createPartitions', () => {
       createPartitions(
         image,
         { topics: [{ name, count: totalCount, assignments }], timeoutMs: 1_000, validateOnly: false },
-        fixture.createSettings,
+        fixture.topicCreationSettings,
       ),
     )
 
   it('adds partitions and keeps the existing partitions', async () => {
     await tryCreateTopic({ name: 'a', partitions: 2 })
     const partitionsBefore = fixture.controller.image.topics.get('a')?.partitions
-    expect(resultErrorName((await addPartitions('a', 5))[0])).toBe('NONE')
+    expect(getErrorName((await addPartitions('a', 5))[0])).toBe('NONE')
     const partitionsAfter = fixture.controller.image.topics.get('a')?.partitions
     expect(partitionsAfter).toHaveLength(5)
     expect(partitionsAfter?.slice(0, 2)).toEqual(partitionsBefore)
@@ -201,10 +197,10 @@ describe('createPartitions', () => {
 
   it('rejects an unknown topic, and a partition count that is not higher than the current count', async () => {
     await tryCreateTopic({ name: 'a', partitions: 2 })
-    expect(resultErrorName((await addPartitions('a', 1))[0])).toBe('INVALID_PARTITIONS')
-    expect(resultErrorName((await addPartitions('a', 2))[0])).toBe('INVALID_PARTITIONS')
-    expect(resultErrorName((await addPartitions('b', 2))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(resultErrorName((await addPartitions('a', 4, [{ brokerIds: [1] }]))[0])).toBe(
+    expect(getErrorName((await addPartitions('a', 1))[0])).toBe('INVALID_PARTITIONS')
+    expect(getErrorName((await addPartitions('a', 2))[0])).toBe('INVALID_PARTITIONS')
+    expect(getErrorName((await addPartitions('b', 2))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(getErrorName((await addPartitions('a', 4, [{ brokerIds: [1] }]))[0])).toBe(
       'INVALID_REPLICA_ASSIGNMENT',
     )
   })
@@ -251,17 +247,20 @@ describe('config commands', () => {
 
   it('rejects unknown topics, unknown configs and invalid values, and changes no config', async () => {
     await tryCreateTopic({ name: 'a' })
-    const setOperation = (name: string, value: string) => [{ name, configOperation: 0, value }]
-    expect(resultErrorName((await alterIncrementally(setOperation('retention.ms', '1'), 'b'))[0])).toBe(
+    const createSetOperation = (name: string, value: string) => [{ name, configOperation: 0, value }]
+    expect(getErrorName((await alterIncrementally(createSetOperation('retention.ms', '1'), 'b'))[0])).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     )
-    expect(resultErrorName((await alterIncrementally(setOperation('no.such', '1')))[0])).toBe(
+    expect(getErrorName((await alterIncrementally(createSetOperation('no.such', '1')))[0])).toBe(
       'INVALID_CONFIG',
     )
     expect(
-      resultErrorName(
+      getErrorName(
         (
-          await alterIncrementally([...setOperation('segment.ms', '5'), ...setOperation('retention.ms', 'x')])
+          await alterIncrementally([
+            ...createSetOperation('segment.ms', '5'),
+            ...createSetOperation('retention.ms', 'x'),
+          ])
         )[0],
       ),
     ).toBe('INVALID_CONFIG')

@@ -1,11 +1,11 @@
 /**
- * Topic commands. The functions are pure: their result depends only on the metadata image and the request. The response
- * has a separate result for each topic.
+ * Commands that create and delete topics and add partitions. The functions are pure: their result depends only on the
+ * metadata image and the request. The response has a separate result for each topic.
  */
 import { assert } from '../base/assert.ts'
 import type { Random } from '../base/random.ts'
 import { describeTopicConfigs } from '../config/resolve.ts'
-import { initialDirectory } from '../metadata/brokers.ts'
+import { initialDirectoryId } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
 import { METADATA_TOPIC } from '../metadata/metadata-batches.ts'
@@ -33,7 +33,7 @@ import { brokerConfigSources, checkConfigLength } from './config-commands.ts'
 import type { Decision } from './decision.ts'
 import { placeReplicas } from './placement.ts'
 
-/** Maximum number of partitions that one request can create. It limits the memory that a request needs. */
+/** Maximum number of partitions that one request can create. This limit bounds the memory that a request needs. */
 export const MAX_PARTITIONS_PER_REQUEST = 10_000
 
 /** The settings and functions that topic commands need in addition to the request. */
@@ -63,16 +63,21 @@ export function createTopics(
   const occurrencesByName = new Map<string, number>()
   for (const topic of request.topics)
     occurrencesByName.set(topic.name, (occurrencesByName.get(topic.name) ?? 0) + 1)
-  let partitionBudget = MAX_PARTITIONS_PER_REQUEST
+  let remainingPartitionLimit = MAX_PARTITIONS_PER_REQUEST
 
   const response = request.topics.map((topic): CreateTopicsResponseTopicInput => {
     try {
       if ((occurrencesByName.get(topic.name) ?? 0) > 1) {
         throw new KafkaError('INVALID_REQUEST', `Topic ${topic.name} appears more than once in the request`)
       }
-      const createdTopic = createTopic(topic, { image, settings, namesByCollisionKey, partitionBudget })
+      const createdTopic = createTopic(topic, {
+        image,
+        settings,
+        namesByCollisionKey,
+        remainingPartitionLimit,
+      })
       namesByCollisionKey.set(collisionKey(topic.name), topic.name)
-      partitionBudget -= createdTopic.partitionCount
+      remainingPartitionLimit -= createdTopic.partitionCount
       if (!request.validateOnly) records.push(...createdTopic.records)
       return {
         name: topic.name,
@@ -121,7 +126,7 @@ function createTopic(
     readonly image: ClusterImage
     readonly settings: TopicCreationSettings
     readonly namesByCollisionKey: ReadonlyMap<string, string>
-    readonly partitionBudget: number
+    readonly remainingPartitionLimit: number
   },
 ): CreatedTopic {
   const { image, settings } = context
@@ -140,13 +145,13 @@ function createTopic(
     )
   }
   const configs = validateConfigs(topic, settings)
-  const assignment = assignReplicas(topic, context)
+  const assignments = assignReplicas(topic, context)
   const topicId = settings.newTopicId()
   return {
     topicId,
     configs,
-    partitionCount: assignment.length,
-    replicationFactor: assignment[0]?.length ?? 0,
+    partitionCount: assignments.length,
+    replicationFactor: assignments[0]?.length ?? 0,
     records: [
       { type: 'TopicRecord', name: topic.name, topicId },
       ...[...configs].map(
@@ -158,7 +163,7 @@ function createTopic(
           value,
         }),
       ),
-      ...assignment.map((replicas, partition) => partitionRecord(image, { topicId, partition, replicas })),
+      ...assignments.map((replicas, partition) => partitionRecord(image, { topicId, partition, replicas })),
     ],
   }
 }
@@ -187,7 +192,7 @@ function assignReplicas(
   context: {
     readonly image: ClusterImage
     readonly settings: TopicCreationSettings
-    readonly partitionBudget: number
+    readonly remainingPartitionLimit: number
   },
 ): readonly (readonly number[])[] {
   const { image, settings } = context
@@ -198,7 +203,7 @@ function assignReplicas(
         'The request has a replica assignment, so it must not also set the number of partitions or the replication factor',
       )
     }
-    if (topic.assignments.length > context.partitionBudget) throw tooManyPartitionsError()
+    if (topic.assignments.length > context.remainingPartitionLimit) throw tooManyPartitionsError()
     const sortedAssignments = [...topic.assignments].sort((a, b) => a.partitionIndex - b.partitionIndex)
     sortedAssignments.forEach((assignment, index) => {
       if (assignment.partitionIndex !== index) {
@@ -213,7 +218,7 @@ function assignReplicas(
   const partitionCount = topic.numPartitions === -1 ? settings.defaultPartitionCount : topic.numPartitions
   if (partitionCount <= 0)
     throw new KafkaError('INVALID_PARTITIONS', 'Number of partitions must be larger than 0.')
-  if (partitionCount > context.partitionBudget) throw tooManyPartitionsError()
+  if (partitionCount > context.remainingPartitionLimit) throw tooManyPartitionsError()
   const replicationFactor =
     topic.replicationFactor === -1 ? settings.defaultReplicationFactor : topic.replicationFactor
   if (replicationFactor <= 0) {
@@ -288,7 +293,7 @@ function partitionRecord(
     leaderRecoveryState: 0,
     leaderEpoch: 0,
     partitionEpoch: 0,
-    directories: partition.replicas.map((brokerId) => initialDirectory(image.brokers.get(brokerId))),
+    directories: partition.replicas.map((brokerId) => initialDirectoryId(image.brokers.get(brokerId))),
     eligibleLeaderReplicas: null,
     lastKnownElr: null,
   }
@@ -307,7 +312,7 @@ export function deleteTopics(
   const seenTopicIds = new Set<Uuid>()
   const response = requestedTopics.map(({ name, topicId }): DeleteTopicsResponseResponseInput => {
     try {
-      const topic = findTopic(image, name, topicId)
+      const topic = requireTopic(image, name, topicId)
       if (seenTopicIds.has(topic.topicId))
         throw new KafkaError('INVALID_REQUEST', 'The request contains the topic more than once')
       seenTopicIds.add(topic.topicId)
@@ -320,7 +325,7 @@ export function deleteTopics(
   return { records, response }
 }
 
-function findTopic(image: ClusterImage, name: string | null, topicId: Uuid): TopicImage {
+function requireTopic(image: ClusterImage, name: string | null, topicId: Uuid): TopicImage {
   if (name !== null && topicId !== ZERO_UUID) {
     throw new KafkaError('INVALID_REQUEST', 'Use either the name or the id of a topic, not both')
   }
@@ -344,14 +349,17 @@ export function createPartitions(
   const occurrencesByName = new Map<string, number>()
   for (const topic of request.topics)
     occurrencesByName.set(topic.name, (occurrencesByName.get(topic.name) ?? 0) + 1)
-  let partitionBudget = MAX_PARTITIONS_PER_REQUEST
+  let remainingPartitionLimit = MAX_PARTITIONS_PER_REQUEST
   const response = request.topics.map((topic): CreatePartitionsResponseResultInput => {
     try {
       if ((occurrencesByName.get(topic.name) ?? 0) > 1) {
         throw new KafkaError('INVALID_REQUEST', `Topic ${topic.name} appears more than once in the request`)
       }
-      const newPartitionRecords = addPartitions(image, topic, { random: settings.random, partitionBudget })
-      partitionBudget -= newPartitionRecords.length
+      const newPartitionRecords = addPartitions(image, topic, {
+        random: settings.random,
+        remainingPartitionLimit,
+      })
+      remainingPartitionLimit -= newPartitionRecords.length
       if (!request.validateOnly) records.push(...newPartitionRecords)
       return { name: topic.name, errorCode: 0, errorMessage: null }
     } catch (error) {
@@ -364,7 +372,7 @@ export function createPartitions(
 function addPartitions(
   image: ClusterImage,
   request: CreatePartitionsRequestTopic,
-  { random, partitionBudget }: { readonly random: Random; readonly partitionBudget: number },
+  { random, remainingPartitionLimit }: { readonly random: Random; readonly remainingPartitionLimit: number },
 ): readonly MetadataRecord[] {
   const topic = image.topics.get(request.name)
   if (topic === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
@@ -379,7 +387,7 @@ function addPartitions(
     )
   }
   const addedCount = request.count - currentCount
-  if (addedCount > partitionBudget) {
+  if (addedCount > remainingPartitionLimit) {
     throw new KafkaError(
       'INVALID_PARTITIONS',
       `One request can add at most ${MAX_PARTITIONS_PER_REQUEST} partitions`,
@@ -404,7 +412,7 @@ function addPartitions(
   if (assignments.length !== addedCount) {
     throw new KafkaError(
       'INVALID_REPLICA_ASSIGNMENT',
-      `The request adds ${addedCount} partitions, but assigns replicas to ${assignments.length}`,
+      `The request adds ${addedCount} partitions, but has replica assignments for ${assignments.length} partitions`,
     )
   }
   return assignments.map((replicas, index) =>

@@ -46,7 +46,8 @@ function parseVote(text: string): ElectionState | null {
     const value: unknown = JSON.parse(text)
     if (typeof value !== 'object' || value === null) return null
     const { leaderId, leaderEpoch, votedId } = value as Record<string, unknown> // The cast is safe: each field is validated below.
-    if (!isId(leaderId) || !isId(votedId) || !isId(leaderEpoch) || leaderEpoch < 0) return null
+    if (!isIdOrEpoch(leaderId) || !isIdOrEpoch(votedId) || !isIdOrEpoch(leaderEpoch) || leaderEpoch < 0)
+      return null
     return {
       epoch: leaderEpoch,
       votedFor: votedId === NO_ID ? null : votedId,
@@ -57,6 +58,6 @@ function parseVote(text: string): ElectionState | null {
   }
 }
 
-function isId(value: unknown): value is number {
+function isIdOrEpoch(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= NO_ID
 }

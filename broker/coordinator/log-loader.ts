@@ -1,6 +1,6 @@
 /**
- * Replays the log of a coordinator partition in the background. The broker can serve other requests at the
- * same time.
+ * Replays the log of a coordinator partition in the background. The broker continues to serve requests while the log is
+ * loading.
  */
 import { runInSlices } from '../base/background-work.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -50,9 +50,9 @@ export function loadLog(options: LoadOptions): CancelTimer {
   let recordCount = 0
   const replayNextChunk = () => {
     try {
-      const replayedChunk = replayChunk(options, fetchOffset, endOffset)
-      fetchOffset = replayedChunk.nextOffset
-      recordCount += replayedChunk.recordCount
+      const chunkResult = replayChunk(options, fetchOffset, endOffset)
+      fetchOffset = chunkResult.nextOffset
+      recordCount += chunkResult.recordCount
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       options.onFailed(error)
@@ -86,7 +86,7 @@ function replayChunk(
   let nextOffset = fetchOffset
   let recordCount = 0
   for (const header of splitBatches(records, 'tolerant')) {
-    recordCount += replayBatch(records, header, { visitor, logger, fromOffset: fetchOffset })
+    recordCount += replayBatch(records, header, { visitor, logger, startOffset: fetchOffset })
     nextOffset = header.lastOffset + 1
   }
   // If the read returned nothing, compaction has removed the remaining batches, so skip to the end.
@@ -96,7 +96,7 @@ function replayChunk(
 function replayBatch(
   records: Buffer,
   header: BatchHeader,
-  options: { readonly visitor: RecordVisitor; readonly logger: Logger; readonly fromOffset: number },
+  options: { readonly visitor: RecordVisitor; readonly logger: Logger; readonly startOffset: number },
 ): number {
   const { visitor } = options
   if (header.isControl) {
@@ -107,7 +107,7 @@ function replayBatch(
   let recordCount = 0
   forEachRecord(records, header, (record) => {
     const key = record.key()
-    if (record.offset < options.fromOffset || key === null) return
+    if (record.offset < options.startOffset || key === null) return
     try {
       visitor.replayRecord(key, record.value(), header)
       recordCount += 1

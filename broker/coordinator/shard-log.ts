@@ -28,10 +28,10 @@ export interface ShardLogOptions {
 
 type ShardLogPhase = 'loading' | 'active' | 'failed' | 'closed'
 
-/** The log of one shard. It exists until another broker becomes the leader. */
+/** The log of one shard. The instance is closed when another broker becomes the partition leader. */
 export class ShardLog {
   readonly partition: Partition
-  /** The leader epoch in which this broker coordinates the partition. */
+  /** The leader epoch in which this broker coordinates the partition. Updated if the shard survives a re-election. */
   leaderEpoch: number
   readonly #options: ShardLogOptions
   readonly #closeController = new AbortController()
@@ -124,15 +124,15 @@ export class ShardLog {
     // Check against the current leader epoch, not the epoch of the append: if this broker is re-elected, the epoch
     // increases but no records are truncated, so the append can still be committed. If another broker becomes the
     // leader, `closeSignal` is aborted instead.
-    const commitState = () => partition.commitState(partition.leaderEpoch, lastOffset)
+    const readCommitState = () => partition.commitState(partition.leaderEpoch, lastOffset)
     return new Promise((resolve, reject) => {
       this.#options.replicas.wait(
         {
-          canComplete: () => commitState() !== 'waiting',
+          canComplete: () => readCommitState() !== 'waiting',
           complete: () => {
-            if (this.closeSignal.aborted || commitState() === 'notLeader')
+            if (this.closeSignal.aborted || readCommitState() === 'notLeader')
               reject(new KafkaError('NOT_COORDINATOR'))
-            else if (commitState() === 'committed') resolve()
+            else if (readCommitState() === 'committed') resolve()
             else reject(new KafkaError('COORDINATOR_NOT_AVAILABLE'))
           },
         },
@@ -154,11 +154,11 @@ export class ShardLog {
  * Converts an append error to the error that the client receives. Source: Kafka's coordinator error mapping.
  */
 function asCoordinatorError(error: KafkaError): KafkaError {
-  const name = COORDINATOR_ERRORS[error.errorName]
+  const name = CLIENT_ERROR_BY_APPEND_ERROR[error.errorName]
   return name === undefined ? error : new KafkaError(name, undefined, { cause: error })
 }
 
-const COORDINATOR_ERRORS: Partial<Record<ErrorName, ErrorName>> = {
+const CLIENT_ERROR_BY_APPEND_ERROR: Partial<Record<ErrorName, ErrorName>> = {
   UNKNOWN_TOPIC_OR_PARTITION: 'COORDINATOR_NOT_AVAILABLE',
   NOT_ENOUGH_REPLICAS: 'COORDINATOR_NOT_AVAILABLE',
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'COORDINATOR_NOT_AVAILABLE',

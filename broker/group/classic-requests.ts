@@ -8,7 +8,7 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { checkJoin, type JoiningClient } from './classic/join.ts'
 import { type JoinResponse, joinError, type SyncResponse } from './classic/member.ts'
-import type { LeavingMember } from './classic/membership.ts'
+import type { LeavingMember } from './classic/member-request-handler.ts'
 import type { ClassicGroup } from './classic/state-machine.ts'
 import type { GroupShard } from './shard.ts'
 
@@ -36,8 +36,8 @@ export async function join(
     shard.removeEmptyConsumerGroup(groupId)
     if (consumer.has(groupId)) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
   }
-  const owningGroups = shard.groupsContaining(groupId)
-  if (owningGroups !== undefined && owningGroups !== classic)
+  const groupsOfExistingType = shard.groupsContaining(groupId)
+  if (groupsOfExistingType !== undefined && groupsOfExistingType !== classic)
     return joinError('INCONSISTENT_GROUP_PROTOCOL', memberId)
   if (classic.find(groupId) === undefined && memberId !== '') return joinError('UNKNOWN_MEMBER_ID', memberId)
   checkGroupLimit()
@@ -47,7 +47,7 @@ export async function join(
   return joinResponse
 }
 
-/** Handles a SyncGroup request. On failure, can either throw a KafkaError or reject with one. */
+/** Handles a SyncGroup request. On failure, either throws a KafkaError synchronously or returns a rejected promise. */
 export function sync(
   shard: GroupShard,
   request: SyncGroupRequest,

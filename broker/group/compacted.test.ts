@@ -15,7 +15,7 @@ describe('a compacted offsets partition', () => {
       await fixture.settle()
     }
     const previousOffsets = await fixture.coordinator.fetchOffsets('other', null)
-    const groups = fixture.coordinator.listGroups()
+    const previousGroups = fixture.coordinator.listGroups()
     const log = fixture.replicas.find(OFFSETS_TOPIC, 0)?.log
     const bytesBeforeCompaction = log?.sizeBytes ?? 0
     if (log !== undefined) await compactNow(log, { nowMs: fixture.clock.nowMs() })
@@ -23,7 +23,7 @@ describe('a compacted offsets partition', () => {
     expect(log?.logStartOffset).toBe(0)
     const restartedFixture = await fixture.restart()
     expect(await restartedFixture.coordinator.fetchOffsets('other', null)).toEqual(previousOffsets)
-    expect(restartedFixture.coordinator.listGroups()).toEqual(groups)
+    expect(restartedFixture.coordinator.listGroups()).toEqual(previousGroups)
     await restartedFixture.stop()
   })
 })

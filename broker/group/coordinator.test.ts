@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { errorOf, GroupFixture, subscriptionOf } from '../testing/group-fixture.ts'
+import { encodeSubscription, GroupFixture, responseErrorName } from '../testing/group-fixture.ts'
 
-const UNUSED_MEMBER_ID = 'app-00000000-0000-4000-8000-000000000000'
+const NONEXISTENT_MEMBER_ID = 'app-00000000-0000-4000-8000-000000000000'
 
 describe('joining', () => {
   it('puts two members into the first generation after the initial rebalance delay', async () => {
@@ -37,7 +37,7 @@ describe('joining', () => {
     const fixture = new GroupFixture()
     const dynamicJoin = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
-    expect(errorOf(dynamicJoin.value)).toBe('MEMBER_ID_REQUIRED')
+    expect(responseErrorName(dynamicJoin.value)).toBe('MEMBER_ID_REQUIRED')
     expect(dynamicJoin.value?.memberId).toMatch(
       /^app-[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/,
     )
@@ -47,7 +47,7 @@ describe('joining', () => {
     expect(staticJoin.value?.memberId).toMatch(/^till-1-/)
   })
 
-  it('accepts a member that rejoins with the id from MEMBER_ID_REQUIRED', async () => {
+  it('accepts a member that rejoins with the member id from the MEMBER_ID_REQUIRED response', async () => {
     const fixture = new GroupFixture()
     const firstJoin = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
@@ -66,7 +66,7 @@ describe('joining', () => {
     expect(fixture.coordinator.listGroups()).toEqual([])
     const lateJoin = fixture.join({ memberId: firstJoin.value?.memberId ?? '' })
     await fixture.settle()
-    expect(errorOf(lateJoin.value)).toBe('UNKNOWN_MEMBER_ID')
+    expect(responseErrorName(lateJoin.value)).toBe('UNKNOWN_MEMBER_ID')
   })
 
   it.each([
@@ -77,7 +77,7 @@ describe('joining', () => {
     ['a group instance id that is too long', { groupInstanceId: 'i'.repeat(8_001) }, 'INVALID_REQUEST'],
     ['an empty protocol list', { protocols: [] }, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['an empty protocol type', { protocolType: '' }, 'INCONSISTENT_GROUP_PROTOCOL'],
-    ['an unknown member id', { memberId: UNUSED_MEMBER_ID }, 'UNKNOWN_MEMBER_ID'],
+    ['an unknown member id', { memberId: NONEXISTENT_MEMBER_ID }, 'UNKNOWN_MEMBER_ID'],
     [
       'too many protocols',
       {
@@ -93,11 +93,11 @@ describe('joining', () => {
       { protocols: [{ name: 'range', metadata: Buffer.alloc(1024 * 1024 + 1) }] },
       'INVALID_REQUEST',
     ],
-  ])('rejects %s and does not create a group', async (_what, request, error) => {
+  ])('rejects %s and does not create a group', async (_what, request, errorName) => {
     const fixture = new GroupFixture()
     const rejection = fixture.join(request)
     await fixture.settle()
-    expect(rejection.error ?? errorOf(rejection.value)).toBe(error)
+    expect(rejection.error ?? responseErrorName(rejection.value)).toBe(errorName)
     expect(fixture.coordinator.listGroups()).toEqual([])
   })
 
@@ -109,24 +109,25 @@ describe('joining', () => {
     await fixture.createStableGroupOfTwo()
     const rejection = fixture.join(request)
     await fixture.settle()
-    expect(errorOf(rejection.value)).toBe('INCONSISTENT_GROUP_PROTOCOL')
+    expect(responseErrorName(rejection.value)).toBe('INCONSISTENT_GROUP_PROTOCOL')
     expect(fixture.state()).toBe('Stable')
   })
 
   it('rejects new members when the group has reached `group.max.size`', async () => {
-    const fixture = new GroupFixture({ settings: { maxSize: 2 } })
+    const fixture = new GroupFixture({ coordinatorSettings: { maxSize: 2 } })
     await fixture.createStableGroupOfTwo()
     const thirdJoin = fixture.join()
     await fixture.settle()
-    expect(errorOf(thirdJoin.value)).toBe('GROUP_MAX_SIZE_REACHED')
+    expect(responseErrorName(thirdJoin.value)).toBe('GROUP_MAX_SIZE_REACHED')
   })
 
   it('selects the most preferred protocol that all members support', async () => {
     const fixture = new GroupFixture()
-    const protocolsOf = (...names: string[]) => names.map((name) => ({ name, metadata: Buffer.from(name) }))
-    const firstJoin = fixture.join({ protocols: protocolsOf('sticky', 'range', 'only-mine') })
-    fixture.join({ protocols: protocolsOf('range', 'sticky') })
-    fixture.join({ protocols: protocolsOf('range', 'sticky') })
+    const createProtocols = (...names: string[]) =>
+      names.map((name) => ({ name, metadata: Buffer.from(name) }))
+    const firstJoin = fixture.join({ protocols: createProtocols('sticky', 'range', 'only-mine') })
+    fixture.join({ protocols: createProtocols('range', 'sticky') })
+    fixture.join({ protocols: createProtocols('range', 'sticky') })
     await fixture.advance(10_000)
     expect(firstJoin.value?.protocolName).toBe('range')
     expect(firstJoin.value?.members?.map(({ metadata }) => metadata.toString())).toEqual([
@@ -145,7 +146,7 @@ describe('joining', () => {
     expect(fixture.state()).toBe('Stable')
     const changedJoin = fixture.join({
       memberId: b,
-      protocols: [{ name: 'range', metadata: subscriptionOf(['clicks']) }],
+      protocols: [{ name: 'range', metadata: encodeSubscription(['clicks']) }],
     })
     await fixture.settle()
     expect(changedJoin.value).toBeNull()
@@ -203,10 +204,10 @@ describe('rebalancing', () => {
     expect(rejoin.value?.members).toHaveLength(1)
   })
 
-  it('starts an empty generation when the last member leaves', async () => {
+  it('starts a new generation without members when the last member leaves', async () => {
     const fixture = new GroupFixture()
     const { a, b, generation } = await fixture.createStableGroupOfTwo()
-    expect(fixture.leave([{ memberId: a }, { memberId: b }, { memberId: UNUSED_MEMBER_ID }])).toEqual([
+    expect(fixture.leave([{ memberId: a }, { memberId: b }, { memberId: NONEXISTENT_MEMBER_ID }])).toEqual([
       'NONE',
       'NONE',
       'UNKNOWN_MEMBER_ID',
@@ -217,7 +218,7 @@ describe('rebalancing', () => {
     })
   })
 
-  it('removes a new member if its JoinGroup request waits for five minutes', async () => {
+  it('removes a new member whose JoinGroup request has been pending for five minutes', async () => {
     const fixture = new GroupFixture()
     const { a, b, generation } = await fixture.createStableGroupOfTwo()
     const thirdJoin = fixture.join({ rebalanceTimeoutMs: 1_800_000 })
@@ -226,7 +227,7 @@ describe('rebalancing', () => {
       fixture.heartbeat(b, generation)
       await fixture.advance(5_000)
     }
-    expect(errorOf(thirdJoin.value)).toBe('UNKNOWN_MEMBER_ID')
+    expect(responseErrorName(thirdJoin.value)).toBe('UNKNOWN_MEMBER_ID')
   })
 
   it('removes a disconnected member when its session expires', async () => {
@@ -247,7 +248,7 @@ describe('rebalancing', () => {
 })
 
 describe('syncing', () => {
-  it('delays the SyncGroup response to other members until the group leader has sent the assignment', async () => {
+  it('delays the SyncGroup responses of the followers until the group leader has sent the assignment', async () => {
     const fixture = new GroupFixture()
     const firstJoin = fixture.join()
     const secondJoin = fixture.join()
@@ -276,7 +277,7 @@ describe('syncing', () => {
     expect(lateSync.value?.assignment).toEqual(Buffer.from('all'))
   })
 
-  it('returns REBALANCE_IN_PROGRESS to waiting members when another member joins', async () => {
+  it('fails pending SyncGroup requests with REBALANCE_IN_PROGRESS when another member joins', async () => {
     const fixture = new GroupFixture()
     const firstJoin = fixture.join()
     const secondJoin = fixture.join()
@@ -284,13 +285,13 @@ describe('syncing', () => {
     const pendingSync = fixture.sync({ memberId: secondJoin.value?.memberId ?? '', generationId: 1 })
     fixture.join()
     await fixture.settle()
-    expect(errorOf(pendingSync.value)).toBe('REBALANCE_IN_PROGRESS')
+    expect(responseErrorName(pendingSync.value)).toBe('REBALANCE_IN_PROGRESS')
     const lateSync = fixture.sync({ memberId: firstJoin.value?.memberId ?? '', generationId: 1 })
     await fixture.settle()
     expect(lateSync.error).toBe('REBALANCE_IN_PROGRESS')
   })
 
-  it('removes members that do not sync within the rebalance timeout', async () => {
+  it('removes members that do not send SyncGroup within the rebalance timeout', async () => {
     const fixture = new GroupFixture()
     const firstJoin = fixture.join({ rebalanceTimeoutMs: 20_000 })
     const secondJoin = fixture.join({ rebalanceTimeoutMs: 20_000 })
@@ -306,19 +307,19 @@ describe('syncing', () => {
   })
 
   it.each([
-    ['an unknown member', { memberId: UNUSED_MEMBER_ID, generationId: 1 }, 'UNKNOWN_MEMBER_ID'],
+    ['an unknown member', { memberId: NONEXISTENT_MEMBER_ID, generationId: 1 }, 'UNKNOWN_MEMBER_ID'],
     ['an old generation', { generationId: 0 }, 'ILLEGAL_GENERATION'],
     ['another protocol', { generationId: 1, protocolName: 'sticky' }, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['another protocol type', { generationId: 1, protocolType: 'connect' }, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['an unknown group', { groupId: 'other', generationId: 1 }, 'UNKNOWN_MEMBER_ID'],
     ['an empty group id', { groupId: '', generationId: 1 }, 'INVALID_GROUP_ID'],
     ['an unknown group instance id', { generationId: 1, groupInstanceId: 'till-9' }, 'UNKNOWN_MEMBER_ID'],
-  ])('rejects %s', async (_what, request, error) => {
+  ])('rejects %s', async (_what, request, errorName) => {
     const fixture = new GroupFixture()
     const { a } = await fixture.createStableGroupOfTwo()
     const rejection = fixture.sync({ memberId: a, ...request })
     await fixture.settle()
-    expect(rejection.error).toBe(error)
+    expect(rejection.error).toBe(errorName)
   })
 
   it('rebalances again when the assignment cannot be stored', async () => {
@@ -333,7 +334,7 @@ describe('syncing', () => {
       ],
     })
     await fixture.settle()
-    expect(errorOf(rejection.value)).toBe('UNKNOWN_SERVER_ERROR')
+    expect(responseErrorName(rejection.value)).toBe('UNKNOWN_SERVER_ERROR')
     expect(fixture.state()).toBe('PreparingRebalance')
   })
 })
@@ -348,9 +349,9 @@ describe('heartbeats', () => {
 
   it('are rejected for unknown members, groups and generations', async () => {
     const fixture = new GroupFixture()
-    expect(fixture.heartbeat(UNUSED_MEMBER_ID, 1)).toBe('UNKNOWN_MEMBER_ID')
+    expect(fixture.heartbeat(NONEXISTENT_MEMBER_ID, 1)).toBe('UNKNOWN_MEMBER_ID')
     const { a, generation } = await fixture.createStableGroupOfTwo()
-    expect(fixture.heartbeat(UNUSED_MEMBER_ID, generation)).toBe('UNKNOWN_MEMBER_ID')
+    expect(fixture.heartbeat(NONEXISTENT_MEMBER_ID, generation)).toBe('UNKNOWN_MEMBER_ID')
     expect(fixture.heartbeat(a, generation + 1)).toBe('ILLEGAL_GENERATION')
   })
 })
@@ -362,12 +363,12 @@ describe('size limits', () => {
     for (let count = 0; count < 16; count += 1) fixture.join({ protocols: largeProtocols })
     const rejectedJoin = fixture.join({ protocols: largeProtocols })
     await fixture.settle()
-    expect(errorOf(rejectedJoin.value)).toBe('GROUP_MAX_SIZE_REACHED')
+    expect(responseErrorName(rejectedJoin.value)).toBe('GROUP_MAX_SIZE_REACHED')
   })
 })
 
 describe('stopping', () => {
-  it('cancels all timers and rejects waiting requests', async () => {
+  it('cancels all timers and fails pending requests with NOT_COORDINATOR', async () => {
     const fixture = new GroupFixture()
     await fixture.createStableGroupOfTwo()
     const pendingJoin = fixture.join()
@@ -376,7 +377,7 @@ describe('stopping', () => {
     expect(memberIdResponse.value).not.toBeNull()
     await fixture.stop()
     await fixture.settle()
-    expect(errorOf(pendingJoin.value)).toBe('NOT_COORDINATOR')
+    expect(responseErrorName(pendingJoin.value)).toBe('NOT_COORDINATOR')
     expect(fixture.clock.pendingCount).toBe(0)
   })
 })

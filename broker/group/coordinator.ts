@@ -9,7 +9,7 @@ import type { Runtime } from '../base/runtime.ts'
 import type { BrokerGroupSettings } from '../config/broker-settings.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
-import { Shards } from '../coordinator/shards.ts'
+import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { Meter } from '../metrics/meter.ts'
 import type { Partition } from '../replication/partition.ts'
@@ -33,7 +33,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { JoiningClient } from './classic/join.ts'
 import type { JoinResponse, SyncResponse } from './classic/member.ts'
-import type { LeavingMember } from './classic/membership.ts'
+import type { LeavingMember } from './classic/member-request-handler.ts'
 import { heartbeat, join, type LeaveOutcome, leave, sync } from './classic-requests.ts'
 import { DeletedTopics } from './deleted-topics.ts'
 import { type DescribedGroup, describeClassicGroup } from './describe.ts'
@@ -44,7 +44,7 @@ import { type GroupClient, JOIN_EPOCH } from './modern/membership.ts'
 import {
   decideCommit,
   decideOffsetDelete,
-  decideTopicRemoval,
+  decideTopicOffsetsRemoval,
   type FetchedTopic,
   type OffsetDecision,
   type OffsetToCommit,
@@ -54,7 +54,7 @@ import {
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
 import type { TransactionalProducer } from './records.ts'
 import { GroupShard } from './shard.ts'
-import type { ShareRequests } from './share/share-requests.ts'
+import type { ShareRequestHandler } from './share/share-requests.ts'
 
 /** The dependencies of `GroupCoordinator`. */
 export interface GroupCoordinatorOptions {
@@ -62,7 +62,7 @@ export interface GroupCoordinatorOptions {
   readonly replicas: CoordinatorReplicas
   readonly image: ClusterImage
   readonly settings: () => BrokerGroupSettings
-  /** The settings of one group. The configs of the group override the broker configs. */
+  /** The settings of one group. Group configs override broker configs. */
   readonly groupSettings: (groupId: string) => GroupSettings
   readonly logger: Logger
   /** Access to the share coordinator's state of share partitions. */
@@ -82,7 +82,7 @@ export class GroupCoordinator implements LeadershipListener {
   /** Completed rebalances of classic groups. */
   readonly rebalances: Meter
   readonly #options: GroupCoordinatorOptions
-  readonly #shards: Shards<GroupShard>
+  readonly #shards: ShardManager<GroupShard>
   readonly #deletedTopics: DeletedTopics
   #isExpiringOffsets = false
 
@@ -94,15 +94,15 @@ export class GroupCoordinator implements LeadershipListener {
     this.rebalances = new Meter(clock)
     this.#deletedTopics = new DeletedTopics(image.topics)
     const newMemberId = createMemberIdGenerator(random)
-    const inBackground = (task: Promise<void>) => this.#runInBackground(task)
-    this.#shards = new Shards({
+    const runInBackground = (task: Promise<void>) => this.#runInBackground(task)
+    this.#shards = new ShardManager({
       topic: OFFSETS_TOPIC,
-      partitionOf: (groupId) => partitionForKey(image, OFFSETS_TOPIC, groupId),
+      partitionForKey: (groupId) => partitionForKey(image, OFFSETS_TOPIC, groupId),
       replicas,
       clock,
       logger,
       commitTimeoutMs: () => settings().offsetsCommitTimeoutMs,
-      createShard: (log) => new GroupShard(log, { ...options, clock, newMemberId, inBackground }),
+      createShard: (log) => new GroupShard(log, { ...options, clock, newMemberId, runInBackground }),
       survivesReelection: true,
       periodicTasks: [
         { intervalMs: DELETED_TOPICS_CHECK_INTERVAL_MS, run: () => this.#checkForDeletedTopics() },
@@ -153,8 +153,8 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Handles a SyncGroup request and resolves with the member's assignment. The request of the group leader contains the
-   * assignments of all members. Rejects with KafkaError.
+   * Handles a SyncGroup request and resolves with the member's assignment. The group leader's request contains the
+   * assignments of all members. On failure, rejects with a KafkaError.
    */
   async syncGroup(request: SyncGroupRequest, connectionClosed: AbortSignal): Promise<SyncResponse> {
     const response = await sync(this.shardOf(request.groupId, 'named'), request, connectionClosed)
@@ -205,13 +205,13 @@ export class GroupCoordinator implements LeadershipListener {
    * Returns the object that handles the requests of this share group.
    * @throws KafkaError NOT_COORDINATOR and others.
    */
-  shareRequestsOf(groupId: string): ShareRequests {
+  shareRequestHandlerOf(groupId: string): ShareRequestHandler {
     return this.shardOf(groupId).shareRequests
   }
 
   /**
    * Handles a heartbeat of a share group (KIP-932): a client joins the group, leaves it or remains a member. The caller
-   * must validate the request first. Rejects with KafkaError.
+   * must validate the request first. On failure, rejects with a KafkaError.
    */
   async shareHeartbeat(
     request: ShareGroupHeartbeatRequest,
@@ -275,8 +275,8 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Returns a group's committed offsets for `topics`, or for all topics if `topics` is null. Rejects
-   * with KafkaError.
+   * Returns a group's committed offsets for `topics`, or for all topics if `topics` is null. On failure, rejects with a
+   * KafkaError.
    */
   async fetchOffsets(
     groupId: string,
@@ -316,7 +316,7 @@ export class GroupCoordinator implements LeadershipListener {
 
   /** Deletes an empty group. Rejects with KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP and others. */
   async deleteGroup(groupId: string): Promise<void> {
-    await this.shardOf(groupId).delete(groupId)
+    await this.shardOf(groupId).deleteGroup(groupId)
   }
 
   /**
@@ -340,7 +340,7 @@ export class GroupCoordinator implements LeadershipListener {
     return this.loadedGroups()
   }
 
-  /** The groups of all partitions that are not loading. */
+  /** The groups of all `__consumer_offsets` partitions that have finished loading. */
   loadedGroups(): ListedGroup[] {
     const allGroups: ListedGroup[] = []
     for (const shard of this.#shards.all()) {
@@ -404,10 +404,10 @@ export class GroupCoordinator implements LeadershipListener {
   #removeOffsetsOfDeletedTopics(topics: ReadonlySet<string>): void {
     const nowMs = this.#options.runtime.clock.nowMs()
     for (const topic of topics) {
-      if (!this.#deletedTopics.isDeleted(topic, nowMs)) continue
+      if (!this.#deletedTopics.detectDeletion(topic, nowMs)) continue
       this.#options.logger.info('removing committed offsets of a deleted topic', { topic })
       for (const shard of this.#shards.loadedShards()) {
-        this.#runInBackground(shard.write(decideTopicRemoval(shard.state, topic)))
+        this.#runInBackground(shard.write(decideTopicOffsetsRemoval(shard.state, topic)))
       }
     }
   }

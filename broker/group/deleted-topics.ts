@@ -19,7 +19,7 @@ export class DeletedTopics {
   }
 
   /** True if `topic` was deleted or re-created since the previous call. Returns true only once per deletion. */
-  isDeleted(topic: string, nowMs: number): boolean {
+  detectDeletion(topic: string, nowMs: number): boolean {
     const topicId = this.#topics.get(topic)?.topicId
     const seenTopic = this.#seenTopics.get(topic)
     if (topicId !== undefined) {

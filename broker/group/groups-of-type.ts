@@ -23,7 +23,7 @@ export interface ListedGroup {
   readonly groupState: string
 }
 
-/** The functions and settings of the shard that groups use. */
+/** The functions and settings that groups need from their coordinator shard. */
 export interface GroupsContext {
   readonly clock: Clock
   readonly logger: Logger
@@ -39,12 +39,12 @@ export interface GroupsContext {
    */
   readonly write: (records: readonly CoordinatorRecord[]) => Promise<void>
   /**
-   * Returns the collection (consumer, share or classic) that contains this group. Returns undefined if
+   * Returns the `GroupsOfType` (consumer, share or classic) that contains this group. Returns undefined if
    * the group does not exist.
    */
   readonly groupsContaining: (groupId: string) => GroupsOfType | undefined
   /** Lets a task run in the background. If the task rejects with a KafkaError, the error is logged. */
-  readonly inBackground: (task: Promise<void>) => void
+  readonly runInBackground: (task: Promise<void>) => void
 }
 
 /** The sender of an OffsetCommit request. */
@@ -78,7 +78,7 @@ export interface GroupsOfType {
   /** True if a group of this type with this id exists. */
   has(groupId: string): boolean
   /**
-   * Applies a record. Returns false if the record belongs to another group type. Only this function changes the
+   * Replays a record. Returns false if the record belongs to another group type. Only this function changes the
    * stored state.
    */
   replay(record: ConsumerOrShareRecord): boolean

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { testSeeds } from '../testing/case-counts.ts'
 import { GroupFixture, type TrackedPromise } from '../testing/group-fixture.ts'
-import { testSeeds } from '../testing/run-counts.ts'
 import type { JoinGroupResponseInput } from '../wire/generated/join-group.ts'
 import type { SyncGroupResponseInput } from '../wire/generated/sync-group.ts'
 
 const PARTITION_COUNT = 6
 const STEP_COUNT = 150
 
-/** A simulated client with delays and failures. */
-interface Client {
+/** A simulated group member. It can crash, and it can miss its session timeout. */
+interface SimulatedClient {
   readonly instanceId: string | null
   memberId: string
   generation: number
@@ -25,7 +25,7 @@ interface Client {
 async function runSimulation(seed: number): Promise<void> {
   const random = new SeededRandom(seed)
   const fixture = new GroupFixture({ seed })
-  const clients: Client[] = Array.from({ length: 5 }, (_, index) => ({
+  const clients: SimulatedClient[] = Array.from({ length: 5 }, (_, index) => ({
     instanceId: index < 2 ? `till-${index}` : null,
     memberId: '',
     generation: -1,
@@ -47,7 +47,7 @@ async function runSimulation(seed: number): Promise<void> {
   expect(fixture.clock.pendingCount).toBe(0)
 }
 
-function sendRandomRequest(fixture: GroupFixture, client: Client, random: SeededRandom): void {
+function sendRandomRequest(fixture: GroupFixture, client: SimulatedClient, random: SeededRandom): void {
   const { memberId, generation } = client
   switch (random.below(6)) {
     case 0:
@@ -63,7 +63,7 @@ function sendRandomRequest(fixture: GroupFixture, client: Client, random: Seeded
       Object.assign(client, { memberId: '', assignedPartitionIds: [], pendingJoin: null, pendingSync: null })
       return
     case 3:
-      // Simulates a crash: the client ignores pending responses, and a dynamic member loses its member id.
+      // Simulates a crash: the client ignores pending responses and loses its member id.
       Object.assign(client, { memberId: '', assignedPartitionIds: [], pendingJoin: null, pendingSync: null })
       return
     default:
@@ -72,7 +72,7 @@ function sendRandomRequest(fixture: GroupFixture, client: Client, random: Seeded
   }
 }
 
-function handleResponses(fixture: GroupFixture, client: Client): void {
+function handleResponses(fixture: GroupFixture, client: SimulatedClient): void {
   const joinResponse = client.pendingJoin?.value
   if (joinResponse !== undefined && joinResponse !== null) {
     client.pendingJoin = null
@@ -109,7 +109,7 @@ function assignRoundRobin(joinResponse: JoinGroupResponseInput) {
   }))
 }
 
-function checkInvariants(fixture: GroupFixture, clients: readonly Client[]): void {
+function checkInvariants(fixture: GroupFixture, clients: readonly SimulatedClient[]): void {
   const group = fixture.coordinator.describeGroup('shop')
   if (group === null) return
   const memberIds = group.members.map(({ memberId }) => memberId)

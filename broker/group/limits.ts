@@ -43,7 +43,7 @@ export const TARGET_BATCH_BYTES = 256 * KIB
  */
 export const NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * MINUTE_MS
 
-/** Interval of the check for deleted topics with committed offsets. */
+/** How often the coordinator checks whether a topic that has committed offsets was deleted. */
 export const DELETED_TOPICS_CHECK_INTERVAL_MS = SECOND_MS
 
 /**

@@ -15,8 +15,8 @@ export interface OffsetKey {
 export type TopicOffsets = ReadonlyMap<number, StoredOffset>
 
 /**
- * The offsets of one group. As in Kafka, the entry is kept after its last offset is deleted. Only `removeGroup` deletes
- * the entry.
+ * The offsets of one group. As in Kafka, this table entry is kept after the group's last offset is deleted. Only
+ * `removeGroup` deletes it.
  */
 interface GroupOffsets {
   readonly byTopic: Map<string, Map<number, StoredOffset>>

@@ -8,7 +8,7 @@ import { ZERO_UUID } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { MAX_GROUP_OFFSETS } from './limits.ts'
 import type { TopicOffsets } from './offset-table.ts'
-import { type ClassicRecord, NO_EXPIRY, type StoredOffset } from './records.ts'
+import { type ClassicGroupOrOffsetRecord, NO_EXPIRY, type StoredOffset } from './records.ts'
 import { isUnstable, type ShardState } from './replay.ts'
 
 /** One offset to commit. The caller must check that the partition exists. */
@@ -43,12 +43,12 @@ export interface FetchedTopic {
 
 /** Records to append, and one error name for each partition in the request (`NONE` on success). */
 export interface OffsetDecision {
-  readonly records: readonly ClassicRecord[]
+  readonly records: readonly ClassicGroupOrOffsetRecord[]
   readonly outcomes: readonly ErrorName[]
 }
 
 /** The value of `retentionTimeMs` in OffsetCommit v2 to v4 that selects the broker's default retention time. */
-const DEFAULT_RETENTION = -1
+const USE_DEFAULT_RETENTION_MS = -1
 
 /**
  * Returns the records that commit offsets, and one result for each offset. The caller must first check that the client
@@ -66,8 +66,8 @@ export function decideCommit(
 ): OffsetDecision {
   const { group, nowMs, retentionTimeMs } = command
   const expireTimestamp =
-    retentionTimeMs === DEFAULT_RETENTION ? NO_EXPIRY : clampTimestamp(nowMs + retentionTimeMs)
-  const records: ClassicRecord[] = []
+    retentionTimeMs === USE_DEFAULT_RETENTION_MS ? NO_EXPIRY : clampTimestamp(nowMs + retentionTimeMs)
+  const records: ClassicGroupOrOffsetRecord[] = []
   let offsetCount = state.offsets.offsetCountOf(group)
   const outcomes = command.offsets.map(({ topic, partition, ...committed }): ErrorName => {
     if (committed.metadata.length > command.maxMetadataBytes) return 'OFFSET_METADATA_TOO_LARGE'
@@ -86,8 +86,8 @@ export function decideCommit(
 }
 
 /**
- * Returns the tombstones that delete committed offsets, except in topics that the group subscribes to. A missing offset
- * is not an error.
+ * Returns the tombstones that delete committed offsets, except for topics that the group subscribes to. A partition
+ * without a committed offset is not an error.
  */
 export function decideOffsetDelete(
   state: ShardState,
@@ -98,7 +98,7 @@ export function decideOffsetDelete(
   },
 ): OffsetDecision {
   const { group } = command
-  const records: ClassicRecord[] = []
+  const records: ClassicGroupOrOffsetRecord[] = []
   const outcomes = command.partitions.map(({ topic, partition }): ErrorName => {
     if (command.isSubscribed(topic)) return 'GROUP_SUBSCRIBED_TO_TOPIC'
     if (state.offsets.get({ group, topic, partition }) !== undefined) {
@@ -110,19 +110,19 @@ export function decideOffsetDelete(
 }
 
 /** Returns the tombstones for all committed offsets of a group. */
-export function decideOffsetsRemoval(state: ShardState, group: string): ClassicRecord[] {
-  const records: ClassicRecord[] = []
+export function decideGroupOffsetsRemoval(state: ShardState, group: string): ClassicGroupOrOffsetRecord[] {
+  const records: ClassicGroupOrOffsetRecord[] = []
   for (const [topic, offsets] of state.offsets.offsetsOf(group))
-    records.push(...tombstones(group, topic, offsets))
+    records.push(...offsetTombstones(group, topic, offsets))
   return records
 }
 
 /** Returns the tombstones for all offsets that any group has committed for a deleted topic. */
-export function decideTopicRemoval(state: ShardState, topic: string): ClassicRecord[] {
-  const records: ClassicRecord[] = []
+export function decideTopicOffsetsRemoval(state: ShardState, topic: string): ClassicGroupOrOffsetRecord[] {
+  const records: ClassicGroupOrOffsetRecord[] = []
   for (const group of state.offsets.groupsWithOffsetsFor(topic)) {
     const offsets = state.offsets.offsetsOf(group).get(topic)
-    if (offsets !== undefined) records.push(...tombstones(group, topic, offsets))
+    if (offsets !== undefined) records.push(...offsetTombstones(group, topic, offsets))
   }
   return records
 }
@@ -134,7 +134,7 @@ export interface ExpiryRule {
    * the commit of each offset.
    */
   readonly emptySinceMs: number | null
-  /** True for topics that the group subscribes to. The offsets in these topics do not expire. */
+  /** True for topics that the group subscribes to. The committed offsets for these topics do not expire. */
   readonly isSubscribed: (topic: string) => boolean
 }
 
@@ -150,9 +150,9 @@ export function decideExpiry(
     readonly nowMs: number
     readonly retentionMs: number
   },
-): ClassicRecord[] {
+): ClassicGroupOrOffsetRecord[] {
   const { group, rule, nowMs, retentionMs } = command
-  const records: ClassicRecord[] = []
+  const records: ClassicGroupOrOffsetRecord[] = []
   for (const [topic, offsets] of state.offsets.offsetsOf(group)) {
     for (const [partition, storedOffset] of offsets) {
       if (isExpired(storedOffset, { topic, rule, nowMs, retentionMs })) {
@@ -193,7 +193,7 @@ export function readOffsets(
     storedOffset: StoredOffset | undefined,
   ): FetchedPartition => {
     const isUnstableOffset = request.requireStable && isUnstable(state, { group, topic, partition })
-    return fetchedPartition(partition, isUnstableOffset ? undefined : storedOffset, isUnstableOffset)
+    return createFetchedPartition(partition, isUnstableOffset ? undefined : storedOffset, isUnstableOffset)
   }
   if (request.topics !== null) {
     return request.topics.map(({ name, partitionIndexes }) => ({
@@ -211,7 +211,7 @@ export function readOffsets(
   }))
 }
 
-function fetchedPartition(
+function createFetchedPartition(
   partitionIndex: number,
   storedOffset: StoredOffset | undefined,
   isUnstableOffset: boolean,
@@ -225,7 +225,7 @@ function fetchedPartition(
   }
 }
 
-function tombstones(group: string, topic: string, offsets: TopicOffsets): ClassicRecord[] {
+function offsetTombstones(group: string, topic: string, offsets: TopicOffsets): ClassicGroupOrOffsetRecord[] {
   return [...offsets.keys()].map((partition) => ({ type: 'offset', group, topic, partition, value: null }))
 }
 

@@ -1,6 +1,7 @@
 /**
- * Records of consumer and share groups. Each group type has a table of its record types. The shard uses this table to
- * encode, decode and replay records. A record's key starts with an int16 that identifies the record type.
+ * Encoding and decoding of the records of consumer and share groups. Each group type has a table of its record types.
+ * The shard uses this table to encode, decode and replay records. A record's key starts with an int16 that identifies
+ * the record type.
  */
 import type { RecordCodec } from '../wire/codec.ts'
 import { Reader } from '../wire/reader.ts'

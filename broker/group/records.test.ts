@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 import { decodeRecords } from '../wire/record-batch-records.ts'
-import { decideCommit, decideOffsetsRemoval, decideTopicRemoval } from './offsets.ts'
+import { decideCommit, decideGroupOffsetsRemoval, decideTopicOffsetsRemoval } from './offsets.ts'
 import {
-  type ClassicRecord,
+  type ClassicGroupOrOffsetRecord,
   type CoordinatorRecord,
   decodeRecord,
   encodeRecords,
-  isClassicRecord,
+  isClassicGroupOrOffsetRecord,
 } from './records.ts'
 import { replay, ShardState } from './replay.ts'
 
@@ -19,10 +19,10 @@ function roundTrip(records: readonly CoordinatorRecord[]): (CoordinatorRecord | 
   )
 }
 
-function offset(
+function createOffsetRecord(
   partition: number,
   value: Partial<{ offset: number; expireTimestamp: number }> | null,
-): ClassicRecord {
+): ClassicGroupOrOffsetRecord {
   const defaults = {
     offset: 1,
     leaderEpoch: -1,
@@ -40,7 +40,7 @@ function offset(
   }
 }
 
-const GROUP_RECORD: ClassicRecord = {
+const GROUP_METADATA_RECORD: ClassicGroupOrOffsetRecord = {
   type: 'group',
   group: 'shop',
   value: {
@@ -67,17 +67,17 @@ const GROUP_RECORD: ClassicRecord = {
 describe('records', () => {
   it('are the same after encoding and decoding, including tombstones and expiry times', () => {
     const records = [
-      GROUP_RECORD,
-      offset(0, {}),
-      offset(1, { expireTimestamp: 99 }),
-      offset(0, null),
-      { ...GROUP_RECORD, value: null },
+      GROUP_METADATA_RECORD,
+      createOffsetRecord(0, {}),
+      createOffsetRecord(1, { expireTimestamp: 99 }),
+      createOffsetRecord(0, null),
+      { ...GROUP_METADATA_RECORD, value: null },
     ]
     expect(roundTrip(records)).toEqual(records)
   })
 
   it('are split into batches of limited size', () => {
-    const records = Array.from({ length: 10_000 }, (_, partition) => offset(partition, {}))
+    const records = Array.from({ length: 10_000 }, (_, partition) => createOffsetRecord(partition, {}))
     expect(splitBatches(encodeRecords(records, 1), 'strict').length).toBeGreaterThan(1)
     expect(roundTrip(records)).toEqual(records)
   })
@@ -96,17 +96,17 @@ describe('records', () => {
 describe('replay', () => {
   it('builds the same state from the original records and from records that were encoded and decoded', () => {
     const records = [
-      GROUP_RECORD,
-      offset(0, { offset: 1 }),
-      offset(0, { offset: 2 }),
-      offset(1, {}),
-      offset(1, null),
+      GROUP_METADATA_RECORD,
+      createOffsetRecord(0, { offset: 1 }),
+      createOffsetRecord(0, { offset: 2 }),
+      createOffsetRecord(1, {}),
+      createOffsetRecord(1, null),
     ]
     const incrementalState = new ShardState()
     for (const record of records) replay(incrementalState, record)
     const loadedState = new ShardState()
     for (const record of roundTrip(records))
-      if (record !== null && isClassicRecord(record)) replay(loadedState, record)
+      if (record !== null && isClassicGroupOrOffsetRecord(record)) replay(loadedState, record)
     expect(loadedState).toEqual(incrementalState)
     expect(incrementalState.offsets.offsetCountOf('shop')).toBe(1)
     expect([...incrementalState.offsets.topics()]).toEqual(['orders'])
@@ -114,18 +114,25 @@ describe('replay', () => {
 
   it('ignores tombstones of unknown keys', () => {
     const state = new ShardState()
-    replay(state, offset(0, null))
-    replay(state, { ...GROUP_RECORD, value: null })
+    replay(state, createOffsetRecord(0, null))
+    replay(state, { ...GROUP_METADATA_RECORD, value: null })
     expect(state).toEqual(new ShardState())
   })
 
-  it('leaves no state of a group after the tombstones of the group and its offsets are replayed', () => {
+  it('removes all state of a group when it replays the tombstones of the group and its offsets', () => {
     for (const createTombstones of [
-      (state: ShardState) => [...decideOffsetsRemoval(state, 'shop'), { ...GROUP_RECORD, value: null }],
-      (state: ShardState) => [...decideTopicRemoval(state, 'orders'), { ...GROUP_RECORD, value: null }],
+      (state: ShardState) => [
+        ...decideGroupOffsetsRemoval(state, 'shop'),
+        { ...GROUP_METADATA_RECORD, value: null },
+      ],
+      (state: ShardState) => [
+        ...decideTopicOffsetsRemoval(state, 'orders'),
+        { ...GROUP_METADATA_RECORD, value: null },
+      ],
     ]) {
       const state = new ShardState()
-      for (const record of [GROUP_RECORD, offset(0, {}), offset(1, {})]) replay(state, record)
+      for (const record of [GROUP_METADATA_RECORD, createOffsetRecord(0, {}), createOffsetRecord(1, {})])
+        replay(state, record)
       for (const record of createTombstones(state)) replay(state, record)
       expect(state).toEqual(new ShardState())
     }

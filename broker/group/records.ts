@@ -37,10 +37,10 @@ export type ConsumerOrShareRecord = ConsumerRecord | ShareRecord
 const RECORD_TYPES: RecordTypes<ConsumerOrShareRecord> = { ...consumerRecordTypes, ...shareRecordTypes }
 
 /** Any record of `__consumer_offsets`. A null value is a tombstone. */
-export type CoordinatorRecord = ClassicRecord | ConsumerOrShareRecord
+export type CoordinatorRecord = ClassicGroupOrOffsetRecord | ConsumerOrShareRecord
 
 /** A GroupMetadata record or an OffsetCommit record. */
-export type ClassicRecord =
+export type ClassicGroupOrOffsetRecord =
   | { readonly type: 'group'; readonly group: string; readonly value: StoredGroup | null }
   | {
       readonly type: 'offset'
@@ -57,7 +57,7 @@ export type ClassicRecord =
 export const NO_EXPIRY = -1
 
 /** The only offset record version that has an expiry time field. This version has no leader epoch field. */
-const EXPIRY_VERSION = 1
+const OFFSET_VERSION_WITH_EXPIRY = 1
 
 const WRITER_CHUNK_BYTES = 128
 
@@ -107,17 +107,20 @@ export function decodeRecord(key: Buffer, value: Buffer | null): CoordinatorReco
 }
 
 /** True for records of classic groups and committed offsets. */
-export function isClassicRecord(record: CoordinatorRecord): record is ClassicRecord {
+export function isClassicGroupOrOffsetRecord(
+  record: CoordinatorRecord,
+): record is ClassicGroupOrOffsetRecord {
   return record.type === 'offset' || record.type === 'group'
 }
 
 function encodeRecord(record: CoordinatorRecord): { readonly key: Buffer; readonly value: Buffer | null } {
-  if (isClassicRecord(record)) return { key: encodeCoordinatorKey(record), value: encodeValue(record) }
+  if (isClassicGroupOrOffsetRecord(record))
+    return { key: encodeCoordinatorKey(record), value: encodeValue(record) }
   return encodeGroupRecord(recordCodecsOf(record.type), record)
 }
 
 function decodeConsumerOrShareRecord(key: Buffer, value: Buffer | null): ConsumerOrShareRecord | null {
-  const type = TYPE_OF_KEY_VERSION.get(new Reader(key).int16())
+  const type = TYPE_BY_KEY_VERSION.get(new Reader(key).int16())
   if (type === undefined) return null
   // The cast is safe, because the codecs of this type have decoded the key and the value.
   return { type, ...decodeGroupRecord(recordCodecsOf(type), { key, value }) } as ConsumerOrShareRecord
@@ -131,7 +134,7 @@ function recordCodecsOf(type: ConsumerOrShareRecord['type']): RecordType<AnyGrou
   return RECORD_TYPES[type] as RecordType<AnyGroupRecord['key'], unknown>
 }
 
-const TYPE_OF_KEY_VERSION: ReadonlyMap<number, ConsumerOrShareRecord['type']> = new Map(
+const TYPE_BY_KEY_VERSION: ReadonlyMap<number, ConsumerOrShareRecord['type']> = new Map(
   // The cast is safe, because every key of `RECORD_TYPES` is a record type.
   (Object.keys(RECORD_TYPES) as ConsumerOrShareRecord['type'][]).map((type) => [
     RECORD_TYPES[type].keyVersion,
@@ -139,7 +142,7 @@ const TYPE_OF_KEY_VERSION: ReadonlyMap<number, ConsumerOrShareRecord['type']> = 
   ]),
 )
 
-function encodeValue(record: ClassicRecord): Buffer | null {
+function encodeValue(record: ClassicGroupOrOffsetRecord): Buffer | null {
   if (record.value === null) return null
   if (record.type === 'group') return encodeGroupMetadataValue(record.value)
   return record.value.expireTimestamp === NO_EXPIRY
@@ -149,8 +152,8 @@ function encodeValue(record: ClassicRecord): Buffer | null {
 
 function encodeWithExpiry(value: StoredOffset): Buffer {
   const writer = new Writer(WRITER_CHUNK_BYTES)
-  writer.int16(EXPIRY_VERSION)
-  offsetCommitValue.encode(writer, value, EXPIRY_VERSION)
+  writer.int16(OFFSET_VERSION_WITH_EXPIRY)
+  offsetCommitValue.encode(writer, value, OFFSET_VERSION_WITH_EXPIRY)
   return writer.toBuffer()
 }
 

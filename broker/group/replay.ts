@@ -7,18 +7,22 @@
 import { assert, assertNever } from '../base/assert.ts'
 import type { Int64 } from '../base/int64.ts'
 import { type OffsetKey, OffsetTable } from './offset-table.ts'
-import type { ClassicRecord, StoredGroup } from './records.ts'
+import type { ClassicGroupOrOffsetRecord, StoredGroup } from './records.ts'
 
 /** The committed offsets and classic groups of one shard. */
 export class ShardState {
   readonly groups = new Map<string, StoredGroup>()
   readonly offsets = new OffsetTable()
   /** Records of open transactions by producer id, in log order. */
-  readonly transactionRecords = new Map<Int64, ClassicRecord[]>()
+  readonly transactionRecords = new Map<Int64, ClassicGroupOrOffsetRecord[]>()
 }
 
 /** Stores a record that belongs to an open transaction. The record takes effect when the transaction commits. */
-export function replayInTransaction(state: ShardState, producerId: Int64, record: ClassicRecord): void {
+export function replayInTransaction(
+  state: ShardState,
+  producerId: Int64,
+  record: ClassicGroupOrOffsetRecord,
+): void {
   const records = state.transactionRecords.get(producerId)
   if (records === undefined) state.transactionRecords.set(producerId, [record])
   else records.push(record)
@@ -48,7 +52,7 @@ export function isUnstable(state: ShardState, key: OffsetKey): boolean {
 }
 
 /** Applies one record. */
-export function replay(state: ShardState, record: ClassicRecord): void {
+export function replay(state: ShardState, record: ClassicGroupOrOffsetRecord): void {
   switch (record.type) {
     case 'group':
       if (record.value === null) {

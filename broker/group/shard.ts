@@ -11,7 +11,7 @@ import type { Logger } from '../base/logger.ts'
 import type { BrokerGroupSettings } from '../config/broker-settings.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
-import type { CoordinatorShard } from '../coordinator/shards.ts'
+import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ShareStateStore } from '../share/state-store.ts'
 import type { TransactionMarker } from '../wire/control-record.ts'
@@ -20,20 +20,20 @@ import type { BatchHeader } from '../wire/record-batch.ts'
 import { ClassicGroups } from './classic/classic-groups.ts'
 import { ClassicMembers } from './consumer/classic-members.ts'
 import { ConsumerGroups } from './consumer/consumer-groups.ts'
-import { ConsumerRequests } from './consumer/consumer-requests.ts'
+import { ConsumerRequestHandler } from './consumer/consumer-requests.ts'
 import type { GroupsContext, GroupsOfType } from './groups-of-type.ts'
-import { decideExpiry, decideOffsetsRemoval } from './offsets.ts'
+import { decideExpiry, decideGroupOffsetsRemoval } from './offsets.ts'
 import {
-  type ClassicRecord,
+  type ClassicGroupOrOffsetRecord,
   type CoordinatorRecord,
   decodeRecord,
   encodeRecords,
-  isClassicRecord,
+  isClassicGroupOrOffsetRecord,
   type TransactionalProducer,
 } from './records.ts'
 import { endTransaction, replay, replayInTransaction, ShardState } from './replay.ts'
 import { ShareGroups } from './share/share-groups.ts'
-import { ShareRequests } from './share/share-requests.ts'
+import { ShareRequestHandler } from './share/share-requests.ts'
 
 /** Dependencies of a shard. */
 export interface GroupShardOptions {
@@ -45,24 +45,24 @@ export interface GroupShardOptions {
   readonly newMemberId: (prefix: string) => string
   /** Access to the stored state of share partitions. */
   readonly shareStates: ShareStateStore
-  readonly inBackground: (task: Promise<void>) => void
+  readonly runInBackground: (task: Promise<void>) => void
 }
 
-/** The groups of one partition. */
+/** The groups that one partition of `__consumer_offsets` stores. */
 export class GroupShard implements CoordinatorShard {
   readonly log: ShardLog
   readonly state = new ShardState()
   readonly classic: ClassicGroups
   readonly consumer: ConsumerGroups
   /** Handles consumer protocol requests. */
-  readonly consumerRequests: ConsumerRequests
+  readonly consumerRequests: ConsumerRequestHandler
   /** Handles classic protocol requests to consumer groups. */
   readonly classicMembers: ClassicMembers
   readonly share: ShareGroups
   /** Handles requests to share groups. */
-  readonly shareRequests: ShareRequests
+  readonly shareRequests: ShareRequestHandler
   /**
-   * The group collections in lookup order. `classic` must be last, because its `has` returns true for every group id
+   * The groups of each type, in lookup order. `classic` must be last, because its `has` returns true for every group id
    * with committed offsets.
    */
   readonly groupsByType: readonly GroupsOfType[]
@@ -80,14 +80,14 @@ export class GroupShard implements CoordinatorShard {
       newMemberId: options.newMemberId,
       write: (records) => this.write(records),
       groupsContaining: (groupId) => this.groupsContaining(groupId),
-      inBackground: options.inBackground,
+      runInBackground: options.runInBackground,
     }
     this.classic = new ClassicGroups(context, this.state)
     this.consumer = new ConsumerGroups(context, this.classic)
-    this.consumerRequests = new ConsumerRequests(this.consumer, this.classic)
+    this.consumerRequests = new ConsumerRequestHandler(this.consumer, this.classic)
     this.classicMembers = new ClassicMembers(this.consumer)
     this.share = new ShareGroups(context, options.shareStates)
-    this.shareRequests = new ShareRequests(this.share)
+    this.shareRequests = new ShareRequestHandler(this.share)
     this.groupsByType = [this.consumer, this.share, this.classic]
   }
 
@@ -95,7 +95,7 @@ export class GroupShard implements CoordinatorShard {
     const record = decodeRecord(key, value)
     if (record === null) return
     if (!header.isTransactional) this.#replay(record)
-    else if (isClassicRecord(record)) replayInTransaction(this.state, header.producerId, record)
+    else if (isClassicGroupOrOffsetRecord(record)) replayInTransaction(this.state, header.producerId, record)
   }
 
   replayMarker(header: BatchHeader, { isCommit }: TransactionMarker): void {
@@ -132,7 +132,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   /**
-   * Returns the collection (consumer, share or classic) that contains this group. Returns undefined if
+   * Returns the `GroupsOfType` (consumer, share or classic) that contains this group. Returns undefined if
    * the group does not exist.
    */
   groupsContaining(groupId: string): GroupsOfType | undefined {
@@ -155,7 +155,7 @@ export class GroupShard implements CoordinatorShard {
   /** Like `write`, but the records take effect when the producer commits its transaction. */
   async writeInTransaction(
     producer: TransactionalProducer,
-    records: readonly ClassicRecord[],
+    records: readonly ClassicGroupOrOffsetRecord[],
   ): Promise<void> {
     this.log.requireActive()
     if (records.length > 0) {
@@ -183,11 +183,11 @@ export class GroupShard implements CoordinatorShard {
    */
   removeEmptyConsumerGroup(groupId: string): void {
     assert(this.consumer.isEmpty(groupId), 'the consumer group has no members')
-    this.#options.inBackground(this.write(this.consumer.decideRemoval(groupId)))
+    this.#options.runInBackground(this.write(this.consumer.decideRemoval(groupId)))
   }
 
   /** Deletes an empty group and its committed offsets. @throws KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP. */
-  async delete(groupId: string): Promise<void> {
+  async deleteGroup(groupId: string): Promise<void> {
     const groups = this.groupsContaining(groupId)
     if (groups === undefined) throw new KafkaError('GROUP_ID_NOT_FOUND')
     if (!groups.isEmpty(groupId)) throw new KafkaError('NON_EMPTY_GROUP')
@@ -225,7 +225,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   #replay(record: CoordinatorRecord): void {
-    if (isClassicRecord(record)) {
+    if (isClassicGroupOrOffsetRecord(record)) {
       replay(this.state, record)
       return
     }
@@ -237,7 +237,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   async #removeGroup(groups: GroupsOfType, groupId: string): Promise<void> {
-    const offsetTombstones = decideOffsetsRemoval(this.state, groupId)
+    const offsetTombstones = decideGroupOffsetsRemoval(this.state, groupId)
     const pendingCommit = this.write([...offsetTombstones, ...groups.decideRemoval(groupId)])
     groups.onRemoved(groupId)
     await pendingCommit

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Int64 } from '../base/int64.ts'
-import { errorOf, GroupFixture } from '../testing/group-fixture.ts'
+import { GroupFixture, responseErrorName } from '../testing/group-fixture.ts'
 import { OFFSETS_TOPIC } from './offsets-topic.ts'
 
 const DAY_MS = 86_400_000
@@ -25,7 +25,7 @@ describe('committed offsets', () => {
     ])
   })
 
-  it('are rejected only for the partition whose metadata exceeds `offset.metadata.max.bytes`', async () => {
+  it('are rejected per partition if the commit metadata exceeds `offset.metadata.max.bytes`', async () => {
     const fixture = new GroupFixture()
     const validCommit = fixture.commit({ metadata: 'x'.repeat(4_096) })
     const invalidCommit = fixture.commit({ partition: 1, metadata: 'x'.repeat(4_097) })
@@ -74,7 +74,7 @@ describe('committed offsets', () => {
     ])
   })
 
-  it('renew the session of the member', async () => {
+  it('renew the session of the member that commits them', async () => {
     const fixture = new GroupFixture()
     const { a, b, generation } = await fixture.createStableGroupOfTwo()
     for (let count = 0; count < 4; count += 1) {
@@ -87,7 +87,7 @@ describe('committed offsets', () => {
 
   it('expire when the group has been empty for the retention time', async () => {
     const offsetsRetentionMs = 3_600_000
-    const fixture = new GroupFixture({ settings: { offsetsRetentionMs } })
+    const fixture = new GroupFixture({ coordinatorSettings: { offsetsRetentionMs } })
     const { a, b, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, offset: 5 })
     await fixture.settle()
@@ -219,7 +219,7 @@ describe('a group coordinator', () => {
     expect(twiceRestartedFixture.coordinator.listGroups()).toEqual([])
   })
 
-  it('deletes an empty group at the next retention check after the only topic with committed offsets was deleted', async () => {
+  it('deletes an empty group at the next retention check after the only topic for which it has committed offsets was deleted', async () => {
     const fixture = new GroupFixture()
     fixture.commit({ offset: 5 })
     await fixture.advance(1_000)
@@ -254,7 +254,7 @@ describe('a group coordinator', () => {
 })
 
 describe('a restarted group coordinator', () => {
-  it('restores groups, members, assignments and committed offsets after a restart', async () => {
+  it('restores groups, members, assignments and committed offsets', async () => {
     const fixture = new GroupFixture()
     const { a, b, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, offset: 5, metadata: 'm' })
@@ -318,14 +318,14 @@ describe('a restarted group coordinator', () => {
 })
 
 describe('a leader change of the offsets partition', () => {
-  it('rejects waiting and new requests with NOT_COORDINATOR on the old leader', async () => {
+  it('makes the old leader fail pending and new requests with NOT_COORDINATOR', async () => {
     const fixture = new GroupFixture()
     const { a, generation } = await fixture.createStableGroupOfTwo()
     const pendingJoin = fixture.join()
     await fixture.settle()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
     await fixture.settle()
-    expect(errorOf(pendingJoin.value)).toBe('NOT_COORDINATOR')
+    expect(responseErrorName(pendingJoin.value)).toBe('NOT_COORDINATOR')
     expect(fixture.heartbeat(a, generation)).toBe('NOT_COORDINATOR')
     expect(fixture.coordinator.listGroups()).toEqual([])
     fixture.moveCoordinator({ leaderEpoch: 2, partitionEpoch: 2 })
@@ -366,7 +366,7 @@ describe('a replicated offsets partition', () => {
     expect([response.value, fetchedOffset]).toEqual([['NONE'], 5])
   })
 
-  it('returns COORDINATOR_NOT_AVAILABLE after a timeout, and NOT_COORDINATOR when another broker becomes the leader', async () => {
+  it('fails a pending offset commit with COORDINATOR_NOT_AVAILABLE after a timeout, and with NOT_COORDINATOR when another broker becomes the leader', async () => {
     const fixture = new GroupFixture({ inSyncReplicas: [1, 2] })
     const pendingCommit = fixture.commit({ offset: 5 })
     await fixture.advance(5_000)
@@ -378,7 +378,7 @@ describe('a replicated offsets partition', () => {
     expect(rejectedCommit.error).toBe('NOT_COORDINATOR')
   })
 
-  it('stores nothing when the disk is full', async () => {
+  it('rejects an offset commit and stores nothing when the disk is full', async () => {
     const fixture = new GroupFixture()
     fixture.disk.freeBytes = 0
     const rejection = fixture.commit({ offset: 5 })

@@ -6,15 +6,15 @@ import { BATCH_FIELD_POSITIONS, writeCrc } from '../wire/record-batch.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 
 const NOW_MS = Date.now()
-const record = (value: string, key: string | null = null) => ({
+const createRecord = (value: string, key: string | null = null) => ({
   timestampMs: NOW_MS,
   key: key === null ? null : Buffer.from(key),
   value: Buffer.from(value),
 })
-const validBatch = () => encodeBatch({ records: [record('a'), record('b')] })
+const createValidBatch = () => encodeBatch({ records: [createRecord('a'), createRecord('b')] })
 
 /** Applies `change` to a valid batch and recomputes its checksum. */
-function modifiedBatch(change: (batch: Buffer) => void, batch = validBatch()): Buffer {
+function createModifiedBatch(change: (batch: Buffer) => void, batch = createValidBatch()): Buffer {
   change(batch)
   writeCrc(batch, 0, batch.length)
   return batch
@@ -30,103 +30,121 @@ describe('Produce', () => {
   })
   afterAll(() => cluster.stop())
 
-  const produceErrorName = async (batch: Buffer, options: Parameters<ClusterFixture['produce']>[2] = {}) =>
-    errorNameOf((await cluster.produce('t', batch, options)).errorCode)
+  const produceAndGetErrorName = async (
+    batch: Buffer,
+    options: Parameters<ClusterFixture['produce']>[2] = {},
+  ) => errorNameOf((await cluster.produce('t', batch, options)).errorCode)
 
   it.each([3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     'appends a batch and returns its base offset in v%i',
     async (version) => {
       await cluster.topic(`v${version}`, { assignment: [1] })
-      await cluster.produce(`v${version}`, validBatch(), { version })
-      const secondResponse = await cluster.produce(`v${version}`, validBatch(), { version })
+      await cluster.produce(`v${version}`, createValidBatch(), { version })
+      const secondResponse = await cluster.produce(`v${version}`, createValidBatch(), { version })
       expect(secondResponse).toMatchObject({ errorCode: 0, baseOffset: 2, logAppendTimeMs: -1 })
     },
   )
 
   it('accepts topics by id in v13', async () => {
     const topicId = await cluster.topic('by-id', { assignment: [1] })
-    expect(await cluster.produce('', validBatch(), { version: 13, topicId })).toMatchObject({ errorCode: 0 })
+    expect(await cluster.produce('', createValidBatch(), { version: 13, topicId })).toMatchObject({
+      errorCode: 0,
+    })
     const unknownId = 'AAAAAAAAAAAAAAAAAAAAZQ'
-    expect(await produceErrorName(validBatch(), { version: 13, topicId: unknownId })).toBe('UNKNOWN_TOPIC_ID')
+    expect(await produceAndGetErrorName(createValidBatch(), { version: 13, topicId: unknownId })).toBe(
+      'UNKNOWN_TOPIC_ID',
+    )
   })
 
   it.each([
-    ['a wrong checksum', () => modifiedBatch(() => {}).fill(0xff, 17, 21), 'CORRUPT_MESSAGE'],
+    ['a wrong checksum', () => createModifiedBatch(() => {}).fill(0xff, 17, 21), 'CORRUPT_MESSAGE'],
     [
       'magic 1',
-      () => modifiedBatch((b) => b.writeInt8(1, BATCH_FIELD_POSITIONS.magic)),
+      () => createModifiedBatch((b) => b.writeInt8(1, BATCH_FIELD_POSITIONS.magic)),
       'UNSUPPORTED_FOR_MESSAGE_FORMAT',
     ],
-    ['magic 9', () => modifiedBatch((b) => b.writeInt8(9, BATCH_FIELD_POSITIONS.magic)), 'CORRUPT_MESSAGE'],
+    [
+      'magic 9',
+      () => createModifiedBatch((b) => b.writeInt8(9, BATCH_FIELD_POSITIONS.magic)),
+      'CORRUPT_MESSAGE',
+    ],
     [
       'a length that exceeds the data',
-      () => modifiedBatch((b) => b.writeInt32BE(9_999, BATCH_FIELD_POSITIONS.batchLength)),
+      () => createModifiedBatch((b) => b.writeInt32BE(9_999, BATCH_FIELD_POSITIONS.batchLength)),
       'CORRUPT_MESSAGE',
     ],
     [
       'a negative length',
-      () => modifiedBatch((b) => b.writeInt32BE(-1, BATCH_FIELD_POSITIONS.batchLength)),
+      () => createModifiedBatch((b) => b.writeInt32BE(-1, BATCH_FIELD_POSITIONS.batchLength)),
       'CORRUPT_MESSAGE',
     ],
     [
       'a last offset delta that does not match the record count',
-      () => modifiedBatch((b) => b.writeInt32BE(7, BATCH_FIELD_POSITIONS.lastOffsetDelta)),
+      () => createModifiedBatch((b) => b.writeInt32BE(7, BATCH_FIELD_POSITIONS.lastOffsetDelta)),
       'CORRUPT_MESSAGE',
     ],
     [
       'a batch without records',
-      () => modifiedBatch((b) => b.writeInt32BE(0, BATCH_FIELD_POSITIONS.recordCount)),
+      () => createModifiedBatch((b) => b.writeInt32BE(0, BATCH_FIELD_POSITIONS.recordCount)),
       'INVALID_RECORD',
     ],
-    ['a control batch', () => encodeBatch({ records: [record('a')], isControl: true }), 'INVALID_RECORD'],
-    ['two batches', () => Buffer.concat([validBatch(), validBatch()]), 'INVALID_RECORD'],
+    [
+      'a control batch',
+      () => encodeBatch({ records: [createRecord('a')], isControl: true }),
+      'INVALID_RECORD',
+    ],
+    ['two batches', () => Buffer.concat([createValidBatch(), createValidBatch()]), 'INVALID_RECORD'],
     ['bytes that are not a batch', () => Buffer.alloc(100, 7), 'CORRUPT_MESSAGE'],
     ['an empty buffer', () => Buffer.alloc(0), 'INVALID_RECORD'],
-    ['an incomplete batch', () => validBatch().subarray(0, 70), 'CORRUPT_MESSAGE'],
+    ['an incomplete batch', () => createValidBatch().subarray(0, 70), 'CORRUPT_MESSAGE'],
     [
       'an unknown compression codec',
-      () => modifiedBatch((b) => b.writeInt16BE(7, BATCH_FIELD_POSITIONS.attributes)),
+      () => createModifiedBatch((b) => b.writeInt16BE(7, BATCH_FIELD_POSITIONS.attributes)),
       'CORRUPT_MESSAGE',
     ],
-  ])('rejects %s', async (_what, batch, error) => {
+  ])('rejects %s', async (_what, batch, errorName) => {
     const before = await cluster.fetch('t', 0)
-    expect(await produceErrorName(batch())).toBe(error)
+    expect(await produceAndGetErrorName(batch())).toBe(errorName)
     expect((await cluster.fetch('t', 0)).highWatermark).toBe(before.highWatermark)
   })
 
   it('rejects a missing topic, a missing partition and a partition that another broker leads', async () => {
-    expect(await produceErrorName(validBatch(), { partition: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(await produceErrorName(validBatch(), { partition: -1 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(errorNameOf((await cluster.produce('nowhere', validBatch())).errorCode)).toBe(
+    expect(await produceAndGetErrorName(createValidBatch(), { partition: 9 })).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     )
-    const nonLeaderResponse = await cluster.produce('t', validBatch(), { partition: 1 })
+    expect(await produceAndGetErrorName(createValidBatch(), { partition: -1 })).toBe(
+      'UNKNOWN_TOPIC_OR_PARTITION',
+    )
+    expect(errorNameOf((await cluster.produce('nowhere', createValidBatch())).errorCode)).toBe(
+      'UNKNOWN_TOPIC_OR_PARTITION',
+    )
+    const nonLeaderResponse = await cluster.produce('t', createValidBatch(), { partition: 1 })
     expect(errorNameOf(nonLeaderResponse.errorCode)).toBe('NOT_LEADER_OR_FOLLOWER')
     expect(nonLeaderResponse.currentLeader.leaderId).toBe(2)
   })
 
   it('rejects a write to an internal topic from an ordinary client', async () => {
     const produceAs = (clientId: string) =>
-      cluster.produce('__consumer_offsets', encodeBatch({ records: [record('v', 'k')] }), { clientId })
+      cluster.produce('__consumer_offsets', encodeBatch({ records: [createRecord('v', 'k')] }), { clientId })
     expect(errorNameOf((await produceAs('me')).errorCode)).toBe('INVALID_TOPIC_EXCEPTION')
   })
 
   it.each([7, 2, -2, 32_767])('rejects acks=%i', async (acks) => {
-    expect(await produceErrorName(validBatch(), { acks })).toBe('INVALID_REQUIRED_ACKS')
+    expect(await produceAndGetErrorName(createValidBatch(), { acks })).toBe('INVALID_REQUIRED_ACKS')
   })
 
   it.each([8, 9, 12])(
     'lists the records without a key when it rejects a batch for a compacted topic in v%i',
     async (version) => {
-      const batch = encodeBatch({ records: [record('a', 'k'), record('b'), record('c')] })
+      const batch = encodeBatch({ records: [createRecord('a', 'k'), createRecord('b'), createRecord('c')] })
       const rejectionResponse = await cluster.produce('compacted', batch, { version })
       expect(errorNameOf(rejectionResponse.errorCode)).toBe('INVALID_RECORD')
       expect(rejectionResponse.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 2])
     },
   )
 
-  it('rejects a batch that is larger than max.message.bytes', async () => {
-    const largeBatch = encodeBatch({ records: [record('x'.repeat(200))] })
+  it('rejects a batch that is larger than `max.message.bytes`', async () => {
+    const largeBatch = encodeBatch({ records: [createRecord('x'.repeat(200))] })
     expect(errorNameOf((await cluster.produce('small', largeBatch)).errorCode)).toBe('MESSAGE_TOO_LARGE')
   })
 
@@ -144,7 +162,7 @@ describe('Produce', () => {
         9,
       )
     const before = (await cluster.fetch('t', 0)).highWatermark
-    produceWithoutAcks(validBatch())
+    produceWithoutAcks(createValidBatch())
     await expect.poll(async () => (await cluster.fetch('t', 0)).highWatermark).toBe(before + 2)
     expect(client.isClosed).toBe(false)
     produceWithoutAcks(Buffer.from('noise'))
@@ -154,7 +172,7 @@ describe('Produce', () => {
   it.each([0, 1, 2])(
     'rejects v%i, although the broker advertises this version (librdkafka enables compression only if old versions are advertised)',
     async (version) => {
-      expect(await produceErrorName(validBatch(), { version })).toBe('UNSUPPORTED_VERSION')
+      expect(await produceAndGetErrorName(createValidBatch(), { version })).toBe('UNSUPPORTED_VERSION')
     },
   )
 
@@ -162,13 +180,15 @@ describe('Produce', () => {
     await cluster.topic('full', { assignment: [1] })
     const disk = cluster.disks.get(1)
     if (disk === undefined) throw new TypeError('broker 1 has no disk')
-    expect(await cluster.produce('full', validBatch())).toMatchObject({ errorCode: 0, baseOffset: 0 })
+    expect(await cluster.produce('full', createValidBatch())).toMatchObject({ errorCode: 0, baseOffset: 0 })
     disk.freeBytes = 40
-    expect(errorNameOf((await cluster.produce('full', validBatch())).errorCode)).toBe('KAFKA_STORAGE_ERROR')
+    expect(errorNameOf((await cluster.produce('full', createValidBatch())).errorCode)).toBe(
+      'KAFKA_STORAGE_ERROR',
+    )
     disk.freeBytes = Number.POSITIVE_INFINITY
-    expect(await cluster.produce('full', validBatch())).toMatchObject({ errorCode: 0, baseOffset: 2 })
+    expect(await cluster.produce('full', createValidBatch())).toMatchObject({ errorCode: 0, baseOffset: 2 })
     const fetchResponse = await cluster.fetch('full', 0)
     expect(fetchResponse).toMatchObject({ errorCode: 0, highWatermark: 4 })
-    expect(fetchResponse.records?.length).toBe(2 * validBatch().length)
+    expect(fetchResponse.records?.length).toBe(2 * createValidBatch().length)
   })
 })

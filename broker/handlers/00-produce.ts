@@ -20,7 +20,7 @@ import {
 } from './produce/schema-validation.ts'
 import {
   NOTHING_VERIFIED,
-  rejectTransactional,
+  rejectTransactionalBatch,
   requireVerified,
   topicNameOf,
   type VerificationResults,
@@ -33,9 +33,9 @@ const FIRST_SUPPORTED_VERSION = 3
 /** Only a client with this id can write to internal topics, as in Kafka. */
 const INTERNAL_CLIENT_ID = '__admin_client'
 
-interface AppendedPartition {
+interface PartitionAppendResult {
   readonly partitionResponse: ProduceResponsePartitionInput
-  /** The append that must be committed before the broker responds, or null if there is nothing to wait for. */
+  /** The appended batch that must be committed before the broker responds, or null if there is nothing to wait for. */
   readonly pendingCommit: PendingCommit | null
 }
 
@@ -54,16 +54,16 @@ export const produceHandler = brokerHandler({
   api: produce,
   versions: { min: 0, max: 13 },
   handle(request, context) {
-    const { order } = context.services.verifier
+    const { requestSequencer } = context.services.verifier
     const topicsToValidate = topicsWithSchemaValidation(request, context)
     if (
       request.transactionalId === null &&
       topicsToValidate.length === 0 &&
-      !order.isWaiting(context.session)
+      !requestSequencer.isWaiting(context.session)
     ) {
       return appendAndRespond(request, context, NO_CHECKS)
     }
-    return order.run(
+    return requestSequencer.run(
       context.session,
       () => runChecks(request, context, topicsToValidate),
       (checks) => appendAndRespond(request, context, checks),
@@ -100,30 +100,28 @@ function appendAndRespond(
   context: RequestContext<BrokerServices>,
   checks: PreAppendChecks,
 ): ProduceResponseInput | null | Promise<ProduceResponseInput> {
-  const partitions: AppendedPartition[] = []
+  const allAppendResults: PartitionAppendResult[] = []
   const topics = request.topicData.map((topic) => {
     const name = topicNameOf(topic, context)
-    const appendedPartitions = topic.partitionData.map((data) =>
-      append(request, context, { name, data, checks }),
-    )
-    for (const partition of appendedPartitions) partitions.push(partition)
-    return { topic, appendedPartitions }
+    const appendResults = topic.partitionData.map((data) => append(request, context, { name, data, checks }))
+    for (const partition of appendResults) allAppendResults.push(partition)
+    return { topic, appendResults }
   })
   const respond = () => ({
-    responses: topics.map(({ topic, appendedPartitions }) => ({
+    responses: topics.map(({ topic, appendResults }) => ({
       name: topic.name,
       topicId: topic.topicId,
-      partitionResponses: appendedPartitions.map(({ partitionResponse, pendingCommit }) =>
+      partitionResponses: appendResults.map(({ partitionResponse, pendingCommit }) =>
         pendingCommit === null
           ? partitionResponse
           : responseAfterReplication(partitionResponse, pendingCommit, context.services),
       ),
     })),
-    nodeEndpoints: leaderEndpoints(partitions, context),
+    nodeEndpoints: leaderEndpoints(allAppendResults, context),
   })
-  if (request.acks === 0) return closeOnError(partitions, context)
-  if (partitions.every((partitionAppend) => partitionAppend.pendingCommit === null)) return respond()
-  const pendingCommits = partitions.flatMap((partitionAppend) => partitionAppend.pendingCommit ?? [])
+  if (request.acks === 0) return closeOnError(allAppendResults, context)
+  if (allAppendResults.every((partitionAppend) => partitionAppend.pendingCommit === null)) return respond()
+  const pendingCommits = allAppendResults.flatMap((partitionAppend) => partitionAppend.pendingCommit ?? [])
   return new Promise((resolve) => {
     context.services.replicas.wait(
       {
@@ -149,7 +147,7 @@ function append(
     readonly data: { readonly index: number; readonly records: Buffer | null }
     readonly checks: PreAppendChecks
   },
-): AppendedPartition {
+): PartitionAppendResult {
   const { version, services, clientId, session } = context
   const { index, records } = partitionRequest.data
   try {
@@ -165,7 +163,7 @@ function append(
       throw new KafkaError('INVALID_RECORD', 'A produce request requires a record batch for each partition')
     }
     const partition = services.replicas.get(partitionRequest.name, index)
-    if (request.transactionalId === null) rejectTransactional(records)
+    if (request.transactionalId === null) rejectTransactionalBatch(records)
     else requireVerified(partitionRequest.checks.verification, partition, version)
     const rejection = partitionRequest.checks.rejectedBatches.get(records)
     if (rejection !== undefined) throw rejection
@@ -210,7 +208,7 @@ function errorResponse(
   services: BrokerServices,
 ): ProduceResponsePartitionInput {
   const partitionImage = topic === undefined ? undefined : services.image.topics.get(topic)?.partitions[index]
-  const hasOtherLeader = error.errorName === 'NOT_LEADER_OR_FOLLOWER' && partitionImage !== undefined
+  const includesCurrentLeader = error.errorName === 'NOT_LEADER_OR_FOLLOWER' && partitionImage !== undefined
   return {
     index,
     errorCode: error.code,
@@ -218,7 +216,7 @@ function errorResponse(
     logStartOffset: -1,
     errorMessage: error.message,
     recordErrors: recordErrorsOf(error),
-    ...(hasOtherLeader
+    ...(includesCurrentLeader
       ? { currentLeader: { leaderId: partitionImage.leaderId, leaderEpoch: partitionImage.leaderEpoch } }
       : {}),
   }
@@ -234,7 +232,7 @@ function responseAfterReplication(
   return { ...partitionResponse, errorCode: errorCode(COMMIT_ERRORS[state]), baseOffset: -1 }
 }
 
-/** The error for each state of a batch that the leader has appended but not committed. */
+/** The error to return for a batch that is appended but not committed, by commit state. */
 const COMMIT_ERRORS = {
   waiting: 'REQUEST_TIMED_OUT',
   tooFewReplicas: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
@@ -244,13 +242,12 @@ const COMMIT_ERRORS = {
 
 /** Returns the endpoints of the current leaders that the partition errors refer to (KIP-951). */
 function leaderEndpoints(
-  appendedPartitions: readonly AppendedPartition[],
+  appendResults: readonly PartitionAppendResult[],
   { services, session }: RequestContext<BrokerServices>,
 ) {
-  if (appendedPartitions.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined))
-    return []
+  if (appendResults.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined)) return []
   const leaderIds = new Set(
-    appendedPartitions.flatMap(({ partitionResponse }) =>
+    appendResults.flatMap(({ partitionResponse }) =>
       partitionResponse.currentLeader?.leaderId === undefined
         ? []
         : [partitionResponse.currentLeader.leaderId],
@@ -264,9 +261,9 @@ function leaderEndpoints(
 
 /** With acks=0 there is no response, so an error closes the connection. */
 function closeOnError(
-  appendedPartitions: readonly AppendedPartition[],
+  appendResults: readonly PartitionAppendResult[],
   { session }: RequestContext<BrokerServices>,
 ): null {
-  if (appendedPartitions.some(({ partitionResponse }) => partitionResponse.errorCode !== 0)) session.close()
+  if (appendResults.some(({ partitionResponse }) => partitionResponse.errorCode !== 0)) session.close()
   return null
 }

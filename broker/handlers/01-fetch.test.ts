@@ -4,35 +4,35 @@ import { type FetchRequestInput, fetch } from '../wire/generated/fetch.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 
-const record = (value: string) => ({ timestampMs: Date.now(), key: null, value: Buffer.from(value) })
+const createRecord = (value: string) => ({ timestampMs: Date.now(), key: null, value: Buffer.from(value) })
 
 describe('Fetch', () => {
   let cluster: ClusterFixture
   beforeAll(async () => {
     cluster = await ClusterFixture.start({ brokers: 2 })
     await cluster.topic('t', { assignment: [1, 2] })
-    await cluster.produce('t', { records: [record('0'), record('1'), record('2')] })
-    await cluster.produce('t', { records: [record('3'), record('4')] })
+    await cluster.produce('t', { records: [createRecord('0'), createRecord('1'), createRecord('2')] })
+    await cluster.produce('t', { records: [createRecord('3'), createRecord('4')] })
   })
   afterAll(() => cluster.stop())
 
-  const baseOffsetsOf = (records: Buffer | null) =>
+  const getBaseOffsets = (records: Buffer | null) =>
     splitBatches(records ?? Buffer.alloc(0), 'tolerant').map(({ baseOffset }) => baseOffset)
 
   it.each([4, 5, 6, 7, 8, 9, 10, 11, 12])(
     'returns the whole batch for an offset inside the batch in v%i',
     async (version) => {
       const firstBatchFetch = await cluster.fetch('t', 1, { version })
-      expect(baseOffsetsOf(firstBatchFetch.records)).toEqual([0, 3])
+      expect(getBaseOffsets(firstBatchFetch.records)).toEqual([0, 3])
       const lastBatchFetch = await cluster.fetch('t', 4, { version })
-      expect(baseOffsetsOf(lastBatchFetch.records)).toEqual([3])
+      expect(getBaseOffsets(lastBatchFetch.records)).toEqual([3])
       expect(lastBatchFetch).toMatchObject({ errorCode: 0, highWatermark: 5, lastStableOffset: 5 })
     },
   )
 
   it('returns the whole first batch even if it exceeds `maxBytes`', async () => {
     const fetchResult = await cluster.fetch('t', 0, { maxBytes: 1 })
-    expect(baseOffsetsOf(fetchResult.records)).toEqual([0])
+    expect(getBaseOffsets(fetchResult.records)).toEqual([0])
   })
 
   it.each([
@@ -42,7 +42,7 @@ describe('Fetch', () => {
     ['a missing topic', 'nowhere', {}, 'UNKNOWN_TOPIC_OR_PARTITION'],
     ['a partition that another broker leads', 't', { partition: 1 }, 'NOT_LEADER_OR_FOLLOWER'],
     ['a future leader epoch', 't', { currentLeaderEpoch: 9 }, 'UNKNOWN_LEADER_EPOCH'],
-  ])('rejects %s immediately', async (_what, topic, target, error) => {
+  ])('rejects %s immediately', async (_what, topic, createFetchTopics, errorName) => {
     const response = await cluster.call(
       fetch,
       {
@@ -50,41 +50,46 @@ describe('Fetch', () => {
         minBytes: 1,
         sessionEpoch: -1,
         topics: [
-          { topic, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000, ...target }] },
+          {
+            topic,
+            partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000, ...createFetchTopics }],
+          },
         ],
       },
       { version: 12 },
     )
-    expect(response.responses[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([error])
+    expect(response.responses[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
+      errorName,
+    ])
   })
 
   it('waits up to `maxWaitMs` for new records', async () => {
     await cluster.topic('slow', { assignment: [1] })
     const pendingFetch = cluster.fetch('slow', 0, { maxWaitMs: 4_000 })
-    await cluster.produce('slow', { records: [record('late')] })
-    expect(baseOffsetsOf((await pendingFetch).records)).toEqual([0])
+    await cluster.produce('slow', { records: [createRecord('late')] })
+    expect(getBaseOffsets((await pendingFetch).records)).toEqual([0])
     const emptyResponse = await cluster.fetch('slow', 1, { maxWaitMs: 20 })
     expect(emptyResponse).toMatchObject({ errorCode: 0, records: Buffer.alloc(0) })
   })
 
-  it('rejects topics with compression.type=zstd in requests before v10', async () => {
+  it('rejects a request before v10 for a topic with `compression.type=zstd`', async () => {
     await cluster.topic('z', { assignment: [1], configs: { 'compression.type': 'zstd' } })
-    await cluster.produce('z', { records: [record('z')] })
+    await cluster.produce('z', { records: [createRecord('z')] })
     const rejectedFetch = await cluster.fetch('z', 0, { version: 9 })
     expect(errorNameOf(rejectedFetch.errorCode)).toBe('UNSUPPORTED_COMPRESSION_TYPE')
-    expect(baseOffsetsOf(rejectedFetch.records)).toEqual([])
+    expect(getBaseOffsets(rejectedFetch.records)).toEqual([])
     expect((await cluster.fetch('z', 0, { version: 10 })).errorCode).toBe(0)
   })
 
-  it('returns zstd batches in all versions if the topic does not set compression.type=zstd', async () => {
+  it('returns zstd batches in all versions if the topic does not set `compression.type=zstd`', async () => {
     await cluster.topic('mixed', { assignment: [1] })
-    await cluster.produce('mixed', { records: [record('z')], compression: 'zstd' })
+    await cluster.produce('mixed', { records: [createRecord('z')], compression: 'zstd' })
     const fetchResult = await cluster.fetch('mixed', 0, { version: 4 })
-    expect([fetchResult.errorCode, baseOffsetsOf(fetchResult.records)]).toEqual([0, [0]])
+    expect([fetchResult.errorCode, getBaseOffsets(fetchResult.records)]).toEqual([0, [0]])
   })
 
   describe('sessions', () => {
-    const send = async (request: Partial<FetchRequestInput>, version = 12) => {
+    const sendFetch = async (request: Partial<FetchRequestInput>, version = 12) => {
       const client = await cluster.connect()
       return client.send(
         fetch,
@@ -92,43 +97,48 @@ describe('Fetch', () => {
         { version, timeoutMs: 2_000 },
       )
     }
-    const target = (fetchOffset: number) => [
+    const createFetchTopics = (fetchOffset: number) => [
       { topic: 't', partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000_000 }] },
     ]
 
     it.each([7, 9, 11, 12])(
       'omits unchanged partitions from incremental responses in v%i',
       async (version) => {
-        const fullResponse = await send({ sessionEpoch: 0, topics: target(0) }, version)
+        const fullResponse = await sendFetch({ sessionEpoch: 0, topics: createFetchTopics(0) }, version)
         expect(fullResponse.sessionId).toBeGreaterThan(0)
         expect(fullResponse.responses).toHaveLength(1)
         const { sessionId } = fullResponse
-        const responseAtLogEnd = await send({ sessionId, sessionEpoch: 1, topics: target(5) }, version)
+        const responseAtLogEnd = await sendFetch(
+          { sessionId, sessionEpoch: 1, topics: createFetchTopics(5) },
+          version,
+        )
         expect(responseAtLogEnd).toMatchObject({ errorCode: 0, sessionId, responses: [] })
-        const idleResponse = await send({ sessionId, sessionEpoch: 2 }, version)
+        const idleResponse = await sendFetch({ sessionId, sessionEpoch: 2 }, version)
         expect(idleResponse).toMatchObject({ errorCode: 0, responses: [] })
       },
     )
 
     it('rejects an unexpected session epoch and an unknown session id', async () => {
-      const { sessionId } = await send({ sessionEpoch: 0, topics: target(0) })
-      const wrongEpochResponse = await send({ sessionId, sessionEpoch: 5 })
+      const { sessionId } = await sendFetch({ sessionEpoch: 0, topics: createFetchTopics(0) })
+      const wrongEpochResponse = await sendFetch({ sessionId, sessionEpoch: 5 })
       expect(errorNameOf(wrongEpochResponse.errorCode)).toBe('INVALID_FETCH_SESSION_EPOCH')
-      const unknownSessionResponse = await send({ sessionId: 2_147_483_647, sessionEpoch: 1 })
+      const unknownSessionResponse = await sendFetch({ sessionId: 2_147_483_647, sessionEpoch: 1 })
       expect(errorNameOf(unknownSessionResponse.errorCode)).toBe('FETCH_SESSION_ID_NOT_FOUND')
     })
 
     it('removes the session when a request with session epoch -1 closes it', async () => {
-      const { sessionId } = await send({ sessionEpoch: 0, topics: target(0) })
-      expect(await send({ sessionId, sessionEpoch: -1, topics: target(0) })).toMatchObject({ sessionId: 0 })
-      expect(errorNameOf((await send({ sessionId, sessionEpoch: 1 })).errorCode)).toBe(
+      const { sessionId } = await sendFetch({ sessionEpoch: 0, topics: createFetchTopics(0) })
+      expect(await sendFetch({ sessionId, sessionEpoch: -1, topics: createFetchTopics(0) })).toMatchObject({
+        sessionId: 0,
+      })
+      expect(errorNameOf((await sendFetch({ sessionId, sessionEpoch: 1 })).errorCode)).toBe(
         'FETCH_SESSION_ID_NOT_FOUND',
       )
     })
 
     it('removes a partition from the session if it is listed in `forgottenTopicsData`', async () => {
-      const { sessionId } = await send({ sessionEpoch: 0, topics: target(0) })
-      const nextResponse = await send({
+      const { sessionId } = await sendFetch({ sessionEpoch: 0, topics: createFetchTopics(0) })
+      const nextResponse = await sendFetch({
         sessionId,
         sessionEpoch: 1,
         forgottenTopicsData: [{ topic: 't', partitions: [0] }],

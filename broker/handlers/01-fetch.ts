@@ -58,7 +58,7 @@ export const fetchHandler = brokerHandler({
     const watchedPartitions = firstAttempt.results.flatMap(({ partition }) =>
       partition === null ? [] : [partition],
     )
-    const appendedBytes = trackAppendedBytes(watchedPartitions, isolationOf(request))
+    const estimateAppendedBytes = trackAppendedBytes(watchedPartitions, isolationOf(request))
     const hasLeaderChanged = trackLeadership(watchedPartitions)
     const firstAttemptSizeBytes = totalSizeBytes(firstAttempt.results)
     firstAttempt.lease.release()
@@ -68,7 +68,7 @@ export const fetchHandler = brokerHandler({
         {
           canComplete: () => {
             const shouldRead =
-              firstAttemptSizeBytes + appendedBytes() >= request.minBytes || hasLeaderChanged()
+              firstAttemptSizeBytes + estimateAppendedBytes() >= request.minBytes || hasLeaderChanged()
             if (!shouldRead) return false
             const latestAttempt = attemptFetch(request, plan, context)
             if (canRespond(request, latestAttempt.results)) readyAttempt = latestAttempt
@@ -95,7 +95,7 @@ function throttledResponse(
   { services, session, clientId, version }: RequestContext<BrokerServices>,
 ): FetchResponseInput | null {
   if (!services.quotas.isActive || followerOf(request) !== null) return null
-  const throttleTimeMs = services.quotas.record(
+  const throttleTimeMs = services.quotas.recordUsage(
     'consumer_byte_rate',
     { user: session.principal.name, clientId },
     0,
@@ -108,8 +108,8 @@ function throttledResponse(
 }
 
 /**
- * The result of one read, with its pooled buffers. The buffers are released after the response is sent. If no response
- * is sent, they are released immediately.
+ * The result of reading all requested partitions once, with the pooled buffers that hold the records. The buffers are
+ * released after the response is sent. If no response is sent, they are released immediately.
  */
 interface FetchAttempt {
   readonly results: readonly PartitionReadResult[]
@@ -142,7 +142,7 @@ function attemptFetch(
       isolation: isolationOf(request),
       follower,
       isFirstRead: isFirst,
-      rack: follower === null ? rackOf(request, services) : null,
+      rack: follower === null ? rackForReplicaSelection(request, services) : null,
       allowsFetchFromFollower: follower === null && version >= FIRST_VERSION_WITH_FOLLOWER_FETCH,
       allocate: lease.allocate,
       session,
@@ -166,7 +166,7 @@ export function followerOf({ replicaId, replicaState }: FetchRequest) {
 }
 
 /** The rack of a consumer, if the broker selects replicas by rack; otherwise null. */
-function rackOf({ rackId }: FetchRequest, { configs }: BrokerServices): string | null {
+function rackForReplicaSelection({ rackId }: FetchRequest, { configs }: BrokerServices): string | null {
   return rackId !== '' && configs.broker.isReplicaSelectorRackAware ? rackId : null
 }
 
@@ -176,8 +176,8 @@ function isolationOf(request: FetchRequest): IsolationLevel {
 }
 
 /**
- * Returns true if the broker can respond immediately: a partition has an error, a preferred read replica or a diverging
- * epoch, `maxWaitMs` is 0, or `minBytes` are available.
+ * Returns true if the broker can respond immediately: `maxWaitMs` is 0; or `minBytes` are available; or a partition has
+ * an error, a preferred read replica or a diverging epoch.
  */
 function canRespond(request: FetchRequest, results: readonly PartitionReadResult[]): boolean {
   if (request.maxWaitMs <= 0 || results.length === 0) return true
@@ -200,21 +200,25 @@ function totalSizeBytes(results: readonly PartitionReadResult[]): number {
  * isolation level. A long poll uses it to avoid reading the log before `minBytes` are available.
  */
 function trackAppendedBytes(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
-  const before = partitions.map((partition) => ({
+  const initialStates = partitions.map((partition) => ({
     sizeBytes: partition.log.sizeBytes,
     visibleEndOffset: partition.visibleEndOffset(isolation),
-    // Records above the high watermark or the last stable offset have an unknown size. When they become visible, only a
-    // read can measure them.
+    // The size of the records above the high watermark or the last stable offset is unknown. When these records become
+    // visible, the estimate is infinite, which forces a read.
     hasHiddenRecords: partition.visibleEndOffset(isolation) < partition.log.logEndOffset,
   }))
   return () => {
     let bytes = 0
     partitions.forEach((partition, index) => {
-      const previous = before[index]
-      if (previous === undefined || partition.visibleEndOffset(isolation) <= previous.visibleEndOffset) return
-      bytes += previous.hasHiddenRecords
+      const initialState = initialStates[index]
+      if (
+        initialState === undefined ||
+        partition.visibleEndOffset(isolation) <= initialState.visibleEndOffset
+      )
+        return
+      bytes += initialState.hasHiddenRecords
         ? Number.POSITIVE_INFINITY
-        : Math.max(1, partition.log.sizeBytes - previous.sizeBytes)
+        : Math.max(1, partition.log.sizeBytes - initialState.sizeBytes)
     })
     return bytes
   }
@@ -222,8 +226,8 @@ function trackAppendedBytes(partitions: readonly Partition[], isolation: Isolati
 
 /** Saves the current leader epochs. The returned function checks whether any of them has changed. */
 function trackLeadership(partitions: readonly Partition[]): () => boolean {
-  const before = partitions.map(({ leaderEpoch }) => leaderEpoch)
-  return () => partitions.some(({ leaderEpoch }, index) => leaderEpoch !== before[index])
+  const initialLeaderEpochs = partitions.map(({ leaderEpoch }) => leaderEpoch)
+  return () => partitions.some(({ leaderEpoch }, index) => leaderEpoch !== initialLeaderEpochs[index])
 }
 
 function respond(

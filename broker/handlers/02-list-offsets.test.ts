@@ -3,7 +3,7 @@ import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const BASE_MS = Date.now() - 60_000
+const BASE_TIMESTAMP_MS = Date.now() - 60_000
 
 describe('ListOffsets', () => {
   let cluster: ClusterFixture
@@ -15,7 +15,7 @@ describe('ListOffsets', () => {
     for (const timestampDeltasMs of [[0, 100], [500, 300], [400]]) {
       await cluster.produce('t', {
         records: timestampDeltasMs.map((ms) => ({
-          timestampMs: BASE_MS + ms,
+          timestampMs: BASE_TIMESTAMP_MS + ms,
           key: null,
           value: Buffer.from('v'),
         })),
@@ -24,7 +24,7 @@ describe('ListOffsets', () => {
   })
   afterAll(() => cluster.stop())
 
-  const offsetAt = async (timestamp: number, version: number, partitionFields: object = {}) => {
+  const lookUpOffset = async (timestamp: number, version: number, partitionFields: object = {}) => {
     const { topics } = await cluster.call(
       listOffsets,
       {
@@ -38,12 +38,12 @@ describe('ListOffsets', () => {
   }
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])('finds offsets by timestamp in v%i', async (version) => {
-    expect(await offsetAt(-1, version)).toBe(5)
-    expect(await offsetAt(-2, version)).toBe(0)
-    expect(await offsetAt(BASE_MS + 1, version)).toBe(1)
-    expect(await offsetAt(BASE_MS + 100, version)).toBe(1)
-    expect(await offsetAt(BASE_MS + 101, version)).toBe(2)
-    expect(await offsetAt(BASE_MS + 501, version)).toBe(-1)
+    expect(await lookUpOffset(-1, version)).toBe(5)
+    expect(await lookUpOffset(-2, version)).toBe(0)
+    expect(await lookUpOffset(BASE_TIMESTAMP_MS + 1, version)).toBe(1)
+    expect(await lookUpOffset(BASE_TIMESTAMP_MS + 100, version)).toBe(1)
+    expect(await lookUpOffset(BASE_TIMESTAMP_MS + 101, version)).toBe(2)
+    expect(await lookUpOffset(BASE_TIMESTAMP_MS + 501, version)).toBe(-1)
   })
 
   it.each([
@@ -54,22 +54,22 @@ describe('ListOffsets', () => {
   ])(
     'supports the special timestamp %i in v%i, but not in the previous version',
     async (timestamp, firstVersion, offset) => {
-      expect(await offsetAt(timestamp, firstVersion)).toBe(offset)
-      expect(await offsetAt(timestamp, firstVersion - 1)).toBe('UNSUPPORTED_VERSION')
+      expect(await lookUpOffset(timestamp, firstVersion)).toBe(offset)
+      expect(await lookUpOffset(timestamp, firstVersion - 1)).toBe('UNSUPPORTED_VERSION')
     },
   )
 
-  it('rejects an unknown negative timestamp', async () => {
-    expect(await offsetAt(-7, 11)).toBe('UNSUPPORTED_VERSION')
+  it('rejects a negative timestamp that has no special meaning', async () => {
+    expect(await lookUpOffset(-7, 11)).toBe('UNSUPPORTED_VERSION')
   })
 
   it('rejects a missing partition and an unknown leader epoch', async () => {
-    expect(await offsetAt(-1, 7, { partitionIndex: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(await offsetAt(-1, 7, { currentLeaderEpoch: 3 })).toBe('UNKNOWN_LEADER_EPOCH')
+    expect(await lookUpOffset(-1, 7, { partitionIndex: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(await lookUpOffset(-1, 7, { currentLeaderEpoch: 3 })).toBe('UNKNOWN_LEADER_EPOCH')
   })
 
   it('returns offset -1 for a timestamp search in an empty partition', async () => {
-    expect(await offsetAt(BASE_MS, 7, { partitionIndex: 1 })).toBe(-1)
-    expect(await offsetAt(-3, 7, { partitionIndex: 1 })).toBe(-1)
+    expect(await lookUpOffset(BASE_TIMESTAMP_MS, 7, { partitionIndex: 1 })).toBe(-1)
+    expect(await lookUpOffset(-3, 7, { partitionIndex: 1 })).toBe(-1)
   })
 })

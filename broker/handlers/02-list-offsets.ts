@@ -19,7 +19,7 @@ import type { Session } from './session.ts'
 
 const READ_COMMITTED = 1
 
-/** The value of timestamp, offset and leader epoch in the response if no offset is found. */
+/** If no offset is found, the response uses this value for the timestamp, the offset and the leader epoch. */
 const NOT_FOUND = -1
 
 /** First version that supports each special timestamp. */

@@ -6,7 +6,7 @@ import { errorNameOf } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { reachableBrokers } from './03-metadata.ts'
 
-const brokerRegistration = (brokerId: number) => ({
+const createRegistration = (brokerId: number) => ({
   brokerId,
   brokerEpoch: 1,
   incarnationId: ZERO_UUID,
@@ -28,15 +28,18 @@ describe('Metadata', () => {
   })
   afterAll(() => cluster.stop())
 
-  const send = (request: object, version: number) =>
+  const fetchMetadata = (request: object, version: number) =>
     cluster.call(metadata, { topics: null, ...request }, { version })
   const fetchTopicErrors = async (request: object, version: number) =>
-    (await send(request, version)).topics.map(({ name, errorCode }) => [name, errorNameOf(errorCode)])
+    (await fetchMetadata(request, version)).topics.map(({ name, errorCode }) => [
+      name,
+      errorNameOf(errorCode),
+    ])
 
   it.each([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13])(
     'returns the brokers and all topics in v%i',
     async (version) => {
-      const response = await send({ topics: version === 0 ? [] : null }, version)
+      const response = await fetchMetadata({ topics: version === 0 ? [] : null }, version)
       expect(response.brokers.map(({ nodeId, port }) => [nodeId, port])).toEqual([
         [1, cluster.portOf(1)],
         [2, cluster.portOf(2)],
@@ -57,7 +60,7 @@ describe('Metadata', () => {
     const listedBrokerIdsWhenFenced = (...fencedBrokerIds: readonly number[]) => {
       for (const brokerId of [1, 2, 3])
         image.brokers.set(brokerId, {
-          ...brokerRegistration(brokerId),
+          ...createRegistration(brokerId),
           isFenced: fencedBrokerIds.includes(brokerId),
         })
       return reachableBrokers({ image, brokerId: 2 }).map(({ brokerId }) => brokerId)
@@ -68,7 +71,7 @@ describe('Metadata', () => {
   })
 
   it.each([1, 4, 9, 12, 13])('returns no topics for an empty list in v%i', async (version) => {
-    expect((await send({ topics: [] }, version)).topics).toEqual([])
+    expect((await fetchMetadata({ topics: [] }, version)).topics).toEqual([])
   })
 
   it.each([1, 4, 8, 12])('rejects invalid topic names in v%i', async (version) => {
@@ -92,25 +95,30 @@ describe('Metadata', () => {
       const name = `wanted-${version}`
       const request = { topics: [{ name }], allowAutoTopicCreation: true }
       expect(await fetchTopicErrors(request, version)).toEqual([[name, 'UNKNOWN_TOPIC_OR_PARTITION']])
-      await expect.poll(async () => (await send(request, version)).topics[0]?.partitions.length).toBe(4)
+      await expect
+        .poll(async () => (await fetchMetadata(request, version)).topics[0]?.partitions.length)
+        .toBe(4)
     },
   )
 
   it('returns the authorized operations only if the request asks for them', async () => {
-    const defaultResponse = await send({ topics: [{ name: 't' }] }, 8)
+    const defaultResponse = await fetchMetadata({ topics: [{ name: 't' }] }, 8)
     expect(defaultResponse.clusterAuthorizedOperations).toBe(AUTHORIZED_OPERATIONS_OMITTED)
     expect(defaultResponse.topics[0]?.topicAuthorizedOperations).toBe(AUTHORIZED_OPERATIONS_OMITTED)
-    const withOperations = {
+    const includeOperationsFlags = {
       includeClusterAuthorizedOperations: true,
       includeTopicAuthorizedOperations: true,
     }
-    const responseWithOperations = await send({ topics: [{ name: 't' }], ...withOperations }, 8)
+    const responseWithOperations = await fetchMetadata(
+      { topics: [{ name: 't' }], ...includeOperationsFlags },
+      8,
+    )
     expect(responseWithOperations.clusterAuthorizedOperations).toBe(8_096)
     expect(responseWithOperations.topics[0]?.topicAuthorizedOperations).toBe(3_576)
   })
 
-  it('finds topics by id from v12 onwards', async () => {
-    const responseById = await send({ topics: [{ name: null, topicId }] }, 12)
+  it('finds topics by id in v12 and later', async () => {
+    const responseById = await fetchMetadata({ topics: [{ name: null, topicId }] }, 12)
     expect(responseById.topics[0]).toMatchObject({ errorCode: 0, name: 't', topicId })
     const unknownTopicId = 'AAAAAAAAAAAAAAAAAAAAZQ'
     expect(await fetchTopicErrors({ topics: [{ name: null, topicId: unknownTopicId }] }, 13)).toEqual([
@@ -118,7 +126,7 @@ describe('Metadata', () => {
     ])
   })
 
-  it.each([12, 13])('ignores the topic names in requests with topic ids in v%i', async (version) => {
+  it.each([12, 13])('ignores all topic names if the request contains a topic id in v%i', async (version) => {
     const topics = [{ name: '', topicId }, { name: 'elsewhere', topicId }, { name: 'unknown' }]
     expect(await fetchTopicErrors({ topics }, version)).toEqual([['t', 'NONE']])
   })

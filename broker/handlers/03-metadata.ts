@@ -32,8 +32,8 @@ const FIRST_VERSION_WITH_TOPIC_IDS = 12
 /**
  * Metadata (key 3), v0-v13. Reads this broker's metadata image. If `topics` is null (or empty in v0), the response
  * contains all topics. From v1 onwards, an empty list selects no topics. If the client and the broker allow it, the
- * controller creates missing topics. The response still reports UNKNOWN_TOPIC_OR_PARTITION for them, and the client
- * retries, as in Apache Kafka.
+ * controller creates missing topics. The response still reports UNKNOWN_TOPIC_OR_PARTITION for these topics, and the
+ * client retries, as in Apache Kafka.
  */
 export const metadataHandler = brokerHandler({
   api: metadata,
@@ -107,13 +107,13 @@ function describeRequestedTopics(
       .map((topic) => describeTopic(image, topic, authorizedOperationsOf(topic)))
   }
   const requestedTopics = request.topics ?? []
-  const ids = new Set(
+  const requestedTopicIds = new Set(
     requestedTopics.map(({ topicId }) => topicId).filter((topicId) => topicId !== ZERO_UUID),
   )
-  if (version >= FIRST_VERSION_WITH_TOPIC_IDS && ids.size > 0) {
+  if (version >= FIRST_VERSION_WITH_TOPIC_IDS && requestedTopicIds.size > 0) {
     // If any requested topic has an id, the broker ignores all topic names. In such a request, clients send null or
     // empty names.
-    return Array.from(ids, (topicId) => {
+    return Array.from(requestedTopicIds, (topicId) => {
       const topic = image.topics.getById(topicId)
       if (topic === undefined) return topicError({ name: null, topicId, error: 'UNKNOWN_TOPIC_ID' })
       if (!isAuthorizedToDescribe(topic.name))

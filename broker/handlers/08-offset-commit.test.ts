@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { GroupFixture, topicIdOf } from '../testing/group-fixture.ts'
+import { GroupFixture, testTopicId } from '../testing/group-fixture.ts'
 import { offsetCommit } from '../wire/generated/offset-commit.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { offsetCommitHandler } from './08-offset-commit.ts'
 
 const VERSIONS = [2, 3, 4, 5, 6, 7, 8, 9, 10]
 
-function request(version: number, partitions: readonly number[], name = 'orders') {
+function createRequest(version: number, partitions: readonly number[], name = 'orders') {
   return {
     groupId: 'shop',
     memberId: '',
     topics: [
       {
-        ...(version >= 10 ? { topicId: topicIdOf(name) } : { name }),
+        ...(version >= 10 ? { topicId: testTopicId(name) } : { name }),
         partitions: partitions.map((partitionIndex) => ({
           partitionIndex,
           committedOffset: 10 + partitionIndex,
@@ -30,7 +30,7 @@ describe('OffsetCommit', () => {
       const fixture = new GroupFixture()
       const response = await fixture.call(offsetCommitHandler, offsetCommit, {
         version,
-        request: request(version, [0, 7, 2]),
+        request: createRequest(version, [0, 7, 2]),
       })
       expect(response.topics[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
         'NONE',
@@ -43,13 +43,13 @@ describe('OffsetCommit', () => {
 
   it('returns different errors for unknown topic names and unknown topic ids', async () => {
     const fixture = new GroupFixture()
-    for (const [version, error] of [
+    for (const [version, errorName] of [
       [9, 'UNKNOWN_TOPIC_OR_PARTITION'],
       [10, 'UNKNOWN_TOPIC_ID'],
     ] as const) {
-      const call = { version, request: request(version, [0], 'missing') }
+      const call = { version, request: createRequest(version, [0], 'missing') }
       const response = await fixture.call(offsetCommitHandler, offsetCommit, call)
-      expect(errorNameOf(response.topics[0]?.partitions[0]?.errorCode ?? 0)).toBe(error)
+      expect(errorNameOf(response.topics[0]?.partitions[0]?.errorCode ?? 0)).toBe(errorName)
     }
     expect(fixture.coordinator.listGroups()).toEqual([])
   })
@@ -57,16 +57,16 @@ describe('OffsetCommit', () => {
   it.each([
     [8, 'ILLEGAL_GENERATION'],
     [9, 'GROUP_ID_NOT_FOUND'],
-  ])('repeats a group-level error for each partition in v%i', async (version, error) => {
+  ])('repeats a group-level error for each partition in v%i', async (version, errorName) => {
     const fixture = new GroupFixture()
     const response = await fixture.call(offsetCommitHandler, offsetCommit, {
       version,
-      request: { ...request(version, [0, 9, 1]), generationIdOrMemberEpoch: 4, memberId: 'a' },
+      request: { ...createRequest(version, [0, 9, 1]), generationIdOrMemberEpoch: 4, memberId: 'a' },
     })
     expect(response.topics[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
-      error,
+      errorName,
       'UNKNOWN_TOPIC_OR_PARTITION',
-      error,
+      errorName,
     ])
   })
 })

@@ -22,17 +22,17 @@ type CheckedPartition =
   | { readonly error: null; readonly offset: OffsetToCommit }
 
 /**
- * OffsetCommit (key 8), v2-v10: commits offsets of a group. Each partition has its own error. The response has no field
- * for a group-level error, so the broker repeats such an error for each partition.
+ * OffsetCommit (key 8), v2-v10: commits the offsets of a group. The response has an error code for each partition. It
+ * has no field for a group-level error, so the broker repeats such an error for each partition.
  */
 export const offsetCommitHandler = brokerHandler({
   api: offsetCommit,
   versions: { min: 2, max: 10 },
   async handle(request, context) {
-    const isGroupAllowed = context.session.check('READ', 'GROUP', request.groupId)
+    const isAuthorizedForGroup = context.session.authorizeAndLog('READ', 'GROUP', request.groupId)
     const topics = request.topics.map((topic) => ({
       topic,
-      checkedPartitions: isGroupAllowed
+      checkedPartitions: isAuthorizedForGroup
         ? checkTopic(topic, context)
         : failAllPartitions(topic, 'GROUP_AUTHORIZATION_FAILED'),
     }))
@@ -89,7 +89,7 @@ function checkTopic(
 ): CheckedPartition[] {
   const usesTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS
   const name = usesTopicIds ? services.replicas.topicName(topic.topicId) : topic.name
-  if (name !== undefined && !session.check('READ', 'TOPIC', name))
+  if (name !== undefined && !session.authorizeAndLog('READ', 'TOPIC', name))
     return failAllPartitions(topic, 'TOPIC_AUTHORIZATION_FAILED')
   const topicImage = name === undefined ? undefined : services.image.topics.get(name)
   return topic.partitions.map((partition): CheckedPartition => {

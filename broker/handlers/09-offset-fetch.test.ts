@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest'
-import { GroupFixture, topicIdOf } from '../testing/group-fixture.ts'
+import { GroupFixture, testTopicId } from '../testing/group-fixture.ts'
 import { type OffsetFetchResponse, offsetFetch } from '../wire/generated/offset-fetch.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 import { offsetFetchHandler } from './09-offset-fetch.ts'
 
 const VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
 
-function request(
+function createRequest(
   version: number,
   partitions: readonly number[] | null,
   groups: readonly string[] = ['shop'],
 ) {
-  const topic = version >= 10 ? { topicId: topicIdOf('orders') } : { name: 'orders' }
+  const topic = version >= 10 ? { topicId: testTopicId('orders') } : { name: 'orders' }
   const topics = partitions === null ? null : [{ ...topic, name: 'orders', partitionIndexes: partitions }]
   if (version < 8) return { groupId: groups[0] ?? '', topics }
   return { groups: groups.map((groupId) => ({ groupId, topics })), requireStable: true }
 }
 
-function committedOffsetsOf(response: OffsetFetchResponse, version: number) {
+function getCommittedOffsets(response: OffsetFetchResponse, version: number) {
   const topics = version < 8 ? response.topics : (response.groups[0]?.topics ?? [])
   return topics.flatMap(({ partitions }) => partitions.map(({ committedOffset }) => committedOffset))
 }
@@ -36,9 +36,9 @@ describe('OffsetFetch', () => {
       const fixture = await fixtureWithCommittedOffset()
       const response = await fixture.call(offsetFetchHandler, offsetFetch, {
         version,
-        request: request(version, [1, 0]),
+        request: createRequest(version, [1, 0]),
       })
-      expect(committedOffsetsOf(response, version)).toEqual([42, -1])
+      expect(getCommittedOffsets(response, version)).toEqual([42, -1])
     },
   )
 
@@ -48,15 +48,15 @@ describe('OffsetFetch', () => {
       const fixture = await fixtureWithCommittedOffset()
       const response = await fixture.call(offsetFetchHandler, offsetFetch, {
         version,
-        request: request(version, null),
+        request: createRequest(version, null),
       })
-      expect(committedOffsetsOf(response, version)).toEqual([42])
+      expect(getCommittedOffsets(response, version)).toEqual([42])
     },
   )
 
   it('returns a separate result for each group', async () => {
     const fixture = await fixtureWithCommittedOffset()
-    const call = { version: 9, request: request(9, [1], ['shop', 'other']) }
+    const call = { version: 9, request: createRequest(9, [1], ['shop', 'other']) }
     const response = await fixture.call(offsetFetchHandler, offsetFetch, call)
     expect(
       response.groups.map(({ groupId, topics }) => [groupId, topics[0]?.partitions[0]?.committedOffset]),
@@ -69,8 +69,8 @@ describe('OffsetFetch', () => {
   it('rejects unknown topic ids', async () => {
     const fixture = await fixtureWithCommittedOffset()
     const topics = [
-      { topicId: topicIdOf('missing'), partitionIndexes: [0] },
-      { topicId: topicIdOf('orders'), partitionIndexes: [1] },
+      { topicId: testTopicId('missing'), partitionIndexes: [0] },
+      { topicId: testTopicId('orders'), partitionIndexes: [1] },
     ]
     const response = await fixture.call(offsetFetchHandler, offsetFetch, {
       version: 10,
@@ -87,7 +87,7 @@ describe('OffsetFetch', () => {
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
     const notCoordinatorCode = errorCode('NOT_COORDINATOR')
     const call = (version: number) =>
-      fixture.call(offsetFetchHandler, offsetFetch, { version, request: request(version, [1]) })
+      fixture.call(offsetFetchHandler, offsetFetch, { version, request: createRequest(version, [1]) })
     expect((await call(1)).topics[0]?.partitions[0]).toMatchObject({
       errorCode: notCoordinatorCode,
       committedOffset: -1,

@@ -33,15 +33,15 @@ export const offsetFetchHandler = brokerHandler({
     if (context.version >= FIRST_VERSION_WITH_GROUP_LIST) {
       return {
         groups: await Promise.all(
-          request.groups.map((group) => fetchGroup(group, request.requireStable, context)),
+          request.groups.map((group) => fetchGroupOffsets(group, request.requireStable, context)),
         ),
       }
     }
-    return fetchSingleGroup(request, context)
+    return handleSingleGroupRequest(request, context)
   },
 })
 
-async function fetchSingleGroup(
+async function handleSingleGroupRequest(
   { groupId, topics, requireStable }: OffsetFetchRequest,
   context: Context,
 ): Promise<OffsetFetchResponseInput> {
@@ -54,7 +54,7 @@ async function fetchSingleGroup(
   }
 }
 
-async function fetchGroup(
+async function fetchGroupOffsets(
   group: OffsetFetchRequestGroup,
   requireStable: boolean,
   context: Context,
@@ -122,14 +122,15 @@ async function fetchAuthorizedOffsets(
   { services, session }: Context,
 ): Promise<readonly FetchedTopic[]> {
   session.require('DESCRIBE', 'GROUP', groupId)
-  const isAllowed = ({ name }: { readonly name: string }) => session.authorize('DESCRIBE', 'TOPIC', name)
-  if (topics === null) return (await services.groups.fetchOffsets(groupId, null, options)).filter(isAllowed)
-  const deniedTopics = new Set(topics.filter((topic) => !isAllowed(topic)))
-  const allowedTopics = topics.filter((topic) => !deniedTopics.has(topic))
-  const fetchedTopics = await services.groups.fetchOffsets(groupId, allowedTopics, options)
+  const isAuthorized = ({ name }: { readonly name: string }) => session.authorize('DESCRIBE', 'TOPIC', name)
+  if (topics === null)
+    return (await services.groups.fetchOffsets(groupId, null, options)).filter(isAuthorized)
+  const unauthorizedTopics = new Set(topics.filter((topic) => !isAuthorized(topic)))
+  const authorizedTopics = topics.filter((topic) => !unauthorizedTopics.has(topic))
+  const fetchedTopics = await services.groups.fetchOffsets(groupId, authorizedTopics, options)
   let resultIndex = 0
   return topics.flatMap((topic) => {
-    if (deniedTopics.has(topic)) return [failedTopic(topic, errorCode('TOPIC_AUTHORIZATION_FAILED'))]
+    if (unauthorizedTopics.has(topic)) return [failedTopic(topic, errorCode('TOPIC_AUTHORIZATION_FAILED'))]
     return fetchedTopics[resultIndex++] ?? []
   })
 }

@@ -18,8 +18,8 @@ describe('FindCoordinator', () => {
     cluster.call(findCoordinator, { key, ...(version > 0 ? { keyType } : {}) }, { version })
 
   it('creates `__consumer_offsets` on the first request and then returns a live broker', async () => {
-    const first = await findSingleCoordinator('g', 3)
-    expect(errorNameOf(first.errorCode)).toBe('COORDINATOR_NOT_AVAILABLE')
+    const firstResponse = await findSingleCoordinator('g', 3)
+    expect(errorNameOf(firstResponse.errorCode)).toBe('COORDINATOR_NOT_AVAILABLE')
     await expect.poll(async () => (await findSingleCoordinator('g', 3)).errorCode).toBe(0)
   })
 
@@ -53,9 +53,9 @@ describe('FindCoordinator', () => {
       .toBe(0)
   })
 
-  it('returns the coordinators of share partitions from v6 onwards', async () => {
+  it('returns the coordinators of share partitions in v6 and later', async () => {
     const validKey = 'g:AAECAwQFBgcICQoLDA0ODw:0'
-    const send = async (version: number) => {
+    const findShareCoordinatorErrors = async (version: number) => {
       const { coordinators } = await cluster.call(
         findCoordinator,
         { keyType: KEY_TYPE_SHARE, coordinatorKeys: [validKey, 'g'] },
@@ -63,8 +63,8 @@ describe('FindCoordinator', () => {
       )
       return coordinators.map(({ errorCode }) => errorNameOf(errorCode))
     }
-    await expect.poll(() => send(6)).toEqual(['NONE', 'INVALID_REQUEST'])
-    expect(await send(5)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
+    await expect.poll(() => findShareCoordinatorErrors(6)).toEqual(['NONE', 'INVALID_REQUEST'])
+    expect(await findShareCoordinatorErrors(5)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
     expect(errorNameOf((await findSingleCoordinator(validKey, 3, KEY_TYPE_SHARE)).errorCode)).toBe(
       'INVALID_REQUEST',
     )

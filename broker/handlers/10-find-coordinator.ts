@@ -11,7 +11,7 @@ import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from './internal
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
-/** First version in which one request can contain several keys. */
+/** First version in which one request can contain several coordinator keys. */
 const FIRST_VERSION_WITH_KEY_LIST = 4
 
 /** The key type for group ids. */
@@ -61,7 +61,7 @@ function findCoordinatorOf(
     if (keyType === SHARE_KEY_TYPE && (version < FIRST_VERSION_WITH_SHARE_KEYS || !isCoordinatorKey(key))) {
       throw new KafkaError('INVALID_REQUEST', 'The key does not identify a share partition')
     }
-    requireAccess(session, keyType, key)
+    requireAuthorization(session, keyType, key)
     const topic = services.image.topics.get(topicName)
     if (topic === undefined) {
       services.requestTopicCreation([topicName])
@@ -79,7 +79,7 @@ function findCoordinatorOf(
 }
 
 /** @throws KafkaError if the client is not authorized to look up the coordinator of this key. */
-function requireAccess(session: Session, keyType: number, key: string): void {
+function requireAuthorization(session: Session, keyType: number, key: string): void {
   if (keyType === SHARE_KEY_TYPE) session.requireCluster('CLUSTER_ACTION')
   else session.require('DESCRIBE', keyType === GROUP_KEY_TYPE ? 'GROUP' : 'TRANSACTIONAL_ID', key)
 }

@@ -2,13 +2,16 @@ import { type JoinGroupResponseInput, joinGroup } from '../wire/generated/join-g
 import type { KafkaError } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
 
-/** First version in which a dynamic member must join again with its assigned id (KIP-394). */
+/**
+ * First version in which a dynamic member must send a second JoinGroup request with the member id from the first
+ * response (KIP-394).
+ */
 const FIRST_VERSION_WITH_REQUIRED_MEMBER_ID = 4
 
 /** First version with a nullable `protocolName`. */
 const FIRST_VERSION_WITH_NULLABLE_PROTOCOL = 7
 
-/** First version in which the coordinator can tell the leader to keep the assignment (KIP-814). */
+/** First version in which the coordinator can instruct the group leader to skip computing an assignment (KIP-814). */
 const FIRST_VERSION_WITH_SKIP_ASSIGNMENT = 9
 
 /**

@@ -6,18 +6,18 @@ import { describeGroupsHandler } from './15-describe-groups.ts'
 
 const AUTHORIZED_OPERATIONS_OMITTED = -2_147_483_648
 
-function send(fixture: GroupFixture, version: number, includeAuthorizedOperations = false) {
+function sendDescribeGroups(fixture: GroupFixture, version: number, includeAuthorizedOperations = false) {
   const request = { groups: ['shop', 'other'], includeAuthorizedOperations }
   return fixture.call(describeGroupsHandler, describeGroups, { version, request })
 }
 
 describe('DescribeGroups', () => {
   it.each([0, 1, 2, 3, 4, 5, 6])(
-    'describes a group and reports an unknown group as `Dead` (with GROUP_ID_NOT_FOUND from v6 onwards) in v%i',
+    'describes a group and reports an unknown group as `Dead` in v%i (v6 and later add GROUP_ID_NOT_FOUND)',
     async (version) => {
       const fixture = new GroupFixture()
       const { a, b } = await fixture.createStableGroupOfTwo()
-      const { groups } = await send(fixture, version)
+      const { groups } = await sendDescribeGroups(fixture, version)
       expect(groups[0]).toMatchObject({
         errorCode: 0,
         groupState: 'Stable',
@@ -40,7 +40,7 @@ describe('DescribeGroups', () => {
     await fixture.createStableGroupOfTwo()
     fixture.join()
     await fixture.settle()
-    const { groups } = await send(fixture, 6, true)
+    const { groups } = await sendDescribeGroups(fixture, 6, true)
     expect(groups[0]).toMatchObject({
       groupState: 'PreparingRebalance',
       protocolData: '',
@@ -52,7 +52,7 @@ describe('DescribeGroups', () => {
   it('returns an error for a group that another broker coordinates', async () => {
     const fixture = new GroupFixture()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
-    const { groups } = await send(fixture, 6)
+    const { groups } = await sendDescribeGroups(fixture, 6)
     expect(groups.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
       'NOT_COORDINATOR',
       'NOT_COORDINATOR',

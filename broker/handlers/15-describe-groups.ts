@@ -29,7 +29,7 @@ function describeGroup(
   groupId: string,
   { services, session, version }: RequestContext<BrokerServices>,
 ): DescribeGroupsResponseGroupInput {
-  const noMembers = { groupId, protocolType: '', protocolData: '', members: [] }
+  const emptyGroupFields = { groupId, protocolType: '', protocolData: '', members: [] }
   try {
     session.require('DESCRIBE', 'GROUP', groupId)
     const group = services.groups.describeGroup(groupId)
@@ -38,9 +38,9 @@ function describeGroup(
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     if (error.errorName !== 'GROUP_ID_NOT_FOUND')
-      return { errorCode: error.code, groupState: '', ...noMembers }
+      return { errorCode: error.code, groupState: '', ...emptyGroupFields }
     if (version < FIRST_VERSION_WITH_UNKNOWN_GROUP_ERROR)
-      return { errorCode: 0, groupState: 'Dead', ...noMembers }
-    return { errorCode: error.code, errorMessage: error.message, groupState: 'Dead', ...noMembers }
+      return { errorCode: 0, groupState: 'Dead', ...emptyGroupFields }
+    return { errorCode: error.code, errorMessage: error.message, groupState: 'Dead', ...emptyGroupFields }
   }
 }

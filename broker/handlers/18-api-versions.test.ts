@@ -3,7 +3,7 @@ import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { apiVersions } from '../wire/generated/api-versions.ts'
 import { apiByKey } from '../wire/generated/table.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
-import { brokerTable, controllerTable } from './table.ts'
+import { brokerHandlerTable, controllerHandlerTable } from './table.ts'
 
 const CONTROLLER_ID = 101
 
@@ -14,29 +14,31 @@ describe('ApiVersions', () => {
   })
   afterAll(() => cluster.stop())
 
-  const software = { clientSoftwareName: 'apache-kafka-java', clientSoftwareVersion: '4.1.0' }
-  const send = (version: number, request: object = {}, broker = 1) =>
-    cluster.call(apiVersions, { ...(version >= 3 ? software : {}), ...request }, { version, broker })
+  const clientSoftware = { clientSoftwareName: 'apache-kafka-java', clientSoftwareVersion: '4.1.0' }
+  const sendApiVersions = (version: number, request: object = {}, broker = 1) =>
+    cluster.call(apiVersions, { ...(version >= 3 ? clientSoftware : {}), ...request }, { version, broker })
 
   it.each([0, 1, 2, 3, 4])(
     'returns exactly the versions that the listener supports in v%i',
     async (version) => {
-      const { errorCode, apiKeys } = await send(version)
+      const { errorCode, apiKeys } = await sendApiVersions(version)
       expect(errorCode).toBe(0)
-      expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual([...brokerTable.keys()].sort((a, b) => a - b))
+      expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual(
+        [...brokerHandlerTable.keys()].sort((a, b) => a - b),
+      )
       for (const { apiKey, minVersion, maxVersion } of apiKeys) {
-        expect({ min: minVersion, max: maxVersion }).toEqual(brokerTable.get(apiKey)?.versions)
+        expect({ min: minVersion, max: maxVersion }).toEqual(brokerHandlerTable.get(apiKey)?.versions)
       }
     },
   )
 
   it('advertises Produce v0 as the minimum version, because librdkafka requires it', async () => {
-    const { apiKeys } = await send(0)
+    const { apiKeys } = await sendApiVersions(0)
     expect(apiKeys.find(({ apiKey }) => apiKey === 0)).toMatchObject({ minVersion: 0 })
   })
 
   it('advertises only APIs that have a codec', () => {
-    for (const table of [brokerTable, controllerTable]) {
+    for (const table of [brokerHandlerTable, controllerHandlerTable]) {
       for (const { api, versions } of table.values()) {
         expect(apiByKey.get(api.key)).toBe(api)
         expect(versions.min).toBeGreaterThanOrEqual(api.minVersion)
@@ -46,8 +48,10 @@ describe('ApiVersions', () => {
   })
 
   it('returns the controller APIs on the controller listener', async () => {
-    const { apiKeys } = await send(4, {}, CONTROLLER_ID)
-    expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual([...controllerTable.keys()].sort((a, b) => a - b))
+    const { apiKeys } = await sendApiVersions(4, {}, CONTROLLER_ID)
+    expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual(
+      [...controllerHandlerTable.keys()].sort((a, b) => a - b),
+    )
   })
 
   it.each([
@@ -60,14 +64,16 @@ describe('ApiVersions', () => {
     ['a version with characters outside ASCII', { clientSoftwareVersion: 'é' }],
   ])('rejects client software that has %s', async (_what, request) => {
     for (const version of [3, 4]) {
-      expect(errorNameOf((await send(version, request)).errorCode)).toBe('INVALID_REQUEST')
+      expect(errorNameOf((await sendApiVersions(version, request)).errorCode)).toBe('INVALID_REQUEST')
     }
   })
 
   it.each(['a', 'a-b.c', 'A1', 'librdkafka', '1.0.0-SNAPSHOT'])(
     'accepts %s as the client software name and version',
     async (text) => {
-      expect((await send(3, { clientSoftwareName: text, clientSoftwareVersion: text })).errorCode).toBe(0)
+      expect(
+        (await sendApiVersions(3, { clientSoftwareName: text, clientSoftwareVersion: text })).errorCode,
+      ).toBe(0)
     },
   )
 })

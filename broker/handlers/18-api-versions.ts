@@ -13,7 +13,7 @@ import { brokerHandler } from './services.ts'
 /** First version in which the client sends the name of its software. */
 const FIRST_VERSION_WITH_CLIENT_SOFTWARE = 3
 
-const VALID_SOFTWARE_TEXT = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
+const SOFTWARE_NAME_OR_VERSION_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
 
 /** The versions of ApiVersions that the broker supports. */
 export const API_VERSIONS_RANGE: VersionRange = { min: 0, max: 4 }
@@ -50,7 +50,10 @@ export function apiVersionsResponse(
 ): ApiVersionsResponseInput {
   if (context.version >= FIRST_VERSION_WITH_CLIENT_SOFTWARE) {
     const { clientSoftwareName, clientSoftwareVersion } = request
-    if (!VALID_SOFTWARE_TEXT.test(clientSoftwareName) || !VALID_SOFTWARE_TEXT.test(clientSoftwareVersion)) {
+    if (
+      !SOFTWARE_NAME_OR_VERSION_PATTERN.test(clientSoftwareName) ||
+      !SOFTWARE_NAME_OR_VERSION_PATTERN.test(clientSoftwareVersion)
+    ) {
       return { errorCode: errorCode('INVALID_REQUEST'), apiKeys: [] }
     }
     context.session.software = { name: clientSoftwareName, version: clientSoftwareVersion }

@@ -126,14 +126,14 @@ describe('CreateTopics', () => {
       'INVALID_REPLICA_ASSIGNMENT',
     ],
     [
-      'an assignment that skips a partition number',
+      'an assignment that skips a partition index',
       { numPartitions: -1, replicationFactor: -1, assignments: [{ partitionIndex: 1, brokerIds: [1] }] },
       'INVALID_REPLICA_ASSIGNMENT',
     ],
   ] satisfies [string, Partial<CreateTopicsRequestTopicInput>, string][])(
     'rejects %s',
-    async (_what, topic, error) => {
-      expect(await createAndGetError(topic)).toBe(error)
+    async (_what, topic, errorName) => {
+      expect(await createAndGetError(topic)).toBe(errorName)
     },
   )
 

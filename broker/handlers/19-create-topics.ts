@@ -5,9 +5,8 @@ import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'
 
 /**
- * CreateTopics (key 19), v2-v7. The broker forwards the request to the controller, without the topics that the client
- * is not authorized to create. The response contains the configs of a topic only if the client is authorized to
- * describe them.
+ * CreateTopics (key 19), v2-v7. The broker forwards to the controller only the topics that the client is authorized to
+ * create. The response contains the configs of a topic only if the client is authorized to describe them.
  */
 export const createTopicsHandler = brokerHandler({
   api: createTopics,
@@ -15,7 +14,7 @@ export const createTopicsHandler = brokerHandler({
   async handle(request, { services, session }) {
     if (!session.hasAuthorizer) return services.controller.send(createTopics, request)
     const [allowedTopics, deniedTopics] = splitBy(request.topics, ({ name }) =>
-      session.checkTopicOrCluster('CREATE', name),
+      session.authorizeTopicOrClusterAndLog('CREATE', name),
     )
     const { topics: controllerResults } =
       allowedTopics.length === 0

@@ -77,7 +77,7 @@ describe('DeleteTopics with delete.topic.enable=false', () => {
     [2, 'INVALID_REQUEST'],
     [3, 'TOPIC_DELETION_DISABLED'],
     [6, 'TOPIC_DELETION_DISABLED'],
-  ])('keeps the topic, and in v%i returns %s', async (version, error) => {
+  ])('keeps the topic and rejects a v%i request with %s', async (version, error) => {
     const request = version === 6 ? { topics: [{ name: 'kept' }] } : { topicNames: ['kept'] }
     const { responses } = await cluster.call(deleteTopics, { timeoutMs: 1_000, ...request }, { version })
     expect(responses.map(({ name, errorCode }) => [name, errorNameOf(errorCode)])).toEqual([['kept', error]])

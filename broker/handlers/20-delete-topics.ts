@@ -12,9 +12,9 @@ const FIRST_VERSION_WITH_DELETION_DISABLED_ERROR = 3
 type RequestedTopic = ReturnType<typeof topicsToDelete>[number]
 
 /**
- * DeleteTopics (key 20), v1-v6. The broker forwards the request to the controller, without the topics that the client
- * is not authorized to delete. Up to v5, the request has the field `topicNames`, which v6 replaced with `topics`.
- * Up to v2, the broker returns INVALID_REQUEST instead of TOPIC_DELETION_DISABLED.
+ * DeleteTopics (key 20), v1-v6. The broker forwards to the controller only the topics that the client is authorized to
+ * delete. Up to v5, the request has the field `topicNames`, which v6 replaced with `topics`. Up to v2, the broker
+ * returns INVALID_REQUEST instead of TOPIC_DELETION_DISABLED.
  */
 export const deleteTopicsHandler = brokerHandler({
   api: deleteTopics,
@@ -50,7 +50,7 @@ function isAuthorizedToDelete(
   { services, session }: RequestContext<BrokerServices>,
 ): boolean {
   const name = topic.name ?? services.image.topics.getById(topic.topicId)?.name
-  return name === undefined || session.checkTopicOrCluster('DELETE', name)
+  return name === undefined || session.authorizeTopicOrClusterAndLog('DELETE', name)
 }
 
 /**
@@ -64,6 +64,6 @@ function deniedResult(topic: RequestedTopic, { services, session }: RequestConte
   }
   if (topic.name !== null) return { ...errorFields, name: topic.name, topicId: ZERO_UUID }
   const name = services.image.topics.getById(topic.topicId)?.name ?? null
-  const isVisible = name !== null && session.authorize('DESCRIBE', 'TOPIC', name)
-  return { ...errorFields, name: isVisible ? name : null, topicId: topic.topicId }
+  const mayRevealName = name !== null && session.authorize('DESCRIBE', 'TOPIC', name)
+  return { ...errorFields, name: mayRevealName ? name : null, topicId: topic.topicId }
 }

@@ -9,7 +9,7 @@ import type { Session } from './session.ts'
 const NO_LOW_WATERMARK = -1
 
 /**
- * DeleteRecords (key 21), v0-v2: increases the log start offset of partitions that this broker leads. Offset
+ * DeleteRecords (key 21), v0-v2: advances the log start offset of partitions that this broker leads. Offset
  * -1 means the high watermark.
  */
 export const deleteRecordsHandler = brokerHandler({

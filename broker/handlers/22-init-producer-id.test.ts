@@ -10,7 +10,7 @@ describe('InitProducerId', () => {
   })
   afterAll(() => cluster.stop())
 
-  const send = (request: object, version: number, broker = 1) =>
+  const sendInitProducerId = (request: object, version: number, broker = 1) =>
     cluster.call(
       initProducerId,
       { transactionalId: null, transactionTimeoutMs: 60_000, ...request },
@@ -18,36 +18,44 @@ describe('InitProducerId', () => {
     )
 
   it.each([0, 1, 2, 3, 4, 5])('returns a producer id with epoch 0 in v%i', async (version) => {
-    const response = await send({}, version)
+    const response = await sendInitProducerId({}, version)
     expect(response).toMatchObject({ errorCode: 0, producerEpoch: 0 })
     expect(response.producerId).toBeGreaterThanOrEqual(0)
   })
 
   it('returns ids that are unique across brokers', async () => {
     const responses = await Promise.all(
-      Array.from({ length: 40 }, (_, index) => send({}, 4, 1 + (index % 2))),
+      Array.from({ length: 40 }, (_, index) => sendInitProducerId({}, 4, 1 + (index % 2))),
     )
     expect(new Set(responses.map(({ producerId }) => producerId)).size).toBe(40)
   })
 
   it('returns a new producer id to an idempotent producer that sends its current id and epoch (KIP-360)', async () => {
-    const first = await send({}, 3)
-    const second = await send({ producerId: first.producerId, producerEpoch: first.producerEpoch }, 3)
-    expect(second).toMatchObject({ errorCode: 0, producerEpoch: 0 })
-    expect(second.producerId).not.toBe(first.producerId)
+    const firstResponse = await sendInitProducerId({}, 3)
+    const secondResponse = await sendInitProducerId(
+      { producerId: firstResponse.producerId, producerEpoch: firstResponse.producerEpoch },
+      3,
+    )
+    expect(secondResponse).toMatchObject({ errorCode: 0, producerEpoch: 0 })
+    expect(secondResponse.producerId).not.toBe(firstResponse.producerId)
   })
 
   it('ignores the transaction timeout if there is no transactional id', async () => {
-    expect((await send({ transactionTimeoutMs: 2_147_483_647 }, 4)).errorCode).toBe(0)
+    expect((await sendInitProducerId({ transactionTimeoutMs: 2_147_483_647 }, 4)).errorCode).toBe(0)
   })
 
   it('rejects a producer id without an epoch', async () => {
     const requestWithoutEpoch = { transactionalId: 'tx', producerId: 5 }
-    expect(errorNameOf((await send(requestWithoutEpoch, 4)).errorCode)).toBe('INVALID_REQUEST')
+    expect(errorNameOf((await sendInitProducerId(requestWithoutEpoch, 4)).errorCode)).toBe('INVALID_REQUEST')
   })
 
   it('rejects an empty transactional id, and returns no producer id while the transaction coordinator is unavailable', async () => {
-    expect(errorNameOf((await send({ transactionalId: '' }, 4)).errorCode)).toBe('INVALID_REQUEST')
-    expect(await send({ transactionalId: 'tx' }, 4)).toMatchObject({ producerId: -1, producerEpoch: -1 })
+    expect(errorNameOf((await sendInitProducerId({ transactionalId: '' }, 4)).errorCode)).toBe(
+      'INVALID_REQUEST',
+    )
+    expect(await sendInitProducerId({ transactionalId: 'tx' }, 4)).toMatchObject({
+      producerId: -1,
+      producerEpoch: -1,
+    })
   })
 })

@@ -1,9 +1,9 @@
 import { initProducerId } from '../wire/generated/init-producer-id.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
-import { fencedErrorCode } from './transaction-errors.ts'
+import { compatibleErrorCode } from './transaction-errors.ts'
 
-/** First version whose clients support PRODUCER_FENCED. */
+/** First request version that supports the PRODUCER_FENCED error. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 4
 
 const NO_PRODUCER = { producerId: -1, producerEpoch: -1 }
@@ -34,7 +34,7 @@ export const initProducerIdHandler = brokerHandler({
     return { errorCode: 0, ...producer }
   },
   fail: (error, _request, version) => ({
-    errorCode: fencedErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),
+    errorCode: compatibleErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),
     ...NO_PRODUCER,
   }),
 })

@@ -38,13 +38,13 @@ export const addPartitionsToTxnHandler = brokerHandler({
       return { errorCode: 0, resultsByTransaction: await Promise.all(responses) } // one promise per requested transaction
     }
     session.require('WRITE', 'TRANSACTIONAL_ID', request.v3AndBelowTransactionalId)
-    const isAllowed = (topic: string) => session.check('WRITE', 'TOPIC', topic)
-    if (!request.v3AndBelowTopics.every(({ name }) => isAllowed(name))) {
-      const errorAfterDenial: PartitionErrorLookup = (topic) =>
-        isAllowed(topic) ? 'OPERATION_NOT_ATTEMPTED' : 'TOPIC_AUTHORIZATION_FAILED'
+    const isAuthorized = (topic: string) => session.authorizeAndLog('WRITE', 'TOPIC', topic)
+    if (!request.v3AndBelowTopics.every(({ name }) => isAuthorized(name))) {
+      const authorizationErrorOf: PartitionErrorLookup = (topic) =>
+        isAuthorized(topic) ? 'OPERATION_NOT_ATTEMPTED' : 'TOPIC_AUTHORIZATION_FAILED'
       return {
         errorCode: 0,
-        resultsByTopicV3AndBelow: buildTopicResults(request.v3AndBelowTopics, errorAfterDenial),
+        resultsByTopicV3AndBelow: buildTopicResults(request.v3AndBelowTopics, authorizationErrorOf),
       }
     }
     const errorOf = await addOrVerify(services, {
@@ -92,7 +92,7 @@ async function addOrVerify(
   }
   try {
     if (transaction.verifyOnly) {
-      const addedPartitions = await services.transactions.partitionsOf(transactionalId, producer)
+      const addedPartitions = await services.transactions.getTransactionPartitions(transactionalId, producer)
       return (topic, partition) =>
         addedPartitions.get(topic)?.has(partition) === true ? 'NONE' : 'TRANSACTION_ABORTABLE'
     }

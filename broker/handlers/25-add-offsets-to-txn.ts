@@ -3,14 +3,14 @@ import { addOffsetsToTxn } from '../wire/generated/add-offsets-to-txn.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { OFFSETS_TOPIC } from './internal-topics.ts'
 import { brokerHandler } from './services.ts'
-import { fencedErrorCode } from './transaction-errors.ts'
+import { compatibleErrorCode } from './transaction-errors.ts'
 
 /** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2
 
 const TRANSACTION_PROTOCOL_V1 = 1
 
-/** AddOffsetsToTxn (key 25), v0-v4: adds a group's partition of `__consumer_offsets` to a transaction. */
+/** AddOffsetsToTxn (key 25), v0-v4: adds the `__consumer_offsets` partition that stores a group to a transaction. */
 export const addOffsetsToTxnHandler = brokerHandler({
   api: addOffsetsToTxn,
   versions: { min: 0, max: 4 },
@@ -30,6 +30,6 @@ export const addOffsetsToTxnHandler = brokerHandler({
     return { errorCode: 0 }
   },
   fail: (error, _request, version) => ({
-    errorCode: fencedErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),
+    errorCode: compatibleErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),
   }),
 })

@@ -1,7 +1,7 @@
 import { TRANSACTION_V2 } from '../transaction/transaction.ts'
 import { endTxn } from '../wire/generated/end-txn.ts'
 import { brokerHandler } from './services.ts'
-import { fencedErrorCode } from './transaction-errors.ts'
+import { compatibleErrorCode } from './transaction-errors.ts'
 
 /** First version in which each transaction increases the producer epoch (KIP-890). */
 const FIRST_VERSION_WITH_EPOCH_BUMP = 5
@@ -33,6 +33,6 @@ export const endTxnHandler = brokerHandler({
     return version >= FIRST_VERSION_WITH_EPOCH_BUMP ? { errorCode: 0, ...nextProducer } : { errorCode: 0 }
   },
   fail: (error, _request, version) => ({
-    errorCode: fencedErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),
+    errorCode: compatibleErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),
   }),
 })

@@ -19,8 +19,8 @@ export const writeTxnMarkersHandler = brokerHandler({
   api: writeTxnMarkers,
   versions: { min: 1, max: 2 },
   async handle({ markers }, { services, session }) {
-    const isOperator = session.authorize('ALTER', 'CLUSTER', CLUSTER_RESOURCE_NAME)
-    if (!isOperator) session.requireCluster('CLUSTER_ACTION')
+    const canAlterCluster = session.authorize('ALTER', 'CLUSTER', CLUSTER_RESOURCE_NAME)
+    if (!canAlterCluster) session.requireCluster('CLUSTER_ACTION')
     const responses = markers.map(async (marker) => ({
       producerId: marker.producerId,
       topics: await Promise.all(

@@ -7,13 +7,16 @@ import { OFFSETS_TOPIC } from './internal-topics.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
-/** First version that also adds the group's offsets partition to the transaction (KIP-890). */
+/**
+ * First version in which the request itself adds the group's `__consumer_offsets` partition to the transaction
+ * (KIP-890).
+ */
 const FIRST_VERSION_THAT_ADDS_PARTITION = 5
 
-/** First version whose clients support TRANSACTION_ABORTABLE. */
+/** First request version that supports the TRANSACTION_ABORTABLE error. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 4
 
-const DEFAULT_RETENTION = -1
+const USE_DEFAULT_RETENTION_MS = -1
 
 /**
  * The base sequence of a batch without sequence numbers. The group coordinator writes such batches on behalf of the
@@ -21,7 +24,7 @@ const DEFAULT_RETENTION = -1
  */
 const NO_SEQUENCE = -1
 
-/** Verification errors after which the client retries with the same group coordinator. */
+/** Retriable transaction verification errors. The client should retry with the same group coordinator. */
 const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
   'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_NOT_AVAILABLE',
@@ -43,7 +46,7 @@ export const txnOffsetCommitHandler = brokerHandler({
     const authorizationError = findAuthorizationError(request, session)
     const errorOf = (topic: string, partitionIndex: number): ErrorName | null => {
       if (authorizationError !== null) return authorizationError
-      if (!session.check('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
+      if (!session.authorizeAndLog('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
       const partitionExists = services.image.topics.get(topic)?.partitions[partitionIndex] !== undefined
       return partitionExists ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }
@@ -79,9 +82,9 @@ function findAuthorizationError(
   { transactionalId, groupId }: TxnOffsetCommitRequest,
   session: Session,
 ): ErrorName | null {
-  if (!session.check('WRITE', 'TRANSACTIONAL_ID', transactionalId))
+  if (!session.authorizeAndLog('WRITE', 'TRANSACTIONAL_ID', transactionalId))
     return 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'
-  return session.check('READ', 'GROUP', groupId) ? null : 'GROUP_AUTHORIZATION_FAILED'
+  return session.authorizeAndLog('READ', 'GROUP', groupId) ? null : 'GROUP_AUTHORIZATION_FAILED'
 }
 
 async function commit(
@@ -94,15 +97,15 @@ async function commit(
 ): Promise<readonly ErrorName[]> {
   const producer = { producerId: request.producerId, producerEpoch: request.producerEpoch }
   try {
-    const checkVerified = await addOrVerifyOffsetsPartition(services, request, input.version)
-    checkVerified()
+    const assertTransactionStillOpen = await addOrVerifyOffsetsPartition(services, request, input.version)
+    assertTransactionStillOpen()
     return await services.groups.commitInTransaction(
       {
         groupId: request.groupId,
         memberId: request.memberId,
         groupInstanceId: request.groupInstanceId,
         generationId: request.generationId,
-        retentionTimeMs: DEFAULT_RETENTION,
+        retentionTimeMs: USE_DEFAULT_RETENTION_MS,
         isTransactional: true,
         supportsGroupErrorCodes: false,
       },
@@ -138,11 +141,11 @@ async function addOrVerifyOffsetsPartition(
     transactionalId: request.transactionalId,
     producer: { producerId: clampInt64(producerId), producerEpoch },
     isVerifyOnly,
-    candidates: [
+    partitionsToVerify: [
       {
         topic: OFFSETS_TOPIC,
         partition: partitionIndex,
-        begin: () => partition.log.producers.beginVerification(batch, options),
+        beginVerification: () => partition.log.producers.beginVerification(batch, options),
       },
     ],
   })

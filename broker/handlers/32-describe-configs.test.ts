@@ -21,7 +21,7 @@ describe('DescribeConfigs', () => {
   })
   afterAll(() => cluster.stop())
 
-  const send = async (
+  const sendDescribeConfigs = async (
     resourceType: number,
     resourceName: string,
     options: { readonly version?: number; readonly keys?: string[] | null; readonly flags?: object } = {},
@@ -42,7 +42,7 @@ describe('DescribeConfigs', () => {
   }
 
   it.each([1, 2, 3, 4])('returns all configs of a topic with source and synonyms in v%i', async (version) => {
-    const { byName, errorCode } = await send(CONFIG_RESOURCE.TOPIC, 't', { version })
+    const { byName, errorCode } = await sendDescribeConfigs(CONFIG_RESOURCE.TOPIC, 't', { version })
     expect(errorCode).toBe(0)
     expect(byName.size).toBeGreaterThan(25)
     expect(byName.get('cleanup.policy')).toMatchObject({
@@ -61,16 +61,18 @@ describe('DescribeConfigs', () => {
   })
 
   it('returns the broker’s own configs, with documentation if the request asks for it', async () => {
-    const { byName } = await send(CONFIG_RESOURCE.BROKER, '1', { flags: { includeDocumentation: true } })
+    const { byName } = await sendDescribeConfigs(CONFIG_RESOURCE.BROKER, '1', {
+      flags: { includeDocumentation: true },
+    })
     expect(byName.get('num.partitions')).toMatchObject({ value: '7', configSource: SOURCE_STATIC_BROKER })
     expect(byName.get('num.partitions')?.documentation?.length).toBeGreaterThan(10)
-    const defaultResult = await send(CONFIG_RESOURCE.BROKER, '1')
+    const defaultResult = await sendDescribeConfigs(CONFIG_RESOURCE.BROKER, '1')
     expect(defaultResult.byName.get('num.partitions')?.documentation).toBeNull()
   })
 
-  it('returns the broker’s id, listeners and data directories', async () => {
+  it('returns the broker’s id, listeners and log directories', async () => {
     const listener = `PLAINTEXT://127.0.0.1:${cluster.portOf(1)}`
-    const { byName } = await send(CONFIG_RESOURCE.BROKER, '1')
+    const { byName } = await sendDescribeConfigs(CONFIG_RESOURCE.BROKER, '1')
     const nodeConfigs = {
       'node.id': '1',
       'broker.id': '1',
@@ -86,12 +88,14 @@ describe('DescribeConfigs', () => {
   })
 
   it('returns synonyms only if the request asks for them', async () => {
-    const { configs } = await send(CONFIG_RESOURCE.TOPIC, 't', { flags: { includeSynonyms: false } })
+    const { configs } = await sendDescribeConfigs(CONFIG_RESOURCE.TOPIC, 't', {
+      flags: { includeSynonyms: false },
+    })
     expect(configs.every(({ synonyms }) => synonyms.length === 0)).toBe(true)
   })
 
   it('returns only the requested configs that exist', async () => {
-    const { configs } = await send(CONFIG_RESOURCE.TOPIC, 't', {
+    const { configs } = await sendDescribeConfigs(CONFIG_RESOURCE.TOPIC, 't', {
       keys: ['retention.ms', 'no.such', 'retention.ms'],
     })
     expect(configs.map(({ name }) => name)).toEqual(['retention.ms'])
@@ -103,9 +107,9 @@ describe('DescribeConfigs', () => {
     ['group', CONFIG_RESOURCE.GROUP, 'shop'],
     ['client metrics subscription', CONFIG_RESOURCE.CLIENT_METRICS, 'latency'],
   ])('returns all configs of a %s if `configurationKeys` is empty', async (_what, type, name) => {
-    const fullResult = await send(type, name)
+    const fullResult = await sendDescribeConfigs(type, name)
     expect(fullResult.configs.length).toBeGreaterThan(0)
-    expect((await send(type, name, { keys: [] })).configs).toEqual(fullResult.configs)
+    expect((await sendDescribeConfigs(type, name, { keys: [] })).configs).toEqual(fullResult.configs)
   })
 
   it.each([
@@ -116,7 +120,7 @@ describe('DescribeConfigs', () => {
     ['a group without a name', CONFIG_RESOURCE.GROUP, '', 'INVALID_REQUEST'],
     ['an unknown resource type', 77, 'x', 'INVALID_REQUEST'],
   ])('rejects %s', async (_what, type, name, error) => {
-    const result = await send(type, name)
+    const result = await sendDescribeConfigs(type, name)
     expect([errorNameOf(result.errorCode), result.configs]).toEqual([error, []])
   })
 })

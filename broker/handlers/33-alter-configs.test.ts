@@ -13,7 +13,7 @@ describe('AlterConfigs', () => {
   })
   afterAll(() => cluster.stop())
 
-  const alter = async (
+  const sendAlterConfigs = async (
     configs: Readonly<Record<string, string | null>>,
     options: {
       readonly version?: number
@@ -39,7 +39,7 @@ describe('AlterConfigs', () => {
     expect(responses[0]).toMatchObject(resource)
     return errorNameOf(responses[0]?.errorCode ?? -1)
   }
-  const topicConfigValue = async (name: string) => {
+  const fetchTopicConfigValue = async (name: string) => {
     const { results } = await cluster.call(
       describeConfigs,
       { resources: [{ resourceType: CONFIG_RESOURCE.TOPIC, resourceName: 't', configurationKeys: [name] }] },
@@ -49,27 +49,31 @@ describe('AlterConfigs', () => {
   }
 
   it.each([0, 1, 2])('replaces all overrides of a resource in v%i', async (version) => {
-    expect(await alter({ 'retention.ms': `10${version}` }, { version })).toBe('NONE')
-    await expect.poll(() => topicConfigValue('retention.ms')).toBe(`10${version}`)
-    expect(await topicConfigValue('segment.bytes')).toBe('1073741824')
+    expect(await sendAlterConfigs({ 'retention.ms': `10${version}` }, { version })).toBe('NONE')
+    await expect.poll(() => fetchTopicConfigValue('retention.ms')).toBe(`10${version}`)
+    expect(await fetchTopicConfigValue('segment.bytes')).toBe('1073741824')
   })
 
   it('changes nothing if `validateOnly` is true', async () => {
-    const originalValue = await topicConfigValue('retention.ms')
-    expect(await alter({ 'retention.ms': '77' }, { validateOnly: true })).toBe('NONE')
-    expect(await topicConfigValue('retention.ms')).toBe(originalValue)
+    const originalValue = await fetchTopicConfigValue('retention.ms')
+    expect(await sendAlterConfigs({ 'retention.ms': '77' }, { validateOnly: true })).toBe('NONE')
+    expect(await fetchTopicConfigValue('retention.ms')).toBe(originalValue)
   })
 
   it('accepts an unknown broker config, and does not return its value', async () => {
-    const broker = { type: CONFIG_RESOURCE.BROKER, name: '1' }
-    expect(await alter({ 'my.plugin.secret': 'x' }, broker)).toBe('NONE')
-    const describe = async () => {
-      const resource = { resourceType: broker.type, resourceName: broker.name, configurationKeys: null }
+    const brokerResource = { type: CONFIG_RESOURCE.BROKER, name: '1' }
+    expect(await sendAlterConfigs({ 'my.plugin.secret': 'x' }, brokerResource)).toBe('NONE')
+    const fetchSecretConfig = async () => {
+      const resource = {
+        resourceType: brokerResource.type,
+        resourceName: brokerResource.name,
+        configurationKeys: null,
+      }
       const { results } = await cluster.call(describeConfigs, { resources: [resource] }, { version: 4 })
       return results[0]?.configs.find(({ name }) => name === 'my.plugin.secret')
     }
     await expect
-      .poll(describe)
+      .poll(fetchSecretConfig)
       .toMatchObject({ value: null, isSensitive: true, readOnly: true, configType: 0 })
   })
 
@@ -89,6 +93,6 @@ describe('AlterConfigs', () => {
     ],
     ['an unknown resource type', {}, { type: 99 }, 'INVALID_REQUEST'],
   ])('rejects %s', async (_what, configs, options, error) => {
-    expect(await alter(configs as Record<string, string | null>, options)).toBe(error)
+    expect(await sendAlterConfigs(configs as Record<string, string | null>, options)).toBe(error)
   })
 })

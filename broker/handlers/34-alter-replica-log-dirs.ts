@@ -8,11 +8,11 @@ export const alterReplicaLogDirsHandler = brokerHandler({
   versions: { min: 1, max: 2 },
   handle(request, { services, session }) {
     session.requireCluster('ALTER')
-    const topics = new Map<string, { partitionIndex: number; errorCode: number }[]>()
+    const resultsByTopic = new Map<string, { partitionIndex: number; errorCode: number }[]>()
     for (const { path, topics: requestedTopics } of request.dirs) {
       for (const { name, partitions } of requestedTopics) {
-        const partitionResults = topics.get(name) ?? []
-        topics.set(name, partitionResults)
+        const partitionResults = resultsByTopic.get(name) ?? []
+        resultsByTopic.set(name, partitionResults)
         for (const partitionIndex of partitions) {
           partitionResults.push({
             partitionIndex,
@@ -21,7 +21,7 @@ export const alterReplicaLogDirsHandler = brokerHandler({
         }
       }
     }
-    return { results: [...topics].map(([topicName, partitions]) => ({ topicName, partitions })) }
+    return { results: [...resultsByTopic].map(([topicName, partitions]) => ({ topicName, partitions })) }
   },
   fail: (error, { dirs }) => ({
     results: dirs.flatMap(({ topics }) =>

@@ -13,14 +13,17 @@ describe('DescribeLogDirs', () => {
   })
   afterAll(() => cluster.stop())
 
-  const send = async (topics: { topic: string; partitions: number[] }[] | null, version: number) => {
+  const sendDescribeLogDirs = async (
+    topics: { topic: string; partitions: number[] }[] | null,
+    version: number,
+  ) => {
     const { results } = await cluster.call(describeLogDirs, { topics }, { version })
     expect(results).toHaveLength(1)
     return results[0]
   }
 
   it.each([1, 2, 3, 4, 5])('returns the size of the broker’s replicas in v%i', async (version) => {
-    const directory = await send([{ topic: 't', partitions: [0, 1, 2] }], version)
+    const directory = await sendDescribeLogDirs([{ topic: 't', partitions: [0, 1, 2] }], version)
     expect(directory).toMatchObject({ errorCode: 0, logDir: '/node-1' })
     const partitions = directory?.topics[0]?.partitions ?? []
     expect(partitions.map(({ partitionIndex }) => partitionIndex)).toEqual([0, 2])
@@ -29,11 +32,11 @@ describe('DescribeLogDirs', () => {
   })
 
   it('returns all replicas if `topics` is null, and no replicas for missing partitions', async () => {
-    expect((await send(null, 4))?.topics.map(({ name }) => name)).toEqual(['t'])
-    expect((await send([], 4))?.topics).toEqual([])
+    expect((await sendDescribeLogDirs(null, 4))?.topics.map(({ name }) => name)).toEqual(['t'])
+    expect((await sendDescribeLogDirs([], 4))?.topics).toEqual([])
     expect(
       (
-        await send(
+        await sendDescribeLogDirs(
           [
             { topic: 'nowhere', partitions: [0] },
             { topic: 't', partitions: [-1, 9] },
@@ -44,9 +47,9 @@ describe('DescribeLogDirs', () => {
     ).toEqual([])
   })
 
-  it('returns the disk space from v4 onwards', async () => {
-    const directory = await send(null, 4)
+  it('returns the total disk space in v4 and later', async () => {
+    const directory = await sendDescribeLogDirs(null, 4)
     expect(directory?.totalBytes).toBeGreaterThan(0)
-    expect((await send(null, 3))?.totalBytes).toBe(-1)
+    expect((await sendDescribeLogDirs(null, 3))?.totalBytes).toBe(-1)
   })
 })

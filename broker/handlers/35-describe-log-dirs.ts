@@ -10,8 +10,8 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
 /**
- * DescribeLogDirs (key 35), v1-v5: returns the replicas in each log directory with their sizes, and the
- * available disk space.
+ * DescribeLogDirs (key 35), v1-v5: for each log directory, returns the size of each replica and the available disk
+ * space.
  */
 export const describeLogDirsHandler = brokerHandler({
   api: describeLogDirs,
@@ -19,7 +19,7 @@ export const describeLogDirsHandler = brokerHandler({
   async handle(request, { services, session }) {
     session.requireCluster('DESCRIBE')
     // The log of a new partition might not be open yet. A request for all topics waits until all logs are open. If the
-    // request lists partitions, `find` opens their logs without waiting for the others.
+    // request lists partitions, `find` opens their logs without waiting for the logs of other partitions.
     if (request.topics === null) await services.replicas.whenUpToDate()
     for (const { topic, partitions } of request.topics ?? []) {
       for (const partition of partitions) services.replicas.find(topic, partition)
@@ -46,7 +46,7 @@ function describeDirectory(
   const storageErrorResult = { errorCode: errorCode('KAFKA_STORAGE_ERROR'), logDir: path, topics: [] }
   if (manager === null) return storageErrorResult
   try {
-    const { totalBytes, usableBytes } = manager.space()
+    const { totalBytes, usableBytes } = manager.diskSpace()
     const topics = new Map<string, DescribeLogDirsResponsePartitionInput[]>()
     const addReplica = (log: PartitionLog, isFutureKey: boolean) => {
       const partitions = topics.get(log.topic) ?? []
@@ -61,7 +61,7 @@ function describeDirectory(
       })
     }
     for (const log of manager.logs()) if (isRequested(log)) addReplica(log, false)
-    for (const log of manager.futures.logs()) if (isRequested(log)) addReplica(log, true)
+    for (const log of manager.futureLogs.logs()) if (isRequested(log)) addReplica(log, true)
     return {
       errorCode: 0,
       logDir: path,

@@ -32,7 +32,7 @@ describe('CreatePartitions', () => {
     )
     return results.map(({ name, errorCode }) => [name, errorNameOf(errorCode)])
   }
-  const partitionCountOf = async (name: string) => {
+  const fetchPartitionCount = async (name: string) => {
     const { topics } = await cluster.call(metadata, { topics: [{ name }] }, { version: 12 })
     return topics[0]?.partitions.length
   }
@@ -52,7 +52,7 @@ describe('CreatePartitions', () => {
       [name, 'NONE'],
       ['nowhere', 'UNKNOWN_TOPIC_OR_PARTITION'],
     ])
-    await expect.poll(() => partitionCountOf(name)).toBe(3)
+    await expect.poll(() => fetchPartitionCount(name)).toBe(3)
   })
 
   it.each([
@@ -77,9 +77,9 @@ describe('CreatePartitions', () => {
       'INVALID_REPLICA_ASSIGNMENT',
     ],
     ['an empty assignment', { count: 3, assignments: [{ brokerIds: [] }] }, 'INVALID_REPLICA_ASSIGNMENT'],
-  ])('rejects %s', async (_what, spec, error) => {
-    expect(await increasePartitions([{ name: 't', ...spec }])).toEqual([['t', error]])
-    expect(await partitionCountOf('t')).toBe(2)
+  ])('rejects %s', async (_what, topicFields, error) => {
+    expect(await increasePartitions([{ name: 't', ...topicFields }])).toEqual([['t', error]])
+    expect(await fetchPartitionCount('t')).toBe(2)
   })
 
   it('limits the total number of new partitions in one request', async () => {

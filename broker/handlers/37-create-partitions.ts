@@ -5,15 +5,15 @@ import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'
 
 /**
- * CreatePartitions (key 37), v0-v3. The broker forwards the request to the controller, without the topics that the
- * client is not authorized to alter.
+ * CreatePartitions (key 37), v0-v3. The broker forwards to the controller only the topics that the client is authorized
+ * to alter.
  */
 export const createPartitionsHandler = brokerHandler({
   api: createPartitions,
   versions: { min: 0, max: 3 },
   async handle(request, { services, session }) {
     const [allowedTopics, deniedTopics] = splitBy(request.topics, ({ name }) =>
-      session.check('ALTER', 'TOPIC', name),
+      session.authorizeAndLog('ALTER', 'TOPIC', name),
     )
     if (deniedTopics.length === 0) return services.controller.send(createPartitions, request)
     const deniedResponse = failCreatePartitions(new KafkaError('TOPIC_AUTHORIZATION_FAILED'), {

@@ -44,7 +44,7 @@ describe('delegation tokens', () => {
       { version: 3, user },
     )
   }
-  const tokensVisibleTo = async (user: string) =>
+  const listTokensAs = async (user: string) =>
     (await cluster.call(describeDelegationToken, { owners: null }, { version: 3, user })).tokens
 
   /** Authenticates with a token and returns the connection. */
@@ -54,7 +54,7 @@ describe('delegation tokens', () => {
       { host: '127.0.0.1', port: cluster.portOf(1), clientId: 'token', connectTimeoutMs: WAIT_TIMEOUT_MS },
     )
     await connection.send(saslHandshake, { mechanism: MECHANISM }, { version: 1, timeoutMs: WAIT_TIMEOUT_MS })
-    const exchange = async (authBytes: Buffer) => {
+    const sendAuthBytes = async (authBytes: Buffer) => {
       const reply = await connection.send(
         saslAuthenticate,
         { authBytes },
@@ -69,7 +69,7 @@ describe('delegation tokens', () => {
       password: hmac.toString('base64'),
       isDelegationToken: true,
     } as const
-    expect(await authenticateWithScram(exchange, user)).toBe(true)
+    expect(await authenticateWithScram(sendAuthBytes, user)).toBe(true)
     return connection
   }
 
@@ -80,8 +80,8 @@ describe('delegation tokens', () => {
       principalName: 'alice',
       tokenRequesterPrincipalName: 'alice',
     })
-    await cluster.until(async () => (await tokensVisibleTo('alice')).length === 1)
-    expect(await tokensVisibleTo('bob')).toMatchObject([{ principalName: 'alice', tokenId: token.tokenId }])
+    await cluster.until(async () => (await listTokensAs('alice')).length === 1)
+    expect(await listTokensAs('bob')).toMatchObject([{ principalName: 'alice', tokenId: token.tokenId }])
     const connection = await connectWithToken(token.tokenId, token.hmac)
     const request = { renewers: [], maxLifetimeMs: -1 }
     const deniedResponse = await connection.send(createDelegationToken, request, {

@@ -22,7 +22,8 @@ export const describeDelegationTokenHandler = brokerHandler({
     )
     const tokens = [...services.image.security.tokens.values()].filter(
       (token) =>
-        (requestedOwners === undefined || requestedOwners.includes(token.owner)) && isVisible(token, session),
+        (requestedOwners === undefined || requestedOwners.includes(token.owner)) &&
+        isAuthorizedToDescribe(token, session),
     )
     return { errorCode: 0, tokens: tokens.map((token) => describeToken(token, secretKey)) }
   },
@@ -32,7 +33,7 @@ export const describeDelegationTokenHandler = brokerHandler({
 /**
  * Returns true if the client is authorized to describe the token. Follows Kafka's `DelegationTokenManager.filterToken`.
  */
-function isVisible(
+function isAuthorizedToDescribe(
   { owner, requester, renewers, tokenId }: DelegationTokenRecord,
   session: Session,
 ): boolean {

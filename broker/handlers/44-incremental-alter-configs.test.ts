@@ -20,7 +20,7 @@ describe('IncrementalAlterConfigs', () => {
   })
   afterAll(() => cluster.stop())
 
-  const alter = async (
+  const sendAlterConfigs = async (
     operations: readonly Operation[],
     options: { version?: number; name?: string } = {},
   ) => {
@@ -40,7 +40,7 @@ describe('IncrementalAlterConfigs', () => {
     )
     return errorNameOf(responses[0]?.errorCode ?? -1)
   }
-  const topicConfigValue = async (name: string) => {
+  const fetchTopicConfigValue = async (name: string) => {
     const { results } = await cluster.call(
       describeConfigs,
       { resources: [{ resourceType: CONFIG_RESOURCE.TOPIC, resourceName: 't', configurationKeys: [name] }] },
@@ -50,18 +50,18 @@ describe('IncrementalAlterConfigs', () => {
   }
 
   it.each([0, 1])('sets and deletes one config and keeps the other configs in v%i', async (version) => {
-    expect(await alter([['max.message.bytes', SET, '5000']], { version })).toBe('NONE')
-    await expect.poll(() => topicConfigValue('max.message.bytes')).toBe('5000')
-    expect(await topicConfigValue('retention.ms')).toBe('1')
-    expect(await alter([['max.message.bytes', DELETE, null]], { version })).toBe('NONE')
-    await expect.poll(() => topicConfigValue('max.message.bytes')).toBe('1048588')
+    expect(await sendAlterConfigs([['max.message.bytes', SET, '5000']], { version })).toBe('NONE')
+    await expect.poll(() => fetchTopicConfigValue('max.message.bytes')).toBe('5000')
+    expect(await fetchTopicConfigValue('retention.ms')).toBe('1')
+    expect(await sendAlterConfigs([['max.message.bytes', DELETE, null]], { version })).toBe('NONE')
+    await expect.poll(() => fetchTopicConfigValue('max.message.bytes')).toBe('1048588')
   })
 
-  it('appends values to a list and subtracts values from it', async () => {
-    expect(await alter([['cleanup.policy', APPEND, 'compact']])).toBe('NONE')
-    await expect.poll(() => topicConfigValue('cleanup.policy')).toBe('delete,compact')
-    expect(await alter([['cleanup.policy', SUBTRACT, 'delete']])).toBe('NONE')
-    await expect.poll(() => topicConfigValue('cleanup.policy')).toBe('compact')
+  it('appends values to a list config and subtracts values from it', async () => {
+    expect(await sendAlterConfigs([['cleanup.policy', APPEND, 'compact']])).toBe('NONE')
+    await expect.poll(() => fetchTopicConfigValue('cleanup.policy')).toBe('delete,compact')
+    expect(await sendAlterConfigs([['cleanup.policy', SUBTRACT, 'delete']])).toBe('NONE')
+    await expect.poll(() => fetchTopicConfigValue('cleanup.policy')).toBe('compact')
   })
 
   it.each([
@@ -83,10 +83,12 @@ describe('IncrementalAlterConfigs', () => {
       'INVALID_CONFIG',
     ],
   ] satisfies [string, Operation[], string][])('rejects %s', async (_what, operations, error) => {
-    expect(await alter(operations)).toBe(error)
+    expect(await sendAlterConfigs(operations)).toBe(error)
   })
 
   it('rejects a missing topic', async () => {
-    expect(await alter([['retention.ms', SET, '1']], { name: 'nowhere' })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(await sendAlterConfigs([['retention.ms', SET, '1']], { name: 'nowhere' })).toBe(
+      'UNKNOWN_TOPIC_OR_PARTITION',
+    )
   })
 })

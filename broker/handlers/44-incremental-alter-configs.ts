@@ -4,20 +4,20 @@ import { failAlterConfigs } from './failures.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * IncrementalAlterConfigs (key 44), v0-v1. The operations are SET, DELETE, APPEND and SUBTRACT. The broker forwards the
- * request to the controller, without the resources that the client is not authorized to change.
+ * IncrementalAlterConfigs (key 44), v0-v1. The operations are SET, DELETE, APPEND and SUBTRACT. The broker forwards to
+ * the controller only the resources that the client is authorized to change.
  */
 export const incrementalAlterConfigsHandler = brokerHandler({
   api: incrementalAlterConfigs,
   versions: { min: 0, max: 1 },
   async handle(request, { services, session }) {
-    const { allowed, denied } = splitByConfigAccess(request.resources, session)
-    if (allowed.length === 0 && denied.length > 0) return { responses: denied }
+    const { allowedResources, deniedResults } = splitByConfigAccess(request.resources, session)
+    if (allowedResources.length === 0 && deniedResults.length > 0) return { responses: deniedResults }
     const { responses } = await services.controller.send(incrementalAlterConfigs, {
       ...request,
-      resources: allowed,
+      resources: allowedResources,
     })
-    return { responses: [...responses, ...denied] }
+    return { responses: [...responses, ...deniedResults] }
   },
   fail: failAlterConfigs,
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { GroupFixture, subscriptionOf } from '../testing/group-fixture.ts'
+import { encodeSubscription, GroupFixture } from '../testing/group-fixture.ts'
 import { offsetDelete } from '../wire/generated/offset-delete.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { offsetDeleteHandler } from './47-offset-delete.ts'
@@ -31,9 +31,9 @@ describe('OffsetDelete', () => {
     expect(await fixture.committedOffset(1, 'clicks')).toBe(-1)
   })
 
-  it('decodes a subscription that lacks the last field of its version', async () => {
+  it('decodes a v1 subscription that lacks the last field of that version', async () => {
     const fixture = new GroupFixture()
-    const metadata = Buffer.concat([Buffer.from([0, 1]), subscriptionOf(['orders']).subarray(2, -4)])
+    const metadata = Buffer.concat([Buffer.from([0, 1]), encodeSubscription(['orders']).subarray(2, -4)])
     fixture.join({ protocols: [{ name: 'range', metadata }] })
     await fixture.advance(3_000)
     const { errorCode, topics } = await deleteOffsets(fixture, 'shop')

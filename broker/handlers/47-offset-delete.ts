@@ -13,7 +13,7 @@ export const offsetDeleteHandler = brokerHandler({
   async handle(request, { services, session }) {
     session.require('DELETE', 'GROUP', request.groupId)
     const validatePartition = (topic: string, partition: number): ErrorName | null => {
-      if (!session.check('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
+      if (!session.authorizeAndLog('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
       const partitionExists = services.image.topics.get(topic)?.partitions[partition] !== undefined
       return partitionExists ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }

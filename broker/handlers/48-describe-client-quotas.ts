@@ -11,7 +11,7 @@ const MATCH_DEFAULT = 1
 const MATCH_SPECIFIED = 2
 
 /**
- * DescribeClientQuotas (key 48), v0-v1: returns the quotas of the entities that match all conditions of the filter.
+ * DescribeClientQuotas (key 48), v0-v1: returns the quotas of the entities that match all components of the filter.
  */
 export const describeClientQuotasHandler = brokerHandler({
   api: describeClientQuotas,
@@ -52,10 +52,10 @@ function matchesFilter(
  * other way.
  */
 function checkFilter({ components }: DescribeClientQuotasRequest): void {
-  const types = new Set<string>()
+  const seenEntityTypes = new Set<string>()
   for (const { entityType, matchType, match } of components) {
     if (entityType === '') throw new KafkaError('INVALID_REQUEST', 'Invalid empty entity type')
-    if (types.has(entityType)) {
+    if (seenEntityTypes.has(entityType)) {
       throw new KafkaError(
         'INVALID_REQUEST',
         `Entity type ${entityType} appears more than once in the filter`,
@@ -73,12 +73,12 @@ function checkFilter({ components }: DescribeClientQuotasRequest): void {
         'An exact match requires a name; other match types cannot have one',
       )
     }
-    types.add(entityType)
+    seenEntityTypes.add(entityType)
   }
-  if (types.has('ip') && types.size > 1) {
+  if (seenEntityTypes.has('ip') && seenEntityTypes.size > 1) {
     throw new KafkaError(
       'INVALID_REQUEST',
-      'A filter with the entity type ip cannot contain other entity types',
+      'A filter with the entity type "ip" cannot contain other entity types',
     )
   }
 }

@@ -12,9 +12,9 @@ export const describeUserScramCredentialsHandler = brokerHandler({
   versions: { min: 0, max: 0 },
   handle({ users }, { services, session }) {
     session.requireCluster('DESCRIBE')
-    const byUser = credentialsByUser(services.image.security.credentials)
+    const credentialsByUser = groupCredentialsByUser(services.image.security.credentials)
     const userNames =
-      users === null || users.length === 0 ? [...byUser.keys()] : users.map(({ name }) => name)
+      users === null || users.length === 0 ? [...credentialsByUser.keys()] : users.map(({ name }) => name)
     return {
       errorCode: 0,
       errorMessage: null,
@@ -22,7 +22,7 @@ export const describeUserScramCredentialsHandler = brokerHandler({
         if (userNames.indexOf(user) !== userNames.lastIndexOf(user)) {
           return errorResult(user, 'DUPLICATE_RESOURCE', `User ${user} appears more than once in the request`)
         }
-        const credentialInfos = byUser.get(user)
+        const credentialInfos = credentialsByUser.get(user)
         if (credentialInfos === undefined) {
           return errorResult(user, 'RESOURCE_NOT_FOUND', `User ${user} has no SCRAM credentials`)
         }
@@ -37,14 +37,14 @@ export const describeUserScramCredentialsHandler = brokerHandler({
   },
 })
 
-function credentialsByUser(credentials: Iterable<UserScramCredentialRecord>) {
-  const byUser = new Map<string, { mechanism: number; iterations: number }[]>()
+function groupCredentialsByUser(credentials: Iterable<UserScramCredentialRecord>) {
+  const credentialsByUser = new Map<string, { mechanism: number; iterations: number }[]>()
   for (const { name, mechanism, iterations } of credentials) {
-    const userCredentials = byUser.get(name) ?? []
-    byUser.set(name, userCredentials)
+    const userCredentials = credentialsByUser.get(name) ?? []
+    credentialsByUser.set(name, userCredentials)
     userCredentials.push({ mechanism, iterations })
   }
-  return byUser
+  return credentialsByUser
 }
 
 function errorResult(user: string, error: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', errorMessage: string) {

@@ -11,7 +11,7 @@ describe('UpdateFeatures', () => {
   })
   afterAll(() => cluster.stop())
 
-  const update = (version: number, updateOverrides: object, requestOverrides: object = {}) =>
+  const sendUpdateFeatures = (version: number, updateOverrides: object, requestOverrides: object = {}) =>
     cluster.call(
       updateFeatures,
       {
@@ -25,7 +25,7 @@ describe('UpdateFeatures', () => {
   const requestApiVersions = (broker: number, version = 4) =>
     cluster.call(apiVersions, { clientSoftwareName: 'test', clientSoftwareVersion: '1' }, { version, broker })
 
-  const featureLevelOnBroker = async (broker: number) => {
+  const fetchTransactionVersion = async (broker: number) => {
     const { finalizedFeatures } = await requestApiVersions(broker)
     return finalizedFeatures.find(({ name }) => name === 'transaction.version')?.maxVersionLevel
   }
@@ -35,30 +35,36 @@ describe('UpdateFeatures', () => {
     [1, { upgradeType: 2 }, { upgradeType: 1 }],
     [2, { upgradeType: 2 }, { upgradeType: 1 }],
   ])(
-    'changes a feature level in v%i, and every broker returns the new level with a higher epoch',
+    'changes a feature level on every broker and increases the finalized features epoch in v%i',
     async (version, downgradeFields, upgradeFields) => {
       const { finalizedFeaturesEpoch: epochBefore } = await requestApiVersions(1)
-      const downgradeResponse = await update(version, downgradeFields)
+      const downgradeResponse = await sendUpdateFeatures(version, downgradeFields)
       expect(errorNameOf(downgradeResponse.errorCode)).toBe('NONE')
       expect(downgradeResponse.results.map(({ feature }) => feature)).toEqual(
         version < 2 ? ['transaction.version'] : [],
       )
-      for (const broker of [1, 2]) await cluster.until(async () => (await featureLevelOnBroker(broker)) === 1)
+      for (const broker of [1, 2])
+        await cluster.until(async () => (await fetchTransactionVersion(broker)) === 1)
       expect((await requestApiVersions(1)).finalizedFeaturesEpoch).toBeGreaterThan(epochBefore)
-      const upgradeResponse = await update(version, { ...upgradeFields, maxVersionLevel: 2 })
+      const upgradeResponse = await sendUpdateFeatures(version, { ...upgradeFields, maxVersionLevel: 2 })
       expect(errorNameOf(upgradeResponse.errorCode)).toBe('NONE')
-      for (const broker of [1, 2]) await cluster.until(async () => (await featureLevelOnBroker(broker)) === 2)
+      for (const broker of [1, 2])
+        await cluster.until(async () => (await fetchTransactionVersion(broker)) === 2)
     },
   )
 
   it('returns the reason why an update is invalid', async () => {
-    const response = await update(2, { maxVersionLevel: 9, upgradeType: 1 })
+    const response = await sendUpdateFeatures(2, { maxVersionLevel: 9, upgradeType: 1 })
     expect(errorNameOf(response.errorCode)).toBe('INVALID_UPDATE_VERSION')
     expect(response.errorMessage).toContain('Local controller 101 only supports versions 0-2')
   })
 
-  it('omits disabled features from ApiVersions, and before v4 also omits features whose minimum level is 0', async () => {
-    await update(2, { feature: 'share.version', maxVersionLevel: 0, upgradeType: 2 }, { validateOnly: false })
+  it('omits disabled features from `finalizedFeatures`, and before ApiVersions v4 omits features with minimum level 0 from `supportedFeatures`', async () => {
+    await sendUpdateFeatures(
+      2,
+      { feature: 'share.version', maxVersionLevel: 0, upgradeType: 2 },
+      { validateOnly: false },
+    )
     await cluster.until(
       async () =>
         !(await requestApiVersions(1)).finalizedFeatures.some(({ name }) => name === 'share.version'),

@@ -4,8 +4,8 @@ import { endpointOf } from './03-metadata.ts'
 import { authorizedClusterOperations, OPERATIONS_NOT_REQUESTED } from './authorized-operations.ts'
 import { brokerHandler } from './services.ts'
 
-const BROKER_ENDPOINTS = 1
-const CONTROLLER_ENDPOINTS = 2
+const BROKER_ENDPOINT_TYPE = 1
+const CONTROLLER_ENDPOINT_TYPE = 2
 
 /**
  * DescribeCluster (key 60), v0-v2: returns the brokers and the cluster id from this broker's metadata image.
@@ -15,8 +15,8 @@ export const describeClusterHandler = brokerHandler({
   versions: { min: 0, max: 2 },
   handle(request, { services, session }) {
     const { image, clusterId, brokerId } = services
-    if (request.endpointType !== BROKER_ENDPOINTS) {
-      const isKnownType = request.endpointType === CONTROLLER_ENDPOINTS
+    if (request.endpointType !== BROKER_ENDPOINT_TYPE) {
+      const isKnownType = request.endpointType === CONTROLLER_ENDPOINT_TYPE
       return {
         errorCode: errorCode(isKnownType ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
         errorMessage: 'This is a broker: use endpoint type 1',
@@ -30,7 +30,7 @@ export const describeClusterHandler = brokerHandler({
     return {
       errorCode: 0,
       errorMessage: null,
-      endpointType: BROKER_ENDPOINTS,
+      endpointType: BROKER_ENDPOINT_TYPE,
       clusterId,
       controllerId: brokerId,
       brokers: brokers.map((broker) => {

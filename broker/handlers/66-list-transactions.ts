@@ -8,8 +8,8 @@ import { brokerHandler } from './services.ts'
 const MAX_PATTERN_LENGTH = 256
 
 /**
- * ListTransactions (key 66), v0-v2: returns the transactions of this coordinator. The filters are the state, the
- * producer id, the duration (from v1 onwards) and a regular expression for the transactional id (from v2 onwards).
+ * ListTransactions (key 66), v0-v2: returns the transactions of this coordinator. A request can filter by state, by
+ * producer id, by duration (from v1 onwards) and by a regular expression for the transactional id (from v2 onwards).
  */
 export const listTransactionsHandler = brokerHandler({
   api: listTransactions,
@@ -18,7 +18,7 @@ export const listTransactionsHandler = brokerHandler({
     const knownStates = new Set<string>(TRANSACTION_STATES)
     const requestedStates = new Set(
       request.stateFilters.filter((state) => knownStates.has(state)) as TransactionState[],
-    ) // safe: `knownStates` contains only valid states
+    ) // The cast is safe, because `knownStates` contains only valid states.
     const producerIds = new Set(request.producerIdFilters)
     const pattern = compilePattern(request.transactionalIdPattern)
     const nowMs = services.runtime.clock.nowMs()

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { errorOf, GroupFixture, topicIdOf } from '../testing/group-fixture.ts'
+import { GroupFixture, responseErrorName, testTopicId } from '../testing/group-fixture.ts'
 import { consumerGroupDescribe } from '../wire/generated/consumer-group-describe.ts'
 import { consumerGroupHeartbeat } from '../wire/generated/consumer-group-heartbeat.ts'
 import { describeGroups } from '../wire/generated/describe-groups.ts'
@@ -34,7 +34,7 @@ async function fixtureWithMember(version = 1): Promise<GroupFixture> {
     memberId: 'a',
     memberEpoch: 1,
     heartbeatIntervalMs: 5_000,
-    assignment: { topicPartitions: [{ topicId: topicIdOf('orders'), partitions: [0, 1, 2] }] },
+    assignment: { topicPartitions: [{ topicId: testTopicId('orders'), partitions: [0, 1, 2] }] },
   })
   return fixture
 }
@@ -49,7 +49,7 @@ describe('ConsumerGroupHeartbeat', () => {
       version: 1,
       request: { ...joinRequest, topicPartitions: null },
     })
-    expect(errorOf(response)).toBe('INVALID_REQUEST')
+    expect(responseErrorName(response)).toBe('INVALID_REQUEST')
     expect(response.errorMessage).toBe('TopicPartitions must be empty when (re-)joining.')
   })
 })
@@ -64,7 +64,7 @@ describe('ConsumerGroupDescribe', () => {
         request: { groupIds: ['shop', 'other', ''], includeAuthorizedOperations: true },
       })
       const assignment = {
-        topicPartitions: [{ topicId: topicIdOf('orders'), topicName: 'orders', partitions: [0, 1, 2] }],
+        topicPartitions: [{ topicId: testTopicId('orders'), topicName: 'orders', partitions: [0, 1, 2] }],
       }
       expect(groups[0]).toMatchObject({
         errorCode: 0,
@@ -88,7 +88,9 @@ describe('ConsumerGroupDescribe', () => {
         ],
       })
       expect(
-        groups.slice(1).map((group) => [errorOf(group), group.errorMessage, group.authorizedOperations]),
+        groups
+          .slice(1)
+          .map((group) => [responseErrorName(group), group.errorMessage, group.authorizedOperations]),
       ).toEqual([
         ['GROUP_ID_NOT_FOUND', 'Group other not found.', AUTHORIZED_OPERATIONS_OMITTED],
         ['INVALID_GROUP_ID', null, AUTHORIZED_OPERATIONS_OMITTED],
@@ -97,8 +99,8 @@ describe('ConsumerGroupDescribe', () => {
   )
 })
 
-describe('older group APIs with a KIP-848 consumer group', () => {
-  it('lists the group with its type', async () => {
+describe('a KIP-848 consumer group in the older group APIs', () => {
+  it('is listed with its group type in ListGroups', async () => {
     const fixture = await fixtureWithMember()
     const listGroupsOfType = async (typesFilter: string[]) => {
       const request = { statesFilter: [], typesFilter }
@@ -114,11 +116,11 @@ describe('older group APIs with a KIP-848 consumer group', () => {
   it.each([
     [5, 'NONE', null],
     [6, 'GROUP_ID_NOT_FOUND', 'Group shop is not a classic group.'],
-  ])('reports the group as `Dead` in DescribeGroups v%i', async (version, error, message) => {
+  ])('is reported as `Dead` in DescribeGroups v%i', async (version, error, message) => {
     const fixture = await fixtureWithMember()
     const request = { groups: ['shop'], includeAuthorizedOperations: false }
     const { groups } = await fixture.call(describeGroupsHandler, describeGroups, { version, request })
-    expect(errorOf(groups[0])).toBe(error)
+    expect(responseErrorName(groups[0])).toBe(error)
     expect(groups[0]).toMatchObject({ errorMessage: message, groupState: 'Dead', members: [] })
   })
 
@@ -130,7 +132,7 @@ describe('older group APIs with a KIP-848 consumer group', () => {
         version: 9,
         request: { groups: [group] },
       })
-      return errorOf(groups[0])
+      return responseErrorName(groups[0])
     }
     expect(await offsetFetchError(1)).toBe('NONE')
     expect(await offsetFetchError(0)).toBe('STALE_MEMBER_EPOCH')

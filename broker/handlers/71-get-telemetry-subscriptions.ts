@@ -4,8 +4,8 @@ import { brokerHandler } from './services.ts'
 import { telemetryClientOf } from './telemetry-client.ts'
 
 /**
- * GetTelemetrySubscriptions (key 71), v0: returns the metrics that a client must send. Apache Kafka supports this API
- * only if a plugin is installed to receive the metrics.
+ * GetTelemetrySubscriptions (key 71), v0: returns the names of the metrics that a client must push. Apache Kafka
+ * supports this API only if a plugin is installed to receive the metrics.
  */
 export const getTelemetrySubscriptionsHandler = brokerHandler({
   api: getTelemetrySubscriptions,

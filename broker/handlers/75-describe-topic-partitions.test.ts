@@ -51,11 +51,17 @@ describe('DescribeTopicPartitions', () => {
 
 describe('ListConfigResources', () => {
   it('lists topics and brokers by type and rejects unknown types', async () => {
-    const list = (resourceTypes: number[]) =>
+    const listResources = (resourceTypes: number[]) =>
       cluster.call(listConfigResources, { resourceTypes }, { version: 1 })
-    expect((await list([2])).configResources.map(({ resourceName }) => resourceName)).toEqual(['a', 'b'])
-    expect((await list([4])).configResources.map(({ resourceName }) => resourceName)).toEqual(['1', '2'])
-    expect(errorNameOf((await list([99])).errorCode)).toBe('UNSUPPORTED_VERSION')
+    expect((await listResources([2])).configResources.map(({ resourceName }) => resourceName)).toEqual([
+      'a',
+      'b',
+    ])
+    expect((await listResources([4])).configResources.map(({ resourceName }) => resourceName)).toEqual([
+      '1',
+      '2',
+    ])
+    expect(errorNameOf((await listResources([99])).errorCode)).toBe('UNSUPPORTED_VERSION')
   })
 })
 

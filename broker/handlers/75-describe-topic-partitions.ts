@@ -27,7 +27,7 @@ export const describeTopicPartitionsHandler = brokerHandler({
     if (cursor !== null && cursor.partitionIndex < 0) {
       throw new KafkaError('INVALID_REQUEST', 'The cursor has a negative partition index')
     }
-    let remainingPartitions = Math.max(
+    let remainingPartitionCount = Math.max(
       1,
       Math.min(request.responsePartitionLimit, configs.broker.maxDescribedPartitions),
     )
@@ -45,10 +45,10 @@ export const describeTopicPartitionsHandler = brokerHandler({
         topics.push(failedTopic(name, error))
         continue
       }
-      if (remainingPartitions === 0)
+      if (remainingPartitionCount === 0)
         return { topics, nextCursor: { topicName: name, partitionIndex: firstPartition } }
-      const partitions = topic.partitions.slice(firstPartition, firstPartition + remainingPartitions)
-      remainingPartitions -= partitions.length
+      const partitions = topic.partitions.slice(firstPartition, firstPartition + remainingPartitionCount)
+      remainingPartitionCount -= partitions.length
       topics.push({
         ...describeTopic(topic, session),
         partitions: partitions.map((partition) => describePartition(image, partition)),

@@ -32,7 +32,7 @@ beforeAll(async () => {
 })
 afterAll(() => cluster.stop())
 
-const heartbeat = (groupId: string, request: Partial<ShareGroupHeartbeatRequestInput> = {}) =>
+const sendHeartbeat = (groupId: string, request: Partial<ShareGroupHeartbeatRequestInput> = {}) =>
   cluster.call(
     shareGroupHeartbeat,
     {
@@ -49,7 +49,7 @@ const heartbeat = (groupId: string, request: Partial<ShareGroupHeartbeatRequestI
 async function createStableGroup(groupId: string): Promise<number> {
   let epoch = 0
   await cluster.until(async () => {
-    const response = await heartbeat(groupId, epoch === 0 ? {} : { memberEpoch: epoch })
+    const response = await sendHeartbeat(groupId, epoch === 0 ? {} : { memberEpoch: epoch })
     epoch = response.memberEpoch
     return (response.assignment?.topicPartitions.length ?? 0) > 0
   })
@@ -85,7 +85,7 @@ describe('ShareGroupHeartbeat', () => {
     ['a member of a missing group', { memberEpoch: 1 }, 'GROUP_ID_NOT_FOUND'],
     ['a member that leaves a missing group', { memberEpoch: -1 }, 'GROUP_ID_NOT_FOUND'],
   ] as const)('rejects %s', async (_, request, error) => {
-    const response = await heartbeat('refused', request)
+    const response = await sendHeartbeat('refused', request)
     expect(errorNameOf(response.errorCode)).toBe(error)
     expect(response.memberId).toBeNull()
   })
@@ -131,7 +131,7 @@ describe('ShareGroupDescribe', () => {
 })
 
 describe('share group offset APIs', () => {
-  it('alter, describe and delete the start offsets of an empty group, which can then be deleted', async () => {
+  it('alter, describe and delete the start offsets of an empty group, and DeleteGroups then deletes the group', async () => {
     const groupId = 'moved'
     await createStableGroup(groupId)
     const alterOffsets = () =>
@@ -152,7 +152,7 @@ describe('share group offset APIs', () => {
         { version: 0 },
       )
     expect(errorNameOf((await alterOffsets()).errorCode)).toBe('NON_EMPTY_GROUP')
-    await heartbeat(groupId, { memberEpoch: -1 })
+    await sendHeartbeat(groupId, { memberEpoch: -1 })
     const { responses } = await alterOffsets()
     expect(responses).toMatchObject([{ topicName: 'jobs', topicId }])
     expect(responses[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
@@ -232,7 +232,9 @@ describe('share.version at level 0', () => {
       expect(errorCode).toBe(0)
     }
     await setShareVersion(0)
-    await cluster.until(async () => errorNameOf((await heartbeat('off')).errorCode) === 'UNSUPPORTED_VERSION')
+    await cluster.until(
+      async () => errorNameOf((await sendHeartbeat('off')).errorCode) === 'UNSUPPORTED_VERSION',
+    )
     expect(errorNameOf((await describeGroup('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
     expect(errorNameOf((await describeOffsets('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
     await setShareVersion(1)

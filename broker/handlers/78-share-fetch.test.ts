@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import {
   ACK,
-  initializeState,
+  initializeShareState,
   loadSharePartition,
   readStoredState,
   ShareMember,
@@ -19,14 +19,14 @@ beforeAll(async () => {
 })
 afterAll(() => cluster.stop())
 
-/** Creates a topic with records, and a share group that starts at offset 0. */
-async function createGroup(batchSizes: readonly number[] = [10]) {
+/** Creates a topic with one batch for each record count in `batchSizes`, and a share group that starts at offset 0. */
+async function createTopicAndGroup(batchSizes: readonly number[] = [10]) {
   groupCount += 1
   const name = `shared-${groupCount}`
   const groupId = `group-${groupCount}`
   const topicId = await cluster.topic(name)
   for (const recordCount of batchSizes) await produce(name, recordCount)
-  await initializeState(cluster, { groupId, topicId })
+  await initializeShareState(cluster, { groupId, topicId })
   await loadSharePartition(cluster, { groupId, topicId })
   const join = (memberId: string) => ShareMember.join(cluster, { groupId, memberId, topicId })
   return { name, groupId, topicId, join }
@@ -43,7 +43,7 @@ async function produce(name: string, recordCount: number): Promise<void> {
 
 describe('ShareFetch', () => {
   it('does not deliver a record to two members at the same time', async () => {
-    const { join, name } = await createGroup([4, 4])
+    const { join, name } = await createTopicAndGroup([4, 4])
     const [first, second] = [await join('a'), await join('b')]
     expect(await first.acquire({ maxRecords: 3 })).toEqual([[0, 3, 1]])
     expect(await second.acquire()).toEqual([[4, 7, 1]])
@@ -52,8 +52,8 @@ describe('ShareFetch', () => {
     expect(await first.acquire()).toEqual([[8, 9, 1]])
   })
 
-  it('sends only batches with acquired records', async () => {
-    const { join } = await createGroup([4, 4, 4])
+  it('returns only the batches that contain acquired records', async () => {
+    const { join } = await createTopicAndGroup([4, 4, 4])
     const member = await join('a')
     const { responses } = await member.fetch({ maxRecords: 1 })
     const first = responses[0]?.partitions[0]?.records?.length ?? 0
@@ -62,14 +62,14 @@ describe('ShareFetch', () => {
   })
 
   it('returns at most `maxRecords` records in `record_limit` mode', async () => {
-    const { join } = await createGroup([4, 4])
+    const { join } = await createTopicAndGroup([4, 4])
     const member = await join('a')
     expect(await member.acquire({ maxRecords: 3, shareAcquireMode: 1 })).toEqual([[0, 2, 1]])
     expect(await member.acquire({ maxRecords: 3, shareAcquireMode: 1 })).toEqual([[3, 5, 1]])
   })
 
   it('splits the acquired records into ranges of `batchSize` records', async () => {
-    const { join } = await createGroup([4, 4, 4])
+    const { join } = await createTopicAndGroup([4, 4, 4])
     const member = await join('a')
     expect(await member.acquire({ batchSize: 4 })).toEqual([
       [0, 3, 1],
@@ -79,7 +79,7 @@ describe('ShareFetch', () => {
   })
 
   it('applies the acknowledgements in a request before it acquires records', async () => {
-    const { join } = await createGroup([4])
+    const { join } = await createTopicAndGroup([4])
     const member = await join('a')
     expect(await member.acquire()).toEqual([[0, 3, 1]])
     const response = await member.fetch({ acks: [{ first: 0, last: 3, types: [ACK.accept] }] })
@@ -90,7 +90,7 @@ describe('ShareFetch', () => {
   })
 
   it('waits for new records and for records that another member releases', async () => {
-    const { join, name } = await createGroup([])
+    const { join, name } = await createTopicAndGroup([])
     const [first, second] = [await join('a'), await join('b')]
     const pendingAcquire = first.acquire({ maxWaitMs: 4_000 })
     await produce(name, 1)
@@ -101,8 +101,8 @@ describe('ShareFetch', () => {
     expect(await pendingRedelivery).toEqual([[0, 0, 2]])
   })
 
-  it('waits until the requested number of bytes is available', async () => {
-    const { join, name } = await createGroup([1])
+  it('waits until `minBytes` bytes are available', async () => {
+    const { join, name } = await createTopicAndGroup([1])
     const member = await join('a')
     const pendingAcquire = member.acquire({ maxWaitMs: 4_000, minBytes: 100 })
     await produce(name, 1)
@@ -110,7 +110,7 @@ describe('ShareFetch', () => {
   })
 
   it('releases the records of a member that disconnects, and redelivers them with a higher delivery count', async () => {
-    const { join } = await createGroup([2])
+    const { join } = await createTopicAndGroup([2])
     const [first, second] = [await join('a'), await join('b')]
     expect(await first.acquire()).toEqual([[0, 1, 1]])
     const pendingAcquire = second.acquire({ maxWaitMs: 4_000 })
@@ -119,7 +119,7 @@ describe('ShareFetch', () => {
   })
 
   it('archives a record after the maximum number of deliveries', async () => {
-    const { join, groupId, topicId } = await createGroup([2])
+    const { join, groupId, topicId } = await createTopicAndGroup([2])
     const member = await join('a')
     const releaseAcks = [{ first: 0, last: 1, types: [ACK.release] }]
     expect(await member.acquire()).toEqual([[0, 1, 1]])
@@ -133,7 +133,7 @@ describe('ShareFetch', () => {
   })
 
   it('continues at the log start offset after DeleteRecords', async () => {
-    const { join, name } = await createGroup([2, 2])
+    const { join, name } = await createTopicAndGroup([2, 2])
     const member = await join('a')
     expect(await member.acquire({ maxRecords: 1 })).toEqual([[0, 1, 1]])
     expect(await member.acknowledge([{ first: 0, last: 1, types: [ACK.release] }])).toBe(0)
@@ -142,7 +142,7 @@ describe('ShareFetch', () => {
   })
 
   it.each([
-    ['an unexpected epoch', { shareSessionEpoch: 7 }, 'INVALID_SHARE_SESSION_EPOCH'],
+    ['an unexpected session epoch', { shareSessionEpoch: 7 }, 'INVALID_SHARE_SESSION_EPOCH'],
     ['an empty member id', { memberId: null }, 'INVALID_REQUEST'],
     ['an empty group id', { groupId: '' }, 'INVALID_REQUEST'],
     ['a member id that is too long', { memberId: 'm'.repeat(37) }, 'INVALID_REQUEST'],
@@ -154,21 +154,21 @@ describe('ShareFetch', () => {
       'SHARE_SESSION_NOT_FOUND',
     ],
   ] as const)('rejects %s', async (_, overrides, error) => {
-    const { join } = await createGroup([])
+    const { join } = await createTopicAndGroup([])
     const member = await join('a')
     await member.fetch()
     expect((await member.fetch(overrides)).errorCode).toBe(errorCode(error))
   })
 
   it('rejects acknowledgements in the first request of a session', async () => {
-    const { join } = await createGroup([])
+    const { join } = await createTopicAndGroup([])
     const member = await join('a')
     const { errorCode: code } = await member.fetch({ acks: [{ first: 0, last: 0, types: [1] }] })
     expect(code).toBe(errorCode('INVALID_REQUEST'))
   })
 
   it('returns an error for each partition that it cannot read', async () => {
-    const { join, topicId } = await createGroup([1])
+    const { join, topicId } = await createTopicAndGroup([1])
     const member = await join('a')
     const partition = { acknowledgementBatches: [] }
     const { responses } = await member.fetch({
@@ -183,26 +183,26 @@ describe('ShareFetch', () => {
         { topicId: 'AAAAAAAAAAAAAAAAAAAABA', partitions: [{ ...partition, partitionIndex: 0 }] },
       ],
     })
-    const codes = responses.flatMap(({ partitions }) => partitions.map(({ errorCode: code }) => code))
-    expect(codes.toSorted((a, b) => a - b)).toEqual([
+    const errorCodes = responses.flatMap(({ partitions }) => partitions.map(({ errorCode: code }) => code))
+    expect(errorCodes.toSorted((a, b) => a - b)).toEqual([
       0,
       errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
       errorCode('UNKNOWN_TOPIC_ID'),
     ])
   })
 
-  it('returns no records from a partition whose state is not initialized', async () => {
-    const { topicId } = await createGroup([1])
+  it('returns no records from a partition whose share state is not initialized', async () => {
+    const { topicId } = await createTopicAndGroup([1])
     const member = await ShareMember.join(cluster, { groupId: 'missing', memberId: 'a', topicId })
     const { responses } = await member.fetch({ maxWaitMs: 2_000 })
     expect(responses[0]?.partitions[0]).toMatchObject({ errorCode: -1, acquiredRecords: [] })
   })
 
-  it('limits the number of sessions', async () => {
-    const { join } = await createGroup([])
+  it('limits the number of share sessions', async () => {
+    const { join } = await createTopicAndGroup([])
     const members = await Promise.all(Array.from({ length: 101 }, (_, index) => join(`m${index}`)))
-    const codes = await Promise.all(members.map(async (member) => (await member.fetch()).errorCode))
-    expect(codes).toContain(errorCode('SHARE_SESSION_LIMIT_REACHED'))
+    const errorCodes = await Promise.all(members.map(async (member) => (await member.fetch()).errorCode))
+    expect(errorCodes).toContain(errorCode('SHARE_SESSION_LIMIT_REACHED'))
   })
 })
 

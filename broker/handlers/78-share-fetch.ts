@@ -21,9 +21,14 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { requireFeature } from './feature-check.ts'
 import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
-import { acknowledgeReadable, splitByReadAccess } from './share/access.ts'
-import { memberOf, partitionsOf } from './share/member.ts'
-import { byTopicId, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './share/partition-responses.ts'
+import { acknowledgeAuthorizedPartitions, splitByReadAccess } from './share/access.ts'
+import { parseRequestedPartitions, parseSessionMember } from './share/member.ts'
+import {
+  endpointsOfLeaders,
+  groupByTopicId,
+  leaderHint,
+  NO_LEADER_HINT,
+} from './share/partition-responses.ts'
 
 type Context = RequestContext<BrokerServices>
 
@@ -53,11 +58,11 @@ export const shareFetchHandler = brokerHandler({
   async handle(request, context) {
     const { services } = context
     requireFeature(services.image, 'share.version')
-    const member = memberOf(request)
+    const member = parseSessionMember(request)
     context.session.require('READ', 'GROUP', member.groupId)
-    const requestedPartitions = partitionsOf(request.topics)
+    const requestedPartitions = parseRequestedPartitions(request.topics)
     const partitionsWithAcks = requestedPartitions.filter(({ batches }) => batches.length > 0)
-    checkRenewal(request)
+    checkLockRenewal(request)
     if (request.shareSessionEpoch === INITIAL_EPOCH && partitionsWithAcks.length > 0) {
       throw new KafkaError(
         'INVALID_REQUEST',
@@ -65,7 +70,7 @@ export const shareFetchHandler = brokerHandler({
       )
     }
     const session = openOrUpdateSession(request, { member, requestedPartitions }, context)
-    const pendingAcknowledgements = acknowledgeReadable(context, {
+    const pendingAcknowledgements = acknowledgeAuthorizedPartitions(context, {
       member,
       partitionsWithAcks,
       allowsRenew: request.isRenewAck,
@@ -94,7 +99,7 @@ export const shareFetchHandler = brokerHandler({
 })
 
 /** Checks that the request does not both renew locks and fetch records. @throws KafkaError INVALID_REQUEST. */
-function checkRenewal(request: ShareFetchRequest): void {
+function checkLockRenewal(request: ShareFetchRequest): void {
   const { isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs } = request
   if (isRenewAck && (maxBytes > 0 || minBytes > 0 || maxRecords > 0 || maxWaitMs > 0)) {
     throw new KafkaError('INVALID_REQUEST', 'A request that renews locks cannot fetch records')
@@ -198,13 +203,15 @@ function buildResponse(
     }
     return { partition, partitionResponse }
   }
-  const partitionEntries = results.fetched.flatMap((fetched) => {
-    const key = partitionKeyOf(fetched.partition)
+  const partitionEntries = results.fetched.flatMap((fetchResult) => {
+    const key = partitionKeyOf(fetchResult.partition)
     const acknowledgeResult = acknowledgeResultsByPartition.get(key)
     acknowledgeResultsByPartition.delete(key)
-    const isUnchanged =
-      fetched.error === null && fetched.acquiredRanges.length === 0 && acknowledgeResult === undefined
-    return isUnchanged && !results.isFullResponse ? [] : [toPartitionEntry(fetched, acknowledgeResult)]
+    const hasNothingToReport =
+      fetchResult.error === null && fetchResult.acquiredRanges.length === 0 && acknowledgeResult === undefined
+    return hasNothingToReport && !results.isFullResponse
+      ? []
+      : [toPartitionEntry(fetchResult, acknowledgeResult)]
   })
   for (const acknowledgeResult of acknowledgeResultsByPartition.values()) {
     partitionEntries.push(
@@ -216,8 +223,8 @@ function buildResponse(
   }
   return {
     errorCode: 0,
-    acquisitionLockTimeoutMs: services.share.config(member.groupId).recordLockDurationMs,
-    responses: byTopicId(partitionEntries),
+    acquisitionLockTimeoutMs: services.share.getGroupConfig(member.groupId).recordLockDurationMs,
+    responses: groupByTopicId(partitionEntries),
     nodeEndpoints: endpointsOfLeaders(leaders, context),
   }
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import {
   ACK,
-  initializeState,
+  initializeShareState,
   loadSharePartition,
   readStoredState,
   ShareMember,
@@ -13,7 +13,7 @@ let cluster: ClusterFixture
 let testCount = 0
 let member: ShareMember
 let otherMember: ShareMember
-let shareKey: { groupId: string; topicId: string }
+let sharePartitionKey: { groupId: string; topicId: string }
 
 beforeAll(async () => {
   cluster = await ClusterFixture.start()
@@ -24,13 +24,13 @@ afterAll(() => cluster.stop())
 beforeEach(async () => {
   testCount += 1
   const topicId = await cluster.topic(`acknowledged-${testCount}`)
-  shareKey = { groupId: `group-${testCount}`, topicId }
+  sharePartitionKey = { groupId: `group-${testCount}`, topicId }
   const record = { timestampMs: Date.now(), key: null, value: Buffer.from('value') }
   await cluster.produce(`acknowledged-${testCount}`, { records: Array.from({ length: 10 }, () => record) })
-  await initializeState(cluster, shareKey)
-  await loadSharePartition(cluster, shareKey)
-  member = await ShareMember.join(cluster, { ...shareKey, memberId: 'a' })
-  otherMember = await ShareMember.join(cluster, { ...shareKey, memberId: 'b' })
+  await initializeShareState(cluster, sharePartitionKey)
+  await loadSharePartition(cluster, sharePartitionKey)
+  member = await ShareMember.join(cluster, { ...sharePartitionKey, memberId: 'a' })
+  otherMember = await ShareMember.join(cluster, { ...sharePartitionKey, memberId: 'b' })
   expect(await member.acquire()).toEqual([[0, 9, 1]])
   expect(await otherMember.acquire()).toEqual([])
 })
@@ -42,7 +42,7 @@ describe('ShareAcknowledge', () => {
       { first: 2, last: 5, types: [ACK.accept, ACK.release, ACK.reject, ACK.gap] },
     ])
     expect(ackErrorCode).toBe(0)
-    expect((await readStoredState(cluster, shareKey))?.stateBatches).toEqual([
+    expect((await readStoredState(cluster, sharePartitionKey))?.stateBatches).toEqual([
       { firstOffset: 0, lastOffset: 2, deliveryState: 2, deliveryCount: 1 },
       { firstOffset: 3, lastOffset: 3, deliveryState: 0, deliveryCount: 1 },
       { firstOffset: 4, lastOffset: 5, deliveryState: 4, deliveryCount: 1 },
@@ -53,7 +53,7 @@ describe('ShareAcknowledge', () => {
   it('moves the start offset past acknowledged records', async () => {
     expect(await member.acknowledge([{ first: 0, last: 4, types: [ACK.accept] }])).toBe(0)
     expect(await member.acknowledge([{ first: 6, last: 6, types: [ACK.accept] }])).toBe(0)
-    expect(await readStoredState(cluster, shareKey)).toMatchObject({
+    expect(await readStoredState(cluster, sharePartitionKey)).toMatchObject({
       startOffset: 5,
       stateBatches: [{ firstOffset: 6, lastOffset: 6, deliveryState: 2 }],
     })
@@ -66,7 +66,12 @@ describe('ShareAcknowledge', () => {
   })
 
   it.each([
-    ['records of another member', 'other', [{ first: 0, last: 0, types: [1] }], 'INVALID_RECORD_STATE'],
+    [
+      'records that another member acquired',
+      'other',
+      [{ first: 0, last: 0, types: [1] }],
+      'INVALID_RECORD_STATE',
+    ],
     ['records that were not acquired', 'member', [{ first: 10, last: 11, types: [1] }], 'INVALID_REQUEST'],
     [
       'a range that ends after the last record',
@@ -108,7 +113,7 @@ describe('ShareAcknowledge', () => {
       { first: 9, last: 10, types: [ACK.accept] },
     ]
     expect(await member.acknowledge(acks)).toBe(errorCode('INVALID_REQUEST'))
-    expect((await readStoredState(cluster, shareKey))?.stateBatches).toEqual([])
+    expect((await readStoredState(cluster, sharePartitionKey))?.stateBatches).toEqual([])
     expect(await member.acknowledge([{ first: 0, last: 1, types: [ACK.accept] }])).toBe(0)
   })
 
@@ -134,14 +139,14 @@ describe('ShareAcknowledge', () => {
 
   it.each([
     ['the initial session epoch (0)', 0, 'INVALID_SHARE_SESSION_EPOCH'],
-    ['an unexpected epoch', 9, 'INVALID_SHARE_SESSION_EPOCH'],
+    ['an unexpected session epoch', 9, 'INVALID_SHARE_SESSION_EPOCH'],
   ] as const)('rejects %s', async (_, epoch, error) => {
     const acks = [{ first: 0, last: 0, types: [1] }]
     expect(await member.acknowledge(acks, { epoch })).toBe(errorCode(error))
   })
 
   it('returns FENCED_STATE_EPOCH after the share state was initialized again, and then loads the new state', async () => {
-    await initializeState(cluster, shareKey, { stateEpoch: 1, startOffset: 5 })
+    await initializeShareState(cluster, sharePartitionKey, { stateEpoch: 1, startOffset: 5 })
     const acks = [{ first: 0, last: 0, types: [ACK.accept] }]
     expect(await member.acknowledge(acks)).toBe(errorCode('FENCED_STATE_EPOCH'))
     expect(await otherMember.acquire({ maxWaitMs: 2_000 })).toEqual([[5, 9, 1]])

@@ -3,9 +3,14 @@ import { shareAcknowledge } from '../wire/generated/share-acknowledge.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
-import { acknowledgeReadable } from './share/access.ts'
-import { memberOf, partitionsOf } from './share/member.ts'
-import { byTopicId, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './share/partition-responses.ts'
+import { acknowledgeAuthorizedPartitions } from './share/access.ts'
+import { parseRequestedPartitions, parseSessionMember } from './share/member.ts'
+import {
+  endpointsOfLeaders,
+  groupByTopicId,
+  leaderHint,
+  NO_LEADER_HINT,
+} from './share/partition-responses.ts'
 
 /**
  * ShareAcknowledge (key 79), v1-v2: a member of a share group acknowledges records. The broker responds after the new
@@ -18,21 +23,23 @@ export const shareAcknowledgeHandler = brokerHandler({
   async handle(request, context) {
     const { services } = context
     requireFeature(services.image, 'share.version')
-    const member = memberOf(request)
+    const member = parseSessionMember(request)
     context.session.require('READ', 'GROUP', member.groupId)
     const { shareSessionEpoch: epoch } = request
     if (epoch === INITIAL_EPOCH) throw new KafkaError('INVALID_SHARE_SESSION_EPOCH')
     if (epoch === FINAL_EPOCH) services.share.sessions.require(member)
     else services.share.sessions.update(member, epoch, { addedPartitions: [], removedPartitions: [] })
     // The response contains only partitions with acknowledgements.
-    const partitionsWithAcks = partitionsOf(request.topics).filter(({ batches }) => batches.length > 0)
-    const results = await acknowledgeReadable(context, {
+    const partitionsWithAcks = parseRequestedPartitions(request.topics).filter(
+      ({ batches }) => batches.length > 0,
+    )
+    const acknowledgeResults = await acknowledgeAuthorizedPartitions(context, {
       member,
       partitionsWithAcks,
       allowsRenew: request.isRenewAck,
     })
     if (epoch === FINAL_EPOCH) await services.share.closeSession(member)
-    const partitionEntries = results.map(({ partition, error }) => {
+    const partitionEntries = acknowledgeResults.map(({ partition, error }) => {
       const leader = leaderHint(partition, error, services)
       return {
         partition,
@@ -47,8 +54,8 @@ export const shareAcknowledgeHandler = brokerHandler({
     })
     return {
       errorCode: 0,
-      acquisitionLockTimeoutMs: services.share.config(member.groupId).recordLockDurationMs,
-      responses: byTopicId(partitionEntries),
+      acquisitionLockTimeoutMs: services.share.getGroupConfig(member.groupId).recordLockDurationMs,
+      responses: groupByTopicId(partitionEntries),
       nodeEndpoints: endpointsOfLeaders(
         partitionEntries.map(({ leader }) => leader),
         context,

@@ -1,6 +1,6 @@
 import { addRaftVoter } from '../wire/generated/add-raft-voter.ts'
-import { fixedVotersError } from './fixed-voters.ts'
 import { brokerHandler } from './services.ts'
+import { staticQuorumError } from './static-quorum.ts'
 
 /**
  * AddRaftVoter (key 80), v0-v1. The broker always rejects the request, because `kraft.version` 0 supports only a static
@@ -11,7 +11,7 @@ export const addRaftVoterHandler = brokerHandler({
   versions: { min: 0, max: 1 },
   handle(_request, { session }) {
     session.requireCluster('ALTER')
-    return fixedVotersError()
+    return staticQuorumError()
   },
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message }),
 })

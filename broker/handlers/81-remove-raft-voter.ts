@@ -1,6 +1,6 @@
 import { removeRaftVoter } from '../wire/generated/remove-raft-voter.ts'
-import { fixedVotersError } from './fixed-voters.ts'
 import { brokerHandler } from './services.ts'
+import { staticQuorumError } from './static-quorum.ts'
 
 /**
  * RemoveRaftVoter (key 81), v0. The broker always rejects the request, because `kraft.version` 0 supports only a static
@@ -11,7 +11,7 @@ export const removeRaftVoterHandler = brokerHandler({
   versions: { min: 0, max: 0 },
   handle(_request, { session }) {
     session.requireCluster('ALTER')
-    return fixedVotersError()
+    return staticQuorumError()
   },
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message }),
 })

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { initializeState, readStoredState } from '../testing/share-fixture.ts'
+import { initializeShareState, readStoredState } from '../testing/share-fixture.ts'
 import { deleteShareGroupState } from '../wire/generated/delete-share-group-state.ts'
 import { readShareGroupState } from '../wire/generated/read-share-group-state.ts'
 import { readShareGroupStateSummary } from '../wire/generated/read-share-group-state-summary.ts'
@@ -8,7 +8,7 @@ import { writeShareGroupState } from '../wire/generated/write-share-group-state.
 import { errorNameOf } from '../wire/kafka-error.ts'
 
 const GROUP_ID = 'g'
-const batch = { firstOffset: 0, lastOffset: 4, deliveryState: 2, deliveryCount: 1 }
+const stateBatch = { firstOffset: 0, lastOffset: 4, deliveryState: 2, deliveryCount: 1 }
 
 let cluster: ClusterFixture
 let topicId: string
@@ -16,7 +16,7 @@ let topicId: string
 beforeAll(async () => {
   cluster = await ClusterFixture.start()
   topicId = await cluster.topic('t', { partitions: 3 })
-  await initializeState(cluster, { groupId: GROUP_ID, topicId, partition: 2 })
+  await initializeShareState(cluster, { groupId: GROUP_ID, topicId, partition: 2 })
 })
 afterAll(() => cluster.stop())
 
@@ -47,7 +47,7 @@ const writeState = async (
               leaderEpoch: 0,
               startOffset: 0,
               deliveryCompleteCount: 5,
-              stateBatches: [batch],
+              stateBatches: [stateBatch],
               ...overrides,
             },
           ],
@@ -67,12 +67,12 @@ describe('share group state APIs', () => {
 
   it('write, read and delete a state, and read its summary', async () => {
     const key = { groupId: GROUP_ID, topicId, partition: 0 }
-    await initializeState(cluster, key)
+    await initializeShareState(cluster, key)
     expect(await writeState(0)).toBe('NONE')
     expect(await readStoredState(cluster, key)).toMatchObject({
       stateEpoch: 0,
       startOffset: 0,
-      stateBatches: [batch],
+      stateBatches: [stateBatch],
     })
     const { results } = await cluster.call(
       readShareGroupStateSummary,
@@ -97,7 +97,7 @@ describe('share group state APIs', () => {
 
   it('reject an older leader epoch and an older state epoch', async () => {
     const key = { groupId: GROUP_ID, topicId, partition: 1 }
-    await initializeState(cluster, key, { stateEpoch: 4 })
+    await initializeShareState(cluster, key, { stateEpoch: 4 })
     expect(await readState(1, 3)).toBe('NONE')
     expect(await readState(1, 2)).toBe('FENCED_LEADER_EPOCH')
     expect(await writeState(1, { leaderEpoch: 2, stateEpoch: 4 })).toBe('FENCED_LEADER_EPOCH')
@@ -105,8 +105,8 @@ describe('share group state APIs', () => {
     expect(await writeState(1, { leaderEpoch: 3, stateEpoch: 4 })).toBe('NONE')
   })
 
-  it('reject invalid values', async () => {
+  it('reject a negative partition index and an empty group id', async () => {
     expect(await readState(-1)).toBe('INVALID_REQUEST')
-    expect(await readState(0, 0, '')).toBe('UNKNOWN_SERVER_ERROR') // the response has no results, so the helper falls back to error code -1
+    expect(await readState(0, 0, '')).toBe('UNKNOWN_SERVER_ERROR') // The response has no results, so `readState` falls back to error code -1.
   })
 })

@@ -1,4 +1,4 @@
-import type { NamedPartition } from '../group/share/share-requests.ts'
+import type { NamedTopicPartition } from '../group/share/share-requests.ts'
 import { NO_START_OFFSET, UNKNOWN_COUNT } from '../share/state-store.ts'
 import {
   type DescribeShareGroupOffsetsResponsePartitionInput,
@@ -9,7 +9,7 @@ import { ZERO_UUID } from '../wire/reader.ts'
 import { requireFeature } from './feature-check.ts'
 import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
-import { byTopicName } from './share/offset-outcomes.ts'
+import { groupByTopicName } from './share/offset-outcomes.ts'
 import { splitBy } from './split-by.ts'
 
 const UNKNOWN_LAG = -1
@@ -50,10 +50,10 @@ async function describeGroupOffsets(
   requireFeature(services.image, 'share.version')
   session.require('DESCRIBE', 'GROUP', groupId)
   const [authorizedPartitions, deniedPartitions] = splitBy(
-    services.groups.shareRequestsOf(groupId).partitionsToDescribe(groupId, topics),
+    services.groups.shareRequestHandlerOf(groupId).partitionsToDescribe(groupId, topics),
     ({ topicName }) => session.authorize('DESCRIBE', 'TOPIC', topicName),
   )
-  const describedPartitions = await Promise.all(
+  const partitionResults = await Promise.all(
     authorizedPartitions.map(async (namedPartition) => ({
       ...namedPartition,
       partitionResponse: await describePartitionOffset(groupId, namedPartition, services),
@@ -61,8 +61,8 @@ async function describeGroupOffsets(
   ) // concurrency is bounded by the number of partitions
   // If the client asks for all topics, the response contains only the topics that it is authorized to describe.
   const reportedDeniedPartitions = topics === null ? [] : deniedPartitions
-  return byTopicName([
-    ...describedPartitions,
+  return groupByTopicName([
+    ...partitionResults,
     ...reportedDeniedPartitions.map((namedPartition) => ({
       ...namedPartition,
       topicId: ZERO_UUID,
@@ -85,7 +85,7 @@ function deniedPartitionResponse(partitionIndex: number): DescribeShareGroupOffs
 
 async function describePartitionOffset(
   groupId: string,
-  { topicName, topicId, partition }: NamedPartition,
+  { topicName, topicId, partition }: NamedTopicPartition,
   services: BrokerServices,
 ): Promise<DescribeShareGroupOffsetsResponsePartitionInput> {
   const partitionResponse = {
@@ -102,7 +102,7 @@ async function describePartitionOffset(
     const hasGroupFetched = startOffset !== NO_START_OFFSET && deliveryCompleteCount !== UNKNOWN_COUNT
     const lag = hasGroupFetched
       ? await fetchLag(
-          { topicName, partition, completedOffsetCount: startOffset + deliveryCompleteCount },
+          { topicName, partition, effectiveOffset: startOffset + deliveryCompleteCount },
           services,
         )
       : UNKNOWN_LAG
@@ -117,14 +117,14 @@ async function fetchLag(
   {
     topicName,
     partition,
-    completedOffsetCount,
-  }: { topicName: string; partition: number; completedOffsetCount: number },
+    effectiveOffset,
+  }: { topicName: string; partition: number; effectiveOffset: number },
   services: BrokerServices,
 ): Promise<number> {
   try {
     return Math.max(
       0,
-      (await services.share.highWatermarks.highWatermarkOf(topicName, partition)) - completedOffsetCount,
+      (await services.share.highWatermarks.fetchHighWatermark(topicName, partition)) - effectiveOffset,
     )
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error

@@ -3,7 +3,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
-import { partitionsByTopic, requireGroupId } from './share/offset-outcomes.ts'
+import { requireGroupId, toTopicResponses } from './share/offset-outcomes.ts'
 import { splitBy } from './split-by.ts'
 
 /**
@@ -18,7 +18,7 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
     requireGroupId(groupId)
     session.require('READ', 'GROUP', groupId)
     const [readableTopics, deniedTopics] = splitBy(topics, ({ topicName }) =>
-      session.check('READ', 'TOPIC', topicName),
+      session.authorizeAndLog('READ', 'TOPIC', topicName),
     )
     const offsets = readableTopics.flatMap(({ topicName, partitions }) =>
       partitions.map(({ partitionIndex, startOffset }) => ({
@@ -27,7 +27,7 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
         startOffset,
       })),
     )
-    const outcomes = await services.groups.shareRequestsOf(groupId).setStartOffsets(groupId, offsets)
+    const outcomes = await services.groups.shareRequestHandlerOf(groupId).setStartOffsets(groupId, offsets)
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
     const deniedOutcomes = deniedTopics.flatMap(({ topicName, partitions }) =>
       partitions.map(({ partitionIndex }) => ({
@@ -37,7 +37,7 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
         error,
       })),
     )
-    return { errorCode: 0, responses: partitionsByTopic([...outcomes, ...deniedOutcomes]) }
+    return { errorCode: 0, responses: toTopicResponses([...outcomes, ...deniedOutcomes]) }
   },
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message, responses: [] }),
 })

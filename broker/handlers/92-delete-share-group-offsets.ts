@@ -6,7 +6,7 @@ import { brokerHandler } from './services.ts'
 import { errorFields, requireGroupId } from './share/offset-outcomes.ts'
 import { splitBy } from './split-by.ts'
 
-/** DeleteShareGroupOffsets (key 92), v0: deletes the offsets of a share group that has no members. */
+/** DeleteShareGroupOffsets (key 92), v0: deletes the start offsets of a share group that has no members. */
 export const deleteShareGroupOffsetsHandler = brokerHandler({
   api: deleteShareGroupOffsets,
   versions: { min: 0, max: 0 },
@@ -16,9 +16,11 @@ export const deleteShareGroupOffsetsHandler = brokerHandler({
     session.require('DELETE', 'GROUP', groupId)
     const [allowedNames, deniedNames] = splitBy(
       topics.map(({ topicName }) => topicName),
-      (name) => session.check('READ', 'TOPIC', name),
+      (name) => session.authorizeAndLog('READ', 'TOPIC', name),
     )
-    const outcomes = await services.groups.shareRequestsOf(groupId).deleteStartOffsets(groupId, allowedNames)
+    const outcomes = await services.groups
+      .shareRequestHandlerOf(groupId)
+      .deleteStartOffsets(groupId, allowedNames)
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
     const deniedOutcomes = deniedNames.map((topicName) => ({ topicName, topicId: ZERO_UUID, error }))
     return {

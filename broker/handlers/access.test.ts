@@ -25,7 +25,7 @@ import { describeShareGroupOffsets } from '../wire/generated/describe-share-grou
 import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
-import { brokerTable } from './table.ts'
+import { brokerHandlerTable } from './table.ts'
 
 /**
  * The keys of the APIs that return no authorization error. These APIs either filter their results or need no
@@ -91,10 +91,10 @@ async function setPermissions(permissions: readonly Permission[]): Promise<void>
   })
 }
 
-/** Returns the names of all authorization errors in the response. */
-async function authorizationErrors({ key, request, version }: AccessCase): Promise<Set<ErrorName>> {
-  const handler = brokerTable.get(key)
-  const api = handler?.api as AnyApiCodec // the test fails below if the API does not exist
+/** Sends the request of a test case as `alice`, and returns the names of all authorization errors in the response. */
+async function sendAndGetAuthorizationErrors({ key, request, version }: AccessCase): Promise<Set<ErrorName>> {
+  const handler = brokerHandlerTable.get(key)
+  const api = handler?.api as AnyApiCodec // The test fails below if the API does not exist.
   const response = await fixture.call(api as never, request(topicId) as never, {
     version: version ?? handler?.versions.max ?? -1,
     user: 'alice',
@@ -105,24 +105,27 @@ async function authorizationErrors({ key, request, version }: AccessCase): Promi
 describe('access to every API', () => {
   it('is covered by a case in `ACCESS_CASES`, unless the API returns no authorization error', () => {
     const testedKeys = new Set([...ACCESS_CASES.map(({ key }) => key), ...APIS_WITHOUT_AUTHORIZATION_ERROR])
-    expect([...brokerTable.keys()].filter((key) => !testedKeys.has(key))).toEqual([])
+    expect([...brokerHandlerTable.keys()].filter((key) => !testedKeys.has(key))).toEqual([])
   })
 
   it.each(
     ACCESS_CASES.map(
       (accessCase) =>
-        [`${brokerTable.get(accessCase.key)?.api.name} ${accessCase.version ?? ''}`, accessCase] as const,
+        [
+          `${brokerHandlerTable.get(accessCase.key)?.api.name} ${accessCase.version ?? ''}`,
+          accessCase,
+        ] as const,
     ),
   )('%s: denied without permission, allowed with it', async (_name, accessCase) => {
     await setPermissions([])
-    expect(await authorizationErrors(accessCase)).toContain(accessCase.deniedError)
+    expect(await sendAndGetAuthorizationErrors(accessCase)).toContain(accessCase.deniedError)
     await setPermissions(accessCase.requiredPermissions)
-    expect([...(await authorizationErrors(accessCase))]).toEqual([])
+    expect([...(await sendAndGetAuthorizationErrors(accessCase))]).toEqual([])
   })
 
   it('hides topics that the client is not authorized to describe', async () => {
     await setPermissions([])
-    const metadataHandler = brokerTable.get(3)
+    const metadataHandler = brokerHandlerTable.get(3)
     const allTopicsRequest = { topics: null } as never
     const response = await fixture.call(metadataHandler?.api as never, allTopicsRequest, {
       version: 12,
@@ -147,14 +150,16 @@ describe('access to every API', () => {
   })
 
   it('accepts large requests only from authenticated clients', async () => {
-    const message = Buffer.alloc(1_000_000)
+    const largeAuthBytes = Buffer.alloc(1_000_000)
     const groups = ['x'.repeat(30_000)]
     const connection = await ClientConnection.open(
       { clock: systemClock, network: fixture.network },
       { host: '127.0.0.1', port: fixture.portOf(1), clientId: 'large', connectTimeoutMs: WAIT_TIMEOUT_MS },
     )
     const options = { version: 2, timeoutMs: WAIT_TIMEOUT_MS }
-    await expect(connection.send(saslAuthenticate, { authBytes: message }, options)).rejects.toThrow('closed')
+    await expect(connection.send(saslAuthenticate, { authBytes: largeAuthBytes }, options)).rejects.toThrow(
+      'closed',
+    )
     const request = { groups: Array.from({ length: 40 }, () => groups[0] ?? '') }
     const largeResponse = await fixture.call(describeGroups, request, { version: 4, user: 'admin' })
     expect(largeResponse.groups).toHaveLength(40)

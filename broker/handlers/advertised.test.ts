@@ -6,13 +6,13 @@ import {
   NEWEST_RELEASE,
   parseRelease,
 } from '../base/kafka-releases.ts'
-import { brokerTable } from './table.ts'
+import { brokerHandlerTable } from './table.ts'
 
-const supportedVersions = (key: number) => brokerTable.get(key)?.versions ?? { min: 0, max: 0 }
+const supportedVersions = (key: number) => brokerHandlerTable.get(key)?.versions ?? { min: 0, max: 0 }
 
 describe('API versions by Kafka release', () => {
   it('returns all versions that the broker supports for the newest release', () => {
-    for (const [key, { api, versions }] of brokerTable) {
+    for (const [key, { api, versions }] of brokerHandlerTable) {
       expect(advertisedVersions(NEWEST_RELEASE, key, versions), api.name).toEqual(versions)
     }
   })

@@ -31,17 +31,17 @@ export function splitByConfigAccess<Resource extends ConfigResource>(
   resources: readonly Resource[],
   session: Session,
 ) {
-  const allowed: Resource[] = []
-  const denied: (ConfigResource & { errorCode: number; errorMessage: string })[] = []
+  const allowedResources: Resource[] = []
+  const deniedResults: (ConfigResource & { errorCode: number; errorMessage: string })[] = []
   for (const resource of resources) {
     try {
       requireConfigAccess(session, 'ALTER_CONFIGS', resource)
-      allowed.push(resource)
+      allowedResources.push(resource)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       const { resourceType, resourceName } = resource
-      denied.push({ resourceType, resourceName, errorCode: error.code, errorMessage: error.message })
+      deniedResults.push({ resourceType, resourceName, errorCode: error.code, errorMessage: error.message })
     }
   }
-  return { allowed, denied }
+  return { allowedResources, deniedResults }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Fields } from '../wire/schema/schema-dsl.ts'
 import { loadApis } from '../wire/testing/load-schemas.ts'
 import { includesVersion } from '../wire/testing/schema-arbitrary.ts'
-import { brokerTable, controllerTable } from './table.ts'
+import { brokerHandlerTable, controllerHandlerTable } from './table.ts'
 
 /**
  * Returns the fields that exist only in older versions. Brokers forward requests in the newest version, so these fields
@@ -20,23 +20,23 @@ function fieldsOnlyInOlderVersions(fields: Fields, newestVersion: number, path =
 }
 
 describe('requests that brokers forward', () => {
-  it('lose no field in the newest version, except for fields that a handler converts', async () => {
+  it('lose no field when they are encoded in the newest version, except for fields that a handler converts', async () => {
     const apis = await loadApis()
     const droppedFields = apis
-      .filter(({ codec }) => brokerTable.has(codec.key) && controllerTable.has(codec.key))
-      .filter(({ codec }) => codec.name !== 'Fetch' && codec.name !== 'ApiVersions') // brokers never forward these requests
+      .filter(({ codec }) => brokerHandlerTable.has(codec.key) && controllerHandlerTable.has(codec.key))
+      .filter(({ codec }) => codec.name !== 'Fetch' && codec.name !== 'ApiVersions') // Brokers never forward these requests.
       .flatMap(({ schema, codec }) =>
         fieldsOnlyInOlderVersions(schema.request, codec.maxVersion).map((field) => `${codec.name}.${field}`),
       )
     expect(droppedFields).toEqual([
-      'DeleteTopics.topicNames', // 20-delete-topics.ts converts it to the `topics` field
-      'UpdateFeatures.featureUpdates.allowDowngrade', // 57-update-features.ts converts it to `upgradeType`
+      'DeleteTopics.topicNames', // 20-delete-topics.ts converts this field to `topics`.
+      'UpdateFeatures.featureUpdates.allowDowngrade', // 57-update-features.ts converts this field to `upgradeType`.
     ])
   })
 
   it('have a controller handler for each version that the broker supports', () => {
-    for (const [key, handler] of brokerTable) {
-      const controllerHandler = controllerTable.get(key)
+    for (const [key, handler] of brokerHandlerTable) {
+      const controllerHandler = controllerHandlerTable.get(key)
       if (controllerHandler === undefined || handler.api.name === 'Fetch') continue
       expect(controllerHandler.versions).toEqual(handler.versions)
     }

@@ -1,7 +1,7 @@
 /**
  * Forwards requests to the controller. The broker checks the client's permissions first. In contrast, Kafka sends the
  * client's principal to the controller in an Envelope request, and the controller checks the permissions. Loupe uses an
- * Envelope only for delegation token requests, because a token stores the principal.
+ * Envelope only for delegation token requests, because the controller must store the client's principal in the token.
  */
 import type { ApiCodec } from '../wire/codec.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
@@ -10,8 +10,8 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
 /**
- * Creates a handler that forwards the request to the controller in the newest version and returns its
- * response. `authorize` throws an error if the client is not authorized to send the request.
+ * Creates a handler that forwards the request to the controller, using the newest API version, and returns the
+ * controller's response. `authorize` throws an error if the client is not authorized to send the request.
  */
 export function createForwardingHandler<
   Req extends ReqInput,

@@ -46,10 +46,10 @@ export interface AnyHandler<Services> {
   fail?(error: KafkaError, request: unknown, version: number): unknown
 }
 
-/** The handlers of one listener by API key. ApiVersions uses this table. */
+/** The handlers of one listener by API key. The ApiVersions response is built from this table. */
 export type HandlerTable<Services> = ReadonlyMap<number, AnyHandler<Services>>
 
-/** Returns a function that declares a handler and infers its request and response types from the codec. */
+/** Returns a function that defines a handler and infers its request and response types from the codec. */
 export function defineHandler<Services>() {
   return <Request, RequestInput, Response, ResponseInput>(handler: {
     readonly api: ApiCodec<Request, RequestInput, Response, ResponseInput>
@@ -59,5 +59,5 @@ export function defineHandler<Services>() {
       context: RequestContext<Services>,
     ) => ResponseInput | null | Promise<ResponseInput | null>
     readonly fail?: (error: KafkaError, request: Request, version: number) => ResponseInput
-  }): AnyHandler<Services> => handler as unknown as AnyHandler<Services> // the request loop calls it with requests from the handler's own codec
+  }): AnyHandler<Services> => handler as unknown as AnyHandler<Services> // The cast is safe, because each request is decoded with the codec of its handler.
 }

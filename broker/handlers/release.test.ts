@@ -67,7 +67,7 @@ describe('a cluster that advertises an older release', () => {
     expect((await fixture.partition('orders', 0, 1)).isrNodes).toEqual([1, 2])
   })
 
-  it('does not support groups with the consumer protocol', async () => {
+  it('rejects the consumer group protocol (KIP-848) for Kafka 3.9', async () => {
     const { fixture } = await startAndGetApiVersions('3.9')
     const response = await fixture.call(
       consumerGroupHeartbeat,

@@ -17,7 +17,7 @@ import { saslHandshake } from '../wire/generated/sasl-handshake.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
 /** The Kafka 4 version ranges of the APIs for authentication, ACLs, tokens, quotas and credentials, by API key. */
-const SECURITY_APIS: Readonly<Record<number, string>> = {
+const SECURITY_API_VERSION_RANGES: Readonly<Record<number, string>> = {
   17: '0-1',
   29: '1-3',
   30: '1-3',
@@ -40,22 +40,22 @@ describe('a broker without security', () => {
   })
   afterAll(() => cluster.stop())
 
-  const errorNames = (items: readonly { readonly errorCode: number }[]) =>
+  const getErrorNames = (items: readonly { readonly errorCode: number }[]) =>
     items.map(({ errorCode }) => errorNameOf(errorCode))
 
   it('advertises the security APIs, because clients use them to detect the version of the broker', async () => {
     const request = { clientSoftwareName: 'test', clientSoftwareVersion: '1' }
     const { apiKeys } = await cluster.call(apiVersions, request, { version: 4 })
-    const advertisedApis = apiKeys.filter(({ apiKey }) => apiKey in SECURITY_APIS)
+    const advertisedApis = apiKeys.filter(({ apiKey }) => apiKey in SECURITY_API_VERSION_RANGES)
     expect(
       Object.fromEntries(
         advertisedApis.map(({ apiKey, minVersion, maxVersion }) => [apiKey, `${minVersion}-${maxVersion}`]),
       ),
-    ).toEqual(SECURITY_APIS)
+    ).toEqual(SECURITY_API_VERSION_RANGES)
   })
 
   it.each([1, 2, 3])(
-    'returns SECURITY_DISABLED for each ACL or filter in ACL requests in v%i',
+    'returns SECURITY_DISABLED for each ACL or filter of a v%i ACL request',
     async (version) => {
       const filter = {
         resourceTypeFilter: 1,
@@ -65,16 +65,16 @@ describe('a broker without security', () => {
       }
       const anyPermission = { operation: 1, permissionType: 1 }
       const describeResponse = await cluster.call(describeAcls, { ...filter, ...anyPermission }, { version })
-      expect(errorNames([describeResponse])).toEqual(['SECURITY_DISABLED'])
+      expect(getErrorNames([describeResponse])).toEqual(['SECURITY_DISABLED'])
       const acl = { resourceType: 2, resourceName: 't', principal: 'User:a', host: '*', ...anyPermission }
       const createResponse = await cluster.call(createAcls, { creations: [acl, acl] }, { version })
-      expect(errorNames(createResponse.results)).toEqual(['SECURITY_DISABLED', 'SECURITY_DISABLED'])
+      expect(getErrorNames(createResponse.results)).toEqual(['SECURITY_DISABLED', 'SECURITY_DISABLED'])
       const deleteResponse = await cluster.call(
         deleteAcls,
         { filters: [{ ...filter, ...anyPermission }] },
         { version },
       )
-      expect(errorNames(deleteResponse.filterResults)).toEqual(['SECURITY_DISABLED'])
+      expect(getErrorNames(deleteResponse.filterResults)).toEqual(['SECURITY_DISABLED'])
     },
   )
 
@@ -86,17 +86,17 @@ describe('a broker without security', () => {
       await cluster.call(expireDelegationToken, { hmac, expiryTimePeriodMs: 1 }, { version }),
       await cluster.call(describeDelegationToken, { owners: null }, { version }),
     ]
-    expect(errorNames(responses)).toEqual(responses.map(() => 'DELEGATION_TOKEN_REQUEST_NOT_ALLOWED'))
+    expect(getErrorNames(responses)).toEqual(responses.map(() => 'DELEGATION_TOKEN_REQUEST_NOT_ALLOWED'))
   })
 
   it('rejects SASL requests with ILLEGAL_SASL_STATE', async () => {
-    const handshake = await cluster.call(saslHandshake, { mechanism: 'PLAIN' }, { version: 1 })
+    const handshakeResponse = await cluster.call(saslHandshake, { mechanism: 'PLAIN' }, { version: 1 })
     const authenticateResponse = await cluster.call(
       saslAuthenticate,
       { authBytes: Buffer.alloc(0) },
       { version: 2 },
     )
-    expect(errorNames([handshake, authenticateResponse])).toEqual([
+    expect(getErrorNames([handshakeResponse, authenticateResponse])).toEqual([
       'ILLEGAL_SASL_STATE',
       'ILLEGAL_SASL_STATE',
     ])
@@ -123,21 +123,21 @@ describe('a broker without security', () => {
     expect(await describeQuotas(['user', 2, null], ['ip', 2, null])).toEqual(['INVALID_REQUEST', null])
     expect(await describeQuotas(['rack', 2, null])).toEqual(['UNSUPPORTED_VERSION', null])
     const entity = [{ entityType: 'user', entityName: 'a' }]
-    const alter = async (quotaOp: { key?: string; value: number; remove: boolean }) => {
+    const alterQuota = async (quotaOp: { key?: string; value: number; remove: boolean }) => {
       const ops = [{ key: 'producer_byte_rate', ...quotaOp }]
       const request = { entries: [{ entity, ops }], validateOnly: false }
-      return errorNames((await cluster.call(alterClientQuotas, request, { version })).entries)
+      return getErrorNames((await cluster.call(alterClientQuotas, request, { version })).entries)
     }
-    expect(await alter({ value: 1_000, remove: false })).toEqual(['NONE'])
-    expect(await alter({ value: -1, remove: false })).toEqual(['INVALID_REQUEST'])
-    expect(await alter({ key: 'connection_creation_rate', value: 1, remove: false })).toEqual([
+    expect(await alterQuota({ value: 1_000, remove: false })).toEqual(['NONE'])
+    expect(await alterQuota({ value: -1, remove: false })).toEqual(['INVALID_REQUEST'])
+    expect(await alterQuota({ key: 'connection_creation_rate', value: 1, remove: false })).toEqual([
       'INVALID_REQUEST',
     ])
     const expectedEntries = [{ entity, values: [{ key: 'producer_byte_rate', value: 1_000 }] }]
     await cluster.until(async () => (await describeQuotas(['user', 0, 'a']))[1]?.length === 1)
     expect(await describeQuotas(['user', 0, 'a'])).toEqual(['NONE', expectedEntries])
     expect(await describeQuotas(['user', 1, null])).toEqual(['NONE', []])
-    expect(await alter({ value: 0, remove: true })).toEqual(['NONE'])
+    expect(await alterQuota({ value: 0, remove: true })).toEqual(['NONE'])
     await cluster.until(async () => (await describeQuotas())[1]?.length === 0)
   })
 
@@ -146,14 +146,14 @@ describe('a broker without security', () => {
     expect([allUsersResponse.errorCode, allUsersResponse.results]).toEqual([0, []])
     const users = ['a', 'b', 'b'].map((name) => ({ name }))
     const listedUsersResponse = await cluster.call(describeUserScramCredentials, { users }, { version: 0 })
-    expect(errorNames(listedUsersResponse.results)).toEqual(['RESOURCE_NOT_FOUND', 'DUPLICATE_RESOURCE'])
+    expect(getErrorNames(listedUsersResponse.results)).toEqual(['RESOURCE_NOT_FOUND', 'DUPLICATE_RESOURCE'])
     const secret = { iterations: 4_096, salt: Buffer.from('s'), saltedPassword: Buffer.from('p') }
     const alterResponse = await cluster.call(
       alterUserScramCredentials,
       { deletions: [{ name: 'a', mechanism: 1 }], upsertions: [{ name: 'b', mechanism: 1, ...secret }] },
       { version: 0 },
     )
-    expect(errorNames(alterResponse.results)).toEqual(['RESOURCE_NOT_FOUND', 'NONE'])
+    expect(getErrorNames(alterResponse.results)).toEqual(['RESOURCE_NOT_FOUND', 'NONE'])
     const describeAll = () => cluster.call(describeUserScramCredentials, { users: null }, { version: 0 })
     await cluster.until(async () => (await describeAll()).results.length > 0)
     expect((await describeAll()).results).toMatchObject([

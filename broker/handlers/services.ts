@@ -17,7 +17,7 @@ import type { ControllerChannel } from './controller-channel.ts'
 import type { FetchSessionCache } from './fetch/sessions.ts'
 import { defineHandler, type HandlerTable } from './handler.ts'
 import type { SchemaLookup } from './produce/schema-lookup.ts'
-import type { ProducerIds } from './producer-ids.ts'
+import type { ProducerIdManager } from './producer-id-manager.ts'
 
 /** The services that handlers of a broker's listener use. */
 export interface BrokerServices {
@@ -37,7 +37,7 @@ export interface BrokerServices {
   readonly share: ShareService
   readonly controller: ControllerChannel
   readonly fetchSessions: FetchSessionCache
-  readonly producerIds: ProducerIds
+  readonly producerIds: ProducerIdManager
   readonly quotas: ClientQuotas
   /** Null if delegation tokens are disabled. */
   readonly tokenSecretKey: string | null
@@ -50,5 +50,5 @@ export interface BrokerServices {
   readonly handlers: () => HandlerTable<BrokerServices>
 }
 
-/** Declares a handler of the broker's listener. */
+/** Defines a request handler for the broker's listener. */
 export const brokerHandler = defineHandler<BrokerServices>()

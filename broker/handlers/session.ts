@@ -61,7 +61,7 @@ export class Session {
   readonly #connection: ServerConnection
   readonly #access: AccessControl | null
   /** The principal of connections without SASL. */
-  readonly #principal: Principal
+  readonly #nonSaslPrincipal: Principal
 
   constructor(listener: string, connection: ServerConnection, security: SessionSecurity = NO_SECURITY) {
     this.listener = listener
@@ -70,13 +70,13 @@ export class Session {
     this.authentication =
       security.sasl === null ? null : new SaslAuthentication(security.sasl, connection.remoteHost)
     const name = connection.peerName === null ? null : security.mapPrincipal(connection.peerName)
-    this.#principal = name === null ? ANONYMOUS : { type: 'User', name }
+    this.#nonSaslPrincipal = name === null ? ANONYMOUS : { type: 'User', name }
   }
 
   /** The authenticated user. */
   get principal(): Principal {
     const identity = this.authentication?.identity ?? null
-    return identity === null ? this.#principal : { type: 'User', name: identity.username }
+    return identity === null ? this.#nonSaslPrincipal : { type: 'User', name: identity.username }
   }
 
   /** True if the client has authenticated with a delegation token. */
@@ -95,21 +95,21 @@ export class Session {
   }
 
   /**
-   * Like `authorize`, but also logs the decision. Use `check` for resources that the request names explicitly. Use
+   * Like `authorize`, but also logs the decision. Use this method for resources that the request names explicitly. Use
    * `authorize` to filter lists.
    */
-  check(operation: Operation, type: ResourceType, name: string): boolean {
-    return this.#access === null || this.#access.check(this.#requester, operation, { type, name })
+  authorizeAndLog(operation: Operation, type: ResourceType, name: string): boolean {
+    return this.#access === null || this.#access.authorize(this.#requester, operation, { type, name })
   }
 
-  /** Like `check`, but accepts a permission on either the topic or the cluster. */
-  checkTopicOrCluster(operation: 'CREATE' | 'DELETE', topic: string): boolean {
+  /** Like `authorizeAndLog`, but accepts a permission on either the topic or the cluster. */
+  authorizeTopicOrClusterAndLog(operation: 'CREATE' | 'DELETE', topic: string): boolean {
     const isAuthorizedOnlyByCluster =
       !this.authorize(operation, 'TOPIC', topic) &&
       this.authorize(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
     return isAuthorizedOnlyByCluster
-      ? this.check(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
-      : this.check(operation, 'TOPIC', topic)
+      ? this.authorizeAndLog(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
+      : this.authorizeAndLog(operation, 'TOPIC', topic)
   }
 
   /** Returns true if the client is authorized to perform the operation on at least one resource of this type. */
@@ -122,7 +122,7 @@ export class Session {
    * @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED.
    */
   require(operation: Operation, type: ResourceType, name: string): void {
-    if (!this.check(operation, type, name)) throw new KafkaError(AUTHORIZATION_ERRORS[type])
+    if (!this.authorizeAndLog(operation, type, name)) throw new KafkaError(AUTHORIZATION_ERRORS[type])
   }
 
   /**

@@ -1,4 +1,4 @@
-/** Returns the items that match a condition, and the other items. Both lists keep the order. */
+/** Returns the items that match a condition, and the other items. Both lists keep the original order. */
 export function splitBy<Item>(
   items: readonly Item[],
   condition: (item: Item) => boolean,

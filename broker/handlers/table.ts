@@ -1,4 +1,4 @@
-/** The handlers of each listener. ApiVersions uses these tables. */
+/** The handlers of each listener. ApiVersions responses are built from these tables. */
 import { produceHandler } from './00-produce.ts'
 import { fetchHandler } from './01-fetch.ts'
 import { listOffsetsHandler } from './02-list-offsets.ts'
@@ -115,7 +115,7 @@ function createHandlerTable<Services>(handlers: readonly AnyHandler<Services>[])
 }
 
 /** The handlers for requests to a broker's listener. */
-export const brokerTable: HandlerTable<BrokerServices> = createHandlerTable([
+export const brokerHandlerTable: HandlerTable<BrokerServices> = createHandlerTable([
   produceHandler,
   fetchHandler,
   listOffsetsHandler,
@@ -196,7 +196,7 @@ export const brokerTable: HandlerTable<BrokerServices> = createHandlerTable([
 ])
 
 /** The handlers for requests to a controller's listener, which brokers and other controllers use. */
-export const controllerTable: HandlerTable<ControllerServices> = createHandlerTable([
+export const controllerHandlerTable: HandlerTable<ControllerServices> = createHandlerTable([
   controllerFetchHandler,
   controllerHandler(saslHandshakeDefinition),
   controllerApiVersionsHandler,

@@ -7,11 +7,11 @@ import { tcpNetwork } from '../node/node-network.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { HttpClient } from './http-client.ts'
 
-async function serve(listener: http.RequestListener): Promise<string> {
+async function startServer(listener: http.RequestListener): Promise<string> {
   const server = http.createServer(listener)
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => server.close().closeAllConnections())
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server always returns an AddressInfo
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}` // A TCP server always returns an `AddressInfo`.
 }
 
 const createClient = (url: string) =>
@@ -19,16 +19,20 @@ const createClient = (url: string) =>
 const GET_REQUEST = { method: 'GET', signal: new AbortController().signal }
 
 it('reuses connections', async () => {
-  const client = createClient(await serve(({ socket }, response) => response.end(String(socket.remotePort))))
+  const client = createClient(
+    await startServer(({ socket }, response) => response.end(String(socket.remotePort))),
+  )
   const ports = new Set<string>()
   for (let count = 0; count < 12; count += 1) ports.add((await client.send(GET_REQUEST)).text)
   expect(ports.size).toBeLessThan(4)
 })
 
 it('follows a limited number of redirects, and sends credentials only to the origin of its endpoint', async () => {
-  const otherUrl = await serve(({ headers }, response) => response.end(headers.authorization ?? 'anonymous'))
+  const otherUrl = await startServer(({ headers }, response) =>
+    response.end(headers.authorization ?? 'anonymous'),
+  )
   const client = createClient(
-    await serve(({ url }, response) =>
+    await startServer(({ url }, response) =>
       response.writeHead(302, { location: url === '/loop' ? url : otherUrl }).end(),
     ),
   )
@@ -37,14 +41,16 @@ it('follows a limited number of redirects, and sends credentials only to the ori
   expect(await client.send({ ...GET_REQUEST, path: 'loop' })).toMatchObject({ status: 302, isOk: false })
 })
 
-it('offers the client certificate only to the origin of its endpoint', async () => {
-  const otherUrl = (await serve((_, response) => response.end())).replace('http', 'https')
-  const endpointUrl = await serve((_, response) => response.writeHead(302, { location: otherUrl }).end())
-  const offeredCertificates: unknown[] = []
+it('presents the client certificate only to the origin of its endpoint', async () => {
+  const otherUrl = (await startServer((_, response) => response.end())).replace('http', 'https')
+  const endpointUrl = await startServer((_, response) =>
+    response.writeHead(302, { location: otherUrl }).end(),
+  )
+  const presentedCertificates: unknown[] = []
   const network: Network = {
     listen: (options) => tcpNetwork.listen(options),
     connect: ({ tls, ...options }) => {
-      offeredCertificates.push([tls?.pem, tls?.trustedCertificates])
+      presentedCertificates.push([tls?.pem, tls?.trustedCertificates])
       return tcpNetwork.connect(options)
     },
   }
@@ -54,25 +60,25 @@ it('offers the client certificate only to the origin of its endpoint', async () 
     tls: { pem: 'key', trustedCertificates: 'CA' },
   }
   await new HttpClient({ network, clock: systemClock }, endpoint).send(GET_REQUEST)
-  expect(offeredCertificates).toEqual([
+  expect(presentedCertificates).toEqual([
     ['key', 'CA'],
     [undefined, 'CA'],
   ])
 })
 
 it('reads a large response without a content length until the connection closes', async () => {
-  const url = await serve(({ socket }) => socket.end(`HTTP/1.0 200 OK\r\n\r\n${'x'.repeat(500_000)}`))
+  const url = await startServer(({ socket }) => socket.end(`HTTP/1.0 200 OK\r\n\r\n${'x'.repeat(500_000)}`))
   expect((await createClient(url).send(GET_REQUEST)).text).toHaveLength(500_000)
 })
 
-it('rejects an incomplete response, a closed port and a cancelled request', async () => {
-  const truncatingUrl = await serve(({ socket }) =>
+it('rejects if the response is incomplete, the port is closed, or the caller aborts', async () => {
+  const truncatingUrl = await startServer(({ socket }) =>
     socket.end('HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nx'),
   )
   await expect(createClient(truncatingUrl).send(GET_REQUEST)).rejects.toThrow('aborted')
   await expect(createClient('http://127.0.0.1:1').send(GET_REQUEST)).rejects.toThrow('refused the connection')
   const abortController = new AbortController()
-  const clientOfSilentServer = createClient(await serve(() => abortController.abort()))
+  const clientOfSilentServer = createClient(await startServer(() => abortController.abort()))
   await expect(clientOfSilentServer.send({ ...GET_REQUEST, signal: abortController.signal })).rejects.toThrow(
     'aborted',
   )

@@ -19,7 +19,10 @@ import { nodeHttp } from './node-http.ts'
 const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
 /** Shorter than typical server idle timeouts, so that the client closes an idle connection first. */
 const IDLE_TIMEOUT_MS = 3 * SECOND_MS
-/** The limit is low because the proxy can be an SSH server, which by default rejects more than 10 parallel logins. */
+/**
+ * The maximum number of connections through a proxy. The limit is low because the proxy can be an SSH server, which by
+ * default rejects more than 10 parallel logins.
+ */
 const MAX_PROXY_CONNECTIONS = 4
 const MAX_CONNECTIONS = 64
 const MAX_RESPONSE_BYTES = 64 * MIB
@@ -56,7 +59,7 @@ export interface HttpResponse {
   readonly text: string
 }
 
-/** Returns the value of the `Authorization` header for a user (RFC 7617). */
+/** Returns the value of the `Authorization` header for HTTP Basic authentication (RFC 7617). */
 export function basicAuthorization(username: string, password: string): string {
   return `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`
 }
@@ -78,8 +81,8 @@ export class HttpClient {
    * response is larger than 64 MiB.
    */
   async send(request: OutgoingRequest): Promise<HttpResponse> {
-    const base = this.#endpoint.url
-    let url = new URL(request.path === undefined ? base : `${base.replace(/\/+$/, '')}/${request.path}`)
+    const baseUrl = this.#endpoint.url
+    let url = new URL(request.path === undefined ? baseUrl : `${baseUrl.replace(/\/+$/, '')}/${request.path}`)
     for (let redirectCount = 0; ; redirectCount += 1) {
       const response = await this.#sendOnce(url, request)
       const text = await readText(response)
@@ -182,16 +185,16 @@ class EndpointAgent extends nodeHttp.Agent {
 async function connect(network: Network, { url, proxy, tls: identity = {} }: HttpEndpoint) {
   const { protocol, hostname, port } = new URL(url)
   const hasTls = protocol === 'https:'
-  // A service often uses a public CA even if the brokers use a private one.
+  // Also trust the public CAs, because an HTTP service often uses one even if the brokers use a private CA.
   const needsPublicCas = identity.trustedCertificates !== undefined && hostname !== '127.0.0.1'
-  const trust = needsPublicCas
+  const trustOptions = needsPublicCas
     ? { trustedCertificates: [identity.trustedCertificates, ...tls.rootCertificates].join('\n') }
     : {}
   return network.connect({
     host: hostname.replace(/^\[|\]$/g, ''),
     port: Number(port) || (hasTls ? 443 : 80),
     timeoutMs: CONNECT_TIMEOUT_MS,
-    tls: hasTls ? { ...identity, ...trust, checksHostName: true } : undefined,
+    tls: hasTls ? { ...identity, ...trustOptions, checksHostName: true } : undefined,
     proxy,
   })
 }
@@ -238,8 +241,8 @@ class ConnectionStream extends Duplex {
   #fail(error: Error): null {
     // For a TLS error, report the cause. The NetworkError's own message is about broker settings, which do not apply
     // here.
-    const isTls = error instanceof NetworkError && error.code === 'TLS'
-    this.destroy(isTls && error.cause instanceof Error ? error.cause : error)
+    const isTlsError = error instanceof NetworkError && error.code === 'TLS'
+    this.destroy(isTlsError && error.cause instanceof Error ? error.cause : error)
     return null
   }
 }

@@ -41,7 +41,10 @@ export class HttpRequest {
     return value
   }
 
-  /** Returns a copy of the request for another route. Adds `params` to the path parameters and replaces the query. */
+  /**
+   * Returns a copy of the request that can be passed to another route's handler. Adds `params` to the path parameters
+   * and replaces the query.
+   */
   rewrite(params: Readonly<Record<string, string>>, query: URLSearchParams): HttpRequest {
     return new HttpRequest(this.#message, {
       params: new Map([...this.#params, ...Object.entries(params)]),

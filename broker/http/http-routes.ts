@@ -3,7 +3,7 @@ import { HttpError } from './http-error.ts'
 import type { HttpReply } from './http-reply.ts'
 import type { HttpRequest } from './http-request.ts'
 
-/** A path, a method and their handler. */
+/** The handler for one HTTP method and path. */
 export interface HttpRoute {
   /** A GET route also serves HEAD requests. */
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -47,8 +47,11 @@ export function matchRoute(
     throw new HttpError(405, `Use ${methods.join(' or ')}.`, { allow: methods.join(', ') })
   }
   const { query } = match.route
-  const unknownName = [...target.query.keys()].find((name) => query !== undefined && !query.includes(name))
-  if (unknownName !== undefined) throw new HttpError(400, `Unknown query parameter "${unknownName}".`)
+  const unknownParameter = [...target.query.keys()].find(
+    (name) => query !== undefined && !query.includes(name),
+  )
+  if (unknownParameter !== undefined)
+    throw new HttpError(400, `Unknown query parameter "${unknownParameter}".`)
   return match
 }
 
@@ -69,14 +72,14 @@ function matchPath(pattern: string, path: string): ReadonlyMap<string, string> |
   if (segments.length !== patternSegments.length) return null
   const params = new Map<string, string>()
   for (const [index, segment] of segments.entries()) {
-    const name = patternSegments[index] ?? ''
-    if (name !== '*' && !name.startsWith('{')) {
-      if (name !== segment) return null
+    const patternSegment = patternSegments[index] ?? ''
+    if (patternSegment !== '*' && !patternSegment.startsWith('{')) {
+      if (patternSegment !== segment) return null
       continue
     }
     const value = tryDecodeSegment(segment)
     if (value === null) return null
-    params.set(name === '*' ? name : name.slice(1, -1), value)
+    params.set(patternSegment === '*' ? patternSegment : patternSegment.slice(1, -1), value)
   }
   return params
 }

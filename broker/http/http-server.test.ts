@@ -28,7 +28,7 @@ async function startServer(
   server = await openHttpServer({
     port: 0,
     routes,
-    origins: 'none',
+    originPolicy: 'deny-all',
     logger,
     maxBodyBytes: MAX_BODY_BYTES,
     ...options,
@@ -102,7 +102,7 @@ describe('openHttpServer: routes', () => {
     expect(JSON.parse(response.text)).toEqual({ error: expect.stringMatching(/\.$/) })
   })
 
-  it('responds to HEAD without a body, even if GET returns a stream', async () => {
+  it('sends no body in response to HEAD, even if the GET route returns a stream', async () => {
     async function* endlessStream() {
       while (true) yield 'x'
     }
@@ -140,14 +140,14 @@ describe('openHttpServer: access control', () => {
     expect((await send('POST', '/echo', { headers, body: '{}' })).status).toBe(403)
   })
 
-  it('accepts requests from pages of this server if `origins` is `own`', async () => {
-    await startServer([echoRoute], { origins: 'own' })
+  it('accepts same-origin requests if `originPolicy` is `same-origin`', async () => {
+    await startServer([echoRoute], { originPolicy: 'same-origin' })
     const sendFrom = (origin: string) => send('POST', '/echo', { headers: { origin }, body: '{}' })
     expect((await sendFrom(`http://127.0.0.1:${server.port}`)).status).toBe(201)
     expect((await sendFrom('http://127.0.0.1:1')).status).toBe(403)
   })
 
-  it('rejects requests without the configured token', async () => {
+  it('rejects requests that do not have the configured bearer token', async () => {
     await startServer([echoRoute], { token: 'secret' })
     const sendWithAuthorization = (authorization: string) =>
       send('POST', '/echo', { headers: { authorization }, body: '{}' })
@@ -218,7 +218,7 @@ describe('openHttpServer: ports and connections', () => {
     await startServer([], { upgrade: () => connectionUpgraded.resolve() })
     const address = `127.0.0.1:${server.port}`
     const upgrade = `GET / HTTP/1.1\r\nHost: ${address}\r\nOrigin: http://${address}\r\nConnection: Upgrade\r\nUpgrade: x\r\n\r\n`
-    const closedSockets = ['', 'GET / HTTP/1.1\r\n', upgrade].map(
+    const socketClosePromises = ['', 'GET / HTTP/1.1\r\n', upgrade].map(
       (text) =>
         new Promise<void>((resolve) => {
           const socket = net.connect({ port: server.port, host: '127.0.0.1', allowHalfOpen: true })
@@ -230,7 +230,7 @@ describe('openHttpServer: ports and connections', () => {
     )
     await connectionUpgraded.promise
     await server.close()
-    await Promise.all(closedSockets)
+    await Promise.all(socketClosePromises)
   })
 
   it('fails with EADDRINUSE if the port is in use', async () => {
@@ -238,7 +238,7 @@ describe('openHttpServer: ports and connections', () => {
     const secondServer = openHttpServer({
       port: server.port,
       routes: [],
-      origins: 'none',
+      originPolicy: 'deny-all',
       logger: silentLogger,
     })
     await expect(secondServer).rejects.toMatchObject({ code: 'EADDRINUSE' })

@@ -1,7 +1,8 @@
 /**
- * A small HTTP server on 127.0.0.1. It serves the control port, the UI, and services such as the schema registry. Two
- * checks reject requests from other web sites. The `Host` header must be a loopback name, which prevents DNS rebinding.
- * The `Origin` header, if present, must satisfy the `origins` option. Error responses have a JSON body.
+ * A small HTTP server on 127.0.0.1. It serves the cluster control API, the UI, and services such as the schema
+ * registry. Two checks reject requests from other web sites. The `Host` header must be a loopback name, which prevents
+ * DNS rebinding. The `Origin` header, if present, must satisfy the `originPolicy` option. Error responses have a JSON
+ * body.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type http from 'node:http'
@@ -23,13 +24,13 @@ const HANDSHAKE_TIMEOUT_MS = 30_000
 const DEFAULT_MAX_CONNECTIONS = 64
 const DEFAULT_MAX_BODY_BYTES = MIB
 
-/** Options of `openHttpServer`. */
+/** Options for `openHttpServer`. */
 export interface HttpServerOptions {
   /** 0 selects a free port. */
   readonly port: number
   readonly routes: readonly HttpRoute[]
-  /** `none` rejects all requests from web pages. `own` accepts requests from pages of this server. */
-  readonly origins: 'none' | 'own'
+  /** `deny-all` rejects all requests from web pages. `same-origin` accepts requests from pages of this server. */
+  readonly originPolicy: 'deny-all' | 'same-origin'
   readonly logger: Logger
   /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
   readonly token?: string
@@ -53,11 +54,11 @@ export interface HttpServerOptions {
 /** An HTTP server that accepts requests. */
 export interface HttpServer {
   readonly port: number
-  /** Closes the port and all connections. */
+  /** Stops listening and closes all connections. */
   close(): Promise<void>
 }
 
-/** Opens the port. On failure, rejects with the operating system's error. */
+/** Starts the server on `options.port`. On failure, rejects with the operating system's error. */
 export async function openHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const { logger, upgrade } = options
   const server =
@@ -76,7 +77,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
     server.on('upgrade', (message, socket: Socket, head) => {
       try {
         checkHost(message)
-        if (!isOwnOrigin(message)) throw new HttpError(403, 'The Origin header does not match this server.')
+        if (!isSameOrigin(message)) throw new HttpError(403, 'The Origin header does not match this server.')
         upgrade(message, socket, head)
       } catch (error) {
         const { status, message: reason } = errorForClient(error, logger)
@@ -95,7 +96,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   })
   server.on('error', (error) => logger.error('HTTP server failed', { error: describeError(error) }))
   return {
-    port: (server.address() as AddressInfo).port, // a server that listens on TCP has a port
+    port: (server.address() as AddressInfo).port, // The cast is safe, because the server listens on TCP.
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve())
@@ -129,7 +130,7 @@ async function respond(
   for (const [name, value] of Object.entries(options.headers ?? {})) response.setHeader(name, value)
   try {
     checkHost(message)
-    checkOrigin(message, options.origins)
+    checkOrigin(message, options.originPolicy)
     checkToken(message, options.token)
     const { path, query } = parsePathAndQuery(message)
     const { route, params } = matchRoute(options.routes, { method: message.method ?? 'GET', path, query })
@@ -169,12 +170,13 @@ function checkHost({ headers }: http.IncomingMessage): void {
   }
 }
 
-function checkOrigin(message: http.IncomingMessage, origins: HttpServerOptions['origins']): void {
-  if (message.headers.origin === undefined || (origins === 'own' && isOwnOrigin(message))) return
+function checkOrigin(message: http.IncomingMessage, originPolicy: HttpServerOptions['originPolicy']): void {
+  if (message.headers.origin === undefined || (originPolicy === 'same-origin' && isSameOrigin(message)))
+    return
   throw new HttpError(403, 'Requests from web pages are not allowed.')
 }
 
-function isOwnOrigin({ headers }: http.IncomingMessage): boolean {
+function isSameOrigin({ headers }: http.IncomingMessage): boolean {
   return headers.origin === `http://${headers.host}`
 }
 

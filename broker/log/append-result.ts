@@ -4,7 +4,7 @@ import type { AppendResult } from './log-types.ts'
 import type { ProducedBatch } from './producer-state.ts'
 
 /** Returns the result of appending the batches that `headers` describes. The offsets are -1 when `headers` is empty. */
-export function appendResult(
+export function createAppendResult(
   headers: readonly BatchHeader[],
   log: { readonly logAppendTimeMs: number; readonly logStartOffset: number },
   temporaryBytes = 0,
@@ -28,7 +28,7 @@ export function appendResult(
 }
 
 /** Returns the result for a duplicate batch, with the offsets at which the batch was originally appended. */
-export function duplicateResult(
+export function createDuplicateResult(
   batch: ProducedBatch,
   log: { readonly usesLogAppendTime: boolean; readonly logStartOffset: number },
 ): AppendResult {

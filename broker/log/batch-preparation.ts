@@ -13,11 +13,11 @@ import {
 } from '../wire/record-batch.ts'
 import { forEachRecord, recompressBatch } from '../wire/record-batch-records.ts'
 import { validateProducedBatch } from '../wire/record-batch-validation.ts'
-import { type AppendOrigin, type AppendResult, forcedCompression } from './log-types.ts'
+import { type AppendOrigin, type AppendResult, topicCompressionType } from './log-types.ts'
 
 /**
- * Validates and converts produced batches before the log assigns their offsets. Usually reads only the batch header.
- * Also reads the records if the topic is compacted (keys are required), if the batch must be recompressed, or if
+ * Validates and converts produced batches before the log assigns their offsets. Usually, only the batch header is read.
+ * The records are read if the topic is compacted (keys are required), if the batch must be recompressed, or if
  * validation is strict.
  */
 
@@ -98,11 +98,11 @@ export function convertForAppend(
     if (config.cleanupPolicy.isCompact || options.isStrict)
       temporaryBytes += checkRecords(bytes, header, options)
   }
-  const forcedType = forcedCompression(config)
+  const topicCompression = topicCompressionType(config)
   const needsRecompression =
-    forcedType !== null && headers.some((header) => mustRecompress(header, forcedType))
+    topicCompression !== null && headers.some((header) => mustRecompress(header, topicCompression))
   const convertedBatches = needsRecompression
-    ? recompressAll(bytes, headers, config, forcedType)
+    ? recompressAll(bytes, headers, config, topicCompression)
     : { bytes, headers }
   if (convertedBatches.bytes.length > config.segmentBytes) {
     throw new KafkaError(
@@ -135,13 +135,13 @@ export function assignBatchOffsets(
 }
 
 /**
- * Returns the headers of the complete batches that a follower received from the leader. `endOffset` is the follower's
- * log end offset.
- * @throws KafkaError CORRUPT_MESSAGE; OFFSET_OUT_OF_RANGE when the batches begin before `endOffset`.
+ * Returns the headers of the complete batches that a follower received from the leader. `logEndOffset` refers to the
+ * follower's log.
+ * @throws KafkaError CORRUPT_MESSAGE; OFFSET_OUT_OF_RANGE when the batches begin before `logEndOffset`.
  */
-export function checkFetchedBatches(records: Buffer, endOffset: number): BatchHeader[] {
+export function checkFetchedBatches(records: Buffer, logEndOffset: number): BatchHeader[] {
   const headers = splitBatches(records, 'tolerant')
-  let nextOffset = endOffset
+  let nextOffset = logEndOffset
   for (const header of headers) {
     if (!isCrcValid(records, header))
       throw new KafkaError('CORRUPT_MESSAGE', 'The leader sent a corrupt batch')
@@ -177,20 +177,23 @@ function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOp
   throw new InvalidRecordsError(`One or more records were rejected: ${firstError.message}`, errors)
 }
 
-function mustRecompress(header: BatchHeader, forcedType: CompressionName): boolean {
-  return !header.isControl && header.compression !== forcedType
+function mustRecompress(header: BatchHeader, topicCompression: CompressionName): boolean {
+  return !header.isControl && header.compression !== topicCompression
 }
 
 function recompressAll(
   bytes: Buffer,
   headers: readonly BatchHeader[],
   config: LogConfig,
-  forcedType: CompressionName,
+  topicCompression: CompressionName,
 ): PreparedBatches {
-  const target = { compression: forcedType, ...compressionLevelOf(config, forcedType) }
+  const compressionOptions = {
+    compression: topicCompression,
+    ...compressionLevelOf(config, topicCompression),
+  }
   const batches = headers.map((header) =>
-    mustRecompress(header, forcedType)
-      ? recompressBatch(bytes, header, target)
+    mustRecompress(header, topicCompression)
+      ? recompressBatch(bytes, header, compressionOptions)
       : bytes.subarray(header.position, header.position + header.sizeBytes),
   )
   for (const batch of batches) {
@@ -205,9 +208,9 @@ function recompressAll(
   return { bytes: records, headers: splitBatches(records, 'strict') }
 }
 
-function compressionLevelOf(config: LogConfig, forcedType: CompressionName): { level?: number } {
-  if (forcedType === 'gzip') return { level: config.compressionGzipLevel }
-  if (forcedType === 'zstd') return { level: config.compressionZstdLevel }
+function compressionLevelOf(config: LogConfig, topicCompression: CompressionName): { level?: number } {
+  if (topicCompression === 'gzip') return { level: config.compressionGzipLevel }
+  if (topicCompression === 'zstd') return { level: config.compressionZstdLevel }
   return {}
 }
 

@@ -19,7 +19,7 @@ import { MAX_STORED_BATCH_BYTES } from './batch-walk.ts'
 import type { Segment } from './segment.ts'
 
 /** Maximum bytes per read. Reads block the event loop, so they must be short. */
-const READ_WINDOW_BYTES = 512 * KIB
+const READ_BUFFER_BYTES = 512 * KIB
 
 /**
  * Reads the batches of an inactive segment in order, and validates each batch. The read buffer is reused. The caller
@@ -29,14 +29,14 @@ export class BatchReader {
   /** Number of bytes read from the disk. */
   bytesRead = 0
   readonly #segment: Segment
-  #window: Buffer
-  #windowStart = 0
-  #windowBytes = 0
+  #buffer: Buffer
+  #bufferStartPosition = 0
+  #bufferedByteCount = 0
   #position: number
 
   constructor(segment: Segment, position = 0) {
     this.#segment = segment
-    this.#window = Buffer.allocUnsafe(Math.min(READ_WINDOW_BYTES, segment.sizeBytes))
+    this.#buffer = Buffer.allocUnsafe(Math.min(READ_BUFFER_BYTES, segment.sizeBytes))
     this.#position = position
   }
 
@@ -48,13 +48,13 @@ export class BatchReader {
   next(): { readonly header: BatchHeader; readonly bytes: Buffer } | null {
     if (this.isAtEnd) return null
     this.#ensureBuffered(BATCH_HEADER_BYTES)
-    const { sizeBytes } = readBatchHeader(this.#bytes, this.#position - this.#windowStart)
+    const { sizeBytes } = readBatchHeader(this.#bufferedBytes, this.#position - this.#bufferStartPosition)
     this.#ensureBuffered(sizeBytes)
-    const header = readBatchHeader(this.#bytes, this.#position - this.#windowStart)
-    if (!isCrcValid(this.#bytes, header))
+    const header = readBatchHeader(this.#bufferedBytes, this.#position - this.#bufferStartPosition)
+    if (!isCrcValid(this.#bufferedBytes, header))
       throw this.#corruptionError('the checksum of a batch does not match')
     this.#position += sizeBytes
-    return { header, bytes: this.#bytes }
+    return { header, bytes: this.#bufferedBytes }
   }
 
   /** True once the last batch of the segment has been read. */
@@ -62,25 +62,25 @@ export class BatchReader {
     return this.#position >= this.#segment.sizeBytes
   }
 
-  get #bytes(): Buffer {
-    return this.#window.subarray(0, this.#windowBytes)
+  get #bufferedBytes(): Buffer {
+    return this.#buffer.subarray(0, this.#bufferedByteCount)
   }
 
   /** Ensures that the read buffer contains `byteCount` bytes from the current position. */
   #ensureBuffered(byteCount: number): void {
-    if (this.#position + byteCount <= this.#windowStart + this.#windowBytes) return
+    if (this.#position + byteCount <= this.#bufferStartPosition + this.#bufferedByteCount) return
     const remainingBytes = this.#segment.sizeBytes - this.#position
     if (byteCount > remainingBytes || byteCount > MAX_STORED_BATCH_BYTES)
       throw this.#corruptionError('a batch is incomplete')
-    if (byteCount > this.#window.length) this.#window = Buffer.allocUnsafe(byteCount)
-    const length = Math.min(this.#window.length, remainingBytes)
-    const readBytes = this.#segment.read({ position: this.#position, length }, () =>
-      this.#window.subarray(0, length),
+    if (byteCount > this.#buffer.length) this.#buffer = Buffer.allocUnsafe(byteCount)
+    const length = Math.min(this.#buffer.length, remainingBytes)
+    const chunk = this.#segment.read({ position: this.#position, length }, () =>
+      this.#buffer.subarray(0, length),
     )
-    if (readBytes.length < byteCount) throw this.#corruptionError('the file was truncated')
-    this.bytesRead += readBytes.length
-    this.#windowStart = this.#position
-    this.#windowBytes = readBytes.length
+    if (chunk.length < byteCount) throw this.#corruptionError('the file was truncated')
+    this.bytesRead += chunk.length
+    this.#bufferStartPosition = this.#position
+    this.#bufferedByteCount = chunk.length
   }
 
   #corruptionError(problem: string): KafkaError {

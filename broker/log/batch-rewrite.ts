@@ -26,13 +26,13 @@ export interface RetainedRecords {
    * is flat: start, end, start, end.
    */
   readonly ranges: readonly number[]
-  /** Latest timestamp of the retained records. */
+  /** The largest timestamp of the retained records. */
   readonly maxTimestampMs: Int64
 }
 
 /**
- * Returns the batch at `header.position` of `bytes` without its records. The header is retained because it contains the
- * producer's last sequence number.
+ * Returns a copy, without records, of the batch that starts at `header.position` in `bytes`. The header is retained
+ * because it contains the producer's last sequence number.
  */
 export function createBatchWithoutRecords(bytes: Buffer, header: BatchHeader): Buffer {
   const batch = copyHeader(bytes, header, 0)
@@ -85,16 +85,16 @@ function copyHeader(bytes: Buffer, header: BatchHeader, payloadBytes: number): B
 function joinRanges({ payload, ranges }: RetainedRecords): Buffer {
   let sizeBytes = 0
   for (let index = 0; index < ranges.length; index += 2)
-    sizeBytes += entryAt(ranges, index + 1) - entryAt(ranges, index)
+    sizeBytes += rangeBoundaryAt(ranges, index + 1) - rangeBoundaryAt(ranges, index)
   const records = Buffer.allocUnsafe(sizeBytes)
   let position = 0
   for (let index = 0; index < ranges.length; index += 2) {
-    const start = entryAt(ranges, index)
-    let end = entryAt(ranges, index + 1)
-    // Copies the retained records. Adjacent records are copied together.
-    while (index + 2 < ranges.length && entryAt(ranges, index + 2) === end) {
+    const start = rangeBoundaryAt(ranges, index)
+    let end = rangeBoundaryAt(ranges, index + 1)
+    // Extend the range over adjacent records, so that they are copied in one call.
+    while (index + 2 < ranges.length && rangeBoundaryAt(ranges, index + 2) === end) {
       index += 2
-      end = entryAt(ranges, index + 1)
+      end = rangeBoundaryAt(ranges, index + 1)
     }
     position += payload.copy(records, position, start, end)
   }
@@ -113,12 +113,12 @@ function shiftTimestamps({ payload, ranges }: RetainedRecords, shiftMs: Int64): 
   }[] = []
   let sizeBytes = 0
   for (let index = 0; index < ranges.length; index += 2) {
-    cursor.position = entryAt(ranges, index)
+    cursor.position = rangeBoundaryAt(ranges, index)
     cursor.readVarint()
     cursor.skip(1)
     const timestampDelta = addInt64(cursor.readVarlong(), shiftMs)
     const remainingFieldsStart = cursor.position
-    const recordEnd = entryAt(ranges, index + 1)
+    const recordEnd = rangeBoundaryAt(ranges, index + 1)
     const bodyBytes = 1 + varintSize(timestampDelta) + recordEnd - remainingFieldsStart
     recordLayouts.push({ copyStart: remainingFieldsStart, copyEnd: recordEnd, timestampDelta, bodyBytes })
     sizeBytes += varintSize(bodyBytes) + bodyBytes
@@ -135,6 +135,6 @@ function shiftTimestamps({ payload, ranges }: RetainedRecords, shiftMs: Int64): 
   return records
 }
 
-function entryAt(ranges: readonly number[], index: number): number {
-  return ranges[index] as number // the number of entries is even, and callers pass only valid indexes
+function rangeBoundaryAt(ranges: readonly number[], index: number): number {
+  return ranges[index] as number // The cast is safe, because callers pass only valid indexes.
 }

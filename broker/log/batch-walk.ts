@@ -4,9 +4,9 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { BATCH_HEADER_BYTES, type BatchHeader, isCrcValid, readBatchHeader } from '../wire/record-batch.ts'
 
 /** Bytes per read when only batch headers are needed. Equal to the default index interval. */
-const HEADER_WINDOW_BYTES = 4 * KIB
+const HEADER_BUFFER_BYTES = 4 * KIB
 /** Bytes per read when complete batches are needed. */
-const SCAN_WINDOW_BYTES = MIB
+const SCAN_BUFFER_BYTES = MIB
 /**
  * Maximum size of a stored batch. It exceeds the default `socket.request.max.bytes`, to leave a margin for
  * recompression. No request can produce a larger batch, so a header that declares a larger size is corrupt.
@@ -30,16 +30,19 @@ export function walkHeaders(
   range: FileRange,
   visit: (header: BatchHeader, position: number) => boolean | void,
 ): number {
-  const window = Buffer.allocUnsafe(Math.min(HEADER_WINDOW_BYTES, Math.max(0, range.to - range.from)))
-  let windowStart = range.from
-  let windowBytes = 0
+  const readBuffer = Buffer.allocUnsafe(Math.min(HEADER_BUFFER_BYTES, Math.max(0, range.to - range.from)))
+  let bufferStartPosition = range.from
+  let bufferedByteCount = 0
   let position = range.from
   while (position + BATCH_HEADER_BYTES <= range.to) {
-    if (position + BATCH_HEADER_BYTES > windowStart + windowBytes) {
-      windowStart = position
-      windowBytes = file.read(window.subarray(0, Math.min(window.length, range.to - position)), position)
+    if (position + BATCH_HEADER_BYTES > bufferStartPosition + bufferedByteCount) {
+      bufferStartPosition = position
+      bufferedByteCount = file.read(
+        readBuffer.subarray(0, Math.min(readBuffer.length, range.to - position)),
+        position,
+      )
     }
-    const header = readBatchHeader(window.subarray(0, windowBytes), position - windowStart)
+    const header = readBatchHeader(readBuffer.subarray(0, bufferedByteCount), position - bufferStartPosition)
     if (position + header.sizeBytes > range.to) break
     const shouldStop = visit(header, position) === false
     position += header.sizeBytes
@@ -61,30 +64,30 @@ export function scanBatches(
   range: FileRange & { readonly minOffset: number },
   visit: (header: BatchHeader, position: number, bytes: Buffer) => boolean | void,
 ): number {
-  let window = Buffer.allocUnsafe(Math.min(SCAN_WINDOW_BYTES, Math.max(0, range.to - range.from)))
+  let readBuffer = Buffer.allocUnsafe(Math.min(SCAN_BUFFER_BYTES, Math.max(0, range.to - range.from)))
   let position = range.from
   let nextOffset = range.minOffset
   while (position < range.to) {
-    const bytesToRead = Math.min(window.length, range.to - position)
-    const windowBytes = file.read(window.subarray(0, bytesToRead), position)
+    const bytesToRead = Math.min(readBuffer.length, range.to - position)
+    const bufferedByteCount = file.read(readBuffer.subarray(0, bytesToRead), position)
     let validBytes = 0
     let neededBytes = BATCH_HEADER_BYTES
-    while (validBytes + BATCH_HEADER_BYTES <= windowBytes) {
-      const header = readHeaderOrNull(window.subarray(0, windowBytes), validBytes)
+    while (validBytes + BATCH_HEADER_BYTES <= bufferedByteCount) {
+      const header = readHeaderOrNull(readBuffer.subarray(0, bufferedByteCount), validBytes)
       if (header === null || header.baseOffset < nextOffset) return position + validBytes
-      if (validBytes + header.sizeBytes > windowBytes) {
+      if (validBytes + header.sizeBytes > bufferedByteCount) {
         neededBytes = header.sizeBytes
         break
       }
-      if (!isCrcValid(window, header)) return position + validBytes
-      if (visit(header, position + validBytes, window) === false) return position + validBytes
+      if (!isCrcValid(readBuffer, header)) return position + validBytes
+      if (visit(header, position + validBytes, readBuffer) === false) return position + validBytes
       nextOffset = header.lastOffset + 1
       validBytes += header.sizeBytes
     }
     position += validBytes
     if (position + neededBytes > range.to || neededBytes > MAX_STORED_BATCH_BYTES) return position
-    if (validBytes === 0 && windowBytes < bytesToRead) return position // the file is shorter than expected
-    if (neededBytes > window.length) window = Buffer.allocUnsafe(neededBytes)
+    if (validBytes === 0 && bufferedByteCount < bytesToRead) return position // the file is shorter than expected
+    if (neededBytes > readBuffer.length) readBuffer = Buffer.allocUnsafe(neededBytes)
   }
   return position
 }

@@ -1,6 +1,6 @@
 /**
- * Reads and writes the offset checkpoints of a log directory. A checkpoint is written only if it has changed. It is not
- * synced, because a lost checkpoint only makes recovery slower.
+ * Reads and writes the offset checkpoints of a log directory. A checkpoint is written only if it has changed. It is
+ * written without an fsync, because a lost checkpoint only makes recovery slower.
  */
 import type { Disk } from '../base/disk.ts'
 import type { Logger } from '../base/logger.ts'
@@ -38,7 +38,7 @@ export class CheckpointFiles {
   }
 
   /** Returns true if this instance has already read or written the checkpoint. */
-  has(fileName: string): boolean {
+  wasReadOrWritten(fileName: string): boolean {
     return this.#contents.has(fileName)
   }
 

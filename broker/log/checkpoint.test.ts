@@ -53,7 +53,7 @@ describe('checkpoint files', () => {
     expect(parseEpochCheckpoint(formatEpochCheckpoint(entries))).toEqual(entries)
   })
 
-  it('store meta.properties, and allow comments and Windows line endings', () => {
+  it('include `meta.properties`, which can contain comments and Windows line endings', () => {
     const disk = new MemoryDisk()
     disk.makeDirectory('/data')
     expect(readMetaProperties(disk, '/data')).toBeNull()
@@ -72,7 +72,7 @@ describe('checkpoint files', () => {
 })
 
 describe('log file names', () => {
-  it('formats and parses the names of segment files as Kafka does', () => {
+  it('of segments are formatted and parsed as in Kafka', () => {
     expect(segmentFileName(42, 'timeindex')).toBe('00000000000000000042.timeindex')
     expect(parseSegmentFileName('00000000000000000042.log', 'log')).toBe(42)
     expect(parseSegmentFileName('00000000000000000042.log', 'index')).toBeNull()
@@ -80,7 +80,7 @@ describe('log file names', () => {
     expect(parseSegmentFileName('42.log', 'log')).toBeNull()
   })
 
-  it('splits the name of a partition directory at the last dash', () => {
+  it('of partition directories are split into topic and partition at the last dash', () => {
     expect(parsePartitionDirectoryName('my-topic-7')).toEqual({ topic: 'my-topic', partition: 7 })
     for (const name of ['topic', 'topic-', 'topic-x', 'topic-01', 'topic-0.abc-delete', 'to pic-0', '-1']) {
       expect(parsePartitionDirectoryName(name), name).toBeNull()

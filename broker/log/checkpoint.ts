@@ -3,9 +3,9 @@ import { DiskError } from '../base/disk.ts'
 import { PARTITION_METADATA_FILE } from './segment-names.ts'
 
 /**
- * Reads and writes the small text files of a log directory. They use Kafka's format: offset checkpoints, leader epochs,
- * `partition.metadata` and `meta.properties`. The broker ignores corrupt files. This is safe, because the log
- * itself contains all acknowledged data.
+ * Reads and writes the small text files of a log directory. These are the offset checkpoints,
+ * `leader-epoch-checkpoint`, `partition.metadata` and `meta.properties`. They use Kafka's formats. The broker ignores
+ * corrupt files. This is safe, because the log itself contains all acknowledged data.
  */
 
 const CHECKPOINT_VERSION = 0
@@ -29,13 +29,13 @@ export const META_PROPERTIES_FILE = 'meta.properties'
 export function formatOffsetCheckpoint(offsets: Iterable<readonly [string, number]>): string {
   const lines: string[] = []
   for (const [name, offset] of offsets) {
-    const separator = name.lastIndexOf('-')
-    lines.push(`${name.slice(0, separator)} ${name.slice(separator + 1)} ${offset}`)
+    const separatorIndex = name.lastIndexOf('-')
+    lines.push(`${name.slice(0, separatorIndex)} ${name.slice(separatorIndex + 1)} ${offset}`)
   }
   return `${CHECKPOINT_VERSION}\n${lines.length}\n${lines.map((line) => `${line}\n`).join('')}`
 }
 
-/** Parses the offsets of a checkpoint. Returns null when it is corrupt. */
+/** Parses an offset checkpoint into offsets by `topic-partition` name. Returns null if the text is corrupt. */
 export function parseOffsetCheckpoint(text: string): Map<string, number> | null {
   const rows = parseRows(text, 3)
   if (rows === null) return null
@@ -119,9 +119,9 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   if (text === null) return null
   const values = new Map<string, string>()
   for (const line of text.split(/\r?\n/)) {
-    const separator = line.indexOf('=')
-    if (separator > 0 && !line.startsWith('#'))
-      values.set(line.slice(0, separator).trim(), line.slice(separator + 1).trim())
+    const separatorIndex = line.indexOf('=')
+    if (separatorIndex > 0 && !line.startsWith('#'))
+      values.set(line.slice(0, separatorIndex).trim(), line.slice(separatorIndex + 1).trim())
   }
   const clusterId = values.get('cluster.id')
   const nodeId = parseWholeNumber(values.get('node.id'))

@@ -4,7 +4,7 @@ import { KIB } from '../base/units.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type BatchHeader, readBatchHeader } from '../wire/record-batch.ts'
 import type { FileHandles } from './file-handles.ts'
-import { syncFile } from './group-flush.ts'
+import { syncFile } from './flush-coalescer.ts'
 import { SEGMENT_FILE_KINDS, Segment } from './segment.ts'
 import { CLEANED_SUFFIX } from './segment-names.ts'
 import { commitSwap, discardCleanedFiles } from './segment-swap.ts'
@@ -13,7 +13,7 @@ import { type AbortedTransaction, encodeTransactionEntries } from './transaction
 /** Number of bytes that are buffered before they are written to the file. */
 const WRITE_BUFFER_BYTES = 512 * KIB
 /** Maximum file position that an index entry can store. */
-const MAX_POSITION = 0x7fff_ffff
+const MAX_FILE_POSITION = 0x7fff_ffff
 
 /**
  * The segment that a compaction pass writes. After it is synced, it replaces the old segments. If the pass is
@@ -52,7 +52,7 @@ export class CleanedSegment {
     this.#segment = new Segment({ directory, baseOffset, disk, handles, createdMs, sizeBytes: 0, suffix })
   }
 
-  /** Number of bytes added. */
+  /** The size of the segment, including buffered batches that are not written yet. */
   get sizeBytes(): number {
     return this.#segment.sizeBytes + this.#bufferedBytes
   }
@@ -62,7 +62,7 @@ export class CleanedSegment {
    * @throws DiskError; KafkaError CORRUPT_MESSAGE when the segment would be too large.
    */
   add(batch: Buffer): void {
-    if (this.sizeBytes + batch.length > MAX_POSITION) {
+    if (this.sizeBytes + batch.length > MAX_FILE_POSITION) {
       throw new KafkaError('CORRUPT_MESSAGE', 'A cleaned segment is larger than its index can address')
     }
     if (this.#bufferedBytes + batch.length > this.#buffer.length) this.#flushBuffer()

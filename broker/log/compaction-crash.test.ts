@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { DiskError } from '../base/disk.ts'
 import { SeededRandom } from '../base/random.ts'
+import { CASE_STEP } from '../testing/case-counts.ts'
 import {
   appendKeyed,
   COMPACTED_LOG_CONFIG,
@@ -10,12 +11,11 @@ import {
 } from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
-import { CASE_STEP } from '../testing/run-counts.ts'
 
 const CONFIG = { ...COMPACTED_LOG_CONFIG, segmentBytes: 700, indexIntervalBytes: 100 }
 
 /**
- * Creates a synced log with several segments. The log contains repeated keys, tombstones, batches of an
+ * Creates a flushed log with several segments. The log contains repeated keys, tombstones, batches of an
  * idempotent producer, and aborted transactions.
  */
 async function createLog() {
@@ -45,7 +45,7 @@ async function createLog() {
 }
 
 /** Returns the latest value of each key that a `read_committed` consumer reads. */
-function committedValues(log: ReturnType<typeof openTestLog>['log']): Record<string, string> {
+function readCommittedValues(log: ReturnType<typeof openTestLog>['log']): Record<string, string> {
   log.advanceHighWatermark(log.logEndOffset)
   const batches = readBatches(log)
   const abortedBatchOffsets = new Set(
@@ -76,7 +76,7 @@ function expectIndexed(log: ReturnType<typeof openTestLog>['log'], context: stri
   expect(indexedOffsets.join(), context).toBe(scannedOffsets.join())
 }
 
-function temporaryFiles(disk: MemoryDisk): string[] {
+function listTemporaryFiles(disk: MemoryDisk): string[] {
   return disk
     .list(TEST_LOG_DIRECTORY)
     .map(({ name }) => name)
@@ -85,14 +85,14 @@ function temporaryFiles(disk: MemoryDisk): string[] {
 
 async function checkAfterCrash(
   disk: MemoryDisk,
-  expected: { state: Record<string, string>; end: number; point: number },
+  expected: { state: Record<string, string>; logEndOffset: number; recoveryPoint: number },
   context: string,
 ) {
-  const { log } = openTestLog({ disk, config: CONFIG, recoveryPoint: expected.point })
-  expect(log.logEndOffset, context).toBe(expected.end)
+  const { log } = openTestLog({ disk, config: CONFIG, recoveryPoint: expected.recoveryPoint })
+  expect(log.logEndOffset, context).toBe(expected.logEndOffset)
   expect(log.logStartOffset, context).toBe(0)
-  expect(committedValues(log), context).toEqual(expected.state)
-  expect(temporaryFiles(disk), context).toEqual([])
+  expect(readCommittedValues(log), context).toEqual(expected.state)
+  expect(listTemporaryFiles(disk), context).toEqual([])
   expectIndexed(log, context)
   const repeatedAppend = appendKeyed(log, [['p3', '11']], {
     producerId: 2,
@@ -102,11 +102,11 @@ async function checkAfterCrash(
   expect(repeatedAppend.isDuplicate, context).toBe(true)
   // Compacting the log again must give the same result.
   await compactNow(log)
-  expect(committedValues(log), context).toEqual(expected.state)
+  expect(readCommittedValues(log), context).toEqual(expected.state)
 }
 
 /** Wraps `rename` so that it fails once, at call number `failAt`. */
-function failingRename(rename: MemoryDisk['rename'], failAt: number): MemoryDisk['rename'] {
+function createFailingRename(rename: MemoryDisk['rename'], failAt: number): MemoryDisk['rename'] {
   let callCount = 0
   return (from, to) => {
     callCount += 1
@@ -118,14 +118,18 @@ function failingRename(rename: MemoryDisk['rename'], failAt: number): MemoryDisk
 describe('a log after a crash during compaction', () => {
   it('contains either the old or the new segments after a crash at any file operation', async () => {
     const { log, disk } = await createLog()
-    const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
+    const expected = {
+      state: readCommittedValues(log),
+      logEndOffset: log.logEndOffset,
+      recoveryPoint: log.recoveryPoint,
+    }
     disk.fileChangesUntilKill = 1_000_000
     const sizeBeforeCompaction = log.sizeBytes
     await compactNow(log)
     const changeCount = 1_000_000 - disk.fileChangesUntilKill
     expect(changeCount).toBeGreaterThan(20)
     expect(log.sizeBytes).toBeLessThan(sizeBeforeCompaction)
-    expect(committedValues(log)).toEqual(expected.state)
+    expect(readCommittedValues(log)).toEqual(expected.state)
     for (let killAt = 0; killAt < changeCount; killAt += CASE_STEP) {
       const testLog = await createLog()
       testLog.disk.fileChangesUntilKill = killAt
@@ -138,9 +142,13 @@ describe('a log after a crash during compaction', () => {
     }
   })
 
-  it('loses no data after a crash at any written byte', async () => {
+  it('loses no data after a crash at any byte of a write', async () => {
     const { log, disk } = await createLog()
-    const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
+    const expected = {
+      state: readCommittedValues(log),
+      logEndOffset: log.logEndOffset,
+      recoveryPoint: log.recoveryPoint,
+    }
     disk.bytesUntilKill = 1_000_000
     await compactNow(log)
     const byteCount = 1_000_000 - disk.bytesUntilKill
@@ -159,7 +167,11 @@ describe('a log after a crash during compaction', () => {
 
   it('loses no data if the recovery also crashes', async () => {
     const { log } = await createLog()
-    const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
+    const expected = {
+      state: readCommittedValues(log),
+      logEndOffset: log.logEndOffset,
+      recoveryPoint: log.recoveryPoint,
+    }
     for (let firstKillAt = 0; firstKillAt < 60; firstKillAt += CASE_STEP) {
       const testLog = await createLog()
       testLog.disk.fileChangesUntilKill = firstKillAt
@@ -168,7 +180,7 @@ describe('a log after a crash during compaction', () => {
         const recoveryDisk = testLog.disk.clone()
         recoveryDisk.fileChangesUntilKill = secondKillAt
         try {
-          openTestLog({ disk: recoveryDisk, config: CONFIG, recoveryPoint: expected.point })
+          openTestLog({ disk: recoveryDisk, config: CONFIG, recoveryPoint: expected.recoveryPoint })
         } catch {
           // Expected: the second crash can interrupt the recovery.
         }
@@ -185,21 +197,21 @@ describe('a log after a crash during compaction', () => {
     let closedCount = 0
     for (let failAt = 0; failAt < 40; failAt += 1) {
       const { log, disk } = await createLog()
-      const state = committedValues(log)
-      const end = log.logEndOffset
+      const state = readCommittedValues(log)
+      const logEndOffset = log.logEndOffset
       const rename = disk.rename.bind(disk)
-      disk.rename = failingRename(rename, failAt)
+      disk.rename = createFailingRename(rename, failAt)
       await compactNow(log).catch(() => null)
       disk.rename = rename
       try {
-        expect(committedValues(log)).toEqual(state)
+        expect(readCommittedValues(log)).toEqual(state)
       } catch (error) {
         expect(error).toMatchObject({ errorName: 'KAFKA_STORAGE_ERROR' })
         closedCount += 1
       }
       const reopenedLog = openTestLog({ disk, config: CONFIG }).log
-      expect(reopenedLog.logEndOffset).toBe(end)
-      expect(committedValues(reopenedLog)).toEqual(state)
+      expect(reopenedLog.logEndOffset).toBe(logEndOffset)
+      expect(readCommittedValues(reopenedLog)).toEqual(state)
     }
     expect(closedCount).toBeGreaterThan(0)
   })

@@ -8,7 +8,7 @@ import type { BatchHeader } from '../wire/record-batch.ts'
 import { BatchReader, BatchRecordReader } from './batch-reader.ts'
 import { createBatchWithoutRecords, rewriteBatch } from './batch-rewrite.ts'
 import { CleanedSegment } from './cleaned-segment.ts'
-import { CleanedTransactions } from './cleaned-transactions.ts'
+import { CleanerTransactionTracker } from './cleaner-transaction-tracker.ts'
 import { type CompactionPlan, groupSegments } from './compaction-plan.ts'
 import type { FileHandles } from './file-handles.ts'
 import { OffsetMap } from './offset-map.ts'
@@ -22,8 +22,8 @@ import type { AbortedTransaction } from './transaction-index.ts'
  *
  * The pass is a generator, so the caller can pause or stop it between two steps. The caller must await a
  * yielded promise before it continues. When the pass is stopped, it deletes its temporary files. While the pass is
- * paused, the caller must not change the log, except to append records. Source: Kafka's Cleaner; KIP-534 for delete
- * horizons.
+ * paused, the caller may append records, but must not change the log in any other way. Source: Kafka's Cleaner; KIP-534
+ * for delete horizons.
  */
 
 /** The operations on the log that a compaction pass needs. */
@@ -31,14 +31,14 @@ export interface CompactionHost {
   readonly disk: Disk
   readonly handles: FileHandles
   readonly directory: string
-  /** Aborted transactions with records in [from, to). */
+  /** Returns the aborted transactions that have records in the offset range [from, to). */
   abortedTransactions(from: number, to: number): AbortedTransaction[]
   /** Returns true if any of the segments has a transaction index. */
   hasTransactionIndex(segments: readonly Segment[]): boolean
   /**
    * Returns true if this is the last batch of its producer, and the producer's state has not expired.
    */
-  isLastOfProducer(header: BatchHeader): boolean
+  isLastBatchOfProducer(header: BatchHeader): boolean
   /**
    * Deletes the producer snapshots before `offset`. Such a snapshot can list a transaction as open. If this pass
    * removes the marker of that transaction, loading the snapshot would leave the transaction open.
@@ -46,10 +46,10 @@ export interface CompactionHost {
    */
   removeSnapshotsBefore(offset: number): void
   /**
-   * Replaces the segments of `group` with the cleaned segment.
+   * Replaces the segments of `segmentGroup` with the cleaned segment.
    * @throws DiskError.
    */
-  swap(group: readonly Segment[], cleanedSegment: CleanedSegment): void
+  swap(segmentGroup: readonly Segment[], cleanedSegment: CleanedSegment): void
 }
 
 /** Options of a compaction pass. */
@@ -128,8 +128,8 @@ class CompactionPass {
     }
     const segments = this.#plan.segments.filter(({ baseOffset }) => baseOffset < endOffset)
     const transactions = this.#trackTransactionsFrom(segments[0]?.baseOffset ?? 0)
-    for (const group of groupSegments(segments, this.#options.config))
-      yield* this.#cleanGroup(group, transactions)
+    for (const segmentGroup of groupSegments(segments, this.#options.config))
+      yield* this.#cleanSegmentGroup(segmentGroup, transactions)
     return {
       endOffset,
       keyCount: this.#offsetMap.size,
@@ -139,8 +139,8 @@ class CompactionPass {
     }
   }
 
-  #trackTransactionsFrom(startOffset: number): CleanedTransactions {
-    return new CleanedTransactions(this.#host.abortedTransactions(startOffset, this.#endOffset))
+  #trackTransactionsFrom(startOffset: number): CleanerTransactionTracker {
+    return new CleanerTransactionTracker(this.#host.abortedTransactions(startOffset, this.#endOffset))
   }
 
   /** Adds the keys of the dirty (not yet compacted) part of the log to the offset map, until the map is full. */
@@ -149,7 +149,10 @@ class CompactionPass {
     const transactions = this.#trackTransactionsFrom(firstDirtyOffset)
     for (const segment of this.#plan.segments) {
       if (segment.nextOffset <= firstDirtyOffset) continue
-      const reader = new BatchReader(segment, segment.locate(firstDirtyOffset)?.position ?? segment.sizeBytes)
+      const reader = new BatchReader(
+        segment,
+        segment.locateOffset(firstDirtyOffset)?.position ?? segment.sizeBytes,
+      )
       for (let batch = reader.next(); batch !== null; batch = reader.next()) {
         if (!(yield* this.#collectBatchKeys(batch.bytes, batch.header, transactions))) {
           this.#bytesRead += reader.bytesRead
@@ -167,19 +170,21 @@ class CompactionPass {
   *#collectBatchKeys(
     bytes: Buffer,
     header: BatchHeader,
-    transactions: CleanedTransactions,
+    transactions: CleanerTransactionTracker,
   ): Generator<CompactionStep, boolean, void> {
     if (header.isControl) {
-      transactions.onMarker(header, decodeMarker(bytes, header))
+      transactions.trackMarkerAndCheckRemovable(header, decodeMarker(bytes, header))
       return true
     }
     // Aborted records do not replace earlier records.
-    if (transactions.onDataBatch(header)) return true
-    const records = new BatchRecordReader(bytes, header)
-    const { view } = records
-    for (let recordCount = 1; records.next(); recordCount += 1) {
+    if (transactions.trackBatchAndCheckAborted(header)) return true
+    const recordReader = new BatchRecordReader(bytes, header)
+    const { view } = recordReader
+    for (let recordCount = 1; recordReader.next(); recordCount += 1) {
       if (view.keyStart >= 0 && view.offset >= this.#plan.firstDirtyOffset) {
-        if (!this.#offsetMap.put(records.payload, { start: view.keyStart, end: view.keyEnd }, view.offset))
+        if (
+          !this.#offsetMap.put(recordReader.payload, { start: view.keyStart, end: view.keyEnd }, view.offset)
+        )
           return false
       }
       if (recordCount % RECORDS_PER_STEP === 0) yield 0
@@ -188,20 +193,20 @@ class CompactionPass {
   }
 
   /** Compacts a group of adjacent segments into one new segment, which replaces them. */
-  *#cleanGroup(
-    group: readonly Segment[],
-    transactions: CleanedTransactions,
+  *#cleanSegmentGroup(
+    segmentGroup: readonly Segment[],
+    transactions: CleanerTransactionTracker,
   ): Generator<CompactionStep, void, void> {
     const { disk, handles, directory } = this.#host
-    const firstSegment = group[0]
-    const lastSegment = group.at(-1)
+    const firstSegment = segmentGroup[0]
+    const lastSegment = segmentGroup.at(-1)
     assert(
       firstSegment !== undefined && lastSegment !== undefined,
       'a segment group must contain at least one segment',
     )
     let createdMs = 0
     let bytesBefore = 0
-    for (const segment of group) {
+    for (const segment of segmentGroup) {
       createdMs = Math.max(createdMs, segment.createdMs)
       bytesBefore += segment.sizeBytes
     }
@@ -212,12 +217,14 @@ class CompactionPass {
     const cleanedSegment = new CleanedSegment(options)
     this.#hasRemovedMarker = false
     try {
-      const isChanged = yield* this.#copyGroup(group, cleanedSegment, transactions)
-      const abortedTransactions = transactions.takeRetained()
-      if (isChanged || group.length > 1) {
-        yield* cleanedSegment.finish(this.#host.hasTransactionIndex(group) ? abortedTransactions : null)
+      const isChanged = yield* this.#copyRetainedRecords(segmentGroup, cleanedSegment, transactions)
+      const abortedTransactions = transactions.takeRetainedTransactions()
+      if (isChanged || segmentGroup.length > 1) {
+        yield* cleanedSegment.finish(
+          this.#host.hasTransactionIndex(segmentGroup) ? abortedTransactions : null,
+        )
         if (this.#hasRemovedMarker) this.#host.removeSnapshotsBefore(lastSegment.nextOffset)
-        this.#host.swap(group, cleanedSegment)
+        this.#host.swap(segmentGroup, cleanedSegment)
       }
       this.#bytesBefore += bytesBefore
       this.#bytesAfter += cleanedSegment.sizeBytes
@@ -227,23 +234,24 @@ class CompactionPass {
   }
 
   /** Copies the retained records of all source segments. Returns true if any batch was changed or removed. */
-  *#copyGroup(
-    group: readonly Segment[],
+  *#copyRetainedRecords(
+    segmentGroup: readonly Segment[],
     cleanedSegment: CleanedSegment,
-    transactions: CleanedTransactions,
+    transactions: CleanerTransactionTracker,
   ): Generator<CompactionStep, boolean, void> {
-    const lastNonEmptySegment = group.findLast(({ sizeBytes }) => sizeBytes > 0)
+    const lastNonEmptySegment = segmentGroup.findLast(({ sizeBytes }) => sizeBytes > 0)
     let isChanged = false
-    for (const segment of group) {
+    for (const segment of segmentGroup) {
       const reader = new BatchReader(segment)
       for (let batch = reader.next(); batch !== null; batch = reader.next()) {
         const { bytes, header } = batch
         const sizeBytesBefore = cleanedSegment.sizeBytes
         const cleanedBatch = yield* this.#cleanBatch(bytes, header, transactions)
-        // The last batch of the new segment and of each producer must remain, even without records. The former lets
-        // followers and consumers reach the end of the segment. The latter holds the producer's last sequence number.
+        // Two kinds of batches must remain, even without records. The last batch of the new segment lets followers and
+        // consumers reach the end of the segment. The last batch of a producer holds the producer's last sequence
+        // number.
         const mustRetainHeader =
-          (segment === lastNonEmptySegment && reader.isAtEnd) || this.#host.isLastOfProducer(header)
+          (segment === lastNonEmptySegment && reader.isAtEnd) || this.#host.isLastBatchOfProducer(header)
         const isUnchanged =
           cleanedBatch === 'whole' || (cleanedBatch === null && mustRetainHeader && header.recordCount === 0)
         if (isUnchanged)
@@ -265,23 +273,26 @@ class CompactionPass {
   *#cleanBatch(
     bytes: Buffer,
     header: BatchHeader,
-    transactions: CleanedTransactions,
+    transactions: CleanerTransactionTracker,
   ): Generator<CompactionStep, Buffer | 'whole' | null, void> {
     const { nowMs, config } = this.#options
     const isPastDeleteHorizon = header.hasDeleteHorizon && header.baseTimestampMs <= nowMs
     const newDeleteHorizonMs = Math.min(nowMs + config.deleteRetentionMs, Number.MAX_SAFE_INTEGER)
     const deleteHorizonMs = header.hasDeleteHorizon ? null : newDeleteHorizonMs
     if (header.isControl) {
-      const endsEmptyTransaction = transactions.onMarker(header, decodeMarker(bytes, header))
+      const endsEmptyTransaction = transactions.trackMarkerAndCheckRemovable(
+        header,
+        decodeMarker(bytes, header),
+      )
       if (header.recordCount === 0) return null
       if (endsEmptyTransaction && isPastDeleteHorizon) {
         this.#hasRemovedMarker = true
         return null
       }
       if (!endsEmptyTransaction || deleteHorizonMs === null) return 'whole'
-      return setDeleteHorizon(bytes, header, deleteHorizonMs)
+      return withDeleteHorizon(bytes, header, deleteHorizonMs)
     }
-    if (transactions.onDataBatch(header)) return null
+    if (transactions.trackBatchAndCheckAborted(header)) return null
     return yield* this.#filterRecords(bytes, header, { isPastDeleteHorizon, deleteHorizonMs })
   }
 
@@ -290,14 +301,14 @@ class CompactionPass {
     header: BatchHeader,
     tombstoneRule: { readonly isPastDeleteHorizon: boolean; readonly deleteHorizonMs: number | null },
   ): Generator<CompactionStep, Buffer | 'whole' | null, void> {
-    const records = new BatchRecordReader(bytes, header)
-    const { view, payload } = records
+    const recordReader = new BatchRecordReader(bytes, header)
+    const { view, payload } = recordReader
     const ranges: number[] = []
     let maxTimestampMs: Int64 = -1
     let hasTombstone = false
-    for (let recordCount = 1; records.next(); recordCount += 1) {
-      if (this.#shouldRetainRecord(records, tombstoneRule.isPastDeleteHorizon)) {
-        ranges.push(records.recordStart, view.end)
+    for (let recordCount = 1; recordReader.next(); recordCount += 1) {
+      if (this.#shouldRetainRecord(recordReader, tombstoneRule.isPastDeleteHorizon)) {
+        ranges.push(recordReader.recordStart, view.end)
         maxTimestampMs = maxInt64(maxTimestampMs, view.timestampMs)
         if (view.valueStart < 0 && view.offset <= this.#offsetMap.latestOffset) hasTombstone = true
       }
@@ -320,21 +331,21 @@ class CompactionPass {
 }
 
 /** Returns a copy of a control batch in which the delete horizon is set. */
-function setDeleteHorizon(bytes: Buffer, header: BatchHeader, deleteHorizonMs: number): Buffer {
+function withDeleteHorizon(bytes: Buffer, header: BatchHeader, deleteHorizonMs: number): Buffer {
   const { payload, view, recordStart } = readSingleRecord(bytes, header)
-  const records = {
+  const retainedRecords = {
     payload,
     ranges: [recordStart, view.end],
     maxTimestampMs: view.timestampMs,
     deleteHorizonMs,
   }
-  return rewriteBatch(bytes, header, records)
+  return rewriteBatch(bytes, header, retainedRecords)
 }
 
 function readSingleRecord(bytes: Buffer, header: BatchHeader): BatchRecordReader {
-  const records = new BatchRecordReader(bytes, header)
-  if (!records.next() || header.recordCount !== 1) {
+  const recordReader = new BatchRecordReader(bytes, header)
+  if (!recordReader.next() || header.recordCount !== 1) {
     throw new KafkaError('CORRUPT_MESSAGE', 'A control batch does not contain exactly one record')
   }
-  return records
+  return recordReader
 }

@@ -10,9 +10,9 @@ import {
 import { DEFAULT_LOG_CONFIG } from './log-types.ts'
 
 const NOW_MS = 1_700_000_000_000
-const COMPACTED = { isDelete: false, isCompact: true }
+const COMPACT_POLICY = { isDelete: false, isCompact: true }
 
-function segment(
+function createSegment(
   baseOffset: number,
   options: Partial<PlannedSegment> & { readonly firstMs?: number | null } = {},
 ): PlannedSegment {
@@ -28,10 +28,10 @@ function segment(
   }
 }
 
-function plan(input: Partial<PlanInput<PlannedSegment>> = {}, config: Partial<LogConfig> = {}) {
+function createPlan(input: Partial<PlanInput<PlannedSegment>> = {}, config: Partial<LogConfig> = {}) {
   return planCompaction({
-    closedSegments: [segment(0), segment(10), segment(20)],
-    config: { ...DEFAULT_LOG_CONFIG, cleanupPolicy: COMPACTED, ...config },
+    closedSegments: [createSegment(0), createSegment(10), createSegment(20)],
+    config: { ...DEFAULT_LOG_CONFIG, cleanupPolicy: COMPACT_POLICY, ...config },
     nowMs: NOW_MS,
     cleanedOffset: 0,
     logStartOffset: 0,
@@ -40,45 +40,48 @@ function plan(input: Partial<PlanInput<PlannedSegment>> = {}, config: Partial<Lo
   })
 }
 
-const baseOffsetsOf = (compactionPlan: ReturnType<typeof plan>) =>
+const getBaseOffsets = (compactionPlan: ReturnType<typeof createPlan>) =>
   compactionPlan?.segments.map(({ baseOffset }) => baseOffset)
 
 describe('planCompaction', () => {
   it('returns null for a topic that is not compacted, and for a log without closed segments', () => {
-    expect(plan({}, { cleanupPolicy: { isDelete: true, isCompact: false } })).toBeNull()
-    expect(plan({ closedSegments: [] })).toBeNull()
+    expect(createPlan({}, { cleanupPolicy: { isDelete: true, isCompact: false } })).toBeNull()
+    expect(createPlan({ closedSegments: [] })).toBeNull()
   })
 
   it('starts at the offset where the last compaction pass ended, and calculates the dirty ratio from that offset', () => {
-    expect(plan({ cleanedOffset: 10 })).toMatchObject({ firstDirtyOffset: 10, dirtyRatio: 2 / 3 })
-    expect(plan({ cleanedOffset: 30 })).toBeNull()
-    expect(plan({ cleanedOffset: 5, logStartOffset: 12 })).toMatchObject({
+    expect(createPlan({ cleanedOffset: 10 })).toMatchObject({ firstDirtyOffset: 10, dirtyRatio: 2 / 3 })
+    expect(createPlan({ cleanedOffset: 30 })).toBeNull()
+    expect(createPlan({ cleanedOffset: 5, logStartOffset: 12 })).toMatchObject({
       firstDirtyOffset: 12,
       dirtyRatio: 2 / 3,
     })
   })
 
   it('stops before the first segment with records above the last stable offset', () => {
-    expect(baseOffsetsOf(plan({ stableOffset: 29 }))).toEqual([0, 10])
-    expect(baseOffsetsOf(plan({ stableOffset: 30 }))).toEqual([0, 10, 20])
-    expect(plan({ stableOffset: 9 })).toBeNull()
+    expect(getBaseOffsets(createPlan({ stableOffset: 29 }))).toEqual([0, 10])
+    expect(getBaseOffsets(createPlan({ stableOffset: 30 }))).toEqual([0, 10, 20])
+    expect(createPlan({ stableOffset: 9 })).toBeNull()
   })
 
-  it('stops before the first segment that is younger than min.compaction.lag.ms', () => {
-    const youngSegment = segment(10, { maxTimestampMs: NOW_MS - 100 })
-    const segmentWithoutTimestamp = segment(10, { maxTimestampMs: -1, createdMs: NOW_MS - 100 })
+  it('stops before the first segment that is younger than `min.compaction.lag.ms`', () => {
+    const youngSegment = createSegment(10, { maxTimestampMs: NOW_MS - 100 })
+    const segmentWithoutTimestamp = createSegment(10, { maxTimestampMs: -1, createdMs: NOW_MS - 100 })
     for (const candidate of [youngSegment, segmentWithoutTimestamp]) {
       expect(
-        baseOffsetsOf(
-          plan({ closedSegments: [segment(0), candidate, segment(20)] }, { minCompactionLagMs: 1_000 }),
+        getBaseOffsets(
+          createPlan(
+            { closedSegments: [createSegment(0), candidate, createSegment(20)] },
+            { minCompactionLagMs: 1_000 },
+          ),
         ),
       ).toEqual([0])
     }
   })
 
-  it('requires compaction when the dirty ratio reaches min.cleanable.dirty.ratio', () => {
-    const config = { ...DEFAULT_LOG_CONFIG, cleanupPolicy: COMPACTED }
-    const compactionPlan = plan({ cleanedOffset: 20 })
+  it('requires compaction when the dirty ratio reaches `min.cleanable.dirty.ratio`', () => {
+    const config = { ...DEFAULT_LOG_CONFIG, cleanupPolicy: COMPACT_POLICY }
+    const compactionPlan = createPlan({ cleanedOffset: 20 })
     expect(compactionPlan?.dirtyRatio).toBeCloseTo(1 / 3)
     expect(
       compactionPlan !== null && isCompactionDue(compactionPlan, { ...config, minCleanableDirtyRatio: 0.5 }),
@@ -88,16 +91,21 @@ describe('planCompaction', () => {
     ).toBe(true)
   })
 
-  it('requires compaction when an uncompacted record is older than max.compaction.lag.ms', () => {
+  it('requires compaction when an uncompacted record is older than `max.compaction.lag.ms`', () => {
     const closedSegments = [
-      segment(0, { firstMs: NOW_MS - 90_000 }),
-      segment(10, { firstMs: NOW_MS - 50_000 }),
-      segment(20),
+      createSegment(0, { firstMs: NOW_MS - 90_000 }),
+      createSegment(10, { firstMs: NOW_MS - 50_000 }),
+      createSegment(20),
     ]
-    expect(plan({ closedSegments, cleanedOffset: 10 }, { maxCompactionLagMs: 49_999 })?.isOverdue).toBe(true)
-    expect(plan({ closedSegments, cleanedOffset: 10 }, { maxCompactionLagMs: 50_000 })?.isOverdue).toBe(false)
+    expect(createPlan({ closedSegments, cleanedOffset: 10 }, { maxCompactionLagMs: 49_999 })?.isOverdue).toBe(
+      true,
+    )
+    expect(createPlan({ closedSegments, cleanedOffset: 10 }, { maxCompactionLagMs: 50_000 })?.isOverdue).toBe(
+      false,
+    )
     expect(
-      plan({ closedSegments: [segment(0, { firstMs: null })] }, { maxCompactionLagMs: 1 })?.isOverdue,
+      createPlan({ closedSegments: [createSegment(0, { firstMs: null })] }, { maxCompactionLagMs: 1 })
+        ?.isOverdue,
     ).toBe(false)
   })
 })
@@ -111,7 +119,7 @@ describe('groupSegments', () => {
     expect(
       segmentsPerGroup(
         groupSegments(
-          [0, 10, 20, 30, 40].map((base) => segment(base)),
+          [0, 10, 20, 30, 40].map((base) => createSegment(base)),
           config,
         ),
       ),
@@ -119,13 +127,15 @@ describe('groupSegments', () => {
   })
 
   it('does not merge segments when the size, the index or the offset range would be too large', () => {
-    const largeSegment = segment(10, { sizeBytes: 1_000 })
-    expect(segmentsPerGroup(groupSegments([segment(0), largeSegment, segment(20)], config))).toEqual([
-      1, 1, 1,
-    ])
+    const largeSegment = createSegment(10, { sizeBytes: 1_000 })
+    expect(
+      segmentsPerGroup(groupSegments([createSegment(0), largeSegment, createSegment(20)], config)),
+    ).toEqual([1, 1, 1])
     const smallIndexConfig = { ...config, segmentIndexBytes: 24, indexIntervalBytes: 50 }
-    expect(segmentsPerGroup(groupSegments([segment(0), segment(10)], smallIndexConfig))).toEqual([1, 1])
-    const distantSegment = segment(3_000_000_000)
-    expect(segmentsPerGroup(groupSegments([segment(0), distantSegment], config))).toEqual([1, 1])
+    expect(segmentsPerGroup(groupSegments([createSegment(0), createSegment(10)], smallIndexConfig))).toEqual([
+      1, 1,
+    ])
+    const distantSegment = createSegment(3_000_000_000)
+    expect(segmentsPerGroup(groupSegments([createSegment(0), distantSegment], config))).toEqual([1, 1])
   })
 })

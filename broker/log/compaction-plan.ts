@@ -7,7 +7,7 @@ export interface PlannedSegment {
   readonly baseOffset: number
   readonly nextOffset: number
   readonly sizeBytes: number
-  /** Latest record timestamp, or -1. */
+  /** The largest record timestamp, or -1 if there is none. */
   readonly maxTimestampMs: Int64
   readonly createdMs: number
   /** Timestamp of the first batch, or null if the segment is empty. */
@@ -41,8 +41,8 @@ export interface CompactionPlan<ClosedSegment extends PlannedSegment = PlannedSe
 
 /**
  * Plans the compaction of a log. Returns null when no segment can be compacted. A plan contains only whole
- * segments. It ends before the first segment with records that are above the last stable offset or younger than
- * min.compaction.lag.ms. Source: Kafka's LogCleanerManager.cleanableOffsets, maxCompactionDelay.
+ * segments. It ends before the first segment that has records above the last stable offset, or records younger than
+ * `min.compaction.lag.ms`. Source: Kafka's LogCleanerManager.cleanableOffsets, maxCompactionDelay.
  */
 export function planCompaction<ClosedSegment extends PlannedSegment>(
   input: PlanInput<ClosedSegment>,
@@ -57,8 +57,8 @@ export function planCompaction<ClosedSegment extends PlannedSegment>(
   for (const segment of input.closedSegments) {
     if (segment.nextOffset > input.stableOffset) break
     if (segment.nextOffset > firstDirtyOffset) {
-      const latestTimestampMs = segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs
-      if (config.minCompactionLagMs > 0 && latestTimestampMs > nowMs - config.minCompactionLagMs) break
+      const largestTimestampMs = segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs
+      if (config.minCompactionLagMs > 0 && largestTimestampMs > nowMs - config.minCompactionLagMs) break
       dirtyBytes += segment.sizeBytes
       const firstTimestampMs = segment.firstTimestampMs() ?? -1
       if (firstTimestampMs >= 0 && firstTimestampMs < oldestDirtyTimestampMs)
@@ -96,23 +96,23 @@ export function groupSegments<ClosedSegment extends PlannedSegment>(
   const groups: ClosedSegment[][] = []
   let group: ClosedSegment[] = []
   let sizeBytes = 0
-  let indexEntries = 0
+  let indexEntryCount = 0
   for (const segment of segments) {
-    const segmentIndexEntries = Math.ceil(segment.sizeBytes / Math.max(1, config.indexIntervalBytes))
+    const segmentIndexEntryCount = Math.ceil(segment.sizeBytes / Math.max(1, config.indexIntervalBytes))
     const firstSegment = group[0] ?? segment
     const exceedsLimits =
       sizeBytes + segment.sizeBytes > config.segmentBytes ||
-      indexEntries + segmentIndexEntries > maxIndexEntries ||
+      indexEntryCount + segmentIndexEntryCount > maxIndexEntries ||
       segment.nextOffset - 1 - firstSegment.baseOffset > MAX_RELATIVE_OFFSET
     if (exceedsLimits && group.length > 0) {
       groups.push(group)
       group = []
       sizeBytes = 0
-      indexEntries = 0
+      indexEntryCount = 0
     }
     group.push(segment)
     sizeBytes += segment.sizeBytes
-    indexEntries += segmentIndexEntries
+    indexEntryCount += segmentIndexEntryCount
   }
   if (group.length > 0) groups.push(group)
   return groups

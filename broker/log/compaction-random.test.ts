@@ -6,10 +6,10 @@ import type { Int64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
+import { caseCount } from '../testing/case-counts.ts'
 import { COMPACTED_LOG_CONFIG, compactNow, readBatches } from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
-import { runCount } from '../testing/run-counts.ts'
 import { encodeMarkerBatch } from '../wire/control-record.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import type { PartitionLog } from './partition-log.ts'
@@ -17,11 +17,11 @@ import type { PartitionLog } from './partition-log.ts'
 /**
  * Runs random sequences of operations on one compacted log: appends, transactions, tombstones, complete and
  * interrupted compaction passes, clean shutdowns, crashes and power failures. After each step, the test
- * compares the records that a `read_committed` consumer reads with a model that keeps all records. A failed
- * test prints its seed and its last steps.
+ * compares the records that a `read_committed` consumer reads with the records in a model that is never compacted. If
+ * the test fails, it prints the seed and the last steps.
  */
 
-const SEED_COUNT = runCount(100)
+const SEED_COUNT = caseCount(100)
 const STEP_COUNT = 120
 const DELETE_RETENTION_MS = 1_000
 const IDEMPOTENT_PRODUCER_ID = 100
@@ -75,7 +75,7 @@ class RandomScenario {
     if (choice < 58) return this.#append({ producerId: this.#randomTransactionalProducer() })
     if (choice < 68)
       return this.#endTransaction(this.#randomTransactionalProducer(), this.random.below(2) === 0)
-    if (choice < 74) return this.#wait()
+    if (choice < 74) return this.#advanceClock()
     if (choice < 84) return this.#compact()
     if (choice < 87) return this.#flush()
     if (choice < 89) return this.#takeCheckpoint()
@@ -118,11 +118,11 @@ class RandomScenario {
       compression,
     })
     const originalBytes = Buffer.from(bytes)
-    const result = this.log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
-    expect(result.isDuplicate).toBe(false)
-    const baseOffset = result.firstOffset
+    const appendResult = this.log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
+    expect(appendResult.isDuplicate).toBe(false)
+    const baseOffset = appendResult.firstOffset
     const records = keyValues.map((record, index) => ({ ...record, offset: baseOffset + index, writtenAtMs }))
-    const { lastOffset } = result
+    const { lastOffset } = appendResult
     this.batches.push({
       baseOffset,
       lastOffset,
@@ -171,7 +171,7 @@ class RandomScenario {
     return `${isCommit ? 'commit' : 'abort'} of ${producerId}`
   }
 
-  #wait(): string {
+  #advanceClock(): string {
     this.clock.advance(this.random.below(DELETE_RETENTION_MS))
     return 'wait'
   }
@@ -188,11 +188,11 @@ class RandomScenario {
         return Promise.resolve()
       },
     }
-    await compactNow(this.log, this.#passOptions(throttle))
+    await compactNow(this.log, this.#createCompactionOptions(throttle))
     return 'compaction'
   }
 
-  #passOptions(throttle: NonNullable<Parameters<typeof compactNow>[1]>['throttle']) {
+  #createCompactionOptions(throttle: NonNullable<Parameters<typeof compactNow>[1]>['throttle']) {
     const offsetMapBytes = 24 * (8 + this.random.below(40))
     return { nowMs: this.clock.nowMs(), offsetMapBytes, ...(throttle === undefined ? {} : { throttle }) }
   }
@@ -238,7 +238,7 @@ class RandomScenario {
     const { recoveryPoint } = this.log
     if (this.random.below(2) === 0) this.disk.fileChangesUntilKill = this.random.below(60)
     else this.disk.bytesUntilKill = this.random.below(1_500)
-    await compactNow(this.log, this.#passOptions(undefined)).catch(() => null)
+    await compactNow(this.log, this.#createCompactionOptions(undefined)).catch(() => null)
     if (this.random.below(2) === 0) {
       this.disk = this.disk.clone()
       this.#reopen(false, logEndOffset)
@@ -260,11 +260,11 @@ class RandomScenario {
   }
 
   /** Compares the log with the model. */
-  check(): void {
+  checkAgainstModel(): void {
     expect(this.log.logEndOffset).toBe((this.batches.at(-1)?.lastOffset ?? -1) + 1)
     expect(this.log.lastStableOffset).toBe(this.#expectedLastStableOffset())
     const expectedRecords = this.#expectedLatestRecords()
-    const latestRecords = this.#readCommitted()
+    const latestRecords = this.#readLatestCommittedRecords()
     for (const [key, record] of expectedRecords) {
       const lastRecord = latestRecords.get(key)
       if (record.value === null && lastRecord === undefined) {
@@ -275,7 +275,7 @@ class RandomScenario {
     for (const key of latestRecords.keys()) assert.ok(expectedRecords.has(key), `${key} was not committed`)
   }
 
-  /** Appends the last batch of each producer again, and checks that the log detects it as a duplicate. */
+  /** Appends the last batch of each producer again, and checks that the log detects the duplicate. */
   checkDuplicates(): void {
     for (const producerId of [IDEMPOTENT_PRODUCER_ID, ...TRANSACTIONAL_PRODUCER_IDS]) {
       const lastBatch = this.batches.findLast(
@@ -321,7 +321,7 @@ class RandomScenario {
    * Returns the last record of each key that a `read_committed` consumer reads. Also checks that the consumer
    * reads only records that were written.
    */
-  #readCommitted(): Map<string, { readonly offset: number; readonly value: string | null }> {
+  #readLatestCommittedRecords(): Map<string, { readonly offset: number; readonly value: string | null }> {
     const writtenRecords = new Map(
       this.batches.flatMap(({ records }) => records).map((record) => [record.offset, record]),
     )
@@ -366,22 +366,22 @@ class RandomScenario {
 async function runRandomSteps(seed: number): Promise<Record<string, number>> {
   const scenario = new RandomScenario(seed)
   const recentSteps: string[] = []
-  const counts: Record<string, number> = {}
+  const stepCountsByKind: Record<string, number> = {}
   try {
     for (let step = 0; step < STEP_COUNT; step += 1) {
       const description = await scenario.step()
       recentSteps.push(description)
       const kind = description.replace(/ of -?\d+$/, '')
-      counts[kind] = (counts[kind] ?? 0) + 1
-      if (!/^(append|wait|flush|checkpoint)/.test(description)) scenario.check()
+      stepCountsByKind[kind] = (stepCountsByKind[kind] ?? 0) + 1
+      if (!/^(append|wait|flush|checkpoint)/.test(description)) scenario.checkAgainstModel()
     }
-    scenario.check()
+    scenario.checkAgainstModel()
     scenario.checkDuplicates()
   } catch (error) {
     const context = `seed ${seed}, step ${recentSteps.length}: ${recentSteps.slice(-6).join(', ')}`
     throw new AssertionError(context, { reason: describeError(error) })
   }
-  return counts
+  return stepCountsByKind
 }
 
 describe('a compacted log', () => {

@@ -11,15 +11,15 @@ import {
 import { append, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { PartitionLog } from './partition-log.ts'
 
-const T0 = 1_700_000_000_000
+const BASE_TIMESTAMP_MS = 1_700_000_000_000
 const DAY_MS = 86_400_000
 
 function openCompactedLog(config: Partial<LogConfig> = {}) {
   return openTestLog({ config: { ...COMPACTED_LOG_CONFIG, ...config } })
 }
 
-/** Appends a large record. This closes the previous segment, so that its records can be compacted. */
-function closeSegment(log: PartitionLog): void {
+/** Appends a record that is large enough to roll the active segment, so that the earlier records can be compacted. */
+function rollSegment(log: PartitionLog): void {
   appendKeyed(log, [['filler', 'x'.repeat(220)]])
 }
 
@@ -35,7 +35,7 @@ describe('PartitionLog.compaction', () => {
       ['a', '3'],
       ['c', '1'],
     ])
-    closeSegment(log)
+    rollSegment(log)
     const logEndOffset = log.logEndOffset
     const result = await compactNow(log)
     expect(result).toMatchObject({ endOffset: 5, keyCount: 3 })
@@ -44,7 +44,7 @@ describe('PartitionLog.compaction', () => {
     expect(log.compaction.cleanedOffset).toBe(5)
   })
 
-  it('leaves the active segment and logs with cleanup.policy=delete unchanged', async () => {
+  it('does not compact the active segment, or a log with `cleanup.policy=delete`', async () => {
     const { log } = openCompactedLog()
     appendKeyed(log, [
       ['a', '1'],
@@ -56,12 +56,12 @@ describe('PartitionLog.compaction', () => {
       ['a', '1'],
       ['a', '2'],
     ])
-    closeSegment(deletePolicyLog)
+    rollSegment(deletePolicyLog)
     expect(await compactNow(deletePolicyLog)).toBeNull()
     expect(readKeyed(deletePolicyLog).slice(0, 2)).toEqual(['0:a=1', '1:a=2'])
   })
 
-  it('merges small adjacent segments and deletes their files after file.delete.delay.ms', async () => {
+  it('merges small adjacent segments and deletes their files after `file.delete.delay.ms`', async () => {
     const { log, disk, clock } = openCompactedLog({ fileDeleteDelayMs: 1_000 })
     for (let round = 0; round < 20; round += 1) appendKeyed(log, [['a', `${round}-${'x'.repeat(100)}`]])
     const previousSegmentCount = log.segmentCount
@@ -84,7 +84,7 @@ describe('PartitionLog.compaction', () => {
     append(log, ['old'])
     log.applyConfig({ ...log.config, ...COMPACTED_LOG_CONFIG })
     appendKeyed(log, [['a', '1']])
-    closeSegment(log)
+    rollSegment(log)
     await compactNow(log)
     expect(readKeyed(log)[0]).toBe('1:a=1')
   })
@@ -104,8 +104,8 @@ describe('PartitionLog.compaction', () => {
       appendKeyed(log, [['a', 'z']], { compression })
       appendKeyed(log, [['filler', 'x'.repeat(320)]])
       await compactNow(log)
-      const [first] = readBatches(log)
-      expect(first?.header).toMatchObject({ compression, baseOffset: 0, lastOffset: 1, recordCount: 1 })
+      const [firstBatch] = readBatches(log)
+      expect(firstBatch?.header).toMatchObject({ compression, baseOffset: 0, lastOffset: 1, recordCount: 1 })
       expect(readKeyed(log).slice(0, 2)).toEqual([`1:b=${'y'.repeat(50)}`, '2:a=z'])
     },
   )
@@ -122,7 +122,7 @@ describe('PartitionLog.compaction', () => {
       ],
       producer,
     )
-    closeSegment(log)
+    rollSegment(log)
     await compactNow(log)
     expect(readBatches(log)[0]?.header).toMatchObject({
       ...producer,
@@ -135,27 +135,32 @@ describe('PartitionLog.compaction', () => {
 
   it('finds only retained records in lookups by timestamp', async () => {
     const { log } = openCompactedLog()
-    appendKeyed(log, [['a', '1']], { timestampMs: T0 + 50 })
-    appendKeyed(log, [['b', '1']], { timestampMs: T0 + 20 })
-    appendKeyed(log, [['a', '2']], { timestampMs: T0 + 10 })
-    closeSegment(log)
+    appendKeyed(log, [['a', '1']], { timestampMs: BASE_TIMESTAMP_MS + 50 })
+    appendKeyed(log, [['b', '1']], { timestampMs: BASE_TIMESTAMP_MS + 20 })
+    appendKeyed(log, [['a', '2']], { timestampMs: BASE_TIMESTAMP_MS + 10 })
+    rollSegment(log)
     await compactNow(log)
-    expect(log.findOffsetByTimestamp(T0 + 15)).toMatchObject({ offset: 1, timestampMs: T0 + 20 })
-    expect(log.findOffsetByTimestamp(T0 + 30)).toBeNull()
-    expect(log.findMaxTimestamp()).toMatchObject({ offset: 1, timestampMs: T0 + 20 })
+    expect(log.findOffsetByTimestamp(BASE_TIMESTAMP_MS + 15)).toMatchObject({
+      offset: 1,
+      timestampMs: BASE_TIMESTAMP_MS + 20,
+    })
+    expect(log.findOffsetByTimestamp(BASE_TIMESTAMP_MS + 30)).toBeNull()
+    expect(log.findMaxTimestamp()).toMatchObject({ offset: 1, timestampMs: BASE_TIMESTAMP_MS + 20 })
   })
 
   it('finds the record with the latest timestamp when an empty batch has a later timestamp', async () => {
     const { log } = openCompactedLog()
-    appendKeyed(log, [['b', '1']], { timestampMs: T0 + 20 })
-    appendKeyed(log, [['a', 'x'.repeat(130)]], { timestampMs: T0 + 50 })
-    appendKeyed(log, [['a', 'x'.repeat(220)]], { timestampMs: T0 + 10 })
-    closeSegment(log)
+    appendKeyed(log, [['b', '1']], { timestampMs: BASE_TIMESTAMP_MS + 20 })
+    appendKeyed(log, [['a', 'x'.repeat(130)]], { timestampMs: BASE_TIMESTAMP_MS + 50 })
+    appendKeyed(log, [['a', 'x'.repeat(220)]], { timestampMs: BASE_TIMESTAMP_MS + 10 })
+    rollSegment(log)
     await compactNow(log)
     expect(
-      readBatches(log).some(({ header }) => header.recordCount === 0 && header.maxTimestampMs === T0 + 50),
+      readBatches(log).some(
+        ({ header }) => header.recordCount === 0 && header.maxTimestampMs === BASE_TIMESTAMP_MS + 50,
+      ),
     ).toBe(true)
-    expect(log.findMaxTimestamp()).toMatchObject({ offset: 0, timestampMs: T0 + 20 })
+    expect(log.findMaxTimestamp()).toMatchObject({ offset: 0, timestampMs: BASE_TIMESTAMP_MS + 20 })
   })
 
   it('lets consumers read across offset gaps', async () => {
@@ -165,7 +170,7 @@ describe('PartitionLog.compaction', () => {
         ['a', String(round)],
         ['b', String(round)],
       ])
-    closeSegment(log)
+    rollSegment(log)
     await compactNow(log)
     const allRecords = readKeyed(log)
     for (let offset = 0; offset < log.logEndOffset; offset += 1) {
@@ -179,10 +184,10 @@ describe('PartitionLog.compaction', () => {
     const { log } = openCompactedLog()
     appendKeyed(log, [['a', '1']])
     appendKeyed(log, [['a', null]])
-    closeSegment(log)
+    rollSegment(log)
     appendKeyed(log, [['filler', 'y'.repeat(220)]])
     await compactNow(log)
-    await compactNow(log, { nowMs: T0 + 2 * DAY_MS })
+    await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + 2 * DAY_MS })
     const follower = openCompactedLog().log
     for (let round = 0; follower.logEndOffset < log.logEndOffset && round < 50; round += 1) {
       const { records } = log.read({
@@ -197,13 +202,13 @@ describe('PartitionLog.compaction', () => {
     expect(readKeyed(follower)).toEqual(readKeyed(log))
   })
 
-  it('needs several passes when the keys do not fit in memory', async () => {
+  it('needs several passes when the keys do not fit in the offset map', async () => {
     const { log } = openCompactedLog({ segmentBytes: 2_000 })
     const keys = Array.from({ length: 60 }, (_, index) => `key-${index}`)
     for (const value of ['1', '2']) for (const key of keys) appendKeyed(log, [[key, value]])
     appendKeyed(log, [['filler', 'x'.repeat(1_900)]])
     let passCount = 0
-    while (log.compaction.plan(T0) !== null && passCount < 50) {
+    while (log.compaction.plan(BASE_TIMESTAMP_MS) !== null && passCount < 50) {
       await compactNow(log, { offsetMapBytes: 24 * 24 })
       passCount += 1
     }
@@ -213,7 +218,7 @@ describe('PartitionLog.compaction', () => {
     expect(records.filter((record) => record.endsWith('=2'))).toHaveLength(60)
   })
 
-  it('rejects a batch with more keys than fit in memory', async () => {
+  it('rejects a batch with more keys than fit in the offset map', async () => {
     const { log } = openCompactedLog({ segmentBytes: 4_000 })
     appendKeyed(
       log,
@@ -229,13 +234,13 @@ describe('PartitionLog.compaction', () => {
     const { log } = openCompactedLog()
     appendKeyed(log, [['a', '1']])
     appendKeyed(log, [['a', '2']])
-    closeSegment(log)
+    rollSegment(log)
     expect(readKeyed(log)[0]).toBe('0:a=1')
     await compactNow(log)
     expect(readKeyed(log)[0]).toBe('1:a=2')
   })
 
-  it('compacts a segment only when all its records are older than min.compaction.lag.ms', async () => {
+  it('compacts a segment only when all its records are older than `min.compaction.lag.ms`', async () => {
     const { log } = openCompactedLog({ minCompactionLagMs: 1_000 })
     appendKeyed(
       log,
@@ -243,11 +248,11 @@ describe('PartitionLog.compaction', () => {
         ['a', '1'],
         ['a', '2'],
       ],
-      { timestampMs: T0 },
+      { timestampMs: BASE_TIMESTAMP_MS },
     )
-    closeSegment(log)
-    expect(await compactNow(log, { nowMs: T0 + 900 })).toBeNull()
-    expect(await compactNow(log, { nowMs: T0 + 1_001 })).not.toBeNull()
+    rollSegment(log)
+    expect(await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + 900 })).toBeNull()
+    expect(await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + 1_001 })).not.toBeNull()
   })
 
   it('does not compact records above the high watermark', async () => {
@@ -256,7 +261,7 @@ describe('PartitionLog.compaction', () => {
       ['a', '1'],
       ['a', '2'],
     ])
-    closeSegment(log)
+    rollSegment(log)
     const reopenedLog = openTestLog({ config: COMPACTED_LOG_CONFIG }).log
     for (const { header } of readBatches(log)) {
       const { records } = log.read({
@@ -282,8 +287,8 @@ describe('compaction of tombstones', () => {
       ['b', '1'],
     ])
     appendKeyed(testLog.log, [['a', null]])
-    closeSegment(testLog.log)
-    await compactNow(testLog.log, { nowMs: T0 })
+    rollSegment(testLog.log)
+    await compactNow(testLog.log, { nowMs: BASE_TIMESTAMP_MS })
     return testLog.log
   }
 
@@ -293,17 +298,20 @@ describe('compaction of tombstones', () => {
     appendKeyed(log, [['other', 'x'.repeat(200)]])
   }
 
-  it('keeps a tombstone until delete.retention.ms has elapsed since the tombstone was first compacted', async () => {
+  it('keeps a tombstone until `delete.retention.ms` has elapsed since the tombstone was first compacted', async () => {
     const log = await createLogWithTombstone()
     expect(readKeyed(log).slice(0, 2)).toEqual(['1:b=1', '2:a'])
     const batch = readBatches(log).find(({ header }) => header.baseOffset === 2)
-    expect(batch?.header).toMatchObject({ hasDeleteHorizon: true, baseTimestampMs: T0 + DAY_MS })
-    expect(batch?.records[0]?.timestampMs).toBe(T0)
+    expect(batch?.header).toMatchObject({
+      hasDeleteHorizon: true,
+      baseTimestampMs: BASE_TIMESTAMP_MS + DAY_MS,
+    })
+    expect(batch?.records[0]?.timestampMs).toBe(BASE_TIMESTAMP_MS)
     makeCompactionDue(log)
-    await compactNow(log, { nowMs: T0 + DAY_MS - 1 })
+    await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + DAY_MS - 1 })
     expect(readKeyed(log)).toContain('2:a')
     makeCompactionDue(log)
-    await compactNow(log, { nowMs: T0 + DAY_MS })
+    await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + DAY_MS })
     expect(readKeyed(log)).not.toContain('2:a')
     expect(readKeyed(log)).toContain('1:b=1')
   })
@@ -311,16 +319,16 @@ describe('compaction of tombstones', () => {
   it('does not change the delete horizon of a tombstone in later passes', async () => {
     const log = await createLogWithTombstone()
     makeCompactionDue(log)
-    await compactNow(log, { nowMs: T0 + 1_000 })
+    await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + 1_000 })
     const batch = readBatches(log).find(({ header }) => header.baseOffset === 2)
-    expect(batch?.header.baseTimestampMs).toBe(T0 + DAY_MS)
+    expect(batch?.header.baseTimestampMs).toBe(BASE_TIMESTAMP_MS + DAY_MS)
   })
 
   it('removes a tombstone when a later record has the same key', async () => {
     const log = await createLogWithTombstone()
     appendKeyed(log, [['a', '9']])
-    closeSegment(log)
-    await compactNow(log, { nowMs: T0 })
+    rollSegment(log)
+    await compactNow(log, { nowMs: BASE_TIMESTAMP_MS })
     expect(readKeyed(log)).not.toContain('2:a')
     expect(readKeyed(log).some((record) => record.endsWith(':a=9'))).toBe(true)
   })
@@ -332,8 +340,8 @@ describe('compaction of producer state', () => {
     appendKeyed(log, [['a', '1']], { producerId: 5, producerEpoch: 0, baseSequence: 0 })
     appendKeyed(log, [['a', '2']], { producerId: 5, producerEpoch: 0, baseSequence: 1 })
     appendKeyed(log, [['a', '3']])
-    closeSegment(log)
-    closeSegment(log)
+    rollSegment(log)
+    rollSegment(log)
     await compactNow(log)
     const emptyBatch = readBatches(log).find(({ header }) => header.baseOffset === 1)
     expect(emptyBatch?.header).toMatchObject({ recordCount: 0, producerId: 5, baseSequence: 1 })
@@ -359,16 +367,16 @@ describe('compaction of producer state', () => {
     const { log } = openCompactedLog()
     appendKeyed(log, [['a', '1']], { producerId: 5, producerEpoch: 0, baseSequence: 0 })
     appendKeyed(log, [['a', '3']])
-    closeSegment(log)
-    closeSegment(log)
-    log.expireProducers(T0 + DAY_MS, DAY_MS)
+    rollSegment(log)
+    rollSegment(log)
+    log.expireProducers(BASE_TIMESTAMP_MS + DAY_MS, DAY_MS)
     await compactNow(log)
     expect(readBatches(log).some(({ header }) => header.producerId === 5)).toBe(false)
   })
 })
 
 describe('compaction of transactions', () => {
-  const inTransaction = (producerId: number, baseSequence: number) => ({
+  const transactionalOptions = (producerId: number, baseSequence: number) => ({
     producerId,
     producerEpoch: 0,
     baseSequence,
@@ -378,7 +386,7 @@ describe('compaction of transactions', () => {
   it('removes aborted records, and keeps earlier records with the same keys', async () => {
     const { log } = openCompactedLog({ segmentBytes: 400 })
     appendKeyed(log, [['a', 'good']])
-    appendKeyed(log, [['a', 'bad']], inTransaction(1, 0))
+    appendKeyed(log, [['a', 'bad']], transactionalOptions(1, 0))
     endTransaction(log, 1, false)
     appendKeyed(log, [['filler', 'x'.repeat(320)]])
     appendKeyed(log, [['filler', 'x'.repeat(320)]])
@@ -387,15 +395,15 @@ describe('compaction of transactions', () => {
     expect(readKeyed(log).some((record) => record.includes('bad'))).toBe(false)
   })
 
-  it('does not compact an open transaction or later records', async () => {
+  it('does not compact the records of an open transaction, or any records after them', async () => {
     const { log } = openCompactedLog()
-    appendKeyed(log, [['a', '1']], inTransaction(1, 0))
+    appendKeyed(log, [['a', '1']], transactionalOptions(1, 0))
     appendKeyed(log, [['b', '1']])
     appendKeyed(log, [['b', '2']])
-    closeSegment(log)
+    rollSegment(log)
     expect(await compactNow(log)).toBeNull()
     endTransaction(log, 1, true)
-    closeSegment(log)
+    rollSegment(log)
     expect(await compactNow(log)).not.toBeNull()
     expect(readKeyed(log)).toContain('0:a=1')
     expect(readKeyed(log).some((record) => record.endsWith(':b=1'))).toBe(false)
@@ -405,16 +413,16 @@ describe('compaction of transactions', () => {
     const { log, disk } = openCompactedLog({ deleteRetentionMs: 0 })
     // The segments between the transaction and its marker are too full to be merged, so their producer snapshots
     // survive.
-    appendKeyed(log, [['a', 'bad']], inTransaction(1, 0))
+    appendKeyed(log, [['a', 'bad']], transactionalOptions(1, 0))
     appendKeyed(log, [['k0', 'x'.repeat(100)]])
     appendKeyed(log, [['k1', 'x'.repeat(220)]])
     endTransaction(log, 1, false)
     appendKeyed(log, [['k2', 'x'.repeat(220)]])
-    log.expireProducers(T0 + DAY_MS, DAY_MS)
+    log.expireProducers(BASE_TIMESTAMP_MS + DAY_MS, DAY_MS)
     for (let pass = 1; pass <= 8; pass += 1) {
-      closeSegment(log)
-      closeSegment(log)
-      await compactNow(log, { nowMs: T0 + pass })
+      rollSegment(log)
+      rollSegment(log)
+      await compactNow(log, { nowMs: BASE_TIMESTAMP_MS + pass })
     }
     expect(readBatches(log).some(({ header }) => header.isControl && header.recordCount > 0)).toBe(false)
     log.closeWithoutWriting()
@@ -425,29 +433,30 @@ describe('compaction of transactions', () => {
     }
   })
 
-  it('removes a marker when the transaction has no records and the delete horizon has passed', async () => {
+  it('removes a marker when its transaction has no remaining records and the delete horizon has passed', async () => {
     const { log } = openCompactedLog({ segmentBytes: 400, deleteRetentionMs: 1_000 })
-    appendKeyed(log, [['a', 'bad']], inTransaction(1, 0))
+    appendKeyed(log, [['a', 'bad']], transactionalOptions(1, 0))
     endTransaction(log, 1, false)
-    appendKeyed(log, [['b', '1']], inTransaction(1, 1))
+    appendKeyed(log, [['b', '1']], transactionalOptions(1, 1))
     endTransaction(log, 1, true)
-    const markers = () => readBatches(log).filter(({ header }) => header.isControl && header.recordCount > 0)
+    const readMarkers = () =>
+      readBatches(log).filter(({ header }) => header.isControl && header.recordCount > 0)
     const pass = async (nowMs: number) => {
       appendKeyed(log, [['filler', 'x'.repeat(320)]])
       appendKeyed(log, [['filler', 'x'.repeat(320)]])
       await compactNow(log, { nowMs })
     }
-    await pass(T0)
-    expect(markers().map(({ header }) => header.hasDeleteHorizon)).toEqual([false, false])
+    await pass(BASE_TIMESTAMP_MS)
+    expect(readMarkers().map(({ header }) => header.hasDeleteHorizon)).toEqual([false, false])
     expect(log.abortedTransactions(0, log.logEndOffset)).toHaveLength(1)
-    await pass(T0)
-    expect(markers().map(({ header }) => [header.baseOffset, header.hasDeleteHorizon])).toEqual([
+    await pass(BASE_TIMESTAMP_MS)
+    expect(readMarkers().map(({ header }) => [header.baseOffset, header.hasDeleteHorizon])).toEqual([
       [1, true],
       [3, false],
     ])
     expect(log.abortedTransactions(0, log.logEndOffset)).toEqual([])
-    await pass(T0 + 1_000)
-    expect(markers().map(({ header }) => header.baseOffset)).toEqual([3])
+    await pass(BASE_TIMESTAMP_MS + 1_000)
+    expect(readMarkers().map(({ header }) => header.baseOffset)).toEqual([3])
     expect(readKeyed(log)).toContain('2:b=1')
   })
 })
@@ -507,25 +516,25 @@ describe('a compaction pass', () => {
   it('does not rewrite a segment if no record is removed from it', async () => {
     const { log, disk } = openCompactedLog()
     appendKeyed(log, [['a', '1']])
-    closeSegment(log)
-    const previousContent = disk.contentOf(`${TEST_LOG_DIRECTORY}/00000000000000000000.log`)
+    rollSegment(log)
+    const previousContent = disk.copyFileContent(`${TEST_LOG_DIRECTORY}/00000000000000000000.log`)
     await compactNow(log)
-    expect(disk.contentOf(`${TEST_LOG_DIRECTORY}/00000000000000000000.log`)).toEqual(previousContent)
+    expect(disk.copyFileContent(`${TEST_LOG_DIRECTORY}/00000000000000000000.log`)).toEqual(previousContent)
     expect(log.compaction.cleanedOffset).toBe(1)
-    expect(log.compaction.plan(T0)).toBeNull()
+    expect(log.compaction.plan(BASE_TIMESTAMP_MS)).toBeNull()
   })
 
   it('throws CORRUPT_MESSAGE for a corrupt batch, and changes nothing', async () => {
     const { log, disk } = openCompactedLog()
     appendKeyed(log, [['a', '1']])
     appendKeyed(log, [['a', '2']])
-    closeSegment(log)
+    rollSegment(log)
     const path = `${TEST_LOG_DIRECTORY}/00000000000000000000.log`
-    const bytes = disk.contentOf(path)
+    const bytes = disk.copyFileContent(path)
     bytes.writeUInt8(bytes.readUInt8(66) ^ 1, 66)
     disk.overwrite(path, bytes)
     await expect(compactNow(log)).rejects.toMatchObject({ errorName: 'CORRUPT_MESSAGE' })
-    expect(disk.contentOf(path)).toEqual(bytes)
+    expect(disk.copyFileContent(path)).toEqual(bytes)
     expect(readAll(log, 1).length).toBeGreaterThan(0)
   })
 

@@ -1,32 +1,32 @@
 /**
  * A disk wrapper that reports faults to the owner of a log directory. It delegates every call to the wrapped disk and
- * rethrows all errors. A fault is an error with the code `IO` or `DENIED`. It does not report other errors, such as
- * `DISK_FULL` or `NOT_FOUND`, because they usually do not mean that the directory has failed. `LogManager` and
+ * rethrows all errors. A fault is an error with the code `IO` or `DENIED`. The wrapper does not report other errors,
+ * such as `DISK_FULL` or `NOT_FOUND`, because they usually do not mean that the directory has failed. `LogManager` and
  * `LogDirectories` handle the cases in which these errors do mean a failure.
  */
 import { type Disk, DiskError, type DiskFile } from '../base/disk.ts'
 
 /** Wraps a disk. Calls `onFault` for every fault, not only for the first one. */
 export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError) => void): Disk {
-  const report = (error: unknown) => {
+  const reportIfFault = (error: unknown) => {
     if (error instanceof DiskError && (error.code === 'IO' || error.code === 'DENIED')) onFault(error)
   }
   const runAndReportErrors = <Value>(operation: () => Value): Value => {
     try {
       return operation()
     } catch (error) {
-      report(error)
+      reportIfFault(error)
       throw error
     }
   }
   return {
     open: (path, options) =>
-      runAndReportErrors(() => new FaultReportingFile(disk.open(path, options), report)),
+      runAndReportErrors(() => new FaultReportingFile(disk.open(path, options), reportIfFault)),
     readFile: (path) => runAndReportErrors(() => disk.readFile(path)),
     replaceFile: (path, content) => runAndReportErrors(() => disk.replaceFile(path, content)),
     writeFile: (path, content) =>
       disk.writeFile(path, content).catch((error: unknown) => {
-        report(error)
+        reportIfFault(error)
         throw error
       }),
     exists: (path) => runAndReportErrors(() => disk.exists(path)),
@@ -47,10 +47,10 @@ class FaultReportingFile implements DiskFile {
   readonly #onError: (error: unknown) => void
   #isOpen = true
 
-  constructor(file: DiskFile, report: (error: unknown) => void) {
+  constructor(file: DiskFile, reportIfFault: (error: unknown) => void) {
     this.path = file.path
     this.#file = file
-    this.#onError = report
+    this.#onError = reportIfFault
   }
 
   sizeBytes(): number {

@@ -5,13 +5,13 @@ import { append, openTestLog, readAll } from '../testing/log-fixture.ts'
 const SYNC_EVERY_RECORD_CONFIG = { flushMessages: 1, segmentBytes: 400 }
 
 describe('flush.messages', () => {
-  it('syncs an append before it is acknowledged, so that it survives a power failure', async () => {
+  it('syncs a record to disk before it is acknowledged, so that the record survives a power failure', async () => {
     for (let seed = 0; seed < 40; seed += 1) {
       const { log, disk } = openTestLog({ config: SYNC_EVERY_RECORD_CONFIG })
       for (let index = 0; index < 12; index += 1) {
         append(log, [`value-${index}`])
         expect(log.acknowledgeableEndOffset).toBeLessThanOrEqual(index)
-        while (log.isSyncDue) await log.flush()
+        while (log.isFlushDueByMessageCount) await log.flush()
         expect(log.acknowledgeableEndOffset).toBe(index + 1)
       }
       const { log: reopenedLog } = openTestLog({
@@ -25,27 +25,27 @@ describe('flush.messages', () => {
   it('does not sync before the configured number of records is appended', async () => {
     const { log } = openTestLog({ config: { flushMessages: 3 } })
     append(log, ['a', 'b'])
-    expect([log.isSyncDue, log.acknowledgeableEndOffset]).toEqual([false, 2])
+    expect([log.isFlushDueByMessageCount, log.acknowledgeableEndOffset]).toEqual([false, 2])
     append(log, ['c'])
-    expect([log.isSyncDue, log.acknowledgeableEndOffset]).toEqual([true, 0])
+    expect([log.isFlushDueByMessageCount, log.acknowledgeableEndOffset]).toEqual([true, 0])
     await log.flush()
-    expect([log.isSyncDue, log.acknowledgeableEndOffset]).toEqual([false, 3])
+    expect([log.isFlushDueByMessageCount, log.acknowledgeableEndOffset]).toEqual([false, 3])
   })
 
   it('shares one sync among all waiting callers', async () => {
     const { log, disk } = openTestLog({ config: SYNC_EVERY_RECORD_CONFIG })
-    expect(log.isSyncDue).toBe(false)
+    expect(log.isFlushDueByMessageCount).toBe(false)
     append(log, ['a'])
-    expect([log.isSyncDue, log.recoveryPoint]).toEqual([true, 0])
+    expect([log.isFlushDueByMessageCount, log.recoveryPoint]).toEqual([true, 0])
     const firstFlush = log.flush()
     append(log, ['b'])
     append(log, ['c'])
     const [secondFlush, thirdFlush] = [log.flush(), log.flush()]
     expect(secondFlush).toBe(thirdFlush)
     await firstFlush
-    expect([log.isSyncDue, log.recoveryPoint]).toEqual([true, 1])
+    expect([log.isFlushDueByMessageCount, log.recoveryPoint]).toEqual([true, 1])
     await secondFlush
-    expect([log.isSyncDue, log.recoveryPoint]).toEqual([false, 3])
+    expect([log.isFlushDueByMessageCount, log.recoveryPoint]).toEqual([false, 3])
     for (let seed = 0; seed < 20; seed += 1) {
       const crashedDisk = disk.afterPowerLoss(new SeededRandom(seed))
       expect(readAll(openTestLog({ disk: crashedDisk, config: SYNC_EVERY_RECORD_CONFIG }).log)).toHaveLength(

@@ -14,7 +14,7 @@ import { PartitionLog } from './partition-log.ts'
 import { partitionDirectoryName } from './segment-names.ts'
 import { wrapDiskErrors } from './storage-error.ts'
 
-const FUTURE_FOLDER = /^(.+-\d+)\.[0-9a-f]{32}-future$/
+const FUTURE_FOLDER_PATTERN = /^(.+-\d+)\.[0-9a-f]{32}-future$/
 
 interface FutureLog {
   readonly folder: string
@@ -42,7 +42,7 @@ export class FutureLogs {
   }
 
   /** Names of the partitions with a future replica on disk. @throws KafkaError KAFKA_STORAGE_ERROR. */
-  storedPartitions(): Set<string> {
+  listStoredPartitions(): Set<string> {
     return new Set(this.#listFutureFolders().map(({ name }) => name))
   }
 
@@ -68,8 +68,8 @@ export class FutureLogs {
   }): PartitionLog {
     const { topic, partition, topicId } = request
     const name = partitionDirectoryName(topic, partition)
-    const openFuture = this.#openLogs.get(name)
-    if (openFuture?.log.topicId === topicId) return openFuture.log
+    const openFutureLog = this.#openLogs.get(name)
+    if (openFutureLog?.log.topicId === topicId) return openFutureLog.log
     const { disk, random } = this.#runtime
     const existingFolder = this.#listFutureFolders().find(
       (folder) => folder.name === name && readPartitionMetadata(disk, folder.path) === topicId,
@@ -103,11 +103,12 @@ export class FutureLogs {
    */
   release(topic: string, partition: number): string {
     const name = partitionDirectoryName(topic, partition)
-    const future = this.#openLogs.get(name)
-    if (future === undefined) throw new KafkaError('REPLICA_NOT_AVAILABLE', `${name} has no future replica`)
+    const futureLog = this.#openLogs.get(name)
+    if (futureLog === undefined)
+      throw new KafkaError('REPLICA_NOT_AVAILABLE', `${name} has no future replica`)
     this.#openLogs.delete(name)
-    future.log.closeWithoutSync()
-    return future.folder
+    futureLog.log.closeWithoutSync()
+    return futureLog.folder
   }
 
   /** Closes all future logs. Copying resumes when the broker restarts. Never throws. */
@@ -140,7 +141,7 @@ export class FutureLogs {
     const { disk } = this.#runtime
     return wrapDiskErrors('Listing future replicas', () =>
       disk.list(this.#directory).flatMap((entry) => {
-        const name = entry.isDirectory ? FUTURE_FOLDER.exec(entry.name)?.[1] : undefined
+        const name = entry.isDirectory ? FUTURE_FOLDER_PATTERN.exec(entry.name)?.[1] : undefined
         return name === undefined ? [] : [{ name, path: disk.join(this.#directory, entry.name) }]
       }),
     )

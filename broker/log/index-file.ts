@@ -19,7 +19,9 @@ export class IndexFile {
   #isLoaded: boolean
   #needsTruncate = false
 
-  /** @param startsEmpty true when the file does not exist or must be ignored. Otherwise it is loaded on first use. */
+  /**
+   * @param startsEmpty True if the file does not exist or must be ignored. If false, the file is loaded on first use.
+   */
   constructor(options: {
     readonly path: string
     readonly entryBytes: number
@@ -50,7 +52,7 @@ export class IndexFile {
   }
 
   /** Reserves space for one entry and returns its position in `bytes`. The caller writes the entry. */
-  append(): number {
+  reserveEntry(): number {
     this.#load()
     const position = this.#sizeBytes
     const requiredBytes = position + this.entryBytes
@@ -108,8 +110,8 @@ export class IndexFile {
     // Ignore an incomplete last entry, which a crash can leave behind. Recovery rebuilds the index.
     const usableBytes = fileBytes - (fileBytes % this.entryBytes)
     const bytes = Buffer.alloc(usableBytes)
-    const readBytes = file.read(bytes, 0)
-    const sizeBytes = readBytes - (readBytes % this.entryBytes)
+    const bytesRead = file.read(bytes, 0)
+    const sizeBytes = bytesRead - (bytesRead % this.entryBytes)
     this.#bytes = bytes
     this.#sizeBytes = sizeBytes
     this.#persistedBytes = sizeBytes

@@ -14,7 +14,7 @@ const FINAL_ROUNDS = 3
 const TWO_POW_32 = 0x1_0000_0000
 
 /** Calculates digests of record keys with one seed. */
-export class KeyDigest {
+export class KeyHasher {
   /** The result of the last `compute` call. */
   readonly words = new Int32Array(DIGEST_WORDS)
   readonly #seed: Int32Array
@@ -121,5 +121,5 @@ function partialWordAt(bytes: Buffer, position: number, end: number): number {
 }
 
 function byteAt(bytes: Buffer, index: number): number {
-  return bytes[index] as number // callers pass an index within the key
+  return bytes[index] as number // The cast is safe, because callers pass an index within the key.
 }

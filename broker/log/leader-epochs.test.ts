@@ -28,7 +28,7 @@ describe('LeaderEpochs', () => {
     expect([0, 9, 10, 50].map((offset) => epochs.epochOf(offset))).toEqual([1, 1, 3, 3])
   })
 
-  it('removes an epoch without records', () => {
+  it('removes an epoch that has no records when the next epoch starts', () => {
     expect(
       epochOffsetPairs(
         createLeaderEpochs([

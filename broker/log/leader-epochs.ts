@@ -16,7 +16,7 @@ export const MAX_LEADER_EPOCHS = 10_000
 
 /**
  * The start offset of each leader epoch. Followers and consumers use the epochs to find the offset at which two
- * logs diverge. Epochs and offsets increase from entry to entry. Each change is written to the checkpoint file.
+ * logs diverge. The entries are sorted by epoch and by start offset. Each change is written to the checkpoint file.
  * If the write fails, the next change writes the file again. Recovery can also read the epochs from the
  * batches. Source: KIP-101, KIP-279.
  */
@@ -61,8 +61,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Records that `epoch` begins at `startOffset`. Does nothing if there is already an entry for this epoch or a later
-   * epoch.
+   * Adds an entry that says that `epoch` begins at `startOffset`. Does nothing if there is already an entry for this
+   * epoch or a later epoch.
    */
   assign(epoch: number, startOffset: number): void {
     if (epoch < 0 || epoch <= this.latestEpoch) return
@@ -81,10 +81,10 @@ export class LeaderEpochs {
     if (epoch < 0) return UNKNOWN_EPOCH_END_OFFSET
     const latestEpoch = this.latestEpoch
     if (epoch === latestEpoch) return { leaderEpoch: epoch, endOffset: logEndOffset }
-    const higherIndex = this.#entries.findIndex((entry) => entry.epoch > epoch)
-    const nextEntry = this.#entries[higherIndex]
+    const nextEntryIndex = this.#entries.findIndex((entry) => entry.epoch > epoch)
+    const nextEntry = this.#entries[nextEntryIndex]
     if (nextEntry === undefined) return UNKNOWN_EPOCH_END_OFFSET
-    const floorEntry = this.#entries[higherIndex - 1]
+    const floorEntry = this.#entries[nextEntryIndex - 1]
     // If all entries have a higher epoch than the requested one (`floorEntry` is undefined), the requested epoch ends
     // where the first entry begins.
     return { leaderEpoch: floorEntry?.epoch ?? epoch, endOffset: nextEntry.startOffset }
@@ -123,9 +123,12 @@ export class LeaderEpochs {
 
   #save(): void {
     for (let index = 1; index < this.#entries.length; index += 1) {
-      const [a, b] = [this.#entries[index - 1], this.#entries[index]]
-      assert(a !== undefined && b !== undefined && a.epoch < b.epoch, 'epochs must increase')
-      assert(a.startOffset < b.startOffset, 'epoch start offsets must increase')
+      const [previousEntry, currentEntry] = [this.#entries[index - 1], this.#entries[index]]
+      assert(
+        previousEntry !== undefined && currentEntry !== undefined && previousEntry.epoch < currentEntry.epoch,
+        'epochs must increase',
+      )
+      assert(previousEntry.startOffset < currentEntry.startOffset, 'epoch start offsets must increase')
     }
     try {
       replaceWithoutSync(this.#disk, this.#path, formatEpochCheckpoint(this.#entries))

@@ -13,11 +13,11 @@ import type { Segment } from './segment.ts'
 import { partitionDirectoryName } from './segment-names.ts'
 
 /**
- * Milliseconds that a compaction pass runs before it pauses, so that other tasks can run. A large batch can take
- * longer.
+ * How long a compaction pass runs before it pauses to let other tasks run. A pass can exceed this time while it
+ * processes a large batch.
  */
 export const CLEANER_SLICE_MS = 4
-/** Milliseconds that a pass pauses. */
+/** How long a compaction pass pauses between two time slices. */
 export const CLEANER_PAUSE_MS = 2
 
 /**
@@ -53,7 +53,7 @@ export interface LogCleanerOptions {
   readonly logs: () => Iterable<PartitionLog>
   /** Returns random bytes for seeding the key hash of each pass. */
   readonly randomBytes: (byteCount: number) => Uint8Array
-  /** Called after each pass to write the checkpoint. */
+  /** Called after each pass to write `cleaner-offset-checkpoint`. */
   readonly onCleaned: (log: PartitionLog) => void
 }
 
@@ -76,14 +76,14 @@ export class LogCleaner {
     this.#options = options
   }
 
-  /** Starts the periodic check. */
+  /** Starts to check periodically for logs that need compaction. */
   start(): void {
     const { clock, settings } = this.#options
     if (!settings.isCleanerEnabled) return
     this.#cancelTimer = clock.every(Math.max(1, settings.cleanerBackoffMs), () => void this.run())
   }
 
-  /** Cancels the running pass. No further pass starts. */
+  /** Stops the cleaner and cancels the running compaction pass. */
   stop(): void {
     this.#isStopped = true
     this.#cancelTimer()
@@ -105,13 +105,13 @@ export class LogCleaner {
   }
 
   async #cleanAll(): Promise<void> {
-    const finishedLogs = new Set<PartitionLog>()
+    const attemptedLogs = new Set<PartitionLog>()
     while (!this.#isStopped) {
-      const dirtiestCandidate = await this.#findDirtiestLog(finishedLogs)
+      const dirtiestCandidate = await this.#findDirtiestLog(attemptedLogs)
       if (dirtiestCandidate === null) return
       // Each log is compacted at most once per run. Otherwise, a log that stays dirty would be compacted
       // forever.
-      finishedLogs.add(dirtiestCandidate.log)
+      attemptedLogs.add(dirtiestCandidate.log)
       this.#currentLog = dirtiestCandidate.log
       try {
         await this.#clean(dirtiestCandidate.log)
@@ -122,7 +122,7 @@ export class LogCleaner {
   }
 
   /** Finds the log with the highest dirty ratio. Works in time slices, because there may be thousands of logs. */
-  #findDirtiestLog(finishedLogs: ReadonlySet<PartitionLog>): Promise<Candidate | null> {
+  #findDirtiestLog(attemptedLogs: ReadonlySet<PartitionLog>): Promise<Candidate | null> {
     const { clock } = this.#options
     const nowMs = clock.nowMs()
     const logs = this.#options.logs()[Symbol.iterator]()
@@ -130,7 +130,7 @@ export class LogCleaner {
     const logStatistics = { dirtyPercent: 0, uncleanableCount: 0 }
     const checkLog = (log: PartitionLog) => {
       if (this.#uncleanableLogs.has(log)) logStatistics.uncleanableCount += 1
-      if (finishedLogs.has(log) || this.#uncleanableLogs.has(log)) return
+      if (attemptedLogs.has(log) || this.#uncleanableLogs.has(log)) return
       const plan = this.#runOrHandleFailure(log, () => log.compaction.plan(nowMs))
       logStatistics.dirtyPercent = Math.max(logStatistics.dirtyPercent, 100 * (plan?.dirtyRatio ?? 0))
       if (plan === null || !isCompactionDue(plan, log.config)) return
@@ -153,7 +153,7 @@ export class LogCleaner {
 
   async #clean(log: PartitionLog): Promise<void> {
     const { clock, logger, settings, randomBytes, onCleaned } = this.#options
-    const startedMs = clock.monotonicMs()
+    const startedAtMs = clock.monotonicMs()
     try {
       const result = await log.compaction.run({
         nowMs: clock.nowMs(),
@@ -162,12 +162,12 @@ export class LogCleaner {
         throttle: new CleanerThrottle(clock, settings.cleanerBytesPerSecond),
       })
       if (result === null) return
-      this.statistics.cleanSeconds = (clock.monotonicMs() - startedMs) / SECOND_MS
+      this.statistics.cleanSeconds = (clock.monotonicMs() - startedAtMs) / SECOND_MS
       this.statistics.recopyPercent = (100 * result.bytesAfter) / Math.max(1, result.bytesBefore)
       logger.info('compacted', {
         log: logName(log),
         ...result,
-        tookMs: Math.round(clock.monotonicMs() - startedMs),
+        tookMs: Math.round(clock.monotonicMs() - startedAtMs),
       })
       onCleaned(log)
     } catch (error) {

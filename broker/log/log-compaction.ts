@@ -37,7 +37,7 @@ export interface CompactionThrottle {
 }
 
 /** Options of one compaction pass. */
-export interface RunOptions {
+export interface CompactionRunOptions {
   readonly nowMs: number
   readonly offsetMapBytes: number
   readonly seed: Uint8Array
@@ -45,9 +45,9 @@ export interface RunOptions {
 }
 
 /**
- * The compaction state of one log, and the running pass. At most one pass runs at a time. Before any change to the log
- * other than an append, the caller must call `interrupt`, which stops the pass and deletes its unfinished files. This
- * ensures that only one task changes the files of the log.
+ * Runs the compaction passes of one log, and tracks how far the log is compacted. At most one pass runs at a time.
+ * Before any change to the log other than an append, the caller must call `interrupt`, which stops the pass and deletes
+ * its unfinished files. This ensures that only one task changes the files of the log.
  */
 export class LogCompaction {
   readonly #owner: CompactionOwner
@@ -79,22 +79,22 @@ export class LogCompaction {
    * or with KafkaError CORRUPT_MESSAGE or KAFKA_STORAGE_ERROR. After a failure, the segments that are already compacted
    * stay in the log.
    */
-  async run(options: RunOptions): Promise<CompactionResult | null> {
+  async run(options: CompactionRunOptions): Promise<CompactionResult | null> {
     assert(this.#currentPass === null, 'only one pass can run at a time')
-    const run: RunningPass = { steps: null }
-    this.#currentPass = run
+    const pass: RunningPass = { steps: null }
+    this.#currentPass = pass
     try {
-      const plan = await this.#syncAndPlan(run, options.nowMs)
+      const plan = await this.#syncAndPlan(pass, options.nowMs)
       if (plan === null) return null
-      run.steps = compactLog(this.#owner, plan, { ...options, config: this.#owner.state().config })
-      return await this.#runSteps(run, run.steps, options.throttle)
+      pass.steps = compactLog(this.#owner, plan, { ...options, config: this.#owner.state().config })
+      return await this.#runSteps(pass, pass.steps, options.throttle)
     } catch (error) {
       // If the pass was interrupted, its files are already deleted, so a failed sync no longer matters.
-      if (this.#currentPass !== run) return null
-      run.steps?.return(EMPTY_RESULT)
+      if (this.#currentPass !== pass) return null
+      pass.steps?.return(EMPTY_RESULT)
       throw error
     } finally {
-      if (this.#currentPass === run) this.#currentPass = null
+      if (this.#currentPass === pass) this.#currentPass = null
     }
   }
 
@@ -104,7 +104,7 @@ export class LogCompaction {
   interrupt(): void {
     const pass = this.#currentPass
     this.#currentPass = null
-    // Re-entrant call: the pass itself has called this method after an error, and cleans up on its own.
+    // If a step is running, the pass itself has called this method after an error. The pass then deletes its own files.
     if (this.#isStepping) return
     try {
       pass?.steps?.return(EMPTY_RESULT)
@@ -144,7 +144,7 @@ export class LogCompaction {
     throttle: CompactionThrottle,
   ): Promise<CompactionResult | null> {
     for (;;) {
-      const step = this.#step(steps)
+      const step = this.#runNextStep(steps)
       if (step.done === true) {
         this.#cleanedOffset = step.value.endOffset
         return step.value
@@ -157,7 +157,7 @@ export class LogCompaction {
     }
   }
 
-  #step(steps: CompactionSteps): IteratorResult<CompactionStep, CompactionResult> {
+  #runNextStep(steps: CompactionSteps): IteratorResult<CompactionStep, CompactionResult> {
     this.#isStepping = true
     try {
       return steps.next()

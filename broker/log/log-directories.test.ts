@@ -52,14 +52,14 @@ function copyAll(source: PartitionLog, target: PartitionLog): void {
 }
 
 /** Creates a partition with three records in /a, and a complete copy (a future replica) in /b. */
-function createLogWithCopy() {
+function createLogWithFutureReplica() {
   const disk = new MemoryDisk()
   const logs = openDirectories(disk)
   const currentLog = logs.open(openRequest)
   for (const value of ['x', 'y', 'z']) append(currentLog, value)
   currentLog.advanceHighWatermark(3)
   const { manager } = logs.getByPath('/b')
-  const futureLog = manager.futures.open(openRequest)
+  const futureLog = manager.futureLogs.open(openRequest)
   copyAll(currentLog, futureLog)
   return { disk, logs, currentLog, target: { manager, syncedOffset: 0 } }
 }
@@ -75,7 +75,7 @@ describe('LogDirectories', () => {
     const disk = new MemoryDisk()
     const logs = openDirectories(disk)
     for (const partition of [0, 1, 2, 3]) logs.open({ ...openRequest, partition })
-    expect(logs.online.map(({ manager }) => manager.openCount)).toEqual([2, 2])
+    expect(logs.online.map(({ manager }) => manager.openLogCount)).toEqual([2, 2])
     const reopenedDirectories = openDirectories(disk.clone())
     for (const partition of [3, 2, 1, 0]) reopenedDirectories.open({ ...openRequest, partition })
     expect(
@@ -88,7 +88,7 @@ describe('LogDirectories', () => {
     ])
   })
 
-  it('takes a directory offline at the first disk fault, and reports the partitions in it', () => {
+  it('takes a directory offline at the first disk fault, and reports the partitions in that directory', () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const logs = openDirectories(disk, clock)
@@ -123,7 +123,7 @@ describe('LogDirectories', () => {
     expect(logs.online.length).toBe(2)
   })
 
-  it('takes a directory with a full disk offline on request, but keeps the last online directory', () => {
+  it('takes a full directory offline in `failFullDirectory`, unless it is the last online directory', () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const logs = openDirectories(disk, clock)
@@ -184,7 +184,7 @@ describe('LogDirectories', () => {
     expect(logs.directoryOf(firstLog)).toBe(null)
   })
 
-  it('keeps a directory online when folders or checkpoints are missing or the disk is full', async () => {
+  it('keeps a directory online when a partition directory or a checkpoint file is missing, or the disk is full', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const logs = openDirectories(disk, clock)
@@ -206,8 +206,8 @@ describe('LogDirectories', () => {
   })
 
   it('replaces a log with its future replica and keeps the high watermark', async () => {
-    const { disk, logs, currentLog, target } = createLogWithCopy()
-    const log = logs.replaceWithCopy(currentLog, target)
+    const { disk, logs, currentLog, target } = createLogWithFutureReplica()
+    const log = logs.replaceWithFutureReplica(currentLog, target)
     expect(log).toMatchObject({ logEndOffset: 3, highWatermark: 3, logStartOffset: 0 })
     append(log, 'more')
     expect(disk.list('/a').some(({ name }) => name === 't-0')).toBe(false)
@@ -220,10 +220,10 @@ describe('LogDirectories', () => {
   it('keeps the complete log in exactly one directory after a crash at any step of a replica move', () => {
     let hasMoveCompleted = false
     for (let changeCount = 0; !hasMoveCompleted; changeCount += 1) {
-      const { disk, logs, currentLog, target } = createLogWithCopy()
+      const { disk, logs, currentLog, target } = createLogWithFutureReplica()
       disk.fileChangesUntilKill = changeCount
       try {
-        logs.replaceWithCopy(currentLog, target)
+        logs.replaceWithFutureReplica(currentLog, target)
         hasMoveCompleted = true
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
@@ -243,12 +243,12 @@ describe('LogDirectories', () => {
   it('keeps the synced records after a power failure at any step of a replica move', async () => {
     let hasMoveCompleted = false
     for (let changeCount = 0; !hasMoveCompleted; changeCount += 1) {
-      const { disk, logs, currentLog, target } = createLogWithCopy()
+      const { disk, logs, currentLog, target } = createLogWithFutureReplica()
       await currentLog.flush()
-      await target.manager.futures.get('t', 0)?.flush()
+      await target.manager.futureLogs.get('t', 0)?.flush()
       disk.fileChangesUntilKill = changeCount
       try {
-        logs.replaceWithCopy(currentLog, { ...target, syncedOffset: 3 })
+        logs.replaceWithFutureReplica(currentLog, { ...target, syncedOffset: 3 })
         hasMoveCompleted = true
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
@@ -263,10 +263,10 @@ describe('LogDirectories', () => {
     }
   })
 
-  it('keeps using the current log when the future replica cannot replace it, even after a restart', () => {
-    const { disk, logs, currentLog, target } = createLogWithCopy()
+  it('keeps using the current log, even after a restart, if the future replica cannot replace it', () => {
+    const { disk, logs, currentLog, target } = createLogWithFutureReplica()
     disk.shouldFailWrite = (path) => path.startsWith('/b/')
-    expect(() => logs.replaceWithCopy(currentLog, target)).toThrow(KafkaError)
+    expect(() => logs.replaceWithFutureReplica(currentLog, target)).toThrow(KafkaError)
     disk.shouldFailWrite = () => false
     append(currentLog, 'more')
     const reopenedDirectories = openDirectories(disk.clone())
@@ -276,7 +276,7 @@ describe('LogDirectories', () => {
   })
 
   it('lists future replicas whose current replica no longer exists, so that they can be deleted', () => {
-    const { disk, logs, target } = createLogWithCopy()
+    const { disk, logs, target } = createLogWithFutureReplica()
     logs.getByPath('/a').manager.delete('t', 0)
     expect(target.manager.storedPartitions()).toEqual([])
     expect(logs.storedPartitions()).toEqual([{ topic: 't', partition: 0, topicId: null }])

@@ -141,7 +141,7 @@ export class LogDirectories {
    */
   storedPartitions(): StoredPartition[] {
     return this.online.flatMap(({ manager }) => {
-      const futurePartitions = [...manager.futures.storedPartitions()].flatMap(
+      const futurePartitions = [...manager.futureLogs.listStoredPartitions()].flatMap(
         (name) => parsePartitionDirectoryName(name) ?? [],
       )
       return [...manager.storedPartitions(), ...futurePartitions.map((copy) => ({ ...copy, topicId: null }))]
@@ -166,7 +166,7 @@ export class LogDirectories {
     if (assignedDirectory === undefined && this.#mightBeFailedDirectory(directoryId)) {
       throw new KafkaError('KAFKA_STORAGE_ERROR', `${name} is in a log directory that has failed`)
     }
-    const folders =
+    const topicIdMatches =
       this.online.length === 1
         ? []
         : this.online.map((directory) => ({
@@ -174,8 +174,8 @@ export class LogDirectories {
             idMatch: directory.manager.compareTopicId(topic, partition, topicId),
           }))
     const existingDirectory =
-      folders.find(({ idMatch }) => idMatch === 'same')?.directory ??
-      folders.find(({ idMatch }) => idMatch === 'unknown')?.directory
+      topicIdMatches.find(({ idMatch }) => idMatch === 'same')?.directory ??
+      topicIdMatches.find(({ idMatch }) => idMatch === 'unknown')?.directory
     const requestedDirectory = this.online.find(({ path }) => path === this.#requestedDirectories.get(name))
     this.#requestedDirectories.delete(name)
     const { manager } =
@@ -183,7 +183,7 @@ export class LogDirectories {
       requestedDirectory ??
       assignedDirectory ??
       this.#findDirectoryWithFewestPartitions()
-    for (const { directory, idMatch } of folders) {
+    for (const { directory, idMatch } of topicIdMatches) {
       if (directory.manager !== manager && idMatch !== 'none') directory.manager.delete(topic, partition)
     }
     return manager.open({ topic, partition, topicId, config })
@@ -193,7 +193,7 @@ export class LogDirectories {
   delete(topic: string, partition: number): void {
     for (const { manager } of this.online) {
       manager.delete(topic, partition)
-      if (this.#directories.length > 1) manager.futures.remove(topic, partition)
+      if (this.#directories.length > 1) manager.futureLogs.remove(topic, partition)
     }
   }
 
@@ -211,7 +211,7 @@ export class LogDirectories {
     assert(error.code === 'DISK_FULL', 'the error code must be DISK_FULL')
     const directory = this.directoryOf(log)
     const otherDirectories = this.online.filter((candidate) => candidate.path !== directory?.path)
-    if (directory !== null && otherDirectories.some(hasSpace)) this.#takeOffline(directory, error)
+    if (directory !== null && otherDirectories.some(hasEnoughFreeSpace)) this.#takeOffline(directory, error)
   }
 
   /**
@@ -231,7 +231,7 @@ export class LogDirectories {
    * Stores the requested directory for a partition that this broker does not host yet.
    * @throws KafkaError REPLICA_NOT_AVAILABLE when too many of these requests are stored.
    */
-  requestDirectory(request: {
+  setRequestedDirectory(request: {
     readonly topic: string
     readonly partition: number
     readonly path: string
@@ -248,38 +248,41 @@ export class LogDirectories {
   /** Returns the future replica of a partition, or null. */
   findFutureReplica(topic: string, partition: number): PartitionLog | null {
     for (const { manager } of this.online) {
-      const future = manager.futures.get(topic, partition)
-      if (future !== undefined) return future
+      const futureLog = manager.futureLogs.get(topic, partition)
+      if (futureLog !== undefined) return futureLog
     }
     return null
   }
 
   /**
-   * Replaces the log `current` with its future replica in `target`, which must have caught up. `current` is closed and
-   * its folder is deleted later. Each move increments a counter in the replica's folder (the move count). If a crash
-   * leaves both copies, the next startup keeps the copy with the higher move count.
-   * @throws KafkaError KAFKA_STORAGE_ERROR; the broker then continues to use `current`.
+   * Replaces `currentLog` with its future replica in the directory `target`. The future replica must have caught up.
+   * `currentLog` is closed and its folder is deleted later. Each move increments a counter in the replica's folder (the
+   * move count). If a crash leaves both copies, the next startup keeps the copy with the higher move count.
+   * @throws KafkaError KAFKA_STORAGE_ERROR; the broker then continues to use `currentLog`.
    */
-  replaceWithCopy(
-    current: PartitionLog,
+  replaceWithFutureReplica(
+    currentLog: PartitionLog,
     target: { readonly manager: LogManager; readonly syncedOffset: number },
   ): PartitionLog {
-    const source = this.directoryOf(current)
-    assert(source !== null, 'the log to replace must be in an online directory')
-    assert(source.manager !== target.manager, 'the target directory must differ from the source directory')
-    const { topic, partition } = current
-    const moveCount = source.manager.readMoveCount(topic, partition) + 1
+    const sourceDirectory = this.directoryOf(currentLog)
+    assert(sourceDirectory !== null, 'the log to replace must be in an online directory')
+    assert(
+      sourceDirectory.manager !== target.manager,
+      'the target directory must differ from the source directory',
+    )
+    const { topic, partition } = currentLog
+    const moveCount = sourceDirectory.manager.readMoveCount(topic, partition) + 1
     let log: PartitionLog
     try {
-      log = target.manager.promoteFutureReplica(current, { moveCount, syncedOffset: target.syncedOffset })
+      log = target.manager.promoteFutureReplica(currentLog, { moveCount, syncedOffset: target.syncedOffset })
     } catch (error) {
-      // The broker continues to append to `current`. Write a higher move count to its folder, so that the next startup
-      // keeps `current` and deletes the copy.
-      source.manager.writeMoveCount(current, moveCount + 1)
+      // The broker continues to append to `currentLog`. Write a higher move count to its folder, so that the next
+      // startup keeps `currentLog` and deletes the copy.
+      sourceDirectory.manager.writeMoveCount(currentLog, moveCount + 1)
       throw error
     }
     try {
-      source.manager.delete(topic, partition)
+      sourceDirectory.manager.delete(topic, partition)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       this.#logger.warn('failed to delete the old copy of a moved replica', { reason: describeError(error) })
@@ -351,13 +354,14 @@ export class LogDirectories {
       throw new KafkaError('KAFKA_STORAGE_ERROR', 'Every log directory has failed')
     let leastUsedDirectory = firstDirectory
     for (const candidate of otherDirectories)
-      if (candidate.manager.openCount < leastUsedDirectory.manager.openCount) leastUsedDirectory = candidate
+      if (candidate.manager.openLogCount < leastUsedDirectory.manager.openLogCount)
+        leastUsedDirectory = candidate
     return leastUsedDirectory
   }
 
   /**
-   * Deletes the copy with the lower move count if a partition exists in two directories. A crash during a move can
-   * leave both copies.
+   * A crash during a replica move can leave a partition in two directories. This method deletes the older copy, which
+   * has the lower move count (see `replaceWithFutureReplica`).
    */
   #deleteOutdatedCopies(): void {
     if (this.online.length === 1) return
@@ -398,9 +402,9 @@ export class LogDirectories {
 }
 
 /** Returns true if the directory has at least `MIN_FREE_BYTES` free. Returns false if the free space cannot be read. */
-function hasSpace({ manager }: { readonly manager: LogManager }): boolean {
+function hasEnoughFreeSpace({ manager }: { readonly manager: LogManager }): boolean {
   try {
-    return manager.space().usableBytes >= MIN_FREE_BYTES
+    return manager.diskSpace().usableBytes >= MIN_FREE_BYTES
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return false

@@ -22,7 +22,7 @@ function openManager(
   return LogManager.open({ directory: '/data', runtime, logger: silentLogger, settings })
 }
 
-function openRequest(
+function createOpenRequest(
   topic: string,
   partition: number,
   config: Partial<LogConfig> = {},
@@ -36,7 +36,7 @@ describe('LogManager', () => {
     const disk = new MemoryDisk()
     const firstManager = openManager(disk)
     expect(firstManager.hadCleanShutdown).toBe(false)
-    const log = firstManager.open(openRequest('orders', 3))
+    const log = firstManager.open(createOpenRequest('orders', 3))
     append(log, ['a', 'b'])
     log.advanceHighWatermark(1)
     await firstManager.close()
@@ -47,7 +47,7 @@ describe('LogManager', () => {
       { topic: 'orders', partition: 3, topicId: TEST_TOPIC_ID },
     ])
     expect(secondManager.get('orders', 3)).toBeUndefined()
-    const reopenedLog = secondManager.open(openRequest('orders', 3))
+    const reopenedLog = secondManager.open(createOpenRequest('orders', 3))
     expect(reopenedLog).toMatchObject({ logEndOffset: 2, highWatermark: 1 })
     expect(openManager(disk).hadCleanShutdown).toBe(false)
   })
@@ -55,13 +55,15 @@ describe('LogManager', () => {
   it('writes files in the same format as Kafka', async () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    append(manager.open(openRequest('my-topic', 0)), ['a'])
+    append(manager.open(createOpenRequest('my-topic', 0)), ['a'])
     await manager.close()
-    expect(disk.contentOf('/data/recovery-point-offset-checkpoint').toString()).toBe('0\n1\nmy-topic 0 1\n')
-    expect(disk.contentOf('/data/my-topic-0/partition.metadata').toString()).toBe(
+    expect(disk.copyFileContent('/data/recovery-point-offset-checkpoint').toString()).toBe(
+      '0\n1\nmy-topic 0 1\n',
+    )
+    expect(disk.copyFileContent('/data/my-topic-0/partition.metadata').toString()).toBe(
       `version: 0\ntopic_id: ${TEST_TOPIC_ID}`,
     )
-    expect(disk.contentOf('/data/my-topic-0/leader-epoch-checkpoint').toString()).toBe('0\n1\n0 0\n')
+    expect(disk.copyFileContent('/data/my-topic-0/leader-epoch-checkpoint').toString()).toBe('0\n1\n0 0\n')
     expect(disk.exists('/data/.kafka_cleanshutdown')).toBe(true)
     expect(disk.exists('/data/my-topic-0/00000000000000000000.log')).toBe(true)
   })
@@ -70,15 +72,15 @@ describe('LogManager', () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
     for (let partition = 0; partition < 50; partition += 1)
-      manager.open(openRequest('__consumer_offsets', partition))
+      manager.open(createOpenRequest('__consumer_offsets', partition))
     expect(disk.openFileCount).toBe(0)
   })
 
-  it('removes a deleted partition immediately, and deletes the files after file.delete.delay.ms', () => {
+  it('removes a deleted partition immediately, and deletes the files after `file.delete.delay.ms`', () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const manager = openManager(disk, clock)
-    append(manager.open(openRequest('orders', 0, { fileDeleteDelayMs: 500 })), ['a'])
+    append(manager.open(createOpenRequest('orders', 0, { fileDeleteDelayMs: 500 })), ['a'])
     manager.delete('orders', 0)
     manager.delete('never-there', 0)
     expect(manager.get('orders', 0)).toBeUndefined()
@@ -88,20 +90,20 @@ describe('LogManager', () => {
     expect(pendingDeletionCount()).toBe(1)
     clock.advance(500)
     expect(pendingDeletionCount()).toBe(0)
-    expect(manager.open(openRequest('orders', 0)).logEndOffset).toBe(0)
+    expect(manager.open(createOpenRequest('orders', 0)).logEndOffset).toBe(0)
   })
 
   it('does not restore the records of a deleted topic when a topic with the same name is created', async () => {
     const disk = new MemoryDisk()
     const firstManager = openManager(disk)
-    append(firstManager.open(openRequest('orders', 0)), ['old'])
-    expect(firstManager.open(openRequest('orders', 0, {}, OTHER_TOPIC_ID)).logEndOffset).toBe(0)
+    append(firstManager.open(createOpenRequest('orders', 0)), ['old'])
+    expect(firstManager.open(createOpenRequest('orders', 0, {}, OTHER_TOPIC_ID)).logEndOffset).toBe(0)
     await firstManager.close()
     const secondManager = openManager(disk)
-    append(secondManager.open(openRequest('orders', 0, {}, OTHER_TOPIC_ID)), ['newer'])
+    append(secondManager.open(createOpenRequest('orders', 0, {}, OTHER_TOPIC_ID)), ['newer'])
     await secondManager.close()
     const thirdManager = openManager(disk)
-    expect(thirdManager.open(openRequest('orders', 0, {}, TEST_TOPIC_ID)).logEndOffset).toBe(0)
+    expect(thirdManager.open(createOpenRequest('orders', 0, {}, TEST_TOPIC_ID)).logEndOffset).toBe(0)
   })
 
   it('runs retention and writes checkpoints periodically', async () => {
@@ -109,7 +111,7 @@ describe('LogManager', () => {
     const clock = new ManualClock()
     const manager = openManager(disk, clock, { retentionCheckIntervalMs: 10_000 })
     manager.start()
-    const log = manager.open(openRequest('orders', 0, { retentionMs: 60_000 }))
+    const log = manager.open(createOpenRequest('orders', 0, { retentionMs: 60_000 }))
     append(log, ['a'], { timestampMs: clock.nowMs() })
     log.advanceHighWatermark(1)
     clock.advance(50_000)
@@ -117,11 +119,11 @@ describe('LogManager', () => {
     clock.advance(30_000)
     expect(log.logStartOffset).toBe(1)
     await setImmediate()
-    expect(disk.contentOf('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
-    expect(disk.contentOf('/data/log-start-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
+    expect(disk.copyFileContent('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
+    expect(disk.copyFileContent('/data/log-start-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
   })
 
-  it('does not block the thread while a slow disk writes the high watermarks', async () => {
+  it('does not block the thread while the high watermark checkpoint is written to a slow disk', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const writeAllowed = deferred<void>()
@@ -131,7 +133,7 @@ describe('LogManager', () => {
     )
     const manager = openManager(disk, clock)
     manager.start()
-    const log = manager.open(openRequest('orders', 0))
+    const log = manager.open(createOpenRequest('orders', 0))
     append(log, ['a'])
     clock.advance(5_000)
     expect(disk.exists('/data/replication-offset-checkpoint')).toBe(false)
@@ -141,53 +143,53 @@ describe('LogManager', () => {
     await setImmediate()
     // The delayed background write has older offsets, so it must not replace the checkpoint that was written at
     // shutdown.
-    expect(disk.contentOf('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
+    expect(disk.copyFileContent('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
   })
 
   it('does not restore deleted records after a crash', () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    const log = manager.open(openRequest('orders', 0))
+    const log = manager.open(createOpenRequest('orders', 0))
     append(log, ['a', 'b', 'c'])
     log.advanceHighWatermark(3)
     log.deleteRecordsBefore(2)
-    const reopenedLog = openManager(disk.clone()).open(openRequest('orders', 0))
+    const reopenedLog = openManager(disk.clone()).open(createOpenRequest('orders', 0))
     expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['c'])
   })
 
   it('writes no clean shutdown file when a log could not be closed', async () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    append(manager.open(openRequest('orders', 0)), ['a'])
+    append(manager.open(createOpenRequest('orders', 0)), ['a'])
     disk.freeBytes = 0
     await manager.close()
     expect(disk.exists('/data/.kafka_cleanshutdown')).toBe(false)
-    expect(openManager(disk.clone()).open(openRequest('orders', 0)).logEndOffset).toBe(1)
+    expect(openManager(disk.clone()).open(createOpenRequest('orders', 0)).logEndOffset).toBe(1)
   })
 
   it('starts even when the checkpoints are corrupt', () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    append(manager.open(openRequest('orders', 0)), ['a'])
+    append(manager.open(createOpenRequest('orders', 0)), ['a'])
     manager.checkpoint()
     disk.overwrite('/data/recovery-point-offset-checkpoint', Buffer.from('0\nmany\n'))
-    expect(openManager(disk.clone()).open(openRequest('orders', 0)).logEndOffset).toBe(1)
+    expect(openManager(disk.clone()).open(createOpenRequest('orders', 0)).logEndOffset).toBe(1)
   })
 
   it('returns the total and free space of the disk', () => {
     const disk = new MemoryDisk()
     disk.freeBytes = 1_000_000
     const manager = openManager(disk)
-    append(manager.open(openRequest('orders', 0)), ['a'])
-    expect(manager.space().usableBytes).toBe(disk.freeBytes)
+    append(manager.open(createOpenRequest('orders', 0)), ['a'])
+    expect(manager.diskSpace().usableBytes).toBe(disk.freeBytes)
   })
 
-  it('throws an error with the path of a directory that cannot be used', () => {
+  it('includes the path in the error if a directory cannot be used', () => {
     const disk = new MemoryDisk()
     disk.bytesUntilKill = 0
     expect(() => {
       const manager = openManager(disk)
-      manager.open(openRequest('orders', 0))
+      manager.open(createOpenRequest('orders', 0))
     }).toThrow('/data/orders-0')
   })
 })

@@ -17,7 +17,7 @@ import {
 } from './checkpoint.ts'
 import { CheckpointFiles } from './checkpoint-files.ts'
 import { FileHandles } from './file-handles.ts'
-import { FolderRemovals } from './folder-removals.ts'
+import { FolderRemover } from './folder-remover.ts'
 import { FutureLogs } from './future-logs.ts'
 import { LogCleaner } from './log-cleaner.ts'
 import { DEFAULT_LOG_MANAGER_SETTINGS, type LogManagerSettings } from './log-manager-settings.ts'
@@ -74,7 +74,7 @@ export class LogManager {
   readonly #onFault: (error: DiskError) => void
   readonly #handles: FileHandles
   /** Future replicas in this directory. */
-  readonly futures: FutureLogs
+  readonly futureLogs: FutureLogs
   readonly #logs = new Map<string, PartitionLog>()
   readonly #recoveryPoints: Map<string, number>
   readonly #logStartOffsets: Map<string, number>
@@ -83,12 +83,12 @@ export class LogManager {
   readonly cleaner: LogCleaner
   readonly #checkpoints: CheckpointFiles
   readonly #timers = new Set<CancelTimer>()
-  readonly #removals: FolderRemovals
+  readonly #folderRemover: FolderRemover
   #isRetentionRunning = false
   #cancelRetention: CancelTimer = () => {}
-  /** Whether log start offsets have changed since the last checkpoint. */
+  /** True if any log start offset has changed since the last checkpoint. */
   #hasUnsavedStartOffsets = false
-  #defersStartOffsetCheckpoint = false
+  #isStartOffsetCheckpointDeferred = false
   #isClosed = false
 
   /** Opens a log directory. Does not open the logs. @throws KafkaError KAFKA_STORAGE_ERROR. */
@@ -104,10 +104,10 @@ export class LogManager {
     this.#settings = { ...DEFAULT_LOG_MANAGER_SETTINGS, ...options.settings }
     this.#onFault = options.onFault ?? (() => {})
     this.#handles = new FileHandles(disk)
-    this.#removals = new FolderRemovals(options.runtime.clock, (path) =>
+    this.#folderRemover = new FolderRemover(options.runtime.clock, (path) =>
       this.#runAndLogErrors('removal of a deleted partition', () => disk.removeTree(path)),
     )
-    this.futures = new FutureLogs({ ...options, handles: this.#handles })
+    this.futureLogs = new FutureLogs({ ...options, handles: this.#handles })
     disk.makeDirectory(options.directory)
     for (const entry of disk.list(options.directory)) {
       if (entry.isDirectory && entry.name.endsWith(DELETE_SUFFIX)) {
@@ -188,7 +188,7 @@ export class LogManager {
     })
   }
 
-  get openCount(): number {
+  get openLogCount(): number {
     return this.#logs.size
   }
 
@@ -220,30 +220,30 @@ export class LogManager {
       return openLog
     }
     if (openLog !== undefined) this.delete(topic, partition)
-    wrapDiskErrors(`Preparing ${name}`, () => this.#prepareDirectory(name, topicId, config))
+    wrapDiskErrors(`Preparing ${name}`, () => this.#preparePartitionFolder(name, topicId, config))
     return this.#openLog(name, { ...request, hadCleanShutdown: this.hadCleanShutdown })
   }
 
   /**
-   * Replaces `current` with its future replica in this directory. Writes the new move count, and renames the future
+   * Replaces `currentLog` with its future replica in this directory. Writes the new move count, and renames the future
    * replica's folder.
    * @throws KafkaError KAFKA_STORAGE_ERROR. After an error, the next startup keeps the copy with the higher move count.
    */
   promoteFutureReplica(
-    current: PartitionLog,
+    currentLog: PartitionLog,
     { moveCount, syncedOffset }: { readonly moveCount: number; readonly syncedOffset: number },
   ): PartitionLog {
     assert(!this.#isClosed, 'the log manager is open')
-    const { topic, partition, topicId, config } = current
+    const { topic, partition, topicId, config } = currentLog
     const name = partitionDirectoryName(topic, partition)
     const { disk } = this.#runtime
-    const folder = this.futures.release(topic, partition)
+    const folder = this.futureLogs.release(topic, partition)
     wrapDiskErrors(`Moving ${name} to ${this.directory}`, () => {
       this.#scheduleDeletion(name, config.fileDeleteDelayMs)
       this.#recoveryPoints.set(name, syncedOffset)
-      this.#logStartOffsets.set(name, current.logStartOffset)
-      this.#highWatermarks.set(name, current.highWatermark)
-      this.#cleanedOffsets.delete(name) // the copy can contain records that compaction has removed from `current`
+      this.#logStartOffsets.set(name, currentLog.logStartOffset)
+      this.#highWatermarks.set(name, currentLog.highWatermark)
+      this.#cleanedOffsets.delete(name) // the copy can contain records that compaction has removed from `currentLog`
       this.#writeLogStartOffsets()
       this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#highWatermarks)
       disk.replaceFile(disk.join(folder, MOVE_COUNT_FILE), Buffer.from(`${moveCount}\n`))
@@ -294,7 +294,7 @@ export class LogManager {
       isStrict: this.#settings.isStrict,
       onLogStartOffsetMoved: () => {
         this.#hasUnsavedStartOffsets = true
-        if (!this.#defersStartOffsetCheckpoint) this.#writeStartOffsetsIfChanged()
+        if (!this.#isStartOffsetCheckpointDeferred) this.#writeStartOffsetsIfChanged()
       },
     })
     this.#logs.set(name, log)
@@ -349,8 +349,8 @@ export class LogManager {
     this.#writeCleanedOffsets()
   }
 
-  /** Total and free bytes of the disk. @throws KafkaError KAFKA_STORAGE_ERROR. */
-  space(): DiskSpace {
+  /** Returns the total and the free space of the disk, in bytes. @throws KafkaError KAFKA_STORAGE_ERROR. */
+  diskSpace(): DiskSpace {
     return wrapDiskErrors('Reading the disk space', () =>
       this.#accessDirectory(() => this.#runtime.disk.space(this.directory)),
     )
@@ -363,7 +363,7 @@ export class LogManager {
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#stopTimers()
-    await this.futures.close()
+    await this.futureLogs.close()
     let isClean = true
     for (const log of this.#logs.values()) {
       try {
@@ -377,7 +377,7 @@ export class LogManager {
       }
     }
     this.#handles.closeAll()
-    this.#removals.removeAll()
+    this.#folderRemover.removeAll()
     isClean = this.#runAndLogErrors('checkpoint', () => this.checkpoint()) && isClean
     const writeHighWatermarks = () =>
       this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
@@ -396,22 +396,22 @@ export class LogManager {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#stopTimers()
-    this.#removals.close()
-    this.futures.closeWithoutWriting()
+    this.#folderRemover.close()
+    this.futureLogs.closeWithoutWriting()
     for (const log of this.#logs.values()) log.closeWithoutWriting()
     this.#handles.closeAll()
   }
 
   #applyRetention(log: PartitionLog): void {
     const nowMs = this.#runtime.clock.nowMs()
-    this.#defersStartOffsetCheckpoint = true
+    this.#isStartOffsetCheckpointDeferred = true
     this.#runAndLogErrors('retention', () => {
       const deletedSegmentCount = log.applyRetention(nowMs)
       if (deletedSegmentCount > 0)
         this.#logger.info('retention deleted segments', { log: logName(log), count: deletedSegmentCount })
       log.expireProducers(nowMs, this.#settings.producerIdExpirationMs)
     })
-    this.#defersStartOffsetCheckpoint = false
+    this.#isStartOffsetCheckpointDeferred = false
     if (!this.#isRetentionRunning) this.#writeStartOffsetsIfChanged()
   }
 
@@ -427,11 +427,11 @@ export class LogManager {
     this.#applyRetention(log)
   }
 
-  #prepareDirectory(name: string, topicId: string, config: LogConfig): void {
+  #preparePartitionFolder(name: string, topicId: string, config: LogConfig): void {
     const { disk } = this.#runtime
-    const directory = disk.join(this.directory, name)
-    if (disk.exists(directory)) {
-      const storedId = readPartitionMetadata(disk, directory)
+    const folder = disk.join(this.directory, name)
+    if (disk.exists(folder)) {
+      const storedId = readPartitionMetadata(disk, folder)
       if (storedId === topicId) return
       if (storedId !== null) {
         this.#logger.warn('directory belongs to another topic with the same name', { log: name, storedId })
@@ -442,9 +442,9 @@ export class LogManager {
     this.#accessDirectory(() => {
       // Do not re-create a log directory that was deleted: an empty directory would hide the loss of its data.
       if (!disk.exists(this.directory)) throw missingDirectoryError(this.directory)
-      disk.makeDirectory(directory)
+      disk.makeDirectory(folder)
     })
-    writePartitionMetadata(disk, directory, topicId)
+    writePartitionMetadata(disk, folder, topicId)
   }
 
   #scheduleDeletion(name: string, delayMs: number): void {
@@ -455,7 +455,7 @@ export class LogManager {
     const deletedName = `${name.slice(0, MAX_DELETED_NAME_CHARACTERS)}.${uniqueId}${DELETE_SUFFIX}`
     const deletedPath = disk.join(this.directory, deletedName)
     disk.rename(currentPath, deletedPath)
-    this.#removals.removeAfter(delayMs, deletedPath)
+    this.#folderRemover.removeAfter(delayMs, deletedPath)
   }
 
   #removeCheckpointEntries(name: string): void {
@@ -468,7 +468,7 @@ export class LogManager {
   #flushDueLogs(): void {
     const nowMs = this.#runtime.clock.nowMs()
     for (const log of this.#logs.values()) {
-      if (!log.isFlushDue(nowMs)) continue
+      if (!log.isFlushDueByTime(nowMs)) continue
       log.flush().catch((error: unknown) => {
         this.#logger.error('flush failed', { log: logName(log), reason: describeError(error) })
       })
@@ -486,7 +486,7 @@ export class LogManager {
       if (compaction.cleanedOffset > 0) this.#cleanedOffsets.set(name, compaction.cleanedOffset)
       else this.#cleanedOffsets.delete(name)
     }
-    if (this.#cleanedOffsets.size === 0 && !this.#checkpoints.has(CLEANER_OFFSET_FILE)) return
+    if (this.#cleanedOffsets.size === 0 && !this.#checkpoints.wasReadOrWritten(CLEANER_OFFSET_FILE)) return
     this.#writeCheckpoint(CLEANER_OFFSET_FILE, this.#cleanedOffsets)
   }
 

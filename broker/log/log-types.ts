@@ -38,7 +38,7 @@ export const DEFAULT_LOG_CONFIG: LogConfig = {
 
 /** Dependencies of a log. */
 export interface LogRuntime {
-  /** Records the duration of each flush. */
+  /** Measures the duration of each flush. */
   readonly flushTimer?: Timer
   readonly disk: Disk
   readonly clock: Clock
@@ -63,7 +63,10 @@ export interface OpenLogOptions {
    * end offset.
    */
   readonly syncedOffset?: number
-  /** Offsets from the checkpoint files. The log corrects them if they are out of range. */
+  /**
+   * `logStartOffset` and `highWatermark` come from the checkpoint files. The log corrects them if they are out of
+   * range.
+   */
   readonly logStartOffset?: number
   readonly highWatermark?: number
   /** All records below this offset are compacted. */
@@ -78,8 +81,8 @@ export interface OpenLogOptions {
 }
 
 /**
- * The source of an append. Batches from clients must pass all produce checks. Coordinators are allowed to write control
- * batches.
+ * The source of an append. Batches from clients get the full validation of a Produce request. Coordinators are allowed
+ * to write control batches.
  */
 export type AppendOrigin = 'client' | 'coordinator'
 
@@ -160,7 +163,7 @@ export interface ProducerStateView {
 }
 
 /** Returns the compression type of the topic, or null if the topic keeps the compression type of the producer. */
-export function forcedCompression(config: LogConfig): CompressionName | null {
+export function topicCompressionType(config: LogConfig): CompressionName | null {
   if (config.compressionType === 'producer') return null
   return config.compressionType === 'uncompressed' ? 'none' : config.compressionType
 }

@@ -40,7 +40,7 @@ export class OffsetIndex {
     assert(position >= 0 && position <= MAX_INT32, 'an index position must be a non-negative int32', {
       position,
     })
-    const entryPosition = this.file.append()
+    const entryPosition = this.file.reserveEntry()
     const { bytes } = this.file
     assert(
       entryPosition === 0 || bytes.readInt32BE(entryPosition - 8) < relativeOffset,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { KeyDigest } from './key-digest.ts'
+import { KeyHasher } from './key-digest.ts'
 import { OFFSET_MAP_SLOT_BYTES, OffsetMap } from './offset-map.ts'
 
 const SEED = Buffer.from(Array.from({ length: 16 }, (_, index) => index))
@@ -48,30 +48,30 @@ describe('OffsetMap', () => {
   })
 })
 
-describe('KeyDigest', () => {
+describe('KeyHasher', () => {
   it('computes SipHash-1-3 with a 128-bit output for any key length', () => {
-    const digest = new KeyDigest(SEED)
+    const hasher = new KeyHasher(SEED)
     for (let length = 0; length < 70; length += 1) {
       const bytes = Buffer.from(
         Array.from({ length: length + 5 }, (_, index) => (index * 37 + length) & 0xff),
       )
-      digest.compute(bytes, 3, 3 + length)
-      expect([...digest.words]).toEqual(referenceDigest(SEED, bytes.subarray(3, 3 + length)))
+      hasher.compute(bytes, 3, 3 + length)
+      expect([...hasher.words]).toEqual(referenceDigest(SEED, bytes.subarray(3, 3 + length)))
     }
   })
 
   it('computes different digests with different seeds', () => {
-    const otherDigest = new KeyDigest(Buffer.alloc(16))
-    const digest = new KeyDigest(SEED)
-    otherDigest.compute(Buffer.from('key'), 0, 3)
-    digest.compute(Buffer.from('key'), 0, 3)
-    expect([...otherDigest.words]).not.toEqual([...digest.words])
+    const otherHasher = new KeyHasher(Buffer.alloc(16))
+    const hasher = new KeyHasher(SEED)
+    otherHasher.compute(Buffer.from('key'), 0, 3)
+    hasher.compute(Buffer.from('key'), 0, 3)
+    expect([...otherHasher.words]).not.toEqual([...hasher.words])
   })
 })
 
-const MASK = (1n << 64n) - 1n
+const UINT64_MASK = (1n << 64n) - 1n
 const rotateLeft = (word: bigint, bitCount: bigint) =>
-  ((word << bitCount) | (word >> (64n - bitCount))) & MASK
+  ((word << bitCount) | (word >> (64n - bitCount))) & UINT64_MASK
 
 /** A reference implementation of SipHash-1-3 that follows the SipHash paper and uses 64-bit words. */
 function referenceDigest(seed: Buffer, key: Buffer): number[] {
@@ -83,14 +83,14 @@ function referenceDigest(seed: Buffer, key: Buffer): number[] {
     k1 ^ 0x7465646279746573n,
   ]
   const round = () => {
-    v0 = (v0 + v1) & MASK
+    v0 = (v0 + v1) & UINT64_MASK
     v1 = rotateLeft(v1, 13n) ^ v0
     v0 = rotateLeft(v0, 32n)
-    v2 = (v2 + v3) & MASK
+    v2 = (v2 + v3) & UINT64_MASK
     v3 = rotateLeft(v3, 16n) ^ v2
-    v0 = (v0 + v3) & MASK
+    v0 = (v0 + v3) & UINT64_MASK
     v3 = rotateLeft(v3, 21n) ^ v0
-    v2 = (v2 + v1) & MASK
+    v2 = (v2 + v1) & UINT64_MASK
     v1 = rotateLeft(v1, 17n) ^ v2
     v2 = rotateLeft(v2, 32n)
   }
@@ -105,12 +105,12 @@ function referenceDigest(seed: Buffer, key: Buffer): number[] {
   }
   v2 ^= 0xeen
   for (let index = 0; index < 3; index += 1) round()
-  const first = v0 ^ v1 ^ v2 ^ v3
+  const firstHalf = v0 ^ v1 ^ v2 ^ v3
   v1 ^= 0xddn
   for (let index = 0; index < 3; index += 1) round()
-  const second = v0 ^ v1 ^ v2 ^ v3
+  const secondHalf = v0 ^ v1 ^ v2 ^ v3
   const output = Buffer.alloc(16)
-  output.writeBigUInt64LE(first, 0)
-  output.writeBigUInt64LE(second, 8)
+  output.writeBigUInt64LE(firstHalf, 0)
+  output.writeBigUInt64LE(secondHalf, 8)
   return [0, 4, 8, 12].map((position) => output.readInt32LE(position))
 }

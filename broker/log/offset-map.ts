@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts'
 import { MIB } from '../base/units.ts'
-import { DIGEST_WORDS, KeyDigest } from './key-digest.ts'
+import { DIGEST_WORDS, KeyHasher } from './key-digest.ts'
 
 /**
  * The latest offset of each key during one compaction pass. The map has a fixed size, stores digests instead
@@ -17,10 +17,10 @@ const MAX_LOAD_FACTOR = 0.75
 
 /** Maps record keys to their latest offsets. */
 export class OffsetMap {
-  readonly #keyHasher: KeyDigest
+  readonly #keyHasher: KeyHasher
   readonly #digests: Int32Array
   /** Offset + 1 for each slot; 0 means that the slot is free. */
-  readonly #offsets: Float64Array
+  readonly #offsetsPlusOne: Float64Array
   readonly #slotCount: number
   readonly #maxKeys: number
   #size = 0
@@ -37,9 +37,9 @@ export class OffsetMap {
     const requiredSlots = Math.ceil(options.keyCount / MAX_LOAD_FACTOR) + 1
     this.#slotCount = Math.max(2, Math.min(maxSlotsInMemory, requiredSlots))
     this.#maxKeys = Math.max(1, Math.floor(this.#slotCount * MAX_LOAD_FACTOR))
-    this.#keyHasher = new KeyDigest(options.seed)
+    this.#keyHasher = new KeyHasher(options.seed)
     this.#digests = new Int32Array(this.#slotCount * DIGEST_WORDS)
-    this.#offsets = new Float64Array(this.#slotCount)
+    this.#offsetsPlusOne = new Float64Array(this.#slotCount)
   }
 
   /** Number of keys. */
@@ -53,20 +53,20 @@ export class OffsetMap {
    */
   put(bytes: Buffer, range: { readonly start: number; readonly end: number }, offset: number): boolean {
     const slot = this.#findSlot(bytes, range.start, range.end)
-    const storedValue = this.#offsets[slot] as number // `slot` is within the map
+    const storedValue = this.#offsetsPlusOne[slot] as number // The cast is safe, because `slot` is within the map.
     assert(storedValue <= offset + 1, 'offsets must be added in increasing order', { offset })
     if (storedValue === 0) {
       if (this.#size >= this.#maxKeys) return false
       this.#size += 1
       this.#digests.set(this.#keyHasher.words, slot * DIGEST_WORDS)
     }
-    this.#offsets[slot] = offset + 1
+    this.#offsetsPlusOne[slot] = offset + 1
     return true
   }
 
   /** Latest offset of the key `bytes[start, end)`, or -1 when the map does not contain it. */
   get(bytes: Buffer, start: number, end: number): number {
-    return (this.#offsets[this.#findSlot(bytes, start, end)] as number) - 1 // `#findSlot` returns a slot within the map
+    return (this.#offsetsPlusOne[this.#findSlot(bytes, start, end)] as number) - 1 // The cast is safe, because `#findSlot` returns a slot within the map.
   }
 
   /** Returns the slot of a key, or the free slot where the key can be stored. */
@@ -74,9 +74,9 @@ export class OffsetMap {
     this.#keyHasher.compute(bytes, start, end)
     const { words } = this.#keyHasher
     const digests = this.#digests
-    let slot = ((words[0] as number) >>> 0) % this.#slotCount // a digest always has four words
+    let slot = ((words[0] as number) >>> 0) % this.#slotCount // The cast is safe, because a digest has four words.
     for (;;) {
-      if (this.#offsets[slot] === 0) return slot
+      if (this.#offsetsPlusOne[slot] === 0) return slot
       const position = slot * DIGEST_WORDS
       if (
         digests[position] === words[0] &&

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { append, batchOf, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
+import { append, encodeTestBatch, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import {
   BATCH_FIELD_POSITIONS,
@@ -13,9 +13,9 @@ import { decodeRecords, encodeBatch } from '../wire/record-batch-records.ts'
 import { InvalidRecordsError } from './batch-preparation.ts'
 import type { PartitionLog } from './partition-log.ts'
 
-const T0 = 1_700_000_000_000
+const BASE_TIMESTAMP_MS = 1_700_000_000_000
 
-function errorNameFrom(action: () => unknown): string {
+function captureErrorName(action: () => unknown): string {
   try {
     action()
   } catch (error) {
@@ -42,7 +42,7 @@ describe('PartitionLog.appendAsLeader', () => {
   it('assigns consecutive offsets, sets the leader epoch, and makes one disk write per append', () => {
     const { log, disk } = openTestLog()
     const writesBefore = disk.writeCount
-    const result = log.appendAsLeader(batchOf(['a', 'b', 'c'], { partitionLeaderEpoch: 99 }), {
+    const result = log.appendAsLeader(encodeTestBatch(['a', 'b', 'c'], { partitionLeaderEpoch: 99 }), {
       leaderEpoch: 4,
       origin: 'client',
     })
@@ -85,7 +85,7 @@ describe('PartitionLog.appendAsLeader', () => {
   it('rejects records without a key on compacted topics, and lists them in the error', () => {
     const { log } = openTestLog({ config: { cleanupPolicy: { isCompact: true, isDelete: false } } })
     const record = (key: string | null) => ({
-      timestampMs: T0,
+      timestampMs: BASE_TIMESTAMP_MS,
       key: key === null ? null : Buffer.from(key),
       value: null,
     })
@@ -112,40 +112,42 @@ describe('PartitionLog.appendAsLeader', () => {
   it('rejects control batches from clients, and accepts them from coordinators', () => {
     const { log } = openTestLog()
     const createControlBatch = () =>
-      batchOf(['marker'], { isControl: true, producerId: 1, producerEpoch: 0, baseSequence: -1 })
+      encodeTestBatch(['marker'], { isControl: true, producerId: 1, producerEpoch: 0, baseSequence: -1 })
     expect(
-      errorNameFrom(() => log.appendAsLeader(createControlBatch(), { leaderEpoch: 0, origin: 'client' })),
+      captureErrorName(() => log.appendAsLeader(createControlBatch(), { leaderEpoch: 0, origin: 'client' })),
     ).toBe('INVALID_RECORD')
     log.appendAsLeader(createControlBatch(), { leaderEpoch: 0, origin: 'coordinator' })
     expect(log.logEndOffset).toBe(1)
   })
 
-  it('rejects a corrupt batch, and batches that are too large for the topic or a segment', () => {
+  it('rejects a corrupt batch, and a batch that exceeds `max.message.bytes` or `segment.bytes`', () => {
     const { log } = openTestLog({ config: { maxMessageBytes: 5_000, segmentBytes: 1_000 } })
-    const corruptBatch = batchOf(['abc'])
+    const corruptBatch = encodeTestBatch(['abc'])
     corruptBatch[corruptBatch.length - 2] = 0x55
-    expect(errorNameFrom(() => log.appendAsLeader(corruptBatch, { leaderEpoch: 0, origin: 'client' }))).toBe(
-      'CORRUPT_MESSAGE',
-    )
-    expect(errorNameFrom(() => append(log, ['x'.repeat(6_000)]))).toBe('MESSAGE_TOO_LARGE')
-    expect(errorNameFrom(() => append(log, ['x'.repeat(2_000)]))).toBe('RECORD_LIST_TOO_LARGE')
+    expect(
+      captureErrorName(() => log.appendAsLeader(corruptBatch, { leaderEpoch: 0, origin: 'client' })),
+    ).toBe('CORRUPT_MESSAGE')
+    expect(captureErrorName(() => append(log, ['x'.repeat(6_000)]))).toBe('MESSAGE_TOO_LARGE')
+    expect(captureErrorName(() => append(log, ['x'.repeat(2_000)]))).toBe('RECORD_LIST_TOO_LARGE')
     expect(log.logEndOffset).toBe(0)
   })
 
-  it('rejects invalid records with a valid checksum only if strict validation is on', () => {
-    const record = (offset: number) => ({ offset, timestampMs: T0, key: null, value: null })
-    const invalidBatch = () => {
+  it('in strict mode only, rejects a batch that has a correct CRC but malformed records', () => {
+    const record = (offset: number) => ({ offset, timestampMs: BASE_TIMESTAMP_MS, key: null, value: null })
+    const createMalformedBatch = () => {
       const batch = encodeBatch({ records: [record(0), record(3)] })
       batch.writeInt32BE(1, BATCH_FIELD_POSITIONS.lastOffsetDelta)
       writeCrc(batch, 0, batch.length)
       return batch
     }
     const defaultLog = openTestLog().log
-    defaultLog.appendAsLeader(invalidBatch(), { leaderEpoch: 0, origin: 'client' })
+    defaultLog.appendAsLeader(createMalformedBatch(), { leaderEpoch: 0, origin: 'client' })
     expect(defaultLog.logEndOffset).toBe(2)
     const strictLog = openTestLog({ isStrict: true }).log
     expect(
-      errorNameFrom(() => strictLog.appendAsLeader(invalidBatch(), { leaderEpoch: 0, origin: 'client' })),
+      captureErrorName(() =>
+        strictLog.appendAsLeader(createMalformedBatch(), { leaderEpoch: 0, origin: 'client' }),
+      ),
     ).toBe('INVALID_RECORD')
     append(strictLog, ['a', 'b'])
     expect(strictLog.logEndOffset).toBe(2)
@@ -153,7 +155,7 @@ describe('PartitionLog.appendAsLeader', () => {
 })
 
 describe('PartitionLog.appendAsLeader with idempotent producers', () => {
-  const producer = (baseSequence: number, producerEpoch = 0, producerId = 9) => ({
+  const producerFields = (baseSequence: number, producerEpoch = 0, producerId = 9) => ({
     producerId,
     producerEpoch,
     baseSequence,
@@ -161,57 +163,63 @@ describe('PartitionLog.appendAsLeader with idempotent producers', () => {
 
   it('accepts any sequence number in the first batch of a producer', () => {
     const { log } = openTestLog()
-    expect(append(log, ['a'], producer(1234)).firstOffset).toBe(0)
+    expect(append(log, ['a'], producerFields(1234)).firstOffset).toBe(0)
   })
 
   it('detects duplicates of the last five batches, and returns the offsets of the first append', () => {
     const { log } = openTestLog()
-    for (let sequence = 0; sequence < 14; sequence += 2) append(log, ['a', 'b'], producer(sequence))
+    for (let sequence = 0; sequence < 14; sequence += 2) append(log, ['a', 'b'], producerFields(sequence))
     for (const sequence of [4, 6, 8, 10, 12]) {
-      const duplicate = append(log, ['a', 'b'], producer(sequence))
+      const duplicate = append(log, ['a', 'b'], producerFields(sequence))
       expect(duplicate).toMatchObject({ isDuplicate: true, firstOffset: sequence, lastOffset: sequence + 1 })
     }
     expect(log.logEndOffset).toBe(14)
-    expect(errorNameFrom(() => append(log, ['a', 'b'], producer(2)))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(captureErrorName(() => append(log, ['a', 'b'], producerFields(2)))).toBe(
+      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    )
   })
 
   it('rejects a gap in the sequence numbers, an old epoch, and a new epoch whose first sequence number is not 0', () => {
     const { log } = openTestLog()
-    append(log, ['a'], producer(0, 5))
-    expect(errorNameFrom(() => append(log, ['b'], producer(2, 5)))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(errorNameFrom(() => append(log, ['b'], producer(1, 4)))).toBe('INVALID_PRODUCER_EPOCH')
-    expect(errorNameFrom(() => append(log, ['b'], producer(1, 6)))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(append(log, ['b'], producer(0, 6)).firstOffset).toBe(1)
-    expect(append(log, ['c'], producer(1, 6)).firstOffset).toBe(2)
+    append(log, ['a'], producerFields(0, 5))
+    expect(captureErrorName(() => append(log, ['b'], producerFields(2, 5)))).toBe(
+      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    )
+    expect(captureErrorName(() => append(log, ['b'], producerFields(1, 4)))).toBe('INVALID_PRODUCER_EPOCH')
+    expect(captureErrorName(() => append(log, ['b'], producerFields(1, 6)))).toBe(
+      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    )
+    expect(append(log, ['b'], producerFields(0, 6)).firstOffset).toBe(1)
+    expect(append(log, ['c'], producerFields(1, 6)).firstOffset).toBe(2)
   })
 
-  it('accepts sequence number 0 after 2^31-1', () => {
+  it('lets the sequence number wrap around from 2^31-1 to 0', () => {
     const { log } = openTestLog()
-    append(log, ['a', 'b'], producer(2 ** 31 - 2))
-    expect(append(log, ['c'], producer(0)).firstOffset).toBe(2)
+    append(log, ['a', 'b'], producerFields(2 ** 31 - 2))
+    expect(append(log, ['c'], producerFields(0)).firstOffset).toBe(2)
     const { log: logAtWrap } = openTestLog()
-    append(logAtWrap, ['a', 'b', 'c'], producer(2 ** 31 - 2))
-    expect(append(logAtWrap, ['a', 'b', 'c'], producer(2 ** 31 - 2)).isDuplicate).toBe(true)
-    expect(append(logAtWrap, ['d'], producer(1)).firstOffset).toBe(3)
+    append(logAtWrap, ['a', 'b', 'c'], producerFields(2 ** 31 - 2))
+    expect(append(logAtWrap, ['a', 'b', 'c'], producerFields(2 ** 31 - 2)).isDuplicate).toBe(true)
+    expect(append(logAtWrap, ['d'], producerFields(1)).firstOffset).toBe(3)
   })
 
   it('keeps the producer state after a clean restart, a crash and a truncation', async () => {
     const first = openTestLog()
-    append(first.log, ['a', 'b'], producer(0))
-    append(first.log, ['c'], producer(2))
+    append(first.log, ['a', 'b'], producerFields(0))
+    append(first.log, ['c'], producerFields(2))
     const reopenedAfterCrash = openTestLog({ disk: first.disk.clone() }).log
-    expect(append(reopenedAfterCrash, ['a', 'b'], producer(0))).toMatchObject({
+    expect(append(reopenedAfterCrash, ['a', 'b'], producerFields(0))).toMatchObject({
       isDuplicate: true,
       firstOffset: 0,
     })
     await first.log.close()
     const reopenedAfterClose = openTestLog({ disk: first.disk, hadCleanShutdown: true }).log
-    expect(append(reopenedAfterClose, ['c'], producer(2))).toMatchObject({
+    expect(append(reopenedAfterClose, ['c'], producerFields(2))).toMatchObject({
       isDuplicate: true,
       firstOffset: 2,
     })
     reopenedAfterClose.truncateTo(2)
-    expect(append(reopenedAfterClose, ['c'], producer(2))).toMatchObject({
+    expect(append(reopenedAfterClose, ['c'], producerFields(2))).toMatchObject({
       isDuplicate: false,
       firstOffset: 2,
     })
@@ -219,7 +227,7 @@ describe('PartitionLog.appendAsLeader with idempotent producers', () => {
 
   it('removes the state of inactive producers', () => {
     const { log, clock } = openTestLog()
-    append(log, ['a'], { ...producer(0), timestampMs: clock.nowMs() })
+    append(log, ['a'], { ...producerFields(0), timestampMs: clock.nowMs() })
     expect(log.expireProducers(clock.nowMs() + 999, 1000)).toBe(0)
     expect(log.expireProducers(clock.nowMs() + 1000, 1000)).toBe(1)
     expect(log.producerStates()).toEqual([])
@@ -237,7 +245,7 @@ describe('PartitionLog.read', () => {
     expect(readAt(log, 1).firstOffset).toBe(0)
   })
 
-  it('returns the first batch if it is larger than maxBytes, but only if `minOneMessage` is true', () => {
+  it('returns the first batch if it is larger than `maxBytes`, but only if `minOneMessage` is true', () => {
     const { log } = openTestLog()
     append(log, ['x'.repeat(1000)])
     append(log, ['y'])
@@ -246,7 +254,7 @@ describe('PartitionLog.read', () => {
     expect(readAt(log, 0, { maxBytes: 0, minOneMessage: false }).records.length).toBe(0)
   })
 
-  it('returns at most maxBytes bytes', () => {
+  it('returns at most `maxBytes` bytes', () => {
     const { log } = openTestLog()
     for (let index = 0; index < 50; index += 1) append(log, [`value-${index}`])
     const { records } = readAt(log, 0, { maxBytes: 500 })
@@ -254,7 +262,7 @@ describe('PartitionLog.read', () => {
     expect(splitBatches(records, 'tolerant').length).toBeGreaterThan(3)
   })
 
-  it('returns no records at or above the upper bound', () => {
+  it('returns no records at or above `upperBoundOffset`', () => {
     const { log } = openTestLog()
     for (let index = 0; index < 10; index += 1) append(log, [`value-${index}`])
     const headers = splitBatches(readAt(log, 2, { upperBoundOffset: 5 }).records, 'strict')
@@ -267,8 +275,8 @@ describe('PartitionLog.read', () => {
     const { log } = openTestLog()
     append(log, ['a'])
     expect(readAt(log, 1).records.length).toBe(0)
-    expect(errorNameFrom(() => readAt(log, 2))).toBe('OFFSET_OUT_OF_RANGE')
-    expect(errorNameFrom(() => readAt(log, -1))).toBe('OFFSET_OUT_OF_RANGE')
+    expect(captureErrorName(() => readAt(log, 2))).toBe('OFFSET_OUT_OF_RANGE')
+    expect(captureErrorName(() => readAt(log, -1))).toBe('OFFSET_OUT_OF_RANGE')
   })
 
   it('reads across many segments', () => {
@@ -295,7 +303,7 @@ describe('PartitionLog.read', () => {
     const { log, disk } = openTestLog()
     append(log, ['a'])
     disk.shouldFailRead = (path) => path.endsWith('.log')
-    expect(errorNameFrom(() => readAt(log, 0))).toBe('KAFKA_STORAGE_ERROR')
+    expect(captureErrorName(() => readAt(log, 0))).toBe('KAFKA_STORAGE_ERROR')
     disk.shouldFailRead = () => false
     expect(readAll(log).length).toBe(1)
   })
@@ -306,7 +314,7 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
     const { log, disk } = openTestLog({ config: { segmentBytes: 2_000, indexIntervalBytes: 200 } })
     for (let index = 0; index < 200; index += 2) {
       const records = [0, 1].map((step) => ({
-        timestampMs: T0 + (index + step) * 10,
+        timestampMs: BASE_TIMESTAMP_MS + (index + step) * 10,
         key: null,
         value: Buffer.from('v'),
       }))
@@ -318,28 +326,39 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
     }).log
     for (const searchedLog of [log, reopenedLog]) {
       for (let index = 0; index < 200; index += 1) {
-        expect(searchedLog.findOffsetByTimestamp(T0 + index * 10)).toEqual({
+        expect(searchedLog.findOffsetByTimestamp(BASE_TIMESTAMP_MS + index * 10)).toEqual({
           offset: index,
-          timestampMs: T0 + index * 10,
+          timestampMs: BASE_TIMESTAMP_MS + index * 10,
           leaderEpoch: 3,
         })
-        expect(searchedLog.findOffsetByTimestamp(T0 + index * 10 - 5)?.offset).toBe(index)
+        expect(searchedLog.findOffsetByTimestamp(BASE_TIMESTAMP_MS + index * 10 - 5)?.offset).toBe(index)
       }
-      expect(searchedLog.findOffsetByTimestamp(T0 + 1991)).toBeNull()
+      expect(searchedLog.findOffsetByTimestamp(BASE_TIMESTAMP_MS + 1991)).toBeNull()
       expect(searchedLog.findOffsetByTimestamp(0)?.offset).toBe(0)
-      expect(searchedLog.findOffsetByTimestamp(T0 + 1000, 100)).toBeNull()
-      expect(searchedLog.findMaxTimestamp()).toEqual({ offset: 199, timestampMs: T0 + 1990, leaderEpoch: 3 })
+      expect(searchedLog.findOffsetByTimestamp(BASE_TIMESTAMP_MS + 1000, 100)).toBeNull()
+      expect(searchedLog.findMaxTimestamp()).toEqual({
+        offset: 199,
+        timestampMs: BASE_TIMESTAMP_MS + 1990,
+        leaderEpoch: 3,
+      })
     }
   })
 
   it('finds records by timestamp if the timestamps do not increase with the offsets', () => {
     const { log } = openTestLog({ config: { segmentBytes: 1_000, indexIntervalBytes: 0 } })
     const random = new SeededRandom(5)
-    const timestampsMs = Array.from({ length: 120 }, () => T0 + random.below(1_000))
+    const timestampsMs = Array.from({ length: 120 }, () => BASE_TIMESTAMP_MS + random.below(1_000))
     for (const timestampMs of timestampsMs) append(log, ['v'], { timestampMs })
-    for (let probeMs = T0 - 1; probeMs < T0 + 1_002; probeMs += 3) {
-      const expected = timestampsMs.findIndex((time) => time >= probeMs)
-      expect(log.findOffsetByTimestamp(probeMs)?.offset ?? -1, `probe ${probeMs - T0}`).toBe(expected)
+    for (
+      let searchTimestampMs = BASE_TIMESTAMP_MS - 1;
+      searchTimestampMs < BASE_TIMESTAMP_MS + 1_002;
+      searchTimestampMs += 3
+    ) {
+      const expected = timestampsMs.findIndex((time) => time >= searchTimestampMs)
+      expect(
+        log.findOffsetByTimestamp(searchTimestampMs)?.offset ?? -1,
+        `probe ${searchTimestampMs - BASE_TIMESTAMP_MS}`,
+      ).toBe(expected)
     }
     const latestTimestampMs = Math.max(...timestampsMs)
     expect(log.findMaxTimestamp()).toMatchObject({
@@ -358,13 +377,15 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
 describe('PartitionLog.appendAsFollower', () => {
   it('keeps offsets and epochs, ignores an incomplete last batch, and rejects batches below the log end offset', () => {
     const leader = openTestLog().log
-    leader.appendAsLeader(batchOf(['a', 'b']), { leaderEpoch: 2, origin: 'client' })
-    leader.appendAsLeader(batchOf(['c']), { leaderEpoch: 3, origin: 'client' })
+    leader.appendAsLeader(encodeTestBatch(['a', 'b']), { leaderEpoch: 2, origin: 'client' })
+    leader.appendAsLeader(encodeTestBatch(['c']), { leaderEpoch: 3, origin: 'client' })
     const { records } = readAt(leader, 0)
     const follower = openTestLog().log
     const incompleteRecords = Buffer.from(records.subarray(0, records.length - 3))
     expect(follower.appendAsFollower(incompleteRecords)).toMatchObject({ firstOffset: 0, lastOffset: 1 })
-    expect(errorNameFrom(() => follower.appendAsFollower(Buffer.from(records)))).toBe('OFFSET_OUT_OF_RANGE')
+    expect(captureErrorName(() => follower.appendAsFollower(Buffer.from(records)))).toBe(
+      'OFFSET_OUT_OF_RANGE',
+    )
     follower.appendAsFollower(Buffer.from(readAt(leader, 2).records))
     expect(readAll(follower)).toEqual(readAll(leader))
     expect(follower.latestLeaderEpoch).toBe(3)
@@ -375,7 +396,7 @@ describe('PartitionLog.appendAsFollower', () => {
   it('splits a large fetch response into segments, and keeps offset gaps between batches', () => {
     const { log } = openTestLog({ config: { segmentBytes: 300 } })
     const batches = [0, 5, 6, 4_000_000_000, 4_000_000_001].map((baseOffset) =>
-      batchOf(['value'], { baseOffset, partitionLeaderEpoch: 1 }),
+      encodeTestBatch(['value'], { baseOffset, partitionLeaderEpoch: 1 }),
     )
     log.appendAsFollower(Buffer.concat(batches))
     expect(readAll(log).map((record) => record.offset)).toEqual([0, 5, 6, 4_000_000_000, 4_000_000_001])
@@ -384,18 +405,18 @@ describe('PartitionLog.appendAsFollower', () => {
 
   it('rejects a corrupt batch', () => {
     const { log } = openTestLog()
-    const batch = batchOf(['value'])
+    const batch = encodeTestBatch(['value'])
     batch[batch.length - 1] = 0x7f
-    expect(errorNameFrom(() => log.appendAsFollower(batch))).toBe('CORRUPT_MESSAGE')
+    expect(captureErrorName(() => log.appendAsFollower(batch))).toBe('CORRUPT_MESSAGE')
     expect(log.logEndOffset).toBe(0)
   })
 })
 
 describe('PartitionLog.truncateTo', () => {
-  it('truncates at the start of the batch that contains the offset, and removes later producer state and epochs', () => {
+  it('truncates at the start of the batch that contains the offset, and removes the later leader epochs', () => {
     const { log, disk } = openTestLog({ config: { segmentBytes: 400 } })
     for (let index = 0; index < 30; index += 3) {
-      log.appendAsLeader(batchOf(['a', 'b', 'c']), { leaderEpoch: index, origin: 'client' })
+      log.appendAsLeader(encodeTestBatch(['a', 'b', 'c']), { leaderEpoch: index, origin: 'client' })
     }
     log.advanceHighWatermark(30)
     log.truncateTo(13)
@@ -439,13 +460,13 @@ describe('PartitionLog.applyRetention', () => {
     const { log, disk, clock } = openTestLog({ config: { segmentBytes: 400, fileDeleteDelayMs: 1_000 } })
     for (let index = 0; index < 20; index += 1) append(log, [`value-${index}`])
     const segmentCountBefore = log.segmentCount
-    expect(errorNameFrom(() => log.deleteRecordsBefore(1))).toBe('OFFSET_OUT_OF_RANGE')
+    expect(captureErrorName(() => log.deleteRecordsBefore(1))).toBe('OFFSET_OUT_OF_RANGE')
     log.advanceHighWatermark(20)
     log.deleteRecordsBefore(13)
     expect(log.logStartOffset).toBe(13)
     expect(log.segmentCount).toBeLessThan(segmentCountBefore)
     expect(readAll(log).map((record) => record.offset)).toEqual([13, 14, 15, 16, 17, 18, 19])
-    expect(errorNameFrom(() => readAt(log, 12))).toBe('OFFSET_OUT_OF_RANGE')
+    expect(captureErrorName(() => readAt(log, 12))).toBe('OFFSET_OUT_OF_RANGE')
     const pendingDeletionCount = () =>
       disk.list(TEST_LOG_DIRECTORY).filter((entry) => entry.name.endsWith('.deleted')).length
     expect(pendingDeletionCount()).toBeGreaterThan(0)
@@ -471,11 +492,11 @@ describe('PartitionLog.applyRetention', () => {
     expect(append(log, ['next']).firstOffset).toBe(20)
   })
 
-  it('deletes the oldest segments when the log is larger than retention.bytes', () => {
+  it('deletes the oldest segments when the log is larger than `retention.bytes`', () => {
     const { log } = openTestLog({ config: { segmentBytes: 400, retentionBytes: 1_000 } })
     for (let index = 0; index < 60; index += 1) append(log, [`value-${index}`])
     log.advanceHighWatermark(60)
-    log.applyRetention(T0)
+    log.applyRetention(BASE_TIMESTAMP_MS)
     expect(log.sizeBytes).toBeGreaterThanOrEqual(1_000)
     expect(log.sizeBytes).toBeLessThan(1_400)
   })
@@ -487,23 +508,23 @@ describe('PartitionLog.applyRetention', () => {
     })
     for (let index = 0; index < 20; index += 1) append(log, [`value-${index}`], { key: 'k' })
     log.advanceHighWatermark(20)
-    expect(log.applyRetention(T0 * 2)).toBe(0)
+    expect(log.applyRetention(BASE_TIMESTAMP_MS * 2)).toBe(0)
   })
 })
 
 describe('PartitionLog: segment size and age', () => {
-  it('rolls a new segment when segment.ms has elapsed', () => {
+  it('rolls a new segment when `segment.ms` has elapsed', () => {
     const { log } = openTestLog({ config: { segmentMs: 1_000 } })
-    append(log, ['a'], { timestampMs: T0 })
-    append(log, ['b'], { timestampMs: T0 + 1_000 })
+    append(log, ['a'], { timestampMs: BASE_TIMESTAMP_MS })
+    append(log, ['b'], { timestampMs: BASE_TIMESTAMP_MS + 1_000 })
     expect(log.segmentCount).toBe(1)
-    append(log, ['c'], { timestampMs: T0 + 1_001 })
+    append(log, ['c'], { timestampMs: BASE_TIMESTAMP_MS + 1_001 })
     expect(log.segmentCount).toBe(2)
   })
 
   it('rolls a new segment when an index is full', () => {
     const { log } = openTestLog({ config: { segmentIndexBytes: 24, indexIntervalBytes: 0 } })
-    for (let index = 0; index < 12; index += 1) append(log, ['a'], { timestampMs: T0 + index })
+    for (let index = 0; index < 12; index += 1) append(log, ['a'], { timestampMs: BASE_TIMESTAMP_MS + index })
     expect(log.segmentCount).toBeGreaterThan(2)
     expect(readAll(log).length).toBe(12)
   })
@@ -515,7 +536,7 @@ describe('PartitionLog with a full disk', () => {
     append(log, ['before'])
     for (const freeBytes of [0, 1, 30, 70]) {
       disk.freeBytes = freeBytes
-      expect(errorNameFrom(() => append(log, ['x'.repeat(100)]))).toBe('KAFKA_STORAGE_ERROR')
+      expect(captureErrorName(() => append(log, ['x'.repeat(100)]))).toBe('KAFKA_STORAGE_ERROR')
       expect(log.logEndOffset).toBe(1)
       expect(readAll(log).map((record) => record.value)).toEqual(['before'])
     }
@@ -527,22 +548,22 @@ describe('PartitionLog with a full disk', () => {
     expect(readAll(reopenedAgain).map((record) => record.value)).toEqual(['before', 'after'])
   })
 
-  it('does not expose the bytes of a failed write, even if truncating them also fails', () => {
+  it('does not expose the bytes of a failed write, even if the truncation that should remove them also fails', () => {
     const { log, disk } = openTestLog()
     append(log, ['before'])
     disk.freeBytes = 120
     disk.shouldFailTruncate = () => true
-    expect(errorNameFrom(() => append(log, ['x'.repeat(300)]))).toBe('KAFKA_STORAGE_ERROR')
+    expect(captureErrorName(() => append(log, ['x'.repeat(300)]))).toBe('KAFKA_STORAGE_ERROR')
     const reopenedLog = openTestLog({ disk: disk.clone() }).log
     expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['before'])
     disk.freeBytes = Number.POSITIVE_INFINITY
-    expect(errorNameFrom(() => append(log, ['disk error']))).toBe('KAFKA_STORAGE_ERROR')
+    expect(captureErrorName(() => append(log, ['disk error']))).toBe('KAFKA_STORAGE_ERROR')
     disk.shouldFailTruncate = () => false
     append(log, ['after'])
     expect(readAll(log).map((record) => record.value)).toEqual(['before', 'after'])
   })
 
-  it('accepts appends when only the index files cannot be written', async () => {
+  it('accepts appends when the `.log` files are writable but the index files are not', async () => {
     const { log, disk } = openTestLog({ config: { segmentBytes: 400, indexIntervalBytes: 0 } })
     disk.shouldFailWrite = (path) => !path.endsWith('.log')
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
@@ -554,12 +575,12 @@ describe('PartitionLog with a full disk', () => {
 
   it('does not advance the producer’s sequence number if an append fails', () => {
     const { log, disk } = openTestLog()
-    const producer = (baseSequence: number) => ({ producerId: 1, producerEpoch: 0, baseSequence })
-    append(log, ['a'], producer(0))
+    const producerFields = (baseSequence: number) => ({ producerId: 1, producerEpoch: 0, baseSequence })
+    append(log, ['a'], producerFields(0))
     disk.freeBytes = 10
-    expect(errorNameFrom(() => append(log, ['b'], producer(1)))).toBe('KAFKA_STORAGE_ERROR')
+    expect(captureErrorName(() => append(log, ['b'], producerFields(1)))).toBe('KAFKA_STORAGE_ERROR')
     disk.freeBytes = Number.POSITIVE_INFINITY
-    expect(append(log, ['b'], producer(1))).toMatchObject({ firstOffset: 1, isDuplicate: false })
+    expect(append(log, ['b'], producerFields(1))).toMatchObject({ firstOffset: 1, isDuplicate: false })
   })
 })
 
@@ -569,11 +590,11 @@ describe('PartitionLog.flush', () => {
     append(log, ['a'])
     const first = log.flush()
     append(log, ['b'])
-    const second = log.flush()
-    expect(log.flush()).toBe(second)
+    const secondFlush = log.flush()
+    expect(log.flush()).toBe(secondFlush)
     await first
     expect(log.recoveryPoint).toBe(1)
-    await second
+    await secondFlush
     expect(log.recoveryPoint).toBe(2)
   })
 })

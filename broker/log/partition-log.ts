@@ -6,7 +6,7 @@ import { describeError, type Logger } from '../base/logger.ts'
 import { decodeMarker } from '../wire/control-record.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
-import { appendResult, duplicateResult } from './append-result.ts'
+import { createAppendResult, createDuplicateResult } from './append-result.ts'
 import {
   assignBatchOffsets,
   checkFetchedBatches,
@@ -16,9 +16,9 @@ import {
 import { replaceWithoutSync } from './checkpoint.ts'
 import type { CleanedSegment } from './cleaned-segment.ts'
 import { FileHandles } from './file-handles.ts'
-import { GroupFlush, timeFlush } from './group-flush.ts'
 import { LeaderEpochs } from './leader-epochs.ts'
 import { LogCompaction } from './log-compaction.ts'
+import { LogFlusher } from './log-flusher.ts'
 import type {
   AppendAsLeaderOptions,
   AppendResult,
@@ -36,7 +36,7 @@ import { encodeProducerSnapshot } from './producer-snapshot.ts'
 import { ProducerStates } from './producer-state.ts'
 import { initialRecoveryPoint, loadSegments, removeSnapshots, restoreProducers } from './recovery.ts'
 import type { Segment } from './segment.ts'
-import { splitBySegment } from './segment-chunks.ts'
+import { splitIntoSegmentChunks } from './segment-chunks.ts'
 import { segmentFileName } from './segment-names.ts'
 import { EMPTY_READ_RESULT } from './segment-reads.ts'
 import { SegmentStore } from './segment-store.ts'
@@ -64,15 +64,13 @@ export class PartitionLog {
   readonly #onLogStartOffsetMoved: () => void
   readonly #producers = new ProducerStates()
   readonly #epochs: LeaderEpochs
-  readonly #transactions: TransactionIndex
-  readonly #store: SegmentStore
-  readonly #groupFlush = new GroupFlush(() => timeFlush(this.#runtime.flushTimer, this.#flushOnce()))
+  readonly #transactionIndex: TransactionIndex
+  readonly #segmentStore: SegmentStore
+  readonly #flusher: LogFlusher
   #config: LogConfig
   #logStartOffset: number
   #logEndOffset: number
   #highWatermark: number
-  #recoveryPoint: number
-  #lastFlushMs: number
   #isClosed = false
 
   /** Opens the log of an existing directory, and recovers it if necessary. @throws KafkaError KAFKA_STORAGE_ERROR. */
@@ -93,23 +91,22 @@ export class PartitionLog {
     this.#isStrict = options.isStrict ?? false
     this.#onLogStartOffsetMoved = options.onLogStartOffsetMoved ?? (() => {})
     this.#epochs = new LeaderEpochs({ disk: runtime.disk, directory, logger })
-    this.#transactions = new TransactionIndex({ disk: runtime.disk, directory, handles })
-    this.#lastFlushMs = runtime.clock.nowMs()
+    this.#transactionIndex = new TransactionIndex({ disk: runtime.disk, directory, handles })
     const segments = loadSegments({
       directory,
       disk: runtime.disk,
       handles,
       config,
-      nowMs: this.#lastFlushMs,
+      nowMs: runtime.clock.nowMs(),
       logger,
       recoveryPoint: options.recoveryPoint ?? 0,
       hadCleanShutdown: options.hadCleanShutdown ?? false,
       producers: this.#producers,
-      transactions: this.#transactions,
+      transactions: this.#transactionIndex,
       epochs: this.#epochs,
     })
     const startOffset = options.logStartOffset ?? 0
-    this.#store = new SegmentStore({
+    this.#segmentStore = new SegmentStore({
       directory,
       logName: this.#name,
       runtime,
@@ -118,11 +115,17 @@ export class PartitionLog {
       segments,
       startOffset,
     })
-    this.#logEndOffset = this.#store.nextOffset
+    this.#logEndOffset = this.#segmentStore.nextOffset
     this.compaction = this.#createCompaction(handles, options.cleanedOffset ?? 0)
-    this.#logStartOffset = Math.max(startOffset, this.#store.startOffset)
+    this.#logStartOffset = Math.max(startOffset, this.#segmentStore.startOffset)
     this.#highWatermark = 0
-    this.#recoveryPoint = initialRecoveryPoint(options, this.#logEndOffset)
+    this.#flusher = new LogFlusher({
+      logName: this.#name,
+      runtime,
+      segmentStore: this.#segmentStore,
+      getLogEndOffset: () => this.#logEndOffset,
+      recoveryPoint: initialRecoveryPoint(options, this.#logEndOffset),
+    })
     this.#epochs.truncateFromEnd(this.#logEndOffset)
     if (this.#logStartOffset > this.#logEndOffset) this.truncateFullyAndStartAt(this.#logStartOffset)
     this.#highWatermark = Math.min(
@@ -153,16 +156,19 @@ export class PartitionLog {
     return Math.min(this.#highWatermark, this.#producers.firstUnstableOffset ?? this.#highWatermark)
   }
 
-  /** Aborted transactions with records in [from, to). @throws KafkaError KAFKA_STORAGE_ERROR. */
+  /**
+   * Returns the aborted transactions that have records in the offset range [from, to). @throws KafkaError
+   * KAFKA_STORAGE_ERROR.
+   */
   abortedTransactions(from: number, to: number): AbortedTransaction[] {
     return wrapDiskErrors(`Reading transactions of ${this.#name}`, () =>
-      this.#transactions.collect(this.#store.from(from), from, to),
+      this.#transactionIndex.collectAborted(this.#segmentStore.fromOffset(from), from, to),
     )
   }
 
   /** Whether the log might contain aborted records. */
   get hasAbortedTransactions(): boolean {
-    return !this.#transactions.isEmpty
+    return !this.#transactionIndex.isEmpty
   }
 
   /** Exposes only the `ProducerStates` methods that verify transactional batches and markers. */
@@ -172,16 +178,16 @@ export class PartitionLog {
 
   /** The recovery point. All records below this offset are synced. */
   get recoveryPoint(): number {
-    return this.#recoveryPoint
+    return this.#flusher.recoveryPoint
   }
 
   /** Size of all segment files in bytes. */
   get sizeBytes(): number {
-    return this.#store.sizeBytes
+    return this.#segmentStore.sizeBytes
   }
 
   get segmentCount(): number {
-    return this.#store.count
+    return this.#segmentStore.count
   }
 
   /** Latest leader epoch in this log, or -1. */
@@ -207,7 +213,7 @@ export class PartitionLog {
     return this.#epochs.endOffsetFor(epoch, this.#logEndOffset)
   }
 
-  /** Records that a leader epoch begins at the log end offset. Called when the replica becomes the leader. */
+  /** Starts a leader epoch at the log end offset. Called when the replica becomes the leader. */
   assignLeaderEpoch(epoch: number): void {
     this.#epochs.assign(epoch, this.#logEndOffset)
   }
@@ -241,7 +247,7 @@ export class PartitionLog {
     const producedHeaders = validateForAppend(records, options.origin, validationOptions)
     const duplicate = checkProducedBatches(this.#producers, records, producedHeaders)
     if (duplicate !== null)
-      return duplicateResult(duplicate, { usesLogAppendTime, logStartOffset: this.#logStartOffset })
+      return createDuplicateResult(duplicate, { usesLogAppendTime, logStartOffset: this.#logStartOffset })
     const { leaderEpoch } = options
     const { bytes, headers, temporaryBytes } = convertForAppend(records, producedHeaders, validationOptions)
     const headersWithOffsets = assignBatchOffsets(bytes, headers, {
@@ -250,7 +256,7 @@ export class PartitionLog {
     })
     this.#write(bytes, headersWithOffsets)
     const logState = { logAppendTimeMs: usesLogAppendTime ? nowMs : -1, logStartOffset: this.#logStartOffset }
-    return appendResult(headersWithOffsets, logState, temporaryBytes)
+    return createAppendResult(headersWithOffsets, logState, temporaryBytes)
   }
 
   /**
@@ -262,9 +268,9 @@ export class PartitionLog {
   appendAsFollower(records: Buffer): AppendResult {
     this.#requireOpen()
     const headers = checkFetchedBatches(records, this.#logEndOffset)
-    for (const chunk of splitBySegment(records, headers, this.#config.segmentBytes))
+    for (const chunk of splitIntoSegmentChunks(records, headers, this.#config.segmentBytes))
       this.#write(chunk.bytes, chunk.headers)
-    return appendResult(headers, { logAppendTimeMs: -1, logStartOffset: this.#logStartOffset })
+    return createAppendResult(headers, { logAppendTimeMs: -1, logStartOffset: this.#logStartOffset })
   }
 
   /**
@@ -277,26 +283,29 @@ export class PartitionLog {
     const { fetchOffset } = options
     checkFetchOffset(fetchOffset, this)
     if (fetchOffset >= Math.min(options.upperBoundOffset, this.#logEndOffset)) return EMPTY_READ_RESULT
-    return wrapDiskErrors(`Reading ${this.#name}`, () => this.#store.read(options))
+    return wrapDiskErrors(`Reading ${this.#name}`, () => this.#segmentStore.read(options))
   }
 
   /**
-   * Returns the first record at or after `timestampMs` and below `upperBoundOffset`, or null.
+   * Returns the first record whose timestamp is at least `timestampMs` and whose offset is below `upperBoundOffset`, or
+   * null.
    * @throws KafkaError KAFKA_STORAGE_ERROR, CORRUPT_MESSAGE.
    */
   findOffsetByTimestamp(timestampMs: Int64, upperBoundOffset = this.#logEndOffset): TimestampedOffset | null {
     return wrapDiskErrors(`Searching ${this.#name}`, () => {
-      const record = this.#store.findByTimestamp(timestampMs, this.#logStartOffset)
+      const record = this.#segmentStore.findByTimestamp(timestampMs, this.#logStartOffset)
       return record !== null && record.offset < upperBoundOffset ? record : null
     })
   }
 
   /**
-   * First record with the latest timestamp, or null when the log is empty. ListOffsets uses this for MAX_TIMESTAMP
-   * (-3).
+   * Returns the first record with the largest timestamp, or null when the log is empty. ListOffsets uses this for
+   * MAX_TIMESTAMP (-3).
    */
   findMaxTimestamp(): TimestampedOffset | null {
-    return wrapDiskErrors(`Searching ${this.#name}`, () => this.#store.findMaxTimestamp(this.#logStartOffset))
+    return wrapDiskErrors(`Searching ${this.#name}`, () =>
+      this.#segmentStore.findMaxTimestamp(this.#logStartOffset),
+    )
   }
 
   /**
@@ -311,13 +320,13 @@ export class PartitionLog {
       this.#epochs.truncateFromEnd(offset)
       return
     }
-    if (offset < this.#store.startOffset) {
+    if (offset < this.#segmentStore.startOffset) {
       this.truncateFullyAndStartAt(offset)
       return
     }
     wrapDiskErrors(`Truncating ${this.#name}`, () => {
       this.compaction.interrupt()
-      this.#store.truncateTo(offset)
+      this.#segmentStore.truncateTo(offset)
       this.#afterTruncation()
     })
   }
@@ -329,7 +338,7 @@ export class PartitionLog {
   truncateFullyAndStartAt(offset: number): void {
     wrapDiskErrors(`Truncating ${this.#name}`, () => {
       this.compaction.interrupt()
-      this.#store.clearAndStartAt(offset)
+      this.#segmentStore.clearAndStartAt(offset)
       this.#logStartOffset = offset
       this.#epochs.clear()
       removeSnapshots(this.#runtime.disk, this.directory, () => true)
@@ -366,7 +375,7 @@ export class PartitionLog {
   applyRetention(nowMs: number): number {
     this.#requireOpen()
     return wrapDiskErrors(`Retention of ${this.#name}`, () => {
-      const expiredCount = this.#store.countExpired({
+      const expiredCount = this.#segmentStore.countExpired({
         config: this.#config,
         nowMs,
         highWatermark: this.#highWatermark,
@@ -374,9 +383,9 @@ export class PartitionLog {
       })
       if (expiredCount === 0) return 0
       this.compaction.interrupt()
-      if (expiredCount === this.#store.count) this.#roll([])
-      this.#store.removeOldest(expiredCount, this.#config.fileDeleteDelayMs)
-      this.advanceLogStartOffset(this.#store.startOffset)
+      if (expiredCount === this.#segmentStore.count) this.#roll([])
+      this.#segmentStore.removeOldest(expiredCount, this.#config.fileDeleteDelayMs)
+      this.advanceLogStartOffset(this.#segmentStore.startOffset)
       return expiredCount
     })
   }
@@ -391,37 +400,39 @@ export class PartitionLog {
   }
 
   /**
-   * Whether `flush.messages` requires a sync before the last append is acknowledged. The caller must then await
-   * `flush`; concurrent callers share one sync. The append cannot sync by itself, because that would block the event
+   * True if `flush.messages` requires a flush before the last append is acknowledged. The caller must then await
+   * `flush`; concurrent callers share one fsync. The append itself cannot flush, because that would block the event
    * loop.
    */
-  get isSyncDue(): boolean {
-    return this.#logEndOffset - this.#recoveryPoint >= this.#config.flushMessages
+  get isFlushDueByMessageCount(): boolean {
+    return this.#logEndOffset - this.recoveryPoint >= this.#config.flushMessages
   }
 
   /**
-   * Records below this offset can be acknowledged. This offset stays behind the log end offset while `flush.messages`
-   * requires a sync.
+   * The broker may acknowledge the records below this offset. This offset stays behind the log end offset while
+   * `flush.messages` requires a flush.
    */
   get acknowledgeableEndOffset(): number {
-    return this.isSyncDue ? this.#recoveryPoint : this.#logEndOffset
+    return this.isFlushDueByMessageCount ? this.recoveryPoint : this.#logEndOffset
   }
 
-  /** Whether flush.ms requires a sync now. */
-  isFlushDue(nowMs: number): boolean {
-    return this.#recoveryPoint < this.#logEndOffset && nowMs - this.#lastFlushMs >= this.#config.flushMs
+  /** True if `flush.ms` requires a flush at `nowMs`. */
+  isFlushDueByTime(nowMs: number): boolean {
+    return (
+      this.recoveryPoint < this.#logEndOffset && nowMs - this.#flusher.lastFlushMs >= this.#config.flushMs
+    )
   }
 
   /** Syncs all records that were appended before the call. @throws KafkaError KAFKA_STORAGE_ERROR. */
   flush(): Promise<void> {
-    return this.#groupFlush.flush()
+    return this.#flusher.flush()
   }
 
   /** Syncs the log, writes all index files and closes the log. @throws KafkaError KAFKA_STORAGE_ERROR. */
   async close(): Promise<void> {
     if (this.#isClosed) return
     try {
-      if (this.#recoveryPoint < this.#logEndOffset) await this.flush()
+      if (this.recoveryPoint < this.#logEndOffset) await this.flush()
       this.closeWithoutSync()
     } finally {
       this.closeWithoutWriting()
@@ -432,8 +443,9 @@ export class PartitionLog {
   closeWithoutSync(): void {
     try {
       wrapDiskErrors(`Closing ${this.#name}`, () => {
-        this.#store.persist()
-        if (this.#store.sizeBytes > 0 || this.#producers.size > 0) this.#writeSnapshot(this.#logEndOffset)
+        this.#segmentStore.persist()
+        if (this.#segmentStore.sizeBytes > 0 || this.#producers.size > 0)
+          this.#writeSnapshot(this.#logEndOffset)
       })
     } finally {
       this.closeWithoutWriting()
@@ -445,7 +457,7 @@ export class PartitionLog {
     if (this.#isClosed) return
     this.#isClosed = true
     this.compaction.interrupt()
-    this.#store.close()
+    this.#segmentStore.close()
   }
 
   get #name(): string {
@@ -458,17 +470,18 @@ export class PartitionLog {
       handles,
       directory: this.directory,
       abortedTransactions: (from: number, to: number) =>
-        this.#transactions.collect(this.#store.from(from), from, to),
-      hasTransactionIndex: (segments: readonly Segment[]) => this.#transactions.hasIndexFile(segments),
-      isLastOfProducer: (header: BatchHeader) => this.#producers.isLastOfProducer(header),
+        this.#transactionIndex.collectAborted(this.#segmentStore.fromOffset(from), from, to),
+      hasTransactionIndex: (segments: readonly Segment[]) => this.#transactionIndex.hasIndexFile(segments),
+      isLastBatchOfProducer: (header: BatchHeader) => this.#producers.isLastBatchOfProducer(header),
       removeSnapshotsBefore: (endOffset: number) =>
         removeSnapshots(this.#runtime.disk, this.directory, (offset) => offset < endOffset),
-      swap: (group: readonly Segment[], newSegment: CleanedSegment) => this.#swap(group, newSegment),
+      swap: (oldSegments: readonly Segment[], cleanedSegment: CleanedSegment) =>
+        this.#swap(oldSegments, cleanedSegment),
       logger: this.#logger,
       flush: () => this.flush(),
       state: () => ({
         config: this.#config,
-        closedSegments: this.#store.closedSegments(),
+        closedSegments: this.#segmentStore.closedSegments(),
         logStartOffset: this.#logStartOffset,
         stableOffset: this.lastStableOffset,
       }),
@@ -477,12 +490,12 @@ export class PartitionLog {
   }
 
   /** Replaces old segments with a cleaned segment. Later reads return only the cleaned records. */
-  #swap(group: readonly Segment[], newSegment: CleanedSegment): void {
-    const hadTransactionIndex = this.#transactions.hasIndexFile(group)
+  #swap(oldSegments: readonly Segment[], cleanedSegment: CleanedSegment): void {
+    const hadTransactionIndex = this.#transactionIndex.hasIndexFile(oldSegments)
     try {
-      this.#store.swap(group, newSegment, this.#config.fileDeleteDelayMs)
+      this.#segmentStore.swap(oldSegments, cleanedSegment, this.#config.fileDeleteDelayMs)
     } catch (error) {
-      if (this.#store.isBroken) {
+      if (this.#segmentStore.hasIncompleteSwap) {
         // The segment swap is incomplete, so the log cannot be read. Recovery completes the swap at the next broker
         // start.
         this.#logger.error('failed to replace segments with a cleaned segment', {
@@ -493,7 +506,7 @@ export class PartitionLog {
       }
       throw error
     }
-    if (hadTransactionIndex) this.#transactions.registerFile(newSegment.baseOffset)
+    if (hadTransactionIndex) this.#transactionIndex.registerFile(cleanedSegment.baseOffset)
   }
 
   #requireOpen(): void {
@@ -508,8 +521,8 @@ export class PartitionLog {
       baseOffset: firstHeader.baseOffset,
     })
     wrapDiskErrors(`Appending to ${this.#name}`, () => {
-      if (this.#store.mustRoll(bytes, headers, this.#config)) this.#roll(headers)
-      this.#store.append(bytes, headers, this.#config)
+      if (this.#segmentStore.mustRoll(bytes, headers, this.#config)) this.#roll(headers)
+      this.#segmentStore.append(bytes, headers, this.#config)
     })
     this.#logEndOffset = lastHeader.lastOffset + 1
     for (const header of headers) {
@@ -531,7 +544,10 @@ export class PartitionLog {
     if (endedTransaction?.isAborted !== true) return
     const lastStableOffset = this.#producers.lastStableOffsetAfter(endedTransaction)
     try {
-      this.#transactions.add(this.#store.activeBaseOffset, { ...endedTransaction, lastStableOffset })
+      this.#transactionIndex.add(this.#segmentStore.activeBaseOffset, {
+        ...endedTransaction,
+        lastStableOffset,
+      })
     } catch (error) {
       if (!(error instanceof DiskError)) throw error
       // Without the transaction index entry, `read_committed` consumers would receive the aborted records. Removing the
@@ -546,9 +562,9 @@ export class PartitionLog {
    * be appended next.
    */
   #roll(headers: readonly BatchHeader[]): void {
-    const baseOffset = this.#store.roll(headers)
+    const baseOffset = this.#segmentStore.roll(headers)
     // The indexes of the closed segment must be synced too, so keep the recovery point below the end of that segment.
-    this.#recoveryPoint = Math.min(this.#recoveryPoint, baseOffset - 1)
+    this.#flusher.lowerRecoveryPoint(baseOffset - 1)
     try {
       this.#writeSnapshot(baseOffset)
     } catch (error) {
@@ -567,34 +583,17 @@ export class PartitionLog {
   }
 
   #afterTruncation(): void {
-    this.#logEndOffset = this.#store.nextOffset
+    this.#logEndOffset = this.#segmentStore.nextOffset
     this.compaction.truncateTo(this.#logEndOffset)
-    this.#recoveryPoint = Math.min(this.#recoveryPoint, this.#logEndOffset)
+    this.#flusher.lowerRecoveryPoint(this.#logEndOffset)
     this.#logStartOffset = Math.min(this.#logStartOffset, this.#logEndOffset)
     this.#highWatermark = Math.min(this.#highWatermark, this.#logEndOffset)
     this.#epochs.truncateFromEnd(this.#logEndOffset)
-    this.#transactions.truncate(this.#store.from(this.#logEndOffset), this.#logEndOffset)
+    this.#transactionIndex.truncate(this.#segmentStore.fromOffset(this.#logEndOffset), this.#logEndOffset)
     const { disk } = this.#runtime
     removeSnapshots(disk, this.directory, (offset) => offset > this.#logEndOffset)
     const options = { disk, directory: this.directory, producers: this.#producers, logger: this.#logger }
-    restoreProducers(options, this.#store.all(), this.#logEndOffset)
+    restoreProducers(options, this.#segmentStore.all(), this.#logEndOffset)
     this.#producers.removeReplicatedTransactions(this.#highWatermark)
-  }
-
-  async #flushOnce(): Promise<void> {
-    let newRecoveryPoint = this.#logEndOffset
-    const { activeBaseOffset } = this.#store
-    try {
-      await this.#store.sync(this.#recoveryPoint)
-    } catch (error) {
-      throw toStorageError(`Syncing ${this.#name}`, error)
-    }
-    // If a segment was closed during the sync, its indexes are not synced. Keep the recovery point inside that segment,
-    // so that the next sync includes it.
-    if (this.#store.activeBaseOffset !== activeBaseOffset)
-      newRecoveryPoint = Math.max(0, newRecoveryPoint - 1)
-    // A truncation during the sync may have lowered the log end offset.
-    this.#recoveryPoint = Math.max(this.#recoveryPoint, Math.min(newRecoveryPoint, this.#logEndOffset))
-    this.#lastFlushMs = this.#runtime.clock.nowMs()
   }
 }

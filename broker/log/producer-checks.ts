@@ -21,7 +21,7 @@ export function checkProducedBatches(
     }
     const duplicate = producers.findDuplicate(header)
     if (duplicate !== null) return duplicate
-    producers.check(header)
+    producers.checkDataBatch(header)
   }
   return null
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeProducerSnapshot, encodeProducerSnapshot } from './producer-snapshot.ts'
 import { sequenceAfter } from './producer-state.ts'
 
-const entry = {
+const producerEntry = {
   producerId: 2 ** 40,
   epoch: 3,
   batches: [
@@ -21,7 +21,7 @@ const entry = {
 
 describe('producer snapshots', () => {
   it('have the same format as in Kafka', () => {
-    const bytes = encodeProducerSnapshot([entry])
+    const bytes = encodeProducerSnapshot([producerEntry])
     expect(bytes.length).toBe(10 + 46)
     expect(bytes.readInt16BE(0)).toBe(1)
     expect(bytes.subarray(6).toString('hex')).toBe(
@@ -38,19 +38,19 @@ describe('producer snapshots', () => {
   })
 
   it('restore the last batch of each producer, even when the sequence numbers wrap to 0', () => {
-    expect(decodeProducerSnapshot(encodeProducerSnapshot([entry]))).toEqual([entry])
-    const inactiveEntry = { ...entry, batches: [], lastTimestampMs: 5 }
-    expect(decodeProducerSnapshot(encodeProducerSnapshot([inactiveEntry, entry]))).toEqual([
+    expect(decodeProducerSnapshot(encodeProducerSnapshot([producerEntry]))).toEqual([producerEntry])
+    const inactiveEntry = { ...producerEntry, batches: [], lastTimestampMs: 5 }
+    expect(decodeProducerSnapshot(encodeProducerSnapshot([inactiveEntry, producerEntry]))).toEqual([
       inactiveEntry,
-      entry,
+      producerEntry,
     ])
   })
 
   it('preserve producer ids and timestamps above 2^53 without loss of precision', () => {
     const lastTimestampMs = 2n ** 63n - 1n
-    const [batch] = entry.batches
+    const [batch] = producerEntry.batches
     const largeEntry = {
-      ...entry,
+      ...producerEntry,
       producerId: 2n ** 60n + 1n,
       batches: batch === undefined ? [] : [{ ...batch, timestampMs: lastTimestampMs }],
       lastTimestampMs,
@@ -59,7 +59,7 @@ describe('producer snapshots', () => {
   })
 
   it('are ignored when a byte is changed or missing, or when the version is unknown', () => {
-    const snapshot = encodeProducerSnapshot([entry])
+    const snapshot = encodeProducerSnapshot([producerEntry])
     for (let index = 0; index < snapshot.length; index += 1) {
       const corruptSnapshot = Buffer.from(snapshot)
       corruptSnapshot[index] = (corruptSnapshot[index] ?? 0) ^ 4
@@ -68,7 +68,7 @@ describe('producer snapshots', () => {
     }
   })
 
-  it('use `sequenceAfter`, which wraps sequence numbers to 0 at 2^31', () => {
+  it('use `sequenceAfter`, which wraps a sequence number around from 2^31-1 to 0', () => {
     expect(sequenceAfter(2 ** 31 - 1, 1)).toBe(0)
     expect(sequenceAfter(2 ** 31 - 2, 3)).toBe(1)
   })

@@ -5,7 +5,7 @@ import { type ProducerEntry, sequenceAfter } from './producer-state.ts'
 /**
  * Producer snapshots in Kafka's format: version int16, CRC-32C of the following bytes, the number of producers, and one
  * 46-byte entry per producer. An entry describes the producer's last batch. As in Kafka, older batches are not
- * included. So after a restart, duplicate detection covers only that last batch and the batches written after the
+ * included. After a restart, duplicate detection covers only that last batch and the batches written after the
  * snapshot.
  */
 

@@ -13,15 +13,15 @@ import { type UnverifiedBatch, type VerificationGuard, VerificationStates } from
  */
 
 /** Number of recent batches that are kept per producer to detect duplicates. */
-export const RETAINED_BATCHES = 5
+export const MAX_RETAINED_BATCHES = 5
 /**
  * Maximum number of producers per partition. If this limit is exceeded, the least recently active producer is evicted.
  */
 export const MAX_PRODUCERS = 100_000
 const MAX_SEQUENCE = 0x7fff_ffff
 /**
- * The highest producer epoch. It cannot be bumped, so a marker with this epoch may belong to an open transaction with
- * the same epoch.
+ * The highest producer epoch. It cannot be bumped, so at this epoch a valid marker has the same epoch as the
+ * transaction that it ends.
  */
 const MAX_EPOCH = 0x7fff
 
@@ -47,7 +47,7 @@ export interface EndedTransaction {
 export interface ProducerEntry {
   readonly producerId: Int64
   epoch: number
-  /** The last batches, oldest first. At most `RETAINED_BATCHES`. */
+  /** The last batches, oldest first. At most `MAX_RETAINED_BATCHES`. */
   batches: ProducedBatch[]
   lastTimestampMs: Int64
   coordinatorEpoch: number
@@ -79,14 +79,14 @@ export class ProducerStates {
   }
 
   /**
-   * Rejects a batch whose sequence number is not the next sequence number of the producer. Call it after
+   * Rejects a batch that has a stale epoch or does not have the producer's next sequence number. Call it after
    * `findDuplicate` has returned null. An unknown producer is allowed to begin with any sequence number, because its
    * earlier records might have been deleted. Source: Kafka's ProducerAppendInfo.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_TXN_STATE.
    */
-  check(header: BatchHeader): void {
+  checkDataBatch(header: BatchHeader): void {
     const entry = this.#entries.get(header.producerId)
-    if (entry !== undefined && header.producerEpoch < entry.epoch) throw oldEpochError(header, entry)
+    if (entry !== undefined && header.producerEpoch < entry.epoch) throw staleEpochError(header, entry)
     if (header.baseSequence >= 0) this.#checkSequence(header, entry) // only coordinators write batches without a sequence number
     if (entry !== undefined && entry.currentTransactionFirstOffset >= 0 && !header.isTransactional) {
       throw new KafkaError(
@@ -120,7 +120,7 @@ export class ProducerStates {
   ): VerificationGuard | null {
     const entry = this.#entries.get(batch.producerId)
     if (entry !== undefined) {
-      if (batch.producerEpoch < entry.epoch) throw oldEpochError(batch, entry)
+      if (batch.producerEpoch < entry.epoch) throw staleEpochError(batch, entry)
       if (entry.currentTransactionFirstOffset >= 0) {
         if (batch.producerEpoch === entry.epoch) return null
         if (options.bumpsEpoch) throw new KafkaError('CONCURRENT_TRANSACTIONS')
@@ -137,19 +137,19 @@ export class ProducerStates {
   checkVerified(batch: UnverifiedBatch, guard: VerificationGuard | null): void {
     if (this.openTransactionFirstOffset(batch.producerId, batch.producerEpoch) !== null) return
     const entry = this.#entries.get(batch.producerId)
-    if (entry !== undefined && batch.producerEpoch < entry.epoch) throw oldEpochError(batch, entry)
+    if (entry !== undefined && batch.producerEpoch < entry.epoch) throw staleEpochError(batch, entry)
     if (guard !== null && this.#verifications.isValid(guard)) return
     throw new KafkaError('INVALID_TXN_STATE', `The transaction of producer ${batch.producerId} has ended`)
   }
 
   /**
-   * Rejects a marker with an old producer epoch or coordinator epoch.
+   * Rejects a marker that has a stale producer epoch or coordinator epoch.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED.
    */
   checkMarker(header: BatchHeader, marker: TransactionMarker): void {
     const entry = this.#entries.get(header.producerId)
     if (entry === undefined) return
-    if (header.producerEpoch < entry.epoch) throw oldEpochError(header, entry)
+    if (header.producerEpoch < entry.epoch) throw staleEpochError(header, entry)
     if (marker.coordinatorEpoch < entry.coordinatorEpoch) {
       throw new KafkaError(
         'TRANSACTION_COORDINATOR_FENCED',
@@ -178,7 +178,7 @@ export class ProducerStates {
    * Returns true if the log has no later batch of the same producer. Source: Kafka's
    * lastRecordsOfActiveProducers.
    */
-  isLastOfProducer(header: BatchHeader): boolean {
+  isLastBatchOfProducer(header: BatchHeader): boolean {
     const entry = header.producerId < 0 ? undefined : this.#entries.get(header.producerId)
     if (entry === undefined) return false
     const lastBatch = entry.batches.at(-1)
@@ -241,7 +241,7 @@ export class ProducerStates {
     entry.epoch = header.producerEpoch
     entry.lastTimestampMs = header.maxTimestampMs
     if (!header.isControl && header.baseSequence >= 0) {
-      if (entry.batches.length >= RETAINED_BATCHES) entry.batches.shift()
+      if (entry.batches.length >= MAX_RETAINED_BATCHES) entry.batches.shift()
       entry.batches.push({
         baseSequence: header.baseSequence,
         lastSequence: sequenceAfter(header.baseSequence, header.lastOffsetDelta),
@@ -257,8 +257,8 @@ export class ProducerStates {
     }
     this.#evictExcessProducers()
     assert(
-      entry.batches.length <= RETAINED_BATCHES,
-      'a producer must not retain more than RETAINED_BATCHES batches',
+      entry.batches.length <= MAX_RETAINED_BATCHES,
+      'a producer must not retain more than MAX_RETAINED_BATCHES batches',
     )
     return endedTransaction
   }
@@ -369,7 +369,7 @@ function createEntry(producerId: Int64): ProducerEntry {
   }
 }
 
-function oldEpochError(header: UnverifiedBatch, entry: ProducerEntry): KafkaError {
+function staleEpochError(header: UnverifiedBatch, entry: ProducerEntry): KafkaError {
   return new KafkaError(
     'INVALID_PRODUCER_EPOCH',
     `Epoch ${header.producerEpoch} of producer ${header.producerId} is older than ${entry.epoch}`,

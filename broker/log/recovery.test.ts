@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { CASE_STEP, caseCount } from '../testing/case-counts.ts'
 import { append, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
-import { CASE_STEP, runCount } from '../testing/run-counts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 
 const CONFIG = { segmentBytes: 500, indexIntervalBytes: 100 }
-const producer = (baseSequence: number) => ({ producerId: 7, producerEpoch: 0, baseSequence })
+const producerFields = (baseSequence: number) => ({ producerId: 7, producerEpoch: 0, baseSequence })
 
 function logFiles(disk: MemoryDisk): string[] {
   return disk
@@ -17,11 +17,11 @@ function logFiles(disk: MemoryDisk): string[] {
 }
 
 describe('a log after a crash', () => {
-  it('contains the acknowledged records and no incomplete batch, after a crash at any written byte', () => {
+  it('contains all acknowledged records and no incomplete batch, no matter at which byte the crash interrupts the writes', () => {
     const totalBytes = (() => {
       const { log, disk } = openTestLog({ config: CONFIG })
       disk.bytesUntilKill = 1_000_000
-      for (let index = 0; index < 12; index += 1) append(log, [`value-${index}`], producer(index))
+      for (let index = 0; index < 12; index += 1) append(log, [`value-${index}`], producerFields(index))
       return 1_000_000 - disk.bytesUntilKill
     })()
     expect(totalBytes).toBeGreaterThan(900)
@@ -31,7 +31,7 @@ describe('a log after a crash', () => {
       let acknowledgedCount = 0
       try {
         for (; acknowledgedCount < 12; acknowledgedCount += 1)
-          append(log, [`value-${acknowledgedCount}`], producer(acknowledgedCount))
+          append(log, [`value-${acknowledgedCount}`], producerFields(acknowledgedCount))
       } catch (error) {
         expect(error).toBeInstanceOf(KafkaError)
       }
@@ -42,14 +42,14 @@ describe('a log after a crash', () => {
         values.length,
       )
       expect(values).toEqual(Array.from({ length: values.length }, (_, index) => `value-${index}`))
-      const nextAppend = append(reopenedLog, ['next'], producer(values.length))
+      const nextAppend = append(reopenedLog, ['next'], producerFields(values.length))
       expect(nextAppend, `killed at byte ${killAtByte}`).toMatchObject({
         firstOffset: values.length,
         isDuplicate: false,
       })
-      expect(append(reopenedLog, [`value-${values.length - 1}`], producer(values.length)).isDuplicate).toBe(
-        true,
-      )
+      expect(
+        append(reopenedLog, [`value-${values.length - 1}`], producerFields(values.length)).isDuplicate,
+      ).toBe(true)
     }
   })
 
@@ -60,7 +60,7 @@ describe('a log after a crash', () => {
       return log.sizeBytes
     })
     const path = `${TEST_LOG_DIRECTORY}/00000000000000000000.log`
-    const content = disk.contentOf(path)
+    const content = disk.copyFileContent(path)
     for (let length = 0; length <= content.length; length += 1) {
       const diskCopy = disk.clone()
       diskCopy.overwrite(path, content.subarray(0, length))
@@ -68,7 +68,7 @@ describe('a log after a crash', () => {
       expect(reopenedLog.logEndOffset, `cut at ${length}`).toBe(
         batchEndPositions.filter((end) => end <= length).length,
       )
-      expect(diskCopy.contentOf(path).length).toBe(reopenedLog.sizeBytes)
+      expect(diskCopy.copyFileContent(path).length).toBe(reopenedLog.sizeBytes)
     }
   })
 
@@ -89,11 +89,11 @@ describe('a log after a crash', () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
     const random = new SeededRandom(3)
-    for (let round = 0; round < runCount(300); round += 1) {
+    for (let round = 0; round < caseCount(300); round += 1) {
       const diskCopy = disk.clone()
       const files = logFiles(diskCopy)
       const path = files[random.below(files.length)] ?? ''
-      const content = diskCopy.contentOf(path)
+      const content = diskCopy.copyFileContent(path)
       // As in Kafka, the checksum does not include the base offset and the leader epoch. A corrupt base offset would
       // look like a compaction gap, so the test changes only the bytes after these fields.
       const batches = splitBatches(content, 'strict')
@@ -116,7 +116,7 @@ describe('a log after a crash', () => {
     const firstSegmentPath = logFiles(disk)[0] ?? ''
     disk.readCount = 0
     openTestLog({ disk: disk.clone(), config: CONFIG, recoveryPoint: 30 })
-    const content = disk.contentOf(firstSegmentPath)
+    const content = disk.copyFileContent(firstSegmentPath)
     content[content.length - 1] = (content[content.length - 1] ?? 0) ^ 1
     disk.overwrite(firstSegmentPath, content)
     expect(openTestLog({ disk: disk.clone(), config: CONFIG, recoveryPoint: 30 }).log.logEndOffset).toBe(30)
@@ -127,11 +127,15 @@ describe('a log after a crash', () => {
 
   it('ignores zeros and random bytes after the last batch', () => {
     const random = new SeededRandom(1)
-    for (const tail of [Buffer.alloc(5_000), Buffer.from(random.bytes(3_000)), Buffer.alloc(100, 0xff)]) {
+    for (const trailingBytes of [
+      Buffer.alloc(5_000),
+      Buffer.from(random.bytes(3_000)),
+      Buffer.alloc(100, 0xff),
+    ]) {
       const { log, disk } = openTestLog()
       append(log, ['a'])
       const path = logFiles(disk)[0] ?? ''
-      disk.overwrite(path, Buffer.concat([disk.contentOf(path), tail]))
+      disk.overwrite(path, Buffer.concat([disk.copyFileContent(path), trailingBytes]))
       const reopenedLog = openTestLog({ disk, config: {} }).log
       expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['a'])
     }
@@ -165,7 +169,7 @@ describe('a log after a crash', () => {
 describe('a log after a clean shutdown', () => {
   it('is opened without scanning its batches', async () => {
     const { log, disk } = openTestLog({ config: CONFIG })
-    for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`], producer(index))
+    for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`], producerFields(index))
     log.advanceHighWatermark(30)
     await log.close()
     expect(disk.openFileCount).toBe(0)
@@ -179,21 +183,21 @@ describe('a log after a clean shutdown', () => {
     expect(disk.readCount).toBeLessThan(10)
     expect(reopenedLog).toMatchObject({ logEndOffset: 30, highWatermark: 30, recoveryPoint: 30 })
     expect(readAll(reopenedLog).length).toBe(30)
-    expect(append(reopenedLog, ['value-29'], producer(29)).isDuplicate).toBe(true)
+    expect(append(reopenedLog, ['value-29'], producerFields(29)).isDuplicate).toBe(true)
   })
 
-  it('is recovered if the last segment is too short or too long', async () => {
+  it('is recovered if the last segment is truncated or has trailing bytes', async () => {
     const { log, disk } = openTestLog()
     for (let index = 0; index < 5; index += 1) append(log, [`value-${index}`])
     await log.close()
     const path = logFiles(disk)[0] ?? ''
-    const content = disk.contentOf(path)
-    const shortDisk = disk.clone()
-    shortDisk.overwrite(path, content.subarray(0, content.length - 3))
-    expect(openTestLog({ disk: shortDisk, hadCleanShutdown: true }).log.logEndOffset).toBe(4)
-    const longDisk = disk.clone()
-    longDisk.overwrite(path, Buffer.concat([content, Buffer.from('tail')]))
-    const { log: reopenedLog } = openTestLog({ disk: longDisk, hadCleanShutdown: true })
+    const content = disk.copyFileContent(path)
+    const diskWithTruncatedLog = disk.clone()
+    diskWithTruncatedLog.overwrite(path, content.subarray(0, content.length - 3))
+    expect(openTestLog({ disk: diskWithTruncatedLog, hadCleanShutdown: true }).log.logEndOffset).toBe(4)
+    const diskWithTrailingBytes = disk.clone()
+    diskWithTrailingBytes.overwrite(path, Buffer.concat([content, Buffer.from('tail')]))
+    const { log: reopenedLog } = openTestLog({ disk: diskWithTrailingBytes, hadCleanShutdown: true })
     append(reopenedLog, ['more'])
     expect(readAll(reopenedLog).length).toBe(6)
   })

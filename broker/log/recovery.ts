@@ -18,7 +18,7 @@ import {
   SWAP_SUFFIX,
   segmentFileName,
 } from './segment-names.ts'
-import { completeSwaps } from './segment-swap.ts'
+import { completeInterruptedSwaps } from './segment-swap.ts'
 import { TIME_INDEX_ENTRY_BYTES } from './time-index.ts'
 import type { TransactionIndex } from './transaction-index.ts'
 
@@ -58,19 +58,19 @@ const UNFINISHED_FILE_SUFFIXES = [DELETED_SUFFIX, '.tmp', CLEANED_SUFFIX, SWAP_S
 export function loadSegments(options: RecoveryOptions): Segment[] {
   const fileSizes = removeUnfinishedFiles(options)
   const segments = buildSegments(options, fileSizes)
-  const firstUnsyncedIndex = options.hadCleanShutdown
+  const syncedSegmentCount = options.hadCleanShutdown
     ? segments.length
-    : findFirstUnsyncedIndex(segments, options)
-  for (const [index, segment] of segments.slice(0, firstUnsyncedIndex).entries()) {
+    : countSyncedSegments(segments, options)
+  for (const [index, segment] of segments.slice(0, syncedSegmentCount).entries()) {
     ensureIndexes(options, segment, fileSizes)
     const nextSegment = segments[index + 1]
     if (nextSegment !== undefined) segment.setNextOffset(nextSegment.baseOffset)
     else if (!segment.loadTail()) recoverSegment(options, segment, () => {})
   }
-  const syncedSegments = segments.slice(0, firstUnsyncedIndex)
-  const syncedEndOffset = segments[firstUnsyncedIndex]?.baseOffset ?? syncedSegments.at(-1)?.nextOffset ?? 0
+  const syncedSegments = segments.slice(0, syncedSegmentCount)
+  const syncedEndOffset = segments[syncedSegmentCount]?.baseOffset ?? syncedSegments.at(-1)?.nextOffset ?? 0
   restoreProducers(options, syncedSegments, syncedEndOffset)
-  const recoveredSegments = recoverUnsyncedSegments(options, segments.slice(firstUnsyncedIndex))
+  const recoveredSegments = recoverUnsyncedSegments(options, segments.slice(syncedSegmentCount))
   const allSegments = [...syncedSegments, ...recoveredSegments]
   const endOffset = allSegments.at(-1)?.nextOffset ?? 0
   const baseOffsets = new Set(allSegments.map((segment) => segment.baseOffset))
@@ -101,7 +101,8 @@ export function removeSnapshots(disk: Disk, directory: string, isStale: (offset:
 }
 
 /**
- * Restores `producers` to its state at `endOffset`. Loads the newest valid snapshot, then replays the batches after it.
+ * Restores the producer state (`producers`) as of `endOffset`. Loads the newest valid snapshot, then replays the
+ * batches after it.
  * @throws DiskError.
  */
 export function restoreProducers(
@@ -125,7 +126,7 @@ export function restoreProducers(
   }
   for (const segment of segments) {
     if (segment.nextOffset <= startOffset || segment.baseOffset >= endOffset) continue
-    segment.walk({ fromOffset: startOffset }, (header, position) => {
+    segment.walkHeadersFrom({ fromOffset: startOffset }, (header, position) => {
       if (header.baseOffset >= endOffset) return false
       if (header.baseOffset >= startOffset) producers.apply(header, readMarker(segment, header, position))
       return true
@@ -140,7 +141,7 @@ function readMarker(segment: Segment, header: BatchHeader, position: number): Tr
 }
 
 function removeUnfinishedFiles(options: RecoveryOptions): Map<string, number> {
-  completeSwaps(options.disk, options.directory, options.logger)
+  completeInterruptedSwaps(options.disk, options.directory, options.logger)
   const fileSizes = new Map<string, number>()
   for (const entry of options.disk.list(options.directory)) {
     if (UNFINISHED_FILE_SUFFIXES.some((suffix) => entry.name.endsWith(suffix))) {
@@ -170,7 +171,7 @@ function buildSegments(options: RecoveryOptions, fileSizes: ReadonlyMap<string, 
   return segments
 }
 
-function findFirstUnsyncedIndex(segments: readonly Segment[], options: RecoveryOptions): number {
+function countSyncedSegments(segments: readonly Segment[], options: RecoveryOptions): number {
   // If the recovery point is exactly at the end of a segment, the indexes of that segment might not be synced, so
   // recover that segment too.
   const index = segments.findLastIndex((segment) => segment.baseOffset < options.recoveryPoint)
@@ -215,16 +216,16 @@ function recoverUnsyncedSegments(options: RecoveryOptions, segments: readonly Se
   let foundCorruption = false
   for (const [index, segment] of segments.entries()) {
     const previousEndOffset = segmentsToKeep.at(-1)?.nextOffset ?? segment.baseOffset
-    const gap = segment.baseOffset - previousEndOffset
+    const offsetGap = segment.baseOffset - previousEndOffset
     // Each segment begins where the previous segment ends. A gap means that the previous segment has lost its
     // last batches.
-    if (foundCorruption || (gap !== 0 && gap <= MAX_RELATIVE_OFFSET)) {
+    if (foundCorruption || (offsetGap !== 0 && offsetGap <= MAX_RELATIVE_OFFSET)) {
       foundCorruption = true
       options.logger.warn('deleted a segment that follows a corrupt segment', { path: segment.path })
       removeSegment(options.disk, segment)
       continue
     }
-    options.transactions.clear(segment.baseOffset)
+    options.transactions.deleteFile(segment.baseOffset)
     const truncatedBytes = recoverSegment(options, segment, (header, bytes) => {
       const marker = header.isControl ? decodeMarker(bytes, header) : null
       const endedTransaction = options.producers.apply(header, marker)

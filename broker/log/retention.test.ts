@@ -38,7 +38,7 @@ describe('countExpiredSegments', () => {
     expect(countExpired({ retentionMs: 1_000 }, { segments: segments(5_000, 500, 4_000, 0) })).toBe(1)
   })
 
-  it('counts segments beyond retention.bytes, but never shrinks the log below that size', () => {
+  it('counts the oldest segments if the log exceeds retention.bytes, but never shrinks the log below that size', () => {
     expect(countExpired({ retentionBytes: 300 })).toBe(2)
     expect(countExpired({ retentionBytes: 301 })).toBe(1)
     expect(countExpired({ retentionBytes: 0 })).toBe(5)
@@ -55,9 +55,9 @@ describe('countExpiredSegments', () => {
   })
 
   it('ignores age and size with cleanup.policy=compact, but not with compact,delete', () => {
-    const deleteAndCompact = { isDelete: true, isCompact: true }
+    const deleteAndCompactPolicy = { isDelete: true, isCompact: true }
     const compactOnlyPolicy = { isDelete: false, isCompact: true }
-    expect(countExpired({ cleanupPolicy: deleteAndCompact, retentionMs: 2_999 })).toBe(3)
+    expect(countExpired({ cleanupPolicy: deleteAndCompactPolicy, retentionMs: 2_999 })).toBe(3)
     expect(countExpired({ cleanupPolicy: compactOnlyPolicy, retentionMs: 2_999, retentionBytes: 0 })).toBe(0)
     expect(countExpired({ cleanupPolicy: compactOnlyPolicy }, { logStartOffset: 20 })).toBe(2)
   })

@@ -6,7 +6,7 @@ export interface RetentionSegment {
   readonly sizeBytes: number
   readonly nextOffset: number
   /**
-   * Timestamp of the latest record. For records without timestamps, the time when the broker created or opened
+   * The largest record timestamp. If the records have no timestamps, this is the time when the broker created or opened
    * the segment.
    */
   readonly latestTimestampMs: Int64
@@ -31,23 +31,23 @@ export interface RetentionInput {
 export function countExpiredSegments(input: RetentionInput): number {
   const { segments, config } = input
   const countBelowHighWatermark = countWhile(segments, (segment) => segment.nextOffset <= input.highWatermark)
-  let count = countWhile(segments, (segment) => segment.nextOffset <= input.logStartOffset)
+  let deletableCount = countWhile(segments, (segment) => segment.nextOffset <= input.logStartOffset)
   // The active segment is kept, because it defines the log end offset.
-  if (count === segments.length) count -= 1
+  if (deletableCount === segments.length) deletableCount -= 1
   if (config.cleanupPolicy.isDelete) {
     if (config.retentionMs >= 0) {
       const expiredCount = countWhile(
         segments,
         (segment) => subtractInt64(input.nowMs, segment.latestTimestampMs) > config.retentionMs,
       )
-      count = Math.max(count, expiredCount)
+      deletableCount = Math.max(deletableCount, expiredCount)
     }
     if (config.retentionBytes >= 0)
-      count = Math.max(count, countSegmentsOverSizeLimit(segments, config.retentionBytes))
+      deletableCount = Math.max(deletableCount, countSegmentsOverSizeLimit(segments, config.retentionBytes))
   }
   // An empty active segment is kept for the next record.
-  if (count === segments.length && segments.at(-1)?.sizeBytes === 0) count -= 1
-  return Math.max(0, Math.min(count, countBelowHighWatermark))
+  if (deletableCount === segments.length && segments.at(-1)?.sizeBytes === 0) deletableCount -= 1
+  return Math.max(0, Math.min(deletableCount, countBelowHighWatermark))
 }
 
 function countSegmentsOverSizeLimit(segments: readonly RetentionSegment[], retentionBytes: number): number {

@@ -18,7 +18,7 @@ export interface RollInput {
 /**
  * Returns true if the active segment must be rolled before an append. A segment is rolled if it would become too large,
  * if it is too old, or if its index is full. The age is the difference between the timestamp of the segment's first
- * batch and the latest timestamp of the new batches. If either timestamp is missing, the age is the time since the
+ * batch and the largest timestamp of the new batches. If either timestamp is missing, the age is the time since the
  * segment was created. Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms,
  * max.compaction.lag.ms.
  */
@@ -29,29 +29,29 @@ export function mustRoll(input: RollInput): boolean {
   if (activeSegment.sizeBytes === 0) return false
   if (activeSegment.sizeBytes + input.sizeBytes > config.segmentBytes) return true
   if (activeSegment.isIndexFull(config.segmentIndexBytes)) return true
-  let latestTimestampMs: Int64 = -1
-  for (const header of headers) latestTimestampMs = maxInt64(latestTimestampMs, header.maxTimestampMs)
+  let largestTimestampMs: Int64 = -1
+  for (const header of headers) largestTimestampMs = maxInt64(largestTimestampMs, header.maxTimestampMs)
   const firstTimestampMs = activeSegment.firstTimestampMs() ?? -1
   const ageMs =
-    latestTimestampMs >= 0 && firstTimestampMs >= 0
-      ? subtractInt64(latestTimestampMs, firstTimestampMs)
+    largestTimestampMs >= 0 && firstTimestampMs >= 0
+      ? subtractInt64(largestTimestampMs, firstTimestampMs)
       : input.nowMs - activeSegment.createdMs
-  return ageMs > maxAgeMs(config) - jitterMs(input)
+  return ageMs > maxSegmentAgeMs(config) - computeJitterMs(input)
 }
 
 /**
  * In a compacted topic, `max.compaction.lag.ms` also limits the age of the active segment, because that segment is
  * never compacted.
  */
-function maxAgeMs({ segmentMs, maxCompactionLagMs, cleanupPolicy }: LogConfig): number {
+function maxSegmentAgeMs({ segmentMs, maxCompactionLagMs, cleanupPolicy }: LogConfig): number {
   return cleanupPolicy.isCompact ? Math.min(segmentMs, maxCompactionLagMs) : segmentMs
 }
 
 /**
  * Returns the jitter that keeps partitions from rolling at the same time. It is a hash of the log name and base offset.
  */
-function jitterMs({ config, activeSegment, logName }: RollInput): number {
-  const maxJitterMs = Math.min(config.segmentJitterMs, maxAgeMs(config))
+function computeJitterMs({ config, activeSegment, logName }: RollInput): number {
+  const maxJitterMs = Math.min(config.segmentJitterMs, maxSegmentAgeMs(config))
   if (maxJitterMs <= 0) return 0
   let hash = activeSegment.baseOffset % 0x7fff_ffff
   for (let index = 0; index < logName.length; index += 1) {

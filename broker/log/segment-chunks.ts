@@ -9,18 +9,18 @@ export interface SegmentChunk {
 }
 
 /** Splits the batches that a follower fetched into chunks that each fit into one segment. Does not copy the bytes. */
-export function splitBySegment(
+export function splitIntoSegmentChunks(
   records: Buffer,
   headers: readonly BatchHeader[],
   segmentBytes: number,
 ): SegmentChunk[] {
   return groupBySegment(headers, segmentBytes).map((group) => {
-    const first = group[0]
-    const last = group.at(-1)
-    assert(first !== undefined && last !== undefined, 'a group contains a batch')
+    const firstHeader = group[0]
+    const lastHeader = group.at(-1)
+    assert(firstHeader !== undefined && lastHeader !== undefined, 'a chunk must contain at least one batch')
     return {
-      bytes: records.subarray(first.position, last.position + last.sizeBytes),
-      headers: group.map((header) => ({ ...header, position: header.position - first.position })),
+      bytes: records.subarray(firstHeader.position, lastHeader.position + lastHeader.sizeBytes),
+      headers: group.map((header) => ({ ...header, position: header.position - firstHeader.position })),
     }
   })
 }
@@ -30,8 +30,8 @@ function groupBySegment(headers: readonly BatchHeader[], segmentBytes: number): 
   let group: BatchHeader[] = []
   let groupBytes = 0
   for (const header of headers) {
-    const first = group[0] ?? header
-    const exceedsOffsetRange = header.lastOffset - first.baseOffset > MAX_RELATIVE_OFFSET
+    const firstHeader = group[0] ?? header
+    const exceedsOffsetRange = header.lastOffset - firstHeader.baseOffset > MAX_RELATIVE_OFFSET
     if (group.length > 0 && (groupBytes + header.sizeBytes > segmentBytes || exceedsOffsetRange)) {
       groups.push(group)
       group = []

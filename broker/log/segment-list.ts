@@ -34,8 +34,8 @@ export class SegmentList {
     return this.#segments
   }
 
-  /** The segment that can contain `offset`, and all segments after it. */
-  from(offset: number): readonly Segment[] {
+  /** Returns the last segment whose base offset is at or below `offset`, and all later segments. */
+  fromOffset(offset: number): readonly Segment[] {
     let low = 0
     let high = this.#segments.length
     while (low < high) {

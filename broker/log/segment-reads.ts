@@ -14,11 +14,11 @@ export const EMPTY_READ_RESULT: ReadResult = { records: Buffer.alloc(0), firstOf
  * @throws DiskError, KafkaError CORRUPT_MESSAGE.
  */
 export function readSegment(segment: Segment, options: ReadOptions): ReadResult | null {
-  const startBatch = segment.locate(options.fetchOffset)
+  const startBatch = segment.locateOffset(options.fetchOffset)
   if (startBatch === null) return null
   const { position, header } = startBatch
   if (header.baseOffset >= options.upperBoundOffset) return EMPTY_READ_RESULT
-  const readEndPosition = endPosition(segment, options.upperBoundOffset)
+  const readEndPosition = findEndPosition(segment, options.upperBoundOffset)
   const maxReadBytes = options.minOneMessage ? Math.max(options.maxBytes, header.sizeBytes) : options.maxBytes
   if (header.sizeBytes > maxReadBytes || readEndPosition <= position) return EMPTY_READ_RESULT
   const records = segment.read(
@@ -56,9 +56,9 @@ export function findRecordByTimestamp(
  * Returns the position of the first batch whose last offset is at or above `upperBoundOffset`, or the segment size if
  * there is no such batch.
  */
-function endPosition(segment: Segment, upperBoundOffset: number): number {
+function findEndPosition(segment: Segment, upperBoundOffset: number): number {
   if (upperBoundOffset >= segment.nextOffset) return segment.sizeBytes
-  return segment.locate(upperBoundOffset)?.position ?? segment.sizeBytes
+  return segment.locateOffset(upperBoundOffset)?.position ?? segment.sizeBytes
 }
 
 function findInBatch(

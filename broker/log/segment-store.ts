@@ -6,8 +6,8 @@ import type { Logger } from '../base/logger.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 import type { CleanedSegment } from './cleaned-segment.ts'
 import type { FileHandles } from './file-handles.ts'
-import { FileRemovals } from './file-removals.ts'
-import { syncSegments } from './group-flush.ts'
+import { FileRemover } from './file-remover.ts'
+import { syncSegments } from './flush-coalescer.ts'
 import type { LogRuntime, ReadOptions, ReadResult, TimestampedOffset } from './log-types.ts'
 import { countExpiredSegments } from './retention.ts'
 import { mustRoll } from './roll-policy.ts'
@@ -16,10 +16,10 @@ import { SegmentList } from './segment-list.ts'
 import { EMPTY_READ_RESULT, findRecordByTimestamp, readSegment } from './segment-reads.ts'
 import { completeSwap } from './segment-swap.ts'
 
-/** Number of closed segments per log whose indexes stay in memory. */
+/** Maximum number of closed segments per log that keep their indexes in memory. */
 const MAX_SEGMENTS_WITH_LOADED_INDEXES = 4
 
-/** Options of a segment store. */
+/** Options for `SegmentStore`. */
 export interface SegmentStoreOptions {
   readonly directory: string
   /** The name of the log (`topic-partition`). Used in log messages and to compute the roll jitter. */
@@ -39,66 +39,66 @@ export interface SegmentStoreOptions {
  */
 export class SegmentStore {
   readonly #options: SegmentStoreOptions
-  readonly #list: SegmentList
-  readonly #removals: FileRemovals
+  readonly #segmentList: SegmentList
+  readonly #fileRemover: FileRemover
   #segmentsWithLoadedIndexes: Segment[] = []
-  #isBroken = false
+  #hasIncompleteSwap = false
 
   constructor(options: SegmentStoreOptions) {
     this.#options = options
     const { segments, startOffset, runtime, logger } = options
-    this.#removals = new FileRemovals({ ...runtime, logger })
-    this.#list = new SegmentList(segments.length > 0 ? segments : [this.#createSegment(startOffset)])
+    this.#fileRemover = new FileRemover({ ...runtime, logger })
+    this.#segmentList = new SegmentList(segments.length > 0 ? segments : [this.#createSegment(startOffset)])
   }
 
   /**
    * True if a segment swap has failed halfway. Recovery completes the swap when the log is reopened.
    */
-  get isBroken(): boolean {
-    return this.#isBroken
+  get hasIncompleteSwap(): boolean {
+    return this.#hasIncompleteSwap
   }
 
   /** All segments except the active one. */
   closedSegments(): readonly Segment[] {
-    return this.#list.all().slice(0, -1)
+    return this.#segmentList.all().slice(0, -1)
   }
 
   /** Base offset of the first segment. */
   get startOffset(): number {
-    return this.#list.first.baseOffset
+    return this.#segmentList.first.baseOffset
   }
 
   /** Log end offset. */
   get nextOffset(): number {
-    return this.#list.activeSegment.nextOffset
+    return this.#segmentList.activeSegment.nextOffset
   }
 
   get sizeBytes(): number {
-    return this.#list.sizeBytes
+    return this.#segmentList.sizeBytes
   }
 
   get count(): number {
-    return this.#list.count
+    return this.#segmentList.count
   }
 
   all(): readonly Segment[] {
-    return this.#list.all()
+    return this.#segmentList.all()
   }
 
-  /** The segment that can contain `offset`, and all segments after it. */
-  from(offset: number): readonly Segment[] {
-    return this.#list.from(offset)
+  /** Returns the last segment whose base offset is at or below `offset`, and all later segments. */
+  fromOffset(offset: number): readonly Segment[] {
+    return this.#segmentList.fromOffset(offset)
   }
 
   /** Base offset of the active segment. */
   get activeBaseOffset(): number {
-    return this.#list.activeSegment.baseOffset
+    return this.#segmentList.activeSegment.baseOffset
   }
 
   /** Returns true if the active segment must be rolled before `bytes` are appended. */
   mustRoll(bytes: Buffer, headers: readonly BatchHeader[], config: LogConfig): boolean {
     return mustRoll({
-      activeSegment: this.#list.activeSegment,
+      activeSegment: this.#segmentList.activeSegment,
       sizeBytes: bytes.length,
       headers,
       config,
@@ -115,7 +115,7 @@ export class SegmentStore {
    * @returns the base offset of the new segment.
    */
   roll(headers: readonly BatchHeader[]): number {
-    const previousSegment = this.#list.activeSegment
+    const previousSegment = this.#segmentList.activeSegment
     const [firstHeader, lastHeader] = [headers[0], headers.at(-1)]
     const exceedsOffsetRange =
       lastHeader !== undefined && lastHeader.lastOffset - previousSegment.nextOffset > MAX_RELATIVE_OFFSET
@@ -125,17 +125,17 @@ export class SegmentStore {
     this.#runAndWarnOnDiskError('failed to write the index of a closed segment', () =>
       previousSegment.persist(),
     )
-    this.#list.push(this.#createSegment(baseOffset))
+    this.#segmentList.push(this.#createSegment(baseOffset))
     this.#limitLoadedIndexes(previousSegment)
     return baseOffset
   }
 
   append(bytes: Buffer, headers: readonly BatchHeader[], config: LogConfig): void {
-    this.#list.activeSegment.append(bytes, headers, config.indexIntervalBytes)
+    this.#segmentList.activeSegment.append(bytes, headers, config.indexIntervalBytes)
   }
 
   read(options: ReadOptions): ReadResult {
-    for (const segment of this.#list.from(options.fetchOffset)) {
+    for (const segment of this.#segmentList.fromOffset(options.fetchOffset)) {
       const result = readSegment(segment, options)
       this.#limitLoadedIndexes(segment)
       if (result !== null) return result
@@ -145,7 +145,7 @@ export class SegmentStore {
 
   /** Returns the first record whose timestamp is at least `timestampMs` and whose offset is at least `fromOffset`. */
   findByTimestamp(timestampMs: Int64, fromOffset: number): TimestampedOffset | null {
-    for (const segment of this.#list.from(fromOffset)) {
+    for (const segment of this.#segmentList.fromOffset(fromOffset)) {
       const record = findRecordByTimestamp(segment, timestampMs, fromOffset)
       this.#limitLoadedIndexes(segment)
       if (record !== null) return record
@@ -153,17 +153,17 @@ export class SegmentStore {
     return null
   }
 
-  /** First record with the latest timestamp, at or after `fromOffset`. */
+  /** Among the records at or after `fromOffset`, returns the first record that has the largest timestamp. */
   findMaxTimestamp(fromOffset: number): TimestampedOffset | null {
-    let latestSegment: Segment | null = null
-    for (const segment of this.#list.from(fromOffset)) {
+    let maxTimestampSegment: Segment | null = null
+    for (const segment of this.#segmentList.fromOffset(fromOffset)) {
       if (segment.sizeBytes === 0) continue
-      if (latestSegment === null || segment.maxTimestampMs > latestSegment.maxTimestampMs)
-        latestSegment = segment
+      if (maxTimestampSegment === null || segment.maxTimestampMs > maxTimestampSegment.maxTimestampMs)
+        maxTimestampSegment = segment
     }
-    if (latestSegment === null || latestSegment.maxTimestampMs < 0) return null
+    if (maxTimestampSegment === null || maxTimestampSegment.maxTimestampMs < 0) return null
     return (
-      findRecordByTimestamp(latestSegment, latestSegment.maxTimestampMs, fromOffset) ??
+      findRecordByTimestamp(maxTimestampSegment, maxTimestampSegment.maxTimestampMs, fromOffset) ??
       this.#scanForMaxTimestamp(fromOffset)
     )
   }
@@ -173,14 +173,14 @@ export class SegmentStore {
    * a batch, the whole batch is removed.
    */
   truncateTo(offset: number): void {
-    for (const segment of this.#list.removeAbove(offset)) this.#removeNow(segment)
-    this.#list.activeSegment.truncateTo(offset)
+    for (const segment of this.#segmentList.removeAbove(offset)) this.#removeNow(segment)
+    this.#segmentList.activeSegment.truncateTo(offset)
   }
 
   /** Deletes all segments and creates an empty segment at `offset`. */
   clearAndStartAt(offset: number): void {
-    for (const segment of this.#list.all()) this.#removeNow(segment)
-    this.#list.replaceAll(this.#createSegment(offset))
+    for (const segment of this.#segmentList.all()) this.#removeNow(segment)
+    this.#segmentList.replaceAll(this.#createSegment(offset))
   }
 
   /** Returns the number of segments that retention can delete, starting with the oldest segment. */
@@ -190,7 +190,7 @@ export class SegmentStore {
     readonly highWatermark: number
     readonly logStartOffset: number
   }): number {
-    const segments = this.#list.all().map((segment) => ({
+    const segments = this.#segmentList.all().map((segment) => ({
       sizeBytes: segment.sizeBytes,
       nextOffset: segment.nextOffset,
       latestTimestampMs: segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs,
@@ -200,25 +200,25 @@ export class SegmentStore {
 
   /** Removes the oldest segments from the log. As in Kafka, the files are deleted after `delayMs`. */
   removeOldest(count: number, delayMs: number): void {
-    for (const segment of this.#list.removeOldest(count)) {
-      this.#removals.removeAfter(delayMs, segment.markDeleted())
+    for (const segment of this.#segmentList.removeOldest(count)) {
+      this.#fileRemover.removeAfter(delayMs, segment.renameFilesForDeletion())
     }
   }
 
-  /** Replaces the adjacent segments in `group` with their cleaned segment, which must already be synced. */
-  swap(group: readonly Segment[], newSegment: CleanedSegment, delayMs: number): void {
+  /** Replaces `oldSegments`, which must be adjacent, with their cleaned segment, which must already be synced. */
+  swap(oldSegments: readonly Segment[], cleanedSegment: CleanedSegment, delayMs: number): void {
     const { directory, runtime, handles } = this.#options
-    const { baseOffset, createdMs, sizeBytes } = newSegment
-    const lastSegment = group.at(-1)
+    const { baseOffset, createdMs, sizeBytes } = cleanedSegment
+    const lastSegment = oldSegments.at(-1)
     assert(lastSegment !== undefined, 'a segment group must contain at least one segment')
     const location = { disk: runtime.disk, directory, baseOffset }
-    for (const segment of group) segment.closeFiles()
-    newSegment.commit()
-    this.#isBroken = true
-    const paths = group.flatMap((segment, index) =>
-      index === 0 ? segment.markLogFileDeleted() : segment.markDeleted(),
+    for (const segment of oldSegments) segment.closeFiles()
+    cleanedSegment.commit()
+    this.#hasIncompleteSwap = true
+    const paths = oldSegments.flatMap((segment, index) =>
+      index === 0 ? segment.renameLogFileForDeletion() : segment.renameFilesForDeletion(),
     )
-    this.#removals.removeAfter(delayMs, paths)
+    this.#fileRemover.removeAfter(delayMs, paths)
     completeSwap(location)
     const replacement = new Segment({
       directory,
@@ -230,52 +230,53 @@ export class SegmentStore {
     })
     replacement.setNextOffset(lastSegment.nextOffset)
     replacement.markIndexesSynced()
-    this.#list.replaceAdjacent(group, replacement)
+    this.#segmentList.replaceAdjacent(oldSegments, replacement)
     this.#segmentsWithLoadedIndexes = this.#segmentsWithLoadedIndexes.filter(
-      (segment) => !group.includes(segment),
+      (segment) => !oldSegments.includes(segment),
     )
-    this.#isBroken = false
+    this.#hasIncompleteSwap = false
   }
 
   /** Syncs all batches at or after `fromOffset`. */
   sync(fromOffset: number): Promise<void> {
-    return syncSegments(this.#options.runtime.disk, this.#list.from(fromOffset))
+    return syncSegments(this.#options.runtime.disk, this.#segmentList.fromOffset(fromOffset))
   }
 
   /** Writes all index files for a clean shutdown. */
   persist(): void {
-    this.#list.activeSegment.finishTimeIndex()
-    for (const segment of this.#list.all()) segment.persist()
+    this.#segmentList.activeSegment.finishTimeIndex()
+    for (const segment of this.#segmentList.all()) segment.persist()
     // After a clean shutdown, recovery does not validate the index files, so they must be synced to survive a power
     // failure.
-    for (const path of this.#list.activeSegment.unsyncedIndexPaths())
+    for (const path of this.#segmentList.activeSegment.unsyncedIndexPaths())
       this.#options.handles.get(path).syncNow()
   }
 
   /** Releases files and timers. Files whose deletion is still pending are deleted at the next startup. */
   close(): void {
-    this.#removals.close()
-    for (const segment of this.#list.all()) segment.closeFiles()
+    this.#fileRemover.close()
+    for (const segment of this.#segmentList.all()) segment.closeFiles()
   }
 
   /**
-   * Finds the record with the latest timestamp by scanning all batches. `findMaxTimestamp` needs this fallback because
-   * compaction can leave the batch with the latest timestamp empty.
+   * Finds the record with the largest timestamp by scanning all batches. `findMaxTimestamp` needs this fallback because
+   * compaction may have removed all records from the batch that has the largest timestamp.
    */
   #scanForMaxTimestamp(fromOffset: number): TimestampedOffset | null {
-    let latest: { readonly segment: Segment; readonly timestampMs: Int64 } | null = null
-    for (const segment of this.#list.from(fromOffset)) {
-      segment.walk({ fromOffset }, ({ recordCount, lastOffset, maxTimestampMs }) => {
+    let maxSoFar: { readonly segment: Segment; readonly timestampMs: Int64 } | null = null
+    for (const segment of this.#segmentList.fromOffset(fromOffset)) {
+      segment.walkHeadersFrom({ fromOffset }, ({ recordCount, lastOffset, maxTimestampMs }) => {
         if (recordCount === 0 || lastOffset < fromOffset) return
-        if (maxTimestampMs > (latest?.timestampMs ?? -1)) latest = { segment, timestampMs: maxTimestampMs }
+        if (maxTimestampMs > (maxSoFar?.timestampMs ?? -1))
+          maxSoFar = { segment, timestampMs: maxTimestampMs }
       })
       this.#limitLoadedIndexes(segment)
     }
-    // TypeScript does not see the assignment in the callback.
-    const latestBatch = latest as { readonly segment: Segment; readonly timestampMs: Int64 } | null
-    return latestBatch === null
+    // The cast is needed because TypeScript does not see the assignment in the callback.
+    const maxTimestampBatch = maxSoFar as { readonly segment: Segment; readonly timestampMs: Int64 } | null
+    return maxTimestampBatch === null
       ? null
-      : findRecordByTimestamp(latestBatch.segment, latestBatch.timestampMs, fromOffset)
+      : findRecordByTimestamp(maxTimestampBatch.segment, maxTimestampBatch.timestampMs, fromOffset)
   }
 
   #createSegment(baseOffset: number): Segment {
@@ -285,11 +286,11 @@ export class SegmentStore {
   }
 
   #removeNow(segment: Segment): void {
-    for (const path of segment.markDeleted()) this.#options.runtime.disk.removeFile(path)
+    for (const path of segment.renameFilesForDeletion()) this.#options.runtime.disk.removeFile(path)
   }
 
   #limitLoadedIndexes(segment: Segment): void {
-    if (segment === this.#list.activeSegment || !segment.hasLoadedIndexes) return
+    if (segment === this.#segmentList.activeSegment || !segment.hasLoadedIndexes) return
     if (this.#segmentsWithLoadedIndexes.at(-1) === segment) return
     this.#segmentsWithLoadedIndexes = [
       ...this.#segmentsWithLoadedIndexes.filter((otherSegment) => otherSegment !== segment),

@@ -56,7 +56,7 @@ export function discardCleanedFiles(location: SegmentLocation): void {
 }
 
 /** Completes the committed replacements that a crash has interrupted. @throws DiskError. */
-export function completeSwaps(disk: Disk, directory: string, logger: Logger): void {
+export function completeInterruptedSwaps(disk: Disk, directory: string, logger: Logger): void {
   for (const { name, sizeBytes } of disk.list(directory)) {
     const baseOffset = name.endsWith(SWAP_SUFFIX)
       ? parseSegmentFileName(name.slice(0, -SWAP_SUFFIX.length), 'log')

@@ -20,7 +20,7 @@ import { TIME_INDEX_ENTRY_BYTES, TimeIndex } from './time-index.ts'
 /** Maximum difference between an offset and the base offset. Index entries store the difference as int32. */
 export const MAX_RELATIVE_OFFSET = 0x7fff_ffff
 
-/** Options of a segment. */
+/** Options for `Segment`. */
 export interface SegmentOptions {
   readonly directory: string
   readonly baseOffset: number
@@ -90,14 +90,14 @@ export class Segment {
     return this.#nextOffset
   }
 
-  /** Latest timestamp in the segment, or -1. Reads the time index if necessary. @throws DiskError. */
+  /** The largest timestamp in the segment, or -1. Reads the time index if necessary. @throws DiskError. */
   get maxTimestampMs(): Int64 {
     this.#loadMaxTimestamp()
     return this.#maxTimestampMs
   }
 
   /**
-   * Timestamp of the first batch, or null when the segment is empty. segment.ms is measured from this timestamp.
+   * Timestamp of the first batch, or null when the segment is empty. `segment.ms` is measured from this timestamp.
    */
   firstTimestampMs(): Int64 | null {
     if (this.#firstTimestampMs === null && this.#sizeBytes > 0) {
@@ -169,8 +169,8 @@ export class Segment {
     assert(this.#sizeBytes === startPosition + bytes.length, 'the headers must describe all written bytes')
   }
 
-  /** First batch that ends at or after `offset`, or null. @throws DiskError. */
-  locate(offset: number): LocatedBatch | null {
+  /** Returns the first batch that ends at or after `offset`, or null. @throws DiskError. */
+  locateOffset(offset: number): LocatedBatch | null {
     const lastAppend = this.#lastAppend
     if (
       lastAppend !== null &&
@@ -179,7 +179,7 @@ export class Segment {
     )
       return lastAppend
     let batch: LocatedBatch | null = null
-    this.walk({ fromOffset: offset }, (header, position) => {
+    this.walkHeadersFrom({ fromOffset: offset }, (header, position) => {
       if (header.lastOffset < offset) return true
       batch = { position, header }
       return false
@@ -192,7 +192,7 @@ export class Segment {
    * `fromOffset`.
    * @throws DiskError, KafkaError CORRUPT_MESSAGE.
    */
-  walk(
+  walkHeadersFrom(
     options: { readonly fromOffset: number },
     visit: (header: BatchHeader, position: number) => boolean | void,
   ): void {
@@ -204,10 +204,10 @@ export class Segment {
   /** Reads bytes of the file. Returns fewer bytes when the file was truncated. @throws DiskError. */
   read(range: { readonly position: number; readonly length: number }, allocate = allocateUnpooled): Buffer {
     assert(range.position + range.length <= this.#sizeBytes, 'the range must be within the segment', range)
-    const target = allocate(range.length)
-    assert(target.length === range.length, 'the allocated buffer must have the requested size')
-    const readBytes = this.#handles.get(this.path).read(target, range.position)
-    return readBytes === range.length ? target : target.subarray(0, readBytes)
+    const buffer = allocate(range.length)
+    assert(buffer.length === range.length, 'the allocated buffer must have the requested size')
+    const bytesRead = this.#handles.get(this.path).read(buffer, range.position)
+    return bytesRead === range.length ? buffer : buffer.subarray(0, bytesRead)
   }
 
   /**
@@ -218,11 +218,14 @@ export class Segment {
     if (this.maxTimestampMs < timestampMs) return null
     const indexEntry = this.#timeIndex.floorEntry(subtractInt64(timestampMs, 1))
     let batch: LocatedBatch | null = null
-    this.walk({ fromOffset: Math.max(fromOffset, indexEntry?.offset ?? 0) }, (header, position) => {
-      if (header.maxTimestampMs < timestampMs || header.lastOffset < fromOffset) return true
-      batch = { position, header }
-      return false
-    })
+    this.walkHeadersFrom(
+      { fromOffset: Math.max(fromOffset, indexEntry?.offset ?? 0) },
+      (header, position) => {
+        if (header.maxTimestampMs < timestampMs || header.lastOffset < fromOffset) return true
+        batch = { position, header }
+        return false
+      },
+    )
     return batch
   }
 
@@ -232,7 +235,7 @@ export class Segment {
    */
   truncateTo(offset: number): void {
     this.#areIndexesSynced = false
-    const batch = this.locate(offset)
+    const batch = this.locateOffset(offset)
     if (batch === null) {
       this.#rescanTail()
       return
@@ -340,8 +343,8 @@ export class Segment {
     this.#isRetired = true
   }
 
-  /** Marks the files as deleted by renaming them. Returns the new paths. @throws DiskError. */
-  markDeleted(): string[] {
+  /** Adds the `.deleted` suffix to all files of the segment. Returns the new paths. @throws DiskError. */
+  renameFilesForDeletion(): string[] {
     this.retire()
     const newPaths: string[] = []
     // Rename the log file first, because recovery ignores the other files if there is no log file.
@@ -355,11 +358,11 @@ export class Segment {
   }
 
   /**
-   * Marks only the log file as deleted. A segment swap uses this for the first old segment, because the cleaned segment
-   * overwrites that segment's index files.
+   * Adds the `.deleted` suffix only to the log file. A segment swap uses this for the first old segment, because the
+   * cleaned segment overwrites that segment's index files.
    * @throws DiskError.
    */
-  markLogFileDeleted(): string[] {
+  renameLogFileForDeletion(): string[] {
     this.retire()
     this.#disk.rename(this.path, this.path + DELETED_SUFFIX)
     return [this.path + DELETED_SUFFIX]
@@ -407,7 +410,7 @@ export class Segment {
   #loadMaxTimestamp(): void {
     if (this.#isMaxTimestampLoaded) return
     const lastEntry = this.#timeIndex.lastEntry()
-    this.#isMaxTimestampLoaded = true // after the read, so that a failed read is retried
+    this.#isMaxTimestampLoaded = true // Set only after the read, so that a failed read is retried.
     // Unload the index: retention reads the maximum timestamp of every closed segment, which would keep all their
     // indexes in memory.
     this.#timeIndex.file.unload()

@@ -42,36 +42,36 @@ export class TimeIndex {
     assert(previousEntry === null || previousEntry.offset <= offset, 'time index offsets must not decrease', {
       offset,
     })
-    const position = this.file.append()
+    const position = this.file.reserveEntry()
     writeInt64(this.file.bytes, position, timestampMs)
     this.file.bytes.writeInt32BE(relativeOffset, position + 8)
   }
 
-  /** Returns the last entry at or before `timestampMs`, or null when all entries are later. */
+  /** Returns the last entry whose timestamp is at most `timestampMs`, or null if there is none. */
   floorEntry(timestampMs: Int64): TimeIndexEntry | null {
     let low = 0
     let high = this.entryCount
     while (low < high) {
       const middle = (low + high) >>> 1
-      if (this.#entry(middle).timestampMs <= timestampMs) low = middle + 1
+      if (this.#readEntry(middle).timestampMs <= timestampMs) low = middle + 1
       else high = middle
     }
-    return low === 0 ? null : this.#entry(low - 1)
+    return low === 0 ? null : this.#readEntry(low - 1)
   }
 
   lastEntry(): TimeIndexEntry | null {
     const count = this.entryCount
-    return count === 0 ? null : this.#entry(count - 1)
+    return count === 0 ? null : this.#readEntry(count - 1)
   }
 
   /** Removes the entries with offsets at or above `offset`. */
   truncateToOffset(offset: number): void {
     let count = this.entryCount
-    while (count > 0 && this.#entry(count - 1).offset >= offset) count -= 1
+    while (count > 0 && this.#readEntry(count - 1).offset >= offset) count -= 1
     this.file.truncate(count)
   }
 
-  #entry(index: number): TimeIndexEntry {
+  #readEntry(index: number): TimeIndexEntry {
     const position = index * TIME_INDEX_ENTRY_BYTES
     const { bytes } = this.file
     return {

@@ -58,7 +58,7 @@ export class TransactionIndex {
    * Returns the aborted transactions that have records in [from, to), ordered by marker offset. Searches only the given
    * segments. @throws DiskError.
    */
-  collect(
+  collectAborted(
     segments: readonly { readonly baseOffset: number }[],
     from: number,
     to: number,
@@ -95,7 +95,7 @@ export class TransactionIndex {
   }
 
   /** Deletes the index file of a segment. Recovery calls this before it scans the segment again. @throws DiskError. */
-  clear(segmentBaseOffset: number): void {
+  deleteFile(segmentBaseOffset: number): void {
     const path = this.#pathOf(segmentBaseOffset)
     this.#handles.close(path)
     this.#disk.removeFile(path)

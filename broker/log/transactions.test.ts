@@ -6,7 +6,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import type { PartitionLog } from './partition-log.ts'
 
-const T0 = 1_700_000_000_000
+const TIMESTAMP_MS = 1_700_000_000_000
 
 /** Appends a transactional batch and returns its first offset. */
 function appendTransactional(
@@ -19,7 +19,7 @@ function appendTransactional(
   },
 ): number {
   const records = Array.from({ length: batch.count ?? 1 }, () => ({
-    timestampMs: T0,
+    timestampMs: TIMESTAMP_MS,
     key: null,
     value: Buffer.from('v'),
   }))
@@ -35,7 +35,7 @@ function appendTransactional(
 
 function appendMarker(
   log: PartitionLog,
-  marker: {
+  markerOptions: {
     readonly producerId: number
     readonly epoch?: number
     readonly isCommit: boolean
@@ -43,23 +43,23 @@ function appendMarker(
   },
 ): number {
   const bytes = encodeMarkerBatch({
-    producerId: marker.producerId,
-    producerEpoch: marker.epoch ?? 0,
-    isCommit: marker.isCommit,
-    coordinatorEpoch: marker.coordinatorEpoch ?? 0,
-    timestampMs: T0,
+    producerId: markerOptions.producerId,
+    producerEpoch: markerOptions.epoch ?? 0,
+    isCommit: markerOptions.isCommit,
+    coordinatorEpoch: markerOptions.coordinatorEpoch ?? 0,
+    timestampMs: TIMESTAMP_MS,
   })
   return log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'coordinator' }).firstOffset
 }
 
 function appendWithoutTransaction(log: PartitionLog): void {
-  const bytes = encodeBatch({ records: [{ timestampMs: T0, key: null, value: Buffer.from('p') }] })
+  const bytes = encodeBatch({ records: [{ timestampMs: TIMESTAMP_MS, key: null, value: Buffer.from('p') }] })
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
 }
 
-const replicateAll = (log: PartitionLog) => log.advanceHighWatermark(log.logEndOffset)
+const advanceHighWatermarkToEnd = (log: PartitionLog) => log.advanceHighWatermark(log.logEndOffset)
 
-function errorNameOf(action: () => unknown): string {
+function thrownErrorName(action: () => unknown): string {
   try {
     action()
   } catch (error) {
@@ -77,13 +77,13 @@ describe('PartitionLog.lastStableOffset', () => {
     const abort = () => appendMarker(log, { producerId: 1, isCommit: false })
 
     disk.shouldFailWrite = (path) => path.endsWith('.txnindex')
-    expect(errorNameOf(abort)).toBe('KAFKA_STORAGE_ERROR')
-    replicateAll(log)
+    expect(thrownErrorName(abort)).toBe('KAFKA_STORAGE_ERROR')
+    advanceHighWatermarkToEnd(log)
     expect([log.lastStableOffset, log.logEndOffset]).toEqual([0, 1])
 
     disk.shouldFailWrite = () => false
     abort()
-    replicateAll(log)
+    advanceHighWatermarkToEnd(log)
     expect(log.lastStableOffset).toBe(2)
     expect(log.abortedTransactions(0, 2)).toMatchObject([{ producerId: 1, firstOffset: 0, lastOffset: 1 }])
   })
@@ -93,14 +93,14 @@ describe('PartitionLog.lastStableOffset', () => {
     appendWithoutTransaction(log)
     appendTransactional(log, { producerId: 1, sequence: 0 })
     appendTransactional(log, { producerId: 2, sequence: 0 })
-    replicateAll(log)
+    advanceHighWatermarkToEnd(log)
     expect(log.lastStableOffset).toBe(1)
     appendMarker(log, { producerId: 1, isCommit: true })
     expect(log.lastStableOffset).toBe(1)
-    replicateAll(log)
+    advanceHighWatermarkToEnd(log)
     expect(log.lastStableOffset).toBe(2)
     appendMarker(log, { producerId: 2, isCommit: false })
-    replicateAll(log)
+    advanceHighWatermarkToEnd(log)
     expect(log.lastStableOffset).toBe(log.logEndOffset)
   })
 
@@ -119,7 +119,7 @@ describe('PartitionLog.lastStableOffset', () => {
       if (hadCleanShutdown) await beforeRestart.log.close()
       else beforeRestart.log.closeWithoutWriting()
       const { log } = openTestLog({ disk, hadCleanShutdown })
-      replicateAll(log)
+      advanceHighWatermarkToEnd(log)
       expect(log.lastStableOffset).toBe(1)
       expect(log.producerStates()).toMatchObject([{ producerId: 7, currentTransactionStartOffset: 1 }])
     }
@@ -132,7 +132,7 @@ describe('PartitionLog.lastStableOffset', () => {
     appendWithoutTransaction(log)
     expect(log.abortedTransactions(0, 10)).toHaveLength(1)
     log.truncateTo(marker)
-    replicateAll(log)
+    advanceHighWatermarkToEnd(log)
     expect(log.lastStableOffset).toBe(0)
     expect(log.abortedTransactions(0, 10)).toEqual([])
   })
@@ -147,7 +147,7 @@ describe('PartitionLog.abortedTransactions', () => {
     appendMarker(log, { producerId: 1, isCommit: true }) // offset 4
     appendTransactional(log, { producerId: 2, sequence: 0 }) // offset 5
     appendMarker(log, { producerId: 2, isCommit: false }) // offset 6
-    replicateAll(log)
+    advanceHighWatermarkToEnd(log)
     const abortedInRange = (startOffset: number, endOffset: number) =>
       log
         .abortedTransactions(startOffset, endOffset)
@@ -183,13 +183,15 @@ describe('PartitionLog.appendAsLeader with transactions', () => {
     const { log } = openTestLog()
     appendTransactional(log, { producerId: 1, sequence: 0 })
     const batchOutsideTransaction = encodeBatch({
-      records: [{ timestampMs: T0, key: null, value: Buffer.from('x') }],
+      records: [{ timestampMs: TIMESTAMP_MS, key: null, value: Buffer.from('x') }],
       producerId: 1,
       producerEpoch: 0,
       baseSequence: 1,
     })
     expect(
-      errorNameOf(() => log.appendAsLeader(batchOutsideTransaction, { leaderEpoch: 0, origin: 'client' })),
+      thrownErrorName(() =>
+        log.appendAsLeader(batchOutsideTransaction, { leaderEpoch: 0, origin: 'client' }),
+      ),
     ).toBe('INVALID_TXN_STATE')
   })
 
@@ -197,22 +199,24 @@ describe('PartitionLog.appendAsLeader with transactions', () => {
     const { log } = openTestLog()
     appendTransactional(log, { producerId: 1, sequence: 0 })
     appendMarker(log, { producerId: 1, epoch: 1, isCommit: false })
-    expect(errorNameOf(() => appendTransactional(log, { producerId: 1, sequence: 1 }))).toBe(
+    expect(thrownErrorName(() => appendTransactional(log, { producerId: 1, sequence: 1 }))).toBe(
       'INVALID_PRODUCER_EPOCH',
     )
-    expect(errorNameOf(() => appendTransactional(log, { producerId: 1, epoch: 1, sequence: 0 }))).toBe('NONE')
+    expect(thrownErrorName(() => appendTransactional(log, { producerId: 1, epoch: 1, sequence: 0 }))).toBe(
+      'NONE',
+    )
   })
 
-  it('rejects markers of an old coordinator epoch', () => {
+  it('rejects a marker that has an old coordinator epoch', () => {
     const { log } = openTestLog()
     appendTransactional(log, { producerId: 1, sequence: 0 })
     appendMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 })
     appendTransactional(log, { producerId: 1, sequence: 1 })
-    expect(errorNameOf(() => appendMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 4 }))).toBe(
-      'TRANSACTION_COORDINATOR_FENCED',
-    )
-    expect(errorNameOf(() => appendMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 }))).toBe(
-      'NONE',
-    )
+    expect(
+      thrownErrorName(() => appendMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 4 })),
+    ).toBe('TRANSACTION_COORDINATOR_FENCED')
+    expect(
+      thrownErrorName(() => appendMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 })),
+    ).toBe('NONE')
   })
 })

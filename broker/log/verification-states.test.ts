@@ -6,17 +6,17 @@ import { encodeBatch } from '../wire/record-batch-records.ts'
 import type { PartitionLog } from './partition-log.ts'
 import { MAX_VERIFICATIONS, VerificationStates } from './verification-states.ts'
 
-const T0 = 1_700_000_000_000
+const NOW_MS = 1_700_000_000_000
 const PRODUCER_ID = 7
 
-const batch = (producerEpoch: number, baseSequence: number) => ({
+const producerFields = (producerEpoch: number, baseSequence: number) => ({
   producerId: PRODUCER_ID,
   producerEpoch,
   baseSequence,
 })
 
 const beginVerification = (log: PartitionLog, producerEpoch: number, baseSequence = 0, bumpsEpoch = true) =>
-  log.producers.beginVerification(batch(producerEpoch, baseSequence), { bumpsEpoch, nowMs: T0 })
+  log.producers.beginVerification(producerFields(producerEpoch, baseSequence), { bumpsEpoch, nowMs: NOW_MS })
 
 function appendBatch(
   log: PartitionLog,
@@ -25,20 +25,20 @@ function appendBatch(
   isTransactional = true,
 ): void {
   const bytes = encodeBatch({
-    records: [{ timestampMs: T0, key: null, value: Buffer.from('v') }],
-    ...batch(producerEpoch, baseSequence),
+    records: [{ timestampMs: NOW_MS, key: null, value: Buffer.from('v') }],
+    ...producerFields(producerEpoch, baseSequence),
     isTransactional,
   })
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
 }
 
 function appendMarker(log: PartitionLog, producerEpoch: number): void {
-  const marker = { isCommit: true, coordinatorEpoch: 0, timestampMs: T0 }
+  const marker = { isCommit: true, coordinatorEpoch: 0, timestampMs: NOW_MS }
   const bytes = encodeMarkerBatch({ producerId: PRODUCER_ID, producerEpoch, ...marker })
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'coordinator' })
 }
 
-function errorNameOf(action: () => unknown): string {
+function thrownErrorName(action: () => unknown): string {
   try {
     action()
   } catch (error) {
@@ -55,43 +55,47 @@ describe('VerificationStates', () => {
     expect(guard).not.toBeNull()
     appendBatch(log, 0, 0)
     expect(beginVerification(log, 0, 1)).toBeNull()
-    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 1), null))).toBe('NONE')
+    expect(thrownErrorName(() => log.producers.checkVerified(producerFields(0, 1), null))).toBe('NONE')
   })
 
   it('rejects a verification guard after its transaction has ended', () => {
     const { log } = openTestLog()
     const guard = beginVerification(log, 0, 0, false)
-    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('NONE')
+    expect(thrownErrorName(() => log.producers.checkVerified(producerFields(0, 0), guard))).toBe('NONE')
     appendMarker(log, 0)
-    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_TXN_STATE')
+    expect(thrownErrorName(() => log.producers.checkVerified(producerFields(0, 0), guard))).toBe(
+      'INVALID_TXN_STATE',
+    )
     appendMarker(log, 1)
-    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_PRODUCER_EPOCH')
+    expect(thrownErrorName(() => log.producers.checkVerified(producerFields(0, 0), guard))).toBe(
+      'INVALID_PRODUCER_EPOCH',
+    )
   })
 
   it('keeps the verification guard of the next transaction valid when the marker of the previous transaction arrives', () => {
     const { log } = openTestLog()
     const guard = beginVerification(log, 1)
     appendMarker(log, 1)
-    expect(errorNameOf(() => log.producers.checkVerified(batch(1, 0), guard))).toBe('NONE')
+    expect(thrownErrorName(() => log.producers.checkVerified(producerFields(1, 0), guard))).toBe('NONE')
   })
 
   it('rejects a verification before the marker of the previous transaction is written', () => {
     const { log } = openTestLog()
     appendBatch(log, 0, 0)
-    expect(errorNameOf(() => beginVerification(log, 1))).toBe('CONCURRENT_TRANSACTIONS')
+    expect(thrownErrorName(() => beginVerification(log, 1))).toBe('CONCURRENT_TRANSACTIONS')
     appendMarker(log, 1)
-    expect(errorNameOf(() => beginVerification(log, 1))).toBe('NONE')
-    expect(errorNameOf(() => beginVerification(log, 0))).toBe('INVALID_PRODUCER_EPOCH')
+    expect(thrownErrorName(() => beginVerification(log, 1))).toBe('NONE')
+    expect(thrownErrorName(() => beginVerification(log, 0))).toBe('INVALID_PRODUCER_EPOCH')
   })
 
   it('evicts the oldest verification when `MAX_VERIFICATIONS` is reached, and removes expired verifications', () => {
     const states = new VerificationStates()
-    const options = { bumpsEpoch: true, nowMs: T0 }
+    const options = { bumpsEpoch: true, nowMs: NOW_MS }
     const guards = Array.from({ length: MAX_VERIFICATIONS + 1 }, (_, producerId) =>
       states.begin({ producerId, producerEpoch: 0, baseSequence: 0 }, options),
     )
     expect(guards.filter((guard) => !states.isValid(guard))).toEqual([{ producerId: 0 }])
-    states.expire(T0 + 10, 10)
+    states.expire(NOW_MS + 10, 10)
     expect(guards.some((guard) => states.isValid(guard))).toBe(false)
   })
 })
@@ -101,29 +105,29 @@ describe('first sequence number of a producer', () => {
     const { log } = openTestLog()
     beginVerification(log, 0, 3, false)
     beginVerification(log, 0, 4, false)
-    expect(errorNameOf(() => appendBatch(log, 0, 4))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(errorNameOf(() => appendBatch(log, 0, 3))).toBe('NONE')
-    expect(errorNameOf(() => appendBatch(log, 0, 4))).toBe('NONE')
+    expect(thrownErrorName(() => appendBatch(log, 0, 4))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(thrownErrorName(() => appendBatch(log, 0, 3))).toBe('NONE')
+    expect(thrownErrorName(() => appendBatch(log, 0, 4))).toBe('NONE')
   })
 
   it('must be 0 in the first transaction if the epoch increases with each transaction', () => {
     const { log } = openTestLog()
     beginVerification(log, 0, 3)
-    expect(errorNameOf(() => appendBatch(log, 0, 3))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(thrownErrorName(() => appendBatch(log, 0, 3))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
   })
 
   it('must be 0 after a marker has increased the epoch', () => {
     const { log } = openTestLog()
     appendBatch(log, 0, 0)
     appendMarker(log, 1)
-    expect(errorNameOf(() => appendBatch(log, 1, 1))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(errorNameOf(() => appendBatch(log, 1, 0))).toBe('NONE')
+    expect(thrownErrorName(() => appendBatch(log, 1, 1))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(thrownErrorName(() => appendBatch(log, 1, 0))).toBe('NONE')
   })
 
   it('can be any number outside of transactions, but must be 0 in a new epoch', () => {
     const { log } = openTestLog()
-    expect(errorNameOf(() => appendBatch(log, 0, 5, false))).toBe('NONE')
-    expect(errorNameOf(() => appendBatch(log, 1, 6, false))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(errorNameOf(() => appendBatch(log, 1, 0, false))).toBe('NONE')
+    expect(thrownErrorName(() => appendBatch(log, 0, 5, false))).toBe('NONE')
+    expect(thrownErrorName(() => appendBatch(log, 1, 6, false))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(thrownErrorName(() => appendBatch(log, 1, 0, false))).toBe('NONE')
   })
 })

@@ -30,7 +30,7 @@ interface Verification {
    * each transaction is then 0.
    */
   readonly bumpsEpoch: boolean
-  readonly startedMs: number
+  readonly startedAtMs: number
   epoch: number
   lowestSequence: number
 }
@@ -59,8 +59,8 @@ export class VerificationStates {
       return pendingVerification.guard
     }
     if (this.#verifications.size >= MAX_VERIFICATIONS) {
-      for (const oldestId of this.#verifications.keys()) {
-        this.#verifications.delete(oldestId)
+      for (const oldestProducerId of this.#verifications.keys()) {
+        this.#verifications.delete(oldestProducerId)
         break
       }
     }
@@ -68,7 +68,7 @@ export class VerificationStates {
     this.#verifications.set(producerId, {
       guard,
       bumpsEpoch: options.bumpsEpoch,
-      startedMs: options.nowMs,
+      startedAtMs: options.nowMs,
       epoch: producerEpoch,
       lowestSequence: baseSequence,
     })
@@ -105,8 +105,8 @@ export class VerificationStates {
 
   /** Removes verifications that began before `nowMs - expirationMs`. */
   expire(nowMs: number, expirationMs: number): void {
-    for (const [producerId, { startedMs }] of this.#verifications) {
-      if (nowMs - startedMs >= expirationMs) this.#verifications.delete(producerId)
+    for (const [producerId, { startedAtMs }] of this.#verifications) {
+      if (nowMs - startedAtMs >= expirationMs) this.#verifications.delete(producerId)
     }
   }
 }

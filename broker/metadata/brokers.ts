@@ -31,7 +31,10 @@ export interface BrokerImage {
   readonly isInControlledShutdown: boolean
 }
 
-/** True if the broker can lead partitions and be in the ISR. */
+/**
+ * True if the broker is eligible to lead partitions and to be in the ISR: it is registered, unfenced and not in
+ * controlled shutdown.
+ */
 export function isEligibleBroker(broker: BrokerImage | undefined): boolean {
   return broker !== undefined && !broker.isFenced && !broker.isInControlledShutdown
 }
@@ -43,7 +46,7 @@ export const UNASSIGNED_DIRECTORY: Uuid = ZERO_UUID
  * Reserved directory ids. The value is true if a replica with this directory id counts as online. Source:
  * Kafka's DirectoryId.
  */
-const RESERVED_DIRECTORIES: ReadonlyMap<Uuid, boolean> = new Map([
+const IS_ONLINE_BY_RESERVED_DIRECTORY_ID: ReadonlyMap<Uuid, boolean> = new Map([
   [UNASSIGNED_DIRECTORY, true],
   ['AAAAAAAAAAAAAAAAAAAAAQ', false], // lost: the directory failed before the broker reported it
   ['AAAAAAAAAAAAAAAAAAAAAg', true], // migrating from ZooKeeper
@@ -51,7 +54,7 @@ const RESERVED_DIRECTORIES: ReadonlyMap<Uuid, boolean> = new Map([
 
 /** True unless the directory has failed. Source: Kafka's DirectoryId.isOnline. */
 export function isDirectoryOnline(broker: BrokerImage | undefined, directoryId: Uuid): boolean {
-  const isReservedOnline = RESERVED_DIRECTORIES.get(directoryId)
+  const isReservedOnline = IS_ONLINE_BY_RESERVED_DIRECTORY_ID.get(directoryId)
   if (isReservedOnline !== undefined) return isReservedOnline
   if (broker === undefined || broker.logDirectoryIds.length === 0) return true
   return broker.logDirectoryIds.includes(directoryId)
@@ -61,7 +64,7 @@ export function isDirectoryOnline(broker: BrokerImage | undefined, directoryId: 
  * Returns the directory id for a new replica on this broker. Unless the broker has exactly one directory, returns
  * `UNASSIGNED_DIRECTORY`, and the broker chooses the directory.
  */
-export function initialDirectory(broker: BrokerImage | undefined): Uuid {
+export function initialDirectoryId(broker: BrokerImage | undefined): Uuid {
   const [directoryId, ...otherIds] = broker?.logDirectoryIds ?? []
   return directoryId === undefined || otherIds.length > 0 ? UNASSIGNED_DIRECTORY : directoryId
 }

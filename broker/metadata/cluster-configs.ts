@@ -2,7 +2,7 @@
  * The effective configs of a broker. They combine the static startup configs with the dynamic configs from the metadata
  * image. The values are typed and cached.
  */
-import { type BrokerConfigs, brokerConfigsFrom } from '../config/broker-settings.ts'
+import { type BrokerSettings, brokerSettingsFrom } from '../config/broker-settings.ts'
 import { type GroupSettings, groupSettingsFrom } from '../config/group-settings.ts'
 import type { BrokerConfigSources, ConfigValues } from '../config/resolve.ts'
 import { type TopicSettings, topicSettingsFrom } from '../config/topic-settings.ts'
@@ -14,7 +14,7 @@ export class ClusterConfigs {
   readonly #image: ClusterImage
   readonly #brokerId: number
   readonly #staticConfigs: ConfigValues
-  #cachedBrokerConfigs: BrokerConfigs | null = null
+  #cachedBrokerSettings: BrokerSettings | null = null
   readonly #cachedTopicSettings = new Map<string, TopicSettings>()
 
   constructor(options: {
@@ -27,10 +27,10 @@ export class ClusterConfigs {
     this.#staticConfigs = options.static
   }
 
-  /** The configs of this broker as typed values. */
-  get broker(): BrokerConfigs {
-    this.#cachedBrokerConfigs ??= brokerConfigsFrom(this.sources)
-    return this.#cachedBrokerConfigs
+  /** The settings of this broker as typed values. */
+  get broker(): BrokerSettings {
+    this.#cachedBrokerSettings ??= brokerSettingsFrom(this.sources)
+    return this.#cachedBrokerSettings
   }
 
   /** The raw config values of this broker, by source: static, dynamic cluster-wide default, and dynamic per-broker. */
@@ -72,7 +72,7 @@ export class ClusterConfigs {
       return
     }
     if (resourceType !== CONFIG_RESOURCE.BROKER) return
-    this.#cachedBrokerConfigs = null
+    this.#cachedBrokerSettings = null
     this.#cachedTopicSettings.clear()
   }
 }

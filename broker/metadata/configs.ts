@@ -32,8 +32,8 @@ export class ConfigsImage {
   /** All overrides. */
   *entries(): Generator<{ type: number; resourceName: string; name: string; value: string }> {
     for (const [key, overrides] of this.#overridesByResource) {
-      const separator = key.indexOf(':')
-      const [type, resourceName] = [Number(key.slice(0, separator)), key.slice(separator + 1)]
+      const separatorIndex = key.indexOf(':')
+      const [type, resourceName] = [Number(key.slice(0, separatorIndex)), key.slice(separatorIndex + 1)]
       for (const [name, value] of overrides) yield { type, resourceName, name, value }
     }
   }

@@ -25,7 +25,7 @@ export type FeatureName =
 
 /**
  * All features. In a new cluster, each feature starts at the default level of the emulated Kafka release. Loupe does
- * not support KIP-853, so kraft.version is always 0 and the voters of the quorum cannot change.
+ * not support KIP-853, so `kraft.version` is always 0 and the voters of the quorum cannot change.
  */
 export const FEATURES: readonly (Feature & { readonly name: FeatureName })[] = [
   {

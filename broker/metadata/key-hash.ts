@@ -9,7 +9,10 @@ import type { ClusterImage } from './cluster-image.ts'
 const KEY_HASH_FEATURE = 'loupe.key.hash'
 const KAFKA_HASH_LEVEL = 1
 
-/** Returns true if the cluster hashes keys as Kafka does. Early versions of Loupe used a different function. */
+/**
+ * Returns true if the cluster hashes coordinator keys (group ids and transactional ids) as Kafka does. Early versions
+ * of Loupe used a different function.
+ */
 export function usesKafkaKeyHash({ features }: Pick<ClusterImage, 'features'>): boolean {
   return features.get(KEY_HASH_FEATURE) === KAFKA_HASH_LEVEL
 }

@@ -34,7 +34,7 @@ export function decodeMetadataBatches(buffer: Buffer, fromOffset: number): Metad
   return [...iterateMetadataRecords(buffer, fromOffset)]
 }
 
-/** Decodes the records one by one, for callers that pause between records. */
+/** Decodes the records lazily, so that the caller can pause between records. */
 export function* iterateMetadataRecords(buffer: Buffer, fromOffset: number): Generator<MetadataLogEntry> {
   for (const header of splitBatches(buffer, 'tolerant')) {
     if (header.isControl) continue

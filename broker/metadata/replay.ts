@@ -145,7 +145,7 @@ function addPartition(image: ClusterImage, record: RecordOf<'PartitionRecord'>, 
   const topic = image.topics.getById(record.topicId)
   assert(topic !== undefined, 'the topic of a new partition must exist')
   assert(record.partitionId === topic.partitions.length, 'partitions must be added in order')
-  replacePartition(image, topic, changes, {
+  putPartition(image, topic, changes, {
     partition: record.partitionId,
     replicas: record.replicas,
     directories:
@@ -194,15 +194,15 @@ function changePartition(
     leaderId === NO_LEADER || updatedPartition.replicas.includes(leaderId),
     'the leader must be one of the replicas',
   )
-  replacePartition(image, topic, changes, updatedPartition)
+  putPartition(image, topic, changes, updatedPartition)
   changes.topics.add(record.topicId)
 }
 
 /**
- * Adds or replaces a partition of a topic. Copies the topic only once per batch, because a copy for each partition
- * would take quadratic time.
+ * Adds or replaces a partition of a topic. Copies the topic object only once per batch of records, because a copy for
+ * each partition would take quadratic time.
  */
-function replacePartition(
+function putPartition(
   image: ClusterImage,
   topic: TopicImage,
   changes: ImageChanges,
@@ -214,8 +214,8 @@ function replacePartition(
     partitions[partition.partition] = partition
     return
   }
-  const draft = { ...topic, partitions: [...topic.partitions] }
-  draft.partitions[partition.partition] = partition
-  changes.draftTopics.add(draft)
-  image.topics.put(draft)
+  const draftTopic = { ...topic, partitions: [...topic.partitions] }
+  draftTopic.partitions[partition.partition] = partition
+  changes.draftTopics.add(draftTopic)
+  image.topics.put(draftTopic)
 }

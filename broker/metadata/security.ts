@@ -82,7 +82,7 @@ export class SecurityImage {
         const { type: _type, ...credential } = record
         const [salt, storedKey, serverKey] = [record.salt, record.storedKey, record.serverKey].map((bytes) =>
           Buffer.from(bytes),
-        ) as [Buffer, Buffer, Buffer] // `map` returns an array of the same length
+        ) as [Buffer, Buffer, Buffer] // The cast is safe, because `map` returns an array of the same length.
         this.#credentials.set(credentialKey(record), { ...credential, salt, storedKey, serverKey })
         return
       }
@@ -90,7 +90,7 @@ export class SecurityImage {
         assert(this.#credentials.delete(credentialKey(record)), 'the credential to remove must exist')
         return
       case 'ClientQuotaRecord':
-        return this.#changeQuota(record)
+        return this.#replayQuota(record)
       case 'DelegationTokenRecord': {
         const { type: _type, ...token } = record
         this.#tokens.set(token.tokenId, token)
@@ -109,7 +109,7 @@ export class SecurityImage {
     replaceAll(this.#quotas, other.#quotas)
   }
 
-  #changeQuota({ entity, key, value, remove }: Extract<SecurityRecord, { type: 'ClientQuotaRecord' }>): void {
+  #replayQuota({ entity, key, value, remove }: Extract<SecurityRecord, { type: 'ClientQuotaRecord' }>): void {
     const id = entityKey(entity)
     const values = new Map(this.#quotas.get(id)?.values)
     if (remove) values.delete(key)

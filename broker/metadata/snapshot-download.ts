@@ -11,7 +11,7 @@ import { MAX_SNAPSHOT_BYTES, type SnapshotId } from './snapshot-format.ts'
 /** Size of the requested chunks. */
 export const SNAPSHOT_CHUNK_BYTES = MIB
 
-/** A part of a snapshot. */
+/** A part of a snapshot. `sizeBytes` is the size of the whole snapshot. */
 export interface SnapshotChunk {
   readonly sizeBytes: number
   readonly position: number

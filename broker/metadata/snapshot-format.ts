@@ -61,7 +61,7 @@ export function encodeSnapshot(
 }
 
 /**
- * Decodes the records of a snapshot. @throws KafkaError CORRUPT_MESSAGE if the snapshot is damaged or
+ * Decodes the records of a snapshot. @throws KafkaError CORRUPT_MESSAGE if the snapshot is corrupt or
  * incomplete.
  */
 export function decodeSnapshot(bytes: Buffer): MetadataRecord[] {

@@ -2,7 +2,7 @@
 import { KafkaError } from '../wire/kafka-error.ts'
 
 /**
- * Maximum length of a topic name. Kafka's limit leaves space for the partition number in the name of the log
+ * Maximum length of a topic name. Kafka's limit leaves space for the partition number in the name of the partition
  * directory.
  */
 export const MAX_TOPIC_NAME_LENGTH = 249
@@ -19,8 +19,8 @@ export function isLegalTopicName(name: string): boolean {
 }
 
 /**
- * Returns a key that is equal for names that collide. Names collide if they differ only in `.` and `_`,
- * because Kafka's metric names replace `.` with `_`.
+ * Returns a normalized name that is the same for all topic names that collide. Names collide if they differ only in `.`
+ * and `_`, because Kafka's metric names replace `.` with `_`.
  */
 export function collisionKey(name: string): string {
   return name.replaceAll('.', '_')

@@ -14,7 +14,7 @@ export interface PartitionImage {
   readonly removingReplicas: readonly number[]
   readonly addingReplicas: readonly number[]
   /**
-   * Replicas that left the ISR when it shrank below min.insync.replicas, or while it stayed below. They still contain
+   * Replicas whose removal left the ISR smaller than `min.insync.replicas`. They still contain
    * every committed record (KIP-966).
    */
   readonly eligibleLeaderReplicas: readonly number[]

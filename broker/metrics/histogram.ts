@@ -1,5 +1,5 @@
 /**
- * A histogram for metrics. Kafka keeps a random sample of 1,028 values. Loupe counts values in logarithmic
+ * A histogram for metrics. Kafka's histograms keep a random sample of 1,028 values. Loupe counts values in logarithmic
  * buckets, because this is faster. The relative error of a percentile is at most 3.2 %.
  */
 import type { Clock } from '../base/clock.ts'
@@ -13,8 +13,8 @@ import { Meter } from './meter.ts'
 const BUCKET_SHIFT_BITS = 19
 const FIRST_BUCKET = (127 - 10) * 16
 const BUCKET_COUNT = 42 * 16
-const asFloat = new Float32Array(1)
-const asBits = new Int32Array(asFloat.buffer)
+const floatView = new Float32Array(1)
+const bitsView = new Int32Array(floatView.buffer)
 
 /** Old values decay as in Kafka, so the percentiles cover approximately the last five minutes. */
 const DECAY_PER_MS = 0.015 / SECOND_MS
@@ -74,8 +74,8 @@ export class Histogram {
     for (const { name, quantile } of PERCENTILES) {
       while (cumulativeWeight < totalWeight * quantile && bucket < BUCKET_COUNT - 1)
         cumulativeWeight += this.#weights[++bucket] ?? 0
-      asBits[0] = (bucket + FIRST_BUCKET + 0.5) * 2 ** BUCKET_SHIFT_BITS
-      attributes[name] = bucket <= 0 ? min : Math.max(min, Math.min(this.#max, asFloat[0] ?? 0))
+      bitsView[0] = (bucket + FIRST_BUCKET + 0.5) * 2 ** BUCKET_SHIFT_BITS
+      attributes[name] = bucket <= 0 ? min : Math.max(min, Math.min(this.#max, floatView[0] ?? 0))
     }
     return attributes
   }
@@ -90,8 +90,8 @@ export class Histogram {
 }
 
 function bucketIndexOf(value: number): number {
-  asFloat[0] = value
-  return Math.max(0, Math.min(BUCKET_COUNT - 1, ((asBits[0] ?? 0) >> BUCKET_SHIFT_BITS) - FIRST_BUCKET))
+  floatView[0] = value
+  return Math.max(0, Math.min(BUCKET_COUNT - 1, ((bitsView[0] ?? 0) >> BUCKET_SHIFT_BITS) - FIRST_BUCKET))
 }
 
 /** Measures how often an operation runs and how long it takes. */

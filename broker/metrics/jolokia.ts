@@ -1,4 +1,4 @@
-/** The read-only operations of the Jolokia protocol: read, search, list and version. */
+/** Implements the read-only operations of Jolokia (JMX over HTTP): `read`, `search`, `list` and `version`. */
 import { ALL_MBEANS, type Attributes, type MBeanRegistry } from './mbean-registry.ts'
 import { formatObjectName, type NamePattern, parseObjectName } from './object-name.ts'
 
@@ -72,7 +72,7 @@ async function executeRequest(request: Request, context: Context): Promise<unkno
   if (request.type === 'list') return listMBeans(context)
   if (request.type === 'read') return readMBeans(request, context)
   if (request.type !== 'search')
-    throw new JolokiaError('invalid', 'The type must be read, search, list or version.')
+    throw new JolokiaError('invalid', 'The request type must be "read", "search", "list" or "version".')
   const names: string[] = []
   await context.registry.visit(parseMBeanPattern(request), context.signal, (mbean) =>
     names.push(formatObjectName(mbean)),

@@ -45,7 +45,7 @@ export class MBeanRegistry {
   }
 
   add(name: string, read: () => Attributes): void {
-    this.addEach(name, () => [[{}, null]], read)
+    this.addFamily(name, () => [[{}, null]], read)
   }
 
   /** Adds a gauge named `<prefix>,name=<key>` for each key of `gauges`. */
@@ -55,7 +55,7 @@ export class MBeanRegistry {
   }
 
   /** Adds one MBean for each item. The MBean name is `prefix` followed by the properties of the item. */
-  addEach<Item>(
+  addFamily<Item>(
     prefix: string,
     items: () => Iterable<readonly [Properties, Item]>,
     read: (item: Item) => Attributes,

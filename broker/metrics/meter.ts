@@ -6,7 +6,10 @@ import { SECOND_MS } from '../base/units.ts'
 const TICK_SECONDS = 5
 const WINDOW_SECONDS = [60, 300, 900] as const
 
-/** A meter has no timer. It updates its moving averages lazily, so an idle meter costs nothing. */
+/**
+ * Counts events and their rates. A meter uses no background timer. It updates its moving averages lazily, so an idle
+ * meter costs nothing.
+ */
 export class Meter {
   count = 0
   readonly #clock: Pick<Clock, 'monotonicMs'>
@@ -27,7 +30,7 @@ export class Meter {
     this.count += count
   }
 
-  /** Events per second, as a one-minute moving average. */
+  /** The number of events per second, as a one-minute moving average. */
   get rate(): number {
     this.mark(0)
     return this.#rates[0] ?? 0

@@ -12,7 +12,7 @@ const { signal } = new AbortController()
 
 function exampleRegistry() {
   const registry = new MBeanRegistry(new ManualClock())
-  registry.addEach(
+  registry.addFamily(
     'kafka.server:type=T,name=BytesPerSec',
     () => [
       [{}, 3],
@@ -48,13 +48,13 @@ describe('a histogram', () => {
     (step) => {
       const histogram = new Histogram()
       for (let index = 1; index <= 1_000; index += 1) histogram.record(index * step, 0)
-      for (const [name, exact] of [
+      for (const [name, exactValue] of [
         ['50', 500],
         ['95', 950],
         ['999', 999],
       ] as const)
         expect(
-          Math.abs((histogram.attributes()[`${name}thPercentile`] ?? 0) / (exact * step) - 1),
+          Math.abs((histogram.attributes()[`${name}thPercentile`] ?? 0) / (exactValue * step) - 1),
         ).toBeLessThan(0.032)
     },
   )
@@ -71,18 +71,18 @@ describe('a histogram', () => {
 describe('request sampling', () => {
   /** Simulates one second of load for each given rate. Every fifth request takes 100 ms, and the others take 1 ms. */
   function simulateLoad(ratesPerSecond: readonly number[]) {
-    const api = new ApiMetrics(new ManualClock(), 'Produce')
+    const apiMetrics = new ApiMetrics(new ManualClock(), 'Produce')
     const histogram = new Histogram()
     const timedCounts = ratesPerSecond.map((rate) => {
       let timedCount = 0
       for (let index = 0; index < rate; index += 1) {
-        const weight = api.nextWeight()
-        api.countRequest(9)
+        const weight = apiMetrics.decideSampleWeight()
+        apiMetrics.countRequest(9)
         if (weight === 0) continue
         timedCount += 1
         histogram.record(index % 5 === 0 ? 100 : 1, 0, weight)
       }
-      api.tick(0)
+      apiMetrics.tick(0)
       return timedCount
     })
     return { timedCounts, histogram }

@@ -6,7 +6,7 @@ import type { MBeanRegistry } from './mbean-registry.ts'
 import type { Properties } from './object-name.ts'
 import { collectSamples, isCounter } from './prometheus.ts'
 
-const CUMULATIVE = 2
+const CUMULATIVE_TEMPORALITY = 2
 
 /** Returns an `ExportMetricsServiceRequest`. */
 export async function buildOtlpRequest(
@@ -26,7 +26,7 @@ export async function buildOtlpRequest(
   }))
   const metrics = [...dataPointsByMetric].map(([name, dataPoints]) =>
     isCounter(name)
-      ? { name, sum: { dataPoints, isMonotonic: true, aggregationTemporality: CUMULATIVE } }
+      ? { name, sum: { dataPoints, isMonotonic: true, aggregationTemporality: CUMULATIVE_TEMPORALITY } }
       : { name, gauge: { dataPoints } },
   )
   return {

@@ -12,14 +12,15 @@ import { Meter } from './meter.ts'
 const SAMPLES_PER_SECOND = 25
 
 /**
- * The sampling ratio is halved each time this many requests have been sampled, until `tick` recalculates it. This
- * limits the cost of bursts.
+ * To limit the cost of a burst, the sampling ratio is halved each time this many requests have been sampled. `tick`
+ * recalculates the ratio every second.
  */
 const BURST_SAMPLE_COUNT = 2 * SAMPLES_PER_SECOND
 
 /**
  * Each request advances a counter by SELECTION_STEP modulo SELECTION_RANGE, and is sampled if the counter is below a
- * limit. The range divided by the step is the golden ratio, so the samples are evenly spread even under periodic load.
+ * limit. SELECTION_RANGE / SELECTION_STEP is the golden ratio, so the samples are evenly spread even under periodic
+ * load.
  */
 const SELECTION_RANGE = 1 << 24
 const SELECTION_STEP = 10_368_889
@@ -58,7 +59,7 @@ export class ApiMetrics {
   /** Number of requests in purgatory. They wait for replication, for new records or for other group members. */
   waitingCount = 0
   completedCount = 0
-  #selection = 0
+  #selectionCounter = 0
   #selectionLimit = SELECTION_RANGE
   #samplesSinceTick = 0
   #lastVersion = 0
@@ -88,9 +89,9 @@ export class ApiMetrics {
    * Decides whether to sample the next request. Returns how many requests the sample represents, or 0 if the request is
    * not sampled.
    */
-  nextWeight(): number {
-    this.#selection = (this.#selection + SELECTION_STEP) & (SELECTION_RANGE - 1)
-    if (this.#selection >= this.#selectionLimit) return 0
+  decideSampleWeight(): number {
+    this.#selectionCounter = (this.#selectionCounter + SELECTION_STEP) & (SELECTION_RANGE - 1)
+    if (this.#selectionCounter >= this.#selectionLimit) return 0
     const weight = SELECTION_RANGE / this.#selectionLimit
     this.#samplesSinceTick += 1
     if (this.#samplesSinceTick % BURST_SAMPLE_COUNT === 0) this.#selectionLimit >>= 1
@@ -103,7 +104,7 @@ export class ApiMetrics {
     this.completedCount += 1
   }
 
-  countError(code = 0): void {
+  countResponse(code = 0): void {
     if (code === 0) this.#pendingSuccessCount += 1
     else this.#addToMeter(this.errors, code, 1)
   }
@@ -116,7 +117,7 @@ export class ApiMetrics {
     this.#pendingSuccessCount = 0
   }
 
-  /** Records a request whose response was sent at `nowMs`. */
+  /** Adds the measurements of a sampled request to the histograms. The response was sent at `nowMs`. */
   record(times: RequestTimes, nowMs: number): void {
     const { histograms } = this
     const { weight } = times
@@ -160,7 +161,7 @@ export class RequestMetrics {
   }
 
   /** Returns the metrics for an API name, or for one of the labels `FetchConsumer` and `FetchFollower`. */
-  of(name: string): ApiMetrics {
+  forName(name: string): ApiMetrics {
     const existingMetrics = this.#apis.get(name)
     if (existingMetrics !== undefined) return existingMetrics
     const api = new ApiMetrics(this.clock, name)
@@ -168,9 +169,9 @@ export class RequestMetrics {
     return api
   }
 
-  /** Like `of`, but uses the API key as an array index, which is faster. */
-  ofApi(api: { readonly key: number; readonly name: string }): ApiMetrics {
-    return (this.#byKey[api.key] ??= this.of(api.name))
+  /** Like `forName`, but uses the API key as an array index, which is faster. */
+  forApi(api: { readonly key: number; readonly name: string }): ApiMetrics {
+    return (this.#byKey[api.key] ??= this.forName(api.name))
   }
 
   /** Updates the rates and sampling ratios of all APIs. Call this every second. */
@@ -182,13 +183,13 @@ export class RequestMetrics {
     const prefix = 'kafka.network:type=RequestMetrics,name='
     const apis = () => [...this.#apis].map(([request, api]) => [{ request }, api] as const)
     for (const name of HISTOGRAMS)
-      registry.addEach(
+      registry.addFamily(
         prefix + name,
         () => apis().filter(([, api]) => api.histograms[name] !== null),
         (api) => ({ ...api.histograms[name]?.attributes(), Count: api.completedCount }),
       )
     const addMeters = (name: string, meterField: 'versions' | 'errors', tagOf: (key: number) => object) =>
-      registry.addEach(
+      registry.addFamily(
         prefix + name,
         () =>
           apis().flatMap(([tags, api]) => {

@@ -59,7 +59,7 @@ class PerTopicMeters {
 export class TopicMetrics {
   readonly meters: Readonly<Record<TopicMeterName, PerTopicMeters>>
   /**
-   * The next four fields accumulate consecutive appends to one topic. `#updateMeters` adds the sums to the request,
+   * The next four fields sum up consecutive appends to the same topic. `#updateMeters` adds the sums to the request,
    * message and byte meters.
    */
   #appendedTopic = ''
@@ -114,7 +114,7 @@ export class TopicMetrics {
     for (const [name, { total, topics }] of Object.entries(this.meters)) {
       const eventType = /Bytes|Messages/.exec(name)?.[0].toLowerCase() ?? 'requests'
       const prefix = `kafka.server:type=BrokerTopicMetrics,name=${name}PerSec`
-      registry.addEach(
+      registry.addFamily(
         prefix,
         () => {
           this.#updateMeters()

@@ -22,21 +22,21 @@ export interface AwsCredentials {
 export function signAwsToken(credentials: AwsCredentials, { nowMs }: { readonly nowMs: number }): string {
   const { region, accessKeyId, secretAccessKey, sessionToken } = credentials
   const host = `kafka.${region}.amazonaws.com`
-  const time = new Date(nowMs).toISOString().replace(/[-:]|\.\d+/g, '')
-  const date = time.slice(0, 8)
+  const timestamp = new Date(nowMs).toISOString().replace(/[-:]|\.\d+/g, '')
+  const date = timestamp.slice(0, 8)
   const scope = `${date}/${region}/${SERVICE}/aws4_request`
   const parameters: readonly (readonly [string, string])[] = [
     ['Action', `${SERVICE}:Connect`],
     ['X-Amz-Algorithm', 'AWS4-HMAC-SHA256'],
     ['X-Amz-Credential', `${accessKeyId}/${scope}`],
-    ['X-Amz-Date', time],
+    ['X-Amz-Date', timestamp],
     ['X-Amz-Expires', String(LIFETIME_SECONDS)],
     ...(sessionToken === '' ? [] : [['X-Amz-Security-Token', sessionToken] as const]),
     ['X-Amz-SignedHeaders', 'host'],
   ]
   const query = parameters.map(([name, value]) => `${name}=${percentEncode(value)}`).join('&')
   const canonicalRequest = ['GET', '/', query, `host:${host}`, '', 'host', sha256('')].join('\n')
-  const stringToSign = ['AWS4-HMAC-SHA256', time, scope, sha256(canonicalRequest)].join('\n')
+  const stringToSign = ['AWS4-HMAC-SHA256', timestamp, scope, sha256(canonicalRequest)].join('\n')
   const signingKey = [date, region, SERVICE, 'aws4_request'].reduce<Buffer | string>(
     hmac,
     `AWS4${secretAccessKey}`,

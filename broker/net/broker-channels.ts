@@ -1,7 +1,7 @@
 /**
  * Connections from this broker to other brokers. There is one connection per broker. It is opened on demand and
  * reopened after a failure. A connection sends its requests in order, so a slow response delays all later
- * responses. Requests that must not wait for other requests use separate channels.
+ * responses. Requests that must not wait for other requests need their own `BrokerChannels` instance.
  */
 import { NetworkError } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'

@@ -37,7 +37,7 @@ function respondWithSizes(sizes: readonly number[]): (connection: NetworkConnect
   }
 }
 
-async function openConnection(sizes: readonly number[], buffers?: BufferPool) {
+async function openConnection(sizes: readonly number[], bufferPool?: BufferPool) {
   const network = new MemoryNetwork()
   const listener = await network.listen({ host: 'here', port: 0, onConnection: respondWithSizes(sizes) })
   const runtime = { network, clock: new ManualClock() }
@@ -46,7 +46,7 @@ async function openConnection(sizes: readonly number[], buffers?: BufferPool) {
     port: listener.port,
     clientId: 'test',
     connectTimeoutMs: 1_000,
-    ...(buffers === undefined ? {} : { buffers }),
+    ...(bufferPool === undefined ? {} : { buffers: bufferPool }),
   })
   const sendRequest = async () => {
     const response = await connection.send(
@@ -59,7 +59,10 @@ async function openConnection(sizes: readonly number[], buffers?: BufferPool) {
   return { connection, sendRequest }
 }
 
-/** Sends a request. Returns a promise of its outcome, and a function that delivers a byte range of the response. */
+/**
+ * Sends a request to a server that responds only when the test allows it. Returns a promise of the outcome, and a
+ * function that delivers a byte range of the response.
+ */
 async function sendToSlowServer() {
   const network = new MemoryNetwork()
   const clock = new ManualClock()
@@ -125,15 +128,15 @@ describe('ClientConnection', () => {
   })
 
   it('returns the buffer of a response to the pool when the next request is sent', async () => {
-    const buffers = new BufferPool()
-    const { connection, sendRequest } = await openConnection([100, 100_000, 100_000, 100], buffers)
+    const bufferPool = new BufferPool()
+    const { connection, sendRequest } = await openConnection([100, 100_000, 100_000, 100], bufferPool)
     for (const [index, size] of [100, 100_000, 100_000, 100].entries()) {
       const bytes = await sendRequest()
       expect(bytes.length).toBe(size)
       expect(bytes.every((byte) => byte === index + 1)).toBe(true)
     }
-    expect(buffers.leasedBytes).toBe(0)
+    expect(bufferPool.leasedBytes).toBe(0)
     connection.close()
-    expect(buffers.openLeaseCount).toBe(0)
+    expect(bufferPool.openLeaseCount).toBe(0)
   })
 })

@@ -5,8 +5,8 @@
  *
  * The byte fields of a response are not copies: they point into the buffer that received the response. As long as a
  * byte field is referenced, the whole response stays in memory. If the connection was opened with a buffer pool
- * (`buffers`), it reuses this memory for the next response. In that case, read the byte fields before you send the next
- * request.
+ * (`buffers`), the connection reuses this memory for the next response. In that case, read the byte fields before you
+ * send the next request.
  */
 import { assert } from '../base/assert.ts'
 import type { BufferPool } from '../base/buffer-pool.ts'
@@ -134,7 +134,7 @@ export class ClientConnection {
    * Becomes true shortly before the credentials expire. The caller should then use a new connection for the next
    * request.
    */
-  get isOutdated(): boolean {
+  get shouldBeReplaced(): boolean {
     return this.#replaceAtMs !== null && this.#runtime.clock.nowMs() >= this.#replaceAtMs
   }
 
@@ -181,9 +181,9 @@ export class ClientConnection {
       const onTimeout = () => {
         // On a slow connection, a large response can take longer than the timeout, so keep waiting while data arrives.
         const { bufferedBytes } = this.#assembler
-        const isArriving = bufferedBytes > 0 && bufferedBytes !== bytesAtLastCheck
+        const isResponseArriving = bufferedBytes > 0 && bufferedBytes !== bytesAtLastCheck
         bytesAtLastCheck = bufferedBytes
-        if (isArriving && clock.monotonicMs() < transferDeadlineMs) {
+        if (isResponseArriving && clock.monotonicMs() < transferDeadlineMs) {
           cancelTimer = clock.after(TRANSFER_CHECK_MS, onTimeout)
           return
         }
@@ -209,7 +209,7 @@ export class ClientConnection {
         decode: (reader) => api.response.decode(reader, options.version),
         resolve: (response) => {
           settle()
-          resolve(response as Res) // the decoder of this API has returned this type
+          resolve(response as Res) // The cast is safe, because the decoder of this API created the response.
         },
         reject: fail,
       })

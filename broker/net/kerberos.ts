@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { describeError } from '../base/logger.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** The part of the package's API that Loupe uses. Tokens are in base64. */
+/** The part of the `kerberos` package's API that Loupe uses. Tokens are in base64. */
 interface KerberosPackage {
   readonly GSS_MECH_OID_KRB5: number
   initializeClient(

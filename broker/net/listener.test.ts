@@ -23,7 +23,7 @@ class ManualProcessor implements FrameProcessor {
     const name = frame.toString('latin1')
     this.startedRequests.push(name)
     if (name === 'bad' || name === 'pbad') throw new KafkaError('INVALID_REQUEST')
-    if (name.startsWith('now')) return responseOf(name)
+    if (name.startsWith('now')) return createResponse(name)
     return new Promise((resolve, reject) => {
       this.#responders.set(name, (response) =>
         response instanceof Error ? reject(response) : resolve(response),
@@ -31,12 +31,12 @@ class ManualProcessor implements FrameProcessor {
     })
   }
 
-  respond(name: string, response: Response | Error = responseOf(name)): void {
+  respond(name: string, response: Response | Error = createResponse(name)): void {
     this.#responders.get(name)?.(response)
   }
 }
 
-function responseOf(name: string): Response {
+function createResponse(name: string): Response {
   return { chunks: [Buffer.from(`<${name}>`)], onSent: null }
 }
 
@@ -160,10 +160,14 @@ describe('Listener', () => {
 
   it('rejects connections above max.connections', async () => {
     const { listener, connectClient } = await startListenerWithClient({ maxConnections: 2 })
-    const second = await connectClient()
-    const third = await connectClient()
+    const secondClient = await connectClient()
+    const thirdClient = await connectClient()
     await flushMicrotasks()
-    expect([second.state.isClosed, third.state.isClosed, listener.connectionCount]).toEqual([false, true, 2])
+    expect([secondClient.state.isClosed, thirdClient.state.isClosed, listener.connectionCount]).toEqual([
+      false,
+      true,
+      2,
+    ])
   })
 
   it('rejects connections above max.connections.per.ip, and applies a changed limit', async () => {
@@ -181,10 +185,10 @@ describe('Listener', () => {
     await flushMicrotasks()
     const replacementClient = await connectClient()
     limits.maxConnectionsPerIpOverrides.set('127.0.0.1', 2)
-    const second = await connectClient()
-    const third = await connectClient()
+    const secondClient = await connectClient()
+    const thirdClient = await connectClient()
     await flushMicrotasks()
-    expect([replacementClient, second, third].map((client) => client.state.isClosed)).toEqual([
+    expect([replacementClient, secondClient, thirdClient].map((client) => client.state.isClosed)).toEqual([
       false,
       false,
       true,

@@ -44,8 +44,8 @@ export interface ListenerOptions {
   /** Returns the number of connections on other listeners that count towards max.connections. Default: none. */
   readonly otherConnectionCount?: () => number
   /**
-   * Counts a new connection towards the per-IP quota. Returns false if the address exceeds its connection creation
-   * rate. Default: no limit.
+   * Counts a new connection towards the `connection_creation_rate` quota of its IP address. Returns false if the
+   * address exceeds its connection creation rate. Default: no limit.
    */
   readonly mayConnect?: (address: string) => boolean
   /**
@@ -70,21 +70,21 @@ const REQUEST_POOL_BYTES = 16 * MIB
 /** The listening socket of a node. */
 export class Listener {
   readonly counters: ConnectionCounters = { bytesIn: 0, bytesOut: 0, requests: 0 }
-  readonly createdConnections: Meter
+  readonly connectionCreationMeter: Meter
   readonly #options: ListenerOptions
   readonly #runtime: Pick<Runtime, 'clock' | 'network'>
   readonly #logger: Logger
   readonly #connections = new Map<number, ServerConnection>()
-  readonly #countByAddress = new Map<string, number>()
+  readonly #connectionCountByAddress = new Map<string, number>()
   readonly #buffers = new BufferPool(REQUEST_POOL_BYTES)
   #nextId = 1
-  #listener: NetworkListener | null = null
+  #networkListener: NetworkListener | null = null
   #cancelIdleCheck: () => void = () => {}
   #lastHandshakeWarning = { message: '', suppressedUntilMs: 0 }
 
   constructor(runtime: Pick<Runtime, 'clock' | 'network'>, logger: Logger, options: ListenerOptions) {
     this.#runtime = runtime
-    this.createdConnections = new Meter(runtime.clock)
+    this.connectionCreationMeter = new Meter(runtime.clock)
     this.#logger = logger
     this.#options = options
   }
@@ -93,7 +93,7 @@ export class Listener {
     return this.#connections.size
   }
 
-  /** The number of queued requests and responses across all connections. */
+  /** The total numbers of queued requests and of queued responses, across all connections. */
   get queueSizes(): ServerConnection['queueSizes'] {
     const total = { requests: 0, responses: 0 }
     for (const { queueSizes } of this.#connections.values()) {
@@ -106,7 +106,7 @@ export class Listener {
   /** Opens the socket and resolves with its port. Rejects with `NetworkError` if the port is in use. */
   async open(): Promise<number> {
     const { host, port, tls = null } = this.#options
-    this.#listener = await this.#runtime.network.listen({
+    this.#networkListener = await this.#runtime.network.listen({
       host,
       port,
       onConnection: (connection) => this.#accept(connection),
@@ -115,18 +115,18 @@ export class Listener {
     this.#cancelIdleCheck = this.#runtime.clock.every(IDLE_CHECK_INTERVAL_MS, () =>
       this.#closeIdleConnections(),
     )
-    return this.#listener.port
+    return this.#networkListener.port
   }
 
   /** Replaces the certificate for new connections. @throws NetworkError TLS if the certificate is invalid. */
   replaceIdentity(identity: TlsIdentity): void {
-    this.#listener?.replaceIdentity(identity)
+    this.#networkListener?.replaceIdentity(identity)
   }
 
   /** Stops accepting connections and closes all open ones. */
   async close(): Promise<void> {
     this.#cancelIdleCheck()
-    const closePromise = this.#listener?.close()
+    const closePromise = this.#networkListener?.close()
     for (const connection of this.#connections.values()) connection.destroy()
     await closePromise
   }
@@ -155,9 +155,9 @@ export class Listener {
       connection.destroy()
       return
     }
-    this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1)
+    this.#connectionCountByAddress.set(address, (this.#connectionCountByAddress.get(address) ?? 0) + 1)
     const id = this.#nextId++
-    this.createdConnections.mark()
+    this.connectionCreationMeter.mark()
     const serverConnection = new ServerConnection({
       id,
       connection,
@@ -170,9 +170,9 @@ export class Listener {
       counters: this.counters,
       onClose: () => {
         this.#connections.delete(id)
-        const count = (this.#countByAddress.get(address) ?? 1) - 1
-        if (count === 0) this.#countByAddress.delete(address)
-        else this.#countByAddress.set(address, count)
+        const count = (this.#connectionCountByAddress.get(address) ?? 1) - 1
+        if (count === 0) this.#connectionCountByAddress.delete(address)
+        else this.#connectionCountByAddress.set(address, count)
       },
     })
     this.#connections.set(id, serverConnection)
@@ -188,7 +188,7 @@ export class Listener {
     if (count >= maxConnections) return { limit: maxConnections }
     if (mayConnect?.(address) === false) return { limit: 'connection_creation_rate', address }
     const limit = maxConnectionsPerIpOverrides.get(address) ?? maxConnectionsPerIp
-    return (this.#countByAddress.get(address) ?? 0) >= limit ? { limit, address } : null
+    return (this.#connectionCountByAddress.get(address) ?? 0) >= limit ? { limit, address } : null
   }
 
   #closeIdleConnections(): void {

@@ -1,4 +1,7 @@
-/** Requests an access token with client credentials (RFC 6749, section 4.4), as described in KIP-768. */
+/**
+ * Requests an OAuth access token by using the client credentials grant (RFC 6749, section 4.4), as described in
+ * KIP-768.
+ */
 
 import type { Clock } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
@@ -19,7 +22,7 @@ const MIN_SERVER_ERROR_STATUS = 500
 const MAX_CACHED_TOKENS = 100
 
 /** The settings of an OAuth client: its token endpoint, credentials and scope. */
-export interface OauthClient {
+export interface OauthClientSettings {
   /** `sasl.oauthbearer.token.endpoint.url` in Kafka. */
   readonly tokenUrl: string
   readonly clientId: string
@@ -29,7 +32,7 @@ export interface OauthClient {
 }
 
 /** The network, the proxy and the certificates for requests to the token endpoint. */
-export interface TokenRoute extends Pick<HttpEndpoint, 'tls' | 'proxy'> {
+export interface TokenEndpointAccess extends Pick<HttpEndpoint, 'tls' | 'proxy'> {
   readonly network: Network
   readonly clock: Clock
 }
@@ -47,23 +50,26 @@ const tokenCache = new Map<string, CachedToken>()
  * if the server fails or is not reachable.
  */
 export async function requestOauthToken(
-  client: OauthClient,
-  { nowMs, route }: { readonly nowMs: number; readonly route: TokenRoute },
+  client: OauthClientSettings,
+  { nowMs, route }: { readonly nowMs: number; readonly route: TokenEndpointAccess },
 ): Promise<string> {
-  const key = JSON.stringify([client, route.proxy])
-  const cachedToken = tokenCache.get(key)
+  const cacheKey = JSON.stringify([client, route.proxy])
+  const cachedToken = tokenCache.get(cacheKey)
   if (cachedToken !== undefined && nowMs < cachedToken.refreshAtMs) return cachedToken.token
   const { token, lifetimeSeconds } = await fetchToken(client, route)
-  tokenCache.delete(key)
-  tokenCache.set(key, { token, refreshAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION })
+  tokenCache.delete(cacheKey)
+  tokenCache.set(cacheKey, {
+    token,
+    refreshAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION,
+  })
   const [oldestKey] = tokenCache.keys()
   if (tokenCache.size > MAX_CACHED_TOKENS && oldestKey !== undefined) tokenCache.delete(oldestKey)
   return token
 }
 
 async function fetchToken(
-  client: OauthClient,
-  { tls, proxy, ...runtime }: TokenRoute,
+  client: OauthClientSettings,
+  { tls, proxy, ...runtime }: TokenEndpointAccess,
 ): Promise<{ token: string; lifetimeSeconds: number }> {
   const { tokenUrl, clientId, clientSecret, scope } = client
   const authorization = basicAuthorization(encodeURIComponent(clientId), encodeURIComponent(clientSecret))

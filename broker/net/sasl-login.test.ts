@@ -29,18 +29,21 @@ describe('SCRAM', () => {
     )()
     const client = startExchange({ mechanism, ...login }, CONTEXT)
     let step = await client.next()
-    let user: string | null = null
+    let authenticatedUsername: string | null = null
     while (step.done !== true) {
       const serverStep = await server.next(step.value)
-      user = serverStep.identity?.username ?? null
+      authenticatedUsername = serverStep.identity?.username ?? null
       step = await client.next(changeReply(serverStep.reply))
     }
-    return user
+    return authenticatedUsername
   }
 
-  it.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s authenticates client and broker', async (name) => {
-    await expect(authenticate(name, credentials)).resolves.toBe(credentials.username)
-  })
+  it.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)(
+    '%s authenticates the client and the broker to each other',
+    async (name) => {
+      await expect(authenticate(name, credentials)).resolves.toBe(credentials.username)
+    },
+  )
 
   it('fails with a wrong password', async () => {
     const login = { ...credentials, password: 'wrong' }
@@ -131,8 +134,8 @@ describe('OAUTHBEARER', () => {
     [200, '{"token":"abc"}', 'HTTP status 200'],
   ])('throws if the response has status %i and contains no token', async (status, body, reason) => {
     reply = { status, body }
-    const error = `The token endpoint ${tokenUrl} returned no token: ${reason}`
-    await expect(startExchange(login('s:3'), CONTEXT).next()).rejects.toThrow(error)
+    const expectedMessage = `The token endpoint ${tokenUrl} returned no token: ${reason}`
+    await expect(startExchange(login('s:3'), CONTEXT).next()).rejects.toThrow(expectedMessage)
   })
 })
 

@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type AwsCredentials, signAwsToken } from './aws-token.ts'
 import { kerberosExchange } from './kerberos.ts'
-import { type OauthClient, requestOauthToken, type TokenRoute } from './oauth-token.ts'
+import { type OauthClientSettings, requestOauthToken, type TokenEndpointAccess } from './oauth-token.ts'
 
 /** The hash functions of the SCRAM mechanisms. */
 const SCRAM_HASHES = { 'SCRAM-SHA-256': 'sha256', 'SCRAM-SHA-512': 'sha512' } as const
@@ -35,7 +35,7 @@ export type SaslLogin =
   | { readonly mechanism: 'GSSAPI'; readonly serviceName: string }
   | {
       readonly mechanism: 'OAUTHBEARER'
-      readonly client: OauthClient
+      readonly client: OauthClientSettings
       /** SASL extensions as `name=value` (KIP-342). */
       readonly extensions?: readonly string[]
     }
@@ -55,7 +55,7 @@ export function mechanismName({ mechanism }: SaslLogin): string {
 /** Starts a SASL exchange. If authentication fails, the generator throws KafkaError SASL_AUTHENTICATION_FAILED. */
 export function startExchange(
   login: SaslLogin,
-  context: { readonly nowMs: number; readonly host: string; readonly route: TokenRoute },
+  context: { readonly nowMs: number; readonly host: string; readonly route: TokenEndpointAccess },
 ): SaslExchange {
   switch (login.mechanism) {
     case 'PLAIN':
@@ -96,7 +96,7 @@ async function* oauthBearerExchange(
 
 async function* scramExchange(login: Extract<SaslLogin, { readonly username: string }>): SaslExchange {
   if (login.mechanism === 'PLAIN') return
-  const hash = SCRAM_HASHES[login.mechanism]
+  const hashAlgorithm = SCRAM_HASHES[login.mechanism]
   const clientNonce = randomBytes(NONCE_BYTES).toString('base64url')
   const saslName = login.username.replaceAll('=', '=3D').replaceAll(',', '=2C')
   const clientFirst = `n=${saslName},r=${clientNonce}${login.isDelegationToken === true ? ',tokenauth=true' : ''}`
@@ -110,16 +110,24 @@ async function* scramExchange(login: Extract<SaslLogin, { readonly username: str
     login.password.normalize('NFKC'),
     Buffer.from(salt, 'base64'),
     iterationCount,
-    createHash(hash).digest().length,
-    hash,
+    createHash(hashAlgorithm).digest().length,
+    hashAlgorithm,
   )
   const clientFinalWithoutProof = `c=${Buffer.from('n,,').toString('base64')},r=${nonce}`
   const authMessage = `${clientFirst},${serverFirst},${clientFinalWithoutProof}`
-  const clientKey = hmac(hash, saltedPassword, 'Client Key')
-  const signature = hmac(hash, createHash(hash).update(clientKey).digest(), authMessage)
-  const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (signature[index] ?? 0)))
+  const clientKey = hmac(hashAlgorithm, saltedPassword, 'Client Key')
+  const clientSignature = hmac(
+    hashAlgorithm,
+    createHash(hashAlgorithm).update(clientKey).digest(),
+    authMessage,
+  )
+  const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (clientSignature[index] ?? 0)))
   const serverFinal = yield Buffer.from(`${clientFinalWithoutProof},p=${proof.toString('base64')}`)
-  const expectedSignature = hmac(hash, hmac(hash, saltedPassword, 'Server Key'), authMessage)
+  const expectedSignature = hmac(
+    hashAlgorithm,
+    hmac(hashAlgorithm, saltedPassword, 'Server Key'),
+    authMessage,
+  )
   const receivedSignature = Buffer.from(/^v=([^,]+)/.exec(serverFinal.toString('utf8'))?.[1] ?? '', 'base64')
   if (
     receivedSignature.length !== expectedSignature.length ||
@@ -131,8 +139,8 @@ async function* scramExchange(login: Extract<SaslLogin, { readonly username: str
   }
 }
 
-function hmac(hash: string, key: Buffer, text: string): Buffer {
-  return createHmac(hash, key).update(text).digest()
+function hmac(hashAlgorithm: string, key: Buffer, text: string): Buffer {
+  return createHmac(hashAlgorithm, key).update(text).digest()
 }
 
 function authenticationError(message: string): KafkaError {

@@ -16,7 +16,7 @@ import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../wire/generated/sasl-handshake.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { ClientConnection } from './client-connection.ts'
-import type { TokenRoute } from './oauth-token.ts'
+import type { TokenEndpointAccess } from './oauth-token.ts'
 import { parseAddress } from './parse-address.ts'
 import { mechanismName, type SaslLogin, startExchange } from './sasl-login.ts'
 
@@ -36,7 +36,7 @@ export interface ClientAccess {
  * Returns a network that applies the `ClientAccess` settings to all outgoing connections. Listening sockets are not
  * affected.
  */
-export function securedNetwork(
+export function createSecuredNetwork(
   { network, clock }: { readonly network: Network; readonly clock: Clock },
   { sasl, tls, proxy, addressOverrides = {} }: ClientAccess,
 ): Network {
@@ -93,7 +93,7 @@ function describeAuthenticationFailure({ errorName, message }: KafkaError, sasl:
 
 /**
  * Runs the SASL exchange. Returns the time at which the session expires (KIP-368), in milliseconds since 1970, or null
- * if it never expires. Rejects with KafkaError.
+ * if it never expires. If authentication fails, rejects with a KafkaError.
  */
 async function authenticate(
   connection: NetworkConnection,
@@ -104,7 +104,7 @@ async function authenticate(
     host,
     route,
   }: {
-    readonly route: TokenRoute
+    readonly route: TokenEndpointAccess
     readonly host: string
     readonly sasl: SaslLogin
     readonly clock: Clock

@@ -60,7 +60,7 @@ class ManualConnection implements NetworkConnection {
  */
 function openConnection() {
   const peer = new ManualConnection()
-  const responses = new Map<string, ReturnType<typeof deferred<Response>>>()
+  const pendingResponses = new Map<string, ReturnType<typeof deferred<Response>>>()
   const sentResponses: string[] = []
   const buffers = new BufferPool()
   const clock = new ManualClock()
@@ -77,7 +77,7 @@ function openConnection() {
       isPipelined: (frame) => frame.toString().startsWith('p'),
       process: (frame) => {
         const respond = deferred<Response>()
-        responses.set(frame.toString(), respond)
+        pendingResponses.set(frame.toString(), respond)
         return respond.promise
       },
     },
@@ -88,7 +88,7 @@ function openConnection() {
     clock,
     buffers,
     sentResponses,
-    startedRequests: () => [...responses.keys()],
+    startedRequests: () => [...pendingResponses.keys()],
     sendRequests: (...names: string[]) =>
       peer.handler?.onData(Buffer.concat(names.flatMap((name) => withLengthPrefix([Buffer.from(name)])))),
     /** Sends a request in several chunks. */
@@ -98,12 +98,12 @@ function openConnection() {
       peer.handler?.onData(bytes.subarray(10_000))
     },
     respond: async (name: string, chunks: readonly Uint8Array[] | null = [Buffer.from(name)]) => {
-      responses.get(name)?.resolve({ chunks, onSent: () => sentResponses.push(name) })
+      pendingResponses.get(name)?.resolve({ chunks, onSent: () => sentResponses.push(name) })
       await Promise.resolve()
       await Promise.resolve()
     },
     fail: async (name: string) => {
-      responses.get(name)?.reject(new KafkaError('INVALID_REQUEST'))
+      pendingResponses.get(name)?.reject(new KafkaError('INVALID_REQUEST'))
       await Promise.resolve()
       await Promise.resolve()
     },
@@ -193,7 +193,7 @@ describe('ServerConnection', () => {
     expect(startedRequests()).toEqual(['fetch', 'p1', 'p2'])
   })
 
-  it('releases the buffer of a large request after the response if it is pipelined, and immediately if it is not', async () => {
+  it('releases the buffer of a large request after the response if the request is pipelined, and immediately otherwise', async () => {
     const { buffers, sendInChunks, respond, startedRequests } = openConnection()
     const pipelinedRequest = 'p'.repeat(50_000)
     const otherRequest = 'o'.repeat(50_000)

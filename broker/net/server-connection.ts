@@ -69,7 +69,7 @@ export interface ConnectionCounters {
 const TLS_CLIENT_MESSAGE =
   'The client uses TLS, but this listener does not: set security.protocol of the client to PLAINTEXT or SASL_PLAINTEXT'
 
-/** Returns true if the bytes start a TLS handshake: type 22, version 3. */
+/** Returns true if the bytes start a TLS handshake: content type 22, major version 3. */
 function isTlsHandshake(chunk: Buffer): boolean {
   return chunk[0] === 22 && chunk[1] === 3
 }
@@ -92,10 +92,10 @@ export class ServerConnection {
   readonly #assembler: FrameAssembler
   readonly #maxRequestBytes: number
   readonly #waitingFrames = new BoundedQueue<Frame>(MAX_WAITING_FRAMES)
-  #inFlight: RequestInFlight[] = []
+  #inFlightRequests: RequestInFlight[] = []
   #isPaused = false
   #isClosed = false
-  /** True when the connection is closing: it starts no further requests. */
+  /** True after `end` or `destroy` was called. No further requests start. */
   #isClosing = false
   /**
    * Non-null while the client is throttled. The timer callback unmutes the connection without checking the clock. A
@@ -153,7 +153,7 @@ export class ServerConnection {
 
   /** True while a request is waiting or in progress. The listener does not close a busy connection as idle. */
   get isBusy(): boolean {
-    return this.#inFlight.length > 0 || this.#waitingFrames.size > 0
+    return this.#inFlightRequests.length > 0 || this.#waitingFrames.size > 0
   }
 
   /**
@@ -163,7 +163,7 @@ export class ServerConnection {
   get queueSizes(): { readonly requests: number; readonly responses: number } {
     return {
       requests: this.#waitingFrames.size + this.#overflowFrames.length,
-      responses: this.#inFlight.filter(({ response }) => response !== null).length,
+      responses: this.#inFlightRequests.filter(({ response }) => response !== null).length,
     }
   }
 
@@ -261,9 +261,12 @@ export class ServerConnection {
     if (frame === undefined) return false
     if (this.#cancelMute !== null) return false
     if (this.#connection.queuedBytes > MAX_UNSENT_BYTES) return false
-    if (this.#inFlight.length === 0) return true
-    if (this.#inFlight.length >= MAX_IN_FLIGHT_REQUESTS) return false
-    return this.#inFlight.every((request) => request.isPipelined) && this.#processor.isPipelined(frame.bytes)
+    if (this.#inFlightRequests.length === 0) return true
+    if (this.#inFlightRequests.length >= MAX_IN_FLIGHT_REQUESTS) return false
+    return (
+      this.#inFlightRequests.every((request) => request.isPipelined) &&
+      this.#processor.isPipelined(frame.bytes)
+    )
   }
 
   /**
@@ -277,7 +280,7 @@ export class ServerConnection {
     const needsCopy = release !== null && !isPipelined
     const frame = needsCopy ? Buffer.from(bytes) : bytes
     if (needsCopy) release()
-    this.#inFlight.push(request)
+    this.#inFlightRequests.push(request)
     try {
       const result = this.#processor.process(frame, this, receivedMs)
       if (result instanceof Promise) this.#finishWhenSettled(request, result)
@@ -312,12 +315,12 @@ export class ServerConnection {
       return
     }
     let sentCount = 0
-    for (const queuedRequest of this.#inFlight) {
+    for (const queuedRequest of this.#inFlightRequests) {
       if (queuedRequest.response === null) break
       sentCount += 1
       this.#send(queuedRequest.response)
     }
-    if (sentCount > 0) this.#inFlight = this.#inFlight.slice(sentCount)
+    if (sentCount > 0) this.#inFlightRequests = this.#inFlightRequests.slice(sentCount)
   }
 
   #send({ chunks, onSent, onSending }: Response): void {
@@ -335,9 +338,9 @@ export class ServerConnection {
 
   /** Releases the responses that were not sent before the connection closed. */
   #dropUnsentResponses(): void {
-    const unsentRequests = this.#inFlight.filter((request) => request.response !== null)
-    this.#inFlight = this.#inFlight.filter((request) => request.response === null)
-    for (const { response } of unsentRequests) response?.onSent?.()
+    const completedRequests = this.#inFlightRequests.filter((request) => request.response !== null)
+    this.#inFlightRequests = this.#inFlightRequests.filter((request) => request.response === null)
+    for (const { response } of completedRequests) response?.onSent?.()
   }
 
   #updatePause(): void {

@@ -10,7 +10,7 @@ import { KafkaClient } from '../client/kafka-client.ts'
 import type { AuditEvent, AuditListener } from '../security/access-control.ts'
 
 const AUDIT_TOPIC = '_audit_log'
-const WRITE_DELAY_MS = SECOND_MS
+const FLUSH_DELAY_MS = SECOND_MS
 
 /**
  * Maximum total size of the buffered decisions. The limit counts characters, not decisions, because clients control the
@@ -40,8 +40,8 @@ export class AuditLog {
   #pendingCharacters = 0
   #droppedCount = 0
   #client: KafkaClient | null = null
-  /** Set while a write is scheduled or in progress. */
-  #cancelWrite: (() => void) | null = null
+  /** Non-null while a flush is scheduled or in progress. */
+  #cancelFlush: (() => void) | null = null
   #isStopped = false
 
   constructor(options: AuditLogOptions) {
@@ -62,14 +62,14 @@ export class AuditLog {
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    this.#cancelWrite?.()
+    this.#cancelFlush?.()
     this.#logLostDecisions(this.#pendingDecisions.size, 'the broker is stopping')
     await this.#client?.close()
   }
 
   #scheduleFlush(): void {
     if (this.#isStopped || this.#pendingDecisions.size === 0) return
-    this.#cancelWrite ??= this.#options.runtime.clock.after(WRITE_DELAY_MS, () => void this.#flush())
+    this.#cancelFlush ??= this.#options.runtime.clock.after(FLUSH_DELAY_MS, () => void this.#flush())
   }
 
   async #flush(): Promise<void> {
@@ -81,7 +81,7 @@ export class AuditLog {
     await this.#write(decisions).catch((error: unknown) =>
       this.#logLostDecisions(decisions.length, describeError(error)),
     )
-    this.#cancelWrite = null
+    this.#cancelFlush = null
     this.#scheduleFlush()
   }
 
@@ -94,7 +94,8 @@ export class AuditLog {
       logger,
     })
     const { topics } = await this.#client.metadata({ topics: [AUDIT_TOPIC], fresh: true })
-    // Another broker can create the topic at the same time. If the topic is still missing, the producer fails.
+    // The result of CreateTopics is ignored, because another broker may create the topic at the same time. If the topic
+    // is still missing afterwards, the send fails.
     if (topics.get(AUDIT_TOPIC)?.error !== null)
       await this.#client.admin.createTopics([
         { name: AUDIT_TOPIC, partitionCount: 1, replicationFactor: -1, configs: new Map() },

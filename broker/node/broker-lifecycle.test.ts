@@ -14,11 +14,11 @@ type HeartbeatResult = { readonly errorCode: number; readonly isFenced: boolean 
  */
 function createFencedBroker(results: readonly HeartbeatResult[], defaultResult: HeartbeatResult) {
   const clock = new ManualClock()
-  const requests: string[] = []
+  const requestedApiNames: string[] = []
   let heartbeatCount = 0
   const channel = {
     send: ({ name }: { readonly name: string }) => {
-      requests.push(name)
+      requestedApiNames.push(name)
       if (name === 'BrokerRegistration') return Promise.resolve({ errorCode: 0, brokerEpoch: 7 })
       const result = results[heartbeatCount] ?? defaultResult
       heartbeatCount += 1
@@ -56,15 +56,15 @@ function createFencedBroker(results: readonly HeartbeatResult[], defaultResult: 
     }
     return outcome
   }
-  return { lifecycle, requests, clock, runUntilSettled }
+  return { lifecycle, requestedApiNames, clock, runUntilSettled }
 }
 
-const TIMED_OUT = new KafkaError('REQUEST_TIMED_OUT')
+const TIMEOUT_ERROR = new KafkaError('REQUEST_TIMED_OUT')
 
 describe('BrokerLifecycle.waitUntilUnfenced', () => {
   it('retries heartbeats that time out', async () => {
     const { lifecycle, runUntilSettled } = createFencedBroker(
-      [TIMED_OUT, { errorCode: 0, isFenced: true }, TIMED_OUT],
+      [TIMEOUT_ERROR, { errorCode: 0, isFenced: true }, TIMEOUT_ERROR],
       {
         errorCode: 0,
         isFenced: false,
@@ -74,17 +74,17 @@ describe('BrokerLifecycle.waitUntilUnfenced', () => {
     expect(lifecycle.isFenced).toBe(false)
   })
 
-  it('registers the broker again after BROKER_ID_NOT_REGISTERED', async () => {
-    const { lifecycle, requests, runUntilSettled } = createFencedBroker(
+  it('registers the broker again if a heartbeat returns BROKER_ID_NOT_REGISTERED', async () => {
+    const { lifecycle, requestedApiNames, runUntilSettled } = createFencedBroker(
       [{ errorCode: errorCode('BROKER_ID_NOT_REGISTERED'), isFenced: true }],
       { errorCode: 0, isFenced: false },
     )
     expect(await runUntilSettled(lifecycle.waitUntilUnfenced())).toBe('unfenced')
-    expect(requests).toEqual(['BrokerHeartbeat', 'BrokerRegistration', 'BrokerHeartbeat'])
+    expect(requestedApiNames).toEqual(['BrokerHeartbeat', 'BrokerRegistration', 'BrokerHeartbeat'])
   })
 
   it('rejects with the last error if the controller does not respond before the timeout', async () => {
-    const { lifecycle, clock, runUntilSettled } = createFencedBroker([], TIMED_OUT)
+    const { lifecycle, clock, runUntilSettled } = createFencedBroker([], TIMEOUT_ERROR)
     const startMs = clock.monotonicMs()
     expect(await runUntilSettled(lifecycle.waitUntilUnfenced())).toBe('REQUEST_TIMED_OUT')
     expect(clock.monotonicMs() - startMs).toBeGreaterThanOrEqual(60_000)

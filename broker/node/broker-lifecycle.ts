@@ -49,9 +49,9 @@ export interface BrokerIdentity {
   /** The addresses of the broker. The first one is for connections between brokers. */
   readonly endpoints: readonly EndpointImage[]
   readonly rack: string | null
-  /** Returns the log directories that are currently available. */
+  /** Returns the ids of the online log directories. */
   readonly onlineDirectories: () => readonly Uuid[]
-  /** Returns the log directories that have failed. */
+  /** Returns the ids of the log directories that have failed. */
   readonly failedDirectories: () => readonly Uuid[]
 }
 
@@ -63,8 +63,8 @@ export class BrokerLifecycle {
   readonly #identity: BrokerIdentity
   readonly #heartbeatIntervalMs: number
   readonly #metadataOffset: () => number
-  readonly #stopAbort = new AbortController()
-  #wake: () => void = () => {}
+  readonly #stopAbortController = new AbortController()
+  #wakeHeartbeatLoop: () => void = () => {}
   #brokerEpoch = -1
   #isFenced = true
 
@@ -108,7 +108,7 @@ export class BrokerLifecycle {
         const isFatal = !(error instanceof KafkaError) || error.errorName === 'INCONSISTENT_CLUSTER_ID'
         if (isFatal || this.#clock.monotonicMs() >= deadlineMs) throw error
         this.#logger.warn('registration rejected', { error: describeError(error) })
-        await delay(this.#clock, REGISTRATION_RETRY_MS, this.#stopAbort.signal)
+        await delay(this.#clock, REGISTRATION_RETRY_MS, this.#stopAbortController.signal)
       }
     }
   }
@@ -129,17 +129,18 @@ export class BrokerLifecycle {
         await this.#handleHeartbeatError(error)
         pauseMs = REGISTRATION_RETRY_MS
       }
-      await delay(this.#clock, pauseMs, this.#stopAbort.signal)
+      await delay(this.#clock, pauseMs, this.#stopAbortController.signal)
     }
   }
 
   /**
-   * Sends heartbeats until `shutDown` or `stopWithoutController` is called. The promise rejects only because of a bug.
+   * Sends heartbeats until `shutDown` or `stopWithoutControlledShutdown` is called. The promise rejects only because of
+   * a bug.
    */
   async run(): Promise<void> {
-    while (!this.#stopAbort.signal.aborted) {
+    while (!this.#stopAbortController.signal.aborted) {
       await this.#waitUntilHeartbeatIsDue()
-      if (this.#stopAbort.signal.aborted) return
+      if (this.#stopAbortController.signal.aborted) return
       try {
         await this.#sendHeartbeatRequest({ wantShutDown: false })
       } catch (error) {
@@ -158,16 +159,16 @@ export class BrokerLifecycle {
     if (LOST_REGISTRATION_ERRORS.has(error.errorName)) await this.#registerOnce().catch(() => {}) // the next failed heartbeat retries the registration
   }
 
-  /** Sends the next heartbeat immediately, to report a change. */
-  sendHeartbeat(): void {
-    this.#wake()
+  /** Sends the next heartbeat immediately, for example to report a failed log directory. */
+  triggerHeartbeat(): void {
+    this.#wakeHeartbeatLoop()
   }
 
   async #waitUntilHeartbeatIsDue(): Promise<void> {
-    const wakeUp = new AbortController()
-    this.#wake = () => wakeUp.abort()
-    const signal = AbortSignal.any([wakeUp.signal, this.#stopAbort.signal])
-    await delay(this.#clock, this.#heartbeatIntervalMs, signal).catch(() => {}) // aborted when a heartbeat is requested, or when the broker stops
+    const wakeUpAbortController = new AbortController()
+    this.#wakeHeartbeatLoop = () => wakeUpAbortController.abort()
+    const signal = AbortSignal.any([wakeUpAbortController.signal, this.#stopAbortController.signal])
+    await delay(this.#clock, this.#heartbeatIntervalMs, signal).catch(() => {}) // The delay is aborted when a heartbeat is requested, or when the broker stops.
   }
 
   /**
@@ -175,24 +176,27 @@ export class BrokerLifecycle {
    * to other brokers, or until the timeout expires.
    */
   async shutDown(): Promise<void> {
-    this.#stopAbort.abort()
-    const timeoutAbort = new AbortController()
-    const timeout = delay(this.#clock, SHUTDOWN_TIMEOUT_MS, timeoutAbort.signal).catch(() => {}) // rejects if the shutdown request finishes before the timeout
+    this.#stopAbortController.abort()
+    const timeoutAbortController = new AbortController()
+    const timeout = delay(this.#clock, SHUTDOWN_TIMEOUT_MS, timeoutAbortController.signal).catch(() => {}) // The delay is aborted if the shutdown finishes before the timeout.
     try {
-      await Promise.race([this.#requestShutdown(timeoutAbort.signal), timeout])
+      await Promise.race([this.#requestShutdown(timeoutAbortController.signal), timeout])
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       this.#logger.warn('stopping before the controller has moved all leaders', {
         error: describeError(error),
       })
     } finally {
-      timeoutAbort.abort()
+      timeoutAbortController.abort()
     }
   }
 
-  /** Stops without notifying the controller. The controller fences the broker when the broker’s session expires. */
-  stopWithoutController(reason: string): void {
-    this.#stopAbort.abort()
+  /**
+   * Stops the heartbeats without notifying the controller. The controller fences the broker when the broker’s session
+   * expires.
+   */
+  stopWithoutControlledShutdown(reason: string): void {
+    this.#stopAbortController.abort()
     this.#logger.info('stopping without a controlled shutdown', { reason })
   }
 

@@ -13,10 +13,10 @@ import {
   SECURITY_PROTOCOL_IDS,
   usesSasl,
 } from '../cluster/node-security.ts'
-import type { BrokerConfigs } from '../config/broker-settings.ts'
+import type { BrokerSettings } from '../config/broker-settings.ts'
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
 import type { BrokerServices } from '../handlers/services.ts'
-import { brokerTable } from '../handlers/table.ts'
+import { brokerHandlerTable } from '../handlers/table.ts'
 import type { EndpointImage } from '../metadata/brokers.ts'
 import { Listener } from '../net/listener.ts'
 import type { AccessControl } from '../security/access-control.ts'
@@ -36,7 +36,7 @@ export interface BrokerListenersOptions {
   readonly security: NodeSecurity | null
   readonly access: AccessControl | null
   readonly settings: BrokerSecuritySettings
-  readonly configs: () => BrokerConfigs
+  readonly configs: () => BrokerSettings
   readonly services: BrokerServices
   readonly mbeans: NodeMBeans | undefined
   readonly release: KafkaRelease
@@ -76,7 +76,7 @@ export class BrokerListeners {
 
   async close(): Promise<void> {
     for (const { stopWatching } of this.#openListeners) stopWatching()
-    await Promise.all(this.#openListeners.map(({ listener }) => listener.close())) // a broker has only a few listeners
+    await Promise.all(this.#openListeners.map(({ listener }) => listener.close())) // Concurrency is bounded, because a broker has only a few listeners.
   }
 
   /** The port of the first listener for clients. */
@@ -108,17 +108,17 @@ export class BrokerListeners {
     const advertisedUrls = this.endpoints.map(
       (endpoint) => `${endpoint.name}://${endpoint.host}:${endpoint.port}`,
     )
-    const addresses = [
+    const addressConfigs = [
       ['listeners', listenerUrls.join(',')],
       ['advertised.listeners', advertisedUrls.join(',')],
     ] as const
-    if (security === null) return new Map(addresses)
-    const protocols = [...allListenerSettings(this.#options), security.controller].map(
+    if (security === null) return new Map(addressConfigs)
+    const protocolMapEntries = [...allListenerSettings(this.#options), security.controller].map(
       ({ name, protocol }) => `${name}:${protocol}`,
     )
     return new Map([
-      ...addresses,
-      ['listener.security.protocol.map', protocols.join(',')],
+      ...addressConfigs,
+      ['listener.security.protocol.map', protocolMapEntries.join(',')],
       ['inter.broker.listener.name', security.interBroker.name],
       ['controller.listener.names', security.controller.name],
       ['sasl.mechanism.inter.broker.protocol', 'PLAIN'],
@@ -165,7 +165,7 @@ export class BrokerListeners {
     const isInternal = settings.name === INTERNAL_LISTENER
     const { socketRequestMaxBytes, connectionsMaxIdleMs } = configs()
     const processor = new RequestLoop<BrokerServices>({
-      handlers: brokerTable,
+      handlers: brokerHandlerTable,
       listener: settings.name,
       security: createSessionSecurity(settings, this.#securityContext),
       ...(isInternal ? {} : { quotas: new RequestQuotas(services.quotas, runtime.clock, services.image) }),
@@ -187,12 +187,12 @@ export class BrokerListeners {
       limits: configs,
       otherConnectionCount: () => (isInternal ? 0 : this.#otherConnectionCount(settings.name)),
       connectionDelayMs: () =>
-        isInternal ? 0 : services.quotas.connectionDelayMs(configs().maxConnectionsPerSecond),
-      mayConnect: (address) => isInternal || services.quotas.mayConnect(address),
+        isInternal ? 0 : services.quotas.recordConnectionAndGetDelayMs(configs().maxConnectionsPerSecond),
+      mayConnect: (address) => isInternal || services.quotas.tryAdmitConnection(address),
       tls: readListenerTls(settings, this.#options),
       processor,
     })
-    this.#options.mbeans?.addListener(settings.name, listener, processor.authentications)
+    this.#options.mbeans?.addListener(settings.name, listener, processor.authenticationCounts)
     return listener
   }
 }

@@ -22,19 +22,19 @@ const PURGATORIES = ['Produce', 'Fetch', 'DeleteRecords', 'ShareFetch'] as const
 
 /** Registers the MBeans of a broker. */
 export function registerBrokerMBeans(
-  { registry, requests, tickListeners }: NodeMBeans,
+  { registry, requests, tickCallbacks }: NodeMBeans,
   services: BrokerServices,
   { follower, state }: { readonly follower: MetadataFollower; readonly state: () => number },
 ): void {
   const { replicas, image, telemetry } = services
   replicas.metrics.topics.register(registry)
-  tickListeners.push((nowMs) => replicas.metrics.topics.tick(nowMs))
+  tickCallbacks.push((nowMs) => replicas.metrics.topics.tick(nowMs))
   registry.addGauges('kafka.server:type=KafkaServer', {
     BrokerState: state,
     ClusterId: () => services.clusterId,
   })
   for (const api of PURGATORIES) {
-    const waitingCount = () => requests.of(api).waitingCount
+    const waitingCount = () => requests.forName(api).waitingCount
     registry.addGauges(`kafka.server:type=DelayedOperationPurgatory,delayedOperation=${api}`, {
       PurgatorySize: waitingCount,
       NumDelayedOperations: waitingCount,
@@ -51,7 +51,7 @@ export function registerBrokerMBeans(
   registry.addGauges('kafka.server:type=MetadataLoader', {
     CurrentMetadataVersion: () => featureLevel(image, 'metadata.version'),
   })
-  registry.addEach(
+  registry.addFamily(
     'loupe:type=ClientTelemetry',
     () => telemetry.latestValues(),
     (values) => Object.fromEntries(values),
@@ -71,7 +71,7 @@ function registerQuotaMBeans(registry: MBeanRegistry, { quotas }: BrokerServices
     ['Request', 'request_percentage', 'request-time'],
   ] as const
   for (const [type, quota, attribute] of quotaMetrics) {
-    registry.addEach(
+    registry.addFamily(
       `kafka.server:type=${type}`,
       () =>
         quotas.usage(quota).map(
@@ -140,7 +140,7 @@ function registerReplicaMBeans(
     MaxLag: () => followerPartitions().reduce((maxLag, { lagRecords }) => Math.max(maxLag, lagRecords), 0),
     MinFetchRate: () => replicas.minFetchRate,
   })
-  registry.addEach(
+  registry.addFamily(
     'kafka.server:type=FetcherLagMetrics,name=ConsumerLag',
     () =>
       followerPartitions().map(
@@ -176,11 +176,11 @@ function registerPartitionMBeans(registry: MBeanRegistry, { replicas }: BrokerSe
     'kafka.cluster:type=Partition,name=LastStableOffsetLag': ({ log }) =>
       log.highWatermark - log.lastStableOffset,
   }
-  function* partitions() {
+  function* partitionsWithProperties() {
     for (const partition of replicas.partitions()) yield [partitionProperties(partition), partition] as const
   }
   for (const [name, read] of Object.entries(gauges))
-    registry.addEach(name, partitions, (partition) => ({ Value: Number(read(partition)) }))
+    registry.addFamily(name, partitionsWithProperties, (partition) => ({ Value: Number(read(partition)) }))
 }
 
 function registerLogMBeans(registry: MBeanRegistry, { logs }: BrokerServices): void {
@@ -195,7 +195,7 @@ function registerLogMBeans(registry: MBeanRegistry, { logs }: BrokerServices): v
   registry.addGauges('kafka.log:type=LogCleanerManager', {
     'max-dirty-percent': maxCleanerStatistic('dirtyPercent'),
   })
-  registry.addEach(
+  registry.addFamily(
     'kafka.log:type=LogCleanerManager,name=uncleanable-partitions-count',
     () =>
       logs.online.map(({ path, manager }) => [{ logDirectory: path }, manager.cleaner.statistics] as const),

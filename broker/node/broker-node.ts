@@ -10,13 +10,13 @@ import { DisposableStack } from '../base/disposable.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { SECOND_MS } from '../base/units.ts'
-import type { BrokerConfigs } from '../config/broker-settings.ts'
+import type { BrokerSettings } from '../config/broker-settings.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
 import { GroupCoordinator } from '../group/coordinator.ts'
 import { FetchSessionCache } from '../handlers/fetch/sessions.ts'
-import { ProducerIds } from '../handlers/producer-ids.ts'
+import { ProducerIdManager } from '../handlers/producer-id-manager.ts'
 import type { BrokerServices } from '../handlers/services.ts'
-import { brokerTable } from '../handlers/table.ts'
+import { brokerHandlerTable } from '../handlers/table.ts'
 import { type FailedDirectory, LogDirectories } from '../log/log-directories.ts'
 import { ClusterConfigs } from '../metadata/cluster-configs.ts'
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
@@ -30,26 +30,26 @@ import { ReplicaManager } from '../replication/replica-manager.ts'
 import type { AccessControl } from '../security/access-control.ts'
 import { ClientTelemetry } from '../telemetry/client-telemetry.ts'
 import { TRANSACTIONS_TOPIC, TransactionCoordinator } from '../transaction/coordinator.ts'
-import { TransactionMarkers } from '../transaction/markers.ts'
+import { TransactionMarkerSender } from '../transaction/markers.ts'
 import { TransactionVerifier } from '../transaction/verifier.ts'
 import { alterPartition } from '../wire/generated/alter-partition.ts'
 import { assignReplicasToDirs } from '../wire/generated/assign-replicas-to-dirs.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { AuditLog } from './audit-log.ts'
-import { AutoTopics } from './auto-topics.ts'
+import { AutoTopicCreator } from './auto-topic-creator.ts'
 import { BrokerLifecycle } from './broker-lifecycle.ts'
 import { BrokerListeners } from './broker-listeners.ts'
 import { BROKER_STATE, registerBrokerMBeans } from './broker-mbeans.ts'
 import { TcpControllerChannel } from './controller-channel.ts'
 import { createAccessControl } from './listener-security.ts'
 import { tryClaimLogDirectory } from './log-directory.ts'
-import { MetadataFollower, NO_REPLICA } from './metadata-follower.ts'
+import { MetadataFollower, NO_REPLICA_ID } from './metadata-follower.ts'
 import { newUuid } from './new-uuid.ts'
 import { withCredentials } from './node-credentials.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
-import { QuorumLeader } from './quorum-leader.ts'
+import { QuorumLeaderTracker } from './quorum-leader-tracker.ts'
 import { SchemaCache } from './schema-cache.ts'
-import { createShareGroups, type ShareGroups } from './share-groups.ts'
+import { createShareGroupComponents, type ShareGroupComponents } from './share-groups.ts'
 
 /** Time limit for reading the metadata log at startup. */
 const CATCH_UP_TIMEOUT_MS = 30 * SECOND_MS
@@ -83,20 +83,21 @@ class BrokerNode implements RunningNode {
   readonly #readyForClients = deferred<void>()
   readonly #metadataFollower: MetadataFollower
   /**
-   * Static configs. `start` adds the listener configs once the ports are known, before the broker serves clients.
+   * The static configs of the broker. `start` adds the listener configs once the ports are known, before the broker
+   * serves clients.
    */
   readonly #staticConfigs: Map<string, string>
   readonly #configs: ClusterConfigs
   readonly #controllerChannel: TcpControllerChannel
   readonly #logs: LogDirectories
   readonly #replicas: ReplicaManager
-  readonly #groups: GroupCoordinator
-  readonly #transactions: TransactionCoordinator
+  readonly #groupCoordinator: GroupCoordinator
+  readonly #transactionCoordinator: TransactionCoordinator
   readonly #transactionVerifier: TransactionVerifier
-  readonly #shareGroups: ShareGroups
-  readonly #autoTopics: AutoTopics
-  readonly #producerIds: ProducerIds
-  readonly #schemas: SchemaCache
+  readonly #shareGroups: ShareGroupComponents
+  readonly #autoTopicCreator: AutoTopicCreator
+  readonly #producerIdManager: ProducerIdManager
+  readonly #schemaCache: SchemaCache
   readonly #accessControl: AccessControl | null
   readonly #quotas: ClientQuotas
   readonly #listeners: BrokerListeners
@@ -113,7 +114,7 @@ class BrokerNode implements RunningNode {
     this.#options = options
     this.#logger = logger
     // Long polls for metadata use their own connection, so that they do not delay heartbeats.
-    const quorumLeader = new QuorumLeader(options.controllers)
+    const quorumLeader = new QuorumLeaderTracker(options.controllers)
     const clientId = `broker-${options.nodeId}`
     const metadataChannel = new TcpControllerChannel(controllerRuntime, quorumLeader, clientId)
     this.#controllerChannel = new TcpControllerChannel(controllerRuntime, quorumLeader, clientId)
@@ -123,7 +124,7 @@ class BrokerNode implements RunningNode {
       clock: runtime.clock,
       channel: metadataChannel,
       logger: logger.child('metadata'),
-      replicaId: isVoter(options) ? NO_REPLICA : options.nodeId,
+      replicaId: isVoter(options) ? NO_REPLICA_ID : options.nodeId,
       leader: quorumLeader,
       onChange: (changes) => this.#applyMetadataChanges(changes),
     })
@@ -143,27 +144,27 @@ class BrokerNode implements RunningNode {
     this.#logs.start()
     this.#replicas = this.#createReplicaManager()
     this.#logs.onFailed((failedDirectory) => this.#onDirectoryFailed(failedDirectory))
-    this.#autoTopics = new AutoTopics(
+    this.#autoTopicCreator = new AutoTopicCreator(
       this.#controllerChannel,
-      () => this.#brokerConfigs,
+      () => this.#brokerSettings,
       logger.child('topics'),
     )
-    this.#shareGroups = this.#createShareGroups()
-    this.#groups = this.#createGroupCoordinator()
-    this.#producerIds = new ProducerIds(this.#controllerChannel, () => ({
+    this.#shareGroups = this.#createShareGroupComponents()
+    this.#groupCoordinator = this.#createGroupCoordinator()
+    this.#producerIdManager = new ProducerIdManager(this.#controllerChannel, () => ({
       brokerId: options.nodeId,
       brokerEpoch: this.#lifecycle?.brokerEpoch ?? -1,
     }))
     this.#transactionVerifier = this.#createTransactionVerifier()
-    this.#transactions = this.#createTransactionCoordinator()
+    this.#transactionCoordinator = this.#createTransactionCoordinator()
     this.#quotas = new ClientQuotas(
       runtime.clock,
-      () => this.#brokerConfigs.quotaWindow,
+      () => this.#brokerSettings.quotaWindow,
       options.security?.internal.username,
     )
     const bootstrapServers = () => bootstrapServersOf(image)
-    this.#schemas = new SchemaCache({ runtime, logger: logger.child('schemas'), bootstrapServers })
-    this.#resources.defer(() => this.#schemas.stop())
+    this.#schemaCache = new SchemaCache({ runtime, logger: logger.child('schemas'), bootstrapServers })
+    this.#resources.defer(() => this.#schemaCache.stop())
     this.#accessControl = this.#createAccessControl()
     this.#listeners = this.#createListeners()
   }
@@ -195,7 +196,7 @@ class BrokerNode implements RunningNode {
         onlineDirectories: () => this.#logs.onlineIds,
         failedDirectories: () => this.#logs.failedIds,
       },
-      heartbeatIntervalMs: this.#brokerConfigs.brokerHeartbeatIntervalMs,
+      heartbeatIntervalMs: this.#brokerSettings.brokerHeartbeatIntervalMs,
       metadataOffset: () => this.#metadataFollower.image.lastOffset,
     })
     this.#lifecycle = lifecycle
@@ -216,9 +217,9 @@ class BrokerNode implements RunningNode {
 
   async stop({ isControllerUp } = { isControllerUp: true }): Promise<void> {
     this.#state = BROKER_STATE.pendingControlledShutdown
-    if (!isControllerUp) this.#lifecycle?.stopWithoutController('the controller is down')
-    else if (!this.#brokerConfigs.isControlledShutdownEnabled)
-      this.#lifecycle?.stopWithoutController('controlled.shutdown.enable is false')
+    if (!isControllerUp) this.#lifecycle?.stopWithoutControlledShutdown('the controller is down')
+    else if (!this.#brokerSettings.isControlledShutdownEnabled)
+      this.#lifecycle?.stopWithoutControlledShutdown('controlled.shutdown.enable is false')
     else await this.#lifecycle?.shutDown()
     await this.#resources.dispose()
   }
@@ -260,7 +261,7 @@ class BrokerNode implements RunningNode {
   #onDirectoryFailed(failedDirectory: FailedDirectory): void {
     this.#replicas.markDirectoryOffline(failedDirectory)
     if (this.#logs.online.length > 0) {
-      this.#lifecycle?.sendHeartbeat()
+      this.#lifecycle?.triggerHeartbeat()
       return
     }
     const message =
@@ -269,7 +270,7 @@ class BrokerNode implements RunningNode {
     this.#options.onStorageLost(new KafkaError('KAFKA_STORAGE_ERROR', `${message} (${failedDirectory.path})`))
   }
 
-  get #brokerConfigs(): BrokerConfigs {
+  get #brokerSettings(): BrokerSettings {
     return this.#configs.broker
   }
 
@@ -277,7 +278,7 @@ class BrokerNode implements RunningNode {
     this.#hasAppliedMetadata = true
     if (changes.haveQuotasChanged) this.#quotas.update(this.#metadataFollower.image.security.quotas)
     if (changes.haveAclsChanged)
-      this.#accessControl?.update(this.#metadataFollower.image.security.acls.values())
+      this.#accessControl?.replaceAcls(this.#metadataFollower.image.security.acls.values())
     for (const { type, name } of changes.configResources) {
       this.#configs.invalidate(type, name)
       if (type === CONFIG_RESOURCE.TOPIC) this.#replicas.applySettings(name)
@@ -333,8 +334,8 @@ class BrokerNode implements RunningNode {
     return channels
   }
 
-  #createShareGroups(): ShareGroups {
-    const shareGroups = createShareGroups({
+  #createShareGroupComponents(): ShareGroupComponents {
+    const shareGroups = createShareGroupComponents({
       brokerId: this.#options.nodeId,
       runtime: this.#runtime,
       logger: this.#logger.child('share'),
@@ -342,7 +343,7 @@ class BrokerNode implements RunningNode {
       configs: this.#configs,
       replicas: this.#replicas,
       channels: this.#createChannels('share'),
-      requestTopics: (topics) => this.#autoTopics.request(topics),
+      requestTopicCreation: (topics) => this.#autoTopicCreator.requestCreation(topics),
       onFatal: this.#options.onFatal,
     })
     this.#resources.defer(() => shareGroups.stop())
@@ -369,7 +370,7 @@ class BrokerNode implements RunningNode {
     return new TransactionVerifier({
       clock: this.#runtime.clock,
       channels: this.#createChannels('verify'),
-      coordinatorOf: (transactionalId) =>
+      findCoordinator: (transactionalId) =>
         findTransactionCoordinator(this.#metadataFollower.image, transactionalId),
       settings: () => this.#configs.broker.transactions,
       onFatal: this.#options.onFatal,
@@ -384,11 +385,11 @@ class BrokerNode implements RunningNode {
     const coordinator = new TransactionCoordinator({
       runtime: this.#runtime,
       replicas: this.#replicas,
-      markers: new TransactionMarkers({ clock: this.#runtime.clock, logger, image, channels, onFatal }),
+      markers: new TransactionMarkerSender({ clock: this.#runtime.clock, logger, image, channels, onFatal }),
       logger,
       partitionOf: (transactionalId) => partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId),
       settings: () => this.#configs.broker.transactions,
-      nextProducerId: () => this.#producerIds.next(),
+      nextProducerId: () => this.#producerIdManager.next(),
       transactionVersion: () => featureLevel(image, 'transaction.version'),
       onFatal,
     })
@@ -425,7 +426,7 @@ class BrokerNode implements RunningNode {
       security,
       access: this.#accessControl,
       settings: securitySettingsFrom(this.#configs.sources),
-      configs: () => this.#brokerConfigs,
+      configs: () => this.#brokerSettings,
       services,
       mbeans,
       release,
@@ -445,24 +446,24 @@ class BrokerNode implements RunningNode {
       configs: this.#configs,
       replicas: this.#replicas,
       logs: this.#logs,
-      groups: this.#groups,
+      groups: this.#groupCoordinator,
       controller: this.#controllerChannel,
-      fetchSessions: new FetchSessionCache(this.#runtime, this.#brokerConfigs.fetchSessionCacheSlots),
-      transactions: this.#transactions,
+      fetchSessions: new FetchSessionCache(this.#runtime, this.#brokerSettings.fetchSessionCacheSlots),
+      transactions: this.#transactionCoordinator,
       verifier: this.#transactionVerifier,
-      producerIds: this.#producerIds,
+      producerIds: this.#producerIdManager,
       quotas: this.#quotas,
-      tokenSecretKey: securitySettingsFrom(this.#configs.sources).tokens.secretKey,
-      requestTopicCreation: (topics) => this.#autoTopics.request(topics),
-      schemas: this.#schemas,
+      tokenSecretKey: securitySettingsFrom(this.#configs.sources).delegationTokens.secretKey,
+      requestTopicCreation: (topics) => this.#autoTopicCreator.requestCreation(topics),
+      schemas: this.#schemaCache,
       share: this.#shareGroups.service,
       telemetry: new ClientTelemetry({
         clock: this.#runtime.clock,
         newId: () => newUuid(this.#runtime.random),
         subscriptions: () => telemetrySubscriptionsOf(this.#metadataFollower.image),
-        maxBytes: () => this.#brokerConfigs.telemetryMaxBytes,
+        maxBytes: () => this.#brokerSettings.telemetryMaxBytes,
       }),
-      handlers: () => brokerTable,
+      handlers: () => brokerHandlerTable,
     }
   }
 

@@ -9,12 +9,12 @@ import { startBrokerNode } from './broker-node.ts'
 import { startControllerNode } from './controller-node.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
 
-/** Folder of the metadata log in the data directory of the node (metadata.log.dir). */
+/** The subfolder of the node's data directory that contains the metadata log (`metadata.log.dir`). */
 const METADATA_FOLDER = 'metadata'
 
 /**
- * Starts the controller, then the broker. Resolves when both serve requests. Rejects with KafkaError, DiskError
- * or NetworkError.
+ * Starts the controller, then the broker. Resolves when both are ready to serve requests. On failure, rejects with
+ * KafkaError, DiskError or NetworkError.
  */
 export async function startCombinedNode(
   runtime: Runtime,

@@ -11,7 +11,7 @@ import { ClientConnection } from '../net/client-connection.ts'
 import type { ApiCodec } from '../wire/codec.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
-import type { QuorumLeader } from './quorum-leader.ts'
+import type { QuorumLeaderTracker } from './quorum-leader-tracker.ts'
 
 /** Default timeout for a request. */
 const REQUEST_TIMEOUT_MS = 30 * SECOND_MS
@@ -28,20 +28,24 @@ const STANDBY_ERROR_CODES: ReadonlySet<number> = new Set([
   errorCode('NOT_LEADER_OR_FOLLOWER'),
 ])
 
-/** Errors for a request that received no response from the controller. */
+/** Errors that mean that the controller did not respond to a request. */
 const CONNECTION_ERRORS: ReadonlySet<ErrorName> = new Set(['REQUEST_TIMED_OUT', 'NETWORK_EXCEPTION'])
 
 /** Sends requests to the active controller over TCP. */
 export class TcpControllerChannel implements ControllerChannel {
   readonly #runtime: Pick<Runtime, 'clock' | 'network'>
-  readonly #quorumLeader: QuorumLeader
+  readonly #leaderTracker: QuorumLeaderTracker
   readonly #clientId: string
   readonly #connections = new Map<number, Promise<ClientConnection>>()
   #isClosed = false
 
-  constructor(runtime: Pick<Runtime, 'clock' | 'network'>, leader: QuorumLeader, clientId: string) {
+  constructor(
+    runtime: Pick<Runtime, 'clock' | 'network'>,
+    leaderTracker: QuorumLeaderTracker,
+    clientId: string,
+  ) {
     this.#runtime = runtime
-    this.#quorumLeader = leader
+    this.#leaderTracker = leaderTracker
     this.#clientId = clientId
   }
 
@@ -59,13 +63,13 @@ export class TcpControllerChannel implements ControllerChannel {
           // The controller might be blocked or stopped, so send later requests to the next controller.
           if (error instanceof KafkaError && CONNECTION_ERRORS.has(error.errorName)) {
             connection.close()
-            this.#quorumLeader.selectNext(nodeId)
+            this.#leaderTracker.selectNext(nodeId)
           }
           throw error
         })
       if (!isFromStandbyController(response) || this.#runtime.clock.monotonicMs() >= deadlineMs)
         return response
-      this.#quorumLeader.selectNext(nodeId)
+      this.#leaderTracker.selectNext(nodeId)
       await delay(this.#runtime.clock, RETRY_DELAY_MS)
     }
   }
@@ -84,12 +88,12 @@ export class TcpControllerChannel implements ControllerChannel {
   ): Promise<{ readonly nodeId: number; readonly connection: ClientConnection }> {
     for (;;) {
       if (this.#isClosed) throw new KafkaError('BROKER_NOT_AVAILABLE', 'The broker is stopping')
-      const { nodeId } = this.#quorumLeader.current
+      const { nodeId } = this.#leaderTracker.current
       try {
         return { nodeId, connection: await (this.#connections.get(nodeId) ?? this.#connect()) }
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error
-        this.#quorumLeader.selectNext(nodeId)
+        this.#leaderTracker.selectNext(nodeId)
         if (this.#runtime.clock.monotonicMs() >= deadlineMs) {
           throw new KafkaError('REQUEST_TIMED_OUT', 'The controller cannot be reached', { cause: error })
         }
@@ -99,7 +103,7 @@ export class TcpControllerChannel implements ControllerChannel {
   }
 
   #connect(): Promise<ClientConnection> {
-    const { nodeId, host, port } = this.#quorumLeader.current
+    const { nodeId, host, port } = this.#leaderTracker.current
     const connectionPromise = ClientConnection.open(this.#runtime, {
       host,
       port,
@@ -121,7 +125,7 @@ export class TcpControllerChannel implements ControllerChannel {
  */
 function isFromStandbyController(response: unknown): boolean {
   if (typeof response !== 'object' || response === null) return false
-  const fields = response as Readonly<Record<string, unknown>> // any object can be indexed
+  const fields = response as Readonly<Record<string, unknown>> // Safe cast: the value is a non-null object.
   const code = fields['errorCode']
   if (typeof code === 'number' && code !== 0) return STANDBY_ERROR_CODES.has(code)
   for (const name of ['topics', 'results', 'responses']) {
@@ -129,7 +133,7 @@ function isFromStandbyController(response: unknown): boolean {
     if (!Array.isArray(results) || results.length === 0) continue
     const [firstResult] = results as readonly unknown[]
     if (typeof firstResult !== 'object' || firstResult === null) continue
-    const resultErrorCode = (firstResult as Readonly<Record<string, unknown>>)['errorCode'] // any object can be indexed
+    const resultErrorCode = (firstResult as Readonly<Record<string, unknown>>)['errorCode'] // Safe cast: the value is a non-null object.
     if (resultErrorCode === errorCode('NOT_CONTROLLER')) return true
   }
   return false

@@ -20,14 +20,14 @@ export function registerControllerMBeans(mbeans: NodeMBeans, controller: Control
     GlobalPartitionCount: countPartitions(() => true),
     OfflinePartitionsCount: countPartitions(({ leaderId }) => leaderId === NO_LEADER),
     PreferredReplicaImbalanceCount: countPartitions(({ leaderId, replicas }) => leaderId !== replicas[0]),
-    MetadataErrorCount: () => 0, // a metadata error stops the node
+    MetadataErrorCount: () => 0, // Always 0, because a metadata error stops the node.
     LastAppliedRecordOffset: () => image.lastOffset,
     LastAppliedRecordLagMs: () => metrics.appliedLagMs,
     LastCommittedRecordOffset: () => quorum.highWatermark - 1,
     TimedOutBrokerHeartbeatCount: () => metrics.expiredSessionCount,
     NewActiveControllersCount: () => quorum.electionMetrics.leaderChangeCount,
     EventQueueOperationsStartedCount: () => metrics.startedCommandCount,
-    EventQueueOperationsTimedOutCount: () => 0, // queued commands have no deadline
+    EventQueueOperationsTimedOutCount: () => 0, // Always 0, because queued commands have no deadline.
   })
   registry.add('kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec', () =>
     metrics.uncleanElections.attributes('elections'),
@@ -46,7 +46,7 @@ export function registerControllerMBeans(mbeans: NodeMBeans, controller: Control
     'high-watermark': quorum.highWatermark,
     'log-end-offset': quorum.log.logEndOffset,
     ...metrics.commitTimer.durations.averageAndMax('commit-latency'),
-    ...quorum.electionMetrics.timer.durations.averageAndMax('election-latency'),
+    ...quorum.electionMetrics.electionTimer.durations.averageAndMax('election-latency'),
     'fetch-records-rate': metrics.fetchedRecords.rate,
     'append-records-rate': metrics.appendedRecords.rate,
     'poll-idle-ratio-avg': mbeans.idleRatio,

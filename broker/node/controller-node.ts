@@ -11,13 +11,13 @@ import { MIB } from '../base/units.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import { CONTROLLER_LISTENER, usesSasl } from '../cluster/node-security.ts'
 import { validateTopicConfigs } from '../config/alter.ts'
-import { type BrokerConfigs, brokerConfigsFrom } from '../config/broker-settings.ts'
+import { type BrokerSettings, brokerSettingsFrom } from '../config/broker-settings.ts'
 import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/security-settings.ts'
 import { Controller } from '../controller/controller.ts'
 import { QuorumDriver } from '../controller/quorum-driver.ts'
 import { TcpQuorumPeers } from '../controller/quorum-peers.ts'
 import type { ControllerServices } from '../handlers/controller/services.ts'
-import { controllerTable } from '../handlers/table.ts'
+import { controllerHandlerTable } from '../handlers/table.ts'
 import { LogManager } from '../log/log-manager.ts'
 import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
@@ -42,7 +42,7 @@ const METADATA_LOG_CONFIG = {
   retentionMs: -1,
   retentionBytes: -1,
   segmentBytes: 4 * MIB,
-  // Syncs every append, because a voter must not lose acknowledged records in a power failure.
+  // Sync every append to disk, because a voter must not lose acknowledged records in a power failure.
   flushMessages: 1,
 }
 
@@ -80,9 +80,9 @@ interface StartContext {
 
 async function openNode(context: StartContext): Promise<RunningNode> {
   const { runtime, options, logger, resources } = context
-  const sources = { static: options.configs, dynamicDefault: new Map(), dynamic: new Map() }
-  const configs = brokerConfigsFrom(sources)
-  const securitySettings = securitySettingsFrom(sources)
+  const configSources = { static: options.configs, dynamicDefault: new Map(), dynamic: new Map() }
+  const configs = brokerSettingsFrom(configSources)
+  const securitySettings = securitySettingsFrom(configSources)
   const log = openMetadataLog(context)
   const quorum = createQuorum(context, log, configs)
   const controller = new Controller(runtime, {
@@ -105,7 +105,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
   const services = createServices(controller, configs, {
     runtime,
     staticConfigs: options.configs,
-    tokenSettings: securitySettings.tokens,
+    tokenSettings: securitySettings.delegationTokens,
     // If the quorum has only one controller, the port of that controller is not known until its listener is open.
     voters: () =>
       options.controllers.map((voter) =>
@@ -136,14 +136,14 @@ async function openNode(context: StartContext): Promise<RunningNode> {
 
 function openMetadataLog({ runtime, options, logger, resources }: StartContext): PartitionLog {
   claimLogDirectory(runtime, options)
-  const logs = LogManager.open({
+  const logManager = LogManager.open({
     directory: options.dataDirectory,
     runtime,
     logger: logger.child('log'),
   })
-  resources.defer(() => logs.close())
-  logs.start()
-  return logs.open({
+  resources.defer(() => logManager.close())
+  logManager.start()
+  return logManager.open({
     topic: METADATA_TOPIC,
     partition: 0,
     topicId: METADATA_TOPIC_ID,
@@ -154,7 +154,7 @@ function openMetadataLog({ runtime, options, logger, resources }: StartContext):
 function createQuorum(
   { runtime, options, logger, resources }: StartContext,
   log: PartitionLog,
-  configs: BrokerConfigs,
+  configs: BrokerSettings,
 ): QuorumDriver {
   const addressOf = (nodeId: number) => options.controllers.find((voter) => voter.nodeId === nodeId) ?? null
   const createChannels = (purpose: string) =>
@@ -175,11 +175,11 @@ function createQuorum(
       channels,
       fetchChannels,
     }),
-    timers: {
+    timeouts: {
       electionTimeoutMs: configs.quorumElectionTimeoutMs,
       fetchTimeoutMs: configs.quorumFetchTimeoutMs,
     },
-    snapshots: {
+    snapshotLimits: {
       maxBytesBetweenSnapshots: configs.maxMetadataBytesBetweenSnapshots,
       maxIntervalMs: configs.maxMetadataSnapshotIntervalMs,
     },
@@ -190,7 +190,7 @@ function createQuorum(
 
 interface ListenerInputs {
   readonly services: ControllerServices
-  readonly configs: BrokerConfigs
+  readonly configs: BrokerSettings
   readonly settings: BrokerSecuritySettings
 }
 
@@ -210,7 +210,7 @@ async function openListener(
     logger,
   }
   const processor = new RequestLoop({
-    handlers: controllerTable,
+    handlers: controllerHandlerTable,
     listener: listenerSettings.name,
     security: createSessionSecurity(listenerSettings, securityContext),
     release: NEWEST_RELEASE,
@@ -233,7 +233,7 @@ async function openListener(
     processor,
   })
   if (options.mbeans !== undefined) {
-    options.mbeans.addListener(listenerSettings.name, listener, processor.authentications)
+    options.mbeans.addListener(listenerSettings.name, listener, processor.authenticationCounts)
     registerControllerMBeans(options.mbeans, controller, runtime.clock)
   }
   const port = await listener.open()
@@ -249,7 +249,7 @@ function describeLeadership({ image, quorum }: Controller): QuorumLeadership {
 
 function createServices(
   controller: Controller,
-  configs: BrokerConfigs,
+  configs: BrokerSettings,
   {
     runtime,
     staticConfigs,
@@ -269,7 +269,7 @@ function createServices(
     staticConfigs,
     tokenSettings,
     isDeleteTopicEnabled: configs.isDeleteTopicEnabled,
-    createSettings: {
+    topicCreationSettings: {
       defaultPartitionCount: configs.numPartitions,
       defaultReplicationFactor: configs.defaultReplicationFactor,
       random: runtime.random,
@@ -277,6 +277,6 @@ function createServices(
       checkConfigs: validateTopicConfigs,
       staticConfigs,
     },
-    handlers: () => controllerTable,
+    handlers: () => controllerHandlerTable,
   }
 }

@@ -32,10 +32,10 @@ it('accepts the admin user’s password when the app and the command line use th
   expect(filesContaining(await logIn(openCluster(store)))).toEqual([])
   const password = await logIn(openCluster())
   expect(filesContaining(password)).toContain('client.properties')
-  for (const source of ['file', 'store']) {
+  for (const passwordSource of ['file', 'store']) {
     const cluster = openCluster(store)
     await cluster.dispose()
-    expect(cluster.options.client?.password, source).toBe(password)
+    expect(cluster.options.client?.password, passwordSource).toBe(password)
     expect(filesContaining(password)).toEqual([])
   }
 })

@@ -1,6 +1,6 @@
 /**
  * Creates the passwords, certificates and client config files of a secured local cluster. The files are
- * created at the first start, in the folder `security` of the data directory. Only the file owner can read them.
+ * created at the first start, in the folder `security` of the data directory. Only their owner can read them.
  */
 import { randomBytes, X509Certificate } from 'node:crypto'
 import fs from 'node:fs'
@@ -10,7 +10,12 @@ import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
 import { SECURITY_FOLDER } from '../cluster/data-directory.ts'
 import type { ClusterSecurity, SecurityProtocol } from '../cluster/node-security.ts'
-import { type Certificate, createAuthority, createCertificate, toKeyStore } from '../security/certificates.ts'
+import {
+  type CertificateWithKey,
+  createAuthority,
+  createCertificate,
+  toKeyStore,
+} from '../security/certificates.ts'
 import { toTrustStore } from '../security/trust-store.ts'
 import type { ListenerLayout } from './listener-layout.ts'
 
@@ -113,7 +118,7 @@ function createInternalCertificate() {
 
 interface CertificateRequirements {
   /** The CA that must have signed the certificate. Omit it for the CA itself. */
-  readonly issuer?: Certificate
+  readonly issuer?: CertificateWithKey
   /** The hosts for which the certificate must be valid. */
   readonly hosts?: readonly string[]
 }
@@ -170,9 +175,9 @@ class SecretFiles {
    */
   loadOrCreateCertificate(
     name: string,
-    create: (nowMs: number) => Certificate,
+    create: (nowMs: number) => CertificateWithKey,
     requirements: CertificateRequirements = {},
-  ): Certificate {
+  ): CertificateWithKey {
     const nowMs = Date.now()
     const storedPem = this.#readIfExists(`${name}.pem`)
     const key = this.#readIfExists(`${name}.key`)

@@ -34,24 +34,24 @@ import { RequestLoop } from './request-loop.ts'
 import { systemClock } from './system-clock.ts'
 
 const SEED = 20_260_214
-const VERSION = 11
+const FETCH_VERSION = 11
 const OVERWRITE_BYTE = 0xee
-const T0 = 1_700_000_000_000
+const TIMESTAMP_MS = 1_700_000_000_000
 
 /** Overwrites released memory, so that a test fails if the broker sends a buffer after releasing it. */
 class OverwritingPool extends BufferPool {
   override lease(): BufferLease {
-    const inner = super.lease()
+    const innerLease = super.lease()
     const leasedBuffers: Buffer[] = []
     return {
       allocate: (sizeBytes) => {
-        const buffer = inner.allocate(sizeBytes)
+        const buffer = innerLease.allocate(sizeBytes)
         leasedBuffers.push(buffer)
         return buffer
       },
       release: () => {
         for (const buffer of leasedBuffers) buffer.fill(OVERWRITE_BYTE)
-        inner.release()
+        innerLease.release()
       },
     }
   }
@@ -65,7 +65,7 @@ function createFilledPartition(
   const { log } = openTestLog()
   while (log.sizeBytes < options.bytes) {
     const value = options.random.bytes(1 + options.random.below(48 * KIB))
-    const batch = encodeBatch({ records: [{ timestampMs: T0, key: null, value }] })
+    const batch = encodeBatch({ records: [{ timestampMs: TIMESTAMP_MS, key: null, value }] })
     log.appendAsLeader(batch, { leaderEpoch: 0, origin: 'client' })
   }
   log.advanceHighWatermark(log.logEndOffset)
@@ -96,7 +96,7 @@ async function startFetchOnlyBroker(partitions: readonly Partition[], pool: Buff
       ) =>
         purgatory.wait(operation, {
           ...waitOptions,
-          lists: watchedPartitions.map(({ watchers }) => watchers),
+          watchLists: watchedPartitions.map(({ watchers }) => watchers),
         }),
     },
     configs: { broker: { fetchMaxBytes: 55 * MIB } },
@@ -137,9 +137,9 @@ interface FetchInput {
   readonly maxWaitMs?: number
 }
 
-function fetchFrame(input: FetchInput): Uint8Array[] {
+function encodeFetchFrame(input: FetchInput): Uint8Array[] {
   const writer = new Writer()
-  encodeRequestHeader(writer, fetch, { apiVersion: VERSION, correlationId: 1, clientId: 'test' })
+  encodeRequestHeader(writer, fetch, { apiVersion: FETCH_VERSION, correlationId: 1, clientId: 'test' })
   const request = {
     maxWaitMs: input.maxWaitMs ?? 0,
     minBytes: input.minBytes ?? 1,
@@ -154,14 +154,14 @@ function fetchFrame(input: FetchInput): Uint8Array[] {
       },
     ],
   }
-  fetch.request.encode(writer, request, VERSION)
+  fetch.request.encode(writer, request, FETCH_VERSION)
   return withLengthPrefix(writer.finish())
 }
 
-function recordsOf(frame: Buffer): Buffer {
+function decodeFetchedRecords(frame: Buffer): Buffer {
   const reader = new Reader(frame)
-  decodeResponseHeader(reader, fetch, VERSION)
-  const response = fetch.response.decode(reader, VERSION)
+  decodeResponseHeader(reader, fetch, FETCH_VERSION)
+  const response = fetch.response.decode(reader, FETCH_VERSION)
   return response.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0)
 }
 
@@ -202,7 +202,7 @@ async function fetchAll(
     onDrain: () => {},
     onClose: () => allFrames.resolve(frames),
   })
-  for (const input of inputs) connection.write(fetchFrame(input))
+  for (const input of inputs) connection.write(encodeFetchFrame(input))
   return allFrames.promise
 }
 
@@ -229,7 +229,7 @@ describe('Fetch responses in pooled memory', () => {
     openListeners.push(listener)
     let comparedCount = 0
     for (let round = 0; round < 4; round += 1) {
-      const readers = Array.from({ length: 12 }, async (_, index) => {
+      const clientTasks = Array.from({ length: 12 }, async (_, index) => {
         const inputs = Array.from({ length: 1 + random.below(12) }, (): FetchInput => {
           const partition = random.below(2)
           const fetchOffset = random.below(partitions[partition]?.log.logEndOffset ?? 1)
@@ -242,12 +242,12 @@ describe('Fetch responses in pooled memory', () => {
           const input = inputs[frameIndex]
           const partition = partitions[input?.partition ?? -1]
           if (input === undefined || partition === undefined) continue
-          // `toEqual` would print megabytes of differences.
-          expect(recordsOf(frame).equals(expectedRecords(partition, input))).toBe(true)
+          // Compare with `equals`, because a failed `toEqual` would print megabytes of differences.
+          expect(decodeFetchedRecords(frame).equals(expectedRecords(partition, input))).toBe(true)
           comparedCount += 1
         }
       })
-      await Promise.all(readers)
+      await Promise.all(clientTasks)
     }
     expect(comparedCount).toBeGreaterThan(100)
     await expect.poll(() => listener.connectionCount).toBe(0)
@@ -268,7 +268,7 @@ describe('Fetch responses in pooled memory', () => {
       minBytes: partition.log.sizeBytes + 100_000,
       maxWaitMs: 60_000,
     }
-    const responses = fetchAll(port, [input], {
+    const responsesPromise = fetchAll(port, [input], {
       random: new SeededRandom(4),
       disconnectAfterBytes: Number.POSITIVE_INFINITY,
     })
@@ -276,13 +276,13 @@ describe('Fetch responses in pooled memory', () => {
     expect(pool.openLeaseCount).toBe(0)
     for (let count = 0; count < 4; count += 1) {
       const value = Buffer.alloc(30_000, count)
-      const batch = encodeBatch({ records: [{ timestampMs: T0, key: null, value }] })
+      const batch = encodeBatch({ records: [{ timestampMs: TIMESTAMP_MS, key: null, value }] })
       partition.append(batch, { acks: 1, origin: 'client' })
       purgatory.wake(partition.watchers)
       if (count < 3) expect(pool.openLeaseCount).toBe(0)
     }
-    const [frame] = await responses
-    const records = recordsOf(frame ?? Buffer.alloc(0))
+    const [frame] = await responsesPromise
+    const records = decodeFetchedRecords(frame ?? Buffer.alloc(0))
     expect(records.equals(expectedRecords(partition, input))).toBe(true)
     expect(splitBatches(records, 'tolerant').at(-1)?.lastOffset).toBe(partition.log.logEndOffset - 1)
     await expect.poll(() => pool.openLeaseCount).toBe(0)
@@ -296,7 +296,13 @@ describe('Fetch responses in pooled memory', () => {
     const connection = await tcpNetwork.connect({ host: '127.0.0.1', port, timeoutMs: WAIT_TIMEOUT_MS })
     connection.setHandler({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
     connection.write(
-      fetchFrame({ partition: 0, fetchOffset: 0, maxBytes: MIB, minBytes: 10 * MIB, maxWaitMs: 60_000 }),
+      encodeFetchFrame({
+        partition: 0,
+        fetchOffset: 0,
+        maxBytes: MIB,
+        minBytes: 10 * MIB,
+        maxWaitMs: 60_000,
+      }),
     )
     await expect.poll(() => purgatory.waitingCount).toBe(1)
     connection.destroy()

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { listenerLayoutOf } from './listener-layout.ts'
+import { resolveListenerLayout } from './listener-layout.ts'
 
 const LISTENERS = [
   { name: 'OPEN', protocol: 'PLAINTEXT', port: 0, advertisedHost: null },
@@ -10,7 +10,7 @@ const INTER_BROKER_CONFIG = 'inter.broker.listener.name'
 const CONTROLLER_CONFIG = 'controller.listener.names'
 
 it('uses dedicated inter-broker and controller listeners by default', () => {
-  expect(listenerLayoutOf('SSL', [], {})).toMatchObject({
+  expect(resolveListenerLayout('SSL', [], {})).toMatchObject({
     listeners: [{ name: 'INTERNAL' }],
     interBroker: { name: 'INTERNAL', protocol: 'SASL_PLAINTEXT' },
     controller: { name: 'CONTROLLER', protocol: 'SASL_PLAINTEXT' },
@@ -27,5 +27,5 @@ it.each([
   [{ [INTER_BROKER_CONFIG]: 'MUTUAL', 'ssl.client.auth': 'none' }, 'set ssl.client.auth'],
   [{ [INTER_BROKER_CONFIG]: 'SASL_SSL', 'sasl.enabled.mechanisms': 'SCRAM-SHA-512' }, 'Brokers use PLAIN'],
 ])('rejects %j', (configs, message) => {
-  expect(() => listenerLayoutOf('SASL_SSL', LISTENERS, configs)).toThrow(message)
+  expect(() => resolveListenerLayout('SASL_SSL', LISTENERS, configs)).toThrow(message)
 })

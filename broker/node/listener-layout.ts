@@ -26,7 +26,7 @@ const INTER_BROKER_PROTOCOL_CONFIG = 'security.inter.broker.protocol'
  * the cluster has no security and the result is null.
  * @throws KafkaError INVALID_CONFIG if the configs would prevent the nodes from connecting to each other.
  */
-export function listenerLayoutOf(
+export function resolveListenerLayout(
   protocol: SecurityProtocol | undefined,
   additionalListeners: readonly ListenerSettings[],
   configs: Configs,
@@ -38,7 +38,8 @@ export function listenerLayoutOf(
       [CONTROLLER_CONFIG]: CONTROLLER_LISTENER,
     }
     for (const [name, value] of Object.entries(defaults))
-      if ((configs[name] ?? value) !== value) throw invalidConfig(`${name} requires the "security" option`)
+      if ((configs[name] ?? value) !== value)
+        throw invalidConfigError(`${name} requires the "security" option`)
     return null
   }
   const defaultListener = (name: string): ListenerSettings => ({
@@ -54,7 +55,7 @@ export function listenerLayoutOf(
     defaultListener(CONTROLLER_LISTENER),
   ])
   if (controller.port !== 0 || controller.advertisedHost !== null)
-    throw invalidConfig(
+    throw invalidConfigError(
       `Remove the port and the host of listener ${controller.name}: controller ports are assigned automatically`,
     )
   const otherListeners = additionalListeners.filter((listener) => listener !== controller)
@@ -81,20 +82,20 @@ function selectListener<Listener extends NodeListener>(
 ): Listener {
   const listener = choices.find((choice) => choice.name === name.toUpperCase())
   if (listener !== undefined) return listener
-  throw invalidConfig(
+  throw invalidConfigError(
     `${configName} must be one of ${choices.map((choice) => choice.name).join(', ')}, not "${name}"`,
   )
 }
 
 /**
- * Rejects a PLAINTEXT inter-broker or controller listener unless the authorizer is disabled or `User:ANONYMOUS` is a
- * super user, as in Kafka. The user must opt in explicitly, because every client of that listener has the permissions
- * of a node.
+ * Rejects a PLAINTEXT inter-broker or controller listener, unless the authorizer is disabled or `User:ANONYMOUS` is a
+ * super user. As in Kafka, nodes are anonymous on such a listener. The user must opt in explicitly, because every
+ * client of that listener has the permissions of a node.
  */
 function checkAnonymousAccess({ name, protocol }: NodeListener, configs: Configs): void {
   if (protocol !== 'PLAINTEXT' || configs['authorizer.class.name'] === '') return
   if (configs['super.users']?.split(';').some((user) => user.trim() === 'User:ANONYMOUS')) return
-  throw invalidConfig(
+  throw invalidConfigError(
     `Nodes cannot authenticate on listener ${name}: change its protocol, or set super.users=User:admin;User:ANONYMOUS`,
   )
 }
@@ -105,13 +106,13 @@ function checkAnonymousAccess({ name, protocol }: NodeListener, configs: Configs
  */
 function checkBrokersCanAuthenticate({ name, protocol }: NodeListener, configs: Configs): void {
   if (usesSasl(protocol) && configs['sasl.enabled.mechanisms']?.includes('PLAIN') === false)
-    throw invalidConfig(`Brokers use PLAIN on listener ${name}: add PLAIN to sasl.enabled.mechanisms`)
+    throw invalidConfigError(`Brokers use PLAIN on listener ${name}: add PLAIN to sasl.enabled.mechanisms`)
   if (protocol === 'SSL' && configs['ssl.client.auth'] === 'none')
-    throw invalidConfig(
+    throw invalidConfigError(
       `Brokers use a certificate on listener ${name}: set ssl.client.auth to requested or required`,
     )
 }
 
-function invalidConfig(message: string): KafkaError {
+function invalidConfigError(message: string): KafkaError {
   return new KafkaError('INVALID_CONFIG', message)
 }

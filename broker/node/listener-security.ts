@@ -41,16 +41,16 @@ export function createAccessControl(
   audit: AuditListener,
 ): AccessControl | null {
   if (!settings.hasAuthorizer) return null
-  const internalUsers = security === null ? [] : [`User:${security.internal.username}`]
+  const internalPrincipals = security === null ? [] : [`User:${security.internal.username}`]
   return new AccessControl(
     {
-      superUsers: new Set([...settings.superUsers, ...internalUsers]),
+      superUsers: new Set([...settings.superUsers, ...internalPrincipals]),
       allowEveryoneIfNoAclFound: settings.allowEveryoneIfNoAclFound,
     },
     logger,
     settings.hasAuditLog
       ? (event) => {
-          if (!internalUsers.includes(event.principal)) audit(event)
+          if (!internalPrincipals.includes(event.principal)) audit(event)
         }
       : null,
   )
@@ -69,9 +69,9 @@ export function createSessionSecurity(listener: NodeListener, context: SecurityC
   const { settings, security, access, clock, logger } = context
   if (security === null) return { ...NO_SECURITY, access }
   const { username, password } = security.internal
-  const isNodeOnly = isOnlyForNodes(listener, security)
-  const acceptsNodes = isNodeOnly || listener.name === security.interBroker.name
-  const users = new Map(isNodeOnly ? [] : Object.entries(security.users))
+  const acceptsOnlyNodes = isOnlyForNodes(listener, security)
+  const acceptsNodes = acceptsOnlyNodes || listener.name === security.interBroker.name
+  const users = new Map(acceptsOnlyNodes ? [] : Object.entries(security.users))
   if (acceptsNodes) users.set(username, password)
   const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
   return {
@@ -81,7 +81,11 @@ export function createSessionSecurity(listener: NodeListener, context: SecurityC
       ? {
           clock,
           logger,
-          mechanisms: createSaslMechanisms(isNodeOnly ? ['PLAIN'] : settings.saslMechanisms, users, context),
+          mechanisms: createSaslMechanisms(
+            acceptsOnlyNodes ? ['PLAIN'] : settings.saslMechanisms,
+            users,
+            context,
+          ),
           maxReauthMs: (user) => (user === username ? 0 : settings.maxReauthMs),
           failureDelayMs: settings.failedAuthenticationDelayMs,
         }
@@ -101,12 +105,12 @@ export function readListenerTls(
   const identity = readTlsIdentity(settings)
   // As in Kafka, ssl.client.auth does not apply to SASL_SSL (KIP-684).
   if (usesSasl(listener.protocol)) return { identity, clientAuth: 'none' }
-  const isNodeOnly = isOnlyForNodes(listener, security)
-  if (!isNodeOnly && listener.name !== security.interBroker.name)
+  const acceptsOnlyNodes = isOnlyForNodes(listener, security)
+  if (!acceptsOnlyNodes && listener.name !== security.interBroker.name)
     return { identity, clientAuth: settings.clientAuth }
   assert(security.internal.tls !== undefined, 'a node that uses SSL must have a certificate')
   const { authority } = security.internal.tls
-  return isNodeOnly
+  return acceptsOnlyNodes
     ? { identity: { ...identity, trustedCertificates: authority }, clientAuth: 'required' }
     : {
         identity: { ...identity, trustedCertificates: [identity.trustedCertificates, authority].join('\n') },
@@ -120,8 +124,8 @@ function createSaslMechanisms(
   users: ReadonlyMap<string, string>,
   { settings, image, clock }: SecurityContext,
 ): SaslMechanisms {
-  const findScramUser = createScramUserLookup(image, settings.tokens.secretKey, clock)
-  const create = (name: string): SaslMechanism => {
+  const findScramUser = createScramUserLookup(image, settings.delegationTokens.secretKey, clock)
+  const createMechanism = (name: string): SaslMechanism => {
     switch (name) {
       case 'PLAIN':
         return plainMechanism(users)
@@ -137,7 +141,7 @@ function createSaslMechanisms(
         )
     }
   }
-  return new Map(names.map((name) => [name, create(name)]))
+  return new Map(names.map((name) => [name, createMechanism(name)]))
 }
 
 /** Returns a function that looks up SCRAM credentials and delegation tokens in the metadata image. */

@@ -39,7 +39,7 @@ const NOT_LEADER_ERRORS: ReadonlySet<string> = new Set(['NOT_LEADER_OR_FOLLOWER'
  * quorum leader would mistake it for the voter on the same node. The leader would then return uncommitted records and
  * count them as replicated.
  */
-export const NO_REPLICA = -1
+export const NO_REPLICA_ID = -1
 
 /** Receives the leader id that a standby controller reports. */
 export interface LeaderListener {
@@ -50,7 +50,7 @@ export interface LeaderListener {
   onNotLeader(leaderId: number): void
 }
 
-/** Follows the metadata log of one cluster. */
+/** Fetches and replays the metadata log of one cluster. */
 export class MetadataFollower {
   readonly image = new ClusterImage()
   readonly #clock: Clock
@@ -63,13 +63,13 @@ export class MetadataFollower {
   lastApplied = { timestampMs: 0, lagMs: 0 }
   #unreportedChanges = new ImageChanges()
   #initialHighWatermark: number | null = null
-  #stopController = new AbortController()
+  #stopAbortController = new AbortController()
 
   constructor(options: {
     readonly clock: Clock
     readonly channel: ControllerChannel
     readonly logger: Logger
-    /** The replica id in fetch requests: the broker id, or `NO_REPLICA` on a node with both roles. */
+    /** The replica id in fetch requests: the broker id, or `NO_REPLICA_ID` on a node with both roles. */
     readonly replicaId: number
     readonly leader: LeaderListener
     readonly onChange: (changes: ImageChanges) => void
@@ -89,20 +89,20 @@ export class MetadataFollower {
 
   /** Replays the metadata log until `stop` is called. The promise rejects only because of a bug. */
   async run(): Promise<void> {
-    while (!this.#stopController.signal.aborted) {
+    while (!this.#stopAbortController.signal.aborted) {
       try {
         await this.#fetchOnce()
       } catch (error) {
-        if (this.#stopController.signal.aborted) return
+        if (this.#stopAbortController.signal.aborted) return
         if (!(error instanceof KafkaError)) throw error
         this.#logger.debug('metadata fetch failed', { error: describeError(error) })
-        await delay(this.#clock, RETRY_DELAY_MS, this.#stopController.signal).catch(() => {}) // the delay rejects only when `stop` aborts it
+        await delay(this.#clock, RETRY_DELAY_MS, this.#stopAbortController.signal).catch(() => {}) // the delay rejects only when `stop` aborts it
       }
     }
   }
 
   stop(): void {
-    this.#stopController.abort()
+    this.#stopAbortController.abort()
   }
 
   async #fetchOnce(): Promise<void> {
@@ -125,7 +125,7 @@ export class MetadataFollower {
       },
       { timeoutMs: FETCH_TIMEOUT_MS },
     )
-    if (this.#stopController.signal.aborted) return
+    if (this.#stopAbortController.signal.aborted) return
     const partition = response.responses[0]?.partitions[0]
     const code = partition?.errorCode ?? response.errorCode
     if (partition !== undefined && NOT_LEADER_ERRORS.has(errorNameOf(code))) {
@@ -140,7 +140,7 @@ export class MetadataFollower {
       this.#clock,
       iterateMetadataRecords(partition.records ?? Buffer.alloc(0), fetchOffset),
     )
-    if (this.#stopController.signal.aborted) return
+    if (this.#stopAbortController.signal.aborted) return
     // All records are applied before the next request is processed, so no request sees an incomplete topic.
     for (const { offset, epoch, record } of records) {
       replay(this.image, record, this.#unreportedChanges)
@@ -179,7 +179,7 @@ export class MetadataFollower {
         ),
       ),
     )
-    if (this.#stopController.signal.aborted) return
+    if (this.#stopAbortController.signal.aborted) return
     const records = decodeSnapshot(bytes)
     this.#logger.info('metadata snapshot loaded', { ...snapshotId, sizeBytes: bytes.length })
     loadSnapshot(this.image, { records, ...snapshotId }, this.#unreportedChanges)

@@ -12,7 +12,7 @@ let lastPushedBody = ''
 beforeAll(async () => {
   collector = await openHttpServer({
     port: 0,
-    origins: 'none',
+    originPolicy: 'deny-all',
     logger: silentLogger,
     routes: [
       {
@@ -74,9 +74,9 @@ it('counts records, bytes, requests and errors exactly, and removes the metrics 
     phaseSumMs += Number(await readMBean(`${produceMBeanPrefix}${phase}TimeMs/Mean`))
   expect(phaseSumMs).toBeGreaterThan(0)
   expect(await readMBean(`${produceMBeanPrefix}TotalTimeMs/Mean`)).toBeCloseTo(phaseSumMs)
-  const text = await (await fetch(`${metricsUrl()}/metrics`)).text()
-  expect(text).toContain('kafka_server_brokertopicmetrics_messagesin_total{topic="orders"} 50\n')
-  expect(text).toContain('kafka_controller_kafkacontroller_activecontrollercount 1\n')
+  const prometheusText = await (await fetch(`${metricsUrl()}/metrics`)).text()
+  expect(prometheusText).toContain('kafka_server_brokertopicmetrics_messagesin_total{topic="orders"} 50\n')
+  expect(prometheusText).toContain('kafka_controller_kafkacontroller_activecontrollercount 1\n')
   await client.admin.deleteTopics(['orders'])
   await expect.poll(() => readTopicMeterCount('MessagesIn'), { timeout: 20_000 }).toBeUndefined()
 })
@@ -85,11 +85,11 @@ it('reports the memory that is used to decompress a batch', async () => {
   const configs = new Map([['cleanup.policy', 'compact']])
   await client.admin.createTopics([{ name: 'zipped', partitionCount: 1, replicationFactor: 1, configs }])
   const producer = client.producer({ compression: 'gzip' })
-  const sendAndRead = async () => {
+  const produceAndReadTemporaryMemory = async () => {
     await producer.send({ topic: 'zipped', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(5_000) })
     return readMBean('kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max')
   }
-  await expect.poll(sendAndRead, { timeout: 20_000 }).toBe(5_010)
+  await expect.poll(produceAndReadTemporaryMemory, { timeout: 20_000 }).toBe(5_010)
 })
 
 it('pushes metrics to an OTLP collector', async () => {

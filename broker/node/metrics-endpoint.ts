@@ -37,7 +37,7 @@ export function openMetricsEndpoint(
   const respond = (request: unknown, signal: AbortSignal) =>
     respondToJolokia(request, { registry, signal, nowMs: clock.nowMs() })
   /** Streams the responses to a bulk request, so that they are not all in memory at once. */
-  async function* respondToAll(requests: readonly unknown[], signal: AbortSignal) {
+  async function* streamBulkResponse(requests: readonly unknown[], signal: AbortSignal) {
     let text = '['
     for (const [index, request] of requests.entries()) {
       text += (index === 0 ? '' : ',') + JSON.stringify(await respond(request, signal))
@@ -70,13 +70,13 @@ export function openMetricsEndpoint(
         if (!Array.isArray(body)) return jsonReply(await respond(body, request.signal))
         if (body.length > MAX_BULK_REQUESTS)
           throw new HttpError(400, `Send at most ${MAX_BULK_REQUESTS} requests at once.`)
-        return { ...jsonReply([]), body: respondToAll(body, request.signal) }
+        return { ...jsonReply([]), body: streamBulkResponse(body, request.signal) }
       },
     },
   ]
   const options = {
     routes: users === undefined ? routes : routes.map((route) => withBasicAuth(route, users)),
-    origins: 'none',
+    originPolicy: 'deny-all',
     logger,
     maxConnections: MAX_CONNECTIONS,
   } as const
@@ -109,7 +109,7 @@ export function startOtlpPush(
 ): void {
   const startMs = clock.nowMs()
   let lastProblem: string | null = null
-  const push = async () => {
+  const pushMetrics = async () => {
     const signal = AbortSignal.timeout(PUSH_INTERVAL_MS)
     const body = JSON.stringify(
       await buildOtlpRequest(registry, { resource, startMs, nowMs: clock.nowMs(), signal }),
@@ -127,7 +127,7 @@ export function startOtlpPush(
     if (problem !== null && problem !== lastProblem) logger.warn('the OTLP push failed', { error: problem })
     lastProblem = problem
   }
-  const pushAndReport = () => void push().catch(describeError).then(logIfNewProblem)
-  clock.after(0, pushAndReport)
-  clock.every(PUSH_INTERVAL_MS, pushAndReport)
+  const pushAndLogFailure = () => void pushMetrics().catch(describeError).then(logIfNewProblem)
+  clock.after(0, pushAndLogFailure)
+  clock.every(PUSH_INTERVAL_MS, pushAndLogFailure)
 }

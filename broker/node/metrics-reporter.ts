@@ -26,17 +26,17 @@ export function reportMetrics(
   report: (metrics: NodeMetrics) => void,
 ): () => void {
   let previousSnapshot = node.metricsSnapshot()
-  let previousMs = clock.monotonicMs()
+  let previousReportMs = clock.monotonicMs()
   let previousUtilization = performance.eventLoopUtilization()
   let recordCounts: NodeMetrics['recordCounts'] = []
   const stopSampling = clock.every(SAMPLE_INTERVAL_MS, () => {
     const sample = { atMs: clock.nowMs(), total: node.recordsIn() }
     recordCounts = [...recordCounts, sample].slice(-MAX_COUNT_SAMPLES)
   })
-  const stopReports = clock.every(REPORT_INTERVAL_MS, () => {
+  const stopReporting = clock.every(REPORT_INTERVAL_MS, () => {
     const snapshot = node.metricsSnapshot()
     const nowMs = clock.monotonicMs()
-    const elapsedSeconds = Math.max(0.001, (nowMs - previousMs) / SECOND_MS)
+    const elapsedSeconds = Math.max(0.001, (nowMs - previousReportMs) / SECOND_MS)
     const memory = process.memoryUsage()
     report({
       atMs: clock.nowMs(),
@@ -54,11 +54,11 @@ export function reportMetrics(
       leadership: snapshot.leadership,
     })
     previousSnapshot = snapshot
-    previousMs = nowMs
+    previousReportMs = nowMs
     previousUtilization = performance.eventLoopUtilization()
   })
   return () => {
     stopSampling()
-    stopReports()
+    stopReporting()
   }
 }

@@ -2,7 +2,7 @@
 import type { Runtime } from '../base/runtime.ts'
 import { usesSasl, usesTls } from '../cluster/node-security.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
-import { type ClientAccess, securedNetwork } from '../net/secured-network.ts'
+import { type ClientAccess, createSecuredNetwork } from '../net/secured-network.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 import type { UserScramCredentialRecord } from '../wire/generated/user-scram-credential-record.ts'
 import type { NodeOptions } from './node-options.ts'
@@ -10,7 +10,10 @@ import { readTrustedCertificates } from './security-files.ts'
 
 type Destination = 'interBroker' | 'controller'
 
-/** Returns the credentials of the internal user for a listener, or null for a cluster without security. */
+/**
+ * Returns the credentials with which the internal user connects to the inter-broker or controller listener, or null for
+ * a cluster without security.
+ */
 export function nodeAccessFor(
   destination: Destination,
   { security, configs }: Pick<NodeOptions, 'security' | 'configs'>,
@@ -30,7 +33,7 @@ export function nodeAccessFor(
 /** Returns a runtime whose outgoing connections authenticate as the internal user. */
 export function withCredentials(runtime: Runtime, destination: Destination, options: NodeOptions): Runtime {
   const access = nodeAccessFor(destination, options)
-  return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
+  return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
 }
 
 /**
@@ -41,7 +44,7 @@ export async function createInitialCredentials({
   security,
   clusterId,
 }: NodeOptions): Promise<readonly UserScramCredentialRecord[]> {
-  const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // the keys of `SCRAM_MECHANISMS` are the mechanism names
+  const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // The cast is safe, because the keys of `SCRAM_MECHANISMS` are the mechanism names.
   const records: UserScramCredentialRecord[] = []
   for (const [name, password] of Object.entries(security?.users ?? {})) {
     for (const mechanism of mechanisms) {

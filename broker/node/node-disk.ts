@@ -8,34 +8,34 @@ import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace
  * thread pool.
  */
 
-/** Maximum number of attempts to rename a file. On Windows, a virus scanner may block a file for a short time. */
+/** Maximum number of attempts to rename a file. On Windows, a virus scanner may lock a file for a short time. */
 const MAX_RENAME_ATTEMPTS = 5
 
 /** Creates a `Disk` for the file system of this machine. */
 export function createNodeDisk(): Disk {
   return {
     open: (filePath, { create }) =>
-      convertErrors(filePath, () => {
+      withDiskErrors(filePath, () => {
         const flags = fs.constants.O_RDWR | (create ? fs.constants.O_CREAT : 0)
         return new NodeFile(filePath, fs.openSync(filePath, flags, 0o644))
       }),
-    readFile: (filePath) => convertErrors(filePath, () => fs.readFileSync(filePath)),
-    replaceFile: (filePath, content) => convertErrors(filePath, () => replaceFile(filePath, content)),
+    readFile: (filePath) => withDiskErrors(filePath, () => fs.readFileSync(filePath)),
+    replaceFile: (filePath, content) => withDiskErrors(filePath, () => replaceFile(filePath, content)),
     writeFile: (filePath, content) =>
       fs.promises.writeFile(filePath, content, { mode: 0o644 }).catch((error: unknown) => {
         throw toDiskError(filePath, error)
       }),
     exists: (filePath) => fs.existsSync(filePath),
-    list: (directory) => convertErrors(directory, () => listDirectory(directory)),
+    list: (directory) => withDiskErrors(directory, () => listDirectory(directory)),
     makeDirectory: (directory) =>
-      convertErrors(directory, () => void fs.mkdirSync(directory, { recursive: true })),
-    rename: (from, to) => convertErrors(from, () => renameWithRetries(from, to)),
+      withDiskErrors(directory, () => void fs.mkdirSync(directory, { recursive: true })),
+    rename: (from, to) => withDiskErrors(from, () => renameWithRetries(from, to)),
     removeFile: (filePath) =>
-      convertErrors(filePath, () => fs.rmSync(filePath, { force: true, maxRetries: 3 })),
+      withDiskErrors(filePath, () => fs.rmSync(filePath, { force: true, maxRetries: 3 })),
     removeTree: (directory) =>
-      convertErrors(directory, () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 3 })),
+      withDiskErrors(directory, () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 3 })),
     join: (...parts) => path.join(...parts),
-    space: (directory) => convertErrors(directory, () => readDiskSpace(directory)),
+    space: (directory) => withDiskErrors(directory, () => readDiskSpace(directory)),
   }
 }
 
@@ -55,7 +55,7 @@ class NodeFile implements DiskFile {
   }
 
   sizeBytes(): number {
-    return convertErrors(this.path, () => fs.fstatSync(this.#descriptor).size)
+    return withDiskErrors(this.path, () => fs.fstatSync(this.#descriptor).size)
   }
 
   read(target: Uint8Array, position: number): number {
@@ -97,7 +97,7 @@ class NodeFile implements DiskFile {
   }
 
   truncate(sizeBytes: number): void {
-    convertErrors(this.path, () => fs.ftruncateSync(this.#descriptor, sizeBytes))
+    withDiskErrors(this.path, () => fs.ftruncateSync(this.#descriptor, sizeBytes))
   }
 
   sync(): Promise<void> {
@@ -110,14 +110,14 @@ class NodeFile implements DiskFile {
   }
 
   syncNow(): void {
-    convertErrors(this.path, () => fs.fdatasyncSync(this.#descriptor))
+    withDiskErrors(this.path, () => fs.fdatasyncSync(this.#descriptor))
   }
 
   close(): void {
     const descriptor = this.#openDescriptor
     if (descriptor === null) return
     this.#openDescriptor = null
-    convertErrors(this.path, () => fs.closeSync(descriptor))
+    withDiskErrors(this.path, () => fs.closeSync(descriptor))
   }
 }
 
@@ -173,7 +173,7 @@ function readDiskSpace(directory: string): DiskSpace {
   return { totalBytes: stat.blocks * stat.bsize, usableBytes: stat.bavail * stat.bsize }
 }
 
-function convertErrors<T>(filePath: string, operation: () => T): T {
+function withDiskErrors<T>(filePath: string, operation: () => T): T {
   try {
     return operation()
   } catch (error) {

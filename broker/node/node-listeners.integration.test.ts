@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { KafkaClient } from '../client/index.ts'
-import { createClientRuntime, internalAccessTo } from '../internal-access.ts'
+import { createClientRuntime, internalAccessOf } from '../internal-access.ts'
 import { ClientConnection } from '../net/client-connection.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
 import { startCluster } from '../start-cluster.ts'
@@ -41,7 +41,7 @@ it.each([
       },
     })
     const { supervisor } = cluster
-    const { bootstrapServers, credentials } = internalAccessTo(supervisor)
+    const { bootstrapServers, credentials } = internalAccessOf(supervisor)
     const client = new KafkaClient({
       bootstrapServers,
       clientId: 'test',
@@ -55,7 +55,7 @@ it.each([
     expect(cluster.listeners).toEqual({ REPLICATION: bootstrapServers.join() })
     expect(Object.keys(supervisor.brokers[0]?.listenerPorts ?? {})).toEqual(['REPLICATION', 'SASL_PLAINTEXT'])
     await client.admin.createTopics([{ name: 'orders', partitionCount: 1, replicationFactor: 2 }])
-    // The producer waits for both replicas.
+    // The send succeeds only after both replicas have the record, so it proves that replication works.
     expect(await client.producer().send({ topic: 'orders', key: null, value: null })).toMatchObject({
       offset: 0,
     })

@@ -11,8 +11,8 @@ import type { Listener } from '../net/listener.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import type { AuthenticationCounts } from './request-loop.ts'
 
-/** The default of Kafka's metrics.sample.window.ms. */
-const IDLE_WINDOW_S = 30
+/** The window over which the idle ratio is measured. It equals the default of Kafka's `metrics.sample.window.ms`. */
+const IDLE_WINDOW_SECONDS = 30
 
 /**
  * The MBeans of one node. Both roles of a combined node share one instance, just as they share a JVM in Kafka. The
@@ -22,17 +22,17 @@ export class NodeMBeans {
   readonly registry: MBeanRegistry
   readonly requests: RequestMetrics
   /** The functions in this list run every second. They share one timer, because each timer wakes an idle node. */
-  readonly tickListeners: ((nowMs: number) => void)[] = []
-  readonly #idleNs: Meter
+  readonly tickCallbacks: ((nowMs: number) => void)[] = []
+  readonly #idleMeter: Meter
   readonly #idleSamples: { readonly atMs: number; readonly idleNs: number }[] = []
-  readonly #listeners = new Map<Listener, AuthenticationCounts>()
+  readonly #authCountsByListener = new Map<Listener, AuthenticationCounts>()
 
   constructor(clock: Clock, node: { readonly nodeId: number; readonly release: string }) {
     const registry = new MBeanRegistry(clock)
     this.registry = registry
     this.requests = new RequestMetrics(clock)
     this.requests.register(registry, errorNameOf)
-    this.#idleNs = new Meter(clock)
+    this.#idleMeter = new Meter(clock)
     const startMs = clock.nowMs()
     registry.add(`kafka.server:type=app-info,id=${node.nodeId}`, () => ({
       Version: node.release,
@@ -46,7 +46,10 @@ export class NodeMBeans {
       VmVersion: process.versions.v8,
     }))
     const sumOverListeners = (count: (listener: Listener, counts: AuthenticationCounts) => number) => () =>
-      [...this.#listeners].reduce((total, [listener, counts]) => total + count(listener, counts), 0)
+      [...this.#authCountsByListener].reduce(
+        (total, [listener, counts]) => total + count(listener, counts),
+        0,
+      )
     registry.addGauges('kafka.network:type=RequestChannel', {
       RequestQueueSize: sumOverListeners((listener) => listener.queueSizes.requests),
       ResponseQueueSize: sumOverListeners((listener) => listener.queueSizes.responses),
@@ -71,11 +74,11 @@ export class NodeMBeans {
   }
 
   addListener(name: string, listener: Listener, counts: AuthenticationCounts): void {
-    this.#listeners.set(listener, counts)
+    this.#authCountsByListener.set(listener, counts)
     this.registry.add(`kafka.server:type=socket-server-metrics,listener=${name},networkProcessor=0`, () => ({
       'connection-count': listener.connectionCount,
-      'connection-creation-rate': listener.createdConnections.rate,
-      'connection-creation-total': listener.createdConnections.count,
+      'connection-creation-rate': listener.connectionCreationMeter.rate,
+      'connection-creation-total': listener.connectionCreationMeter.count,
       'incoming-byte-total': listener.counters.bytesIn,
       'outgoing-byte-total': listener.counters.bytesOut,
       'successful-authentication-total': counts.successful,
@@ -90,8 +93,8 @@ export class NodeMBeans {
   #measureEventLoop(clock: Clock): void {
     const idleAtStartMs = performance.eventLoopUtilization().idle
     const updateIdleMeter = () => {
-      this.#idleNs.count = Math.round((performance.eventLoopUtilization().idle - idleAtStartMs) * 1e6)
-      this.#idleNs.mark(0)
+      this.#idleMeter.count = Math.round((performance.eventLoopUtilization().idle - idleAtStartMs) * 1e6)
+      this.#idleMeter.mark(0)
     }
     const delays = new Histogram()
     let lastTickMs = clock.monotonicMs()
@@ -100,14 +103,14 @@ export class NodeMBeans {
       delays.record(Math.max(0, nowMs - lastTickMs - SECOND_MS), nowMs)
       lastTickMs = nowMs
       updateIdleMeter()
-      this.#idleSamples.push({ atMs: nowMs, idleNs: this.#idleNs.count })
-      if (this.#idleSamples.length > IDLE_WINDOW_S) this.#idleSamples.shift()
+      this.#idleSamples.push({ atMs: nowMs, idleNs: this.#idleMeter.count })
+      if (this.#idleSamples.length > IDLE_WINDOW_SECONDS) this.#idleSamples.shift()
       this.requests.tick(nowMs)
-      for (const listener of this.tickListeners) listener(nowMs)
+      for (const callback of this.tickCallbacks) callback(nowMs)
     })
     this.registry.add('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', () => {
       updateIdleMeter()
-      return this.#idleNs.attributes('percent', 'NANOSECONDS')
+      return this.#idleMeter.attributes('percent', 'NANOSECONDS')
     })
     this.registry.add('loupe:type=EventLoop,name=DelayMs', () => delays.attributes())
   }

@@ -14,8 +14,8 @@ const nextEventLoopTurn = () => new Promise<void>((resolve) => void setImmediate
 
 const waitUntil = (condition: () => boolean) => expect.poll(condition).toBe(true)
 
-/** Opens a TCP connection and returns both ends. The client does not read yet. */
-async function openPair() {
+/** Opens a TCP connection and returns both ends. The client is paused, so it reads nothing until `resume` is called. */
+async function openConnectionPair() {
   const acceptedConnection = deferred<NetworkConnection>()
   const listener = await tcpNetwork.listen({
     host: '127.0.0.1',
@@ -52,7 +52,7 @@ async function openPair() {
 
 describe('TCP connection: write', () => {
   it('calls onFlushed once, when the operating system has accepted the last chunk', async () => {
-    await using pair = await openPair()
+    await using pair = await openConnectionPair()
     let flushCount = 0
     pair.server.write(
       [Buffer.alloc(4), Buffer.alloc(LARGER_THAN_SYSTEM_BUFFERS)],
@@ -67,7 +67,7 @@ describe('TCP connection: write', () => {
   })
 
   it('calls onFlushed once for each write, including queued writes, when the connection is destroyed', async () => {
-    await using pair = await openPair()
+    await using pair = await openConnectionPair()
     const flushedIndexes: number[] = []
     for (const index of [0, 1, 2]) {
       pair.server.write(
@@ -82,7 +82,7 @@ describe('TCP connection: write', () => {
   })
 
   it('calls onFlushed for a write to a disconnected client', async () => {
-    await using pair = await openPair()
+    await using pair = await openConnectionPair()
     let flushCount = 0
     pair.client.destroy()
     pair.server.write([Buffer.alloc(LARGER_THAN_SYSTEM_BUFFERS)], () => void (flushCount += 1))
@@ -91,7 +91,7 @@ describe('TCP connection: write', () => {
   })
 
   it('calls onFlushed for a write to a closed connection, but only after write has returned', async () => {
-    await using pair = await openPair()
+    await using pair = await openConnectionPair()
     pair.server.destroy()
     await waitUntil(pair.isClosed)
     let flushCount = 0

@@ -26,7 +26,7 @@ import {
   tlsClientOptions,
 } from './tls-sockets.ts'
 
-/** Size of a reused read buffer. It is used if the handler of the connection provides no buffer. */
+/** The size of the default read buffer, which is used if the connection's handler does not provide its own. */
 const READ_BUFFER_BYTES = 64 * KIB
 
 /**
@@ -137,8 +137,8 @@ class SocketReader {
   /** Returns the buffer for the next socket read. */
   readonly buffer = (): Buffer => this.handler?.getReadBuffer?.() ?? this.#readBuffer
 
-  readonly callback = (sizeBytes: number, memory: Uint8Array): boolean => {
-    this.handler?.onData(Buffer.from(memory.buffer, memory.byteOffset, sizeBytes))
+  readonly callback = (sizeBytes: number, readBuffer: Uint8Array): boolean => {
+    this.handler?.onData(Buffer.from(readBuffer.buffer, readBuffer.byteOffset, sizeBytes))
     return true
   }
 }

@@ -58,7 +58,7 @@ export interface RunningNode {
   readonly port: number
   /** The ports of a broker by listener name. */
   readonly listenerPorts: Readonly<Record<string, number>>
-  /** Returns the number of records received since the start. This is much cheaper than `metricsSnapshot`. */
+  /** Returns the number of records received since the node started. This is much cheaper than `metricsSnapshot`. */
   recordsIn(): number
   metricsSnapshot(): MetricsSnapshot
   /**

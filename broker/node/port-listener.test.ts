@@ -28,7 +28,7 @@ async function listenAsOtherProgram({ reusePort }: { readonly reusePort: boolean
   const address = server.address()
   const otherListener = {
     port: typeof address === 'object' && address !== null ? address.port : 0,
-    close: () => new Promise<void>((done) => server.close(() => done())),
+    close: () => new Promise<void>((resolve) => server.close(() => resolve())),
   }
   openListeners.push(otherListener)
   return otherListener

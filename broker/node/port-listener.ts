@@ -44,7 +44,7 @@ export async function listenOnPort(request: PortRequest): Promise<PortListener> 
   const sharedListener = canSharePorts() ? await openSharedPort(request) : null
   if (sharedListener !== null) return sharedListener
   const server = await openServer(request, { reusePort: false })
-  return { port: portOf(server), close: () => close([server]) }
+  return { port: portOf(server), close: () => closeServers([server]) }
 }
 
 /** Returns true if several sockets can listen on the same port on this system. */
@@ -56,7 +56,7 @@ export function canSharePorts(): boolean {
 
 /**
  * Opens the port with several sockets. Resolves with null if the operating system does not support SO_REUSEPORT.
- * Rejects with EADDRINUSE.
+ * Rejects with EADDRINUSE if the port is in use.
  */
 async function openSharedPort(request: PortRequest): Promise<PortListener | null> {
   const firstSocket = request.port === 0 ? await openFreePort(request) : await openRequestedPort(request)
@@ -66,10 +66,10 @@ async function openSharedPort(request: PortRequest): Promise<PortListener | null
   const servers = [server]
   while (servers.length < SOCKETS_PER_PORT) {
     const additionalServer = await openServer({ ...request, port }, { reusePort: true }).catch(() => null)
-    if (additionalServer === null) break // the sockets that are already open are sufficient
+    if (additionalServer === null) break // continue with the sockets that are already open
     servers.push(additionalServer)
   }
-  return { port, close: () => close([...servers, portLock]) }
+  return { port, close: () => closeServers([...servers, portLock]) }
 }
 
 interface LockedSocket {
@@ -81,10 +81,10 @@ async function openRequestedPort(request: PortRequest): Promise<LockedSocket | n
   const portLock = await lockPort(request)
   try {
     // Open a test socket without SO_REUSEPORT. This fails if any other process listens on the port.
-    await close([await openServer(request, { reusePort: false })])
+    await closeServers([await openServer(request, { reusePort: false })])
     return { portLock, server: await openServer(request, { reusePort: true }) }
   } catch (error) {
-    await close([portLock])
+    await closeServers([portLock])
     if (isAddressInUse(error)) throw error
     return null
   }
@@ -97,7 +97,7 @@ async function openFreePort(request: PortRequest): Promise<LockedSocket | null> 
     try {
       return { portLock: await lockPort({ ...request, port: portOf(server) }), server }
     } catch (error) {
-      await close([server])
+      await closeServers([server])
       if (attempt === MAX_PORT_ATTEMPTS) throw error
     }
   }
@@ -105,7 +105,7 @@ async function openFreePort(request: PortRequest): Promise<LockedSocket | null> 
 
 /**
  * Locks the port by opening an abstract Unix socket whose name contains the port. The operating system releases the
- * lock when the process ends. Rejects with EADDRINUSE.
+ * lock when the process exits. Rejects with EADDRINUSE if the port is already locked.
  */
 function lockPort({ host, port }: PortRequest): Promise<net.Server> {
   return listen(net.createServer(), { path: `\0loupe-port-${host}:${port}` })
@@ -138,7 +138,7 @@ function portOf(server: net.Server): number {
   return address.port
 }
 
-async function close(servers: readonly net.Server[]): Promise<void> {
+async function closeServers(servers: readonly net.Server[]): Promise<void> {
   await Promise.all(servers.map((server) => new Promise<void>((done) => server.close(() => done())))) // `SOCKETS_PER_PORT` limits the number of servers
 }
 

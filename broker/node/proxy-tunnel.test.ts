@@ -7,14 +7,15 @@ import { tcpNetwork } from './node-network.ts'
 const echoServer = net.createServer((socket) => void socket.pipe(socket))
 
 /**
- * A SOCKS5 server with the user `anna` (RFC 1928, RFC 1929). `steps` contains one handler for each handshake message.
+ * A SOCKS5 server (RFC 1928, RFC 1929) that accepts only the user `anna`. `handshakeSteps` contains one handler for
+ * each handshake message.
  */
 const socksProxy = net.createServer((client) => {
-  const steps = [
+  const handshakeSteps = [
     () => client.write(Buffer.from([5, 2])),
     (message: Buffer) => {
-      const isAnna = message.includes('anna') && message.includes('secret')
-      client.write(Buffer.from([1, isAnna ? 0 : 1]))
+      const hasValidCredentials = message.includes('anna') && message.includes('secret')
+      client.write(Buffer.from([1, hasValidCredentials ? 0 : 1]))
     },
     (message: Buffer) => {
       client.write(Buffer.from([5, 0, 0, 1, 0, 0, 0, 0, 0, 0]))
@@ -22,7 +23,7 @@ const socksProxy = net.createServer((client) => {
       client.pipe(target).pipe(client)
     },
   ]
-  client.on('data', (message) => steps.shift()?.(message))
+  client.on('data', (message) => handshakeSteps.shift()?.(message))
   client.on('error', () => {}) // ignore the errors that occur when a test destroys its connection
 })
 
@@ -40,7 +41,9 @@ const httpProxy = http.createServer().on('connect', (request, client) => {
 
 const servers = [echoServer, socksProxy, httpProxy]
 beforeAll(() =>
-  Promise.all(servers.map((server) => new Promise<void>((done) => server.listen(0, '127.0.0.1', done)))),
+  Promise.all(
+    servers.map((server) => new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))),
+  ),
 )
 afterAll(() => {
   for (const server of servers) server.close()
@@ -63,7 +66,7 @@ const connectThrough = (type: ProxyServer['type'], password: string, port = port
   })
 
 describe.each(['socks5', 'http'] as const)('a %s proxy', (type) => {
-  it('passes all bytes in both directions', async () => {
+  it('forwards all bytes in both directions', async () => {
     const connection = await connectThrough(type, 'secret')
     const receivedText = new Promise<string>((resolve) =>
       connection.setHandler({
@@ -77,7 +80,7 @@ describe.each(['socks5', 'http'] as const)('a %s proxy', (type) => {
     connection.destroy()
   })
 
-  it('causes an error with the address of the proxy if the password is wrong', async () => {
+  it('rejects a wrong password, and the error contains the proxy address', async () => {
     await expect(connectThrough(type, 'wrong')).rejects.toMatchObject({
       code: 'PROXY',
       message: expect.stringMatching(/^The proxy 127\.0\.0\.1:\d+ could not connect to 127\.0\.0\.1:\d+: /),

@@ -45,12 +45,12 @@ export function createRegistrySecurity({
     dynamic: new Map(),
   })
   const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
-  const oauth = settings.saslMechanisms.includes('OAUTHBEARER')
+  const createOAuthExchange = settings.saslMechanisms.includes('OAUTHBEARER')
     ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
     : null
   return {
     certificates: hasTls ? createCertificateReloader(settings) : undefined,
-    authorizer: settings.hasAuthorizer
+    authorizerSettings: settings.hasAuthorizer
       ? {
           superUsers: new Set(settings.superUsers),
           allowEveryoneIfNoAclFound: settings.allowEveryoneIfNoAclFound,
@@ -63,7 +63,8 @@ export function createRegistrySecurity({
       return name === null ? null : mapPrincipal(name)
     },
     userOfToken: async (token) =>
-      (await oauth?.().next(Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`)))?.identity?.username ?? null,
+      (await createOAuthExchange?.().next(Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`)))?.identity
+        ?.username ?? null,
     isValidPassword: async (username, password) => {
       if (username === admin.username && isSameSecret(password, admin.password)) return true
       if (saslListener === null) return false

@@ -24,7 +24,7 @@ afterEach(async () => {
   for (const close of cleanups.splice(0).reverse()) await close()
 })
 
-/** Starts a listener whose ListGroups handler records the session of each request. */
+/** Starts a listener whose ListGroups handler adds the session of each request to `sessions`. */
 async function startListener(): Promise<{ readonly sessions: Session[]; readonly port: number }> {
   const sessions: Session[] = []
   const handler = defineHandler<BrokerServices>()({
@@ -39,7 +39,7 @@ async function startListener(): Promise<{ readonly sessions: Session[]; readonly
     [handler.api.key, handler],
     [apiVersionsHandler.api.key, apiVersionsHandler],
   ])
-  // these handlers use no other services
+  // The cast is safe, because the two handlers use no other services.
   const services = {
     handlers: () => handlers,
     release: NEWEST_RELEASE,

@@ -1,7 +1,6 @@
 /**
- * Processes a request frame: decodes the header and the body, calls the handler, and encodes the response. It
- * also rejects unsupported versions. A malformed request closes the connection. A failed assertion crashes the
- * worker.
+ * Processes a request frame: decodes the header and the body, calls the handler, and encodes the response. Rejects
+ * unsupported API versions. A malformed request closes the connection. A failed assertion crashes the worker.
  */
 
 import { assert } from '../base/assert.ts'
@@ -22,8 +21,8 @@ import { decodeRequestHeader, encodeResponseHeader, type RequestHeader } from '.
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { Reader } from '../wire/reader.ts'
 import { Writer } from '../wire/writer.ts'
-import type { MeasuredRequest, Measurement, RequestQuotas } from './request-quotas.ts'
-import { RequestTiming } from './request-timing.ts'
+import { RequestMetricsRecorder } from './request-metrics-recorder.ts'
+import type { MeasuredRequest, QuotaMeasurement, RequestQuotas } from './request-quotas.ts'
 
 /** Size in bytes of the smallest request: API key, version, correlation id. */
 const MIN_REQUEST_BYTES = 8
@@ -68,17 +67,17 @@ export interface AuthenticationCounts {
   expired: number
 }
 
-interface RequestInProgress<Services> {
+interface PendingRequest<Services> {
   readonly header: RequestHeader
   readonly context: RequestContext<Services>
   readonly sizeBytes: number
   onSent: (() => void) | null
-  timing: RequestTiming | null
+  metricsRecorder: RequestMetricsRecorder | null
 }
 
 /** Processes the requests of one listener. */
 export class RequestLoop<Services> implements FrameProcessor {
-  readonly authentications: AuthenticationCounts = { successful: 0, failed: 0, expired: 0 }
+  readonly authenticationCounts: AuthenticationCounts = { successful: 0, failed: 0, expired: 0 }
   readonly #options: RequestLoopOptions<Services>
   readonly #buffers: BufferPool
   /** All responses use the same writer, because encoding is synchronous. */
@@ -112,34 +111,38 @@ export class RequestLoop<Services> implements FrameProcessor {
     const { min, max } = handler.versions
     if (header.apiVersion < min || header.apiVersion > max)
       return this.#respondToUnsupportedVersion(handler, header)
-    const call = this.#createCall(header, session, frame.length)
+    const pendingRequest = this.#createPendingRequest(header, session, frame.length)
     const { metrics } = this.#options
     if (metrics !== undefined)
-      call.timing = new RequestTiming(metrics, handler.api, {
+      pendingRequest.metricsRecorder = new RequestMetricsRecorder(metrics, handler.api, {
         version: header.apiVersion,
         sizeBytes: frame.length,
         receivedMs,
       })
     const request = handler.api.request.decode(reader, header.apiVersion)
-    call.timing?.onDecoded(request)
-    return this.#handle(handler, request, call)
+    pendingRequest.metricsRecorder?.onDecoded(request)
+    return this.#handle(handler, request, pendingRequest)
   }
 
   #requireAuthenticated(authentication: SaslAuthentication): void {
     try {
       authentication.requireAuthenticated()
     } catch (error) {
-      if (authentication.identity !== null) this.authentications.expired += 1
+      if (authentication.identity !== null) this.authenticationCounts.expired += 1
       throw error
     }
   }
 
-  #createCall(header: RequestHeader, session: Session, sizeBytes: number): RequestInProgress<Services> {
-    const call: RequestInProgress<Services> = {
+  #createPendingRequest(
+    header: RequestHeader,
+    session: Session,
+    sizeBytes: number,
+  ): PendingRequest<Services> {
+    const pendingRequest: PendingRequest<Services> = {
       header,
       sizeBytes,
       onSent: null,
-      timing: null,
+      metricsRecorder: null,
       context: {
         version: header.apiVersion,
         clientId: header.clientId ?? '',
@@ -148,12 +151,12 @@ export class RequestLoop<Services> implements FrameProcessor {
         buffers: this.#buffers,
         temporaryBytes: 0,
         onSent: (task) => {
-          assert(call.onSent === null, 'a response must not have more than one onSent callback')
-          call.onSent = task
+          assert(pendingRequest.onSent === null, 'a response must not have more than one onSent callback')
+          pendingRequest.onSent = task
         },
       },
     }
-    return call
+    return pendingRequest
   }
 
   #getOrCreateSession(connection: ServerConnection): Session {
@@ -167,52 +170,62 @@ export class RequestLoop<Services> implements FrameProcessor {
   #handle(
     handler: AnyHandler<Services>,
     request: unknown,
-    call: RequestInProgress<Services>,
+    pendingRequest: PendingRequest<Services>,
   ): Response | Promise<Response> {
-    let quotaMeasurement: Measurement | null = null
-    const { authentication } = call.context.session
+    let quotaMeasurement: QuotaMeasurement | null = null
+    const { authentication } = pendingRequest.context.session
     const isLogin = handler.api.key === saslAuthenticate.key && authentication?.identity === null
     const encode = (response: unknown): Response => {
       const chunks =
         response === null
           ? null
-          : (quotaMeasurement?.time(() => this.#encode(handler.api, call.header, response)) ??
-            this.#encode(handler.api, call.header, response))
-      const throttleFields = quotaMeasurement === null ? null : this.#throttle(quotaMeasurement, chunks, call)
-      if (throttleFields === null || response === null) return { chunks, onSent: call.onSent }
+          : (quotaMeasurement?.time(() => this.#encode(handler.api, pendingRequest.header, response)) ??
+            this.#encode(handler.api, pendingRequest.header, response))
+      const throttleFields =
+        quotaMeasurement === null ? null : this.#throttle(quotaMeasurement, chunks, pendingRequest)
+      if (throttleFields === null || response === null) return { chunks, onSent: pendingRequest.onSent }
       const throttledResponse = { ...(response as object), ...throttleFields } // every response is an object
-      return { chunks: this.#encode(handler.api, call.header, throttledResponse), onSent: call.onSent }
+      return {
+        chunks: this.#encode(handler.api, pendingRequest.header, throttledResponse),
+        onSent: pendingRequest.onSent,
+      }
     }
     const respond = (response: unknown): Response => {
-      if (isLogin && authentication.identity !== null) this.authentications.successful += 1
-      if (isLogin && Reflect.get(Object(response), 'errorCode') > 0) this.authentications.failed += 1
+      if (isLogin && authentication.identity !== null) this.authenticationCounts.successful += 1
+      if (isLogin && Reflect.get(Object(response), 'errorCode') > 0) this.authenticationCounts.failed += 1
       const encodedResponse = encode(response)
-      return call.timing?.complete(response, encodedResponse, call.context.temporaryBytes) ?? encodedResponse
+      return (
+        pendingRequest.metricsRecorder?.complete(
+          response,
+          encodedResponse,
+          pendingRequest.context.temporaryBytes,
+        ) ?? encodedResponse
+      )
     }
     const handleError = (error: unknown): Response => {
-      call.timing?.stopWaiting()
+      pendingRequest.metricsRecorder?.stopWaiting()
       if (!(error instanceof KafkaError)) {
         this.#options.onFatal(error)
         throw error
       }
       if (handler.fail === undefined) {
-        call.onSent?.()
+        pendingRequest.onSent?.()
         throw error
       }
       this.#options.logger.debug('request failed', { api: handler.api.name, error: describeError(error) })
-      return respond(handler.fail(error, request, call.header.apiVersion))
+      return respond(handler.fail(error, request, pendingRequest.header.apiVersion))
     }
     const { quotas } = this.#options
     try {
       if (quotas?.isActive === true)
-        quotaMeasurement = quotas.begin(toMeasuredRequest(handler.api, request, call))
+        quotaMeasurement = quotas.begin(toMeasuredRequest(handler.api, request, pendingRequest))
       quotaMeasurement?.admit()
       const response =
         quotaMeasurement === null
-          ? handler.handle(request, call.context)
-          : quotaMeasurement.time(() => handler.handle(request, call.context))
+          ? handler.handle(request, pendingRequest.context)
+          : quotaMeasurement.time(() => handler.handle(request, pendingRequest.context))
       if (!(response instanceof Promise)) return respond(response)
-      call.timing?.startWaiting()
+      pendingRequest.metricsRecorder?.startWaiting()
       return response.then(respond).catch(handleError)
     } catch (error) {
       return handleError(error)
@@ -224,9 +237,9 @@ export class RequestLoop<Services> implements FrameProcessor {
    * Otherwise returns null.
    */
   #throttle(
-    measurement: Measurement,
+    measurement: QuotaMeasurement,
     chunks: readonly Uint8Array[] | null,
-    { context }: RequestInProgress<Services>,
+    { context }: PendingRequest<Services>,
   ): { readonly throttleTimeMs: number } | null {
     const responseBytes = chunks?.reduce((sum, { length }) => sum + length, 0) ?? 0
     const throttleTimeMs = measurement.end(responseBytes)
@@ -236,8 +249,8 @@ export class RequestLoop<Services> implements FrameProcessor {
   }
 
   /**
-   * Answers an unsupported ApiVersions version with a v0 response, so that the client can still learn the supported
-   * versions. For any other API, throws UNSUPPORTED_VERSION, which closes the connection.
+   * If an ApiVersions request has an unsupported version, returns a v0 response, so that the client can still learn the
+   * supported versions. For any other API, throws UNSUPPORTED_VERSION, which closes the connection.
    */
   #respondToUnsupportedVersion(handler: AnyHandler<Services>, header: RequestHeader): Response {
     if (handler.api.key !== apiVersions.key) {
@@ -269,7 +282,7 @@ export class RequestLoop<Services> implements FrameProcessor {
 function toMeasuredRequest(
   { key }: AnyApiCodec,
   request: unknown,
-  { header, context, sizeBytes }: RequestInProgress<unknown>,
+  { header, context, sizeBytes }: PendingRequest<unknown>,
 ): MeasuredRequest {
   const { session, clientId } = context
   return { key, version: header.apiVersion, clientId, session, request, sizeBytes }

@@ -59,7 +59,7 @@ describe('client quotas', () => {
     return { client, throttleTimeMs }
   }
 
-  it('returns the throttle time of a producer and then delays its next request', async () => {
+  it('returns a throttle time to a producer that exceeds its quota, and delays its next request', async () => {
     const { client, throttleTimeMs } = await produceAs('slow-producer')
     expect(throttleTimeMs).toBeGreaterThan(100)
     const startedMs = performance.now()

@@ -25,9 +25,9 @@ export interface MeasuredRequest {
 }
 
 /** Measures one request. */
-export interface Measurement {
+export interface QuotaMeasurement {
   /**
-   * Checks the `controller_mutation_rate` quota. Call this before the handler. @throws KafkaError
+   * Checks the `controller_mutation_rate` quota. Call this before the handler runs. @throws KafkaError
    * THROTTLING_QUOTA_EXCEEDED.
    */
   admit(): void
@@ -73,7 +73,7 @@ export class RequestQuotas {
   }
 
   /** Starts to measure a request. Returns null for inter-broker requests, which are exempt from quotas. */
-  begin(measuredRequest: MeasuredRequest): Measurement | null {
+  begin(measuredRequest: MeasuredRequest): QuotaMeasurement | null {
     const { key, version, session, clientId } = measuredRequest
     if (
       isFromBroker(measuredRequest) &&
@@ -81,7 +81,8 @@ export class RequestQuotas {
     )
       return null
     const client = { user: session.principal.name, clientId }
-    const recordUsage = (name: ClientQuotaName, value: number) => this.#quotas.record(name, client, value)
+    const recordUsage = (name: ClientQuotaName, value: number) =>
+      this.#quotas.recordUsage(name, client, value)
     const firstStrictVersion = STRICT_QUOTA_VERSIONS.get(key)
     let partitionCount = 0
     let busyMs = 0

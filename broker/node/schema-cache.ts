@@ -8,8 +8,8 @@ import type { Runtime } from '../base/runtime.ts'
 import { type Consumer, KafkaClient } from '../client/index.ts'
 import type { SchemaLookup } from '../handlers/produce/schema-lookup.ts'
 import type { StoredSchema } from '../registry/registry-types.ts'
-import { guidOf } from '../registry/schema-guid.ts'
-import type { SchemaKey } from '../serde/schema-frame.ts'
+import { schemaGuid } from '../registry/schema-guid.ts'
+import type { SchemaIdOrGuid } from '../serde/schema-frame.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { parseSchemaChange, recordNameOf } from './schema-records.ts'
 
@@ -30,7 +30,7 @@ export class SchemaCache implements SchemaLookup {
   readonly #options: SchemaCacheOptions
   #client: KafkaClient | null = null
   #consumer: Consumer | null = null
-  /** The schema id of each version, by subject. */
+  /** For each subject, maps each version to its schema id. */
   readonly #schemaIdsBySubject = new Map<string, Map<number, number>>()
   readonly #recordNamesBySchemaId = new Map<number, string>()
   readonly #idsByGuid = new Map<string, number>()
@@ -45,21 +45,26 @@ export class SchemaCache implements SchemaLookup {
     this.#options = options
   }
 
-  async isRegistered(key: SchemaKey, subjectOf: (recordName: string) => string): Promise<boolean> {
-    if (this.#isInCache(key, subjectOf)) return true
+  async isRegistered(
+    idOrGuid: SchemaIdOrGuid,
+    subjectForRecordName: (recordName: string) => string,
+  ): Promise<boolean> {
+    if (this.#isInCache(idOrGuid, subjectForRecordName)) return true
     await this.#refresh()
-    return this.#isInCache(key, subjectOf)
+    return this.#isInCache(idOrGuid, subjectForRecordName)
   }
 
   async stop(): Promise<void> {
     await this.#client?.close()
-    await this.#lastRead.catch(() => {}) // the caller of `isRegistered` has received the error
+    await this.#lastRead.catch(() => {}) // the caller of `isRegistered` has already received any read error
   }
 
-  #isInCache(key: SchemaKey, subjectOf: (recordName: string) => string): boolean {
-    const id = typeof key === 'number' ? key : this.#idsByGuid.get(key)
+  #isInCache(idOrGuid: SchemaIdOrGuid, subjectForRecordName: (recordName: string) => string): boolean {
+    const id = typeof idOrGuid === 'number' ? idOrGuid : this.#idsByGuid.get(idOrGuid)
     if (id === undefined) return false
-    const versions = this.#schemaIdsBySubject.get(subjectOf(this.#recordNamesBySchemaId.get(id) ?? ''))
+    const versions = this.#schemaIdsBySubject.get(
+      subjectForRecordName(this.#recordNamesBySchemaId.get(id) ?? ''),
+    )
     return versions !== undefined && [...versions.values()].includes(id)
   }
 
@@ -86,10 +91,11 @@ export class SchemaCache implements SchemaLookup {
     try {
       const query = { topic: SCHEMAS_TOPIC, partition: 0, timestampMs: -1 }
       const listOptions = { isolation: 'readCommitted', timeoutMs: READ_TIMEOUT_MS } as const
-      const [end] = await this.#client.admin.listOffsets([query], listOptions)
-      if (end?.error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return // no schema was registered
-      if (end === undefined || end.error !== null) throw end?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
-      await this.#readUntil(this.#client, end.offset)
+      const [latestOffsetResult] = await this.#client.admin.listOffsets([query], listOptions)
+      if (latestOffsetResult?.error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return // no schema has been registered yet
+      if (latestOffsetResult === undefined || latestOffsetResult.error !== null)
+        throw latestOffsetResult?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
+      await this.#readUntil(this.#client, latestOffsetResult.offset)
     } catch (error) {
       await this.#consumer?.close()
       this.#consumer = null
@@ -125,6 +131,6 @@ export class SchemaCache implements SchemaLookup {
     }
     versions.set(version, storedSchema.id)
     this.#recordNamesBySchemaId.set(storedSchema.id, recordNameOf(storedSchema))
-    this.#idsByGuid.set(guidOf(storedSchema), storedSchema.id)
+    this.#idsByGuid.set(schemaGuid(storedSchema), storedSchema.id)
   }
 }

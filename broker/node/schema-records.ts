@@ -45,8 +45,8 @@ export function parseSchemaChange(key: Buffer | null, value: Buffer | null): Sch
 }
 
 /**
- * Returns the record name that `RecordNameStrategy` and `TopicRecordNameStrategy` use in the subject name. Empty if the
- * schema has no name.
+ * Returns the record name that `RecordNameStrategy` and `TopicRecordNameStrategy` use in the subject name. Returns an
+ * empty string if the schema has no name.
  */
 export function recordNameOf({ schema, schemaType }: Pick<StoredSchema, 'schema' | 'schemaType'>): string {
   if (schemaType === 'PROTOBUF') {

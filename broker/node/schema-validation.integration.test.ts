@@ -30,7 +30,7 @@ async function createTopic(name: string, strategy?: string): Promise<void> {
 }
 
 /** Registers a schema and returns its id. */
-async function register(subject: string, recordName: string): Promise<number> {
+async function registerSchema(subject: string, recordName: string): Promise<number> {
   const response = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions`, {
     method: 'POST',
     body: JSON.stringify({ schema: JSON.stringify({ type: 'record', name: recordName, fields: [] }) }),
@@ -55,8 +55,8 @@ describe('a topic with schema validation', () => {
   it('accepts only records whose schema is registered under the subject of the topic', async () => {
     await createTopic('orders')
     expect(await produceValues('orders', valueWithSchemaId(1))).toMatchObject({ errorName: 'INVALID_RECORD' })
-    const orderSchemaId = await register('orders-value', 'Order')
-    const paymentSchemaId = await register('payments-value', 'Payment')
+    const orderSchemaId = await registerSchema('orders-value', 'Order')
+    const paymentSchemaId = await registerSchema('payments-value', 'Payment')
     // The broker must accept a schema immediately after it was registered.
     expect(
       await produceValues('orders', valueWithSchemaId(orderSchemaId), null, valueWithSchemaId(orderSchemaId)),
@@ -74,7 +74,7 @@ describe('a topic with schema validation', () => {
   it('uses the schema id in the record header, even if the value also starts with a schema id prefix', async () => {
     await createTopic('headed')
     const headers = [
-      { key: '__value_schema_id', value: valueWithSchemaId(await register('headed-value', 'Headed')) },
+      { key: '__value_schema_id', value: valueWithSchemaId(await registerSchema('headed-value', 'Headed')) },
     ]
     const producer = client.producer()
     await expect(
@@ -85,11 +85,11 @@ describe('a topic with schema validation', () => {
 
   it('derives the subject from the record name with RecordNameStrategy and TopicRecordNameStrategy', async () => {
     await createTopic('events', 'RecordNameStrategy')
-    const id = await register('Clicked', 'Clicked')
+    const id = await registerSchema('Clicked', 'Clicked')
     expect(await produceValues('events', valueWithSchemaId(id))).toBeNull()
     await createTopic('mixed', 'TopicRecordNameStrategy')
     expect(await produceValues('mixed', valueWithSchemaId(id))).toMatchObject({ errorName: 'INVALID_RECORD' })
-    await register('mixed-Clicked', 'Clicked')
+    await registerSchema('mixed-Clicked', 'Clicked')
     expect(await produceValues('mixed', valueWithSchemaId(id))).toBeNull()
   })
 })

@@ -12,7 +12,7 @@ export function readTlsIdentity({ tls }: Pick<BrokerSecuritySettings, 'tls'>): T
   if (tls.keyStore === null) {
     throw new KafkaError('INVALID_CONFIG', 'A listener with TLS requires ssl.keystore.location')
   }
-  const identity = readStore('ssl.keystore.location', tls.keyStore, (bytes) =>
+  const identity = readStoreFile('ssl.keystore.location', tls.keyStore, (bytes) =>
     readKeyStore({ bytes, password: tls.keyStorePassword }, tls.keyPassword),
   )
   return tls.trustStore === null
@@ -54,7 +54,7 @@ function readConfiguredFile(configName: string, file: string): Buffer {
   }
 }
 
-function readStore<Result>(configName: string, file: string, parse: (bytes: Buffer) => Result): Result {
+function readStoreFile<Result>(configName: string, file: string, parse: (bytes: Buffer) => Result): Result {
   try {
     return parse(readConfiguredFile(configName, file))
   } catch (error) {
@@ -68,7 +68,7 @@ export function readTrustedCertificates({ tls }: Pick<BrokerSecuritySettings, 't
   if (tls.trustStore === null) {
     throw new KafkaError('INVALID_CONFIG', 'TLS between brokers requires ssl.truststore.location')
   }
-  return readStore('ssl.truststore.location', tls.trustStore, (bytes) =>
+  return readStoreFile('ssl.truststore.location', tls.trustStore, (bytes) =>
     readTrustStore({ bytes, password: tls.trustStorePassword }),
   )
 }

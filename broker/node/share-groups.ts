@@ -10,16 +10,16 @@ import { NO_LEADER } from '../metadata/topics.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import type { LeadershipListener, ReplicaManager } from '../replication/replica-manager.ts'
-import { type ShareGroupConfig, shareGroupConfigFrom } from '../share/group-config.ts'
+import { resolveShareGroupConfig, type ShareGroupConfig } from '../share/group-config.ts'
 import { HighWatermarkLookup } from '../share/high-watermark-lookup.ts'
 import { ShareCoordinator } from '../share/share-coordinator.ts'
-import { SharePartitions } from '../share/share-partitions.ts'
+import { SharePartitionManager } from '../share/share-partition-manager.ts'
 import { ShareService } from '../share/share-service.ts'
 import { SHARE_STATE_TOPIC } from '../share/share-state-topic.ts'
 import { ShareStateClient } from '../share/state-client.ts'
 
 /** The share group components of a running broker. */
-export interface ShareGroups {
+export interface ShareGroupComponents {
   readonly service: ShareService
   /** Listeners for leadership changes of the broker's partitions. */
   readonly listeners: readonly LeadershipListener[]
@@ -27,7 +27,7 @@ export interface ShareGroups {
 }
 
 /** Creates the share group components. They use no resources until the first share group request arrives. */
-export function createShareGroups(options: {
+export function createShareGroupComponents(options: {
   readonly brokerId: number
   readonly runtime: Pick<Runtime, 'clock'>
   readonly logger: Logger
@@ -36,9 +36,9 @@ export function createShareGroups(options: {
   readonly replicas: ReplicaManager
   /** Channels to other brokers, used only for share groups. */
   readonly channels: BrokerChannels
-  readonly requestTopics: (topics: readonly string[]) => void
+  readonly requestTopicCreation: (topics: readonly string[]) => void
   readonly onFatal: (error: unknown) => void
-}): ShareGroups {
+}): ShareGroupComponents {
   const { image, configs, replicas, logger, onFatal } = options
   const { clock } = options.runtime
   const coordinator = new ShareCoordinator({
@@ -49,30 +49,30 @@ export function createShareGroups(options: {
     updatesPerSnapshot: () => configs.broker.share.updatesPerSnapshot,
     writeTimeoutMs: () => configs.broker.share.writeTimeoutMs,
   })
-  const store = new ShareStateClient({
+  const stateClient = new ShareStateClient({
     brokerId: options.brokerId,
     clock,
     channels: options.channels,
     localCoordinator: coordinator,
-    coordinatorOf: (coordinatorKey) => {
+    findCoordinator: (coordinatorKey) => {
       const topic = image.topics.get(SHARE_STATE_TOPIC)
       if (topic === undefined) {
-        options.requestTopics([SHARE_STATE_TOPIC])
+        options.requestTopicCreation([SHARE_STATE_TOPIC])
         return null
       }
       const leaderId = topic.partitions[partitionForKey(image, SHARE_STATE_TOPIC, coordinatorKey)]?.leaderId
       return leaderId === undefined || leaderId === NO_LEADER ? null : leaderId
     },
   })
-  const groupConfig = createConfigCache(clock, (groupId) =>
-    shareGroupConfigFrom(configs.overrides(CONFIG_RESOURCE.GROUP, groupId), configs.sources),
+  const getGroupConfig = createConfigCache(clock, (groupId) =>
+    resolveShareGroupConfig(configs.overrides(CONFIG_RESOURCE.GROUP, groupId), configs.sources),
   )
-  const partitions = new SharePartitions({
+  const partitionManager = new SharePartitionManager({
     clock,
     logger,
     replicas,
-    store,
-    groupConfig,
+    store: stateClient,
+    getGroupConfig,
     maxSessions: () => configs.broker.share.maxSessions,
     onFatal,
   })
@@ -83,12 +83,19 @@ export function createShareGroups(options: {
     channels: options.channels,
   })
   return {
-    service: new ShareService({ partitions, coordinator, store, highWatermarks, replicas, groupConfig }),
-    listeners: [coordinator, partitions],
+    service: new ShareService({
+      partitions: partitionManager,
+      coordinator,
+      store: stateClient,
+      highWatermarks,
+      replicas,
+      getGroupConfig,
+    }),
+    listeners: [coordinator, partitionManager],
     stop: () => {
-      partitions.stop()
+      partitionManager.stop()
       coordinator.stop()
-      store.close()
+      stateClient.close()
     },
   }
 }

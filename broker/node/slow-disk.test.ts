@@ -38,10 +38,10 @@ describe('createSlowDisk', () => {
     const { disk, setLatency, blockingDelaysMs, clock } = setUpSlowDisk()
     setLatency(50)
     const file = disk.open('/log', { create: true })
-    let isDone = false
-    const syncPromise = file.sync().then(() => (isDone = true))
+    let isSynced = false
+    const syncPromise = file.sync().then(() => (isSynced = true))
     await Promise.resolve()
-    expect(isDone).toBe(false)
+    expect(isSynced).toBe(false)
     clock.advance(50)
     await syncPromise
     expect(blockingDelaysMs).toEqual([])

@@ -6,7 +6,7 @@ import type { Clock } from '../base/clock.ts'
 import { delay } from '../base/clock.ts'
 import type { Disk, DiskFile } from '../base/disk.ts'
 
-/** The underlying disk and the latency. */
+/** The options of `createSlowDisk`. */
 export interface SlowDiskOptions {
   readonly disk: Disk
   readonly clock: Clock

@@ -16,7 +16,7 @@ const CONNECTED_LOG_PATTERN = /channel \d+: open confirm/
 const SSH_OPTIONS = ['BatchMode=yes', 'LogLevel=DEBUG2', 'ControlPath=none', 'ServerAliveInterval=15']
 
 /** How many trailing characters of the `ssh` log are kept for an error message. */
-const KEPT_LOG_CHARACTERS = 8_192
+const LOG_TAIL_LENGTH = 8_192
 
 const ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
@@ -57,7 +57,7 @@ export function openSshTunnel(
     ssh.on('error', ({ message }) => fail(`the program ssh did not start (${message}). Install OpenSSH`))
     ssh.on('close', () => fail(failureReasonFromLog(log)))
     ssh.stderr.on('data', (chunk: Buffer) => {
-      log = log.slice(-KEPT_LOG_CHARACTERS) + chunk.toString()
+      log = log.slice(-LOG_TAIL_LENGTH) + chunk.toString()
       if (!CONNECTED_LOG_PATTERN.test(log)) return
       clearTimeout(timer)
       ssh.stderr.removeAllListeners('data').resume()

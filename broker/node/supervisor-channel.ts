@@ -11,7 +11,7 @@ export interface SupervisorChannel {
   send(message: WorkerMessage): void
   receive(listener: (value: unknown) => void): void
   /** Sends a final message, then exits the thread or process. */
-  end(message: WorkerMessage, exitCode: number): void
+  sendAndExit(message: WorkerMessage, exitCode: number): void
 }
 
 /** The channel of a node in a worker thread. */
@@ -19,7 +19,7 @@ export function threadChannel(port: MessagePort): SupervisorChannel {
   return {
     send: (message) => port.postMessage(message),
     receive: (listener) => void port.on('message', listener),
-    end: (message, exitCode) => {
+    sendAndExit: (message, exitCode) => {
       port.postMessage(message)
       process.exit(exitCode)
     },
@@ -30,8 +30,8 @@ export function threadChannel(port: MessagePort): SupervisorChannel {
 const SUPERVISOR_DISCONNECTED_EXIT_CODE = 1
 
 /**
- * The IPC channel of a node in a separate process. The process exits when its supervisor exits for any reason. The
- * process ignores Ctrl-C, because the supervisor handles Ctrl-C.
+ * The IPC channel of a node in a separate process. The process exits when its supervisor exits for any reason. It
+ * ignores Ctrl-C (SIGINT), which the supervisor handles.
  */
 export function processChannel(): SupervisorChannel {
   assert(process.send !== undefined, 'a node process must be started by a supervisor')
@@ -41,7 +41,7 @@ export function processChannel(): SupervisorChannel {
   return {
     send: (message) => void send(message),
     receive: (listener) => void process.on('message', listener),
-    end: (message, exitCode) => {
+    sendAndExit: (message, exitCode) => {
       send(message, undefined, undefined, () => process.exit(exitCode))
     },
   }

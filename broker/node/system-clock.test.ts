@@ -26,24 +26,27 @@ server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address().port
 `
 
 describe('systemClock after the thread was blocked', () => {
-  it.each(['after', 'every'] as const)('processes received data before overdue timers (%s)', async (kind) => {
-    const flag = new Int32Array(new SharedArrayBuffer(4))
-    const peer = new Worker(PEER_WORKER_SOURCE, { eval: true, workerData: flag })
-    const port = await new Promise<number>((resolve) => peer.once('message', resolve))
-    const socket = net.connect(port, '127.0.0.1')
-    await new Promise<void>((resolve) => socket.once('connect', () => resolve()))
-    const order: string[] = []
-    socket.on('data', () => order.push('byte'))
-    await new Promise<void>((resolve) => void socket.write('a', () => resolve()))
-    const cancel = systemClock[kind](20, () => order.push('timer'))
-    Atomics.wait(flag, 0, 0, WAIT_TIMEOUT_MS)
-    blockThread(100)
-    await expect.poll(() => order.length).toBeGreaterThan(1)
-    cancel()
-    expect(order.slice(0, 2)).toEqual(['byte', 'timer'])
-    socket.destroy()
-    await peer.terminate()
-  })
+  it.each(['after', 'every'] as const)(
+    'processes received data before overdue timers (%s)',
+    async (timerMethod) => {
+      const flag = new Int32Array(new SharedArrayBuffer(4))
+      const peer = new Worker(PEER_WORKER_SOURCE, { eval: true, workerData: flag })
+      const port = await new Promise<number>((resolve) => peer.once('message', resolve))
+      const socket = net.connect(port, '127.0.0.1')
+      await new Promise<void>((resolve) => socket.once('connect', () => resolve()))
+      const eventOrder: string[] = []
+      socket.on('data', () => eventOrder.push('byte'))
+      await new Promise<void>((resolve) => void socket.write('a', () => resolve()))
+      const cancel = systemClock[timerMethod](20, () => eventOrder.push('timer'))
+      Atomics.wait(flag, 0, 0, WAIT_TIMEOUT_MS)
+      blockThread(100)
+      await expect.poll(() => eventOrder.length).toBeGreaterThan(1)
+      cancel()
+      expect(eventOrder.slice(0, 2)).toEqual(['byte', 'timer'])
+      socket.destroy()
+      await peer.terminate()
+    },
+  )
 
   it('does not run an overdue task that is cancelled just before it would run', async () => {
     let runCount = 0
@@ -57,22 +60,22 @@ describe('systemClock after the thread was blocked', () => {
   })
 
   it('runs timers with the same due time in the order of their creation', async () => {
-    const order: number[] = []
-    for (const index of [1, 2, 3]) systemClock.after(5, () => order.push(index))
+    const eventOrder: number[] = []
+    for (const index of [1, 2, 3]) systemClock.after(5, () => eventOrder.push(index))
     blockThread(80)
-    await expect.poll(() => order).toEqual([1, 2, 3])
+    await expect.poll(() => eventOrder).toEqual([1, 2, 3])
   })
 })
 
 describe('systemClock.after without a delay', () => {
-  it('runs the task in the next turn of the event loop, if it is not cancelled', async () => {
-    const order: string[] = []
-    systemClock.after(1, () => order.push('timer'))
-    systemClock.after(0, () => order.push('task'))
-    systemClock.after(0, () => order.push('cancelled'))()
-    order.push('now')
-    await expect.poll(() => order.length).toBe(3)
-    expect(order[0]).toBe('now')
-    expect(order).not.toContain('cancelled')
+  it('runs a task in the next turn of the event loop, unless the task is cancelled', async () => {
+    const eventOrder: string[] = []
+    systemClock.after(1, () => eventOrder.push('timer'))
+    systemClock.after(0, () => eventOrder.push('task'))
+    systemClock.after(0, () => eventOrder.push('cancelled'))()
+    eventOrder.push('now')
+    await expect.poll(() => eventOrder.length).toBe(3)
+    expect(eventOrder[0]).toBe('now')
+    expect(eventOrder).not.toContain('cancelled')
   })
 })

@@ -14,7 +14,7 @@ const OVERDUE_THRESHOLD_MS = 25
  * Runs the task of a timer. If the timer is late by `OVERDUE_THRESHOLD_MS` or more, received network data is processed
  * first.
  */
-class DueTask {
+class TimerTaskRunner {
   #postponedRun: NodeJS.Immediate | null = null
 
   run(task: () => void, dueMs: number): void {
@@ -39,25 +39,25 @@ export const systemClock: Clock = {
     }
     const waitMs = Math.min(Math.max(0, delayMs), MAX_TIMER_MS)
     const dueMs = performance.now() + waitMs
-    const dueTask = new DueTask()
-    const timer = setTimeout(() => dueTask.run(task, dueMs), waitMs)
+    const taskRunner = new TimerTaskRunner()
+    const timer = setTimeout(() => taskRunner.run(task, dueMs), waitMs)
     return () => {
       clearTimeout(timer)
-      dueTask.cancel()
+      taskRunner.cancel()
     }
   },
   every(intervalMs: number, task: () => void): CancelTimer {
     const waitMs = Math.min(intervalMs, MAX_TIMER_MS)
     let dueMs = performance.now() + waitMs
-    const dueTask = new DueTask()
+    const taskRunner = new TimerTaskRunner()
     const timer = setInterval(() => {
       const previousDueMs = dueMs
       dueMs = performance.now() + waitMs
-      dueTask.run(task, previousDueMs)
+      taskRunner.run(task, previousDueMs)
     }, waitMs)
     return () => {
       clearInterval(timer)
-      dueTask.cancel()
+      taskRunner.cancel()
     }
   },
 }

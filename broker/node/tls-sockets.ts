@@ -13,7 +13,7 @@ import { SECOND_MS } from '../base/units.ts'
 /** A client that does not complete the handshake in this time is disconnected. */
 const HANDSHAKE_TIMEOUT_MS = 30 * SECOND_MS
 
-/** Converts accepted sockets to TLS sockets. */
+/** Upgrades accepted sockets to TLS. */
 export interface TlsAcceptor {
   accept(socket: net.Socket): void
   /** Replaces the certificate for new connections. @throws NetworkError TLS if the certificate is invalid. */
@@ -101,7 +101,7 @@ export function describeTlsFailure({
 }: NodeJS.ErrnoException & { readonly cert?: tls.PeerCertificate }): string | null {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = cert?.subjectaltname ?? message.replace(/^.*altnames?: /i, '')
-    return `has a certificate for another host name (${names}): connect with this name, or turn off host name verification`
+    return `has a certificate for another host name (${names}): connect with a name from the certificate, or turn off host name verification`
   }
   const isClosedEarly = code === 'ECONNRESET' && message.includes('before secure TLS connection')
   return CLIENT_ERROR_HINTS.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
@@ -114,7 +114,7 @@ export function describeTlsFailure({
 const CLIENT_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /SELF_SIGNED|UNABLE_TO_GET_ISSUER|UNABLE_TO_VERIFY/,
-    'has a certificate that this client does not trust: add the certificate of its authority (ssl.truststore.location)',
+    'has a certificate that this client does not trust: add its CA certificate to the trust store (ssl.truststore.location)',
   ],
   [/CERT_HAS_EXPIRED/, 'has an expired certificate: renew it on the broker (ssl.keystore.location)'],
   [
@@ -171,7 +171,7 @@ const SERVER_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /ECONNRESET|UNKNOWN_CA|CERTIFICATE_UNKNOWN|BAD_CERTIFICATE/,
-    'ended the TLS handshake: it might not trust the certificate of the broker (ssl.truststore.location)',
+    'aborted the TLS handshake: it might not trust the certificate of the broker (ssl.truststore.location)',
   ],
   [
     /DID_NOT_RETURN_A_CERTIFICATE/,

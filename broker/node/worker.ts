@@ -19,10 +19,10 @@ import {
   type WorkerMessage,
 } from '../cluster/control-messages.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { BlockableNetwork } from './blockable-network.ts'
 import { startBrokerNode } from './broker-node.ts'
 import { startCombinedNode } from './combined-node.ts'
 import { startControllerNode } from './controller-node.ts'
-import { CuttableNetwork } from './cuttable-network.ts'
 import { openMetricsEndpoint, startOtlpPush } from './metrics-endpoint.ts'
 import { reportMetrics } from './metrics-reporter.ts'
 import { createNodeDisk } from './node-disk.ts'
@@ -42,7 +42,7 @@ const LAUNCHERS = {
 
 const channel = parentPort === null ? processChannel() : threadChannel(parentPort)
 
-const network = new CuttableNetwork(tcpNetwork, systemClock)
+const network = new BlockableNetwork(tcpNetwork, systemClock)
 /** If the node runs as a thread, this memory is shared with the supervisor. */
 let sharedMemory = new Int32Array(new SharedArrayBuffer(SHARED_MEMORY_BYTES))
 const disk = createSlowDisk({
@@ -56,7 +56,7 @@ const runtime: Runtime = { clock: systemClock, random: systemRandom, network, di
 const send = (message: WorkerMessage) => channel.send(message)
 
 let node: RunningNode | null = null
-let stopMetrics: () => void = () => {}
+let stopMetricsReporter: () => void = () => {}
 
 channel.receive((value) => {
   const message = asSupervisorMessage(value)
@@ -73,7 +73,7 @@ function freeze(): void {
 }
 
 function applyFaults({ unreachablePorts, diskLatencyMs }: FaultsMessage): void {
-  network.cut(new Set(unreachablePorts))
+  network.setBlockedPorts(new Set(unreachablePorts))
   Atomics.store(sharedMemory, SHARED_INDEX.diskLatencyMs, diskLatencyMs)
 }
 
@@ -104,7 +104,8 @@ async function start(message: StartMessage): Promise<void> {
         configs: new Map(Object.entries(message.configs)),
         security: message.security,
         mbeans,
-        onStorageLost: (error) => channel.end({ type: 'failed', code: 'STORAGE', message: error.message }, 1),
+        onStorageLost: (error) =>
+          channel.sendAndExit({ type: 'failed', code: 'STORAGE', message: error.message }, 1),
         onFatal: (error) => {
           logger.error('assertion failed: the node stops', { error: describeError(error) })
           queueMicrotask(() => {
@@ -117,7 +118,7 @@ async function start(message: StartMessage): Promise<void> {
   } catch (error) {
     if (!isExpectedError(error)) throw error
     const code = error instanceof NetworkError ? error.code : 'STORAGE'
-    channel.end({ type: 'failed', code, message: error.message }, 1)
+    channel.sendAndExit({ type: 'failed', code, message: error.message }, 1)
     return
   }
   const metricsDependencies = {
@@ -137,13 +138,13 @@ async function start(message: StartMessage): Promise<void> {
   const durationMs = Math.round(systemClock.monotonicMs() - startedAtMs)
   logger.info('serving', { port: node.port, durationMs })
   send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, metricsPort, durationMs })
-  stopMetrics = reportMetrics(systemClock, node, (metrics) => send({ type: 'metrics', metrics }))
+  stopMetricsReporter = reportMetrics(systemClock, node, (metrics) => send({ type: 'metrics', metrics }))
 }
 
 async function stop({ isControllerUp }: StopMessage): Promise<void> {
-  stopMetrics()
+  stopMetricsReporter()
   await node?.stop({ isControllerUp })
-  channel.end({ type: 'stopped' }, 0)
+  channel.sendAndExit({ type: 'stopped' }, 0)
 }
 
 /**

@@ -72,35 +72,38 @@ export class ClientQuotas {
     return this.#limits.size > 0
   }
 
-  /** Replaces all quotas. The measured rates are kept. */
+  /** Replaces all quotas, but does not reset the measured rates. */
   update(entries: Iterable<QuotaEntry>): void {
     this.#limits.clear()
     for (const { entity, values } of entries) {
-      const nameOf = (type: string) => {
+      const entityNameOfType = (type: string) => {
         const component = entity.find(({ entityType }) => entityType === type)
         return component === undefined ? null : (component.entityName ?? DEFAULT_ENTITY)
       }
-      const ip = nameOf('ip')
-      this.#limits.set(ip === null ? limitKey(nameOf('user'), nameOf('client-id')) : ipKey(ip), values)
+      const ip = entityNameOfType('ip')
+      this.#limits.set(
+        ip === null ? limitKey(entityNameOfType('user'), entityNameOfType('client-id')) : ipKey(ip),
+        values,
+      )
     }
   }
 
   /** Adds `value` to the client's usage of the quota `name`. Returns the throttle time in milliseconds, or 0. */
-  record(name: ClientQuotaName, client: QuotaClient, value: number): number {
-    const limit = this.#resolveQuota(name, client)
-    return limit === null ? 0 : this.#recordAndGetThrottleMs(`${name} ${limit.key}`, limit.perSecond, value)
+  recordUsage(name: ClientQuotaName, client: QuotaClient, value: number): number {
+    const quota = this.#resolveQuota(name, client)
+    return quota === null ? 0 : this.#recordAndGetThrottleMs(`${name} ${quota.key}`, quota.perSecond, value)
   }
 
   /** Returns the maximum number of bytes that the client can fetch without being throttled. */
   maxFetchBytes(client: QuotaClient): number {
-    const limit = this.#resolveQuota('consumer_byte_rate', client)
-    if (limit === null) return Number.POSITIVE_INFINITY
+    const quota = this.#resolveQuota('consumer_byte_rate', client)
+    if (quota === null) return Number.POSITIVE_INFINITY
     const { sampleCount, sampleMs } = this.#windowSize()
-    return (limit.perSecond * (sampleCount - 1) * sampleMs) / SECOND_MS
+    return (quota.perSecond * (sampleCount - 1) * sampleMs) / SECOND_MS
   }
 
   /** Counts a new connection. Returns false if connections from this address exceed the quota. */
-  mayConnect(address: string): boolean {
+  tryAdmitConnection(address: string): boolean {
     const perSecond =
       this.#limits.get(ipKey(address))?.get('connection_creation_rate') ??
       this.#limits.get(ipKey(DEFAULT_ENTITY))?.get('connection_creation_rate')
@@ -117,7 +120,7 @@ export class ClientQuotas {
    * 0. Kafka delays accepting the connection. Loupe delays the first request of the connection instead, because Node.js
    * accepts connections automatically.
    */
-  connectionDelayMs(limitPerSecond: number): number {
+  recordConnectionAndGetDelayMs(limitPerSecond: number): number {
     const { sampleCount, sampleMs } = this.#windowSize()
     return Math.min(sampleCount * sampleMs, this.#recordAndGetThrottleMs('connections', limitPerSecond, 1))
   }
@@ -184,15 +187,15 @@ export class ClientQuotas {
       [null, clientId, `\0${clientId}`],
       [null, DEFAULT_ENTITY, `\0${clientId}`],
     ] as const
-    for (const [userName, clientName, key] of candidates) {
-      const perSecond = this.#limits.get(limitKey(userName, clientName))?.get(name)
-      if (perSecond !== undefined) return { perSecond, key }
+    for (const [entityUser, entityClientId, sharingKey] of candidates) {
+      const perSecond = this.#limits.get(limitKey(entityUser, entityClientId))?.get(name)
+      if (perSecond !== undefined) return { perSecond, key: sharingKey }
     }
     return null
   }
 }
 
-/** Represents the default entity. Real user names and client ids are assumed not to contain this character. */
+/** Represents the default entity. Real user names and client ids are assumed not to contain the NUL character. */
 const DEFAULT_ENTITY = '\0'
 
 function limitKey(user: string | null, clientId: string | null): string {

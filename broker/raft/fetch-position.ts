@@ -1,6 +1,6 @@
 /**
  * Checks a replica's fetch offset and epoch against the leader's log, and computes where a diverging replica must
- * truncate. The functions are pure. They use only the state of the log. Source: KIP-595, KIP-630; Kafka's
+ * truncate. The functions are pure. Source: KIP-595, KIP-630; Kafka's
  * ReplicatedLog.validateOffsetAndEpoch.
  */
 
@@ -29,7 +29,7 @@ export interface FetchPosition {
 
 /** The leader's decision about a fetch position. */
 export type FetchPositionCheck =
-  /** The logs match: the response contains records. */
+  /** The logs match, so the leader can return records. */
   | { readonly type: 'valid' }
   /** The replica's log diverges from the leader's at or before `endOffset`, where `epoch` ends in the leader's log. */
   | { readonly type: 'diverging'; readonly epoch: number; readonly endOffset: number }
@@ -47,12 +47,12 @@ export function checkFetchPosition(log: LogState, position: FetchPosition): Fetc
   if (fetchOffset < log.startOffset) return { type: 'outOfRange' }
   if (lastFetchedEpoch < 0) return fetchOffset > log.endOffset ? { type: 'outOfRange' } : { type: 'valid' }
   if (latestSnapshot !== null && earliestSnapshot !== null && log.startOffset > 0) {
-    const isDiverging =
+    const needsSnapshot =
       (fetchOffset === earliestSnapshot.endOffset &&
         fetchOffset === log.startOffset &&
         lastFetchedEpoch !== earliestSnapshot.epoch) ||
       lastFetchedEpoch < earliestSnapshot.epoch
-    if (isDiverging) return { type: 'snapshot', ...latestSnapshot }
+    if (needsSnapshot) return { type: 'snapshot', ...latestSnapshot }
   }
   const leaderEpochEnd = log.endOfEpoch(lastFetchedEpoch)
   if (leaderEpochEnd.epoch === lastFetchedEpoch && leaderEpochEnd.endOffset >= fetchOffset)

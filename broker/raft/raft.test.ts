@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { assert } from '../base/assert.ts'
 import { SeededRandom } from '../base/random.ts'
-import { testSeeds } from '../testing/run-counts.ts'
+import { testSeeds } from '../testing/case-counts.ts'
 import { checkFetchPosition, type EpochEnd, type LogState, truncationOffset } from './fetch-position.ts'
 import { type ElectionState, Raft, type RaftEffect } from './raft.ts'
 
@@ -67,9 +67,9 @@ class Voter {
       epochStarts.push({ epoch: latestSnapshot.epoch, offset: this.logStartOffset })
     if (epochStarts.at(-1)?.epoch === epoch) return { epoch, endOffset: this.log.length }
     const nextEpochIndex = epochStarts.findIndex((entry) => entry.epoch > epoch)
-    const nextStart = epochStarts[nextEpochIndex]
-    if (nextStart === undefined) return { epoch: -1, endOffset: -1 }
-    return { epoch: epochStarts[nextEpochIndex - 1]?.epoch ?? epoch, endOffset: nextStart.offset }
+    const nextEpochStart = epochStarts[nextEpochIndex]
+    if (nextEpochStart === undefined) return { epoch: -1, endOffset: -1 }
+    return { epoch: epochStarts[nextEpochIndex - 1]?.epoch ?? epoch, endOffset: nextEpochStart.offset }
   }
 
   /** Writes a snapshot and advances the log start offset to the end of the previous snapshot. */
@@ -83,10 +83,10 @@ class Voter {
   }
 
   /** Loads a snapshot from another voter. */
-  loadSnapshot(source: Voter, id: EpochEnd): void {
-    this.log = source.log.slice(0, id.endOffset)
-    this.logStartOffset = id.endOffset
-    this.snapshots = [id]
+  loadSnapshot(source: Voter, snapshotId: EpochEnd): void {
+    this.log = source.log.slice(0, snapshotId.endOffset)
+    this.logStartOffset = snapshotId.endOffset
+    this.snapshots = [snapshotId]
   }
 
   restart(nowMs: number): void {
@@ -154,14 +154,14 @@ class Quorum {
     return [...this.voters.values()].find((voter) => voter.isUp && voter.raft.role === 'leader')
   }
 
-  /** Decides whether a message is delivered. */
+  /** Returns false if either voter is down, the two voters are disconnected, or the message is randomly lost. */
   #canDeliver(sender: Voter, receiver: Voter): boolean {
     if (!sender.isUp || !receiver.isUp || this.#disconnectedPairs.has(`${sender.nodeId}-${receiver.nodeId}`))
       return false
     return this.#random.below(100) >= this.lossPercent
   }
 
-  execute(voter: Voter, effects: readonly RaftEffect[]): void {
+  executeEffects(voter: Voter, effects: readonly RaftEffect[]): void {
     for (const effect of effects) {
       switch (effect.type) {
         case 'persist':
@@ -175,9 +175,9 @@ class Quorum {
             effect.request,
             this.nowMs,
           )
-          this.execute(receiver, receiverEffects)
+          this.executeEffects(receiver, receiverEffects)
           if (!this.#canDeliver(receiver, voter)) break
-          this.execute(
+          this.executeEffects(
             voter,
             voter.raft.onVoteResponse(receiver.nodeId, effect.request, response, this.nowMs),
           )
@@ -187,15 +187,15 @@ class Quorum {
           const receiver = this.voter(effect.voterId)
           if (!this.#canDeliver(voter, receiver)) break
           const leader = { epoch: effect.epoch, leaderId: voter.nodeId }
-          this.execute(receiver, receiver.raft.onBeginQuorumEpoch(leader, this.nowMs).effects)
+          this.executeEffects(receiver, receiver.raft.onBeginQuorumEpoch(leader, this.nowMs).effects)
           break
         }
         case 'startEpoch': {
-          const knownLeader = this.leaderIdByEpoch.get(effect.epoch)
-          expect(knownLeader ?? voter.nodeId).toBe(voter.nodeId) // one leader per epoch
+          const knownLeaderId = this.leaderIdByEpoch.get(effect.epoch)
+          expect(knownLeaderId ?? voter.nodeId).toBe(voter.nodeId) // one leader per epoch
           this.leaderIdByEpoch.set(effect.epoch, voter.nodeId)
           voter.log.push({ epoch: effect.epoch, value: -1 })
-          this.execute(voter, voter.raft.onAppended())
+          this.executeEffects(voter, voter.raft.onAppended())
           break
         }
         case 'committed':
@@ -228,7 +228,7 @@ class Quorum {
     const leader = this.voter(leaderId)
     if (!this.#canDeliver(voter, leader)) return
     if (leader.raft.role !== 'leader' || leader.raft.epoch !== epoch) {
-      this.execute(
+      this.executeEffects(
         voter,
         voter.raft.onLeaderHint({ epoch: leader.raft.epoch, leaderId: leader.raft.leaderId }, this.nowMs),
       )
@@ -242,7 +242,7 @@ class Quorum {
     if (positionCheck.type === 'diverging') {
       voter.log.length = truncationOffset(voter.logState, positionCheck)
       expect(voter.log.length).toBeGreaterThanOrEqual(voter.committedOffset)
-      this.execute(voter, voter.raft.onFetchResponse({ epoch, highWatermark: 0 }, this.nowMs))
+      this.executeEffects(voter, voter.raft.onFetchResponse({ epoch, highWatermark: 0 }, this.nowMs))
       return
     }
     if (positionCheck.type === 'snapshot') {
@@ -251,21 +251,21 @@ class Quorum {
       expect(positionCheck.endOffset).toBeGreaterThan(voter.committedOffset)
       voter.loadSnapshot(leader, positionCheck)
       this.loadedSnapshotCount += 1
-      this.execute(voter, voter.raft.onSnapshotLoaded(positionCheck.endOffset, this.nowMs))
+      this.executeEffects(voter, voter.raft.onSnapshotLoaded(positionCheck.endOffset, this.nowMs))
       return
     }
-    this.execute(leader, leader.raft.onFetch(voter.nodeId, voter.log.length, this.nowMs))
+    this.executeEffects(leader, leader.raft.onFetch(voter.nodeId, voter.log.length, this.nowMs))
     voter.log.push(...leader.log.slice(voter.log.length))
     if (!this.#canDeliver(leader, voter)) return
     const { highWatermark } = leader.raft
-    this.execute(voter, voter.raft.onFetchResponse({ epoch, highWatermark }, this.nowMs))
+    this.executeEffects(voter, voter.raft.onFetchResponse({ epoch, highWatermark }, this.nowMs))
   }
 
   propose(value: number): boolean {
     const { leader } = this
     if (leader === undefined) return false
     leader.log.push({ epoch: leader.raft.epoch, value })
-    this.execute(leader, leader.raft.onAppended())
+    this.executeEffects(leader, leader.raft.onAppended())
     return true
   }
 
@@ -273,7 +273,7 @@ class Quorum {
     for (const endMs = this.nowMs + durationMs; this.nowMs < endMs; this.nowMs += STEP_MS) {
       for (const voter of this.voters.values()) {
         if (!voter.isUp) continue
-        this.execute(voter, voter.raft.tick(this.nowMs))
+        this.executeEffects(voter, voter.raft.tick(this.nowMs))
         this.fetch(voter)
       }
     }

@@ -3,9 +3,9 @@
  * timer) and returns effects: actions that the caller must run in order. The caller also provides the clock and the
  * end of the log.
  *
- * Invariants: a voter votes once per epoch, and `persist` comes before any effect that reveals the vote. The
- * high watermark never decreases. A leader advances the high watermark only after a majority has replicated a record of
- * the current epoch. Epochs only increase.
+ * Invariants: a voter votes once per epoch, and the `persist` effect comes before any effect that reveals the vote to
+ * other nodes. The high watermark never decreases. A leader advances the high watermark only after a majority has
+ * replicated a record of the current epoch. Epochs only increase.
  *
  * All transitions of role, epoch and vote are in one class, because they must stay consistent. Source: KIP-595, KIP-996
  * (pre-vote).
@@ -64,7 +64,7 @@ export type RaftEffect =
   | { readonly type: 'stepDown'; readonly epoch: number }
   | { readonly type: 'committed'; readonly highWatermark: number }
 
-/** The voters, the timeouts and the persisted state. */
+/** The options of `Raft`: the voters, the timeouts and the persisted election state. */
 export interface RaftOptions {
   readonly nodeId: number
   readonly voters: readonly number[]
@@ -94,14 +94,14 @@ export interface ReplicaProgress {
   lastCaughtUpMs: number
 }
 
-/** The leader removes observers that have not fetched for this time, as in Kafka. */
+/** The leader removes observers that have not fetched for this long, as in Kafka. */
 const OBSERVER_SESSION_TIMEOUT_MS = 300_000
 
 /** Maximum number of known observers. If this limit is exceeded, the leader evicts the least recently seen observer. */
 const MAX_OBSERVERS = 1_000
 
 /** Interval between BeginQuorumEpoch requests to a voter that does not fetch. */
-const ANNOUNCE_INTERVAL_MS = 500
+const BEGIN_QUORUM_EPOCH_INTERVAL_MS = 500
 
 /** The Raft state of one voter. */
 export class Raft {
@@ -113,7 +113,7 @@ export class Raft {
   #grantedVotes = new Set<number>()
   #voterProgress = new Map<number, ReplicaProgress>()
   #observers = new Map<number, ReplicaProgress>()
-  #lastAnnouncedMs = Number.NEGATIVE_INFINITY
+  #lastBeginQuorumEpochMs = Number.NEGATIVE_INFINITY
   #becameLeaderAtMs = 0
   #epochStartOffset = 0
   #highWatermark = 0
@@ -152,7 +152,9 @@ export class Raft {
 
   /** The time at which `tick` must be called. */
   get nextDeadlineMs(): number {
-    return this.#role === 'leader' ? this.#lastAnnouncedMs + ANNOUNCE_INTERVAL_MS : this.#electionDeadlineMs
+    return this.#role === 'leader'
+      ? this.#lastBeginQuorumEpochMs + BEGIN_QUORUM_EPOCH_INTERVAL_MS
+      : this.#electionDeadlineMs
   }
 
   /** The progress of a voter, if this node is the leader. */
@@ -160,7 +162,7 @@ export class Raft {
     return this.#voterProgress.get(voterId)
   }
 
-  /** The progress of the observers. */
+  /** Removes expired observers and returns the progress of the remaining observers. */
   observers(nowMs: number): ReadonlyMap<number, Readonly<ReplicaProgress>> {
     for (const [observerId, { lastFetchMs }] of this.#observers) {
       if (nowMs - lastFetchMs >= OBSERVER_SESSION_TIMEOUT_MS) this.#observers.delete(observerId)
@@ -195,7 +197,7 @@ export class Raft {
 
   /** Handles the response to a vote request. */
   onVoteResponse(voterId: number, request: VoteRequest, response: VoteResponse, nowMs: number): RaftEffect[] {
-    const effects = this.#applyEpoch(response, nowMs)
+    const effects = this.#applyLeaderHint(response, nowMs)
     const isWaitingForVotes = request.isPreVote ? this.#role === 'prospective' : this.#role === 'candidate'
     if (!isWaitingForVotes || request.epoch !== this.#electionState.epoch || !response.isGranted)
       return effects
@@ -209,7 +211,7 @@ export class Raft {
     leaderHint: { readonly epoch: number; readonly leaderId: number | null },
     nowMs: number,
   ): RaftEffect[] {
-    return this.#applyEpoch(leaderHint, nowMs)
+    return this.#applyLeaderHint(leaderHint, nowMs)
   }
 
   /** Handles BeginQuorumEpoch. Accepts the sender as the leader unless its epoch is outdated. */
@@ -220,13 +222,13 @@ export class Raft {
     const isLeaderAliveAgain = this.#role === 'prospective' && leader.epoch === this.#electionState.epoch
     const effects = isLeaderAliveAgain
       ? this.#becomeFollower(leader.leaderId, nowMs)
-      : this.#applyEpoch(leader, nowMs)
+      : this.#applyLeaderHint(leader, nowMs)
     const isAccepted = this.#electionState.epoch === leader.epoch && this.leaderId === leader.leaderId
     return { isAccepted, effects }
   }
 
   /**
-   * Handles the leader's response to a fetch. Restarts the fetch timeout and increases the high watermark.
+   * Handles the leader's response to a fetch. Resets the fetch timer and advances the high watermark.
    */
   onFetchResponse(
     response: { readonly epoch: number; readonly highWatermark: number },
@@ -252,9 +254,9 @@ export class Raft {
     // Re-insert the observer, so that the map remains sorted by the time of the last fetch.
     this.#observers.delete(replicaId)
     this.#observers.set(replicaId, progress)
-    const [oldestObserver] = this.#observers.keys()
-    if (this.#observers.size > MAX_OBSERVERS && oldestObserver !== undefined) {
-      this.#observers.delete(oldestObserver)
+    const [oldestObserverId] = this.#observers.keys()
+    if (this.#observers.size > MAX_OBSERVERS && oldestObserverId !== undefined) {
+      this.#observers.delete(oldestObserverId)
     }
     return []
   }
@@ -306,7 +308,7 @@ export class Raft {
     return [{ type: 'persist', vote: this.#electionState }]
   }
 
-  get #otherVoters(): readonly number[] {
+  get #otherVoterIds(): readonly number[] {
     return this.#options.voters.filter((voterId) => voterId !== this.#options.nodeId)
   }
 
@@ -355,9 +357,9 @@ export class Raft {
     }
     this.#grantedVotes = new Set([this.#options.nodeId])
     this.#electionDeadlineMs = nowMs + this.#nextElectionTimeoutMs()
-    const persist: RaftEffect = { type: 'persist', vote: this.#electionState }
-    if (this.#hasMajority) return [persist, ...this.#becomeLeader(nowMs)]
-    return [persist, ...this.#requestVotes(false)]
+    const persistEffect: RaftEffect = { type: 'persist', vote: this.#electionState }
+    if (this.#hasMajority) return [persistEffect, ...this.#becomeLeader(nowMs)]
+    return [persistEffect, ...this.#requestVotes(false)]
   }
 
   #requestVotes(isPreVote: boolean): RaftEffect[] {
@@ -367,7 +369,7 @@ export class Raft {
       logEnd: this.#options.logEnd(),
       isPreVote,
     }
-    return this.#otherVoters.map((voterId) => ({ type: 'requestVote', voterId, request }))
+    return this.#otherVoterIds.map((voterId) => ({ type: 'requestVote', voterId, request }))
   }
 
   #becomeLeader(nowMs: number): RaftEffect[] {
@@ -376,13 +378,13 @@ export class Raft {
     this.#electionState = { ...this.#electionState, leaderId: this.#options.nodeId }
     this.#epochStartOffset = this.#options.logEnd().endOffset
     this.#becameLeaderAtMs = nowMs
-    this.#lastAnnouncedMs = nowMs
-    this.#voterProgress = new Map(this.#otherVoters.map((voterId) => [voterId, newProgress()]))
+    this.#lastBeginQuorumEpochMs = nowMs
+    this.#voterProgress = new Map(this.#otherVoterIds.map((voterId) => [voterId, newProgress()]))
     this.#observers.clear()
     return [
       { type: 'persist', vote: this.#electionState },
       { type: 'startEpoch', epoch: this.#electionState.epoch },
-      ...this.#otherVoters.map(
+      ...this.#otherVoterIds.map(
         (voterId): RaftEffect => ({ type: 'beginQuorumEpoch', voterId, epoch: this.#electionState.epoch }),
       ),
     ]
@@ -397,14 +399,14 @@ export class Raft {
       nowMs - Math.max(lastFetchMs, this.#becameLeaderAtMs) < this.#options.fetchTimeoutMs * 1.5
     const activeVoterCount = [...this.#voterProgress.values()].filter(hasFetchedRecently).length + 1
     if (activeVoterCount * 2 <= this.#options.voters.length) return this.resign(nowMs)
-    if (nowMs < this.#lastAnnouncedMs + ANNOUNCE_INTERVAL_MS) return []
-    this.#lastAnnouncedMs = nowMs
+    if (nowMs < this.#lastBeginQuorumEpochMs + BEGIN_QUORUM_EPOCH_INTERVAL_MS) return []
+    this.#lastBeginQuorumEpochMs = nowMs
     return [...this.#voterProgress]
       .filter(([, { lastFetchMs }]) => nowMs - lastFetchMs >= this.#options.fetchTimeoutMs)
       .map(([voterId]) => ({ type: 'beginQuorumEpoch', voterId, epoch: this.#electionState.epoch }))
   }
 
-  #applyEpoch(
+  #applyLeaderHint(
     leaderHint: { readonly epoch: number; readonly leaderId: number | null },
     nowMs: number,
   ): RaftEffect[] {

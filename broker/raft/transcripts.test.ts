@@ -52,7 +52,7 @@ function formatCheck(check: FetchPositionCheck): string {
 }
 
 /** Runs the events of one transcript. */
-class Transcript {
+class TranscriptRunner {
   #raft: Raft | null = null
   #logEnd: LogEnd = { endOffset: 0, lastEpoch: 0 }
   #nowMs = 0
@@ -61,16 +61,19 @@ class Transcript {
 
   run(line: string): string[] {
     const words = line.split(/\s+/)
-    const verb = words[0] ?? ''
-    const wordAfter = (name: string) => words[words.indexOf(name) + 1]
-    const numberAfter = (name: string, fallback?: number) => {
-      const value = words.includes(name) ? Number(wordAfter(name)) : fallback
-      assert(value !== undefined && !Number.isNaN(value), 'a number must follow the keyword', { line, name })
+    const eventName = words[0] ?? ''
+    const wordAfter = (keyword: string) => words[words.indexOf(keyword) + 1]
+    const numberAfter = (keyword: string, fallback?: number) => {
+      const value = words.includes(keyword) ? Number(wordAfter(keyword)) : fallback
+      assert(value !== undefined && !Number.isNaN(value), 'a number must follow the keyword', {
+        line,
+        name: keyword,
+      })
       return value
     }
-    const idAfter = (name: string) =>
-      words.includes(name) && wordAfter(name) !== '-' ? Number(wordAfter(name)) : null
-    switch (verb) {
+    const idAfter = (keyword: string) =>
+      words.includes(keyword) && wordAfter(keyword) !== '-' ? Number(wordAfter(keyword)) : null
+    switch (eventName) {
       case 'start':
         this.#logEnd = parseOffsetAndEpoch(wordAfter('log'))
         this.#raft = new Raft({
@@ -88,7 +91,7 @@ class Transcript {
         return []
       case 'at':
         this.#nowMs = numberAfter('at')
-        return this.#recordAndFormatEffects(this.raft.tick(this.#nowMs))
+        return this.#storeVoteRequestsAndFormatEffects(this.raft.tick(this.#nowMs))
       case 'time':
         this.#nowMs = numberAfter('time')
         return []
@@ -97,7 +100,7 @@ class Transcript {
         return []
       case 'appended':
         this.#logEnd = parseOffsetAndEpoch(wordAfter('appended'))
-        return this.#recordAndFormatEffects(this.raft.onAppended())
+        return this.#storeVoteRequestsAndFormatEffects(this.raft.onAppended())
       case 'vote-request': {
         const request = {
           epoch: numberAfter('epoch'),
@@ -109,7 +112,7 @@ class Transcript {
         const vote = response.isGranted ? 'granted' : 'rejected'
         return [
           `${vote} epoch ${response.epoch} leader ${response.leaderId ?? '-'}`,
-          ...this.#recordAndFormatEffects(effects),
+          ...this.#storeVoteRequestsAndFormatEffects(effects),
         ]
       }
       case 'vote-response': {
@@ -121,30 +124,34 @@ class Transcript {
           leaderId: idAfter('leader'),
           isGranted: words.includes('granted'),
         }
-        return this.#recordAndFormatEffects(this.raft.onVoteResponse(voterId, request, response, this.#nowMs))
+        return this.#storeVoteRequestsAndFormatEffects(
+          this.raft.onVoteResponse(voterId, request, response, this.#nowMs),
+        )
       }
       case 'begin-epoch': {
         const leader = { epoch: numberAfter('epoch'), leaderId: numberAfter('from') }
         const { isAccepted, effects } = this.raft.onBeginQuorumEpoch(leader, this.#nowMs)
-        return [isAccepted ? 'accepted' : 'rejected', ...this.#recordAndFormatEffects(effects)]
+        return [isAccepted ? 'accepted' : 'rejected', ...this.#storeVoteRequestsAndFormatEffects(effects)]
       }
       case 'leader-hint':
-        return this.#recordAndFormatEffects(
+        return this.#storeVoteRequestsAndFormatEffects(
           this.raft.onLeaderHint({ epoch: numberAfter('epoch'), leaderId: idAfter('leader') }, this.#nowMs),
         )
       case 'end-epoch':
-        return this.#recordAndFormatEffects(this.raft.onEndQuorumEpoch(numberAfter('epoch'), this.#nowMs))
+        return this.#storeVoteRequestsAndFormatEffects(
+          this.raft.onEndQuorumEpoch(numberAfter('epoch'), this.#nowMs),
+        )
       case 'resign':
-        return this.#recordAndFormatEffects(this.raft.resign(this.#nowMs))
+        return this.#storeVoteRequestsAndFormatEffects(this.raft.resign(this.#nowMs))
       case 'fetch-response':
-        return this.#recordAndFormatEffects(
+        return this.#storeVoteRequestsAndFormatEffects(
           this.raft.onFetchResponse(
             { epoch: numberAfter('epoch'), highWatermark: numberAfter('high') },
             this.#nowMs,
           ),
         )
       case 'fetch':
-        return this.#recordAndFormatEffects(
+        return this.#storeVoteRequestsAndFormatEffects(
           this.raft.onFetch(numberAfter('from'), numberAfter('offset'), this.#nowMs),
         )
       case 'snapshot-fetch':
@@ -152,7 +159,9 @@ class Transcript {
         return []
       case 'snapshot-loaded':
         this.#logEnd = parseOffsetAndEpoch(wordAfter('snapshot-loaded'))
-        return this.#recordAndFormatEffects(this.raft.onSnapshotLoaded(this.#logEnd.endOffset, this.#nowMs))
+        return this.#storeVoteRequestsAndFormatEffects(
+          this.raft.onSnapshotLoaded(this.#logEnd.endOffset, this.#nowMs),
+        )
       case 'state': {
         const { role, epoch, leaderId, highWatermark } = this.raft
         return [`${role} epoch ${epoch} leader ${leaderId ?? '-'} high ${highWatermark}`]
@@ -174,7 +183,7 @@ class Transcript {
         return [`truncate to ${truncationOffset(parseLogState(words), { epoch: lastEpoch, endOffset })}`]
       }
       default:
-        throw new TypeError(`unknown event "${verb}"`)
+        throw new TypeError(`unknown event "${eventName}"`)
     }
   }
 
@@ -183,7 +192,7 @@ class Transcript {
     return this.#raft
   }
 
-  #recordAndFormatEffects(effects: readonly RaftEffect[]): string[] {
+  #storeVoteRequestsAndFormatEffects(effects: readonly RaftEffect[]): string[] {
     for (const effect of effects) {
       if (effect.type === 'requestVote') this.#voteRequestsByVoterId.set(effect.voterId, effect.request)
     }
@@ -196,14 +205,14 @@ class Transcript {
  * the snapshots.
  */
 function parseLogState(words: readonly string[]): LogState {
-  const wordAfter = (name: string) => words[words.indexOf(name) + 1]
-  const offsetsAndEpochsAfter = (name: string) =>
-    words.includes(name) ? (wordAfter(name) ?? '').split(',').map(parseOffsetAndEpoch) : []
+  const wordAfter = (keyword: string) => words[words.indexOf(keyword) + 1]
+  const offsetsAndEpochsAfter = (keyword: string) =>
+    words.includes(keyword) ? (wordAfter(keyword) ?? '').split(',').map(parseOffsetAndEpoch) : []
   const epochStarts = offsetsAndEpochsAfter('epochs')
   const endOffset = Number(wordAfter('to'))
-  const snapshots = offsetsAndEpochsAfter('snapshots').map((point) => ({
-    endOffset: point.endOffset,
-    epoch: point.lastEpoch,
+  const snapshots = offsetsAndEpochsAfter('snapshots').map((snapshotEnd) => ({
+    endOffset: snapshotEnd.endOffset,
+    epoch: snapshotEnd.lastEpoch,
   }))
   return {
     startOffset: words.includes('from') ? Number(wordAfter('from')) : 0,
@@ -224,6 +233,6 @@ function parseLogState(words: readonly string[]): LogState {
 }
 
 describeTranscripts(TRANSCRIPT_DIRECTORY, () => {
-  const transcript = new Transcript()
-  return (line) => transcript.run(line)
+  const runner = new TranscriptRunner()
+  return (line) => runner.run(line)
 })

@@ -5,7 +5,7 @@ import type { CompatibilityLevel } from './registry-types.ts'
 /** A reason why the new schema is incompatible with one of the existing versions. */
 export interface VersionProblem extends Incompatibility {
   readonly version: number
-  /** `backward`: the new schema cannot read old data. `forward`: old consumers cannot read new data. */
+  /** `backwardProblems`: the new schema cannot read old data. `forwardProblems`: old consumers cannot read new data. */
   readonly direction: 'backward' | 'forward'
 }
 
@@ -29,15 +29,15 @@ export function checkCompatibility<Schema>(
 ): readonly VersionProblem[] {
   if (level === 'NONE') return []
   const versionsToCheck = level.endsWith('_TRANSITIVE') ? versions.toReversed() : versions.slice(-1)
-  const isBackward = level.startsWith('BACKWARD') || level.startsWith('FULL')
-  const isForward = level.startsWith('FORWARD') || level.startsWith('FULL')
+  const checksBackward = level.startsWith('BACKWARD') || level.startsWith('FULL')
+  const checksForward = level.startsWith('FORWARD') || level.startsWith('FULL')
   return versionsToCheck.flatMap((previous): readonly VersionProblem[] => {
     const { version } = previous
-    const backward = isBackward ? compare(previous, next) : []
-    const forward = isForward ? compare(next, previous) : []
+    const backwardProblems = checksBackward ? compare(previous, next) : []
+    const forwardProblems = checksForward ? compare(next, previous) : []
     return [
-      ...backward.map((problem) => ({ ...problem, version, direction: 'backward' as const })),
-      ...forward.map((problem) => ({ ...problem, version, direction: 'forward' as const })),
+      ...backwardProblems.map((problem) => ({ ...problem, version, direction: 'backward' as const })),
+      ...forwardProblems.map((problem) => ({ ...problem, version, direction: 'forward' as const })),
     ]
   })
 }

@@ -22,7 +22,7 @@ const MAX_CONNECTIONS = 256
 const DEFAULT_PORT = 8_081
 const LAST_PORT = 8_180
 
-/** The cluster, the port and the security settings of a registry. */
+/** The options of `openRegistry`. */
 export interface RegistryOptions {
   readonly bootstrapServers: readonly string[]
   /** Use 0 for any free port. Use null for 8081 or, if that port is in use, the next free port. */
@@ -65,7 +65,7 @@ export async function openRegistry({
           if (!(error instanceof KafkaError)) throw error
           if (error.errorName === 'MESSAGE_TOO_LARGE') throw new RegistryError(42209, error.message)
           const code = error.errorName === 'REQUEST_TIMED_OUT' ? 50002 : 50001
-          throw new RegistryError(code, `The cluster does not respond: ${error.message}`)
+          throw new RegistryError(code, `The request to the Kafka cluster failed: ${error.message}`)
         }
       },
     }),
@@ -75,7 +75,7 @@ export async function openRegistry({
       port: candidatePort,
       routes,
       certificates: security?.certificates,
-      origins: 'none',
+      originPolicy: 'deny-all',
       logger,
       errorBody,
       maxBodyBytes: MAX_BODY_BYTES,

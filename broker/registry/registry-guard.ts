@@ -27,7 +27,7 @@ const READ_ONLY_POST_PATHS = /\/subjects\/\{subject\}$|\/compatibility\//
  */
 export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'> {
   /** If null, authenticated users have full access. */
-  readonly authorizer: AuthorizerSettings | null
+  readonly authorizerSettings: AuthorizerSettings | null
   readonly isValidPassword: (username: string, password: string) => Promise<boolean>
   readonly userOfToken: (token: string) => Promise<string | null>
   readonly userOfCertificate: (socket: HttpRequest['socket']) => string | null
@@ -57,7 +57,7 @@ export class RegistryGuard {
     this.#expireCache()
     const host = request.socket.remoteAddress ?? ''
     const principal = `User:${await this.#authenticate(request)}`
-    const settings = this.#security.authorizer
+    const settings = this.#security.authorizerSettings
     if (settings === null || settings.superUsers.has(principal)) return
     this.#authorizer ??= this.#readAcls().then((acls) => new Authorizer(settings, acls))
     const authorizer = await this.#authorizer
@@ -66,7 +66,7 @@ export class RegistryGuard {
     if (authorizer.decide({ principal, host }, isRead ? 'READ' : 'WRITE', topic).isAllowed) return
     throw new RegistryError(
       40301,
-      `${principal} needs the permission ${isRead ? 'Read' : 'Write'} on the topic ${SCHEMAS_TOPIC}.`,
+      `${principal} needs the ${isRead ? 'Read' : 'Write'} permission on the topic ${SCHEMAS_TOPIC}.`,
     )
   }
 
@@ -84,9 +84,9 @@ export class RegistryGuard {
         this.#security.userOfCertificate(socket) ??
         throwUnauthorized('The registry requires a password, a token or a trusted client certificate.')
       )
-    const user = this.#usersByAuthHeader.get(authorization) ?? this.#logIn(authorization)
-    this.#usersByAuthHeader.set(authorization, user)
-    return (await user) ?? throwUnauthorized('The cluster does not accept this password or token.')
+    const userPromise = this.#usersByAuthHeader.get(authorization) ?? this.#logIn(authorization)
+    this.#usersByAuthHeader.set(authorization, userPromise)
+    return (await userPromise) ?? throwUnauthorized('The cluster does not accept this password or token.')
   }
 
   async #logIn(authorization: string): Promise<string | null> {

@@ -7,7 +7,7 @@ import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from './regist
 
 const SubjectKey = z.object({ subject: z.string().nullish() })
 
-const Key = z.discriminatedUnion('keytype', [
+const RecordKey = z.discriminatedUnion('keytype', [
   z.object({ keytype: z.literal('SCHEMA'), subject: z.string(), version: z.number().int() }),
   SubjectKey.extend({ keytype: z.literal('CONFIG') }),
   SubjectKey.extend({ keytype: z.literal('MODE') }),
@@ -46,26 +46,38 @@ const DEFAULT_TENANT = 'default'
 export function encodeChange(change: RegistryChange): EncodedRecord {
   if (change.type === 'context') {
     const contextFields = { tenant: DEFAULT_TENANT, context: change.context }
-    return encode({ keytype: 'CONTEXT', ...contextFields, magic: 0 }, change.exists ? contextFields : null)
+    return encodeJsonRecord(
+      { keytype: 'CONTEXT', ...contextFields, magic: 0 },
+      change.exists ? contextFields : null,
+    )
   }
   const { subject } = change
   switch (change.type) {
     case 'schema': {
       const key = { keytype: 'SCHEMA', subject, version: change.version, magic: 1 }
-      return encode(key, change.value === null ? null : withoutDefaults(change.value))
+      return encodeJsonRecord(key, change.value === null ? null : withoutDefaults(change.value))
     }
     case 'config':
-      return encode({ keytype: 'CONFIG', subject, magic: 0 }, change.value && { subject, ...change.value })
+      return encodeJsonRecord(
+        { keytype: 'CONFIG', subject, magic: 0 },
+        change.value && { subject, ...change.value },
+      )
     case 'mode':
-      return encode({ keytype: 'MODE', subject, magic: 0 }, change.value && { subject, mode: change.value })
+      return encodeJsonRecord(
+        { keytype: 'MODE', subject, magic: 0 },
+        change.value && { subject, mode: change.value },
+      )
     case 'deleteSubject':
-      return encode({ keytype: 'DELETE_SUBJECT', subject, magic: 0 }, { subject, version: change.version })
+      return encodeJsonRecord(
+        { keytype: 'DELETE_SUBJECT', subject, magic: 0 },
+        { subject, version: change.version },
+      )
   }
 }
 
 /** Decodes a record. Returns null if the record changes nothing or has an unsupported `keytype`. */
 export function decodeChange(key: Buffer | null, value: Buffer | null): RegistryChange | null {
-  const parsedKey = Key.safeParse(parseJsonOrNull(key)).data
+  const parsedKey = RecordKey.safeParse(parseJsonOrNull(key)).data
   if (parsedKey === undefined) return null
   const parsedValue = parseJsonOrNull(value)
   switch (parsedKey.keytype) {
@@ -95,7 +107,7 @@ export function decodeChange(key: Buffer | null, value: Buffer | null): Registry
   }
 }
 
-function encode(key: object, value: object | null): EncodedRecord {
+function encodeJsonRecord(key: object, value: object | null): EncodedRecord {
   return {
     key: Buffer.from(JSON.stringify(key)),
     value: value === null ? null : Buffer.from(JSON.stringify(value)),

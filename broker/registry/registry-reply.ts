@@ -2,18 +2,18 @@
 import { type HttpReply, jsonReply } from '../http/http-reply.ts'
 import type { HttpRequest } from '../http/http-request.ts'
 import type { StoredSchema } from './registry-types.ts'
-import { guidOf } from './schema-guid.ts'
+import { schemaGuid } from './schema-guid.ts'
 
-const CONTENT_TYPE = { 'content-type': 'application/vnd.schemaregistry.v1+json' }
+const CONTENT_TYPE_HEADER = { 'content-type': 'application/vnd.schemaregistry.v1+json' }
 
 /** Creates a JSON response. `value` can be any JSON value. */
 export function reply(value: unknown): HttpReply {
-  return jsonReply(value as object, { headers: CONTENT_TYPE })
+  return jsonReply(value as object, { headers: CONTENT_TYPE_HEADER })
 }
 
 /** Responds with the raw schema text, without a JSON wrapper. */
 export function textReply(schema: string): HttpReply {
-  return { headers: CONTENT_TYPE, body: schema }
+  return { headers: CONTENT_TYPE_HEADER, body: schema }
 }
 
 /** True if the query parameter with this name has the value `true`. */
@@ -29,16 +29,16 @@ export function paginate<Item>(items: readonly Item[], { query }: HttpRequest): 
 }
 
 /**
- * Converts a stored schema to its response format. As clients expect, the response omits empty fields, and omits
- * `schemaType` for Avro.
+ * Converts a stored schema to the JSON object for a response. As clients expect, the response omits empty fields, and
+ * omits `schemaType` for Avro.
  */
-export function describeSchema(storedSchema: StoredSchema) {
+export function toSchemaJson(storedSchema: StoredSchema) {
   const { subject, version, id, schemaType, references, metadata, ruleSet, schema } = storedSchema
   return {
     subject,
     version,
     id,
-    guid: guidOf(storedSchema),
+    guid: schemaGuid(storedSchema),
     ...(schemaType === 'AVRO' ? {} : { schemaType }),
     ...(references.length === 0 ? {} : { references }),
     ...(metadata === null ? {} : { metadata }),

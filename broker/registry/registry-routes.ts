@@ -4,9 +4,9 @@ import { z } from 'zod'
 import type { HttpRequest } from '../http/http-request.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
 import { contextRoutes } from './context-routes.ts'
-import { problemText, type Registry } from './registry.ts'
+import { formatProblem, type Registry } from './registry.ts'
 import { RegistryError, subjectNotFoundError } from './registry-error.ts'
-import { describeSchema, isQueryFlagSet, paginate, reply, textReply } from './registry-reply.ts'
+import { isQueryFlagSet, paginate, reply, textReply, toSchemaJson } from './registry-reply.ts'
 import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from './registry-types.ts'
 import { hasRuleOfType, metadataAndRulesAfterTagging } from './schema-metadata.ts'
 import { configRoutes, modeRoutes } from './settings-routes.ts'
@@ -81,7 +81,7 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'POST',
       path: '/subjects/{subject}',
       handle: async (request) => {
-        const input = await readSchema(request)
+        const input = await readSchemaInput(request)
         const options = {
           normalize: isQueryFlagSet(request, 'normalize'),
           withDeleted: isQueryFlagSet(request, 'deleted'),
@@ -113,7 +113,7 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
         const properties = new Map(keys.map((key, index) => [key, values[index] ?? '']))
         const options = { withDeleted: isQueryFlagSet(request, 'deleted') }
         return reply(
-          describeSchema(
+          toSchemaJson(
             registry.latestWithProperties(requestedSubject(registry, request), properties, options),
           ),
         )
@@ -144,7 +144,7 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
         const options = { normalize: isQueryFlagSet(request, 'normalize') }
         const storedSchema = await registry.register(
           requestedSubject(registry, request),
-          await readSchema(request),
+          await readSchemaInput(request),
           options,
         )
         return reply(toSchemaResponse(registry, request, storedSchema))
@@ -160,7 +160,9 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/schema',
       handle: (request) =>
-        textReply(registry.textOf(requestedSchemaVersion(registry, request), request.query.get('format'))),
+        textReply(
+          registry.getSchemaText(requestedSchemaVersion(registry, request), request.query.get('format')),
+        ),
     },
     {
       method: 'GET',
@@ -204,7 +206,7 @@ function tagRoute(registry: Registry): HttpRoute {
         id: null,
         version,
       }
-      return reply(describeSchema(await registry.register(storedSchema.subject, input, { normalize: false })))
+      return reply(toSchemaJson(await registry.register(storedSchema.subject, input, { normalize: false })))
     },
   }
 }
@@ -230,7 +232,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
             return isQueryFlagSet(request, 'latestOnly') ? versions.slice(-1) : versions
           })
           .filter(({ ruleSet }) => ruleType === null || hasRuleOfType(ruleSet, ruleType))
-        return reply(paginate(schemas, request).map(describeSchema))
+        return reply(paginate(schemas, request).map(toSchemaJson))
       },
     },
     {
@@ -265,19 +267,19 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'GET',
       path: '/schemas/guids/{guid}/ids',
       handle: (request) => {
-        const ids = new Map(
+        const idsByContext = new Map(
           registry
             .versionsByGuid(request.param('guid'))
             .map(({ subject, id }) => [parseSubject(subject).context, id]),
         )
-        return reply([...ids].map(([context, id]) => ({ context, id })))
+        return reply([...idsByContext].map(([context, id]) => ({ context, id })))
       },
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/schema',
       handle: (request) =>
-        textReply(registry.textOf(firstVersionWithId(request), request.query.get('format'))),
+        textReply(registry.getSchemaText(firstVersionWithId(request), request.query.get('format'))),
     },
     {
       method: 'GET',
@@ -325,9 +327,9 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
     getVersionsToCheck: (subject: string) => readonly StoredSchema[],
   ) => {
     const subject = requestedSubject(registry, request)
-    const input = await readSchema(request)
-    const problems = registry.check(subject, input, getVersionsToCheck(subject))
-    const messages = isQueryFlagSet(request, 'verbose') ? { messages: problems.map(problemText) } : {}
+    const input = await readSchemaInput(request)
+    const problems = registry.findCompatibilityProblems(subject, input, getVersionsToCheck(subject))
+    const messages = isQueryFlagSet(request, 'verbose') ? { messages: problems.map(formatProblem) } : {}
     return reply({ is_compatible: problems.length === 0, ...messages })
   }
   return [
@@ -350,15 +352,15 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
 
 /** Converts a stored schema to a response. The schema text has the format that the client requested. */
 function toSchemaResponse(registry: Registry, request: HttpRequest, storedSchema: StoredSchema) {
-  const tags = request.query.getAll('findTags')
+  const requestedTags = request.query.getAll('findTags')
   const isQualified = request.query.get('referenceFormat') === 'qualified'
   const references = isQualified
     ? qualifyReferences(storedSchema.references, storedSchema.subject)
     : storedSchema.references
   return {
-    ...describeSchema({ ...storedSchema, references }),
-    schema: registry.textOf(storedSchema, request.query.get('format')),
-    ...(tags.length === 0 ? {} : { schemaTags: findTags(storedSchema, tags) }),
+    ...toSchemaJson({ ...storedSchema, references }),
+    schema: registry.getSchemaText(storedSchema, request.query.get('format')),
+    ...(requestedTags.length === 0 ? {} : { schemaTags: findTags(storedSchema, requestedTags) }),
   }
 }
 
@@ -367,7 +369,7 @@ function requestedSchemaVersion(registry: Registry, request: HttpRequest): Store
   return registry.version(requestedSubject(registry, request), request.param('version'), { withDeleted })
 }
 
-async function readSchema(request: HttpRequest): Promise<SchemaInput> {
+async function readSchemaInput(request: HttpRequest): Promise<SchemaInput> {
   const body = SchemaInput.safeParse(await request.json())
   if (body.success) return body.data
   throw new RegistryError(42201, `Invalid schema: ${z.prettifyError(body.error)}`)

@@ -36,7 +36,10 @@ const References = z
   .nullish()
   .transform((references) => references ?? [])
 
-/** The registry stores and returns metadata and rules, but does not execute the rules. */
+/**
+ * The `metadata` and `ruleSet` fields of a schema. The registry stores and returns them, but does not execute the
+ * rules.
+ */
 const MetadataAndRules = {
   metadata: z.record(z.string(), z.unknown()).nullable().default(null),
   ruleSet: z.record(z.string(), z.unknown()).nullable().default(null),

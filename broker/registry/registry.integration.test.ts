@@ -90,7 +90,7 @@ describe('subjects', () => {
     })
   })
 
-  it('can be soft-deleted and then permanently deleted, unless another schema refers to them', async () => {
+  it('can be soft-deleted and then permanently deleted, unless another schema references them', async () => {
     await callApi('POST', '/subjects/address/versions', {
       schema: JSON.stringify({ type: 'record', name: 'Address', fields: [] }),
     })
@@ -128,8 +128,8 @@ describe('subjects', () => {
     ['GET', '/mode/copy', undefined, 40409],
     ['PUT', '/config', { compatibility: 'SOMETIMES' }, 42203],
     ['PUT', '/mode', { mode: 'SOMETIMES' }, 42204],
-  ])('%s %s is rejected', async (method, path, body, code) => {
-    expect(await callApi(method, path, body)).toMatchObject({ error_code: code })
+  ])('%s %s is rejected', async (method, path, body, errorCode) => {
+    expect(await callApi(method, path, body)).toMatchObject({ error_code: errorCode })
   })
 
   it.each([
@@ -175,7 +175,7 @@ describe('subjects', () => {
     expect(await callApi('GET', `/schemas/guids/${unknownGuid}`)).toMatchObject({ error_code: 40403 })
   })
 
-  it('can be registered and requested as a serialized Protobuf descriptor, as Python clients do', async () => {
+  it('accept and return a Protobuf schema as a serialized descriptor, the format that Python clients use', async () => {
     const schema = 'syntax = "proto3"; package shop; message Serialized { int64 id = 1; }'
     const path = '/subjects/serialized/versions'
     await callApi('POST', path, { schemaType: 'PROTOBUF', schema })
@@ -292,7 +292,7 @@ describe('metadata of the registry', () => {
 })
 
 describe('bad input', () => {
-  const post = async (body: string) => {
+  const postRawBody = async (body: string) => {
     const response = await fetch(`http://127.0.0.1:${registry.port}/subjects/bad/versions`, {
       method: 'POST',
       body,
@@ -301,23 +301,23 @@ describe('bad input', () => {
   }
 
   it('is rejected with a specific error code', async () => {
-    expect(await post('{"schema"')).toMatchObject({ error_code: 400 })
-    expect(await post('{}')).toMatchObject({ error_code: 42201 })
-    expect(await post('"'.padEnd(5_000_000, 'x'))).toMatchObject({ error_code: 42209 })
+    expect(await postRawBody('{"schema"')).toMatchObject({ error_code: 400 })
+    expect(await postRawBody('{}')).toMatchObject({ error_code: 42201 })
+    expect(await postRawBody('"'.padEnd(5_000_000, 'x'))).toMatchObject({ error_code: 42209 })
     const references = [{ name: 'Bad', subject: 'bad', version: 1 }]
-    expect(await post(JSON.stringify({ ...avroRecord([idField]), references }))).toMatchObject({
+    expect(await postRawBody(JSON.stringify({ ...avroRecord([idField]), references }))).toMatchObject({
       error_code: 42201,
     })
     const cyclicSchema = {
       schemaType: 'PROTOBUF',
       schema: 'syntax = "proto3"; import "self.proto"; message M {}',
     }
-    expect(await post(JSON.stringify(cyclicSchema))).toMatchObject({ error_code: 42201 })
+    expect(await postRawBody(JSON.stringify(cyclicSchema))).toMatchObject({ error_code: 42201 })
   })
 
   it('is rejected if references form a cycle', async () => {
     const contextBasePath = '/contexts/.cyclic'
-    const file = (name: string, importedName: string, version: number) => ({
+    const protobufSchemaWithImport = (name: string, importedName: string, version: number) => ({
       schemaType: 'PROTOBUF',
       schema: `syntax = "proto3"; import "${importedName}.proto"; message ${name.toUpperCase()} {}`,
       references: [{ name: `${importedName}.proto`, subject: importedName, version }],
@@ -326,18 +326,20 @@ describe('bad input', () => {
       schemaType: 'PROTOBUF',
       schema: 'message A {}',
     })
-    // Version -1 is the latest version, so the second version of `a` would import itself through `b`.
-    expect(await callApi('POST', `${contextBasePath}/subjects/b/versions`, file('b', 'a', -1))).toMatchObject(
-      {
-        references: [{ subject: 'a', version: 1 }],
-      },
-    )
-    expect(await callApi('POST', `${contextBasePath}/subjects/a/versions`, file('a', 'b', 1))).toMatchObject({
+    // `b` imports the latest version (-1) of `a`. A new version of `a` that imports `b` would form a cycle.
+    expect(
+      await callApi('POST', `${contextBasePath}/subjects/b/versions`, protobufSchemaWithImport('b', 'a', -1)),
+    ).toMatchObject({
+      references: [{ subject: 'a', version: 1 }],
+    })
+    expect(
+      await callApi('POST', `${contextBasePath}/subjects/a/versions`, protobufSchemaWithImport('a', 'b', 1)),
+    ).toMatchObject({
       error_code: 42201,
     })
   })
 
-  it('is not reported for a valid recursive schema of more than 1 MB', async () => {
+  it('does not include a valid recursive schema of more than 1 MB, which is accepted', async () => {
     const fields = Array.from({ length: 12_000 }, (_, index) => ({
       name: `field${index}`,
       type: 'string',
@@ -353,14 +355,14 @@ describe('bad input', () => {
 describe('two registries on the same cluster', () => {
   it('assign a unique id to each schema, even when they write at the same time', async () => {
     const otherRegistry = await openTestRegistry()
-    const register = (index: number) =>
+    const registerSchema = (index: number) =>
       callApi(
         'POST',
         `/subjects/parallel-${index}/versions`,
         avroRecord([{ name: `f${index}`, type: 'int' }]),
         index % 2 ? otherRegistry : registry,
       )
-    const responses = await Promise.all(Array.from({ length: 12 }, (_, index) => register(index)))
+    const responses = await Promise.all(Array.from({ length: 12 }, (_, index) => registerSchema(index)))
     const ids = responses.map((response) => Reflect.get(response as object, 'id'))
     expect(responses.filter((response) => 'error_code' in (response as object))).toEqual([])
     expect(new Set(ids).size).toBe(12)
@@ -426,7 +428,7 @@ describe('a new version', () => {
     expect(await callApi('POST', `${path}/tags`, { tagsToAdd: 'PII' })).toMatchObject({ error_code: 42201 })
   })
 
-  it('cannot have the Protobuf field number 0', async () => {
+  it('is rejected if a Protobuf field has the number 0', async () => {
     const body = { schemaType: 'PROTOBUF', schema: 'syntax = "proto3"; message M { int32 a = 0; }' }
     expect(await callApi('POST', '/subjects/zero/versions', body)).toMatchObject({ error_code: 42201 })
   })

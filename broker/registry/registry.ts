@@ -11,7 +11,7 @@ import {
   type SchemaInput,
   type StoredSchema,
 } from './registry-types.ts'
-import { guidOf } from './schema-guid.ts'
+import { schemaGuid } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
 import { hasProperties, withConfiguredMetadataAndRules } from './schema-metadata.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
@@ -20,7 +20,7 @@ import { parseSubject, qualifyReferences, qualifySubject } from './subject-name.
 /** A version number from a request path. `latest` and `-1` select the latest version. */
 export type VersionText = string
 
-const LATEST_ALIASES: readonly VersionText[] = ['latest', '-1']
+const LATEST_VERSION_KEYWORDS: readonly VersionText[] = ['latest', '-1']
 
 type SchemaKeys = Pick<ParsedSchema, 'canonicalKey' | 'normalizedKey'>
 
@@ -137,7 +137,7 @@ export class Registry {
     return matchingVersion
   }
 
-  /** @throws RegistryError 40401, 40402, 42202. */
+  /** Returns one version of a subject. @throws RegistryError 40401, 40402, 42202. */
   version(
     subject: string,
     versionText: VersionText,
@@ -145,7 +145,7 @@ export class Registry {
   ): StoredSchema {
     const versions = this.state.versions(subject, { withDeleted })
     if (versions.length === 0) throw subjectNotFoundError(subject)
-    const matchingVersion = LATEST_ALIASES.includes(versionText)
+    const matchingVersion = LATEST_VERSION_KEYWORDS.includes(versionText)
       ? versions.at(-1)
       : versions.find(({ version }) => version === parseVersion(versionText))
     if (matchingVersion === undefined) throw new RegistryError(40402, `Version ${versionText} not found.`)
@@ -156,7 +156,7 @@ export class Registry {
    * Returns the text of a schema. With the format `serialized`, a Protobuf schema is returned as a file descriptor.
    * With the format `resolved`, an Avro schema is returned with its references inlined.
    */
-  textOf(storedSchema: StoredSchema, format: string | null): string {
+  getSchemaText(storedSchema: StoredSchema, format: string | null): string {
     if (format !== 'serialized' && format !== 'resolved') return storedSchema.schema
     return this.#parser.parse(storedSchema)[format] ?? storedSchema.schema
   }
@@ -188,7 +188,11 @@ export class Registry {
    * Returns an empty list if `versions` is empty.
    * @throws RegistryError 42201.
    */
-  check(subject: string, input: SchemaInput, versions: readonly StoredSchema[]): readonly VersionProblem[] {
+  findCompatibilityProblems(
+    subject: string,
+    input: SchemaInput,
+    versions: readonly StoredSchema[],
+  ): readonly VersionProblem[] {
     const config = this.state.effectiveConfig(subject)
     this.#parser.parse({ ...input, subject })
     return checkCompatibility(this.#createComparator(config), toSchemaSource(input, subject), {
@@ -215,19 +219,20 @@ export class Registry {
   }
 
   #createComparator({ compatibilityPolicy }: RegistryConfig): CompareSchemas<SchemaSource> {
-    return (previous, next) => this.#parser.compare(previous, next, compatibilityPolicy ?? 'STRICT')
+    return (previous, next) =>
+      this.#parser.findIncompatibilities(previous, next, compatibilityPolicy ?? 'STRICT')
   }
 
   /** All versions with this GUID, in all contexts. @throws RegistryError 40403. */
   versionsByGuid(guid: string): readonly StoredSchema[] {
     const matchingVersions = [...this.state.allVersions()].filter(
-      (storedSchema) => guidOf(storedSchema) === guid.toLowerCase(),
+      (storedSchema) => schemaGuid(storedSchema) === guid.toLowerCase(),
     )
     if (matchingVersions.length === 0) throw new RegistryError(40403, `Schema ${guid} not found`)
     return matchingVersions
   }
 
-  /** The latest version with these metadata properties. @throws RegistryError 40401, 40402. */
+  /** Returns the latest version whose metadata contains `properties`. @throws RegistryError 40401, 40402. */
   latestWithProperties(
     subject: string,
     properties: ReadonlyMap<string, string>,
@@ -261,7 +266,7 @@ export class Registry {
   }
 
   /**
-   * Soft-deletes a version: its schema can still be read by id. With `isPermanent`, removes a soft-deleted version
+   * Soft-deletes a version. Its schema can still be read by id. With `isPermanent`, removes a soft-deleted version
    * permanently.
    * @throws RegistryError 40401, 40402, 40406, 40407, 42205, 42206.
    */
@@ -272,7 +277,7 @@ export class Registry {
   ): Promise<number> {
     return this.#log.write((state) => {
       // For a soft delete, `latest` means the latest version that is not deleted yet.
-      const withDeleted = isPermanent || !LATEST_ALIASES.includes(versionText)
+      const withDeleted = isPermanent || !LATEST_VERSION_KEYWORDS.includes(versionText)
       const storedSchema = this.version(subject, versionText, { withDeleted })
       const { version, deleted } = storedSchema
       if (deleted && !isPermanent) {
@@ -328,11 +333,11 @@ export class Registry {
 
   #checkUnreferenced(subject: string, versions: readonly StoredSchema[]): void {
     for (const { version } of versions) {
-      const [referrer] = this.referencesTo(subject, version).filter(
+      const [referencingSchema] = this.referencesTo(subject, version).filter(
         (storedSchema) => storedSchema.subject !== subject,
       )
-      if (referrer !== undefined) {
-        const message = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}: ${referrer.subject} version ${referrer.version}.`
+      if (referencingSchema !== undefined) {
+        const message = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}: ${referencingSchema.subject} version ${referencingSchema.version}.`
         throw new RegistryError(42206, message)
       }
     }
@@ -362,7 +367,7 @@ export class Registry {
   }
 
   /**
-   * Returns the comparison keys of a schema, or null if it cannot be parsed. That can happen if another registry wrote
+   * Returns the comparison keys of a schema, or null if it cannot be parsed. Parsing can fail if another registry wrote
    * the schema.
    */
   #getSchemaKeys(storedSchema: StoredSchema): SchemaKeys | null {
@@ -478,7 +483,7 @@ function incompatibleSchemaError(
   problems: readonly VersionProblem[],
   level: string,
 ): RegistryError {
-  const details = problems.map(problemText).join('; ')
+  const details = problems.map(formatProblem).join('; ')
   return new RegistryError(
     409,
     `Schema being registered is incompatible with an earlier schema for subject "${subject}", details: [${details}; compatibility: ${level}]`,
@@ -486,7 +491,7 @@ function incompatibleSchemaError(
 }
 
 /** Formats a compatibility problem, for example `from version 2 to the new schema, /fields/1: The field …`. */
-export function problemText({ version, direction, path, type, message }: VersionProblem): string {
+export function formatProblem({ version, direction, path, type, message }: VersionProblem): string {
   const change =
     direction === 'backward'
       ? `from version ${version} to the new schema`

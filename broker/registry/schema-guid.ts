@@ -1,16 +1,16 @@
-/** The GUID of a schema: the same schema has the same GUID in all contexts and registries. */
+/** Computes schema GUIDs. The same schema has the same GUID in all contexts and registries. */
 import { createHash } from 'node:crypto'
 import type { StoredSchema } from './registry-types.ts'
 
 /** Caches the GUIDs, because a lookup by GUID checks every registered schema. */
-const guids = new WeakMap<StoredSchema, string>()
+const guidCache = new WeakMap<StoredSchema, string>()
 
 /**
  * Computes the GUID as Confluent's registry does: the MD5 hash of the schema text, references, metadata and rules,
  * formatted as a UUID.
  */
-export function guidOf(storedSchema: StoredSchema): string {
-  const cachedGuid = guids.get(storedSchema)
+export function schemaGuid(storedSchema: StoredSchema): string {
+  const cachedGuid = guidCache.get(storedSchema)
   if (cachedGuid !== undefined) return cachedGuid
   const hash = createHash('md5').update(storedSchema.schema)
   for (const { name, subject, version } of storedSchema.references) {
@@ -21,11 +21,11 @@ export function guidOf(storedSchema: StoredSchema): string {
   for (const metadataOrRuleSet of [storedSchema.metadata, storedSchema.ruleSet])
     if (metadataOrRuleSet !== null) for (const text of sectionStrings(metadataOrRuleSet)) hash.update(text)
   const guid = hash.digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
-  guids.set(storedSchema, guid)
+  guidCache.set(storedSchema, guid)
   return guid
 }
 
-/** Yields all nested keys and values. Skips the top-level keys. */
+/** Yields the keys and values inside each section of the metadata or rule set. Skips the section names. */
 function* sectionStrings(sections: Readonly<Record<string, unknown>>): Iterable<string> {
   for (const section of Object.values(sections)) yield* flattenToStrings(section)
 }

@@ -1,8 +1,8 @@
 /**
- * Reads and writes the `_schemas` topic. The registries of a cluster elect no leader. Instead, they share one
- * transactional id, which acts as a lock. Before it writes, a registry initializes its producer, which fences the other
- * registries, and reads the topic to its end. A commit therefore succeeds only if the registry has seen all earlier
- * changes. This keeps schema ids unique.
+ * Reads and writes the `_schemas` topic. The registry instances of a cluster do not elect a leader. Instead, they share
+ * one transactional id, which acts as a lock. Before it writes, a registry initializes its producer, which fences the
+ * other registries, and reads the topic to its end. A commit therefore succeeds only if the registry has seen all
+ * earlier changes. This keeps schema ids unique.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -27,7 +27,7 @@ const MAX_WRITE_ATTEMPTS = 12
 const FIRST_RETRY_DELAY_MS = 25
 const MAX_RETRY_DELAY_MS = 1_000
 
-/** Maximum duration of a poll, and the pause after a failed poll. */
+/** Maximum duration of a poll. It is also the delay after a failed poll. */
 const POLL_MS = 500
 
 /** Timeout for reading and applying committed records. */
@@ -40,7 +40,7 @@ export interface SchemaLogOptions {
   readonly logger: Logger
 }
 
-/** Replays `_schemas` into `state`, and appends the changes of this registry. */
+/** Replays `_schemas` into `state`, and appends the changes of this registry to that topic. */
 export class SchemaLog {
   readonly state = new RegistryState()
   readonly #options: SchemaLogOptions
@@ -98,19 +98,19 @@ export class SchemaLog {
 
   /** Waits until all records that were committed before this call are applied to `state`. */
   async refresh(): Promise<void> {
-    const [end] = await this.#client.admin.listOffsets(
+    const [endOffsetResult] = await this.#client.admin.listOffsets(
       [{ topic: SCHEMAS_TOPIC, partition: 0, timestampMs: -1 }],
       { isolation: 'readCommitted' },
     )
-    assert(end !== undefined, 'listOffsets must return one result per query')
-    if (end.error !== null) throw end.error
-    await this.#waitUntilApplied(end.offset)
+    assert(endOffsetResult !== undefined, 'listOffsets must return one result per query')
+    if (endOffsetResult.error !== null) throw endOffsetResult.error
+    await this.#waitUntilApplied(endOffsetResult.offset)
   }
 
   /**
-   * Calls `computeChanges` with the current state and writes the changes that it returns. Resolves with `result` after
-   * the changes are applied to `state`. Retries if another registry has written in the meantime. Rejects if
-   * `computeChanges` throws.
+   * Calls `computeChanges` with the current state and writes the changes that it returns. After the changes are applied
+   * to `state`, resolves with the `result` that `computeChanges` returned. Retries if another registry has written in
+   * the meantime. Rejects if `computeChanges` throws.
    */
   write<Result>(
     computeChanges: (state: RegistryState) => {

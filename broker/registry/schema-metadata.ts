@@ -67,11 +67,11 @@ function mergeMetadataSection(base: unknown, overrides: unknown): unknown {
 /** A rule in `overrides` replaces the rule with the same name in `base`. */
 function mergeRules(base: unknown, overrides: unknown): unknown {
   if (!Array.isArray(base) || !Array.isArray(overrides)) return overrides ?? base
-  const byName = new Map([...base, ...overrides].map((rule: unknown) => [ruleName(rule), rule]))
-  return [...byName.values()]
+  const rulesByName = new Map([...base, ...overrides].map((rule: unknown) => [ruleName(rule), rule]))
+  return [...rulesByName.values()]
 }
 
-const Rules = z.record(
+const RulesBySection = z.record(
   z.string(),
   z.union([z.array(z.looseObject({ name: z.string().min(1), type: z.string().min(1) })), z.null()]),
 )
@@ -79,13 +79,13 @@ const Rules = z.record(
 function checkRules(ruleSet: Section | null): void {
   if (ruleSet === null) return
   const sections = Object.fromEntries(Object.entries(ruleSet).filter(([name]) => name.endsWith('Rules')))
-  const parseResult = Rules.safeParse(sections)
+  const parseResult = RulesBySection.safeParse(sections)
   if (!parseResult.success)
     throw new RegistryError(42210, `Invalid rule set: ${z.prettifyError(parseResult.error)}`)
   const names = Object.values(parseResult.data).flatMap((rules) => rules?.map(({ name }) => name) ?? [])
   const duplicateName = names.find((name, index) => names.indexOf(name) !== index)
   if (duplicateName !== undefined)
-    throw new RegistryError(42210, `Invalid rule set: The rule ${duplicateName} exists twice.`)
+    throw new RegistryError(42210, `Invalid rule set: More than one rule is named ${duplicateName}.`)
 }
 
 function ruleName(rule: unknown): unknown {

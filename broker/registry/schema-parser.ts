@@ -35,7 +35,7 @@ export class SchemaParser {
 
   /** @throws RegistryError 42201 for an invalid schema, an unknown type or a missing reference. */
   parse({ schema, schemaType, references, subject }: SchemaSource): ParsedSchema {
-    const format = formatOf(schemaType)
+    const format = getSchemaFormat(schemaType)
     const referencedSchemas = this.#resolveReferences(qualifyReferences(references, subject))
     const cacheKey = JSON.stringify([schemaType, schema, referencedSchemas])
     const cachedSchema = this.#cache.get(cacheKey)
@@ -52,7 +52,7 @@ export class SchemaParser {
    * Returns the reasons why data that was written with `previous` cannot be read with `next`. Schemas of different
    * types are never compatible.
    */
-  compare(
+  findIncompatibilities(
     previous: SchemaSource,
     next: SchemaSource,
     policy?: CompatibilityPolicy,
@@ -61,7 +61,11 @@ export class SchemaParser {
       const message = `The type was changed from ${previous.schemaType} to ${next.schemaType}.`
       return [{ type: 'SCHEMA_TYPE_CHANGED', path: '/', message }]
     }
-    return formatOf(next.schemaType).findIncompatibilities(this.parse(previous), this.parse(next), policy)
+    return getSchemaFormat(next.schemaType).findIncompatibilities(
+      this.parse(previous),
+      this.parse(next),
+      policy,
+    )
   }
 
   #addToCache(cacheKey: string, parsedSchema: ParsedSchema): ParsedSchema {
@@ -80,7 +84,7 @@ export class SchemaParser {
     const schemasByName = new Map<string, ReferencedSchema>()
     const visit = (reference: Reference, depth: number) => {
       if (depth > MAX_REFERENCE_DEPTH)
-        throw new RegistryError(42201, 'The references are cyclic or too deep.')
+        throw new RegistryError(42201, 'The schema references form a cycle or are nested too deeply.')
       if (schemasByName.has(reference.name)) return
       const storedSchema = this.#findReferencedSchema(reference)
       for (const nestedReference of qualifyReferences(storedSchema.references, storedSchema.subject))
@@ -100,7 +104,7 @@ export class SchemaParser {
   }
 }
 
-function formatOf(schemaType: string): SchemaFormat {
+function getSchemaFormat(schemaType: string): SchemaFormat {
   const format = Object.entries(schemaFormats).find(([type]) => type === schemaType)?.[1]
   if (format !== undefined) return format
   throw new RegistryError(42201, `The schema type ${schemaType} is not supported.`)

@@ -12,13 +12,13 @@ import { normalizeSubject, parseSubject } from './subject-name.ts'
 /**
  * Returns the subject in the URL. Does not resolve aliases, because an alias has its own settings.
  */
-const settingsSubject = (request: HttpRequest) => normalizeSubject(request.param('subject'))
+const subjectFromUrl = (request: HttpRequest) => normalizeSubject(request.param('subject'))
 
 const ConfigInput = RegistryConfig.extend({ compatibility: z.string().nullish() })
 
 /** Returns the `/config` routes. */
 export function configRoutes(registry: Registry): readonly HttpRoute[] {
-  const getSettings = (subject: string | null, includesInherited: boolean) => {
+  const getConfig = (subject: string | null, includesInherited: boolean) => {
     const config = includesInherited
       ? registry.state.effectiveConfig(subject ?? '')
       : registry.state.config(subject)
@@ -28,7 +28,7 @@ export function configRoutes(registry: Registry): readonly HttpRoute[] {
     }
     return reply(config)
   }
-  const putSettings = async (request: HttpRequest, subject: string | null) => {
+  const putConfig = async (request: HttpRequest, subject: string | null) => {
     const body = ConfigInput.safeParse(await request.json())
     if (!body.success) throw new RegistryError(42203, `Invalid config: ${z.prettifyError(body.error)}`)
     const { compatibility, ...config } = body.data
@@ -45,37 +45,40 @@ export function configRoutes(registry: Registry): readonly HttpRoute[] {
     await registry.writeChanges([{ type: 'config', subject, value }])
     return reply({ ...config, ...(level && { compatibility: level }) })
   }
-  const deleteSettings = async (subject: string | null) => {
+  const deleteConfig = async (subject: string | null) => {
     const deletedConfig = registry.state.config(subject)
-    if (deletedConfig === null && subject !== null) return getSettings(subject, false)
+    if (deletedConfig === null && subject !== null) return getConfig(subject, false)
     await registry.writeChanges([{ type: 'config', subject, value: null }])
     return reply(deletedConfig ?? {})
   }
   return [
-    { method: 'GET', path: '/config', handle: () => getSettings(null, true) },
-    { method: 'PUT', path: '/config', handle: (request) => putSettings(request, null) },
-    { method: 'DELETE', path: '/config', handle: () => deleteSettings(null) },
+    { method: 'GET', path: '/config', handle: () => getConfig(null, true) },
+    { method: 'PUT', path: '/config', handle: (request) => putConfig(request, null) },
+    { method: 'DELETE', path: '/config', handle: () => deleteConfig(null) },
     {
       method: 'GET',
       path: '/config/{subject}',
-      handle: (request) => getSettings(settingsSubject(request), isQueryFlagSet(request, 'defaultToGlobal')),
+      handle: (request) => getConfig(subjectFromUrl(request), isQueryFlagSet(request, 'defaultToGlobal')),
     },
     {
       method: 'PUT',
       path: '/config/{subject}',
-      handle: (request) => putSettings(request, settingsSubject(request)),
+      handle: (request) => putConfig(request, subjectFromUrl(request)),
     },
     {
       method: 'DELETE',
       path: '/config/{subject}',
-      handle: (request) => deleteSettings(settingsSubject(request)),
+      handle: (request) => deleteConfig(subjectFromUrl(request)),
     },
   ]
 }
 
 /** Returns the `/mode` routes. */
 export function modeRoutes(registry: Registry): readonly HttpRoute[] {
-  /** `recursive=true` removes the mode overrides of all subjects in the registry or context. */
+  /**
+   * If the request has `recursive=true`, returns the changes that remove the mode overrides of all subjects in the
+   * registry or context.
+   */
   const overrideRemovals = (request: HttpRequest, subject: string | null): readonly RegistryChange[] =>
     isQueryFlagSet(request, 'recursive')
       ? registry.state
@@ -83,7 +86,7 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
           .filter((otherSubject) => otherSubject !== subject && isInScope(otherSubject, subject))
           .map((otherSubject) => ({ type: 'mode', subject: otherSubject, value: null }))
       : []
-  const getSettings = (subject: string | null, includesInherited: boolean) => {
+  const getMode = (subject: string | null, includesInherited: boolean) => {
     const mode = includesInherited
       ? registry.state.effectiveMode(subject ?? '')
       : registry.state.mode(subject)
@@ -91,7 +94,7 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
       throw new RegistryError(40409, `Subject '${subject}' does not have subject-level mode configured`)
     return reply({ mode })
   }
-  const putSettings = async (request: HttpRequest, subject: string | null) => {
+  const putMode = async (request: HttpRequest, subject: string | null) => {
     const body = z.object({ mode: z.string() }).safeParse(await request.json())
     const mode = MODES.find((candidate) => candidate === body.data?.mode.toUpperCase())
     if (mode === undefined)
@@ -109,9 +112,9 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
     ])
     return reply({ mode })
   }
-  const deleteSettings = async (request: HttpRequest, subject: string | null) => {
+  const deleteMode = async (request: HttpRequest, subject: string | null) => {
     const mode = registry.state.mode(subject)
-    if (mode === null && subject !== null) return getSettings(subject, false)
+    if (mode === null && subject !== null) return getMode(subject, false)
     await registry.writeChanges([
       { type: 'mode', subject, value: null },
       ...overrideRemovals(request, subject),
@@ -119,23 +122,23 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
     return reply({ mode: mode ?? 'READWRITE' })
   }
   return [
-    { method: 'GET', path: '/mode', handle: () => getSettings(null, true) },
-    { method: 'PUT', path: '/mode', handle: (request) => putSettings(request, null) },
-    { method: 'DELETE', path: '/mode', handle: (request) => deleteSettings(request, null) },
+    { method: 'GET', path: '/mode', handle: () => getMode(null, true) },
+    { method: 'PUT', path: '/mode', handle: (request) => putMode(request, null) },
+    { method: 'DELETE', path: '/mode', handle: (request) => deleteMode(request, null) },
     {
       method: 'GET',
       path: '/mode/{subject}',
-      handle: (request) => getSettings(settingsSubject(request), isQueryFlagSet(request, 'defaultToGlobal')),
+      handle: (request) => getMode(subjectFromUrl(request), isQueryFlagSet(request, 'defaultToGlobal')),
     },
     {
       method: 'PUT',
       path: '/mode/{subject}',
-      handle: (request) => putSettings(request, settingsSubject(request)),
+      handle: (request) => putMode(request, subjectFromUrl(request)),
     },
     {
       method: 'DELETE',
       path: '/mode/{subject}',
-      handle: (request) => deleteSettings(request, settingsSubject(request)),
+      handle: (request) => deleteMode(request, subjectFromUrl(request)),
     },
   ]
 }

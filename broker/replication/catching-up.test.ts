@@ -9,7 +9,7 @@ import { SeededRandom } from '../base/random.ts'
 import { LogDirectories } from '../log/log-directories.ts'
 import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
-import { partitionImage, topicIdOf } from '../testing/group-fixture.ts'
+import { partitionImage, testTopicId } from '../testing/group-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { standaloneReplicaManagerOptions } from '../testing/replica-fixture.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
@@ -40,9 +40,9 @@ function createBroker() {
     runtime: { clock, disk: new MemoryDisk(), random: new SeededRandom(1) },
     logger: silentLogger,
   })
-  const services = standaloneReplicaManagerOptions(clock)
-  const replicas = new ReplicaManager({
-    ...services,
+  const managerOptions = standaloneReplicaManagerOptions(clock)
+  const replicaManager = new ReplicaManager({
+    ...managerOptions,
     brokerId: 1,
     logs,
     image,
@@ -53,43 +53,43 @@ function createBroker() {
       followerThrottledReplicas: new Set(),
     }),
   })
-  const createTopic = (incarnation: string, leaderId = 1) => {
+  const createTopic = (topicIdPadding: string, leaderId = 1) => {
     const partitions = Array.from({ length: PARTITION_COUNT }, (_, index) =>
       partitionImage(index, { leaderId, inSyncReplicas: [leaderId] }),
     )
-    const topic = { name: 'orders', topicId: topicIdOf('orders', incarnation), partitions }
+    const topic = { name: 'orders', topicId: testTopicId('orders', topicIdPadding), partitions }
     image.topics.put(topic)
     const changes = new ImageChanges()
     changes.topics.add(topic.topicId)
-    replicas.apply(changes)
+    replicaManager.apply(changes)
     return topic
   }
   const removeTopic = (topic: ReturnType<typeof createTopic>) => {
     image.topics.remove(topic)
     const changes = new ImageChanges()
     changes.removedTopics.set(topic.topicId, topic)
-    replicas.apply(changes)
+    replicaManager.apply(changes)
   }
-  const { network } = services.runtime
+  const { network } = managerOptions.runtime
   return {
     clock,
     image,
     network,
-    replicas,
+    replicaManager,
     createTopic,
     removeTopic,
-    openReplicaCount: () => [...replicas.partitions()].length,
+    openReplicaCount: () => [...replicaManager.partitions()].length,
   }
 }
 
-describe('a broker with many pending changes', () => {
+describe('a broker with many pending metadata changes', () => {
   it('opens a few replicas at a time, and opens a replica immediately if a request needs it', async () => {
-    const { clock, replicas, createTopic, openReplicaCount } = createBroker()
+    const { clock, replicaManager, createTopic, openReplicaCount } = createBroker()
     createTopic('A')
     expect(openReplicaCount()).toBeLessThan(5)
-    expect(replicas.get('orders', 17).partition).toBe(17)
+    expect(replicaManager.get('orders', 17).partition).toBe(17)
     let isUpToDate = false
-    const upToDatePromise = replicas.whenUpToDate().then(() => (isUpToDate = true))
+    const upToDatePromise = replicaManager.whenUpToDate().then(() => (isUpToDate = true))
     await Promise.resolve()
     expect(isUpToDate).toBe(false)
     clock.advance(1_000)
@@ -98,29 +98,29 @@ describe('a broker with many pending changes', () => {
   })
 
   it('does not serve a deleted topic, even if a new topic has the same name', () => {
-    const { clock, replicas, createTopic, removeTopic, openReplicaCount } = createBroker()
+    const { clock, replicaManager, createTopic, removeTopic, openReplicaCount } = createBroker()
     const deletedTopic = createTopic('A')
     clock.advance(1_000)
     removeTopic(deletedTopic)
     expect(openReplicaCount()).toBeGreaterThan(PARTITION_COUNT / 2)
-    expect(() => replicas.get('orders', 17)).toThrow(
+    expect(() => replicaManager.get('orders', 17)).toThrow(
       expect.objectContaining({ errorName: 'UNKNOWN_TOPIC_OR_PARTITION' }),
     )
     const recreatedTopic = createTopic('B')
-    expect(replicas.get('orders', 18).topicId).toBe(recreatedTopic.topicId)
+    expect(replicaManager.get('orders', 18).topicId).toBe(recreatedTopic.topicId)
     clock.advance(1_000)
-    expect([...replicas.partitions()].map(({ topicId }) => topicId)).toEqual(
+    expect([...replicaManager.partitions()].map(({ topicId }) => topicId)).toEqual(
       Array.from({ length: PARTITION_COUNT }, () => recreatedTopic.topicId),
     )
   })
 
   it('starts to fetch from leaders before all replicas are open', async () => {
-    const { clock, image, network, replicas, createTopic, openReplicaCount } = createBroker()
-    let openReplicasAtFirstFetch: number | null = null
+    const { clock, image, network, replicaManager, createTopic, openReplicaCount } = createBroker()
+    let openReplicaCountAtFirstFetch: number | null = null
     await network.listen({
       host: 'h',
       port: 9,
-      onConnection: () => (openReplicasAtFirstFetch ??= openReplicaCount()),
+      onConnection: () => (openReplicaCountAtFirstFetch ??= openReplicaCount()),
     })
     image.brokers.set(2, {
       brokerId: 2,
@@ -138,7 +138,7 @@ describe('a broker with many pending changes', () => {
       clock.advance(1)
       await new Promise<void>((resolve) => setImmediate(resolve))
     }
-    expect(openReplicasAtFirstFetch).toBeLessThan(PARTITION_COUNT)
-    replicas.stop()
+    expect(openReplicaCountAtFirstFetch).toBeLessThan(PARTITION_COUNT)
+    replicaManager.stop()
   })
 })

@@ -24,7 +24,7 @@ const UNCLEAN_ELECTION = 1
 
 let cluster: ClusterFixture | null = null
 
-async function start(brokerCount = 3): Promise<ClusterFixture> {
+async function startCluster(brokerCount = 3): Promise<ClusterFixture> {
   cluster = await ClusterFixture.start({ brokers: brokerCount, configs: SHORT_TIMEOUTS })
   return cluster
 }
@@ -52,7 +52,7 @@ describe('a request for a partition that another broker leads', () => {
     )
 
   it('returns the address of the leader in Produce v10 and later (KIP-951)', async () => {
-    const fixture = await start(2)
+    const fixture = await startCluster(2)
     await fixture.topic('orders', { assignment: [[2, 1]] })
     for (const version of [9, 10, 12]) {
       const response = await produceToBroker(fixture, 'orders', version, 1)
@@ -67,7 +67,7 @@ describe('a request for a partition that another broker leads', () => {
   })
 
   it('returns the address of the leader in Fetch v16 and later', async () => {
-    const fixture = await start(2)
+    const fixture = await startCluster(2)
     const topicId = await fixture.topic('orders', { assignment: [2] })
     for (const version of [12, 16, 18]) {
       const response = await fixture.call(
@@ -95,8 +95,8 @@ describe('a request for a partition that another broker leads', () => {
   })
 })
 
-describe('a manual election', () => {
-  const elect = async (fixture: ClusterFixture, electionType: number, broker = 1) => {
+describe('an ElectLeaders request', () => {
+  const electLeader = async (fixture: ClusterFixture, electionType: number, broker = 1) => {
     const { replicaElectionResults } = await fixture.call(
       electLeaders,
       { electionType, topicPartitions: [{ topic: 'orders', partitions: [0] }], timeoutMs: 1_000 },
@@ -106,22 +106,22 @@ describe('a manual election', () => {
   }
 
   it('returns an error if no election is needed, or if no suitable replica is available', async () => {
-    const fixture = await start(3)
+    const fixture = await startCluster(3)
     await fixture.topic('orders', { assignment: [[2, 1]] })
-    expect(await elect(fixture, PREFERRED_ELECTION)).toBe('ELECTION_NOT_NEEDED')
-    expect(await elect(fixture, UNCLEAN_ELECTION)).toBe('ELECTION_NOT_NEEDED')
+    expect(await electLeader(fixture, PREFERRED_ELECTION)).toBe('ELECTION_NOT_NEEDED')
+    expect(await electLeader(fixture, UNCLEAN_ELECTION)).toBe('ELECTION_NOT_NEEDED')
     fixture.isolate(2)
     await fixture.until(async () => (await fixture.partition('orders', 0, 3)).leaderId === 1)
-    expect(await elect(fixture, PREFERRED_ELECTION, 3)).toBe('PREFERRED_LEADER_NOT_AVAILABLE')
+    expect(await electLeader(fixture, PREFERRED_ELECTION, 3)).toBe('PREFERRED_LEADER_NOT_AVAILABLE')
     fixture.isolate(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 3)).leaderId === -1)
-    expect(await elect(fixture, UNCLEAN_ELECTION, 3)).toBe('ELIGIBLE_LEADERS_NOT_AVAILABLE')
+    expect(await electLeader(fixture, UNCLEAN_ELECTION, 3)).toBe('ELIGIBLE_LEADERS_NOT_AVAILABLE')
   })
 })
 
 describe('a Metadata request for a partition without a leader', () => {
   it('returns LEADER_NOT_AVAILABLE, leader -1 and a reachable controller', async () => {
-    const fixture = await start(2)
+    const fixture = await startCluster(2)
     await fixture.topic('orders', { assignment: [2] })
     fixture.isolate(2)
     const requestMetadata = () =>
@@ -137,7 +137,7 @@ describe('a Metadata request for a partition without a leader', () => {
 
 describe('a topic that was deleted and created again', () => {
   it('contains no records of the deleted topic, even on a follower that was offline', async () => {
-    const fixture = await start(2)
+    const fixture = await startCluster(2)
     const deletedTopicId = await fixture.topic('orders', { assignment: [[1, 2]] })
     await fixture.produce('orders', { records: [{ timestampMs: 1, key: null, value: Buffer.from('old') }] })
     fixture.isolate(2)

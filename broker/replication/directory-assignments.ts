@@ -1,6 +1,6 @@
 /**
- * Reports the log directories of this broker's replicas to the controller. Instead of queueing assignments, it compares
- * the local logs with the metadata image and reports the differences. Source: KIP-858.
+ * Reports the log directories of this broker's replicas to the controller. This module does not queue assignments. It
+ * compares the local logs with the metadata image and reports the differences. Source: KIP-858.
  */
 import type { CancelTimer, Clock } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -90,16 +90,16 @@ export class DirectoryAssignments {
 
   #collectAssignments(): AssignReplicasToDirsRequestInput['directories'] {
     if (this.#options.brokerEpoch() < 0) return []
-    const byDirectory = new Map<Uuid, Map<Uuid, { partitionIndex: number }[]>>()
-    let count = 0
+    const topicsByDirectory = new Map<Uuid, Map<Uuid, { partitionIndex: number }[]>>()
+    let replicaCount = 0
     for (const { topicId, partition, directoryId } of this.#options.unreportedReplicas()) {
-      if (count === MAX_ASSIGNMENTS_PER_REQUEST) break
-      count += 1
-      const topics = byDirectory.get(directoryId) ?? new Map<Uuid, { partitionIndex: number }[]>()
-      byDirectory.set(directoryId, topics)
+      if (replicaCount === MAX_ASSIGNMENTS_PER_REQUEST) break
+      replicaCount += 1
+      const topics = topicsByDirectory.get(directoryId) ?? new Map<Uuid, { partitionIndex: number }[]>()
+      topicsByDirectory.set(directoryId, topics)
       topics.set(topicId, [...(topics.get(topicId) ?? []), { partitionIndex: partition }])
     }
-    return [...byDirectory].map(([id, topics]) => ({
+    return [...topicsByDirectory].map(([id, topics]) => ({
       id,
       topics: [...topics].map(([topicId, partitions]) => ({ topicId, partitions })),
     }))

@@ -50,14 +50,14 @@ describe('a broker with several log directories', () => {
     }))
   }
 
-  const diskOf = (broker: number) => {
+  const brokerDisk = (broker: number) => {
     const memoryDisk = cluster.disks.get(broker)
     if (memoryDisk === undefined) throw new TypeError('the broker has no disk')
     return memoryDisk
   }
 
   const breakDirectory = (broker: number, path: string) => {
-    diskOf(broker).shouldFailWrite = (file) => file.startsWith(`${path}/`)
+    brokerDisk(broker).shouldFailWrite = (file) => file.startsWith(`${path}/`)
   }
 
   /**
@@ -67,7 +67,7 @@ describe('a broker with several log directories', () => {
   const startProducing = () => {
     const acknowledgedValues = PARTITIONS.map(() => new Set<string>())
     let isStopped = false
-    const workers = PARTITIONS.map(async (partition) => {
+    const producerLoops = PARTITIONS.map(async (partition) => {
       for (let count = 0; !isStopped; count += 1) {
         const value = `${partition}/${count}`
         for (let isAcknowledged = false; !isAcknowledged && !isStopped; ) {
@@ -83,12 +83,12 @@ describe('a broker with several log directories', () => {
         }
       }
     })
-    const end = async () => {
+    const stop = async () => {
       isStopped = true
-      await Promise.all(workers)
+      await Promise.all(producerLoops)
       return acknowledgedValues
     }
-    return { acknowledged: acknowledgedValues, end }
+    return { acknowledged: acknowledgedValues, end: stop }
   }
 
   it('assigns the same number of partitions to each directory', async () => {
@@ -137,7 +137,7 @@ describe('a broker with several log directories', () => {
     })
     expect(response.errorCode).toBe(STORAGE_ERROR)
     await expectAllReadable(acknowledgedValues)
-    diskOf(1).shouldFailWrite = () => false
+    brokerDisk(1).shouldFailWrite = () => false
     await cluster.restart(1)
     await cluster.until(async () => {
       const partitionStates = await Promise.all(
@@ -155,7 +155,7 @@ describe('a broker with several log directories', () => {
     const [onlinePartitions, offlinePartitions] = (await describeDirectories(1)).map(
       ({ partitions }) => partitions,
     )
-    diskOf(1).shouldFailRead = (file) => file.startsWith('/node-1.dir-2/')
+    brokerDisk(1).shouldFailRead = (file) => file.startsWith('/node-1.dir-2/')
     await cluster.restart(1)
     expect((await describeDirectories(1)).map(({ code }) => code)).toEqual([0, STORAGE_ERROR])
     await cluster.until(async () => {
@@ -180,12 +180,12 @@ describe('a broker with several log directories', () => {
     const initialDirectories = await describeDirectories(1)
     const partitionsIn = (path: string) =>
       initialDirectories.find(({ logDir }) => logDir === path)?.partitions ?? []
-    const [lostPartition] = partitionsIn(fullDirectory)
+    const [affectedPartition] = partitionsIn(fullDirectory)
     const [onlinePartition] = partitionsIn(onlineDirectory)
-    if (lostPartition === undefined || onlinePartition === undefined)
+    if (affectedPartition === undefined || onlinePartition === undefined)
       throw new TypeError('a directory has no partitions')
-    diskOf(1).isFullAt = (file) => file.startsWith(fullDirectory)
-    expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(
+    brokerDisk(1).isFullAt = (file) => file.startsWith(fullDirectory)
+    expect((await cluster.produce('t', batch('x'), { partition: affectedPartition })).errorCode).toBe(
       STORAGE_ERROR,
     )
     await cluster.until(async () => {
@@ -197,9 +197,9 @@ describe('a broker with several log directories', () => {
           leaderId > 1 && !isrNodes.includes(1) && offlineReplicas.includes(1),
       )
     })
-    const { leaderId } = await cluster.partition('t', lostPartition, 2)
+    const { leaderId } = await cluster.partition('t', affectedPartition, 2)
     expect(
-      (await cluster.produce('t', batch('y'), { partition: lostPartition, broker: leaderId })).errorCode,
+      (await cluster.produce('t', batch('y'), { partition: affectedPartition, broker: leaderId })).errorCode,
     ).toBe(0)
     expect(await describeDirectories(1)).toContainEqual({
       code: STORAGE_ERROR,
@@ -211,14 +211,14 @@ describe('a broker with several log directories', () => {
         fields: expect.objectContaining({ path: fullDirectory, reason: 'the disk is full' }),
       }),
     )
-    diskOf(1).freeBytes = 0
+    brokerDisk(1).freeBytes = 0
     for (let attempt = 0; attempt < 3; attempt += 1) {
       expect((await cluster.produce('t', batch('x'), { partition: onlinePartition })).errorCode).toBe(
         STORAGE_ERROR,
       )
       await yieldToEventLoop()
     }
-    diskOf(1).freeBytes = Number.POSITIVE_INFINITY
+    brokerDisk(1).freeBytes = Number.POSITIVE_INFINITY
     expect((await cluster.produce('t', batch('z'), { partition: onlinePartition })).errorCode).toBe(0)
     expect(await cluster.partition('t', onlinePartition, 2)).toMatchObject({ leaderId: 1, leaderEpoch: 0 })
     expect(cluster.nodesWithoutStorage.has(1)).toBe(false)
@@ -226,14 +226,14 @@ describe('a broker with several log directories', () => {
 
   it('keeps a directory online when the disk is full and no other replica is in sync', async () => {
     await startCluster(1)
-    const lostPartition = (await describeDirectories(1))[1]?.partitions[0] ?? 0
-    diskOf(1).freeBytes = 0
-    expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(
+    const affectedPartition = (await describeDirectories(1))[1]?.partitions[0] ?? 0
+    brokerDisk(1).freeBytes = 0
+    expect((await cluster.produce('t', batch('x'), { partition: affectedPartition })).errorCode).toBe(
       STORAGE_ERROR,
     )
     await yieldToEventLoop()
-    diskOf(1).freeBytes = Number.POSITIVE_INFINITY
-    expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(0)
+    brokerDisk(1).freeBytes = Number.POSITIVE_INFINITY
+    expect((await cluster.produce('t', batch('x'), { partition: affectedPartition })).errorCode).toBe(0)
     expect((await describeDirectories(1)).map(({ code }) => code)).toEqual([0, 0])
   })
 
@@ -242,16 +242,16 @@ describe('a broker with several log directories', () => {
     async (replacement) => {
       await startCluster(3)
       const deletedDirectory = '/node-1.dir-2'
-      const lostPartition =
+      const affectedPartitions =
         (await describeDirectories(1)).find(({ logDir }) => logDir === deletedDirectory)?.partitions ?? []
       const producers = startProducing()
       await cluster.until(() => producers.acknowledged.every(({ size }) => size >= 5))
-      diskOf(1).rename(deletedDirectory, '/elsewhere')
-      if (replacement === 'a plain file') diskOf(1).replaceFile(deletedDirectory, Buffer.from('x'))
-      if (replacement === 'an empty mount point') diskOf(1).makeDirectory(deletedDirectory)
+      brokerDisk(1).rename(deletedDirectory, '/elsewhere')
+      if (replacement === 'a plain file') brokerDisk(1).replaceFile(deletedDirectory, Buffer.from('x'))
+      if (replacement === 'an empty mount point') brokerDisk(1).makeDirectory(deletedDirectory)
       await cluster.until(async () => {
         const partitionStates = await Promise.all(
-          lostPartition.map((partition) => cluster.partition('t', partition, 2)),
+          affectedPartitions.map((partition) => cluster.partition('t', partition, 2)),
         )
         return partitionStates.every(
           ({ leaderId, offlineReplicas }) => leaderId > 1 && offlineReplicas.includes(1),

@@ -37,8 +37,8 @@ export class FollowerFetchSession {
   readonly #lastPositions = new Map<string, FetchPosition>()
 
   /**
-   * Returns the session fields of the next request. The first request contains all partitions, later requests
-   * contain only changes.
+   * Returns the session fields of the next request. The first request contains all partitions. Later requests contain
+   * only changes.
    */
   nextRequestFields(positions: Iterable<FetchPosition>): SessionFields {
     const isFullFetch = this.#sessionId === NO_SESSION
@@ -46,7 +46,7 @@ export class FollowerFetchSession {
     const removedPositions = new Map(this.#lastPositions)
     const changedPositions: FetchPosition[] = []
     for (const position of positions) {
-      const key = keyOf(position)
+      const key = partitionKey(position)
       const lastPosition = removedPositions.get(key)
       removedPositions.delete(key)
       if (lastPosition === undefined || !isSamePosition(lastPosition, position))
@@ -86,7 +86,7 @@ export class FollowerFetchSession {
     this.#sessionId = sessionId
   }
 
-  /** Starts a new session. The next request contains all partitions. */
+  /** Discards the session. The next request contains all partitions and starts a new session. */
   reset(): void {
     this.#sessionId = NO_SESSION
     this.#sessionEpoch = INITIAL_EPOCH
@@ -94,7 +94,7 @@ export class FollowerFetchSession {
   }
 }
 
-function keyOf({ topicId, partition }: FetchPosition): string {
+function partitionKey({ topicId, partition }: FetchPosition): string {
   return `${topicId}/${partition}`
 }
 

@@ -20,11 +20,11 @@ interface FollowerProgress {
   logStartOffset: number
   lastFetchMs: number
   /** The leader's log end offset at the last fetch. */
-  leaderEndAtLastFetch: number
+  lastFetchLeaderEndOffset: number
   lastCaughtUpMs: number
 }
 
-/** The end offset of a follower that has not fetched in this epoch. */
+/** The placeholder for the offsets of a follower that has not fetched in this leader epoch. */
 export const UNKNOWN_OFFSET = -1
 
 /** The progress of the followers of one partition. */
@@ -42,7 +42,7 @@ export class Followers {
   }
 
   /** Sets the tracked followers. Keeps the state of existing followers, adds new ones, and removes all others. */
-  retain(followerIds: readonly number[]): void {
+  setFollowers(followerIds: readonly number[]): void {
     for (const brokerId of this.#progress.keys()) {
       if (!followerIds.includes(brokerId)) this.#progress.delete(brokerId)
     }
@@ -62,7 +62,7 @@ export class Followers {
     if (fetch.fetchOffset >= leaderEndOffset) {
       progress.lastCaughtUpMs = nowMs
     } else if (
-      fetch.fetchOffset >= progress.leaderEndAtLastFetch &&
+      fetch.fetchOffset >= progress.lastFetchLeaderEndOffset &&
       progress.lastFetchMs > progress.lastCaughtUpMs
     ) {
       // The follower now has every record that the leader had at the previous fetch, so it counts as caught up at the
@@ -73,7 +73,7 @@ export class Followers {
     progress.endOffset = fetch.fetchOffset
     progress.logStartOffset = fetch.logStartOffset
     progress.lastFetchMs = nowMs
-    progress.leaderEndAtLastFetch = leaderEndOffset
+    progress.lastFetchLeaderEndOffset = leaderEndOffset
   }
 
   /** The log end offset of the follower, or `UNKNOWN_OFFSET`. */
@@ -110,7 +110,7 @@ export class Followers {
       endOffset: UNKNOWN_OFFSET,
       logStartOffset: UNKNOWN_OFFSET,
       lastFetchMs: Number.NEGATIVE_INFINITY,
-      leaderEndAtLastFetch: UNKNOWN_OFFSET,
+      lastFetchLeaderEndOffset: UNKNOWN_OFFSET,
       lastCaughtUpMs,
     })
   }

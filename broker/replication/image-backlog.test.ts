@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
-import { partitionImage, topicIdOf } from '../testing/group-fixture.ts'
+import { partitionImage, testTopicId } from '../testing/group-fixture.ts'
 import { ImageBacklog } from './image-backlog.ts'
 
 function createBacklogFixture(image: ClusterImage) {
   const backlog = new ImageBacklog(image)
-  const putTopic = (name: string, partitionCount: number, incarnation = 'A') => {
+  const putTopic = (name: string, partitionCount: number, topicIdPadding = 'A') => {
     const topic = {
       name,
-      topicId: topicIdOf(name, incarnation),
+      topicId: testTopicId(name, topicIdPadding),
       partitions: Array.from({ length: partitionCount }, (_, index) => partitionImage(index)),
     }
     image.topics.put(topic)
@@ -24,14 +24,14 @@ function createBacklogFixture(image: ClusterImage) {
     backlog.add(changes)
   }
   const drain = () => {
-    const items: string[] = []
+    const descriptions: string[] = []
     for (let item = backlog.next(); item !== null; item = backlog.next()) {
-      items.push(
+      descriptions.push(
         item.kind === 'changed' ? `${item.topic.name}-${item.partition.partition}` : `no ${item.topic.name}`,
       )
       if (item.kind === 'removed') backlog.markRemoved(item.topic)
     }
-    return items
+    return descriptions
   }
   return { backlog, putTopic, addChanges, drain }
 }

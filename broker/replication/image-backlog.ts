@@ -39,8 +39,8 @@ export class ImageBacklog {
   }
 
   /**
-   * Returns the next item, or null if the queue is empty. Deleted topics come first, because a new topic can
-   * have the same name.
+   * Returns the next item, or null if the queue is empty. Deleted topics come first, because a new topic can reuse the
+   * name of a deleted topic.
    */
   next(): BacklogItem | null {
     for (const topic of this.#removedTopics.values()) return { kind: 'removed', topic }

@@ -9,8 +9,8 @@ const TOPIC = '__consumer_offsets'
 const TOPIC_ID = 'AAECAwQFBgcICQoLDA0ODw'
 
 /**
- * Creates a metadata image in which `__consumer_offsets` has 50 partitions. In a new cluster, the topic is created
- * after the key hash records are replayed.
+ * Creates a metadata image in which `__consumer_offsets` has 50 partitions. The records from `initialKeyHashRecords`
+ * select the hash function for group ids. In a new cluster, they are replayed before the topic is created.
  */
 function clusterImage({ isNewCluster }: { readonly isNewCluster: boolean }): ClusterImage {
   const image = new ClusterImage()

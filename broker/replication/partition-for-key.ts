@@ -5,7 +5,7 @@ import { usesKafkaKeyHash } from '../metadata/key-hash.ts'
  * Maps a key to a partition of an internal topic. Returns -1 if the topic does not exist. The partition is the
  * absolute value of the hash code (Java's String.hashCode) modulo the number of partitions, as in Kafka. Clusters that
  * were created by early versions of Loupe clear the sign bit instead of taking the absolute value. Those clusters keep
- * this legacy rule, because their existing groups and transactions are stored in the partitions that it selects.
+ * this legacy rule, because it determined where their existing groups and transactions are stored.
  */
 export function partitionForKey(
   image: Pick<ClusterImage, 'features' | 'topics'>,

@@ -20,7 +20,7 @@ import { type FollowerFetch, Followers } from './followers.ts'
 import { WatchList } from './purgatory.ts'
 import type { ReplicaMetrics } from './replica-metrics.ts'
 
-/** Special timestamp in ListOffsets requests: the latest offset. */
+/** Special ListOffsets timestamp for the latest offset. */
 export const LATEST_TIMESTAMP = -1
 /** Special ListOffsets timestamp for the log start offset. */
 export const EARLIEST_TIMESTAMP = -2
@@ -37,8 +37,8 @@ export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
 const ANY_EPOCH = -1
 
 /**
- * How far a fetch may read. Consumers read up to the high watermark or the last stable offset, followers up to the log
- * end offset.
+ * How far a fetch may read. Consumers read up to the high watermark or the last stable offset. Followers read up to the
+ * log end offset.
  */
 export type IsolationLevel = 'readUncommitted' | 'readCommitted' | 'logEnd'
 
@@ -70,7 +70,7 @@ export interface PartitionServices {
   readonly clock: Clock
   /** replica.lag.time.max.ms */
   readonly maxLagTimeMs: () => number
-  readonly brokerOf: (brokerId: number) => BrokerImage | undefined
+  readonly getBroker: (brokerId: number) => BrokerImage | undefined
   /**
    * Sends a proposal to the controller. If the controller rejects the proposal, the implementation calls
    * `Partition.handleRejectedIsrProposal`.
@@ -102,7 +102,7 @@ export class Partition {
   /** The log end offset at the time when this replica became the leader. */
   #epochStartOffset = 0
   /** True if the last fsync triggered by `flush.messages` failed. */
-  #hasSyncFailed = false
+  #hasFsyncFailed = false
 
   constructor(options: {
     readonly topic: string
@@ -178,14 +178,14 @@ export class Partition {
   /** The smallest log start offset of all live replicas, for DeleteRecords. */
   get lowWatermark(): number {
     const followerStartOffsets = this.#image.replicas
-      .filter((replica) => replica !== this.#brokerId && isEligibleBroker(this.#services.brokerOf(replica)))
+      .filter((replica) => replica !== this.#brokerId && isEligibleBroker(this.#services.getBroker(replica)))
       .map((replica) => this.#followers.logStartOffsetOf(replica))
     return Math.min(this.log.logStartOffset, ...followerStartOffsets)
   }
 
   /**
-   * Applies the new state of the partition. Returns true if this replica has just become the leader, or has started a
-   * new leader epoch.
+   * Applies the new state of the partition. Returns true if this replica has just become the leader, or remains the
+   * leader in a new leader epoch.
    */
   update(image: PartitionImage): boolean {
     assert(image.partition === this.partition, 'the image belongs to this partition')
@@ -201,7 +201,7 @@ export class Partition {
       return false
     }
     if (wasLeaderInEpoch) {
-      this.#followers.retain(this.#followerIds)
+      this.#followers.setFollowers(this.#followerIds)
       this.#advanceHighWatermark()
       return false
     }
@@ -236,12 +236,12 @@ export class Partition {
    * the consumer should read from the leader. Source: KIP-392.
    */
   preferredReplica(rack: string, fetchOffset: number): number | null {
-    const { brokerOf } = this.#services
-    if (brokerOf(this.#brokerId)?.rack === rack) return null
+    const { getBroker } = this.#services
+    if (getBroker(this.#brokerId)?.rack === rack) return null
     let bestReplica: number | null = null
     for (const replica of this.#followerIds) {
-      if (!this.#image.inSyncReplicas.includes(replica) || brokerOf(replica)?.rack !== rack) continue
-      if (!isEligibleBroker(brokerOf(replica))) continue
+      if (!this.#image.inSyncReplicas.includes(replica) || getBroker(replica)?.rack !== rack) continue
+      if (!isEligibleBroker(getBroker(replica))) continue
       const endOffset = this.#followers.endOffsetOf(replica)
       if (endOffset < fetchOffset || this.#followers.logStartOffsetOf(replica) > fetchOffset) continue
       if (bestReplica === null || endOffset > this.#followers.endOffsetOf(bestReplica)) bestReplica = replica
@@ -274,7 +274,7 @@ export class Partition {
     if (options.acks === -1 && this.#image.inSyncReplicas.length < this.effectiveMinIsr) {
       throw new KafkaError(
         'NOT_ENOUGH_REPLICAS',
-        `${this.#image.inSyncReplicas.length} in-sync replicas are less than min.insync.replicas=${this.#settings.minInSyncReplicas}`,
+        `The ISR size ${this.#image.inSyncReplicas.length} is below min.insync.replicas=${this.#settings.minInSyncReplicas}`,
       )
     }
     const result = this.log.appendAsLeader(records, { leaderEpoch: this.leaderEpoch, origin: options.origin })
@@ -321,12 +321,12 @@ export class Partition {
     if (fetch.brokerEpoch !== -1 && fetch.brokerEpoch < this.#followers.brokerEpochOf(fetch.brokerId)) {
       throw new KafkaError(
         'NOT_LEADER_OR_FOLLOWER',
-        `Broker ${fetch.brokerId} has been registered again in the meantime`,
+        `The fetch from broker ${fetch.brokerId} has a stale broker epoch`,
       )
     }
     const hasNewLogStartOffset = this.#followers.logStartOffsetOf(fetch.brokerId) !== fetch.logStartOffset
     this.#followers.updateFromFetch(fetch, this.log.logEndOffset, this.#services.clock.monotonicMs())
-    this.#expandIsr(fetch.brokerId)
+    this.#maybeExpandIsr(fetch.brokerId)
     return this.#advanceHighWatermark() || hasNewLogStartOffset
   }
 
@@ -358,7 +358,7 @@ export class Partition {
   /** Returns the broker epoch to send for a replica in an ISR proposal, or -1 if the epoch is unknown. */
   brokerEpochOf(brokerId: number): number {
     return brokerId === this.#brokerId
-      ? (this.#services.brokerOf(brokerId)?.brokerEpoch ?? -1)
+      ? (this.#services.getBroker(brokerId)?.brokerEpoch ?? -1)
       : this.#followers.brokerEpochOf(brokerId)
   }
 
@@ -366,8 +366,8 @@ export class Partition {
    * Handles the result of an fsync triggered by `flush.messages`. Returns true if consumers can read more
    * records.
    */
-  handleSyncResult(hasSucceeded: boolean): boolean {
-    this.#hasSyncFailed = !hasSucceeded
+  handleFsyncResult(hasSucceeded: boolean): boolean {
+    this.#hasFsyncFailed = !hasSucceeded
     return hasSucceeded && this.isLeader && this.#advanceHighWatermark()
   }
 
@@ -375,19 +375,19 @@ export class Partition {
    * Returns `committed` if the records up to `lastOffset` need no further fsync to satisfy `flush.messages`. Otherwise
    * returns `waiting`, or `notSynced` after a disk failure.
    */
-  syncState(lastOffset: number): CommitState {
+  fsyncState(lastOffset: number): CommitState {
     if (this.#isOffline) return 'notSynced'
     if (this.log.acknowledgeableEndOffset > lastOffset) return 'committed'
-    return this.#hasSyncFailed ? 'notSynced' : 'waiting'
+    return this.#hasFsyncFailed ? 'notSynced' : 'waiting'
   }
 
   /**
-   * Returns the state of an append. The state is `committed` if enough in-sync replicas have all records up to
-   * `lastOffset`. `leaderEpoch` is the leader epoch of the append.
+   * Returns the state of an append. The state is `committed` if the high watermark is above `lastOffset` and the ISR is
+   * large enough. `leaderEpoch` is the leader epoch of the append.
    */
   commitState(leaderEpoch: number, lastOffset: number): CommitState {
     if (!this.isLeader || this.leaderEpoch !== leaderEpoch) return 'notLeader'
-    if (this.syncState(lastOffset) === 'notSynced') return 'notSynced'
+    if (this.fsyncState(lastOffset) === 'notSynced') return 'notSynced'
     if (this.highWatermark <= lastOffset) return 'waiting'
     return this.maximalInSyncReplicas.length < this.effectiveMinIsr ? 'tooFewReplicas' : 'committed'
   }
@@ -516,11 +516,11 @@ export class Partition {
    * Proposes to add a follower to the ISR once the follower has reached both the high watermark and the start offset of
    * this leader epoch. Source: KIP-497, KIP-903.
    */
-  #expandIsr(brokerId: number): void {
+  #maybeExpandIsr(brokerId: number): void {
     if (this.#image.inSyncReplicas.includes(brokerId) || !this.#canPropose) return
     const endOffset = this.#followers.endOffsetOf(brokerId)
     if (endOffset < this.highWatermark || endOffset < this.#epochStartOffset) return
-    const broker = this.#services.brokerOf(brokerId)
+    const broker = this.#services.getBroker(brokerId)
     if (broker === undefined || !isEligibleBroker(broker)) return
     const brokerEpoch = this.#followers.brokerEpochOf(brokerId)
     if (brokerEpoch !== -1 && brokerEpoch !== broker.brokerEpoch) return
@@ -553,7 +553,7 @@ export class Partition {
       if (endOffset >= highWatermark) continue
       const mustWaitForReplica =
         maximalIsr.includes(replica) ||
-        (this.#isCaughtUp(replica) && isEligibleBroker(this.#services.brokerOf(replica)))
+        (this.#isCaughtUp(replica) && isEligibleBroker(this.#services.getBroker(replica)))
       if (mustWaitForReplica) highWatermark = endOffset
     }
     return highWatermark > this.highWatermark && this.log.advanceHighWatermark(highWatermark)

@@ -7,7 +7,7 @@ import { assert } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'
 
 /**
- * Maximum number of waiting operations per broker. If the limit is reached, new operations complete
+ * Maximum number of waiting operations per purgatory. If the limit is reached, new operations complete
  * immediately.
  */
 export const MAX_WAITING_OPERATIONS = 50_000
@@ -22,7 +22,7 @@ export interface WaitingOperation {
 
 interface WaitingEntry {
   readonly operation: WaitingOperation
-  readonly lists: readonly WatchList[]
+  readonly watchLists: readonly WatchList[]
   cleanup: () => void
   isDone: boolean
 }
@@ -56,7 +56,7 @@ export class Purgatory {
   wait(
     operation: WaitingOperation,
     options: {
-      readonly lists: readonly WatchList[]
+      readonly watchLists: readonly WatchList[]
       readonly maxWaitMs: number
       readonly signal?: AbortSignal
     },
@@ -65,14 +65,19 @@ export class Purgatory {
       operation.complete(true)
       return
     }
-    const entry: WaitingEntry = { operation, lists: options.lists, cleanup: () => {}, isDone: false }
+    const entry: WaitingEntry = {
+      operation,
+      watchLists: options.watchLists,
+      cleanup: () => {},
+      isDone: false,
+    }
     this.#waitingCount += 1
-    for (const list of options.lists) list.entries.add(entry)
-    const cleanup = this.#clock.after(options.maxWaitMs, () => this.#finish(entry, true))
+    for (const list of options.watchLists) list.entries.add(entry)
+    const cancelTimeout = this.#clock.after(options.maxWaitMs, () => this.#finish(entry, true))
     const onAbort = () => this.#finish(entry, true)
     options.signal?.addEventListener('abort', onAbort, { once: true })
     entry.cleanup = () => {
-      cleanup()
+      cancelTimeout()
       options.signal?.removeEventListener('abort', onAbort)
     }
   }
@@ -89,7 +94,7 @@ export class Purgatory {
     if (entry.isDone) return
     entry.isDone = true
     entry.cleanup()
-    for (const list of entry.lists) list.entries.delete(entry)
+    for (const list of entry.watchLists) list.entries.delete(entry)
     this.#waitingCount -= 1
     assert(this.#waitingCount >= 0, 'the number of waiting operations must not be negative')
     entry.operation.complete(isTimeout)

@@ -28,7 +28,8 @@ const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
 const RESPONSE_POOL_BYTES = 8 * MIB
 
 /**
- * Response timeout. A fetch adds `replica.fetch.wait.max.ms` to it. Source: replica.socket.timeout.ms.
+ * The response timeout. The timeout of a Fetch request is this value plus `replica.fetch.wait.max.ms`. Source:
+ * replica.socket.timeout.ms.
  */
 const RESPONSE_TIMEOUT_MS = 30 * SECOND_MS
 
@@ -39,7 +40,7 @@ const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([
   'FETCH_SESSION_TOPIC_ID_ERROR',
 ])
 
-/** Errors that occur while the leader and this broker see different metadata. */
+/** Errors that occur until the leader and this broker have the same metadata. */
 const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
   'UNKNOWN_LEADER_EPOCH',
   'NOT_LEADER_OR_FOLLOWER',
@@ -48,7 +49,7 @@ const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
   'FENCED_LEADER_EPOCH',
 ])
 
-/** Pause before the next fetch of a throttled replica. */
+/** Backoff before the next fetch of a throttled replica. */
 const THROTTLED_BACKOFF_MS = 200
 
 /** Backoff before the next fetch of a partition after a transient error. */
@@ -126,7 +127,7 @@ export class ReplicaFetcher {
     })
     this.#needsRefresh = true
     // Start fetching as soon as there is one partition. Opening the logs of the other partitions can take a long time.
-    // They join later fetches.
+    // Later fetches include those partitions.
     if (this.#followedPartitions.size === 1) this.#wake()
   }
 
@@ -225,7 +226,7 @@ export class ReplicaFetcher {
     const { brokerId, brokerEpoch } = this.#options
     const settings = this.#options.settings()
     const connection = await this.#connect()
-    const followedPartitions = await this.#flushFetchablePartitions()
+    const followedPartitions = await this.#flushAndSelectPartitions()
     if (followedPartitions.length === 0) return
     const requestedPartitions = new Map(
       followedPartitions.map((followedPartition) => [
@@ -237,7 +238,7 @@ export class ReplicaFetcher {
       fetch,
       {
         ...this.#session.nextRequestFields(
-          followedPartitions.map(({ partition }) => fetchPositionOf(partition, settings)),
+          followedPartitions.map(({ partition }) => currentFetchPosition(partition, settings)),
         ),
         replicaState: { replicaId: brokerId, replicaEpoch: brokerEpoch() },
         maxWaitMs: Math.min(settings.replicaFetchWaitMaxMs, this.#msUntilFirstPauseEnds()),
@@ -289,16 +290,19 @@ export class ReplicaFetcher {
     // Append the records first. Error handling can send more requests, and their responses would overwrite the buffer
     // that holds the records.
     for (const topic of response.responses) {
-      for (const data of topic.partitions) {
-        const requestedPartition = requestedPartitions.get(`${topic.topicId}/${data.partitionIndex}`)
+      for (const partitionResponse of topic.partitions) {
+        const requestedPartition = requestedPartitions.get(
+          `${topic.topicId}/${partitionResponse.partitionIndex}`,
+        )
         if (
           requestedPartition === undefined ||
           !this.#isFollowingInEpoch(requestedPartition.followedPartition, requestedPartition.epoch)
         )
           continue
         try {
-          if (data.errorCode === 0) this.#append(requestedPartition.followedPartition, data)
-          else errors.push({ ...requestedPartition, errorCode: data.errorCode })
+          if (partitionResponse.errorCode === 0)
+            this.#append(requestedPartition.followedPartition, partitionResponse)
+          else errors.push({ ...requestedPartition, errorCode: partitionResponse.errorCode })
         } catch (error) {
           this.#backOffAfterError(error, requestedPartition.followedPartition)
         }
@@ -306,7 +310,7 @@ export class ReplicaFetcher {
     }
     for (const { followedPartition, epoch, errorCode } of errors) {
       if (!this.#isFollowingInEpoch(followedPartition, epoch)) continue
-      await this.#handleError(followedPartition, errorNameOf(errorCode)).catch((error: unknown) =>
+      await this.#handlePartitionError(followedPartition, errorNameOf(errorCode)).catch((error: unknown) =>
         this.#backOffAfterError(error, followedPartition),
       )
     }
@@ -316,14 +320,17 @@ export class ReplicaFetcher {
    * Flushes the logs that are due for a flush, and returns the partitions to fetch. The flush must come first, because
    * the leader treats all records below the fetch offset as stored by this follower.
    */
-  async #flushFetchablePartitions(): Promise<FollowedPartition[]> {
+  async #flushAndSelectPartitions(): Promise<FollowedPartition[]> {
     const followedPartitions = this.#partitionsToFetch()
-    const unsyncedPartitions = followedPartitions.filter(({ partition }) => partition.log.isSyncDue)
+    const unsyncedPartitions = followedPartitions.filter(
+      ({ partition }) => partition.log.isFlushDueByMessageCount,
+    )
     if (unsyncedPartitions.length === 0) return followedPartitions
     await Promise.all(
       unsyncedPartitions.map(async (followedPartition) => {
         try {
-          while (followedPartition.partition.log.isSyncDue) await followedPartition.partition.log.flush()
+          while (followedPartition.partition.log.isFlushDueByMessageCount)
+            await followedPartition.partition.log.flush()
         } catch (error) {
           this.#backOffAfterError(error, followedPartition)
         }
@@ -350,33 +357,36 @@ export class ReplicaFetcher {
     return currentPartition?.partition === partition && !partition.isLeader && partition.leaderEpoch === epoch
   }
 
-  #append(followedPartition: FollowedPartition, data: FetchResponsePartition): void {
+  #append(followedPartition: FollowedPartition, partitionResponse: FetchResponsePartition): void {
     const { partition } = followedPartition
-    const { divergingEpoch } = data
+    const { divergingEpoch } = partitionResponse
     if (divergingEpoch.epoch >= 0 || divergingEpoch.endOffset >= 0) {
       truncateDivergingLog(partition, divergingEpoch)
       return
     }
-    const records = data.records ?? NO_RECORDS
+    const records = partitionResponse.records ?? NO_RECORDS
     if (partition.isThrottledAsFollower) this.#options.quota.record(records.length)
     const previousEndOffset = partition.log.logEndOffset
-    if (partition.appendFromLeader(records, data) || partition.log.logEndOffset !== previousEndOffset) {
+    if (
+      partition.appendFromLeader(records, partitionResponse) ||
+      partition.log.logEndOffset !== previousEndOffset
+    ) {
       this.#options.onRecordsAvailable(partition)
     }
-    followedPartition.hasCaughtUp = partition.log.logEndOffset >= data.highWatermark
+    followedPartition.hasCaughtUp = partition.log.logEndOffset >= partitionResponse.highWatermark
   }
 
-  async #handleError(followedPartition: FollowedPartition, error: ErrorName): Promise<void> {
-    if (error === 'OFFSET_OUT_OF_RANGE') {
+  async #handlePartitionError(followedPartition: FollowedPartition, errorName: ErrorName): Promise<void> {
+    if (errorName === 'OFFSET_OUT_OF_RANGE') {
       await this.#resetOffset(followedPartition)
       return
     }
-    const isTransient = TRANSIENT_ERRORS.has(error)
+    const isTransient = TRANSIENT_ERRORS.has(errorName)
     this.#pause(
       followedPartition,
       isTransient ? TRANSIENT_ERROR_BACKOFF_MS : this.#options.settings().replicaFetchBackoffMs,
     )
-    if (!isTransient) throw new KafkaError(error, 'The leader rejected the fetch')
+    if (!isTransient) throw new KafkaError(errorName, 'The leader rejected the fetch')
   }
 
   /**
@@ -385,12 +395,12 @@ export class ReplicaFetcher {
    */
   async #resetOffset(followedPartition: FollowedPartition): Promise<void> {
     const { partition } = followedPartition
-    const epoch = partition.leaderEpoch
+    const leaderEpoch = partition.leaderEpoch
     const [leaderStartOffset, leaderEndOffset] = await Promise.all([
       this.#fetchLeaderOffset(partition, EARLIEST_TIMESTAMP),
       this.#fetchLeaderOffset(partition, LATEST_TIMESTAMP),
     ])
-    if (!this.#isFollowingInEpoch(followedPartition, epoch)) return
+    if (!this.#isFollowingInEpoch(followedPartition, leaderEpoch)) return
     const { log } = partition
     if (leaderEndOffset < log.logEndOffset) log.truncateTo(Math.max(leaderEndOffset, log.logStartOffset))
     else if (leaderStartOffset > log.logEndOffset) log.truncateFullyAndStartAt(leaderStartOffset)
@@ -423,11 +433,11 @@ export class ReplicaFetcher {
         signal: this.#stopController.signal,
       },
     )
-    const data = response.topics[0]?.partitions[0]
-    if (data === undefined || data.errorCode !== 0) {
-      throw new KafkaError(errorNameOf(data?.errorCode ?? -1), 'The leader returned no offset')
+    const partitionResponse = response.topics[0]?.partitions[0]
+    if (partitionResponse === undefined || partitionResponse.errorCode !== 0) {
+      throw new KafkaError(errorNameOf(partitionResponse?.errorCode ?? -1), 'The leader returned no offset')
     }
-    return data.offset
+    return partitionResponse.offset
   }
 
   #pause(followedPartition: FollowedPartition, ms: number): void {
@@ -468,7 +478,7 @@ function partitionKey(partition: Partition): string {
   return `${partition.topicId}/${partition.partition}`
 }
 
-function fetchPositionOf(partition: Partition, settings: FetcherSettings): FetchPosition {
+function currentFetchPosition(partition: Partition, settings: FetcherSettings): FetchPosition {
   const { log } = partition
   return {
     topicId: partition.topicId,
@@ -487,11 +497,13 @@ function fetchPositionOf(partition: Partition, settings: FetcherSettings): Fetch
  */
 export function truncateDivergingLog(
   partition: Partition,
-  leader: { readonly epoch: number; readonly endOffset: number },
+  divergingEpoch: { readonly epoch: number; readonly endOffset: number },
 ): void {
   const { log } = partition
-  const localEnd = log.endOffsetForEpoch(leader.epoch)
-  const commonEnd =
-    localEnd.leaderEpoch < 0 ? leader.endOffset : Math.min(localEnd.endOffset, leader.endOffset)
-  log.truncateTo(Math.max(0, commonEnd))
+  const localEpochEnd = log.endOffsetForEpoch(divergingEpoch.epoch)
+  const commonEndOffset =
+    localEpochEnd.leaderEpoch < 0
+      ? divergingEpoch.endOffset
+      : Math.min(localEpochEnd.endOffset, divergingEpoch.endOffset)
+  log.truncateTo(Math.max(0, commonEndOffset))
 }

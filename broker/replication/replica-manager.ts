@@ -17,13 +17,13 @@ import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { directoryOf, type PartitionImage, type TopicImage } from '../metadata/topics.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
+import { AlterPartitionSender } from './alter-partition-sender.ts'
 import { DirectoryAssignments, type UnreportedReplica } from './directory-assignments.ts'
 import type { FollowerFetch } from './followers.ts'
 import { type BacklogItem, ImageBacklog } from './image-backlog.ts'
-import { IsrChanges } from './isr-changes.ts'
 import { type CommitState, Partition, type PartitionServices, type PartitionSettings } from './partition.ts'
 import { Purgatory, type WaitingOperation } from './purgatory.ts'
-import { ReplicaFetchers } from './replica-fetchers.ts'
+import { ReplicaFetcherManager } from './replica-fetcher-manager.ts'
 import type { ReplicaManagerOptions, ThrottledReplicas, TopicSettings } from './replica-manager-options.ts'
 import { ReplicaMetrics } from './replica-metrics.ts'
 import { ReplicaMoves } from './replica-moves.ts'
@@ -50,7 +50,7 @@ export interface PendingCommit {
   readonly lastOffset: number
 }
 
-/** An offline replica: its directory has failed, or its log could not be opened. */
+/** An offline replica: its log directory has failed, or its log could not be opened. */
 interface OfflineReplica {
   readonly topicId: Uuid
   readonly topic: string
@@ -70,8 +70,8 @@ export class ReplicaManager {
   readonly #logger: Logger
   readonly #topicSettings: (topic: string) => TopicSettings
   readonly #purgatory: Purgatory
-  readonly #isrChanges: IsrChanges
-  readonly #fetchers: ReplicaFetchers
+  readonly #alterPartitionSender: AlterPartitionSender
+  readonly #fetchers: ReplicaFetcherManager
   readonly #services: PartitionServices
   readonly #cancelIsrCheck: CancelTimer
   /**
@@ -79,13 +79,13 @@ export class ReplicaManager {
    */
   readonly leaderQuota: ReplicationQuota
   readonly #replicasByTopic = new Map<string, Map<number, Partition>>()
-  /** Offline replicas by directory name, for example `orders-3`. */
+  /** Offline replicas by the name of their partition directory, for example `orders-3`. */
   readonly #offlineReplicas = new Map<string, OfflineReplica>()
-  readonly #syncingPartitions = new Set<Partition>()
+  readonly #flushingPartitions = new Set<Partition>()
   readonly #backlog: ImageBacklog
-  #isCatchingUp = false
+  #isApplyingBacklog = false
   #upToDate = deferred<void>()
-  #cancelCatchUp: CancelTimer = () => {}
+  #cancelBacklogTask: CancelTimer = () => {}
   readonly #onFatal: (error: unknown) => void
   #listeners: LeadershipListener[] = []
   #image: ClusterImage
@@ -103,7 +103,7 @@ export class ReplicaManager {
     this.#topicSettings = options.topicSettings
     this.#purgatory = new Purgatory(runtime.clock)
     this.#onFatal = onFatal
-    this.#isrChanges = new IsrChanges({
+    this.#alterPartitionSender = new AlterPartitionSender({
       brokerId,
       brokerEpoch,
       clock: runtime.clock,
@@ -114,7 +114,7 @@ export class ReplicaManager {
     this.leaderQuota = new ReplicationQuota(runtime.clock, () =>
       quotaLimitsOf(settings(), 'leaderThrottledRate'),
     )
-    this.#fetchers = new ReplicaFetchers({
+    this.#fetchers = new ReplicaFetcherManager({
       quota: new ReplicationQuota(runtime.clock, () => quotaLimitsOf(settings(), 'followerThrottledRate')),
       runtime,
       brokerId,
@@ -138,10 +138,12 @@ export class ReplicaManager {
       clock: runtime.clock,
       logger,
       logs: this.#logs,
-      quota: new ReplicationQuota(runtime.clock, () => quotaLimitsOf(settings(), 'alterLogDirsRate')),
+      quota: new ReplicationQuota(runtime.clock, () =>
+        quotaLimitsOf(settings(), 'alterLogDirsBytesPerSecond'),
+      ),
       onMoved: (partition) => {
         this.#purgatory.wake(partition.watchers)
-        if (partition.log.isSyncDue) this.#flushIfDue(partition).catch(onFatal)
+        if (partition.log.isFlushDueByMessageCount) this.#flushIfDue(partition).catch(onFatal)
         this.#assignments.scheduleReport()
       },
       onFatal,
@@ -151,11 +153,11 @@ export class ReplicaManager {
       metrics: this.metrics,
       clock: runtime.clock,
       maxLagTimeMs: () => settings().replicaLagTimeMaxMs,
-      brokerOf: (id) => image.brokers.get(id),
-      proposeIsr: (partition, proposal) => this.#isrChanges.propose(partition, proposal),
+      getBroker: (id) => image.brokers.get(id),
+      proposeIsr: (partition, proposal) => this.#alterPartitionSender.propose(partition, proposal),
     }
-    // Half of replica.lag.time.max.ms, as in Kafka. A stopped follower therefore leaves the ISR after at most
-    // 1.5 times replica.lag.time.max.ms.
+    // The interval is half of replica.lag.time.max.ms, as in Kafka. A stopped follower therefore leaves the ISR after
+    // at most 1.5 times replica.lag.time.max.ms.
     const isrCheckIntervalMs = Math.max(MIN_ISR_CHECK_INTERVAL_MS, settings().replicaLagTimeMaxMs / 2)
     this.#cancelIsrCheck = runtime.clock.every(isrCheckIntervalMs, () => {
       for (const partition of this.partitions()) partition.shrinkIsr()
@@ -165,10 +167,10 @@ export class ReplicaManager {
   /** Stops fetchers, ISR proposals and timers. Waiting requests complete when they time out. */
   stop(): void {
     this.#cancelIsrCheck()
-    this.#cancelCatchUp()
+    this.#cancelBacklogTask()
     this.#upToDate.resolve()
     this.#fetchers.stop()
-    this.#isrChanges.stop()
+    this.#alterPartitionSender.stop()
     this.#moves.stop()
     this.#assignments.stop()
   }
@@ -231,24 +233,24 @@ export class ReplicaManager {
    */
   apply(changes: ImageChanges): void {
     this.#backlog.add(changes)
-    if (this.#isCatchingUp) return
-    this.#isCatchingUp = true
+    if (this.#isApplyingBacklog) return
+    this.#isApplyingBacklog = true
     this.#upToDate = deferred()
-    this.#cancelCatchUp = runInSlices(this.#clock, () => this.#catchUpStep())
+    this.#cancelBacklogTask = runInSlices(this.#clock, () => this.#applyBacklogStep())
   }
 
-  /** Resolves when all replicas match the image, or when the broker stops. */
+  /** Resolves when all replicas match the metadata image, or when the broker stops. */
   whenUpToDate(): Promise<void> {
-    return this.#isCatchingUp ? this.#upToDate.promise : Promise.resolve()
+    return this.#isApplyingBacklog ? this.#upToDate.promise : Promise.resolve()
   }
 
-  #catchUpStep(): boolean {
+  #applyBacklogStep(): boolean {
     const item = this.#backlog.next()
     if (item !== null) {
       this.#applyBacklogItem(item)
       return true
     }
-    this.#isCatchingUp = false
+    this.#isApplyingBacklog = false
     this.#fetchers.refresh()
     this.#assignments.scheduleReport()
     this.#upToDate.resolve()
@@ -273,24 +275,24 @@ export class ReplicaManager {
   }
 
   /** Applies the pending change of a partition immediately, because a request needs it. */
-  #applyPendingChange(name: string, partition: number): void {
-    const topic = this.#image.topics.get(name)
+  #applyPendingChange(topicName: string, partition: number): void {
+    const topic = this.#image.topics.get(topicName)
     const image = topic?.partitions[partition]
-    const existingReplica = this.#findOpenReplica(name, partition)
+    const existingReplica = this.#findOpenReplica(topicName, partition)
     if (topic !== undefined && image !== undefined) {
       if (existingReplica?.image !== image) this.#reconcileReplica(topic, image)
     } else if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
   }
 
   /**
-   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, it
-   * remembers the directory for the future replica and throws REPLICA_NOT_AVAILABLE. @throws KafkaError
-   * LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR, UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
+   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, this
+   * method stores the directory for the time when the replica is created, and throws REPLICA_NOT_AVAILABLE. @throws
+   * KafkaError LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR, UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
    */
   moveToDirectory(topic: string, partition: number, path: string): void {
     this.#logs.getByPath(path)
     if (this.find(topic, partition) === undefined && this.#image.topics.get(topic) !== undefined) {
-      this.#logs.requestDirectory({ topic, partition, path })
+      this.#logs.setRequestedDirectory({ topic, partition, path })
     }
     let replica: Partition
     try {
@@ -332,20 +334,20 @@ export class ReplicaManager {
     records: Buffer,
     options: { readonly acks: number; readonly origin: AppendOrigin },
   ): AppendResult {
-    const result = this.#appendAsLeader(partition, records, options)
-    const recordCount = result.isDuplicate ? 0 : result.lastOffset - result.firstOffset + 1
-    this.metrics.topics.countAppend(partition.topic, recordCount, result.sizeBytes)
-    if (!result.isDuplicate) {
+    const appendResult = this.#appendAsLeader(partition, records, options)
+    const recordCount = appendResult.isDuplicate ? 0 : appendResult.lastOffset - appendResult.firstOffset + 1
+    this.metrics.topics.countAppend(partition.topic, recordCount, appendResult.sizeBytes)
+    if (!appendResult.isDuplicate) {
       this.recordsIn += recordCount
       this.#purgatory.wake(partition.watchers)
-      if (partition.log.isSyncDue) this.#flushIfDue(partition).catch(this.#onFatal)
+      if (partition.log.isFlushDueByMessageCount) this.#flushIfDue(partition).catch(this.#onFatal)
     }
-    return result
+    return appendResult
   }
 
   /**
-   * Appends records. If the disk is full and another replica can become the leader, takes the log directory offline, as
-   * Kafka does.
+   * Appends records. If the disk is full and another replica can become the leader, this method takes the log directory
+   * offline, as Kafka does.
    */
   #appendAsLeader(partition: Partition, ...appendArguments: Parameters<Partition['append']>): AppendResult {
     try {
@@ -366,44 +368,44 @@ export class ReplicaManager {
    * writes all of them together.
    */
   async #flushIfDue(partition: Partition): Promise<void> {
-    if (this.#syncingPartitions.has(partition)) return
-    this.#syncingPartitions.add(partition)
+    if (this.#flushingPartitions.has(partition)) return
+    this.#flushingPartitions.add(partition)
     let { log } = partition
     try {
-      while (partition.log.isSyncDue) {
+      while (partition.log.isFlushDueByMessageCount) {
         log = partition.log
         await log.flush()
-        partition.handleSyncResult(true)
+        partition.handleFsyncResult(true)
         this.#purgatory.wake(partition.watchers)
       }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       if (partition.log !== log) return // the replica was moved to another directory, where all records are synced
-      this.#logger.error('sync failed', {
+      this.#logger.error('flushing a log to disk failed', {
         topic: partition.topic,
         partition: partition.partition,
         error: describeError(error),
       })
-      partition.handleSyncResult(false)
+      partition.handleFsyncResult(false)
       this.#purgatory.wake(partition.watchers)
     } finally {
-      this.#syncingPartitions.delete(partition)
+      this.#flushingPartitions.delete(partition)
     }
   }
 
-  /** Records the follower's fetch offset and notifies waiting requests. @throws KafkaError. */
+  /** Stores the follower's fetch offset and notifies waiting requests. @throws KafkaError. */
   handleFollowerFetch(partition: Partition, fetch: FollowerFetch): void {
     if (partition.handleFollowerFetch(fetch)) this.#purgatory.wake(partition.watchers)
   }
 
   /** Returns the state of an append that waits for acknowledgement. */
   commitState({ partition, acks, leaderEpoch, lastOffset }: PendingCommit): CommitState {
-    return acks === 1 ? partition.syncState(lastOffset) : partition.commitState(leaderEpoch, lastOffset)
+    return acks === 1 ? partition.fsyncState(lastOffset) : partition.commitState(leaderEpoch, lastOffset)
   }
 
   /**
    * Checks the requests that wait for a partition, and completes those that are ready. `append` does this
-   * automatically; call this method after any other change.
+   * automatically. Call this method after any other change to the partition.
    */
   wake(partition: Partition): void {
     this.#purgatory.wake(partition.watchers)
@@ -422,7 +424,7 @@ export class ReplicaManager {
     },
   ): void {
     this.#purgatory.wait(operation, {
-      lists: options.partitions.map((partition) => partition.watchers),
+      watchLists: options.partitions.map((partition) => partition.watchers),
       maxWaitMs: options.maxWaitMs,
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     })

@@ -24,7 +24,7 @@ export class ReplicaMetrics {
     if (isrSizeChange > 0) this.isrExpands.mark()
   }
 
-  /** Counts replicated bytes. `In` means that this broker is the follower, and `Out` that it is the leader. */
+  /** Counts replicated bytes. `In` means that this broker is the follower. `Out` means that it is the leader. */
   countReplication(direction: 'In' | 'Out', sizeBytes: number, isReassignment: boolean): void {
     this.topics.meters[direction === 'In' ? 'ReplicationBytesIn' : 'ReplicationBytesOut'].mark(
       null,

@@ -43,7 +43,7 @@ describe('AlterReplicaLogDirs', () => {
     )
   }
 
-  const isInDirectory = (path: string) => async () => {
+  const createIsInDirectoryCheck = (path: string) => async () => {
     const replicas = await describeReplicas('t')
     return replicas.length === 1 && replicas[0]?.logDir === path && !replicas[0].isFutureKey
   }
@@ -71,13 +71,13 @@ describe('AlterReplicaLogDirs', () => {
         expect(await requestMove(path, 't', version)).toBe('NONE')
         await cluster.until(async () => {
           expect((await cluster.produce('t', batch(100))).errorCode).toBe(0)
-          return isInDirectory(path)()
+          return createIsInDirectoryCheck(path)()
         })
       }
       const fetchedOffsets = await fetchAllOffsets()
       expect(fetchedOffsets).toEqual(fetchedOffsets.map((_, index) => index))
       await cluster.restart(1)
-      expect(await isInDirectory(targetDirectory)()).toBe(true)
+      expect(await createIsInDirectoryCheck(targetDirectory)()).toBe(true)
       expect(await fetchAllOffsets()).toEqual(fetchedOffsets)
       expect((await cluster.produce('t', batch(1))).baseOffset).toBe(fetchedOffsets.length)
     },
@@ -98,7 +98,7 @@ describe('AlterReplicaLogDirs', () => {
     expect(futureReplica?.offsetLag).toBeGreaterThan(0)
     await cluster.restart(1)
     expect(await findFutureReplica()).toMatchObject({ logDir: targetDirectory, isFutureKey: true })
-    // A move to the current directory cancels the active move.
+    // A request to move the replica to its current directory cancels the active move.
     expect(await requestMove(currentReplica?.logDir ?? FIRST_DIRECTORY)).toBe('NONE')
     expect(await findFutureReplica()).toBeUndefined()
     expect((await fetchAllOffsets()).length).toBe(20)

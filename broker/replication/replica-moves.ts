@@ -27,7 +27,7 @@ export const MOVE_SLICE_BYTES = 256 * KIB
 const MAX_FINAL_COPY_BYTES = MIB
 
 /** Backoff after a disk error, or while the rate limit is exceeded. */
-const PAUSE_MS = 100
+const BACKOFF_MS = 100
 
 interface ReplicaMove {
   readonly partition: Partition
@@ -68,8 +68,8 @@ export class ReplicaMoves {
   }
 
   /**
-   * Starts to move a replica. If the replica is already moving to a different directory, cancels that move first.
-   * Starts no move if the replica is already in the directory at `path`. @throws KafkaError LOG_DIR_NOT_FOUND,
+   * Starts to move a replica. If the replica is already moving to a different directory, that move is cancelled first.
+   * No move starts if the replica is already in the directory at `path`. @throws KafkaError LOG_DIR_NOT_FOUND,
    * KAFKA_STORAGE_ERROR.
    */
   begin(partition: Partition, path: string): void {
@@ -89,9 +89,9 @@ export class ReplicaMoves {
     const partitionName = `${topic}-${partition.partition}`
     for (const directory of this.#logs.online) {
       try {
-        if (!directory.manager.futures.storedPartitions().has(partitionName)) continue
+        if (!directory.manager.futureLogs.listStoredPartitions().has(partitionName)) continue
         if (directory.path === currentDirectory?.path || this.#moves.has(partition)) {
-          directory.manager.futures.remove(topic, partition.partition)
+          directory.manager.futureLogs.remove(topic, partition.partition)
         } else {
           this.#addMove(partition, directory)
         }
@@ -107,7 +107,7 @@ export class ReplicaMoves {
     if (move === undefined) return
     this.#moves.delete(partition)
     try {
-      move.manager.futures.remove(partition.topic, partition.partition)
+      move.manager.futureLogs.remove(partition.topic, partition.partition)
     } catch (error) {
       this.#logFailure(partition, error)
     }
@@ -133,7 +133,7 @@ export class ReplicaMoves {
   ): void {
     const { topic, topicId, log } = partition
     const { config } = log
-    const futureLog = targetDirectory.manager.futures.open({
+    const futureLog = targetDirectory.manager.futureLogs.open({
       topic,
       partition: partition.partition,
       topicId,
@@ -154,9 +154,9 @@ export class ReplicaMoves {
         for (const move of this.#moves.values()) {
           if (!this.#isActive(move) || this.#clock.monotonicMs() < move.notBeforeMs) continue
           if (await this.#runStep(move)) isIdle = false
-          await this.#pause(0)
+          await this.#sleep(0)
         }
-        if (isIdle) await this.#pause(PAUSE_MS)
+        if (isIdle) await this.#sleep(BACKOFF_MS)
       }
     } finally {
       this.#isRunning = false
@@ -178,10 +178,10 @@ export class ReplicaMoves {
       return true
     } catch (error) {
       this.#logFailure(partition, error)
-      move.notBeforeMs = this.#clock.monotonicMs() + PAUSE_MS
+      move.notBeforeMs = this.#clock.monotonicMs() + BACKOFF_MS
       if (
         this.#isActive(move) &&
-        move.manager.futures.get(partition.topic, partition.partition) !== futureLog
+        move.manager.futureLogs.get(partition.topic, partition.partition) !== futureLog
       ) {
         this.#moves.delete(partition) // the replacement failed after it had closed the copy
       }
@@ -204,7 +204,10 @@ export class ReplicaMoves {
     if (futureLog.logEndOffset !== log.logEndOffset || futureLog.recoveryPoint < log.recoveryPoint) return
     if (log.latestLeaderEpoch > futureLog.latestLeaderEpoch)
       futureLog.assignLeaderEpoch(log.latestLeaderEpoch)
-    const newLog = this.#logs.replaceWithCopy(log, { manager, syncedOffset: futureLog.recoveryPoint })
+    const newLog = this.#logs.replaceWithFutureReplica(log, {
+      manager,
+      syncedOffset: futureLog.recoveryPoint,
+    })
     partition.replaceLog(newLog)
     this.#moves.delete(partition)
     this.#logger.info('moved a replica to another log directory', {
@@ -220,7 +223,7 @@ export class ReplicaMoves {
     return !this.#stopController.signal.aborted && this.#moves.get(move.partition) === move
   }
 
-  async #pause(ms: number): Promise<void> {
+  async #sleep(ms: number): Promise<void> {
     await delay(this.#clock, ms, this.#stopController.signal).catch(() => {}) // rejects if `stop` aborts the delay
   }
 
@@ -235,16 +238,17 @@ export class ReplicaMoves {
 }
 
 /**
- * Truncates batches from the copy that the original does not have. Also advances the log start offset of the copy to
+ * Truncates the copy if it has batches that are not in the original. Also advances the log start offset of the copy to
  * that of the original.
  */
 function alignWithOriginal(log: PartitionLog, futureLog: PartitionLog): void {
   if (futureLog.logEndOffset > 0 && futureLog.latestLeaderEpoch >= 0) {
     const { leaderEpoch, endOffset } = log.endOffsetForEpoch(futureLog.latestLeaderEpoch)
-    const futureEnd = leaderEpoch < 0 ? null : futureLog.endOffsetForEpoch(leaderEpoch)
-    const commonEnd = futureEnd === null ? log.logStartOffset : Math.min(futureEnd.endOffset, endOffset)
-    if (commonEnd < futureLog.logEndOffset)
-      futureLog.truncateTo(Math.max(commonEnd, futureLog.logStartOffset))
+    const futureEpochEnd = leaderEpoch < 0 ? null : futureLog.endOffsetForEpoch(leaderEpoch)
+    const commonEndOffset =
+      futureEpochEnd === null ? log.logStartOffset : Math.min(futureEpochEnd.endOffset, endOffset)
+    if (commonEndOffset < futureLog.logEndOffset)
+      futureLog.truncateTo(Math.max(commonEndOffset, futureLog.logStartOffset))
   }
   if (futureLog.logEndOffset > log.logEndOffset) futureLog.truncateTo(log.logEndOffset)
   if (futureLog.logEndOffset < log.logStartOffset) {

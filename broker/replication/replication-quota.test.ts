@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { ReplicationQuota } from './replication-quota.ts'
 
-function createQuota(rate: number) {
+function createQuota(maxBytesPerSecond: number) {
   const clock = { nowMs: 0, monotonicMs: () => clock.nowMs }
-  const quota = new ReplicationQuota(clock, () => ({ rate, sampleCount: 11, sampleMs: 1_000 }))
+  const quota = new ReplicationQuota(clock, () => ({ maxBytesPerSecond, sampleCount: 11, sampleMs: 1_000 }))
   return { clock, quota }
 }
 

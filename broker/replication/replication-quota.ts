@@ -10,8 +10,7 @@ import { RateWindow, type WindowSize } from '../base/rate-window.ts'
  * and replication.quota.window.size.seconds.
  */
 export interface QuotaLimits extends WindowSize {
-  /** Bytes per second. */
-  readonly rate: number
+  readonly maxBytesPerSecond: number
 }
 
 /** Measures a byte rate and compares it with a limit. */
@@ -33,6 +32,6 @@ export class ReplicationQuota {
   get isExceeded(): boolean {
     const limits = this.#limits()
     const { sum, windowMs } = this.#window.total(limits)
-    return (sum * 1_000) / windowMs > limits.rate
+    return (sum * 1_000) / windowMs > limits.maxBytesPerSecond
   }
 }

@@ -7,7 +7,7 @@ export interface ReplicationSettings extends FetcherSettings {
   readonly leaderThrottledRate: number
   readonly followerThrottledRate: number
   /** replica.alter.log.dirs.io.max.bytes.per.second */
-  readonly alterLogDirsRate: number
+  readonly alterLogDirsBytesPerSecond: number
   readonly replicationQuotaSampleCount: number
   readonly replicationQuotaSampleMs: number
 }
@@ -15,10 +15,10 @@ export interface ReplicationSettings extends FetcherSettings {
 /** Returns the limits of one replication quota. */
 export function quotaLimitsOf(
   settings: ReplicationSettings,
-  rateSetting: 'leaderThrottledRate' | 'followerThrottledRate' | 'alterLogDirsRate',
+  rateSetting: 'leaderThrottledRate' | 'followerThrottledRate' | 'alterLogDirsBytesPerSecond',
 ): QuotaLimits {
   return {
-    rate: settings[rateSetting],
+    maxBytesPerSecond: settings[rateSetting],
     sampleCount: settings.replicationQuotaSampleCount,
     sampleMs: settings.replicationQuotaSampleMs,
   }

@@ -21,7 +21,7 @@ const SHORT_TIMEOUTS = {
 
 let cluster: ClusterFixture | null = null
 
-async function start(configs: Readonly<Record<string, string>> = {}): Promise<ClusterFixture> {
+async function startCluster(configs: Readonly<Record<string, string>> = {}): Promise<ClusterFixture> {
   cluster = await ClusterFixture.start({ brokers: 3, configs: { ...SHORT_TIMEOUTS, ...configs } })
   return cluster
 }
@@ -32,11 +32,15 @@ afterEach(async () => {
   cluster = null
 })
 
-const batchOf = (value: string) => ({
+const batchWithValue = (value: string) => ({
   records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }],
 })
 
-async function valuesOnBroker(fixture: ClusterFixture, broker: number, topic = 'orders'): Promise<string[]> {
+async function fetchValuesFromBroker(
+  fixture: ClusterFixture,
+  broker: number,
+  topic = 'orders',
+): Promise<string[]> {
   const { records } = await fixture.fetch(topic, 0, { broker })
   if (records === null) return []
   return splitBatches(records, 'tolerant').flatMap((header) =>
@@ -44,55 +48,62 @@ async function valuesOnBroker(fixture: ClusterFixture, broker: number, topic = '
   )
 }
 
-const isrOf = async (fixture: ClusterFixture, broker: number) =>
+const fetchSortedIsr = async (fixture: ClusterFixture, broker: number) =>
   [...(await fixture.partition('orders', 0, broker)).isrNodes].sort((a, b) => a - b)
 
 describe('replication', () => {
   it('starts with all replicas in the ISR and replicates records to the followers', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
-    expect(await isrOf(fixture, 1)).toEqual([1, 2, 3])
+    expect(await fetchSortedIsr(fixture, 1)).toEqual([1, 2, 3])
     for (const value of ['a', 'b', 'c']) {
-      expect(await fixture.produce('orders', batchOf(value))).toMatchObject({ errorCode: 0 })
+      expect(await fixture.produce('orders', batchWithValue(value))).toMatchObject({ errorCode: 0 })
     }
     for (const broker of [2, 3]) {
-      await fixture.until(async () => (await valuesOnBroker(fixture, broker)).length === 3)
-      expect(await valuesOnBroker(fixture, broker)).toEqual(['a', 'b', 'c'])
+      await fixture.until(async () => (await fetchValuesFromBroker(fixture, broker)).length === 3)
+      expect(await fetchValuesFromBroker(fixture, broker)).toEqual(['a', 'b', 'c'])
     }
-    expect(await isrOf(fixture, 1)).toEqual([1, 2, 3])
+    expect(await fetchSortedIsr(fixture, 1)).toEqual([1, 2, 3])
   })
 
   it('returns records to consumers only after all in-sync replicas have them', async () => {
-    const fixture = await start({ 'replica.lag.time.max.ms': '60000', 'broker.session.timeout.ms': '60000' })
+    const fixture = await startCluster({
+      'replica.lag.time.max.ms': '60000',
+      'broker.session.timeout.ms': '60000',
+    })
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await fixture.produce('orders', batchOf('seen'))
+    await fixture.produce('orders', batchWithValue('seen'))
     fixture.isolate(2)
-    expect(await fixture.produce('orders', batchOf('hidden'), { acks: 1 })).toMatchObject({ errorCode: 0 })
-    expect(await valuesOnBroker(fixture, 1)).toEqual(['seen'])
+    expect(await fixture.produce('orders', batchWithValue('hidden'), { acks: 1 })).toMatchObject({
+      errorCode: 0,
+    })
+    expect(await fetchValuesFromBroker(fixture, 1)).toEqual(['seen'])
     fixture.reconnect(2)
-    await fixture.until(async () => (await valuesOnBroker(fixture, 1)).length === 2)
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 1)).length === 2)
   })
 
-  it('removes a stopped follower from the ISR and adds it again when it has caught up', async () => {
-    const fixture = await start()
+  it('removes an isolated follower from the ISR and adds it again when it has caught up', async () => {
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
     fixture.isolate(3)
-    await fixture.produce('orders', batchOf('ISR without broker 3'))
-    await fixture.until(async () => (await isrOf(fixture, 1)).join() === '1,2')
+    await fixture.produce('orders', batchWithValue('ISR without broker 3'))
+    await fixture.until(async () => (await fetchSortedIsr(fixture, 1)).join() === '1,2')
     fixture.reconnect(3)
-    await fixture.until(async () => (await isrOf(fixture, 1)).join() === '1,2,3')
-    expect(await valuesOnBroker(fixture, 3)).toEqual(['ISR without broker 3'])
+    await fixture.until(async () => (await fetchSortedIsr(fixture, 1)).join() === '1,2,3')
+    expect(await fetchValuesFromBroker(fixture, 3)).toEqual(['ISR without broker 3'])
   })
 
   it('elects another leader after a failure and truncates records that only the previous leader had', async () => {
-    const fixture = await start({ 'replica.lag.time.max.ms': '60000' })
+    const fixture = await startCluster({ 'replica.lag.time.max.ms': '60000' })
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
-    await fixture.produce('orders', batchOf('kept'))
-    await fixture.until(async () => (await valuesOnBroker(fixture, 2)).length === 1)
+    await fixture.produce('orders', batchWithValue('kept'))
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 2)).length === 1)
     // Only the leader receives this record, because the followers are disconnected.
     fixture.isolate(2)
     fixture.isolate(3)
-    expect(await fixture.produce('orders', batchOf('lost'), { acks: 1 })).toMatchObject({ errorCode: 0 })
+    expect(await fixture.produce('orders', batchWithValue('lost'), { acks: 1 })).toMatchObject({
+      errorCode: 0,
+    })
     fixture.isolate(1)
     fixture.reconnect(2)
     fixture.reconnect(3)
@@ -100,36 +111,39 @@ describe('replication', () => {
     const { leaderId, leaderEpoch } = await fixture.partition('orders', 0, 2)
     expect(leaderEpoch).toBeGreaterThan(0)
     await fixture.until(
-      async () => (await fixture.produce('orders', batchOf('after'), { broker: leaderId })).errorCode === 0,
+      async () =>
+        (await fixture.produce('orders', batchWithValue('after'), { broker: leaderId })).errorCode === 0,
     )
     fixture.reconnect(1)
-    await fixture.until(async () => (await isrOf(fixture, leaderId)).includes(1))
-    await fixture.until(async () => (await valuesOnBroker(fixture, 1)).length >= 2)
-    const values = await valuesOnBroker(fixture, 1)
-    expect(values).toEqual(await valuesOnBroker(fixture, leaderId))
+    await fixture.until(async () => (await fetchSortedIsr(fixture, leaderId)).includes(1))
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 1)).length >= 2)
+    const values = await fetchValuesFromBroker(fixture, 1)
+    expect(values).toEqual(await fetchValuesFromBroker(fixture, leaderId))
     expect(values.includes('lost')).toBe(false)
     expect(new Set(values)).toEqual(new Set(['kept', 'after']))
   })
 
-  it('rejects acks=all below min.insync.replicas and hides acks=1 records from consumers', async () => {
-    const fixture = await start()
+  it('rejects `acks=all` and hides `acks=1` records from consumers while the ISR is smaller than `min.insync.replicas`', async () => {
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2]], configs: { 'min.insync.replicas': '2' } })
-    await fixture.produce('orders', batchOf('safe'))
+    await fixture.produce('orders', batchWithValue('safe'))
     fixture.isolate(2)
-    await fixture.until(async () => (await isrOf(fixture, 1)).join() === '1')
-    const { errorCode } = await fixture.produce('orders', batchOf('refused'))
+    await fixture.until(async () => (await fetchSortedIsr(fixture, 1)).join() === '1')
+    const { errorCode } = await fixture.produce('orders', batchWithValue('refused'))
     expect(errorNameOf(errorCode)).toBe('NOT_ENOUGH_REPLICAS')
-    expect(await fixture.produce('orders', batchOf('unsafe'), { acks: 1 })).toMatchObject({ errorCode: 0 })
-    expect(await valuesOnBroker(fixture, 1)).toEqual(['safe'])
+    expect(await fixture.produce('orders', batchWithValue('unsafe'), { acks: 1 })).toMatchObject({
+      errorCode: 0,
+    })
+    expect(await fetchValuesFromBroker(fixture, 1)).toEqual(['safe'])
     fixture.reconnect(2)
-    await fixture.until(async () => (await valuesOnBroker(fixture, 1)).length === 2)
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 1)).length === 2)
   })
 
   it('returns the latest offset from the new leader after a failover', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await fixture.produce('orders', batchOf('a'))
-    await fixture.until(async () => (await valuesOnBroker(fixture, 2)).length === 1)
+    await fixture.produce('orders', batchWithValue('a'))
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 2)).length === 1)
     fixture.isolate(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 2)
     const requestOffset = async () => {
@@ -149,10 +163,10 @@ describe('replication', () => {
   })
 
   it('returns the end offset of a leader epoch', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await fixture.produce('orders', batchOf('a'))
-    await fixture.until(async () => (await valuesOnBroker(fixture, 2)).length === 1)
+    await fixture.produce('orders', batchWithValue('a'))
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 2)).length === 1)
     fixture.isolate(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 2)
     const { leaderEpoch } = await fixture.partition('orders', 0, 2)
@@ -175,12 +189,12 @@ describe('replication', () => {
   })
 
   it('elects the preferred replica on request', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2]] })
     await fixture.restart(1)
-    await fixture.until(async () => (await isrOf(fixture, 2)).join() === '1,2')
+    await fixture.until(async () => (await fetchSortedIsr(fixture, 2)).join() === '1,2')
     expect((await fixture.partition('orders', 0, 2)).leaderId).toBe(2)
-    const elect = async () => {
+    const electPreferredLeader = async () => {
       const { replicaElectionResults } = await fixture.call(
         electLeaders,
         { electionType: 0, topicPartitions: [{ topic: 'orders', partitions: [0] }], timeoutMs: 1_000 },
@@ -188,15 +202,15 @@ describe('replication', () => {
       )
       return errorNameOf(replicaElectionResults[0]?.partitionResult[0]?.errorCode ?? -1)
     }
-    expect(await elect()).toBe('NONE')
+    expect(await electPreferredLeader()).toBe('NONE')
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 1)
-    expect(await elect()).toBe('ELECTION_NOT_NEEDED')
+    expect(await electPreferredLeader()).toBe('ELECTION_NOT_NEEDED')
   })
 
   it('reassigns a partition to other brokers without losing records', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    for (const value of ['a', 'b']) await fixture.produce('orders', batchOf(value))
+    for (const value of ['a', 'b']) await fixture.produce('orders', batchWithValue(value))
     const reassign = async (replicas: number[] | null) => {
       const { responses } = await fixture.call(
         alterPartitionReassignments,
@@ -213,7 +227,7 @@ describe('replication', () => {
       return [...replicaNodes].join() === '3,2' && isrNodes.includes(3)
     })
     await fixture.until(async () => [2, 3].includes((await fixture.partition('orders', 0, 2)).leaderId))
-    expect(await valuesOnBroker(fixture, 3)).toEqual(['a', 'b'])
+    expect(await fetchValuesFromBroker(fixture, 3)).toEqual(['a', 'b'])
     const { topics } = await fixture.call(
       listPartitionReassignments,
       { timeoutMs: 1_000, topics: null },
@@ -223,10 +237,10 @@ describe('replication', () => {
   })
 
   it('deletes records on every replica before it responds to DeleteRecords', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2, 3]], configs: { 'retention.ms': '-1' } })
-    for (const value of ['a', 'b', 'c']) await fixture.produce('orders', batchOf(value))
-    await fixture.until(async () => (await valuesOnBroker(fixture, 3)).length === 3)
+    for (const value of ['a', 'b', 'c']) await fixture.produce('orders', batchWithValue(value))
+    await fixture.until(async () => (await fetchValuesFromBroker(fixture, 3)).length === 3)
     const { topics } = await fixture.call(
       deleteRecords,
       { topics: [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 2 }] }], timeoutMs: 3_000 },
@@ -240,21 +254,24 @@ describe('replication', () => {
   })
 
   it('loses no record when all brokers are restarted one after another', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { assignment: [[1, 2, 3]], configs: { 'min.insync.replicas': '2' } })
     const sentValues: string[] = []
     for (const broker of [1, 2, 3]) {
       const { leaderId } = await fixture.partition('orders', 0, broker)
       const value = `before ${broker}`
       await fixture.until(
-        async () => (await fixture.produce('orders', batchOf(value), { broker: leaderId })).errorCode === 0,
+        async () =>
+          (await fixture.produce('orders', batchWithValue(value), { broker: leaderId })).errorCode === 0,
       )
       sentValues.push(value)
       await fixture.restart(broker)
-      await fixture.until(async () => (await isrOf(fixture, broker)).join() === '1,2,3')
+      await fixture.until(async () => (await fetchSortedIsr(fixture, broker)).join() === '1,2,3')
     }
     const { leaderId } = await fixture.partition('orders', 0, 1)
-    await fixture.until(async () => (await valuesOnBroker(fixture, leaderId)).length === sentValues.length)
-    expect(await valuesOnBroker(fixture, leaderId)).toEqual(sentValues)
+    await fixture.until(
+      async () => (await fetchValuesFromBroker(fixture, leaderId)).length === sentValues.length,
+    )
+    expect(await fetchValuesFromBroker(fixture, leaderId)).toEqual(sentValues)
   })
 })

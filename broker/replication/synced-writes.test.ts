@@ -14,7 +14,7 @@ const FLUSH_EVERY_MESSAGE = { 'flush.messages': '1' }
 let cluster: ClusterFixture | null = null
 let releaseSyncs: () => void = () => {}
 
-async function start(brokerCount: number): Promise<ClusterFixture> {
+async function startCluster(brokerCount: number): Promise<ClusterFixture> {
   cluster = await ClusterFixture.start({
     brokers: brokerCount,
     configs: { 'replica.fetch.backoff.ms': '20' },
@@ -28,7 +28,7 @@ afterEach(async () => {
   cluster = null
 })
 
-/** Blocks and counts the fsync calls for the `orders` log on a broker's disk, until `releaseSyncs` is called. */
+/** Counts the fsync calls for the `orders` log on a broker's disk, and blocks them until `releaseSyncs` is called. */
 function blockSyncs(fixture: ClusterFixture, broker: number): { readonly count: number } {
   const unblock = deferred<void>()
   const syncs = { count: 0 }
@@ -49,21 +49,23 @@ function blockSyncs(fixture: ClusterFixture, broker: number): { readonly count: 
   return syncs
 }
 
-const batchOf = (value: string) => ({ records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }] })
+const batchWithValue = (value: string) => ({
+  records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }],
+})
 
-const pause = () => new Promise((resolve) => setTimeout(resolve, 50))
+const sleepBriefly = () => new Promise((resolve) => setTimeout(resolve, 50))
 
 describe('a producer to a topic with flush.messages=1', () => {
   for (const acks of [1, -1]) {
     it(`receives the response with acks=${acks} only after the sync, and the records stay invisible until then`, async () => {
-      const fixture = await start(1)
+      const fixture = await startCluster(1)
       await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
       blockSyncs(fixture, 1)
       let hasResponse = false
-      const response = fixture.produce('orders', batchOf('a'), { acks }).finally(() => {
+      const response = fixture.produce('orders', batchWithValue('a'), { acks }).finally(() => {
         hasResponse = true
       })
-      await pause()
+      await sleepBriefly()
       expect(hasResponse).toBe(false)
       expect(await fixture.fetch('orders', 0)).toMatchObject({ highWatermark: 0 })
       releaseSyncs()
@@ -73,11 +75,11 @@ describe('a producer to a topic with flush.messages=1', () => {
   }
 
   it('needs only one sync for all requests that arrived during the previous sync', async () => {
-    const fixture = await start(1)
+    const fixture = await startCluster(1)
     await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
     const syncs = blockSyncs(fixture, 1)
     const pendingResponses = Array.from({ length: 20 }, (_, index) =>
-      fixture.produce('orders', batchOf(`${index}`)),
+      fixture.produce('orders', batchWithValue(`${index}`)),
     )
     await fixture.until(async () => (await requestLogEndOffset(fixture)) === 20)
     expect(syncs.count).toBe(1)
@@ -87,30 +89,30 @@ describe('a producer to a topic with flush.messages=1', () => {
   })
 
   it('receives an error if the sync fails, and can retry', async () => {
-    const fixture = await start(1)
+    const fixture = await startCluster(1)
     await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
     const disk = fixture.disks.get(1)
     if (disk === undefined) throw new TypeError('the broker has no disk')
     disk.delaySync = (path) =>
       path.includes('orders-0') ? Promise.reject(new DiskError('IO', path, 'injected')) : null
     for (const acks of [1, -1]) {
-      const { errorCode } = await fixture.produce('orders', batchOf('lost'), { acks })
+      const { errorCode } = await fixture.produce('orders', batchWithValue('lost'), { acks })
       expect(errorNameOf(errorCode)).toBe('KAFKA_STORAGE_ERROR')
     }
     disk.delaySync = () => null
-    expect(await fixture.produce('orders', batchOf('kept'))).toMatchObject({ errorCode: 0 })
+    expect(await fixture.produce('orders', batchWithValue('kept'))).toMatchObject({ errorCode: 0 })
   })
 
   it('also waits until the followers have synced the records', async () => {
-    const fixture = await start(2)
+    const fixture = await startCluster(2)
     await fixture.topic('orders', { assignment: [[1, 2]], configs: FLUSH_EVERY_MESSAGE })
-    await fixture.produce('orders', batchOf('a'))
+    await fixture.produce('orders', batchWithValue('a'))
     blockSyncs(fixture, 2)
     let hasResponse = false
-    const response = fixture.produce('orders', batchOf('b')).finally(() => {
+    const response = fixture.produce('orders', batchWithValue('b')).finally(() => {
       hasResponse = true
     })
-    await pause()
+    await sleepBriefly()
     expect(hasResponse).toBe(false)
     releaseSyncs()
     expect(await response).toMatchObject({ errorCode: 0, baseOffset: 1 })

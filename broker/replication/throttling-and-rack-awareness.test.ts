@@ -14,7 +14,7 @@ const SHORT_TIMEOUTS = {
   // A small limit, so that a follower needs several fetches to catch up and throttling has an effect.
   'replica.fetch.max.bytes': '20000',
 }
-const RACK_AWARE = {
+const RACK_AWARE_SELECTOR_CONFIG = {
   'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector',
 }
 const TOPIC_RESOURCE = 2
@@ -35,8 +35,8 @@ const batchOfSize = (bytes: number) => ({
 
 async function setConfigs(
   fixture: ClusterFixture,
-  type: number,
-  name: string,
+  resourceType: number,
+  resourceName: string,
   values: Record<string, string>,
 ) {
   const configs = Object.entries(values).map(([key, value]) => ({
@@ -46,7 +46,7 @@ async function setConfigs(
   }))
   const { responses } = await fixture.call(
     incrementalAlterConfigs,
-    { resources: [{ resourceType: type, resourceName: name, configs }], validateOnly: false },
+    { resources: [{ resourceType, resourceName, configs }], validateOnly: false },
     { version: 1 },
   )
   expect(responses[0]?.errorCode).toBe(0)
@@ -55,7 +55,7 @@ async function setConfigs(
 const isInSync = async (fixture: ClusterFixture, brokerId: number) =>
   (await fixture.partition('orders', 0, 1)).isrNodes.includes(brokerId)
 
-/** Size of the replica on a broker, in bytes. */
+/** Returns the size of the `orders-0` replica on a broker, in bytes. */
 async function replicaSizeOnBroker(fixture: ClusterFixture, broker: number): Promise<number> {
   const { results } = await fixture.call(
     describeLogDirs,
@@ -161,7 +161,7 @@ describe('a consumer with a rack id', () => {
     return cluster
   }
 
-  async function fetchFrom(
+  async function fetchWithRackId(
     fixture: ClusterFixture,
     options: { rackId: string; broker?: number; fetchOffset?: number },
   ) {
@@ -182,34 +182,34 @@ describe('a consumer with a rack id', () => {
   }
 
   it('reads from the replica in the same rack after a redirect from the leader', async () => {
-    const fixture = await startRackCluster(RACK_AWARE)
-    const redirectResponse = await fetchFrom(fixture, { rackId: 'south' })
+    const fixture = await startRackCluster(RACK_AWARE_SELECTOR_CONFIG)
+    const redirectResponse = await fetchWithRackId(fixture, { rackId: 'south' })
     expect(redirectResponse).toMatchObject({ errorCode: 0, preferredReadReplica: 2 })
     expect(redirectResponse?.records?.length).toBe(0)
-    const partitionResponse = await fetchFrom(fixture, { rackId: 'south', broker: 2 })
+    const partitionResponse = await fetchWithRackId(fixture, { rackId: 'south', broker: 2 })
     expect(partitionResponse).toMatchObject({ errorCode: 0, preferredReadReplica: -1 })
     expect(partitionResponse?.records?.length).toBeGreaterThan(0)
   })
 
   it('reads from the leader if the leader is in its rack, or if its rack has no replica', async () => {
-    const fixture = await startRackCluster(RACK_AWARE)
+    const fixture = await startRackCluster(RACK_AWARE_SELECTOR_CONFIG)
     for (const rackId of ['north', 'west', 'nowhere', '']) {
-      const partitionResponse = await fetchFrom(fixture, { rackId })
+      const partitionResponse = await fetchWithRackId(fixture, { rackId })
       expect(partitionResponse).toMatchObject({ errorCode: 0, preferredReadReplica: -1 })
       expect(partitionResponse?.records?.length).toBeGreaterThan(0)
     }
   })
 
   it('reads from the leader if the replica in the same rack is out of sync', async () => {
-    const fixture = await startRackCluster({ ...RACK_AWARE })
+    const fixture = await startRackCluster({ ...RACK_AWARE_SELECTOR_CONFIG })
     fixture.isolate(2)
     await fixture.produce('orders', batchOfSize(10), { acks: 1 })
     await fixture.until(async () => !(await isInSync(fixture, 2)))
-    expect(await fetchFrom(fixture, { rackId: 'south' })).toMatchObject({ preferredReadReplica: -1 })
+    expect(await fetchWithRackId(fixture, { rackId: 'south' })).toMatchObject({ preferredReadReplica: -1 })
   })
 
   it('reads from the leader if the rack-aware selector is not configured', async () => {
     const fixture = await startRackCluster({})
-    expect(await fetchFrom(fixture, { rackId: 'south' })).toMatchObject({ preferredReadReplica: -1 })
+    expect(await fetchWithRackId(fixture, { rackId: 'south' })).toMatchObject({ preferredReadReplica: -1 })
   })
 })

@@ -1,6 +1,6 @@
 /**
  * Runs the transcripts in `testdata/*.txt`: scripts of events with their expected output. The transcripts test the
- * replica on broker 1. Brokers 2 and 3 have the other replicas. In the output, `0-2@5` means offsets 0 to 2, written in
+ * replica on broker 1. Brokers 2 and 3 host the other replicas. In the output, `0-2@5` means offsets 0 to 2, written in
  * epoch 5.
  */
 import path from 'node:path'
@@ -10,8 +10,8 @@ import type { PartitionLog } from '../log/partition-log.ts'
 import type { BrokerImage } from '../metadata/brokers.ts'
 import { UNASSIGNED_DIRECTORY } from '../metadata/brokers.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
-import { batchOf, openTestLog, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
-import { describeTranscripts, EventWords, type RunEvent } from '../testing/transcripts.ts'
+import { encodeTestBatch, openTestLog, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
+import { describeTranscripts, EventLine, type RunEvent } from '../testing/transcripts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches, writeBaseOffset, writePartitionLeaderEpoch } from '../wire/record-batch.ts'
 import {
@@ -36,11 +36,11 @@ class ReplicaTranscript {
   #outputLines: string[] = []
 
   readonly run: RunEvent = (line) => {
-    const words = new EventWords(line)
+    const event = new EventLine(line)
     this.#outputLines = []
-    const previousHighWatermark = words.verb === 'start' ? undefined : this.#partition?.highWatermark
+    const previousHighWatermark = event.verb === 'start' ? undefined : this.#partition?.highWatermark
     try {
-      this.#runEvent(words)
+      this.#runEvent(event)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       this.#outputLines.push(error.errorName)
@@ -51,16 +51,16 @@ class ReplicaTranscript {
     return this.#outputLines
   }
 
-  #runEvent(words: EventWords): void {
-    switch (words.verb) {
+  #runEvent(event: EventLine): void {
+    switch (event.verb) {
       case 'start':
-        return this.#start(words)
+        return this.#start(event)
       case 'decided':
-        return this.#applyChange(words)
+        return this.#applyPartitionChange(event)
       case 'append': {
-        const values = Array.from({ length: words.number('append') }, () => 'v')
-        const { firstOffset, lastOffset } = this.#replica.append(batchOf(values), {
-          acks: words.number('acks', 1),
+        const values = Array.from({ length: event.number('append') }, () => 'v')
+        const { firstOffset, lastOffset } = this.#replica.append(encodeTestBatch(values), {
+          acks: event.number('acks', 1),
           origin: 'client',
         })
         this.#print(`appended ${firstOffset}-${lastOffset}`)
@@ -68,9 +68,9 @@ class ReplicaTranscript {
       }
       case 'fetch':
         this.#replica.handleFollowerFetch({
-          brokerId: words.number('by'),
-          brokerEpoch: words.number('broker-epoch', words.number('by')),
-          fetchOffset: words.number('fetch'),
+          brokerId: event.number('by'),
+          brokerEpoch: event.number('broker-epoch', event.number('by')),
+          fetchOffset: event.number('fetch'),
           logStartOffset: 0,
         })
         return
@@ -80,56 +80,56 @@ class ReplicaTranscript {
       case 'check':
         return this.#replica.shrinkIsr()
       case 'wait':
-        this.#clock.advance(words.number('wait'))
+        this.#clock.advance(event.number('wait'))
         return
       case 'fence':
-        return this.#putBroker(words.number('fence'), { isFenced: true })
+        return this.#putBroker(event.number('fence'), { isFenced: true })
       case 'register':
-        return this.#putBroker(words.number('register'), { brokerEpoch: words.number('epoch') })
+        return this.#putBroker(event.number('register'), { brokerEpoch: event.number('epoch') })
       case 'commit':
         return this.#print(
-          this.#replica.commitState(words.number('epoch', this.#replica.leaderEpoch), words.number('commit')),
+          this.#replica.commitState(event.number('epoch', this.#replica.leaderEpoch), event.number('commit')),
         )
       case 'read':
-        return this.#read(words)
+        return this.#read(event)
       case 'offset':
-        return this.#printOffset(words)
+        return this.#printOffset(event)
       case 'asked':
-        this.#replica.checkLeadership(words.number('epoch'))
+        this.#replica.checkLeadership(event.number('epoch'))
         return this.#print('fine')
       case 'end':
-        return this.#printEpochEnd(words.number('of'))
+        return this.#printEpochEnd(event.number('of'))
       case 'received':
-        return this.#receive(words)
+        return this.#appendFromLeader(event)
       case 'diverging':
-        truncateDivergingLog(this.#replica, { epoch: words.number('epoch'), endOffset: words.number('end') })
+        truncateDivergingLog(this.#replica, { epoch: event.number('epoch'), endOffset: event.number('end') })
         return this.#printLog()
       case 'log':
         return this.#printLog()
       default:
-        throw new TypeError(`unknown event "${words.verb}"`)
+        throw new TypeError(`unknown event "${event.verb}"`)
     }
   }
 
   /** Handles the event `start leader|follower epoch 5 replicas 1,2,3 [isr 1,2] [min 2] [log 3@4,2@5] [high 3]`. */
-  #start(words: EventWords): void {
+  #start(event: EventLine): void {
     this.#brokers.clear()
     const { log } = openTestLog({ clock: this.#clock })
-    for (const batchSpec of words.has('log') ? words.text('log').split(',') : []) {
+    for (const batchSpec of event.has('log') ? event.text('log').split(',') : []) {
       const [count, epoch] = batchSpec.split('@').map(Number)
       assert(
         count !== undefined && epoch !== undefined,
         'each log entry must have the form count@epoch, for example 3@4',
       )
-      log.appendAsLeader(batchOf(Array.from({ length: count }, () => 'v')), {
+      log.appendAsLeader(encodeTestBatch(Array.from({ length: count }, () => 'v')), {
         leaderEpoch: epoch,
         origin: 'client',
       })
     }
-    log.advanceHighWatermark(words.number('high', 0))
-    const image = this.#parsePartitionImage(words, {
+    log.advanceHighWatermark(event.number('high', 0))
+    const image = this.#parsePartitionImage(event, {
       partitionEpoch: 0,
-      leaderEpoch: words.number('epoch', 0),
+      leaderEpoch: event.number('epoch', 0),
     })
     for (const brokerId of image.replicas) this.#putBroker(brokerId, { brokerEpoch: brokerId })
     this.#log = log
@@ -140,14 +140,14 @@ class ReplicaTranscript {
       image,
       log,
       settings: {
-        minInSyncReplicas: words.number('min', 1),
+        minInSyncReplicas: event.number('min', 1),
         isThrottledAsLeader: false,
         isThrottledAsFollower: false,
       },
       services: {
         clock: this.#clock,
         maxLagTimeMs: () => MAX_LAG_TIME_MS,
-        brokerOf: (brokerId) => this.#brokers.get(brokerId),
+        getBroker: (brokerId) => this.#brokers.get(brokerId),
         proposeIsr: (_partition, proposal) => {
           this.#proposal = proposal
           this.#print(`propose isr ${proposal.inSyncReplicas.join(',')}`)
@@ -160,12 +160,12 @@ class ReplicaTranscript {
    * `decided leader|follower [epoch N] [replicas …] [isr …]`: applies a partition change that the controller has
    * committed.
    */
-  #applyChange(words: EventWords): void {
+  #applyPartitionChange(event: EventLine): void {
     const { image } = this.#replica
     const isNewLeader = this.#replica.update(
-      this.#parsePartitionImage(words, {
+      this.#parsePartitionImage(event, {
         partitionEpoch: image.partitionEpoch + 1,
-        leaderEpoch: words.number('epoch', image.leaderEpoch),
+        leaderEpoch: event.number('epoch', image.leaderEpoch),
         replicas: image.replicas,
         inSyncReplicas: image.inSyncReplicas,
       }),
@@ -173,30 +173,30 @@ class ReplicaTranscript {
     if (isNewLeader) this.#print(`leads from ${this.#replica.log.logEndOffset}`)
   }
 
-  #parsePartitionImage(words: EventWords, base: Partial<PartitionImage>): PartitionImage {
-    const replicas = words.list('replicas', base.replicas)
+  #parsePartitionImage(event: EventLine, base: Partial<PartitionImage>): PartitionImage {
+    const replicas = event.list('replicas', base.replicas)
     return {
       partition: 0,
       replicas,
       directories: replicas.map(() => UNASSIGNED_DIRECTORY),
-      inSyncReplicas: words.list('isr', base.inSyncReplicas ?? replicas),
+      inSyncReplicas: event.list('isr', base.inSyncReplicas ?? replicas),
       removingReplicas: [],
       addingReplicas: [],
       eligibleLeaderReplicas: [],
       lastKnownLeaders: [],
-      leaderId: words.has('leader') ? LOCAL_BROKER_ID : LOCAL_BROKER_ID + 1,
+      leaderId: event.has('leader') ? LOCAL_BROKER_ID : LOCAL_BROKER_ID + 1,
       leaderEpoch: base.leaderEpoch ?? 0,
       partitionEpoch: base.partitionEpoch ?? 0,
     }
   }
 
   /** Handles the event `read 3 [by consumer|committed|follower]`. */
-  #read(words: EventWords): void {
-    const readerType = words.has('by') ? words.text('by') : 'consumer'
+  #read(event: EventLine): void {
+    const readerType = event.has('by') ? event.text('by') : 'consumer'
     const isolation: IsolationLevel =
       readerType === 'follower' ? 'logEnd' : readerType === 'committed' ? 'readCommitted' : 'readUncommitted'
     const { records } = this.#replica.read({
-      fetchOffset: words.number('read'),
+      fetchOffset: event.number('read'),
       maxBytes: 1_000_000,
       minOneMessage: true,
       isolation,
@@ -212,9 +212,9 @@ class ReplicaTranscript {
   }
 
   /** Handles the event `offset latest|earliest [by follower]`. */
-  #printOffset(words: EventWords): void {
-    const timestamp = words.has('latest') ? LATEST_TIMESTAMP : EARLIEST_TIMESTAMP
-    const isolation = words.has('follower') ? 'logEnd' : 'readUncommitted'
+  #printOffset(event: EventLine): void {
+    const timestamp = event.has('latest') ? LATEST_TIMESTAMP : EARLIEST_TIMESTAMP
+    const isolation = event.has('follower') ? 'logEnd' : 'readUncommitted'
     this.#print(String(this.#replica.offsetForTimestamp(timestamp, isolation)?.offset))
   }
 
@@ -224,16 +224,16 @@ class ReplicaTranscript {
   }
 
   /** `received 3 epoch 5 high 2 [start 0]`: the follower appends records from the leader. */
-  #receive(words: EventWords): void {
-    const count = words.number('received')
-    const records = count === 0 ? Buffer.alloc(0) : batchOf(Array.from({ length: count }, () => 'v'))
+  #appendFromLeader(event: EventLine): void {
+    const count = event.number('received')
+    const records = count === 0 ? Buffer.alloc(0) : encodeTestBatch(Array.from({ length: count }, () => 'v'))
     if (count > 0) {
       writeBaseOffset(records, 0, this.#replica.log.logEndOffset)
-      writePartitionLeaderEpoch(records, 0, words.number('epoch'))
+      writePartitionLeaderEpoch(records, 0, event.number('epoch'))
     }
     const hasNewVisibleRecords = this.#replica.appendFromLeader(records, {
-      highWatermark: words.number('high'),
-      logStartOffset: words.number('start', 0),
+      highWatermark: event.number('high'),
+      logStartOffset: event.number('start', 0),
     })
     if (hasNewVisibleRecords) this.#print('consumers can read more')
   }

@@ -17,18 +17,17 @@ export type AuditListener = (event: AuditEvent) => void
 export class AccessControl {
   readonly #settings: AuthorizerSettings
   readonly #logger: Logger
-  readonly #audit: AuditListener | null
+  readonly #auditListener: AuditListener | null
   #authorizer: Authorizer
 
-  constructor(settings: AuthorizerSettings, logger: Logger, audit: AuditListener | null = null) {
-    this.#audit = audit
+  constructor(settings: AuthorizerSettings, logger: Logger, auditListener: AuditListener | null = null) {
+    this.#auditListener = auditListener
     this.#settings = settings
     this.#logger = logger
     this.#authorizer = new Authorizer(settings, [])
   }
 
-  /** Replaces the ACLs. */
-  update(acls: Iterable<Acl>): void {
+  replaceAcls(acls: Iterable<Acl>): void {
     this.#authorizer = new Authorizer(this.#settings, acls)
   }
 
@@ -47,13 +46,13 @@ export class AccessControl {
   /**
    * Like `allows`, but also passes the decision to the audit listener. Logs each denial with the rule that caused it.
    */
-  check(
+  authorize(
     requester: Requester,
     operation: Operation,
     resource: { readonly type: ResourceType; readonly name: string },
   ): boolean {
     const { isAllowed, rule } = this.#authorizer.decide(requester, operation, resource)
-    this.#audit?.({
+    this.#auditListener?.({
       ...requester,
       operation,
       resourceType: resource.type,

@@ -31,7 +31,7 @@ describe('matchesFilter', () => {
     ['a PREFIXED pattern with the same name', { resourceNameFilter: 'orders', patternTypeFilter: 4 }, false],
     ['all ACLs that apply to the resource', { resourceNameFilter: 'orders', patternTypeFilter: 2 }, true],
     ['all ACLs that apply to another resource', { resourceNameFilter: 'x', patternTypeFilter: 2 }, false],
-  ] as const)('returns the expected result for a filter that selects %s', (_title, fields, expected) => {
+  ] as const)('checks an ACL against a filter that selects %s', (_title, fields, expected) => {
     expect(matchesFilter({ ...MATCH_ALL_FILTER, ...fields }, ACL)).toBe(expected)
   })
 
@@ -52,8 +52,8 @@ describe('invalid ACLs and filters', () => {
     ['resource name', { resourceName: '' }],
     ['kafka-cluster', { resourceType: 4, resourceName: 'mine' }],
     ['principal', { principal: 'alice' }],
-  ])('reports an invalid %s', (text, fields) => {
-    expect(findAclProblem({ ...ACL, ...fields })).toContain(text)
+  ])('reports an invalid %s', (expectedText, fields) => {
+    expect(findAclProblem({ ...ACL, ...fields })).toContain(expectedText)
   })
 
   it('accepts a valid ACL and filter', () => {

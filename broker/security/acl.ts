@@ -59,7 +59,7 @@ const ANY = 1
 /** An ACL without its id. */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>
 
-/** Selects ACLs. For the resource name, principal and host, null matches every value. */
+/** A filter that selects ACLs. For the resource name, principal and host, null matches every value. */
 export interface AclFilter {
   readonly resourceTypeFilter: number
   readonly resourceNameFilter: string | null

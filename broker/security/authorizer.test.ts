@@ -4,7 +4,7 @@ import { Authorizer, type AuthorizerSettings } from './authorizer.ts'
 
 const ALICE = { principal: 'User:alice', host: '10.0.0.1' }
 
-/** Creates an ACL for alice on the topic `orders`. */
+/** Creates an ACL that allows `alice` to read the topic `orders`. `fields` overrides these defaults. */
 function acl(fields: Partial<Omit<Acl, 'operation'>> & { readonly operation?: Operation | 'ALL' }): Acl {
   const { operation = 'READ', ...rest } = fields
   return {
@@ -23,8 +23,13 @@ function createAuthorizer(acls: readonly Acl[], settings: Partial<AuthorizerSett
   return new Authorizer({ superUsers: new Set(), allowEveryoneIfNoAclFound: false, ...settings }, acls)
 }
 
-function isAllowed(acls: readonly Acl[], operation: Operation, name = 'orders', requester = ALICE): boolean {
-  return createAuthorizer(acls).decide(requester, operation, { type: 'TOPIC', name }).isAllowed
+function isAllowed(
+  acls: readonly Acl[],
+  operation: Operation,
+  topicName = 'orders',
+  requester = ALICE,
+): boolean {
+  return createAuthorizer(acls).decide(requester, operation, { type: 'TOPIC', name: topicName }).isAllowed
 }
 
 const DENY = { permissionType: PERMISSION.DENY }

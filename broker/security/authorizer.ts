@@ -32,7 +32,7 @@ export interface Requester {
   readonly host: string
 }
 
-/** The authorization result and the rule that caused it. `acl` is set if that rule is an ACL. */
+/** The authorization result and the rule that determined it. `acl` is set if that rule is an ACL. */
 export interface AccessDecision {
   readonly isAllowed: boolean
   readonly rule: 'super-user' | 'acl' | 'no-matching-acl' | 'no-acl-for-resource'
@@ -43,7 +43,7 @@ const SUPER_USER_DECISION: AccessDecision = { isAllowed: true, rule: 'super-user
 const NO_MATCHING_ACL: AccessDecision = { isAllowed: false, rule: 'no-matching-acl', acl: null }
 
 /** ALLOW ACLs for these operations also allow DESCRIBE. */
-const IMPLIES_DESCRIBE: ReadonlySet<number> = new Set([
+const OPERATIONS_IMPLYING_DESCRIBE: ReadonlySet<number> = new Set([
   OPERATION.DESCRIBE,
   OPERATION.READ,
   OPERATION.WRITE,
@@ -60,10 +60,10 @@ class AclIndex {
 
   add(acl: Acl): void {
     const isPrefixed = acl.patternType === PATTERN.PREFIXED
-    const byName = isPrefixed ? this.prefixedAclsByName : this.literalAclsByName
+    const aclsByName = isPrefixed ? this.prefixedAclsByName : this.literalAclsByName
     if (isPrefixed) this.prefixLengths.add(acl.resourceName.length)
-    const acls = byName.get(acl.resourceName)
-    if (acls === undefined) byName.set(acl.resourceName, [acl])
+    const acls = aclsByName.get(acl.resourceName)
+    if (acls === undefined) aclsByName.set(acl.resourceName, [acl])
     else acls.push(acl)
   }
 
@@ -141,7 +141,9 @@ export class Authorizer {
     if (denyAcls.some(isWildcard)) return false
     return matchingAcls
       .filter(({ permissionType }) => permissionType === PERMISSION.ALLOW)
-      .some((allow) => isWildcard(allow) || !denyAcls.some((deny) => coversPattern(deny, allow)))
+      .some(
+        (allowAcl) => isWildcard(allowAcl) || !denyAcls.some((denyAcl) => coversPattern(denyAcl, allowAcl)),
+      )
   }
 }
 
@@ -159,6 +161,6 @@ function appliesTo(acl: Acl, { principal, host }: Requester): boolean {
 function coversOperation(acl: Acl, operation: number): boolean {
   if (acl.operation === ALL_OPERATIONS || acl.operation === operation) return true
   if (acl.permissionType === PERMISSION.DENY) return false
-  if (operation === OPERATION.DESCRIBE) return IMPLIES_DESCRIBE.has(acl.operation)
+  if (operation === OPERATION.DESCRIBE) return OPERATIONS_IMPLYING_DESCRIBE.has(acl.operation)
   return operation === OPERATION.DESCRIBE_CONFIGS && acl.operation === OPERATION.ALTER_CONFIGS
 }

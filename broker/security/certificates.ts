@@ -1,11 +1,11 @@
 /**
- * Creates certificates for development: a private certificate authority (CA), and certificates that it has signed.
+ * Creates certificates for development: a private certificate authority (CA), and certificates that this CA signs.
  * Node.js generates the keys; node-forge writes the certificates and the PKCS #12 files.
  */
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
-import { type Asn1, forge } from './forge.ts'
+import { type Asn1, loadForge } from './forge.ts'
 
 const KEY_BITS = 2_048
 const AUTHORITY_LIFETIME_MS = 3_650 * DAY_MS
@@ -16,13 +16,13 @@ const AUTHORITY_LIFETIME_MS = 3_650 * DAY_MS
 const CERTIFICATE_LIFETIME_MS = 820 * DAY_MS
 
 /** A certificate and its private key in PEM format. */
-export interface Certificate {
+export interface CertificateWithKey {
   readonly certificate: string
   readonly key: string
 }
 
 /** Creates a certificate authority. */
-export function createAuthority(commonName: string, nowMs: number): Certificate {
+export function createAuthority(commonName: string, nowMs: number): CertificateWithKey {
   return createKeyAndCertificate({
     commonName,
     expiresAtMs: nowMs + AUTHORITY_LIFETIME_MS,
@@ -40,13 +40,13 @@ export function createAuthority(commonName: string, nowMs: number): Certificate 
  * addresses.
  */
 export function createCertificate(
-  issuer: Certificate,
+  issuer: CertificateWithKey,
   {
     commonName,
     hosts,
     nowMs,
   }: { readonly commonName: string; readonly hosts: readonly string[]; readonly nowMs: number },
-): Certificate {
+): CertificateWithKey {
   const altNames = hosts.map((host) => (isIpAddress(host) ? { type: 7, ip: host } : { type: 2, value: host }))
   return createKeyAndCertificate({
     commonName,
@@ -65,10 +65,10 @@ export function createCertificate(
 /**
  * Returns a PKCS #12 key store that contains the private key and its certificate chain. Java and browsers can read it.
  */
-export function toKeyStore(identity: Certificate, caCertificate: string, password: string): Buffer {
-  const store = forge().pkcs12.toPkcs12Asn1(
-    forge().pki.privateKeyFromPem(identity.key),
-    [identity.certificate, caCertificate].map((pem) => forge().pki.certificateFromPem(pem)),
+export function toKeyStore(identity: CertificateWithKey, caCertificate: string, password: string): Buffer {
+  const store = loadForge().pkcs12.toPkcs12Asn1(
+    loadForge().pki.privateKeyFromPem(identity.key),
+    [identity.certificate, caCertificate].map((pem) => loadForge().pki.certificateFromPem(pem)),
     password,
     { algorithm: 'aes256', friendlyName: 'loupe' },
   )
@@ -80,16 +80,16 @@ function createKeyAndCertificate(options: {
   readonly nowMs: number
   readonly expiresAtMs: number
   /** The CA that signs the certificate, or null to self-sign it. */
-  readonly issuer: Certificate | null
+  readonly issuer: CertificateWithKey | null
   readonly extensions: readonly object[]
-}): Certificate {
+}): CertificateWithKey {
   const { publicKey, privateKey } = generateKeyPairSync('rsa', {
     modulusLength: KEY_BITS,
     publicKeyEncoding: { type: 'spki', format: 'pem' },
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
   })
-  const certificate = forge().pki.createCertificate()
-  certificate.publicKey = forge().pki.publicKeyFromPem(publicKey)
+  const certificate = loadForge().pki.createCertificate()
+  certificate.publicKey = loadForge().pki.publicKeyFromPem(publicKey)
   certificate.serialNumber = `01${randomBytes(15).toString('hex')}` // the serial number must be positive
   certificate.validity.notBefore = new Date(options.nowMs - DAY_MS) // allows for clock skew
   certificate.validity.notAfter = new Date(options.expiresAtMs)
@@ -98,16 +98,16 @@ function createKeyAndCertificate(options: {
   certificate.setIssuer(
     options.issuer === null
       ? subject
-      : forge().pki.certificateFromPem(options.issuer.certificate).subject.attributes,
+      : loadForge().pki.certificateFromPem(options.issuer.certificate).subject.attributes,
   )
   certificate.setExtensions([...options.extensions])
   certificate.sign(
-    forge().pki.privateKeyFromPem(options.issuer?.key ?? privateKey),
-    forge().md.sha256.create(),
+    loadForge().pki.privateKeyFromPem(options.issuer?.key ?? privateKey),
+    loadForge().md.sha256.create(),
   )
-  return { certificate: forge().pki.certificateToPem(certificate), key: privateKey }
+  return { certificate: loadForge().pki.certificateToPem(certificate), key: privateKey }
 }
 
 function toBuffer(value: Asn1): Buffer {
-  return Buffer.from(forge().asn1.toDer(value).getBytes(), 'binary')
+  return Buffer.from(loadForge().asn1.toDer(value).getBytes(), 'binary')
 }

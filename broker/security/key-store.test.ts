@@ -48,11 +48,11 @@ const BASE64_KEY_STORES = {
     '89FZGjLqMH6IRWtRhHRSAgInEA==',
 } as const
 
-const bytesOf = (name: keyof typeof BASE64_KEY_STORES) => Buffer.from(BASE64_KEY_STORES[name], 'base64')
+const keyStoreBytes = (name: keyof typeof BASE64_KEY_STORES) => Buffer.from(BASE64_KEY_STORES[name], 'base64')
 
 describe('readTrustStore', () => {
   it.each(['trust.jks', 'trust.p12', 'key.jks'] as const)('reads the certificate in %s', (name) => {
-    const pem = readTrustStore({ bytes: bytesOf(name), password: 'secret1' })
+    const pem = readTrustStore({ bytes: keyStoreBytes(name), password: 'secret1' })
     expect(new X509Certificate(pem).subject).toBe('CN=orders')
   })
 
@@ -70,12 +70,12 @@ describe('readTrustStore', () => {
   })
 
   it('reads a JKS file without a password, like Java', () => {
-    const pem = readTrustStore({ bytes: bytesOf('trust.jks'), password: '' })
+    const pem = readTrustStore({ bytes: keyStoreBytes('trust.jks'), password: '' })
     expect(new X509Certificate(pem).subject).toBe('CN=orders')
   })
 
   it.each(['trust.jks', 'trust.p12'] as const)('reports a wrong password for %s', (name) => {
-    expect(() => readTrustStore({ bytes: bytesOf(name), password: 'wrong' })).toThrow(
+    expect(() => readTrustStore({ bytes: keyStoreBytes(name), password: 'wrong' })).toThrow(
       /the password is incorrect/,
     )
   })
@@ -83,37 +83,37 @@ describe('readTrustStore', () => {
   it.each([
     ['an empty file', Buffer.alloc(0)],
     ['text', Buffer.from('bootstrap.servers=a:1')],
-    ['half of a PKCS #12 file', bytesOf('trust.p12').subarray(0, 300)],
+    ['half of a PKCS #12 file', keyStoreBytes('trust.p12').subarray(0, 300)],
   ])('rejects %s', (_name, bytes) => {
     expect(() => readTrustStore({ bytes, password: 'secret1' })).toThrow('is not a PEM, PKCS #12 or JKS file')
   })
 
   it('rejects a truncated JKS file', () => {
-    const bytes = bytesOf('trust.jks').subarray(0, 200)
+    const bytes = keyStoreBytes('trust.jks').subarray(0, 200)
     expect(() => readTrustStore({ bytes, password: '' })).toThrow('is a damaged JKS file')
   })
 })
 
 describe('readKeyStore', () => {
   it('decrypts the key of a JKS file', () => {
-    const { pem = '' } = readKeyStore({ bytes: bytesOf('key.jks'), password: 'secret1' }, 'secret2')
+    const { pem = '' } = readKeyStore({ bytes: keyStoreBytes('key.jks'), password: 'secret1' }, 'secret2')
     expect(new X509Certificate(pem).checkPrivateKey(createPrivateKey(pem))).toBe(true)
   })
 
   it('reports a wrong key password', () => {
-    const file = { bytes: bytesOf('key.jks'), password: 'secret1' }
+    const file = { bytes: keyStoreBytes('key.jks'), password: 'secret1' }
     expect(() => readKeyStore(file, '')).toThrow('the private key password is incorrect')
   })
 
   it('rejects files without a private key', () => {
-    const file = { bytes: bytesOf('trust.jks'), password: 'secret1' }
+    const file = { bytes: keyStoreBytes('trust.jks'), password: 'secret1' }
     expect(() => readKeyStore(file, '')).toThrow('contains no private key')
     const pem = Buffer.from(createAuthority('one', Date.now()).certificate)
     expect(() => readKeyStore({ bytes: pem, password: '' }, '')).toThrow('contains no private key')
   })
 
   it('returns PKCS #12 files unchanged, because Node.js supports that format natively', () => {
-    const file = { bytes: bytesOf('key.p12'), password: 'secret1' }
+    const file = { bytes: keyStoreBytes('key.p12'), password: 'secret1' }
     expect(readKeyStore(file, '')).toEqual({ pkcs12: file.bytes, password: 'secret1' })
   })
 })

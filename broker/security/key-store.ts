@@ -4,7 +4,7 @@
  */
 import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
 import type { TlsIdentity } from '../base/network.ts'
-import { forge } from './forge.ts'
+import { loadForge } from './forge.ts'
 
 /** The magic number at the start of a JKS file. Source: JavaKeyStore of the JDK. */
 const JKS_MAGIC = 0xfeed_feed
@@ -25,7 +25,7 @@ export class KeyStoreError extends Error {
   }
 }
 
-/** A file and its password. An empty password is allowed. */
+/** The content of a key store or trust store file, and its password. An empty password is allowed. */
 export interface KeyStoreFile {
   readonly bytes: Buffer
   readonly password: string
@@ -77,15 +77,18 @@ function pemCertificates({ bytes }: KeyStoreFile): X509Certificate[] {
 
 function pkcs12Certificates({ bytes, password }: KeyStoreFile): X509Certificate[] {
   try {
-    const store = forge().pkcs12.pkcs12FromAsn1(forge().asn1.fromDer(bytes.toString('binary')), password)
+    const store = loadForge().pkcs12.pkcs12FromAsn1(
+      loadForge().asn1.fromDer(bytes.toString('binary')),
+      password,
+    )
     const bags = store.safeContents.flatMap(({ safeBags }) => safeBags)
     return bags
-      .filter(({ type }) => type === forge().pki.oids['certBag'])
+      .filter(({ type }) => type === loadForge().pki.oids['certBag'])
       .map(({ cert, asn1 }) => {
         // node-forge decodes only certificates with RSA keys. For other certificates, it returns only the ASN.1
         // structure.
-        const source = cert === undefined || cert === null ? asn1 : forge().pki.certificateToAsn1(cert)
-        return parseCertificate(Buffer.from(forge().asn1.toDer(source).getBytes(), 'binary'))
+        const source = cert === undefined || cert === null ? asn1 : loadForge().pki.certificateToAsn1(cert)
+        return parseCertificate(Buffer.from(loadForge().asn1.toDer(source).getBytes(), 'binary'))
       })
   } catch (error) {
     if (error instanceof KeyStoreError) throw error
@@ -112,7 +115,7 @@ function jksCertificates(file: KeyStoreFile): X509Certificate[] {
 function readJks({ bytes, password }: KeyStoreFile): JksEntry[] {
   const content = bytes.subarray(0, -SHA1_BYTES)
   const checksum = createHash('sha1')
-    .update(utf16(password))
+    .update(encodeUtf16Be(password))
     .update(JKS_CHECKSUM_TEXT)
     .update(content)
     .digest()
@@ -185,11 +188,11 @@ class JksReader {
 }
 
 /** Decrypts a private key of a JKS file. Source: KeyProtector of the JDK. */
-function decryptJksKey(encrypted: Buffer, password: string): Buffer {
-  const info = forge().asn1.fromDer(encrypted.toString('binary'))
-  const [, data] = Array.isArray(info.value) ? info.value : []
-  const bytes = Buffer.from(typeof data?.value === 'string' ? data.value : '', 'binary')
-  const passwordBytes = utf16(password)
+function decryptJksKey(encryptedKey: Buffer, password: string): Buffer {
+  const encryptedKeyInfo = loadForge().asn1.fromDer(encryptedKey.toString('binary'))
+  const [, encryptedData] = Array.isArray(encryptedKeyInfo.value) ? encryptedKeyInfo.value : []
+  const bytes = Buffer.from(typeof encryptedData?.value === 'string' ? encryptedData.value : '', 'binary')
+  const passwordBytes = encodeUtf16Be(password)
   const encryptedKeyBytes = bytes.subarray(SHA1_BYTES, -SHA1_BYTES)
   const key = Buffer.alloc(encryptedKeyBytes.length)
   let keystream = bytes.subarray(0, SHA1_BYTES)
@@ -205,7 +208,7 @@ function decryptJksKey(encrypted: Buffer, password: string): Buffer {
 }
 
 /** Encodes text as UTF-16BE, which is how Java encodes JKS passwords. */
-function utf16(text: string): Buffer {
+function encodeUtf16Be(text: string): Buffer {
   return Buffer.from(text, 'utf16le').swap16()
 }
 

@@ -10,17 +10,17 @@ export type PrincipalMapping = (distinguishedName: string) => string | null
 type Rule = (distinguishedName: string) => string | null
 
 /**
- * One rule: `DEFAULT`, or `RULE:pattern/replacement/` with an optional L (lowercase) or U (uppercase). A backslash
- * escapes a slash.
+ * Matches one rule: `DEFAULT`, or `RULE:pattern/replacement/` with an optional L (lowercase) or U (uppercase). A
+ * backslash escapes a slash.
  */
-const RULE = /\s*(?:(DEFAULT)|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/y
+const RULE_PATTERN = /\s*(?:(DEFAULT)|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/y
 
 /** Parses the rules. @throws KafkaError INVALID_CONFIG. */
 export function parsePrincipalMapping(text: string): PrincipalMapping {
   const rules: Rule[] = []
-  for (let position = 0; position < text.length; position = RULE.lastIndex) {
-    RULE.lastIndex = position
-    const match = RULE.exec(text)
+  for (let position = 0; position < text.length; position = RULE_PATTERN.lastIndex) {
+    RULE_PATTERN.lastIndex = position
+    const match = RULE_PATTERN.exec(text)
     if (match === null) {
       throw new KafkaError(
         'INVALID_CONFIG',

@@ -3,7 +3,7 @@
  * the attribute `trustedKeyUsage`, which node-forge cannot write. Source: RFC 7292, and PKCS12KeyStore of the JDK.
  */
 import { createHmac, randomBytes } from 'node:crypto'
-import { type Asn1, forge } from './forge.ts'
+import { type Asn1, loadForge } from './forge.ts'
 
 /** ASN.1 object ids. Oracle defines `trustedKeyUsage`, and RFC 5280 defines `anyExtendedKeyUsage`. */
 const OID = {
@@ -20,10 +20,10 @@ const SALT_BYTES = 20
 const MAC_ITERATIONS = 10_000
 const SHA1_BYTES = 20
 
-/** Selects the MAC key in the key derivation (RFC 7292, appendix B.3). */
+/** The ID byte that makes the key derivation produce a MAC key (RFC 7292, appendix B.3). */
 const MAC_KEY_ID = 3
 
-/** Returns a trust store with one certificate, which is given in PEM format. */
+/** Returns a trust store with one certificate. `certificate` must be in PEM format. */
 export function toTrustStore(certificate: string, password: string): Buffer {
   const bag = sequence(
     oid(OID.certificateBag),
@@ -31,20 +31,20 @@ export function toTrustStore(certificate: string, password: string): Buffer {
       sequence(
         oid(OID.x509Certificate),
         contextSpecific(
-          octets(der(forge().pki.certificateToAsn1(forge().pki.certificateFromPem(certificate)))),
+          octets(der(loadForge().pki.certificateToAsn1(loadForge().pki.certificateFromPem(certificate)))),
         ),
       ),
     ),
-    asn1Node(forge().asn1.Type.SET, [
-      attribute(OID.friendlyName, asn1Node(forge().asn1.Type.BMPSTRING, 'loupe-ca')),
+    asn1Node(loadForge().asn1.Type.SET, [
+      attribute(OID.friendlyName, asn1Node(loadForge().asn1.Type.BMPSTRING, 'loupe-ca')),
       attribute(OID.trustedKeyUsage, oid(OID.anyExtendedKeyUsage)),
     ]),
   )
   const authenticatedSafe = der(sequence(contentInfo(der(sequence(bag)))))
   const salt = randomBytes(SALT_BYTES)
-  const key = forge().pkcs12.generateKey(
+  const key = loadForge().pkcs12.generateKey(
     password,
-    forge().util.createBuffer(salt.toString('binary')),
+    loadForge().util.createBuffer(salt.toString('binary')),
     MAC_KEY_ID,
     MAC_ITERATIONS,
     SHA1_BYTES,
@@ -53,7 +53,7 @@ export function toTrustStore(certificate: string, password: string): Buffer {
     .update(authenticatedSafe, 'binary')
     .digest('binary')
   const macData = sequence(
-    sequence(sequence(oid(OID.sha1), asn1Node(forge().asn1.Type.NULL, '')), octets(mac)),
+    sequence(sequence(oid(OID.sha1), asn1Node(loadForge().asn1.Type.NULL, '')), octets(mac)),
     octets(salt.toString('binary')),
     integer(MAC_ITERATIONS),
   )
@@ -61,31 +61,31 @@ export function toTrustStore(certificate: string, password: string): Buffer {
 }
 
 function asn1Node(type: Asn1['type'], value: string | Asn1[]): Asn1 {
-  return forge().asn1.create(forge().asn1.Class.UNIVERSAL, type, typeof value !== 'string', value)
+  return loadForge().asn1.create(loadForge().asn1.Class.UNIVERSAL, type, typeof value !== 'string', value)
 }
 
 function sequence(...children: Asn1[]): Asn1 {
-  return asn1Node(forge().asn1.Type.SEQUENCE, children)
+  return asn1Node(loadForge().asn1.Type.SEQUENCE, children)
 }
 
 function contextSpecific(child: Asn1): Asn1 {
-  return forge().asn1.create(forge().asn1.Class.CONTEXT_SPECIFIC, 0, true, [child])
+  return loadForge().asn1.create(loadForge().asn1.Class.CONTEXT_SPECIFIC, 0, true, [child])
 }
 
 function oid(id: string): Asn1 {
-  return asn1Node(forge().asn1.Type.OID, forge().asn1.oidToDer(id).getBytes())
+  return asn1Node(loadForge().asn1.Type.OID, loadForge().asn1.oidToDer(id).getBytes())
 }
 
 function octets(bytes: string): Asn1 {
-  return asn1Node(forge().asn1.Type.OCTETSTRING, bytes)
+  return asn1Node(loadForge().asn1.Type.OCTETSTRING, bytes)
 }
 
 function integer(value: number): Asn1 {
-  return asn1Node(forge().asn1.Type.INTEGER, forge().asn1.integerToDer(value).getBytes())
+  return asn1Node(loadForge().asn1.Type.INTEGER, loadForge().asn1.integerToDer(value).getBytes())
 }
 
 function attribute(id: string, value: Asn1): Asn1 {
-  return sequence(oid(id), asn1Node(forge().asn1.Type.SET, [value]))
+  return sequence(oid(id), asn1Node(loadForge().asn1.Type.SET, [value]))
 }
 
 function contentInfo(bytes: string): Asn1 {
@@ -96,5 +96,5 @@ function contentInfo(bytes: string): Asn1 {
  * Encodes a value as DER. The result is a string with one character per byte, which is how node-forge represents bytes.
  */
 function der(value: Asn1): string {
-  return forge().asn1.toDer(value).getBytes()
+  return loadForge().asn1.toDer(value).getBytes()
 }

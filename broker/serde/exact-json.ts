@@ -14,7 +14,8 @@ export type JsonValue =
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
 /**
- * Marks a string as an integer that JavaScript would round. Real schemas do not contain this character.
+ * A prefix that marks a string as the text of an integer that JavaScript would round. Real schemas do not contain this
+ * character.
  */
 const EXACT_NUMBER_PREFIX = '\u0000'
 

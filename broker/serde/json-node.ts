@@ -30,7 +30,7 @@ export interface JsonEntry {
 /** Maximum nesting depth of objects and arrays. */
 const MAX_DEPTH = 500
 
-const SPACE = /[ \t\r\n]*/y
+const WHITESPACE = /[ \t\r\n]*/y
 // oxlint-disable-next-line no-control-regex -- JSON does not allow control characters in strings
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
 const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.+-])/y
@@ -44,7 +44,7 @@ export function parseJsonNode(text: string): JsonNode {
 }
 
 /** Returns the value of a key, or undefined if the node is not an object or lacks the key. */
-export function memberOf(node: JsonNode, key: string): JsonNode | undefined {
+export function getJsonProperty(node: JsonNode, key: string): JsonNode | undefined {
   return node.kind === 'object' ? node.entries.findLast((entry) => entry.key === key)?.value : undefined
 }
 
@@ -52,7 +52,7 @@ export function memberOf(node: JsonNode, key: string): JsonNode | undefined {
  * Returns the path of a value for error messages, for example `items[2].price`. Returns an empty string for the whole
  * document.
  */
-export function pathTo(root: JsonNode, { start, end }: Range): string {
+export function jsonPathAtRange(root: JsonNode, { start, end }: Range): string {
   let path = ''
   let node = root
   for (;;) {
@@ -105,9 +105,9 @@ class Parser {
   }
 
   readValue(depth: number): JsonNode {
-    this.#consume(SPACE)
+    this.#consume(WHITESPACE)
     const start = this.#offset
-    if (depth > MAX_DEPTH) this.#fail(`JSON can have at most ${MAX_DEPTH} levels.`)
+    if (depth > MAX_DEPTH) this.#fail(`JSON can be nested at most ${MAX_DEPTH} levels deep.`)
     const firstChar = this.#text[start]
     if (firstChar === '{') {
       const entries = this.#readEntries(depth)
@@ -129,7 +129,7 @@ class Parser {
   }
 
   expectEnd(): void {
-    this.#consume(SPACE)
+    this.#consume(WHITESPACE)
     if (this.#offset < this.#text.length) this.#fail('The JSON document must end here.')
   }
 
@@ -142,7 +142,7 @@ class Parser {
       const key = this.#readString()
       if (keys.has(key)) throw new PayloadError(`The key ${key} occurs twice.`, { start, end: this.#offset })
       keys.add(key)
-      this.#consume(SPACE)
+      this.#consume(WHITESPACE)
       if (this.#text[this.#offset] !== ':') this.#fail('A colon is expected here.')
       this.#offset += 1
       entries.push({ key, value: this.readValue(depth + 1) })
@@ -153,15 +153,15 @@ class Parser {
   /** Reads a comma-separated list in brackets. */
   #readList(closingBracket: '}' | ']', readElement: () => void): void {
     this.#offset += 1
-    this.#consume(SPACE)
+    this.#consume(WHITESPACE)
     if (this.#text[this.#offset] === closingBracket) {
       this.#offset += 1
       return
     }
     for (;;) {
-      this.#consume(SPACE)
+      this.#consume(WHITESPACE)
       readElement()
-      this.#consume(SPACE)
+      this.#consume(WHITESPACE)
       const nextChar = this.#text[this.#offset]
       if (nextChar !== ',' && nextChar !== closingBracket)
         this.#fail(`A comma or ${closingBracket} is expected here.`)

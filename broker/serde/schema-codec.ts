@@ -35,23 +35,23 @@ export interface SchemaCodec {
    * in the decoded text also appears literally in the payload, apart from JSON escapes. Returns null if the schema
    * cannot guarantee this.
    */
-  names(): readonly string[] | null
+  possibleNames(): readonly string[] | null
   /** The full names of the Protobuf messages in the schema. Empty for other formats. */
-  readonly messages: readonly string[]
-  /** Returns the full name of the Protobuf message in a payload. Other formats do not have this method. */
+  readonly messageNames: readonly string[]
+  /** Returns the full name of the Protobuf message type of a payload. Other formats do not have this method. */
   messageNameOf?(bytes: Buffer): string
 }
 
 /** Selects the Protobuf message type, and a reader schema that differs from the writer schema. */
 export interface CodecOptions {
   /**
-   * The full name of the Protobuf message to encode. By default, the first message. Decoding does not need this option,
-   * because each payload identifies its message type with message indexes.
+   * The full name of the Protobuf message type to encode. The default is the first message type in the schema. Decoding
+   * does not need this option, because each payload identifies its message type with message indexes.
    */
   readonly message?: string | undefined
   /**
-   * The reader schema, if it differs from the writer schema. Both must have the same schema type. Use it to see how a
-   * consumer with that schema would read the payload.
+   * The reader schema, if it differs from the writer schema. Both must have the same schema type. Use this option to
+   * see how a consumer with the reader schema would decode the payload.
    */
   readonly reader?: SchemaText
 }

@@ -4,11 +4,11 @@
  */
 
 /** The id of a schema in its registry, or its GUID. */
-export type SchemaKey = number | string
+export type SchemaIdOrGuid = number | string
 
 /** A parsed frame: the id or GUID of the schema, and the size of the frame in bytes. */
 export interface SchemaFrame {
-  readonly key: SchemaKey
+  readonly key: SchemaIdOrGuid
   /** Number of bytes before the payload. */
   readonly sizeBytes: number
 }

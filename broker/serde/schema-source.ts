@@ -12,7 +12,7 @@ export interface ReferencedSchema {
   readonly text: string
 }
 
-/** The schema text is invalid. The message describes the problem and its location. */
+/** Thrown if the schema text is invalid. The message describes the problem and its location. */
 export class InvalidSchemaError extends Error {
   override readonly name = 'InvalidSchemaError'
 }

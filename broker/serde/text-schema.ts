@@ -1,6 +1,6 @@
 /**
- * Describes the JSON text of a payload as a JSON schema (draft 7). Editors use it for completion, and `sampleText`
- * creates a sample value from it.
+ * A text schema is a JSON Schema (draft 7) that describes the JSON text of a payload. Editors use the text schema for
+ * completion, and `sampleText` creates a sample value from it.
  */
 import type { JsonValue } from './exact-json.ts'
 
@@ -9,7 +9,7 @@ export interface TextSchema {
   readonly $ref?: string
   readonly type?: string | readonly string[]
   readonly description?: string
-  /** For example `date-time` or `uuid`. Forms use it to suggest a value. */
+  /** For example `date-time` or `uuid`. Forms use the format to suggest a value. */
   readonly format?: string
   readonly enum?: readonly JsonValue[]
   readonly const?: JsonValue

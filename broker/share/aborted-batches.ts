@@ -12,9 +12,9 @@ export function findAbortedRanges(
   getAbortedTransactions: (endOffset: number) => readonly AbortedTransaction[],
 ): BatchSpan[] {
   const batches = splitBatches(records, 'tolerant')
-  const end = batches.at(-1)?.lastOffset
-  if (end === undefined) return []
-  const filter = new AbortedTransactionFilter(getAbortedTransactions(end + 1))
+  const lastRecordOffset = batches.at(-1)?.lastOffset
+  if (lastRecordOffset === undefined) return []
+  const filter = new AbortedTransactionFilter(getAbortedTransactions(lastRecordOffset + 1))
   return batches
     .filter((batch) => filter.isAborted(records, batch))
     .map(({ baseOffset, lastOffset }) => ({ first: baseOffset, last: lastOffset }))

@@ -21,7 +21,7 @@ const ACKNOWLEDGE_TYPES: readonly AcknowledgeType[] = ['gap', 'accept', 'release
 const RENEW_TYPE_ID = 4
 
 /** A range of offsets with the same acknowledge type. Both ends are inclusive. */
-export interface Acknowledgement {
+export interface AcknowledgementRange {
   readonly first: number
   readonly last: number
   readonly type: AcknowledgeType
@@ -43,8 +43,8 @@ export function checkAcknowledgements(
     if (firstOffset > lastOffset || firstOffset <= previousLastOffset) throw invalidRequestError()
     const { length } = acknowledgeTypes
     if (length !== 1 && length !== lastOffset - firstOffset + 1) throw invalidRequestError()
-    const maxType = allowsRenew ? RENEW_TYPE_ID : RENEW_TYPE_ID - 1
-    if (acknowledgeTypes.some((type) => type < 0 || type > maxType)) throw invalidRequestError()
+    const maxTypeId = allowsRenew ? RENEW_TYPE_ID : RENEW_TYPE_ID - 1
+    if (acknowledgeTypes.some((type) => type < 0 || type > maxTypeId)) throw invalidRequestError()
     previousLastOffset = lastOffset
   }
 }
@@ -53,8 +53,8 @@ export function checkAcknowledgements(
  * Converts acknowledgement batches to ordered offset ranges that each have a single type. The batches must already be
  * validated.
  */
-export function toAcknowledgementRanges(batches: readonly AcknowledgementBatch[]): Acknowledgement[] {
-  const ranges: Acknowledgement[] = []
+export function toAcknowledgementRanges(batches: readonly AcknowledgementBatch[]): AcknowledgementRange[] {
+  const ranges: AcknowledgementRange[] = []
   for (const { firstOffset, lastOffset, acknowledgeTypes } of batches) {
     if (acknowledgeTypes.length === 1) {
       ranges.push({ first: firstOffset, last: lastOffset, type: acknowledgeTypeFromId(acknowledgeTypes[0]) })

@@ -8,7 +8,7 @@ const NO_RECORDS = Buffer.alloc(0)
  * Returns the offset ranges of complete batches, starting at `fetchOffset`. An offset gap between two batches counts as
  * part of the later batch.
  */
-export function batchSpansOf(records: Buffer, fetchOffset: number): BatchSpan[] {
+export function findBatchSpans(records: Buffer, fetchOffset: number): BatchSpan[] {
   const spans: BatchSpan[] = []
   let nextOffset = fetchOffset
   for (const { lastOffset } of splitBatches(records, 'tolerant')) {

@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { ACK, initializeState, readStoredState, ShareMember } from '../testing/share-fixture.ts'
+import { ACK, initializeShareState, readStoredState, ShareMember } from '../testing/share-fixture.ts'
 import { metadata } from '../wire/generated/metadata.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { SHARE_STATE_TOPIC } from './share-state-topic.ts'
@@ -30,7 +30,7 @@ async function startClusterWithRecords(configs: Readonly<Record<string, string>>
   })
   const topicId = await cluster.topic('work', { assignment: [[1, 2, 3]] })
   const stateKey = { groupId: GROUP, topicId }
-  await initializeState(cluster, stateKey)
+  await initializeShareState(cluster, stateKey)
   const record = { timestampMs: Date.now(), key: null, value: Buffer.from('job') }
   await cluster.produce(
     'work',
@@ -40,7 +40,7 @@ async function startClusterWithRecords(configs: Readonly<Record<string, string>>
   return stateKey
 }
 
-const leaderOf = async (topic: string, brokerId: number) => {
+const requestLeaderId = async (topic: string, brokerId: number) => {
   const { topics } = await cluster.call(
     metadata,
     { topics: [{ name: topic }], allowAutoTopicCreation: false },
@@ -49,17 +49,20 @@ const leaderOf = async (topic: string, brokerId: number) => {
   return topics[0]?.partitions[0]?.leaderId ?? -1
 }
 
-/** Fetches from the current leader until records are acquired. */
+/**
+ * Fetches from the current leader until records are acquired. Returns the member, and `[firstOffset, lastOffset,
+ * deliveryCount]` for each acquired range.
+ */
 async function acquireFromLeader(
   memberId: string,
   topicId: string,
 ): Promise<[ShareMember, [number, number, number][]]> {
   let memberAndRanges: [ShareMember, [number, number, number][]] | null = null
   await cluster.until(async () => {
-    const broker = await leaderOf('work', 2)
+    const broker = await requestLeaderId('work', 2)
     if (broker < 0) return false
     const member = await ShareMember.join(cluster, { groupId: GROUP, memberId, topicId, broker })
-    // The metadata might still name the stopped leader, in which case the fetch fails.
+    // The metadata might still list the stopped broker as the leader, in which case the fetch fails.
     const { responses } = await member.fetch({ maxWaitMs: 500 }).catch(() => ({ responses: [] }))
     const partition = responses[0]?.partitions[0]
     if (partition?.errorCode !== 0 || partition.acquiredRecords.length === 0) {
@@ -81,12 +84,12 @@ describe('failover', () => {
     const { topicId } = await startClusterWithRecords()
     const [member, acquiredRanges] = await acquireFromLeader('a', topicId)
     expect(acquiredRanges).toEqual([[0, 19, 1]])
-    const acks = [
+    const acknowledgements = [
       { first: 0, last: 4, types: [ACK.accept] },
       { first: 8, last: 9, types: [ACK.accept] },
       { first: 12, last: 12, types: [ACK.release] },
     ]
-    expect(errorNameOf(await member.acknowledge(acks))).toBe('NONE')
+    expect(errorNameOf(await member.acknowledge(acknowledgements))).toBe('NONE')
     await moveLeadershipFrom(1)
     const [, redeliveredRanges] = await acquireFromLeader('b', topicId)
     // Delivery counts are stored only on acknowledgement, so records that were never acknowledged have the delivery
@@ -110,7 +113,7 @@ describe('failover', () => {
         errorNameOf(await member.acknowledge([{ first: offset, last: offset, types: [ACK.accept] }])),
       ).toBe('NONE')
     }
-    const coordinatorId = await leaderOf(SHARE_STATE_TOPIC, 1)
+    const coordinatorId = await requestLeaderId(SHARE_STATE_TOPIC, 1)
     await cluster.restart(coordinatorId)
     let state = await readStoredState(cluster, stateKey)
     await cluster.until(async () => {
@@ -129,7 +132,7 @@ describe('share states', () => {
     for (const broker of [1, 2, 3]) {
       const topicId = await cluster.topic(`led-by-${broker}`, { assignment: [[broker]] })
       const stateKey = { groupId: GROUP, topicId }
-      await initializeState(cluster, stateKey)
+      await initializeShareState(cluster, stateKey)
       const record = { timestampMs: Date.now(), key: null, value: Buffer.from('job') }
       await cluster.produce(`led-by-${broker}`, { records: [record, record] }, { broker })
       const member = await ShareMember.join(cluster, { ...stateKey, memberId: 'a', broker })
@@ -149,5 +152,5 @@ const addBatchSize = (sum: number, batch: { firstOffset: number; lastOffset: num
 /** Restarts a broker, so that leadership of its partitions moves to other brokers. */
 async function moveLeadershipFrom(broker: number): Promise<void> {
   await cluster.restart(broker)
-  await cluster.until(async () => (await leaderOf('work', 2)) !== -1)
+  await cluster.until(async () => (await requestLeaderId('work', 2)) !== -1)
 }

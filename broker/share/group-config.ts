@@ -27,11 +27,15 @@ export interface ShareGroupConfig extends InFlightLimits {
  * Returns the effective configs of a share group, from its overrides and the broker configs. The values must already be
  * validated.
  */
-export function shareGroupConfigFrom(overrides: ConfigValues, broker: BrokerConfigSources): ShareGroupConfig {
-  const groupConfig = (name: string) => resolveGroupConfig(name, overrides, broker)
+export function resolveShareGroupConfig(
+  overrides: ConfigValues,
+  brokerConfigSources: BrokerConfigSources,
+): ShareGroupConfig {
+  const groupConfig = (name: string) => resolveGroupConfig(name, overrides, brokerConfigSources)
   const numericBrokerConfig = (name: string) =>
     parseNumericValue(
-      resolveBrokerConfig(name, broker) ?? unreachable('the broker config has a default', { name }),
+      resolveBrokerConfig(name, brokerConfigSources) ??
+        unreachable('the broker config has a default', { name }),
     )
   return {
     autoOffsetReset: parseAutoOffsetReset(groupConfig('share.auto.offset.reset')),

@@ -19,8 +19,8 @@ export interface HighWatermarkLookupOptions {
 }
 
 /**
- * Looks up the high watermark of a partition. If another broker is the leader, sends it a ListOffsets request. High
- * watermarks are used to calculate the lag of share groups.
+ * Looks up the high watermark of a partition. If another broker is the leader, the lookup sends a ListOffsets request
+ * to that broker. High watermarks are used to calculate the lag of share groups.
  */
 export class HighWatermarkLookup {
   readonly #options: HighWatermarkLookupOptions
@@ -30,7 +30,7 @@ export class HighWatermarkLookup {
   }
 
   /** Returns the high watermark of a partition. On failure, rejects with KafkaError. */
-  async highWatermarkOf(topicName: string, partition: number): Promise<number> {
+  async fetchHighWatermark(topicName: string, partition: number): Promise<number> {
     const { brokerId, topics, replicas, channels } = this.#options
     const leaderId = topics.get(topicName)?.partitions[partition]?.leaderId
     if (leaderId === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
@@ -54,8 +54,8 @@ export class HighWatermarkLookup {
       },
     })
     const partitionResponse = response.topics[0]?.partitions[0]
-    const error = errorNameOf(partitionResponse?.errorCode ?? -1)
-    if (partitionResponse === undefined || error !== 'NONE') throw new KafkaError(error)
+    const errorName = errorNameOf(partitionResponse?.errorCode ?? -1)
+    if (partitionResponse === undefined || errorName !== 'NONE') throw new KafkaError(errorName)
     return partitionResponse.offset
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { testSeeds } from '../testing/run-counts.ts'
+import { testSeeds } from '../testing/case-counts.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { InFlightRecords } from './in-flight.ts'
 import { RECORD_STATE_IDS } from './ranges.ts'
@@ -29,9 +29,9 @@ function acquire(
   const first = inFlight.nextFetchOffset() ?? last + 1
   const spans = []
   for (let batchStart = first; batchStart <= last; ) {
-    const end = Math.min(last, batchStart - (batchStart % 10) + 9)
-    spans.push({ first: batchStart, last: end })
-    batchStart = end + 1
+    const endOffset = Math.min(last, batchStart - (batchStart % 10) + 9)
+    spans.push({ first: batchStart, last: endOffset })
+    batchStart = endOffset + 1
   }
   return inFlight
     .acquire({
@@ -46,8 +46,13 @@ function acquire(
     .map((range) => [range.first, range.last, range.deliveryCount])
 }
 
-function acknowledge(inFlight: InFlightRecords, first: number, last: number, ...types: number[]) {
-  return inFlight.acknowledge('a', [{ firstOffset: first, lastOffset: last, acknowledgeTypes: types }], 2_000)
+function acknowledge(
+  inFlight: InFlightRecords,
+  firstOffset: number,
+  lastOffset: number,
+  ...acknowledgeTypes: number[]
+) {
+  return inFlight.acknowledge('a', [{ firstOffset, lastOffset, acknowledgeTypes }], 2_000)
 }
 
 function errorNameThrownBy(task: () => unknown): string {
@@ -138,7 +143,7 @@ describe('in-flight records', () => {
     expect(inFlight.nextFetchOffset()).toBe(0)
   })
 
-  it('remain acquired by the same member if a change is rolled back', () => {
+  it('remain acquired by the same member if an acknowledgement is rolled back', () => {
     const inFlight = createInFlight()
     acquire(inFlight, 9)
     inFlight.rollBack(acknowledge(inFlight, 0, 9, ACCEPT).id)
@@ -223,8 +228,8 @@ describe('in-flight records', () => {
   })
 })
 
-/** A simple model of the expected state, which does not use the tested code. */
-class Model {
+/** The expected state of the records, which is tracked separately from the tested code. */
+class ExpectedState {
   readonly ownerByOffset = new Map<number, string>()
   readonly acceptedOffsets = new Set<number>()
   readonly deliveryCounts = new Map<number, number>()
@@ -234,11 +239,11 @@ describe('in-flight records under random operations by several members', () => {
   it.each(testSeeds(30))('satisfy the invariants (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const limits = { maxDeliveryCount: 2 + random.below(4), maxRecordLocks: 20 + random.below(60) }
-    const end = 200
+    const endOffset = 200
     let storedBatches: StateBatch[] = []
     let storedStartOffset = 0
     let inFlight = createInFlight(0, [], limits)
-    let model = new Model()
+    let expectedState = new ExpectedState()
     const allAcceptedOffsets = new Set<number>()
     let nowMs = 0
     const memberIds = ['a', 'b', 'c']
@@ -262,26 +267,26 @@ describe('in-flight records under random operations by several members', () => {
         case 0:
         case 1:
         case 2: {
-          const last = Math.min(end - 1, (inFlight.nextFetchOffset() ?? 0) + random.below(40))
+          const last = Math.min(endOffset - 1, (inFlight.nextFetchOffset() ?? 0) + random.below(40))
           const acquiredRanges = acquire(inFlight, last, {
             memberId,
             maxRecords: 1 + random.below(30),
             isRecordLimitMode: random.below(2) === 0,
             lockUntilMs: nowMs + 50 + random.below(100),
           })
-          for (const [first = 0, end = -1, deliveryCount = 0] of acquiredRanges) {
+          for (const [first = 0, endOffset = -1, deliveryCount = 0] of acquiredRanges) {
             expect(deliveryCount).toBeLessThanOrEqual(limits.maxDeliveryCount)
-            for (let offset = first; offset <= end; offset += 1) {
+            for (let offset = first; offset <= endOffset; offset += 1) {
               expect(allAcceptedOffsets.has(offset)).toBe(false)
-              expect(model.ownerByOffset.has(offset)).toBe(false)
-              model.ownerByOffset.set(offset, memberId)
-              model.deliveryCounts.set(offset, deliveryCount)
+              expect(expectedState.ownerByOffset.has(offset)).toBe(false)
+              expectedState.ownerByOffset.set(offset, memberId)
+              expectedState.deliveryCounts.set(offset, deliveryCount)
             }
           }
           break
         }
         case 3: {
-          const ownOffsets = [...model.ownerByOffset]
+          const ownOffsets = [...expectedState.ownerByOffset]
             .filter(([, owner]) => owner === memberId)
             .map(([offset]) => offset)
           const first = ownOffsets[random.below(Math.max(1, ownOffsets.length))]
@@ -291,7 +296,7 @@ describe('in-flight records under random operations by several members', () => {
           try {
             const transition = inFlight.acknowledge(memberId, batches, nowMs + 100)
             pendingChanges.push({ ...transition, acceptedOffsets: type === ACCEPT ? [first] : [] })
-            model.ownerByOffset.delete(first)
+            expectedState.ownerByOffset.delete(first)
           } catch (error) {
             expect(error).toBeInstanceOf(KafkaError)
           }
@@ -310,16 +315,16 @@ describe('in-flight records under random operations by several members', () => {
             // The leader fails and loses the changes that have not been stored yet.
             pendingChanges.length = 0
             inFlight = createInFlight(storedStartOffset, storedBatches, limits)
-            model = new Model()
+            expectedState = new ExpectedState()
           }
       }
       // Locks may have expired in the meantime. Read the current owners from the tested code.
-      model.ownerByOffset.clear()
+      expectedState.ownerByOffset.clear()
       for (const range of inFlight.ranges) {
         expect((range.state === 'acquired') === (range.memberId !== null)).toBe(true)
         if (range.memberId === null) continue
         for (let offset = range.first; offset <= range.last; offset += 1)
-          model.ownerByOffset.set(offset, range.memberId)
+          expectedState.ownerByOffset.set(offset, range.memberId)
       }
       for (const { firstOffset, lastOffset, deliveryState } of storedBatches) {
         if (deliveryState !== RECORD_STATE_IDS.acknowledged) continue
@@ -329,12 +334,12 @@ describe('in-flight records under random operations by several members', () => {
     }
     // At the end, every record is acknowledged or archived.
     while (pendingChanges.length > 0) completeChange(true)
-    for (let round = 0; round < 2_000 && inFlight.startOffset < end; round += 1) {
+    for (let round = 0; round < 2_000 && inFlight.startOffset < endOffset; round += 1) {
       inFlight.expireLocks(Number.MAX_SAFE_INTEGER)
-      for (const [first = 0, lastOffset = -1] of acquire(inFlight, end - 1)) {
+      for (const [first = 0, lastOffset = -1] of acquire(inFlight, endOffset - 1)) {
         inFlight.commit(acknowledge(inFlight, first, lastOffset, ACCEPT).id)
       }
     }
-    expect(inFlight.startOffset).toBe(end)
+    expect(inFlight.startOffset).toBe(endOffset)
   })
 })

@@ -7,28 +7,28 @@
  * most one member at a time; the delivery count never exceeds the limit; acknowledged and archived records are never
  * acquired again.
  *
- * A state change stays in the range's `pendingTransition` until the caller commits it or rolls it back. The caller
- * commits it after the share coordinator has stored it. Source: KIP-932. Kafka stores the acquired batches, and splits
- * a batch into single offsets if their states differ. This class stores ranges instead, and merges adjacent ranges with
- * the same state.
+ * A state change stays in the range's `pendingTransition` until the caller commits the change or rolls it back. The
+ * caller commits after the share coordinator has stored the change. Source: KIP-932. Kafka stores the acquired batches,
+ * and splits a batch into single offsets if their states differ. This class stores ranges instead, and merges adjacent
+ * ranges with the same state.
  */
 import { assert } from '../base/assert.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type AcknowledgementBatch, toAcknowledgementRanges } from './acknowledgements.ts'
-import { MAX_RANGES } from './limits.ts'
+import { MAX_IN_FLIGHT_RANGES } from './limits.ts'
 import {
   type AcquiredRange,
   addAcquiredRange,
   type BatchSpan,
   canMerge,
+  type InFlightRange,
   isAvailable,
   isFinal,
   newRange,
+  offsetCount,
   type PendingTransition,
-  type Range,
   type RecordState,
   recordStateFromId,
-  sizeOf,
   toStateBatch,
 } from './ranges.ts'
 import type { StateBatch } from './state-batches.ts'
@@ -37,8 +37,8 @@ import type { StateBatch } from './state-batches.ts'
 export interface AcquireOptions {
   readonly memberId: string
   /**
-   * Maximum number of records. Unless `isRecordLimitMode` is set, more records may be acquired, so that the last batch is
-   * complete.
+   * Maximum number of records to acquire. Unless `isRecordLimitMode` is set, more records may be acquired, so that the
+   * last batch is complete.
    */
   readonly maxRecords: number
   /** True for the `record_limit` acquire mode (KIP-1206). */
@@ -67,7 +67,7 @@ export interface Transition {
 
 /** The in-flight records of one share partition. */
 export class InFlightRecords {
-  #ranges: Range[] = []
+  #ranges: InFlightRange[] = []
   #startOffset: number
   #lastTransitionId = 0
   readonly #limits: () => InFlightLimits
@@ -105,7 +105,7 @@ export class InFlightRecords {
   }
 
   /** All ranges, in order. */
-  get ranges(): readonly Range[] {
+  get ranges(): readonly InFlightRange[] {
     return this.#ranges
   }
 
@@ -113,7 +113,7 @@ export class InFlightRecords {
   get deliveryCompleteCount(): number {
     let count = 0
     for (const range of this.#ranges) {
-      if (isFinal(range.pendingTransition?.state ?? range.state)) count += sizeOf(range)
+      if (isFinal(range.pendingTransition?.state ?? range.state)) count += offsetCount(range)
     }
     return count
   }
@@ -140,7 +140,7 @@ export class InFlightRecords {
         if (options.isRecordLimitMode && remainingCount <= 0) break
         const throttledLimit = throttledRecordLimit(
           availableRange,
-          sizeOf(span),
+          offsetCount(span),
           this.#limits().maxDeliveryCount,
         )
         // Records that have failed repeatedly are delivered in a separate response, so that a poison record does not
@@ -177,24 +177,31 @@ export class InFlightRecords {
    * Validates all acknowledgements of a member, then marks them as pending. Renewed locks take effect immediately.
    * @throws KafkaError INVALID_REQUEST, INVALID_RECORD_STATE.
    */
-  acknowledge(memberId: string, batches: readonly AcknowledgementBatch[], renewUntilMs: number): Transition {
-    const changes: { readonly range: Range; readonly state: RecordState | 'renewed' }[] = []
+  acknowledge(
+    memberId: string,
+    batches: readonly AcknowledgementBatch[],
+    renewedLockUntilMs: number,
+  ): Transition {
+    const changes: { readonly range: InFlightRange; readonly state: RecordState | 'renewed' }[] = []
     for (const { first, last, type } of toAcknowledgementRanges(batches)) {
       if (last < this.#startOffset) continue
       for (const range of this.#acquiredRangesBetween(Math.max(first, this.#startOffset), last, memberId)) {
-        changes.push({ range, state: type === 'renew' ? 'renewed' : this.#stateAfter(type, range) })
+        changes.push({
+          range,
+          state: type === 'renew' ? 'renewed' : this.#stateAfterAcknowledgement(type, range),
+        })
       }
     }
     const id = this.#nextTransitionId()
     for (const { range, state } of changes) {
-      if (state === 'renewed') this.#replaceRange({ ...range, lockUntilMs: renewUntilMs })
+      if (state === 'renewed') this.#replaceRange({ ...range, lockUntilMs: renewedLockUntilMs })
       else this.#replaceRange({ ...range, pendingTransition: { transitionId: id, state } })
     }
     this.#mergeAdjacentRanges()
-    return this.#transitionOf(id)
+    return this.#buildTransition(id)
   }
 
-  /** Releases all records of a member that has left. As in Kafka, this counts as a delivery attempt. */
+  /** Releases all records of a member that has left the group. As in Kafka, this counts as a delivery attempt. */
   releaseMemberRecords(memberId: string): Transition {
     const id = this.#nextTransitionId()
     for (const range of this.#ranges.slice()) {
@@ -203,7 +210,7 @@ export class InFlightRecords {
       this.#replaceRange({ ...range, pendingTransition: { transitionId: id, state } })
     }
     this.#mergeAdjacentRanges()
-    return this.#transitionOf(id)
+    return this.#buildTransition(id)
   }
 
   /** Applies a pending change after the share coordinator has stored it. */
@@ -276,7 +283,7 @@ export class InFlightRecords {
   }
 
   get #canAddRecords(): boolean {
-    if (this.#ranges.length >= MAX_RANGES) return false
+    if (this.#ranges.length >= MAX_IN_FLIGHT_RANGES) return false
     return this.endOffset - this.#startOffset + 1 < this.#limits().maxRecordLocks
   }
 
@@ -290,7 +297,10 @@ export class InFlightRecords {
     return acquiredRanges
   }
 
-  #stateAfter(type: 'gap' | 'accept' | 'release' | 'reject', range: Range): RecordState {
+  #stateAfterAcknowledgement(
+    type: 'gap' | 'accept' | 'release' | 'reject',
+    range: InFlightRange,
+  ): RecordState {
     if (type === 'accept') return 'acknowledged'
     return type === 'release' ? this.#availableOrArchived(range.deliveryCount) : 'archived'
   }
@@ -303,7 +313,7 @@ export class InFlightRecords {
    * Returns the ranges from `first` to `last`. Throws a KafkaError unless the member has acquired all of these offsets
    * and none has a pending change.
    */
-  #acquiredRangesBetween(first: number, last: number, memberId: string): readonly Range[] {
+  #acquiredRangesBetween(first: number, last: number, memberId: string): readonly InFlightRange[] {
     if (first > this.endOffset) {
       throw new KafkaError(
         'INVALID_REQUEST',
@@ -329,9 +339,9 @@ export class InFlightRecords {
   }
 
   /** Returns the ranges that overlap the offsets from `first` to `last`, clipped to these bounds. */
-  #rangesBetween(first: number, last: number): Range[] {
-    const clippedRanges: Range[] = []
-    for (let index = this.#indexOf(first); index < this.#ranges.length; index += 1) {
+  #rangesBetween(first: number, last: number): InFlightRange[] {
+    const clippedRanges: InFlightRange[] = []
+    for (let index = this.#findRangeIndex(first); index < this.#ranges.length; index += 1) {
       const range = this.#ranges[index]
       if (range === undefined || range.first > last) break
       if (range.last < first) continue
@@ -344,7 +354,7 @@ export class InFlightRecords {
    * Returns the ranges between `first` and `last` that can be acquired: available ranges, and offsets that are not in
    * flight yet.
    */
-  #availableRangesBetween(first: number, last: number): Range[] {
+  #availableRangesBetween(first: number, last: number): InFlightRange[] {
     const availableRanges = this.#rangesBetween(first, last).filter(isAvailable)
     const nextOffset = this.endOffset + 1
     if (last >= nextOffset && this.#canAddRecords)
@@ -352,7 +362,7 @@ export class InFlightRecords {
     return availableRanges
   }
 
-  #transitionOf(id: number): Transition {
+  #buildTransition(id: number): Transition {
     const changes: StateBatch[] = []
     for (const range of this.#ranges) {
       if (range.pendingTransition?.transitionId !== id) continue
@@ -361,19 +371,22 @@ export class InFlightRecords {
     return { id, changes }
   }
 
-  #finishTransition(id: number, change: (range: Range, pending: PendingTransition) => Range): void {
+  #finishTransition(
+    id: number,
+    change: (range: InFlightRange, pending: PendingTransition) => InFlightRange,
+  ): void {
     this.#ranges = this.#ranges.map((range) =>
       range.pendingTransition?.transitionId === id ? change(range, range.pendingTransition) : range,
     )
   }
 
   /** Inserts a range, replacing the parts of existing ranges that it overlaps. */
-  #replaceRange(range: Range): void {
+  #replaceRange(range: InFlightRange): void {
     assert(range.first <= range.last, 'a range is not empty')
     assert(range.first <= this.endOffset + 1, 'ranges leave no gap')
     assert((range.state === 'acquired') === (range.memberId !== null), 'an acquired range has a member')
-    const firstIndex = this.#indexOf(range.first)
-    const newRanges: Range[] = []
+    const firstIndex = this.#findRangeIndex(range.first)
+    const newRanges: InFlightRange[] = []
     let endIndex = firstIndex
     for (; endIndex < this.#ranges.length; endIndex += 1) {
       const existingRange = this.#ranges[endIndex]
@@ -389,7 +402,7 @@ export class InFlightRecords {
   }
 
   /** Index of the range that contains `offset`, or of the next range. */
-  #indexOf(offset: number): number {
+  #findRangeIndex(offset: number): number {
     let low = 0
     let high = this.#ranges.length
     while (low < high) {
@@ -416,7 +429,7 @@ export class InFlightRecords {
   }
 
   #mergeAdjacentRanges(): void {
-    const mergedRanges: Range[] = []
+    const mergedRanges: InFlightRange[] = []
     for (const range of this.#ranges) {
       const previous = mergedRanges.at(-1)
       if (previous !== undefined && canMerge(previous, range)) {
@@ -438,13 +451,13 @@ export class InFlightRecords {
  * Source: SharePartition, throttleRecordsDeliveryLimit.
  */
 function throttledRecordLimit(
-  availableRange: Range,
-  batchSize: number,
+  availableRange: InFlightRange,
+  batchRecordCount: number,
   maxDeliveryCount: number,
 ): number | null {
   const throttleThreshold = Math.max(2, Math.ceil(maxDeliveryCount / 2))
   const { deliveryCount } = availableRange
   if (maxDeliveryCount > 2 && deliveryCount === maxDeliveryCount - 1) return 1
   if (deliveryCount < throttleThreshold) return null
-  return Math.max(1, Math.floor(batchSize / 2 ** (deliveryCount - throttleThreshold + 1)))
+  return Math.max(1, Math.floor(batchRecordCount / 2 ** (deliveryCount - throttleThreshold + 1)))
 }

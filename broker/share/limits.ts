@@ -11,13 +11,13 @@ export const MAX_SESSION_PARTITIONS = 10_000
 export const MAX_ACKNOWLEDGEMENT_BATCHES = 10_000
 
 /** Maximum number of state changes per share partition that are queued for the share coordinator. */
-export const MAX_WAITING_CHANGES = 10_000
+export const MAX_QUEUED_STATE_CHANGES = 10_000
 
 /**
  * Maximum number of in-flight offset ranges in a share partition. At this limit, the broker acquires no new records
  * until some ranges have been acknowledged or archived.
  */
-export const MAX_RANGES = 50_000
+export const MAX_IN_FLIGHT_RANGES = 50_000
 
 /**
  * Maximum number of consecutive log reads that find only aborted records. At this limit, the fetch returns no records
@@ -52,7 +52,7 @@ export const PERSIST_BACKOFF_MS = 20
 export const MAX_PERSIST_BACKOFF_MS = SECOND_MS
 
 /** Maximum number of pending requests from one broker to share coordinators. */
-export const MAX_PENDING_PERSISTS = 10_000
+export const MAX_PENDING_PERSIST_REQUESTS = 10_000
 
 /** Maximum number of share partitions in a request to a share coordinator. */
 export const MAX_PARTITIONS_PER_PERSIST = 500

@@ -5,20 +5,22 @@ import type { AutoOffsetReset } from './group-config.ts'
  * Returns the offset at which a new share group starts to read a partition. Source: KIP-932, share.auto.offset.reset.
  */
 export function resolveStartOffset(
-  reset: AutoOffsetReset,
+  autoOffsetReset: AutoOffsetReset,
   partition: Partition,
   options: { readonly isolation: IsolationLevel; readonly nowMs: number },
 ): number {
   const endOffset = partition.visibleEndOffset(options.isolation)
-  switch (reset.kind) {
+  switch (autoOffsetReset.kind) {
     case 'earliest':
       return partition.log.logStartOffset
     case 'latest':
       return endOffset
     case 'by_duration':
       return (
-        partition.offsetForTimestamp(Math.max(0, options.nowMs - reset.durationMs), options.isolation)
-          ?.offset ?? endOffset
+        partition.offsetForTimestamp(
+          Math.max(0, options.nowMs - autoOffsetReset.durationMs),
+          options.isolation,
+        )?.offset ?? endOffset
       )
   }
 }

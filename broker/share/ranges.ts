@@ -14,7 +14,7 @@ export interface PendingTransition {
 }
 
 /** Offsets with the same state; both ends are inclusive. */
-export interface Range {
+export interface InFlightRange {
   readonly first: number
   readonly last: number
   readonly state: RecordState
@@ -40,7 +40,7 @@ export interface BatchSpan {
 }
 
 /** Creates an available range whose records have never been delivered. */
-export function newRange(first: number, last: number): Range {
+export function newRange(first: number, last: number): InFlightRange {
   return {
     first,
     last,
@@ -53,7 +53,7 @@ export function newRange(first: number, last: number): Range {
 }
 
 /** True when members can acquire the range. */
-export function isAvailable(range: Range): boolean {
+export function isAvailable(range: InFlightRange): boolean {
   return range.state === 'available' && range.pendingTransition === null
 }
 
@@ -63,12 +63,12 @@ export function isFinal(state: RecordState): boolean {
 }
 
 /** Number of offsets in a range. */
-export function sizeOf(range: { readonly first: number; readonly last: number }): number {
+export function offsetCount(range: { readonly first: number; readonly last: number }): number {
   return range.last - range.first + 1
 }
 
 /** True when two adjacent ranges can be merged. */
-export function canMerge(a: Range, b: Range): boolean {
+export function canMerge(a: InFlightRange, b: InFlightRange): boolean {
   return (
     a.state === b.state &&
     a.deliveryCount === b.deliveryCount &&
@@ -93,13 +93,15 @@ export function addAcquiredRange(
     previous !== undefined &&
     previous.last + 1 === acquiredRange.first &&
     previous.deliveryCount === acquiredRange.deliveryCount &&
-    sizeOf(previous) < batchSize
+    offsetCount(previous) < batchSize
   if (canExtend) ranges[ranges.length - 1] = { ...previous, last: acquiredRange.last }
   else ranges.push(acquiredRange)
 }
 
 /** Converts a range to a `StateBatch`, the form in which the share coordinator stores it. */
-export function toStateBatch(range: Pick<Range, 'first' | 'last' | 'state' | 'deliveryCount'>): StateBatch {
+export function toStateBatch(
+  range: Pick<InFlightRange, 'first' | 'last' | 'state' | 'deliveryCount'>,
+): StateBatch {
   return {
     firstOffset: range.first,
     lastOffset: range.last,

@@ -80,7 +80,7 @@ class CoordinatorFixture {
     return this.replicas.get(SHARE_STATE_TOPIC, 0).log
   }
 
-  async write(partition: number, offset: number): Promise<void> {
+  async writeState(partition: number, offset: number): Promise<void> {
     await this.coordinator.write(sharePartitionKey(partition), {
       stateEpoch: 0,
       leaderEpoch: 0,
@@ -117,7 +117,7 @@ afterEach(() => fixture.stop())
 
 describe('the share coordinator', () => {
   it('deletes outdated records from the state topic without losing the state of any share partition', async () => {
-    for (let offset = 0; offset < 40; offset += 1) await fixture.write(0, offset)
+    for (let offset = 0; offset < 40; offset += 1) await fixture.writeState(0, offset)
     const previousState = await fixture.coordinator.read(sharePartitionKey(0), 0)
     // The first `prune` call rewrites old snapshots at the end of the log. The second call deletes the records before
     // them.
@@ -135,7 +135,7 @@ describe('the share coordinator', () => {
     })
   })
 
-  it('rewrites no snapshots when pruning if there are no outdated records', async () => {
+  it('writes no snapshots in `prune` if the state topic has no outdated records', async () => {
     const logEndOffset = fixture.log.logEndOffset
     for (let round = 0; round < 5; round += 1) fixture.coordinator.prune()
     expect(fixture.log.logEndOffset).toBe(logEndOffset)

@@ -9,7 +9,7 @@
 import type { Clock } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
-import { Shards } from '../coordinator/shards.ts'
+import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { Partition } from '../replication/partition.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
@@ -19,12 +19,12 @@ import { PRUNE_INTERVAL_MS } from './limits.ts'
 import { SHARE_STATE_TOPIC } from './share-state-topic.ts'
 import { StateShard } from './state-shard.ts'
 import {
-  coordinatorKeyOf,
   type SharePartitionKey,
   type ShareStateStore,
   type StateChange,
   type StateSummary,
   type StoredState,
+  toCoordinatorKey,
 } from './state-store.ts'
 import type { SnapshotRule } from './state-table.ts'
 
@@ -43,14 +43,14 @@ export interface ShareCoordinatorOptions {
 /** The share coordinator of one broker. */
 export class ShareCoordinator implements LeadershipListener, ShareStateStore {
   readonly #options: ShareCoordinatorOptions
-  readonly #shards: Shards<StateShard>
+  readonly #shards: ShardManager<StateShard>
 
   constructor(options: ShareCoordinatorOptions) {
     this.#options = options
     const { clock, replicas, logger, image, writeTimeoutMs } = options
-    this.#shards = new Shards({
+    this.#shards = new ShardManager({
       topic: SHARE_STATE_TOPIC,
-      partitionOf: (key) => partitionForKey(image, SHARE_STATE_TOPIC, key),
+      partitionForKey: (key) => partitionForKey(image, SHARE_STATE_TOPIC, key),
       replicas,
       clock,
       logger,
@@ -75,7 +75,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
   }
 
   async read(key: SharePartitionKey, leaderEpoch: number): Promise<StoredState> {
-    const shard = this.#shardOf(key)
+    const shard = this.#requireShard(key)
     const state = shard.table.read(key, leaderEpoch)
     this.#checkPartitionExists(key)
     await shard.store(shard.table.createLeaderEpochRecord(key, leaderEpoch, this.#snapshotRule))
@@ -83,7 +83,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
   }
 
   async write(key: SharePartitionKey, change: StateChange): Promise<void> {
-    const shard = this.#shardOf(key)
+    const shard = this.#requireShard(key)
     const record = shard.table.createChangeRecord(key, change, this.#snapshotRule)
     this.#checkPartitionExists(key)
     await shard.store(record)
@@ -91,21 +91,21 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
 
   async initialize(
     key: SharePartitionKey,
-    start: { readonly stateEpoch: number; readonly startOffset: number },
+    initialState: { readonly stateEpoch: number; readonly startOffset: number },
   ): Promise<void> {
-    const shard = this.#shardOf(key)
-    const record = shard.table.createInitializationRecord(key, start, this.#options.clock.nowMs())
+    const shard = this.#requireShard(key)
+    const record = shard.table.createInitializationRecord(key, initialState, this.#options.clock.nowMs())
     this.#checkPartitionExists(key)
     await shard.store(record)
   }
 
   async remove(key: SharePartitionKey): Promise<void> {
-    const shard = this.#shardOf(key)
+    const shard = this.#requireShard(key)
     await shard.store(shard.table.createRemovalRecord(key))
   }
 
   async summarize(key: SharePartitionKey): Promise<StateSummary> {
-    const shard = this.#shardOf(key)
+    const shard = this.#requireShard(key)
     const summary = shard.table.summary(key)
     // Wait until pending writes are committed, so that the response contains only committed state.
     await shard.store(null)
@@ -131,12 +131,12 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     return { updatesPerSnapshot: this.#options.updatesPerSnapshot(), nowMs: this.#options.clock.nowMs() }
   }
 
-  #shardOf(key: SharePartitionKey): StateShard {
+  #requireShard(key: SharePartitionKey): StateShard {
     if (key.groupId === '') throw new KafkaError('INVALID_REQUEST', 'The group id is empty')
     if (key.partition < 0) {
       throw new KafkaError('INVALID_REQUEST', 'The partition id cannot be a negative number.')
     }
-    return this.#shards.require(coordinatorKeyOf(key))
+    return this.#shards.require(toCoordinatorKey(key))
   }
 
   #checkPartitionExists({ topicId, partition }: SharePartitionKey): void {

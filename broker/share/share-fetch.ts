@@ -8,13 +8,13 @@ import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { MAX_PARTITION_READ_BYTES } from './limits.ts'
 import { type AcquiredRecords, NO_RECORDS, type SharePartition } from './share-partition.ts'
-import type { SharePartitions } from './share-partitions.ts'
+import type { SharePartitionManager } from './share-partition-manager.ts'
 import type { SessionMember, SessionPartition } from './share-sessions.ts'
 
 /** The parameters of a ShareFetch request. */
 export interface ShareFetchOptions {
   readonly member: SessionMember
-  /** The broker reads the partitions in this order. */
+  /** The partitions to fetch. The broker reads them in this order. */
   readonly partitions: readonly SessionPartition[]
   readonly maxWaitMs: number
   readonly minBytes: number
@@ -42,7 +42,7 @@ interface OpenedPartition {
 
 /** Fetches and acquires records. Returns one result per partition, in the requested order. */
 export function fetchAndAcquire(
-  sharePartitions: SharePartitions,
+  sharePartitions: SharePartitionManager,
   replicas: Pick<ReplicaManager, 'wait'>,
   options: ShareFetchOptions,
 ): Promise<ShareFetchResult[]> {
@@ -52,7 +52,7 @@ export function fetchAndAcquire(
   const watchedPartitions = openedPartitions.flatMap(({ sharePartition }) => sharePartition?.partition ?? [])
   return new Promise((resolve) => {
     const complete = () => resolve(options.signal.aborted ? [] : acquireAll(openedPartitions, options))
-    const canComplete = () => isReady(openedPartitions, options)
+    const canComplete = () => canCompleteFetch(openedPartitions, options)
     if (options.maxRecords <= 0 || canComplete()) complete()
     else {
       replicas.wait(
@@ -64,12 +64,12 @@ export function fetchAndAcquire(
 }
 
 function openPartition(
-  partitions: SharePartitions,
+  sharePartitions: SharePartitionManager,
   groupId: string,
   partition: SessionPartition,
 ): OpenedPartition {
   try {
-    return { partition, sharePartition: partitions.open({ groupId, ...partition }), error: null }
+    return { partition, sharePartition: sharePartitions.open({ groupId, ...partition }), error: null }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return { partition, sharePartition: null, error }
@@ -77,8 +77,8 @@ function openPartition(
 }
 
 /** True when enough records are available, or all partitions have failed. */
-function isReady(openedPartitions: readonly OpenedPartition[], options: ShareFetchOptions): boolean {
-  if (openedPartitions.every((openedPartition) => errorOf(openedPartition) !== null)) return true
+function canCompleteFetch(openedPartitions: readonly OpenedPartition[], options: ShareFetchOptions): boolean {
+  if (openedPartitions.every((openedPartition) => partitionError(openedPartition) !== null)) return true
   const readyPartitions = openedPartitions.flatMap(({ sharePartition }) =>
     sharePartition?.canAcquire === true ? [sharePartition] : [],
   )
@@ -86,13 +86,16 @@ function isReady(openedPartitions: readonly OpenedPartition[], options: ShareFet
   if (options.minBytes <= 1) return true
   let availableBytes = 0
   for (const sharePartition of readyPartitions) {
-    availableBytes += readableBytesOf(sharePartition, Math.min(options.maxBytes(), MAX_PARTITION_READ_BYTES))
+    availableBytes += measureReadableBytes(
+      sharePartition,
+      Math.min(options.maxBytes(), MAX_PARTITION_READ_BYTES),
+    )
     if (availableBytes >= Math.min(options.minBytes, options.maxBytes())) return true
   }
   return false
 }
 
-function readableBytesOf(sharePartition: SharePartition, maxBytes: number): number {
+function measureReadableBytes(sharePartition: SharePartition, maxBytes: number): number {
   try {
     return sharePartition.readableSizeBytes(maxBytes)
   } catch (error) {
@@ -111,7 +114,7 @@ function acquireAll(
   let remainingRecords = options.maxRecords
   let hasRecords = false
   return openedPartitions.map((openedPartition) => {
-    const error = errorOf(openedPartition)
+    const error = partitionError(openedPartition)
     const { partition, sharePartition } = openedPartition
     if (error !== null || sharePartition === null) return { ...NO_RECORDS, partition, error }
     if (remainingRecords <= 0 || (remainingBytes <= 0 && hasRecords))
@@ -130,13 +133,13 @@ function acquireAll(
       for (const { first, last } of acquiredRecords.acquiredRanges) remainingRecords -= last - first + 1
       hasRecords ||= acquiredRecords.acquiredRanges.length > 0
       return { ...acquiredRecords, partition, error: null }
-    } catch (failure) {
-      if (!(failure instanceof KafkaError)) throw failure
-      return { ...NO_RECORDS, partition, error: failure }
+    } catch (acquireError) {
+      if (!(acquireError instanceof KafkaError)) throw acquireError
+      return { ...NO_RECORDS, partition, error: acquireError }
     }
   })
 }
 
-function errorOf({ sharePartition, error }: OpenedPartition): KafkaError | null {
+function partitionError({ sharePartition, error }: OpenedPartition): KafkaError | null {
   return error ?? sharePartition?.failure ?? null
 }

@@ -1,8 +1,8 @@
 /**
- * A share partition on the partition leader. It loads the stored state, acquires records for members,
- * releases records with expired locks, and confirms acknowledgements after the share coordinator has stored them. It
- * closes when this broker stops being the leader, or when the share coordinator fences this broker. The next leader
- * then loads the stored state.
+ * A share partition on the partition leader. It loads the stored state, acquires records for members, releases records
+ * whose locks have expired, and confirms acknowledgements after the share coordinator has stored them. It closes when
+ * this broker stops being the leader, or when the share coordinator fences this broker. The next leader then loads the
+ * stored state.
  */
 import type { Allocate } from '../base/buffer-pool.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -12,11 +12,11 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { findAbortedRanges } from './aborted-batches.ts'
 import type { AcknowledgementBatch } from './acknowledgements.ts'
-import { batchSpansOf, sliceAcquiredBatches, subtractSpans } from './acquired-batches.ts'
+import { findBatchSpans, sliceAcquiredBatches, subtractSpans } from './acquired-batches.ts'
 import type { ShareGroupConfig } from './group-config.ts'
 import { InFlightRecords, type Transition } from './in-flight.ts'
 import { asLeaderError } from './leader-errors.ts'
-import { MAX_ABORTED_ONLY_READS, MAX_WAITING_CHANGES } from './limits.ts'
+import { MAX_ABORTED_ONLY_READS, MAX_QUEUED_STATE_CHANGES } from './limits.ts'
 import { resolveStartOffset } from './offset-reset.ts'
 import type { AcquiredRange } from './ranges.ts'
 import type { StateBatch } from './state-batches.ts'
@@ -55,10 +55,10 @@ export interface AcquiredRecords {
   readonly acquiredRanges: readonly AcquiredRange[]
 }
 
-type Phase = 'loading' | 'active' | 'ended'
+type Phase = 'loading' | 'active' | 'closed'
 
 /** State changes that wait until the current write to the share coordinator has completed. */
-interface WaitingChange {
+interface QueuedChange {
   readonly changes: readonly StateBatch[]
   readonly resolve: () => void
   readonly reject: (error: unknown) => void
@@ -86,10 +86,10 @@ export class SharePartition {
   #phase: Phase = 'loading'
   #inFlight: InFlightRecords | null = null
   #stateEpoch = 0
-  readonly #waitingChanges: WaitingChange[] = []
+  readonly #queuedChanges: QueuedChange[] = []
   #isStoring = false
-  #cancelExpiry: CancelTimer = () => {}
-  #expiryAtMs: number | null = null
+  #cancelLockExpiry: CancelTimer = () => {}
+  #lockExpiryAtMs: number | null = null
   /** The error that closed the share partition. */
   #failure: KafkaError | null = null
 
@@ -136,7 +136,7 @@ export class SharePartition {
       if (offset === null) return NO_RECORDS
       const inFlight = this.#activeInFlight
       const records = this.#readAt(offset, request)
-      const spans = batchSpansOf(records, offset)
+      const spans = findBatchSpans(records, offset)
       if (spans.length === 0) return NO_RECORDS
       const { clock, config } = this.#options
       const acquiredRanges = inFlight.acquire({
@@ -158,8 +158,8 @@ export class SharePartition {
   /** Applies acknowledgements, and resolves when they are stored. On failure, rejects with KafkaError. */
   async acknowledge(memberId: string, batches: readonly AcknowledgementBatch[]): Promise<void> {
     const { clock, config } = this.#options
-    const renewUntilMs = clock.monotonicMs() + config().recordLockDurationMs
-    const transition = this.#activeInFlight.acknowledge(memberId, batches, renewUntilMs)
+    const renewedLockUntilMs = clock.monotonicMs() + config().recordLockDurationMs
+    const transition = this.#activeInFlight.acknowledge(memberId, batches, renewedLockUntilMs)
     this.#scheduleLockExpiry()
     await this.#storeTransition(transition)
   }
@@ -172,10 +172,10 @@ export class SharePartition {
 
   /** Closes the share partition. All later requests fail with `reason`. */
   close(reason: KafkaError = new KafkaError('NOT_LEADER_OR_FOLLOWER')): void {
-    if (this.#phase === 'ended') return
-    this.#phase = 'ended'
+    if (this.#phase === 'closed') return
+    this.#phase = 'closed'
     this.#failure = reason
-    this.#cancelExpiry()
+    this.#cancelLockExpiry()
     this.#options.onClosed(this)
     this.#options.onChange()
   }
@@ -254,11 +254,11 @@ export class SharePartition {
   ): readonly AcquiredRange[] {
     const { log } = this.partition
     if (this.#isolation !== 'readCommitted' || !log.hasAbortedTransactions) return acquiredRanges
-    const spans = findAbortedRanges(records, (end) => log.abortedTransactions(fetchOffset, end))
-    if (spans.length === 0) return acquiredRanges
+    const abortedSpans = findAbortedRanges(records, (end) => log.abortedTransactions(fetchOffset, end))
+    if (abortedSpans.length === 0) return acquiredRanges
     const inFlight = this.#activeInFlight
-    for (const { first, last } of spans) inFlight.archive(first, last)
-    return acquiredRanges.flatMap((range) => subtractSpans(range, spans))
+    for (const { first, last } of abortedSpans) inFlight.archive(first, last)
+    return acquiredRanges.flatMap((range) => subtractSpans(range, abortedSpans))
   }
 
   async #storeTransition(transition: Transition): Promise<void> {
@@ -275,7 +275,7 @@ export class SharePartition {
       this.#scheduleLockExpiry()
       throw asLeaderError(error)
     }
-    if (this.#phase === 'ended') return
+    if (this.#phase === 'closed') return
     this.#activeInFlight.commit(transition.id)
     this.#scheduleLockExpiry()
     this.#options.onChange()
@@ -286,19 +286,19 @@ export class SharePartition {
    * The next request contains all changes that have arrived in the meantime.
    */
   #store(changes: readonly StateBatch[]): Promise<void> {
-    if (this.#waitingChanges.length >= MAX_WAITING_CHANGES) {
+    if (this.#queuedChanges.length >= MAX_QUEUED_STATE_CHANGES) {
       return Promise.reject(new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many pending changes'))
     }
     return new Promise((resolve, reject) => {
-      this.#waitingChanges.push({ changes, resolve, reject })
-      if (!this.#isStoring) void this.#storeWaitingChanges()
+      this.#queuedChanges.push({ changes, resolve, reject })
+      if (!this.#isStoring) void this.#storeQueuedChanges()
     })
   }
 
-  async #storeWaitingChanges(): Promise<void> {
+  async #storeQueuedChanges(): Promise<void> {
     this.#isStoring = true
-    while (this.#waitingChanges.length > 0) {
-      const waitingChanges = this.#waitingChanges.splice(0)
+    while (this.#queuedChanges.length > 0) {
+      const queuedChanges = this.#queuedChanges.splice(0)
       try {
         const inFlight = this.#activeInFlight
         await this.#options.store.write(this.key, {
@@ -306,11 +306,11 @@ export class SharePartition {
           leaderEpoch: this.leaderEpoch,
           startOffset: inFlight.startOffset,
           deliveryCompleteCount: inFlight.deliveryCompleteCount,
-          batches: waitingChanges.flatMap(({ changes }) => changes),
+          batches: queuedChanges.flatMap(({ changes }) => changes),
         })
-        for (const { resolve } of waitingChanges) resolve()
+        for (const { resolve } of queuedChanges) resolve()
       } catch (error) {
-        for (const { reject } of waitingChanges) reject(error)
+        for (const { reject } of queuedChanges) reject(error)
       }
     }
     this.#isStoring = false
@@ -327,27 +327,27 @@ export class SharePartition {
   #scheduleLockExpiry(): void {
     if (this.#phase !== 'active') return
     const nextExpiryMs = this.#activeInFlight.nextLockExpiryMs()
-    if (nextExpiryMs === this.#expiryAtMs) return
-    this.#cancelExpiry()
-    this.#expiryAtMs = nextExpiryMs
+    if (nextExpiryMs === this.#lockExpiryAtMs) return
+    this.#cancelLockExpiry()
+    this.#lockExpiryAtMs = nextExpiryMs
     if (nextExpiryMs === null) {
-      this.#cancelExpiry = () => {}
+      this.#cancelLockExpiry = () => {}
       return
     }
     const { clock } = this.#options
-    this.#cancelExpiry = clock.after(Math.max(0, nextExpiryMs - clock.monotonicMs()), () =>
+    this.#cancelLockExpiry = clock.after(Math.max(0, nextExpiryMs - clock.monotonicMs()), () =>
       this.#expireLocks(),
     )
   }
 
   #expireLocks(): void {
-    this.#expiryAtMs = null
+    this.#lockExpiryAtMs = null
     if (this.#phase !== 'active') return
     const changes = this.#activeInFlight.expireLocks(this.#options.clock.monotonicMs())
     this.#scheduleLockExpiry()
     if (changes.length === 0) return
     this.#options.onChange()
-    // No client waits for this change. If it cannot be stored, the next leader starts with a delivery count that is
+    // No client waits for this change. If the change cannot be stored, the next leader loads a delivery count that is
     // too low by 1.
     this.#store(changes).catch((error: unknown) => {
       if (error instanceof KafkaError) this.#handleStoreFailure(error)

@@ -5,7 +5,7 @@ import type { ShareGroupConfig } from './group-config.ts'
 import type { HighWatermarkLookup } from './high-watermark-lookup.ts'
 import type { ShareCoordinator } from './share-coordinator.ts'
 import { fetchAndAcquire, type ShareFetchOptions, type ShareFetchResult } from './share-fetch.ts'
-import type { SharePartitions } from './share-partitions.ts'
+import type { SharePartitionManager } from './share-partition-manager.ts'
 import type { SessionMember, SessionPartition } from './share-sessions.ts'
 import type { ShareStateStore } from './state-store.ts'
 
@@ -22,12 +22,12 @@ export interface AcknowledgeResult {
 
 /** Dependencies of the service. */
 export interface ShareServiceOptions {
-  readonly partitions: SharePartitions
+  readonly partitions: SharePartitionManager
   readonly coordinator: ShareCoordinator
   readonly store: ShareStateStore
   readonly highWatermarks: HighWatermarkLookup
   readonly replicas: Pick<ReplicaManager, 'wait'>
-  readonly groupConfig: (groupId: string) => ShareGroupConfig
+  readonly getGroupConfig: (groupId: string) => ShareGroupConfig
 }
 
 /** Gives request handlers access to this broker's share group components. */
@@ -40,31 +40,31 @@ export class ShareService {
    */
   readonly store: ShareStateStore
   readonly highWatermarks: HighWatermarkLookup
-  readonly #partitions: SharePartitions
+  readonly #partitionManager: SharePartitionManager
   readonly #options: ShareServiceOptions
 
   constructor(options: ShareServiceOptions) {
     this.coordinator = options.coordinator
     this.store = options.store
     this.highWatermarks = options.highWatermarks
-    this.#partitions = options.partitions
+    this.#partitionManager = options.partitions
     this.#options = options
   }
 
-  get sessions(): SharePartitions['sessions'] {
-    return this.#partitions.sessions
+  get sessions(): SharePartitionManager['sessions'] {
+    return this.#partitionManager.sessions
   }
 
   /** The configs of a group. */
-  config(groupId: string): ShareGroupConfig {
-    return this.#options.groupConfig(groupId)
+  getGroupConfig(groupId: string): ShareGroupConfig {
+    return this.#options.getGroupConfig(groupId)
   }
 
   /**
    * Fetches and acquires records. Returns one result per partition, or an empty list if the client has disconnected.
    */
   fetch(options: ShareFetchOptions): Promise<ShareFetchResult[]> {
-    return fetchAndAcquire(this.#partitions, this.#options.replicas, options)
+    return fetchAndAcquire(this.#partitionManager, this.#options.replicas, options)
   }
 
   /** Applies acknowledgements. Returns one result per partition. */
@@ -78,7 +78,7 @@ export class ShareService {
         const topicPartition = { topicId, partition }
         try {
           checkAcknowledgements(batches, options)
-          const sharePartition = this.#partitions.find({ groupId: member.groupId, ...topicPartition })
+          const sharePartition = this.#partitionManager.find({ groupId: member.groupId, ...topicPartition })
           if (sharePartition === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
           await sharePartition.acknowledge(member.memberId, batches)
           return { partition: topicPartition, error: null }
@@ -95,6 +95,6 @@ export class ShareService {
    * member has no session.
    */
   async closeSession(member: SessionMember): Promise<void> {
-    await this.#partitions.releaseSessionRecords(this.sessions.close(member))
+    await this.#partitionManager.releaseSessionRecords(this.sessions.close(member))
   }
 }

@@ -68,19 +68,19 @@ export class ShareSessions {
   }
 
   /** True while a member of the group has a session. */
-  hasGroup(groupId: string): boolean {
+  hasSessionsForGroup(groupId: string): boolean {
     return this.#sessionCountByGroup.has(groupId)
   }
 
   /**
-   * Opens a session. It replaces any existing session of the member. @throws KafkaError SHARE_SESSION_LIMIT_REACHED.
+   * Opens a session, which replaces any existing session of the member. @throws KafkaError SHARE_SESSION_LIMIT_REACHED.
    */
   open(
     member: SessionMember,
     partitions: readonly SessionPartition[],
     connection: SessionConnection,
   ): ShareSession {
-    this.#remove(sessionKeyOf(member))
+    this.#remove(sessionKey(member))
     if (this.#sessions.size >= this.#maxSessions()) throw new KafkaError('SHARE_SESSION_LIMIT_REACHED')
     const session: StoredSession = {
       ...member,
@@ -88,13 +88,13 @@ export class ShareSessions {
       connection,
       epoch: 1,
       onConnectionClose: () => {
-        if (this.#sessions.get(sessionKeyOf(member)) !== session) return
-        this.#remove(sessionKeyOf(member))
+        if (this.#sessions.get(sessionKey(member)) !== session) return
+        this.#remove(sessionKey(member))
         this.#onConnectionLost(session)
       },
     }
     if (session.partitions.size > MAX_SESSION_PARTITIONS) throw new KafkaError('INVALID_REQUEST')
-    this.#sessions.set(sessionKeyOf(member), session)
+    this.#sessions.set(sessionKey(member), session)
     this.#sessionCountByGroup.set(member.groupId, (this.#sessionCountByGroup.get(member.groupId) ?? 0) + 1)
     connection.closed.addEventListener('abort', session.onConnectionClose, { once: true })
     return session
@@ -135,12 +135,12 @@ export class ShareSessions {
   /** Closes a session. @throws KafkaError SHARE_SESSION_NOT_FOUND. */
   close(member: SessionMember): ShareSession {
     const session = this.#get(member)
-    this.#remove(sessionKeyOf(member))
+    this.#remove(sessionKey(member))
     return session
   }
 
   #get(member: SessionMember): StoredSession {
-    const session = this.#sessions.get(sessionKeyOf(member))
+    const session = this.#sessions.get(sessionKey(member))
     if (session === undefined) throw new KafkaError('SHARE_SESSION_NOT_FOUND')
     return session
   }
@@ -151,9 +151,9 @@ export class ShareSessions {
     session.connection.closed.removeEventListener('abort', session.onConnectionClose)
     const isRemoved = this.#sessions.delete(key)
     assert(isRemoved, 'the session exists')
-    const count = (this.#sessionCountByGroup.get(session.groupId) ?? 0) - 1
-    assert(count >= 0, 'the number of sessions is not negative')
-    if (count > 0) this.#sessionCountByGroup.set(session.groupId, count)
+    const remainingSessionCount = (this.#sessionCountByGroup.get(session.groupId) ?? 0) - 1
+    assert(remainingSessionCount >= 0, 'the number of sessions is not negative')
+    if (remainingSessionCount > 0) this.#sessionCountByGroup.set(session.groupId, remainingSessionCount)
     else this.#sessionCountByGroup.delete(session.groupId)
   }
 }
@@ -163,6 +163,6 @@ export function partitionKeyOf({ topicId, partition }: SessionPartition): string
   return `${topicId}/${partition}`
 }
 
-function sessionKeyOf({ groupId, memberId }: SessionMember): string {
+function sessionKey({ groupId, memberId }: SessionMember): string {
   return `${memberId}/${groupId}`
 }

@@ -5,8 +5,8 @@ import { writeBaseOffset } from '../wire/record-batch.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import { findAbortedRanges } from './aborted-batches.ts'
 import { checkAcknowledgements, toAcknowledgementRanges } from './acknowledgements.ts'
-import { parseAutoOffsetReset, parseDurationMs, shareGroupConfigFrom } from './group-config.ts'
-import { coordinatorKeyOf, isCoordinatorKey } from './state-store.ts'
+import { parseAutoOffsetReset, parseDurationMs, resolveShareGroupConfig } from './group-config.ts'
+import { isCoordinatorKey, toCoordinatorKey } from './state-store.ts'
 
 describe('configs of share groups', () => {
   it.each([
@@ -17,11 +17,11 @@ describe('configs of share groups', () => {
     ['P', null],
     ['1h', null],
     ['P1Y', null],
-  ])('parse the duration %s as %s', (text, expected) => {
+  ])('convert the ISO 8601 duration %s to %s ms', (text, expected) => {
     expect(parseDurationMs(text)).toBe(expected)
   })
 
-  it('parse share.auto.offset.reset', () => {
+  it('accept `earliest`, `latest` and `by_duration` for `share.auto.offset.reset`', () => {
     expect(parseAutoOffsetReset('earliest')).toEqual({ kind: 'earliest' })
     expect(parseAutoOffsetReset('latest')).toEqual({ kind: 'latest' })
     expect(parseAutoOffsetReset('by_duration:PT1M')).toEqual({ kind: 'by_duration', durationMs: 60_000 })
@@ -36,7 +36,7 @@ describe('configs of share groups', () => {
       ...NO_BROKER_CONFIGS,
       static: new Map([['group.share.record.lock.duration.ms', '15000']]),
     }
-    expect(shareGroupConfigFrom(overrides, brokerConfigs)).toEqual({
+    expect(resolveShareGroupConfig(overrides, brokerConfigs)).toEqual({
       autoOffsetReset: { kind: 'earliest' },
       isReadCommitted: true,
       recordLockDurationMs: 15_000,
@@ -50,7 +50,7 @@ describe('keys of share partitions', () => {
   const topicId = 'AAECAwQFBgcICQoLDA0ODw'
 
   it('are distinguished from other FindCoordinator keys', () => {
-    expect(isCoordinatorKey(coordinatorKeyOf({ groupId: 'a:b', topicId, partition: 7 }))).toBe(true)
+    expect(isCoordinatorKey(toCoordinatorKey({ groupId: 'a:b', topicId, partition: 7 }))).toBe(true)
     for (const key of [
       '',
       'group',

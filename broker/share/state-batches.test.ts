@@ -22,7 +22,7 @@ describe('combineStateBatches', () => {
     expect(combineStateBatches([batch(0, 4, 2, 1)], [batch(5, 9, 2, 1)], 0)).toEqual([batch(0, 9, 2, 1)])
   })
 
-  it('keeps the state with the higher delivery count, or the higher state if the counts are equal', () => {
+  it('keeps the batch with the higher delivery count, or with the higher `deliveryState` if the counts are equal', () => {
     expect(combineStateBatches([batch(0, 9, 0, 3)], [batch(0, 9, 2, 2)], 0)).toEqual([batch(0, 9, 0, 3)])
     expect(combineStateBatches([batch(0, 9, 4, 2)], [batch(0, 9, 0, 2)], 0)).toEqual([batch(0, 9, 4, 2)])
     expect(combineStateBatches([batch(0, 9, 0, 2)], [batch(0, 9, 2, 2)], 0)).toEqual([batch(0, 9, 2, 2)])

@@ -29,12 +29,12 @@ export function combineStateBatches(
     // Ignore an invalid range.
     if (change.firstOffset <= change.lastOffset) combinedBatches = applyChange(combinedBatches, change)
   }
-  return mergeBatches(removeBefore(combinedBatches, startOffset))
+  return mergeBatches(removeOffsetsBefore(combinedBatches, startOffset))
 }
 
 /** Applies one change. `storedBatches` must be sorted by offset. */
 function applyChange(storedBatches: readonly StateBatch[], change: StateBatch): StateBatch[] {
-  const firstIndex = indexOf(storedBatches, change.firstOffset)
+  const firstIndex = findBatchIndex(storedBatches, change.firstOffset)
   const newBatches: StateBatch[] = []
   let nextOffset = change.firstOffset
   let endIndex = firstIndex
@@ -62,7 +62,7 @@ function applyChange(storedBatches: readonly StateBatch[], change: StateBatch): 
 }
 
 /** Index of the batch that contains `offset`, or of the next batch. */
-function indexOf(batches: readonly StateBatch[], offset: number): number {
+function findBatchIndex(batches: readonly StateBatch[], offset: number): number {
   let low = 0
   let high = batches.length
   while (low < high) {
@@ -80,7 +80,7 @@ function winningState(storedBatch: StateBatch, change: StateBatch): StateBatch {
   return storedBatch.deliveryState > change.deliveryState ? storedBatch : change
 }
 
-function removeBefore(batches: readonly StateBatch[], startOffset: number): StateBatch[] {
+function removeOffsetsBefore(batches: readonly StateBatch[], startOffset: number): StateBatch[] {
   return batches.flatMap((batch) => {
     if (batch.lastOffset < startOffset) return []
     return [batch.firstOffset < startOffset ? { ...batch, firstOffset: startOffset } : batch]

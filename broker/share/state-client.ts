@@ -1,7 +1,7 @@
 /**
- * Sends requests to the share coordinators, on this broker or on other brokers. It batches requests to the same broker,
- * and retries while a coordinator is moving to another broker. To preserve order, at most one request is in flight per
- * broker, group and API.
+ * Sends requests to the share coordinators, on this broker or on other brokers. The client batches requests to the same
+ * broker, and retries while a coordinator is moving to another broker. To preserve order, at most one request is in
+ * flight per broker, group and API.
  */
 import type { Clock } from '../base/clock.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
@@ -9,7 +9,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import {
   MAX_PARTITIONS_PER_PERSIST,
-  MAX_PENDING_PERSISTS,
+  MAX_PENDING_PERSIST_REQUESTS,
   MAX_PERSIST_ATTEMPTS,
   MAX_PERSIST_BACKOFF_MS,
   MAX_PERSIST_RANGES,
@@ -18,13 +18,13 @@ import {
 } from './limits.ts'
 import { STATE_RPCS, type StateRpc, type StateRpcItem } from './state-rpcs.ts'
 import {
-  coordinatorKeyOf,
   NO_EPOCH,
   type SharePartitionKey,
   type ShareStateStore,
   type StateChange,
   type StateSummary,
   type StoredState,
+  toCoordinatorKey,
 } from './state-store.ts'
 
 /** Dependencies of the client. */
@@ -35,7 +35,7 @@ export interface ShareStateClientOptions {
   /** The coordinator on this broker. */
   readonly localCoordinator: ShareStateStore
   /** Returns the broker id of the share coordinator for a key, or null if there is no coordinator. */
-  readonly coordinatorOf: (coordinatorKey: string) => number | null
+  readonly findCoordinator: (coordinatorKey: string) => number | null
 }
 
 /** Errors after which the client retries: the coordinator is moving, loading or not reachable. */
@@ -48,7 +48,7 @@ const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
   'REQUEST_TIMED_OUT',
 ])
 
-interface WaitingRequest {
+interface QueuedRequest {
   readonly item: StateRpcItem<unknown>
   /** Number of offset ranges in this request. They count towards `MAX_PERSIST_RANGES`. */
   readonly rangeCount: number
@@ -67,11 +67,11 @@ interface StateOperation<PartitionData, Value> {
 
 /** The queued requests for one combination of API, broker and group. */
 interface RequestQueue {
-  readonly waitingRequests: WaitingRequest[]
+  readonly queuedRequests: QueuedRequest[]
   isSending: boolean
 }
 
-/** Access to the states of all share partitions in the cluster. */
+/** Reads and writes the state of any share partition in the cluster. */
 export class ShareStateClient implements ShareStateStore {
   readonly #options: ShareStateClientOptions
   readonly #queues = new Map<string, RequestQueue>()
@@ -136,18 +136,18 @@ export class ShareStateClient implements ShareStateStore {
     key: SharePartitionKey,
     operation: StateOperation<PartitionData, Value>,
   ): Promise<Value> {
-    if (this.#pendingCount >= MAX_PENDING_PERSISTS) {
+    if (this.#pendingCount >= MAX_PENDING_PERSIST_REQUESTS) {
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many requests to share coordinators')
     }
-    const { brokerId, clock, coordinatorOf, localCoordinator } = this.#options
-    const coordinatorKey = coordinatorKeyOf(key)
+    const { brokerId, clock, findCoordinator, localCoordinator } = this.#options
+    const coordinatorKey = toCoordinatorKey(key)
     const deadlineMs = clock.monotonicMs() + PERSIST_TIMEOUT_MS
     let backoffMs = PERSIST_BACKOFF_MS
     this.#pendingCount += 1
     try {
       for (let attempt = 1; ; attempt += 1) {
         try {
-          const coordinatorId = coordinatorOf(coordinatorKey)
+          const coordinatorId = findCoordinator(coordinatorKey)
           if (coordinatorId === null) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
           if (coordinatorId === brokerId) return await operation.callLocal(localCoordinator)
           return await this.#send(coordinatorId, key, operation)
@@ -171,11 +171,11 @@ export class ShareStateClient implements ShareStateStore {
     { rpc, partitionData, rangeCount = 0 }: StateOperation<PartitionData, Value>,
   ): Promise<Value> {
     const queueKey = `${rpc.name}/${brokerId}/${key.groupId}`
-    const queue = this.#queues.get(queueKey) ?? { waitingRequests: [], isSending: false }
+    const queue = this.#queues.get(queueKey) ?? { queuedRequests: [], isSending: false }
     this.#queues.set(queueKey, queue)
     return new Promise((resolve, reject) => {
       // The cast is safe, because a queue contains only one type of request.
-      queue.waitingRequests.push({
+      queue.queuedRequests.push({
         item: { key, partitionData },
         rangeCount,
         resolve: resolve as (value: unknown) => void,
@@ -193,8 +193,8 @@ export class ShareStateClient implements ShareStateStore {
     rpc: StateRpc<unknown, unknown>,
     { queue, queueKey }: { readonly queue: RequestQueue; readonly queueKey: string },
   ): Promise<void> {
-    while (queue.waitingRequests.length > 0) {
-      const batch = takeBatch(queue.waitingRequests)
+    while (queue.queuedRequests.length > 0) {
+      const batch = takeBatch(queue.queuedRequests)
       try {
         const outcomes = await rpc.send(
           this.#options.channels,
@@ -239,14 +239,14 @@ export class ShareStateClient implements ShareStateStore {
  * Removes the next batch of requests from the queue and returns it. A batch has at most one request per share
  * partition.
  */
-function takeBatch(requests: WaitingRequest[]): WaitingRequest[] {
-  const batch: WaitingRequest[] = []
+function takeBatch(requests: QueuedRequest[]): QueuedRequest[] {
+  const batch: QueuedRequest[] = []
   const keys = new Set<string>()
   let totalRangeCount = 0
   while (batch.length < MAX_PARTITIONS_PER_PERSIST) {
     const nextRequest = requests[0]
     if (nextRequest === undefined) break
-    const key = coordinatorKeyOf(nextRequest.item.key)
+    const key = toCoordinatorKey(nextRequest.item.key)
     totalRangeCount += 1 + nextRequest.rangeCount
     if (keys.has(key) || (batch.length > 0 && totalRangeCount > MAX_PERSIST_RANGES)) break
     keys.add(key)

@@ -1,7 +1,7 @@
 /**
  * Records of `__share_group_state`. A snapshot contains the complete state of a share partition. An update contains one
- * change. Updates are applied in order, on top of the last snapshot. The key starts with an int16 record type, and the
- * value with an int16 version.
+ * change. Updates are applied in order, on top of the last snapshot. The key starts with an int16 record type. The
+ * value starts with an int16 version.
  */
 import { shareSnapshotKey } from '../wire/generated/share-snapshot-key.ts'
 import { shareSnapshotValue } from '../wire/generated/share-snapshot-value.ts'
@@ -34,7 +34,7 @@ export interface ShareUpdate {
   readonly stateBatches: readonly StateBatch[]
 }
 
-/** Any record of the topic. `removal` is the tombstone of a share partition. */
+/** Any record of `__share_group_state`. `removal` is the tombstone of a share partition. */
 export type ShareStateRecord =
   | { readonly type: 'snapshot'; readonly key: SharePartitionKey; readonly snapshot: ShareSnapshot }
   | { readonly type: 'update'; readonly key: SharePartitionKey; readonly update: ShareUpdate }
@@ -49,18 +49,21 @@ const CHUNK_BYTES = 256
 
 /** Encodes a state record as a record batch that contains only this record. */
 export function encodeShareStateRecord(record: ShareStateRecord, timestampMs: number): Buffer {
-  const key = new Writer(CHUNK_BYTES)
-  key.int16(record.type === 'update' ? UPDATE_RECORD_TYPE : SNAPSHOT_RECORD_TYPE)
-  keyCodecOf(record.type).encode(key, record.key, VERSION)
-  return encodeBatch({ records: [{ timestampMs, key: key.toBuffer(), value: encodeValue(record) }] })
+  const keyWriter = new Writer(CHUNK_BYTES)
+  keyWriter.int16(record.type === 'update' ? UPDATE_RECORD_TYPE : SNAPSHOT_RECORD_TYPE)
+  keyCodecForType(record.type).encode(keyWriter, record.key, VERSION)
+  return encodeBatch({ records: [{ timestampMs, key: keyWriter.toBuffer(), value: encodeValue(record) }] })
 }
 
 /** Decodes a record. Returns null for an unknown record type. @throws KafkaError for a malformed record. */
 export function decodeShareStateRecord(key: Buffer, value: Buffer | null): ShareStateRecord | null {
-  const reader = new Reader(key)
-  const type = reader.int16()
+  const keyReader = new Reader(key)
+  const type = keyReader.int16()
   if (type !== SNAPSHOT_RECORD_TYPE && type !== UPDATE_RECORD_TYPE) return null
-  const decodedKey = keyCodecOf(type === UPDATE_RECORD_TYPE ? 'update' : 'snapshot').decode(reader, VERSION)
+  const decodedKey = keyCodecForType(type === UPDATE_RECORD_TYPE ? 'update' : 'snapshot').decode(
+    keyReader,
+    VERSION,
+  )
   if (value === null) return { type: 'removal', key: decodedKey }
   const valueReader = new Reader(value)
   const version = valueReader.int16()
@@ -70,7 +73,7 @@ export function decodeShareStateRecord(key: Buffer, value: Buffer | null): Share
 }
 
 /** Returns the codec for the key of a record type. A tombstone uses the same key as a snapshot. */
-function keyCodecOf(type: ShareStateRecord['type']) {
+function keyCodecForType(type: ShareStateRecord['type']) {
   return type === 'update' ? shareUpdateKey : shareSnapshotKey
 }
 

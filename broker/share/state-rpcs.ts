@@ -57,7 +57,7 @@ interface ResponseBody<Result extends PartitionResult> {
 
 /** The share coordinator API for each operation of `ShareStateStore`. */
 export const STATE_RPCS = {
-  read: stateRpc(readShareGroupState, {
+  read: createStateRpc(readShareGroupState, {
     version: 0,
     toValue: ({ stateEpoch, startOffset, stateBatches }): StoredState => ({
       stateEpoch,
@@ -65,10 +65,10 @@ export const STATE_RPCS = {
       batches: stateBatches,
     }),
   }),
-  write: stateRpc(writeShareGroupState, { version: WRITE_VERSION, toValue: (): void => {} }),
-  initialize: stateRpc(initializeShareGroupState, { version: 0, toValue: (): void => {} }),
-  remove: stateRpc(deleteShareGroupState, { version: 0, toValue: (): void => {} }),
-  summarize: stateRpc(readShareGroupStateSummary, {
+  write: createStateRpc(writeShareGroupState, { version: WRITE_VERSION, toValue: (): void => {} }),
+  initialize: createStateRpc(initializeShareGroupState, { version: 0, toValue: (): void => {} }),
+  remove: createStateRpc(deleteShareGroupState, { version: 0, toValue: (): void => {} }),
+  summarize: createStateRpc(readShareGroupStateSummary, {
     version: SUMMARY_VERSION,
     toValue: ({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount }): StateSummary => ({
       stateEpoch,
@@ -79,7 +79,7 @@ export const STATE_RPCS = {
   }),
 } as const
 
-function stateRpc<PartitionData, Result extends PartitionResult, Value>(
+function createStateRpc<PartitionData, Result extends PartitionResult, Value>(
   api: ApiCodec<unknown, RequestBody<PartitionData>, ResponseBody<Result>, unknown>,
   { version, toValue }: { readonly version: number; readonly toValue: (result: Result) => Value },
 ): StateRpc<PartitionData, Value> {
@@ -115,12 +115,12 @@ function matchOutcomesToItems<Result extends PartitionResult, Value>(
   const outcomes = new Map<string, Outcome<Value>>()
   for (const { topicId, partitions } of response.results) {
     for (const result of partitions) {
-      const name = errorNameOf(result.errorCode)
+      const errorName = errorNameOf(result.errorCode)
       outcomes.set(
         `${topicId}/${result.partition}`,
-        name === 'NONE'
+        errorName === 'NONE'
           ? { ok: true, value: toValue(result) }
-          : { ok: false, error: new KafkaError(name, result.errorMessage ?? undefined) },
+          : { ok: false, error: new KafkaError(errorName, result.errorMessage ?? undefined) },
       )
     }
   }

@@ -1,7 +1,7 @@
 /** Manages the share partition states that are stored in one partition of `__share_group_state`. */
 import type { Clock } from '../base/clock.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
-import type { CoordinatorShard } from '../coordinator/shards.ts'
+import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 import { MAX_REWRITTEN_SNAPSHOTS } from './limits.ts'
 import { decodeShareStateRecord, encodeShareStateRecord, type ShareStateRecord } from './state-records.ts'
@@ -36,8 +36,8 @@ export class StateShard implements CoordinatorShard {
   /** Removes the states of deleted topics, and deletes the records before the oldest snapshot that is still needed. */
   prune(isTopicDeleted: (key: SharePartitionKey) => boolean): void {
     for (const key of this.table.keys()) {
-      const removal = isTopicDeleted(key) ? this.table.createRemovalRecord(key) : null
-      if (removal !== null) this.#append(removal)
+      const removalRecord = isTopicDeleted(key) ? this.table.createRemovalRecord(key) : null
+      if (removalRecord !== null) this.#append(removalRecord)
     }
     const { partition } = this.log
     const { log } = partition

@@ -28,7 +28,7 @@ export interface StoredState {
   readonly batches: readonly StateBatch[]
 }
 
-/** A change of the stored state. */
+/** A change to the stored state. */
 export interface StateChange {
   readonly stateEpoch: number
   readonly leaderEpoch: number
@@ -68,7 +68,7 @@ export interface ShareStateStore {
 }
 
 /** The key that determines the share coordinator of a share partition. Source: SharePartitionKey.asCoordinatorKey. */
-export function coordinatorKeyOf({ groupId, topicId, partition }: SharePartitionKey): string {
+export function toCoordinatorKey({ groupId, topicId, partition }: SharePartitionKey): string {
   return `${groupId}:${topicId}:${partition}`
 }
 

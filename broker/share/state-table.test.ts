@@ -8,7 +8,7 @@ import { StateTable } from './state-table.ts'
 const KEY = { groupId: 'g', topicId: 'AAECAwQFBgcICQoLDA0ODw', partition: 3 }
 const SNAPSHOT_OPTIONS = { updatesPerSnapshot: 2, nowMs: 7 }
 
-function change(options: Partial<StateChange> = {}): StateChange {
+function stateChange(options: Partial<StateChange> = {}): StateChange {
   return {
     stateEpoch: 1,
     leaderEpoch: 0,
@@ -19,7 +19,7 @@ function change(options: Partial<StateChange> = {}): StateChange {
   }
 }
 
-/** A state table that encodes and decodes every record before it replays the record. */
+/** Wraps a `StateTable`. Every record is encoded and decoded before it is replayed into the table. */
 class RoundTripTable {
   readonly table = new StateTable()
   nextOffset = 0
@@ -43,7 +43,7 @@ class RoundTripTable {
   }
 
   write(options: Partial<StateChange> = {}) {
-    return this.apply(this.table.createChangeRecord(KEY, change(options), SNAPSHOT_OPTIONS))
+    return this.apply(this.table.createChangeRecord(KEY, stateChange(options), SNAPSHOT_OPTIONS))
   }
 }
 
@@ -53,7 +53,7 @@ describe('states of share partitions', () => {
   it('cannot be read or written before they are initialized', () => {
     const { table } = new RoundTripTable()
     expect(() => table.read(KEY, 0)).toThrow(errorNamed('INVALID_REQUEST'))
-    expect(() => table.createChangeRecord(KEY, change(), SNAPSHOT_OPTIONS)).toThrow(
+    expect(() => table.createChangeRecord(KEY, stateChange(), SNAPSHOT_OPTIONS)).toThrow(
       errorNamed('INVALID_REQUEST'),
     )
     expect(table.summary(KEY)).toEqual({

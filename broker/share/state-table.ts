@@ -1,6 +1,6 @@
 /**
  * The states of share partitions in one partition of `__share_group_state`. Only `replay` changes a state.
- * The other methods validate a change and return the record to append, without applying it.
+ * The `create…Record` methods validate a change and return the record to append, without applying it.
  *
  * Invariants: requests with an older leader epoch or state epoch are fenced; the start offset never decreases
  * within a state epoch.
@@ -11,13 +11,13 @@ import { MAX_STATE_BATCHES, MAX_STATES_PER_PARTITION } from './limits.ts'
 import { combineStateBatches } from './state-batches.ts'
 import type { ShareSnapshot, ShareStateRecord, ShareUpdate } from './state-records.ts'
 import {
-  coordinatorKeyOf,
   NO_EPOCH,
   NO_START_OFFSET,
   type SharePartitionKey,
   type StateChange,
   type StateSummary,
   type StoredState,
+  toCoordinatorKey,
   UNKNOWN_COUNT,
 } from './state-store.ts'
 
@@ -40,7 +40,7 @@ export interface SnapshotRule {
   readonly nowMs: number
 }
 
-/** The states of one shard. */
+/** The share partition states of one share coordinator shard. */
 export class StateTable {
   readonly #entries = new Map<string, StateEntry>()
 
@@ -102,7 +102,7 @@ export class StateTable {
   }
 
   summary(key: SharePartitionKey): StateSummary {
-    const state = this.#entries.get(coordinatorKeyOf(key))?.state
+    const state = this.#entries.get(toCoordinatorKey(key))?.state
     return {
       stateEpoch: state?.stateEpoch ?? 0,
       leaderEpoch: state?.leaderEpoch ?? 0,
@@ -135,7 +135,7 @@ export class StateTable {
     initialState: { readonly stateEpoch: number; readonly startOffset: number },
     nowMs: number,
   ): ShareStateRecord {
-    const existingEntry = this.#entries.get(coordinatorKeyOf(key))
+    const existingEntry = this.#entries.get(toCoordinatorKey(key))
     if (existingEntry === undefined && this.#entries.size >= MAX_STATES_PER_PARTITION) {
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many share partitions')
     }
@@ -160,7 +160,7 @@ export class StateTable {
 
   /** Returns the tombstone of a state, or null if the state does not exist. */
   createRemovalRecord(key: SharePartitionKey): ShareStateRecord | null {
-    return this.#entries.has(coordinatorKeyOf(key)) ? { type: 'removal', key } : null
+    return this.#entries.has(toCoordinatorKey(key)) ? { type: 'removal', key } : null
   }
 
   /**
@@ -168,7 +168,7 @@ export class StateTable {
    * the state does not exist.
    */
   createSnapshotRecord(key: SharePartitionKey, nowMs: number): ShareStateRecord | null {
-    const state = this.#entries.get(coordinatorKeyOf(key))?.state
+    const state = this.#entries.get(toCoordinatorKey(key))?.state
     if (state === undefined) return null
     const snapshot = { ...state, snapshotEpoch: state.snapshotEpoch + 1, writeTimestamp: nowMs }
     return { type: 'snapshot', key, snapshot }
@@ -176,7 +176,7 @@ export class StateTable {
 
   /** Applies one record. */
   replay(record: ShareStateRecord, offset: number): void {
-    const coordinatorKey = coordinatorKeyOf(record.key)
+    const coordinatorKey = toCoordinatorKey(record.key)
     const existingEntry = this.#entries.get(coordinatorKey)
     if (record.type === 'removal') {
       this.#entries.delete(coordinatorKey)
@@ -215,7 +215,7 @@ export class StateTable {
     }
     const updatedState = applyUpdate(state, update)
     if (updatedState.stateBatches.length > MAX_STATE_BATCHES) {
-      throw new KafkaError('INVALID_REQUEST', 'The state has too many ranges')
+      throw new KafkaError('INVALID_REQUEST', 'The share partition state has too many offset ranges')
     }
     if (entry.updateCount < rule.updatesPerSnapshot) return { type: 'update', key, update }
     return {
@@ -232,7 +232,7 @@ export class StateTable {
 
   /** @throws KafkaError INVALID_REQUEST when the state does not exist. */
   #requireEntry(key: SharePartitionKey, operation: 'Read' | 'Write'): StateEntry {
-    const entry = this.#entries.get(coordinatorKeyOf(key))
+    const entry = this.#entries.get(toCoordinatorKey(key))
     if (entry === undefined) {
       throw new KafkaError(
         'INVALID_REQUEST',

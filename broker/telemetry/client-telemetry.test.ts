@@ -15,7 +15,7 @@ const INSTANCE_ID = 'AAECAwQFBgcICQoLDA0ODw'
 const ALL_METRICS = { metrics: '*', 'interval.ms': '1000' }
 const ZSTD = 4
 
-function telemetryWith(...subscriptions: Record<string, string>[]) {
+function setUpTelemetry(...subscriptions: Record<string, string>[]) {
   const state = { nowMs: 0, subscriptions, createdIdCount: 0 }
   const telemetry = new ClientTelemetry({
     clock: { monotonicMs: () => state.nowMs },
@@ -49,8 +49,8 @@ function thrownErrorName(call: () => unknown): string {
 }
 
 describe('ClientTelemetry.subscribe', () => {
-  it('requests no metrics and an interval of five minutes if no subscription is configured', () => {
-    const { telemetry } = telemetryWith()
+  it('requests no metrics and returns a push interval of five minutes if no subscription is configured', () => {
+    const { telemetry } = setUpTelemetry()
     expect(telemetry.subscribe(INSTANCE_ID, CLIENT)).toMatchObject({
       clientInstanceId: INSTANCE_ID,
       pushIntervalMs: 300_000,
@@ -62,12 +62,12 @@ describe('ClientTelemetry.subscribe', () => {
   })
 
   it('creates a client instance id for a client without an id', () => {
-    const { telemetry } = telemetryWith()
+    const { telemetry } = setUpTelemetry()
     expect(telemetry.subscribe(ZERO_UUID, CLIENT).clientInstanceId).toBe('instance-1-AAAAAAAAAAAA')
   })
 
   it('combines all matching subscriptions and uses the shortest interval', () => {
-    const { telemetry } = telemetryWith(
+    const { telemetry } = setUpTelemetry(
       { metrics: 'org.apache.kafka.producer.', 'interval.ms': '60000' },
       {
         metrics: 'org.apache.kafka.consumer.',
@@ -83,12 +83,12 @@ describe('ClientTelemetry.subscribe', () => {
   })
 
   it('returns an empty prefix, which selects all metrics, if `metrics` is `*`', () => {
-    const { telemetry } = telemetryWith(ALL_METRICS)
+    const { telemetry } = setUpTelemetry(ALL_METRICS)
     expect(telemetry.subscribe(INSTANCE_ID, CLIENT).requestedMetrics).toEqual([''])
   })
 
-  it('rejects a second request before the end of the interval', () => {
-    const { telemetry, state } = telemetryWith(ALL_METRICS)
+  it('rejects a second request before the end of the push interval', () => {
+    const { telemetry, state } = setUpTelemetry(ALL_METRICS)
     telemetry.subscribe(INSTANCE_ID, CLIENT)
     expect(thrownErrorName(() => telemetry.subscribe(INSTANCE_ID, CLIENT))).toBe('THROTTLING_QUOTA_EXCEEDED')
     state.nowMs = 1_000
@@ -98,7 +98,7 @@ describe('ClientTelemetry.subscribe', () => {
 
 describe('ClientTelemetry.push', () => {
   it('accepts one push per interval, with or without compression', () => {
-    const { telemetry, state, push } = telemetryWith(ALL_METRICS)
+    const { telemetry, state, push } = setUpTelemetry(ALL_METRICS)
     const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     push(subscriptionId)
     expect(thrownErrorName(() => push(subscriptionId))).toBe('THROTTLING_QUOTA_EXCEEDED')
@@ -107,7 +107,7 @@ describe('ClientTelemetry.push', () => {
   })
 
   it('accepts a push before the end of the interval if the client is terminating', () => {
-    const { telemetry, state, push } = telemetryWith(ALL_METRICS)
+    const { telemetry, state, push } = setUpTelemetry(ALL_METRICS)
     const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     push(subscriptionId)
     push(subscriptionId, { terminating: true })
@@ -116,7 +116,7 @@ describe('ClientTelemetry.push', () => {
   })
 
   it('rejects a push for an outdated subscription, and lets the client request the new subscription immediately', () => {
-    const { telemetry, state, push } = telemetryWith(ALL_METRICS)
+    const { telemetry, state, push } = setUpTelemetry(ALL_METRICS)
     const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     state.subscriptions = [{ metrics: 'less', 'interval.ms': '1000' }]
     expect(thrownErrorName(() => push(subscriptionId))).toBe('UNKNOWN_SUBSCRIPTION_ID')
@@ -125,7 +125,7 @@ describe('ClientTelemetry.push', () => {
 
   it('rejects an invalid push with a specific error', () => {
     const pushErrorName = (overrides: Partial<TelemetryPush>) => {
-      const { telemetry, push } = telemetryWith(ALL_METRICS)
+      const { telemetry, push } = setUpTelemetry(ALL_METRICS)
       const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
       return thrownErrorName(() => push(subscriptionId, overrides))
     }
@@ -136,7 +136,7 @@ describe('ClientTelemetry.push', () => {
   })
 
   it('accepts a push from a client that was evicted from the instance cache', () => {
-    const { telemetry, push } = telemetryWith(ALL_METRICS)
+    const { telemetry, push } = setUpTelemetry(ALL_METRICS)
     const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     for (let index = 0; index < 16_384; index += 1) telemetry.subscribe(`other-${index}`, CLIENT)
     expect(thrownErrorName(() => push(subscriptionId))).toBe('NONE')

@@ -8,11 +8,11 @@ import { MIB } from '../base/units.ts'
 import {
   type ClientAttribute,
   DEFAULT_PUSH_INTERVAL_MS,
-  parseClientMatches,
+  parseMatchConditions,
 } from '../config/client-metrics-configs.ts'
 import { listItems } from '../config/definition.ts'
 import type { ConfigValues } from '../config/resolve.ts'
-import { compressionIdOf, compressionNameOf, decompress } from '../wire/compression/codec.ts'
+import { compressionIdByName, compressionNameById, decompress } from '../wire/compression/codec.ts'
 import { crc32c } from '../wire/crc32c.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type Uuid, ZERO_UUID } from '../wire/reader.ts'
@@ -36,7 +36,7 @@ const MAX_REPORTING_CLIENTS = 500
 const MAX_DECOMPRESSED_BYTES = 16 * MIB
 
 /** Compression types that clients can use, in order of preference. */
-const ACCEPTED_COMPRESSIONS = (['zstd', 'lz4', 'gzip', 'snappy'] as const).map(compressionIdOf)
+const ACCEPTED_COMPRESSIONS = (['zstd', 'lz4', 'gzip', 'snappy'] as const).map(compressionIdByName)
 
 /** The value that selects all metrics: `*` in a subscription config, and an empty prefix in the response. */
 const ALL_METRICS = { config: '*', wire: '' } as const
@@ -89,7 +89,7 @@ interface ClientInstance {
   canResubscribeEarly: boolean
 }
 
-/** The configured subscriptions and limits. */
+/** The dependencies of `ClientTelemetry`, including the configured subscriptions and the size limit. */
 export interface ClientTelemetryOptions {
   readonly clock: Pick<Clock, 'monotonicMs'>
   readonly newId: () => Uuid
@@ -99,7 +99,7 @@ export interface ClientTelemetryOptions {
   readonly maxBytes: () => number
 }
 
-/** Assigns telemetry subscriptions to clients. */
+/** Assigns telemetry subscriptions to clients, and receives the metrics that they push. */
 export class ClientTelemetry {
   readonly #options: ClientTelemetryOptions
   readonly #instances = new Map<Uuid, ClientInstance>()
@@ -151,8 +151,8 @@ export class ClientTelemetry {
    * UNKNOWN_SUBSCRIPTION_ID if the subscription has changed, THROTTLING_QUOTA_EXCEEDED, TELEMETRY_TOO_LARGE,
    * UNSUPPORTED_COMPRESSION_TYPE, INVALID_RECORD.
    */
-  push(push: TelemetryPush, client: TelemetryClient): void {
-    const id = push.clientInstanceId
+  push(request: TelemetryPush, client: TelemetryClient): void {
+    const id = request.clientInstanceId
     if (id === ZERO_UUID) throw new KafkaError('INVALID_REQUEST', 'The push has no client instance id')
     const nowMs = this.#options.clock.monotonicMs()
     const subscription = this.#combinedSubscription(id, client)
@@ -167,31 +167,34 @@ export class ClientTelemetry {
     if (instance.isTerminating)
       throw new KafkaError('INVALID_REQUEST', 'The client has already sent its last push')
     // A terminating client may send its final push without waiting for the interval.
-    if (!push.terminating && nowMs - instance.lastPushAtMs < instance.pushIntervalMs) {
+    if (!request.terminating && nowMs - instance.lastPushAtMs < instance.pushIntervalMs) {
       throw new KafkaError(
         'THROTTLING_QUOTA_EXCEEDED',
         'The client must wait until the end of the push interval',
       )
     }
     instance.lastPushAtMs = nowMs
-    instance.isTerminating = push.terminating
-    if (push.subscriptionId !== subscription.subscriptionId) {
+    instance.isTerminating = request.terminating
+    if (request.subscriptionId !== subscription.subscriptionId) {
       instance.canResubscribeEarly = true
-      throw new KafkaError('UNKNOWN_SUBSCRIPTION_ID', `Subscription ${push.subscriptionId} is out of date`)
+      throw new KafkaError('UNKNOWN_SUBSCRIPTION_ID', `Subscription ${request.subscriptionId} is out of date`)
     }
-    const compression = compressionNameOf(push.compressionType)
+    const compression = compressionNameById(request.compressionType)
     if (compression === null) {
       instance.canResubscribeEarly = true
-      throw new KafkaError('UNSUPPORTED_COMPRESSION_TYPE', `Unknown compression type ${push.compressionType}`)
+      throw new KafkaError(
+        'UNSUPPORTED_COMPRESSION_TYPE',
+        `Unknown compression type ${request.compressionType}`,
+      )
     }
-    if (push.metrics.length > this.#options.maxBytes()) {
-      throw new KafkaError('TELEMETRY_TOO_LARGE', `The push is too large: ${push.metrics.length} bytes`)
+    if (request.metrics.length > this.#options.maxBytes()) {
+      throw new KafkaError('TELEMETRY_TOO_LARGE', `The push is too large: ${request.metrics.length} bytes`)
     }
     try {
-      const values = readOtlpValues(decompress(compression, push.metrics, MAX_DECOMPRESSED_BYTES))
+      const values = readOtlpValues(decompress(compression, request.metrics, MAX_DECOMPRESSED_BYTES))
       this.#reports.delete(id)
       const clientId = client.clientId.slice(0, MAX_ATTRIBUTE_CHARS)
-      if (!push.terminating)
+      if (!request.terminating)
         this.#reports.set(id, { clientId, values, expiresAtMs: nowMs + 3 * instance.pushIntervalMs })
       const [oldestId = id] = this.#reports.keys()
       if (this.#reports.size > MAX_REPORTING_CLIENTS) this.#reports.delete(oldestId)
@@ -201,7 +204,10 @@ export class ClientTelemetry {
     }
   }
 
-  /** The last pushed values of each client. Clients that have not pushed for three push intervals are omitted. */
+  /**
+   * Returns the most recently pushed metric values of each client. Clients that have not pushed for three push
+   * intervals are omitted.
+   */
   latestValues() {
     const nowMs = this.#options.clock.monotonicMs()
     return [...this.#reports]
@@ -246,11 +252,11 @@ export class ClientTelemetry {
 }
 
 function matchesClient(
-  match: string,
+  matchConfig: string,
   clientInfo: { readonly id: Uuid; readonly client: TelemetryClient },
 ): boolean {
   const { id, client } = clientInfo
-  const values: Readonly<Record<ClientAttribute, string>> = {
+  const valueByAttribute: Readonly<Record<ClientAttribute, string>> = {
     client_instance_id: id,
     client_id: client.clientId,
     client_software_name: client.softwareName,
@@ -258,8 +264,8 @@ function matchesClient(
     client_source_address: client.sourceAddress,
     client_source_port: String(client.sourcePort),
   }
-  return (parseClientMatches(match) ?? []).every(({ attribute, pattern }) => {
-    const value = values[attribute]
+  return (parseMatchConditions(matchConfig) ?? []).every(({ attribute, pattern }) => {
+    const value = valueByAttribute[attribute]
     return value.length <= MAX_ATTRIBUTE_CHARS && pattern.testExact(value)
   })
 }

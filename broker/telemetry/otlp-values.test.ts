@@ -2,15 +2,19 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readOtlpValues } from './otlp-values.ts'
 
-const field = (fieldNumber: number, ...parts: Buffer[]) =>
+const lengthDelimitedField = (fieldNumber: number, ...parts: Buffer[]) =>
   Buffer.concat([Buffer.of(fieldNumber * 8 + 2, Buffer.concat(parts).length), ...parts])
 const dataPoint = (value: number) =>
-  field(1, Buffer.of(4 * 8 + 1), Buffer.from(Float64Array.of(value).buffer))
-const metric = (name: string, type: number) =>
-  field(2, field(1, Buffer.from(name)), field(type, dataPoint(2), dataPoint(5)))
-const PUSH_PAYLOAD = field(
+  lengthDelimitedField(1, Buffer.of(4 * 8 + 1), Buffer.from(Float64Array.of(value).buffer))
+const metric = (name: string, typeFieldNumber: number) =>
+  lengthDelimitedField(
+    2,
+    lengthDelimitedField(1, Buffer.from(name)),
+    lengthDelimitedField(typeFieldNumber, dataPoint(2), dataPoint(5)),
+  )
+const PUSH_PAYLOAD = lengthDelimitedField(
   1,
-  field(2, metric('latency.max', 5), metric('sent.total', 7), metric('bad name', 5)),
+  lengthDelimitedField(2, metric('latency.max', 5), metric('sent.total', 7), metric('bad name', 5)),
 )
 
 it('returns the largest data point of a Gauge metric, and the total of the data points of a Sum metric', () => {

@@ -4,17 +4,20 @@
  */
 import { readInt64 } from '../base/int64.ts'
 
-/** Limits on the metrics and Protobuf fields that are read from one push. Anything beyond these limits is ignored. */
+/**
+ * Limits on the number of metrics and Protobuf fields that are read from one push. Anything beyond these limits is
+ * ignored.
+ */
 const MAX_METRICS = 200
 const MAX_FIELDS = 50_000
-const METRIC_NAME = /^[\w.-]{1,200}$/
+const METRIC_NAME_PATTERN = /^[\w.-]{1,200}$/
 
 /**
  * Returns the value of each metric. For a Gauge, this is the maximum of its data points. For a Sum, it is their total.
  * Skips malformed data without an error, because Kafka does not reject such a push either.
  */
 export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
-  const budget = { fields: MAX_FIELDS }
+  const budget = { remainingFields: MAX_FIELDS }
   const fieldsAtPath = (message: Buffer, ...path: readonly number[]) =>
     path.reduce(
       (parents, fieldNumber) => parents.flatMap((parent) => readFieldValues(parent, fieldNumber, budget)),
@@ -33,7 +36,7 @@ export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
   // The field path 1, 2, 2 is `resource_metrics.scope_metrics.metrics`.
   for (const metric of fieldsAtPath(bytes, 1, 2, 2)) {
     const name = fieldsAtPath(metric, 1)[0]?.toString() ?? ''
-    if (!METRIC_NAME.test(name) || values.size === MAX_METRICS) continue
+    if (!METRIC_NAME_PATTERN.test(name) || values.size === MAX_METRICS) continue
     for (const gauge of readDataPointValues(fieldsAtPath(metric, 5, 1)))
       values.set(name, Math.max(values.get(name) ?? gauge, gauge))
     for (const sum of readDataPointValues(fieldsAtPath(metric, 7, 1)))
@@ -42,7 +45,11 @@ export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
   return values
 }
 
-function readFieldValues(message: Buffer, fieldNumber: number, budget: { fields: number }): Buffer[] {
+function readFieldValues(
+  message: Buffer,
+  fieldNumber: number,
+  budget: { remainingFields: number },
+): Buffer[] {
   let position = 0
   const readVarint = () => {
     let value = 0
@@ -54,7 +61,7 @@ function readFieldValues(message: Buffer, fieldNumber: number, budget: { fields:
     return value
   }
   const fieldValues: Buffer[] = []
-  while (position < message.length && budget.fields-- > 0) {
+  while (position < message.length && budget.remainingFields-- > 0) {
     const tag = readVarint()
     const wireType = tag & 7
     if (wireType === 0) {

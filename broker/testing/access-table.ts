@@ -21,8 +21,8 @@ import type { ErrorName } from '../wire/schema/errors.ts'
 export type Permission = readonly [Operation, ResourceType, string]
 
 /**
- * The test case for one API: a request, the permissions that it requires, and the error that the broker returns without
- * them.
+ * The test case for one API: a request, the permissions that it requires, and the error that the broker returns if they
+ * are missing.
  */
 export interface AccessCase {
   readonly key: number
@@ -37,10 +37,14 @@ const TRANSACTIONAL_ID = 'tx'
 /** The topic that the sample requests refer to. */
 export const TOPIC = 'orders'
 
-const cluster = (operation: Operation): Permission => [operation, 'CLUSTER', CLUSTER_RESOURCE_NAME]
-const topic = (operation: Operation): Permission => [operation, 'TOPIC', TOPIC]
-const group = (operation: Operation): Permission => [operation, 'GROUP', GROUP]
-const txn = (operation: Operation): Permission => [operation, 'TRANSACTIONAL_ID', TRANSACTIONAL_ID]
+const clusterPermission = (operation: Operation): Permission => [operation, 'CLUSTER', CLUSTER_RESOURCE_NAME]
+const topicPermission = (operation: Operation): Permission => [operation, 'TOPIC', TOPIC]
+const groupPermission = (operation: Operation): Permission => [operation, 'GROUP', GROUP]
+const transactionPermission = (operation: Operation): Permission => [
+  operation,
+  'TRANSACTIONAL_ID',
+  TRANSACTIONAL_ID,
+]
 
 const partitions = [{ partitionIndex: 0 }]
 const groupRequest = () => ({ groupId: GROUP, memberId: 'm' })
@@ -49,16 +53,16 @@ const shareStateRequest = (topicId: string) => ({
   topics: [{ topicId, partitions: [{ partition: 0 }] }],
 })
 
-function onCluster(apiKey: number, operation: Operation, request: object = {}): AccessCase {
+function clusterCase(apiKey: number, operation: Operation, request: object = {}): AccessCase {
   return {
     key: apiKey,
     request: () => request,
-    requiredPermissions: [cluster(operation)],
+    requiredPermissions: [clusterPermission(operation)],
     deniedError: 'CLUSTER_AUTHORIZATION_FAILED',
   }
 }
 
-function onTopic(
+function topicCase(
   apiKey: number,
   operation: Operation,
   request: AccessCase['request'],
@@ -67,12 +71,12 @@ function onTopic(
   return {
     key: apiKey,
     request,
-    requiredPermissions: [topic(operation), ...additionalPermissions],
+    requiredPermissions: [topicPermission(operation), ...additionalPermissions],
     deniedError: 'TOPIC_AUTHORIZATION_FAILED',
   }
 }
 
-function onGroup(
+function groupCase(
   apiKey: number,
   operation: Operation,
   request: AccessCase['request'],
@@ -81,12 +85,12 @@ function onGroup(
   return {
     key: apiKey,
     request,
-    requiredPermissions: [group(operation), ...additionalPermissions],
+    requiredPermissions: [groupPermission(operation), ...additionalPermissions],
     deniedError: 'GROUP_AUTHORIZATION_FAILED',
   }
 }
 
-function onTransaction(
+function transactionCase(
   apiKey: number,
   operation: Operation,
   request: object,
@@ -95,7 +99,7 @@ function onTransaction(
   return {
     key: apiKey,
     request: () => ({ transactionalId: TRANSACTIONAL_ID, producerId: 0, producerEpoch: 0, ...request }),
-    requiredPermissions: [txn(operation), ...additionalPermissions],
+    requiredPermissions: [transactionPermission(operation), ...additionalPermissions],
     deniedError: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
   }
 }
@@ -107,73 +111,73 @@ const configResource = { resourceType: 2, resourceName: TOPIC, configs: [], conf
 
 /** The test cases, sorted by API key. */
 export const ACCESS_CASES: readonly AccessCase[] = [
-  onTopic(0, 'WRITE', (topicId) => ({
+  topicCase(0, 'WRITE', (topicId) => ({
     transactionalId: null,
     acks: 1,
     timeoutMs: 1_000,
     topicData: [{ topicId, partitionData: [{ index: 0, records }] }],
   })),
-  onTopic(1, 'READ', (topicId) => ({
+  topicCase(1, 'READ', (topicId) => ({
     maxWaitMs: 0,
     minBytes: 0,
     sessionEpoch: -1,
     topics: [{ topicId, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 100 }] }],
   })),
-  onTopic(2, 'DESCRIBE', () => ({
+  topicCase(2, 'DESCRIBE', () => ({
     replicaId: -1,
     isolationLevel: 0,
     topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, timestamp: -1 }] }],
   })),
-  onTopic(3, 'DESCRIBE', () => ({ topics: [{ name: TOPIC }] })),
-  onGroup(
+  topicCase(3, 'DESCRIBE', () => ({ topics: [{ name: TOPIC }] })),
+  groupCase(
     8,
     'READ',
     (topicId) => ({
       ...groupRequest(),
       topics: [{ topicId, partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] }],
     }),
-    [topic('READ')],
+    [topicPermission('READ')],
   ),
-  onGroup(
+  groupCase(
     9,
     'DESCRIBE',
     (topicId) => ({
       groups: [{ groupId: GROUP, topics: [{ topicId, partitionIndexes: [0] }] }],
     }),
-    [topic('DESCRIBE')],
+    [topicPermission('DESCRIBE')],
   ),
-  onGroup(10, 'DESCRIBE', () => ({ keyType: 0, coordinatorKeys: [GROUP] })),
-  onGroup(11, 'READ', () => ({
+  groupCase(10, 'DESCRIBE', () => ({ keyType: 0, coordinatorKeys: [GROUP] })),
+  groupCase(11, 'READ', () => ({
     ...groupRequest(),
     sessionTimeoutMs: 10_000,
     protocolType: 'consumer',
     protocols: [],
   })),
-  onGroup(12, 'READ', groupRequest),
-  onGroup(13, 'READ', () => ({ groupId: GROUP, members: [{ memberId: 'm' }] })),
-  onGroup(14, 'READ', () => ({
+  groupCase(12, 'READ', groupRequest),
+  groupCase(13, 'READ', () => ({ groupId: GROUP, members: [{ memberId: 'm' }] })),
+  groupCase(14, 'READ', () => ({
     ...groupRequest(),
     protocolType: 'consumer',
     protocolName: 'range',
     assignments: [],
   })),
-  onGroup(15, 'DESCRIBE', () => ({ groups: [GROUP] })),
-  onTopic(19, 'CREATE', () => ({
+  groupCase(15, 'DESCRIBE', () => ({ groups: [GROUP] })),
+  topicCase(19, 'CREATE', () => ({
     topics: [{ name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }],
     timeoutMs: 1_000,
   })),
-  onTopic(20, 'DELETE', () => ({ topics: [{ name: TOPIC, topicId: ZERO_UUID }], timeoutMs: 1_000 })),
-  onTopic(21, 'DELETE', () => ({
+  topicCase(20, 'DELETE', () => ({ topics: [{ name: TOPIC, topicId: ZERO_UUID }], timeoutMs: 1_000 })),
+  topicCase(21, 'DELETE', () => ({
     topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 0 }] }],
     timeoutMs: 1_000,
   })),
-  onTransaction(22, 'WRITE', { transactionTimeoutMs: 600_000, producerId: -1, producerEpoch: -1 }),
-  onTopic(23, 'DESCRIBE', () => ({
+  transactionCase(22, 'WRITE', { transactionTimeoutMs: 600_000, producerId: -1, producerEpoch: -1 }),
+  topicCase(23, 'DESCRIBE', () => ({
     replicaId: -1,
     topics: [{ topic: TOPIC, partitions: [{ partition: 0, leaderEpoch: 0 }] }],
   })),
   // The request needs at least one transaction, because Apache Kafka never responds if the list is empty.
-  onCluster(24, 'CLUSTER_ACTION', {
+  clusterCase(24, 'CLUSTER_ACTION', {
     transactions: [
       {
         transactionalId: TRANSACTIONAL_ID,
@@ -185,16 +189,16 @@ export const ACCESS_CASES: readonly AccessCase[] = [
     ],
   }),
   {
-    ...onTransaction(24, 'WRITE', {}, [topic('WRITE')]),
+    ...transactionCase(24, 'WRITE', {}, [topicPermission('WRITE')]),
     request: () => ({
       v3AndBelowTransactionalId: TRANSACTIONAL_ID,
       v3AndBelowTopics: [{ name: TOPIC, partitions: [0] }],
     }),
     version: 3,
   },
-  onTransaction(25, 'WRITE', { groupId: GROUP }, [group('READ')]),
-  onTransaction(26, 'WRITE', { committed: true }),
-  onCluster(27, 'CLUSTER_ACTION', {
+  transactionCase(25, 'WRITE', { groupId: GROUP }, [groupPermission('READ')]),
+  transactionCase(26, 'WRITE', { committed: true }),
+  clusterCase(27, 'CLUSTER_ACTION', {
     markers: [
       {
         producerId: 1,
@@ -205,7 +209,7 @@ export const ACCESS_CASES: readonly AccessCase[] = [
       },
     ],
   }),
-  onTransaction(
+  transactionCase(
     28,
     'WRITE',
     {
@@ -214,9 +218,9 @@ export const ACCESS_CASES: readonly AccessCase[] = [
         { name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] },
       ],
     },
-    [group('READ'), topic('READ')],
+    [groupPermission('READ'), topicPermission('READ')],
   ),
-  onCluster(29, 'DESCRIBE', {
+  clusterCase(29, 'DESCRIBE', {
     resourceTypeFilter: 1,
     resourceNameFilter: null,
     patternTypeFilter: 1,
@@ -225,12 +229,12 @@ export const ACCESS_CASES: readonly AccessCase[] = [
     operation: 1,
     permissionType: 1,
   }),
-  onCluster(30, 'ALTER', {
+  clusterCase(30, 'ALTER', {
     creations: [
       { resourceType: 2, resourceName: '', principal: 'User:x', host: '*', operation: 3, permissionType: 3 },
     ],
   }),
-  onCluster(31, 'ALTER', {
+  clusterCase(31, 'ALTER', {
     filters: [
       {
         resourceTypeFilter: 2,
@@ -242,64 +246,64 @@ export const ACCESS_CASES: readonly AccessCase[] = [
       },
     ],
   }),
-  onTopic(32, 'DESCRIBE_CONFIGS', () => ({ resources: [configResource] })),
-  onTopic(33, 'ALTER_CONFIGS', () => ({ resources: [configResource], validateOnly: true })),
-  onCluster(34, 'ALTER', { dirs: [{ path: '/x', topics: [{ name: 'missing', partitions: [0] }] }] }),
-  onCluster(35, 'DESCRIBE', { topics: [{ topic: TOPIC, partitions: [0] }] }),
-  onTopic(37, 'ALTER', () => ({
+  topicCase(32, 'DESCRIBE_CONFIGS', () => ({ resources: [configResource] })),
+  topicCase(33, 'ALTER_CONFIGS', () => ({ resources: [configResource], validateOnly: true })),
+  clusterCase(34, 'ALTER', { dirs: [{ path: '/x', topics: [{ name: 'missing', partitions: [0] }] }] }),
+  clusterCase(35, 'DESCRIBE', { topics: [{ topic: TOPIC, partitions: [0] }] }),
+  topicCase(37, 'ALTER', () => ({
     topics: [{ name: TOPIC, count: 1, assignments: null }],
     timeoutMs: 1_000,
     validateOnly: true,
   })),
-  onGroup(42, 'DELETE', () => ({ groupsNames: [GROUP] })),
-  onCluster(43, 'ALTER', { electionType: 0, topicPartitions: [], timeoutMs: 1_000 }),
-  onTopic(44, 'ALTER_CONFIGS', () => ({ resources: [configResource], validateOnly: true })),
-  onCluster(45, 'ALTER', { timeoutMs: 1_000, topics: [] }),
-  onCluster(46, 'DESCRIBE', { timeoutMs: 1_000, topics: null }),
-  onGroup(
+  groupCase(42, 'DELETE', () => ({ groupsNames: [GROUP] })),
+  clusterCase(43, 'ALTER', { electionType: 0, topicPartitions: [], timeoutMs: 1_000 }),
+  topicCase(44, 'ALTER_CONFIGS', () => ({ resources: [configResource], validateOnly: true })),
+  clusterCase(45, 'ALTER', { timeoutMs: 1_000, topics: [] }),
+  clusterCase(46, 'DESCRIBE', { timeoutMs: 1_000, topics: null }),
+  groupCase(
     47,
     'DELETE',
     () => ({
       groupId: GROUP,
       topics: [{ name: TOPIC, partitions }],
     }),
-    [topic('READ')],
+    [topicPermission('READ')],
   ),
-  onCluster(48, 'DESCRIBE_CONFIGS', { components: [], strict: false }),
-  onCluster(49, 'ALTER_CONFIGS', { entries: [{ entity: [], ops: [] }], validateOnly: true }),
-  onCluster(50, 'DESCRIBE', { users: [{ name: 'billing' }] }),
-  onCluster(51, 'ALTER', { deletions: [{ name: 'missing', mechanism: 1 }], upsertions: [] }),
-  onCluster(55, 'DESCRIBE', { topics: [{ topicName: '__cluster_metadata', partitions }] }),
-  onCluster(57, 'ALTER', { timeoutMs: 1_000, featureUpdates: [], validateOnly: true }),
-  onTopic(61, 'READ', () => ({ topics: [{ name: TOPIC, partitionIndexes: [0] }] })),
-  onCluster(64, 'ALTER', { brokerId: 99 }),
+  clusterCase(48, 'DESCRIBE_CONFIGS', { components: [], strict: false }),
+  clusterCase(49, 'ALTER_CONFIGS', { entries: [{ entity: [], ops: [] }], validateOnly: true }),
+  clusterCase(50, 'DESCRIBE', { users: [{ name: 'billing' }] }),
+  clusterCase(51, 'ALTER', { deletions: [{ name: 'missing', mechanism: 1 }], upsertions: [] }),
+  clusterCase(55, 'DESCRIBE', { topics: [{ topicName: '__cluster_metadata', partitions }] }),
+  clusterCase(57, 'ALTER', { timeoutMs: 1_000, featureUpdates: [], validateOnly: true }),
+  topicCase(61, 'READ', () => ({ topics: [{ name: TOPIC, partitionIndexes: [0] }] })),
+  clusterCase(64, 'ALTER', { brokerId: 99 }),
   {
-    ...onTransaction(65, 'DESCRIBE', {}),
+    ...transactionCase(65, 'DESCRIBE', {}),
     request: () => ({ transactionalIds: [TRANSACTIONAL_ID] }),
   },
-  onGroup(68, 'READ', () => ({ ...groupRequest(), memberEpoch: -1 })),
-  onGroup(69, 'DESCRIBE', () => ({ groupIds: [GROUP], includeAuthorizedOperations: false })),
-  onCluster(74, 'DESCRIBE_CONFIGS', { resourceTypes: [] }),
-  onTopic(75, 'DESCRIBE', () => ({ topics: [{ name: TOPIC }], responsePartitionLimit: 10, cursor: null })),
-  onGroup(76, 'READ', () => ({ ...groupRequest(), memberEpoch: -1 })),
-  onGroup(77, 'DESCRIBE', () => ({ groupIds: [GROUP], includeAuthorizedOperations: false })),
-  onGroup(78, 'READ', () => ({
+  groupCase(68, 'READ', () => ({ ...groupRequest(), memberEpoch: -1 })),
+  groupCase(69, 'DESCRIBE', () => ({ groupIds: [GROUP], includeAuthorizedOperations: false })),
+  clusterCase(74, 'DESCRIBE_CONFIGS', { resourceTypes: [] }),
+  topicCase(75, 'DESCRIBE', () => ({ topics: [{ name: TOPIC }], responsePartitionLimit: 10, cursor: null })),
+  groupCase(76, 'READ', () => ({ ...groupRequest(), memberEpoch: -1 })),
+  groupCase(77, 'DESCRIBE', () => ({ groupIds: [GROUP], includeAuthorizedOperations: false })),
+  groupCase(78, 'READ', () => ({
     ...groupRequest(),
     shareSessionEpoch: -1,
     topics: [],
     forgottenTopicsData: [],
   })),
-  onGroup(79, 'READ', () => ({ ...groupRequest(), shareSessionEpoch: -1, topics: [] })),
-  onCluster(80, 'ALTER', {
+  groupCase(79, 'READ', () => ({ ...groupRequest(), shareSessionEpoch: -1, topics: [] })),
+  clusterCase(80, 'ALTER', {
     clusterId: null,
     timeoutMs: 1_000,
     voterId: 1,
     voterDirectoryId: ZERO_UUID,
     listeners: [],
   }),
-  onCluster(81, 'ALTER', { clusterId: null, voterId: 1, voterDirectoryId: ZERO_UUID }),
+  clusterCase(81, 'ALTER', { clusterId: null, voterId: 1, voterDirectoryId: ZERO_UUID }),
   ...[83, 84, 85, 86, 87].map((key) => ({
-    ...onCluster(key, 'CLUSTER_ACTION'),
+    ...clusterCase(key, 'CLUSTER_ACTION'),
     request: (topicId: string) => ({
       ...shareStateRequest(topicId),
       topics: [
@@ -319,14 +323,14 @@ export const ACCESS_CASES: readonly AccessCase[] = [
       ],
     }),
   })),
-  onGroup(
+  groupCase(
     90,
     'DESCRIBE',
     () => ({ groups: [{ groupId: GROUP, topics: [{ topicName: TOPIC, partitions: [0] }] }] }),
-    [topic('DESCRIBE')],
+    [topicPermission('DESCRIBE')],
   ),
-  onGroup(91, 'READ', () => ({ groupId: GROUP, topics: [] })),
-  onGroup(92, 'DELETE', () => ({ groupId: GROUP, topics: [] })),
+  groupCase(91, 'READ', () => ({ groupId: GROUP, topics: [] })),
+  groupCase(92, 'DELETE', () => ({ groupId: GROUP, topics: [] })),
 ]
 
 /** Returns the ALLOW ACL that grants a permission to a principal. */

@@ -11,7 +11,7 @@ import { SeededRandom } from '../base/random.ts'
 import type { Runtime } from '../base/runtime.ts'
 import type { NodeSecurity } from '../cluster/node-security.ts'
 import { ClientConnection } from '../net/client-connection.ts'
-import { securedNetwork } from '../net/secured-network.ts'
+import { createSecuredNetwork } from '../net/secured-network.ts'
 import { startBrokerNode } from '../node/broker-node.ts'
 import { startControllerNode } from '../node/controller-node.ts'
 import type { RunningNode } from '../node/node-options.ts'
@@ -78,7 +78,7 @@ export class ClusterFixture {
   readonly nodesWithoutStorage = new Set<number>()
   readonly #nodes = new Map<number, RunningNode>()
   readonly #networkViews = new Map<number, NetworkView>()
-  readonly #clients: ClientConnection[] = []
+  readonly #connections: ClientConnection[] = []
   readonly #configs: ReadonlyMap<string, string>
   readonly #controllerIds: readonly number[]
   readonly #racks: readonly string[]
@@ -90,12 +90,12 @@ export class ClusterFixture {
   static async start(options: ClusterFixtureOptions = {}): Promise<ClusterFixture> {
     const fixture = new ClusterFixture(options)
     for (const nodeId of fixture.#controllerIds) {
-      fixture.#nodes.set(nodeId, await startControllerNode(...fixture.#startArgumentsOf(nodeId)))
+      fixture.#nodes.set(nodeId, await startControllerNode(...fixture.#prepareNodeStart(nodeId)))
     }
     const brokerIds = Array.from({ length: options.brokers ?? 1 }, (_, index) => index + 1)
     await Promise.all(
       brokerIds.map(async (brokerId) => {
-        fixture.#nodes.set(brokerId, await startBrokerNode(...fixture.#startArgumentsOf(brokerId)))
+        fixture.#nodes.set(brokerId, await startBrokerNode(...fixture.#prepareNodeStart(brokerId)))
       }),
     ) // at most 9 brokers
     return fixture
@@ -128,14 +128,14 @@ export class ClusterFixture {
 
   /** Port of a node. */
   portOf(nodeId: number): number {
-    return this.#node(nodeId).port
+    return this.#requireNode(nodeId).port
   }
 
   /** Opens a new connection, which is closed when the fixture stops. */
   async connect(
     options: { readonly broker?: number; readonly clientId?: string; readonly user?: string } = {},
   ): Promise<ClientConnection> {
-    const client = await ClientConnection.open(
+    const connection = await ClientConnection.open(
       { clock: systemClock, network: this.#clientNetworkFor(options.user ?? 'admin') },
       {
         host: HOST,
@@ -144,8 +144,8 @@ export class ClusterFixture {
         connectTimeoutMs: WAIT_TIMEOUT_MS,
       },
     )
-    this.#clients.push(client)
-    return client
+    this.#connections.push(connection)
+    return connection
   }
 
   /**
@@ -154,7 +154,7 @@ export class ClusterFixture {
   #clientNetworkFor(username: string): Network {
     if (this.#security === null) return this.network
     const password = this.#security.users[username] ?? ''
-    return securedNetwork(
+    return createSecuredNetwork(
       { network: this.network, clock: systemClock },
       { sasl: { mechanism: 'PLAIN', username, password }, tls: null },
     )
@@ -166,12 +166,12 @@ export class ClusterFixture {
     request: ReqInput,
     options: CallOptions,
   ): Promise<Res> {
-    const client = await this.connect(options)
+    const connection = await this.connect(options)
     try {
       const { version, timeoutMs = WAIT_TIMEOUT_MS } = options
-      return await client.send(api, request, { version, timeoutMs })
+      return await connection.send(api, request, { version, timeoutMs })
     } finally {
-      client.close()
+      connection.close()
     }
   }
 
@@ -184,7 +184,7 @@ export class ClusterFixture {
       /** One broker per partition, or a list of replicas per partition. */
       readonly assignment?: readonly (number | readonly number[])[]
       /** Wait until these brokers have the topic in their metadata. Default: all. */
-      readonly knownBy?: readonly number[]
+      readonly waitForBrokers?: readonly number[]
       /** The timeout for the CreateTopics response. */
       readonly timeoutMs?: number
     } = {},
@@ -212,8 +212,8 @@ export class ClusterFixture {
     if (topic === undefined || topic.errorCode !== 0) {
       throw new KafkaError('UNKNOWN_SERVER_ERROR', `topic ${name}: ${topic?.errorMessage ?? 'no response'}`)
     }
-    const knownBy = options.knownBy ?? this.brokerIds
-    for (const brokerId of knownBy) await this.#until(() => this.#hasTopic(topic, brokerId))
+    const waitForBrokers = options.waitForBrokers ?? this.brokerIds
+    for (const brokerId of waitForBrokers) await this.#waitUntil(() => this.#hasTopic(topic, brokerId))
     return topic.topicId
   }
 
@@ -238,12 +238,12 @@ export class ClusterFixture {
   /** Kills a broker or controller and starts it again with the same disk. */
   async restart(nodeId: number): Promise<void> {
     this.#networkView(nodeId).isolate()
-    await this.#node(nodeId).stop()
+    await this.#requireNode(nodeId).stop()
     const start = nodeId >= FIRST_CONTROLLER_ID ? startControllerNode : startBrokerNode
-    this.#nodes.set(nodeId, await start(...this.#startArgumentsOf(nodeId)))
+    this.#nodes.set(nodeId, await start(...this.#prepareNodeStart(nodeId)))
   }
 
-  /** The state of a partition in a broker's Metadata response. */
+  /** Returns the state of a partition from a broker's Metadata response. */
   async partition(topic: string, partition: number, broker: number) {
     const { topics } = await this.call(
       metadata,
@@ -257,7 +257,7 @@ export class ClusterFixture {
 
   /** Waits until `condition` is true. Fails after a timeout. */
   async until(condition: () => boolean | Promise<boolean>): Promise<void> {
-    await this.#until(async () => condition())
+    await this.#waitUntil(async () => condition())
   }
 
   get brokerIds(): readonly number[] {
@@ -344,9 +344,9 @@ export class ClusterFixture {
 
   /** Stops all nodes. Throws if an assertion failed in one of them. */
   async stop(): Promise<void> {
-    for (const client of this.#clients) client.close()
-    await Promise.all(this.brokerIds.map((brokerId) => this.#node(brokerId).stop())) // at most 9 brokers
-    await Promise.all(this.#controllerIds.map((nodeId) => this.#node(nodeId).stop())) // at most 9 controllers
+    for (const connection of this.#connections) connection.close()
+    await Promise.all(this.brokerIds.map((brokerId) => this.#requireNode(brokerId).stop())) // at most 9 brokers
+    await Promise.all(this.#controllerIds.map((nodeId) => this.#requireNode(nodeId).stop())) // at most 9 controllers
     if (this.fatalErrors.length > 0) throw this.fatalErrors[0]
   }
 
@@ -363,7 +363,7 @@ export class ClusterFixture {
     return topics[0]?.topicId === topicId && topics[0].partitions.every(({ errorCode }) => errorCode === 0)
   }
 
-  async #until(condition: () => Promise<boolean>): Promise<void> {
+  async #waitUntil(condition: () => Promise<boolean>): Promise<void> {
     const deadlineMs = systemClock.monotonicMs() + WAIT_TIMEOUT_MS
     while (!(await condition())) {
       assert(systemClock.monotonicMs() < deadlineMs, 'the condition must become true before the timeout')
@@ -371,7 +371,7 @@ export class ClusterFixture {
     }
   }
 
-  #node(nodeId: number): RunningNode {
+  #requireNode(nodeId: number): RunningNode {
     const node = this.#nodes.get(nodeId)
     assert(node !== undefined, 'the node must be running', { nodeId })
     return node
@@ -383,10 +383,10 @@ export class ClusterFixture {
     return view
   }
 
-  #startArgumentsOf(nodeId: number): Parameters<typeof startBrokerNode> {
+  #prepareNodeStart(nodeId: number): Parameters<typeof startBrokerNode> {
     const disk = this.disks.get(nodeId) ?? new MemoryDisk()
     this.disks.set(nodeId, disk)
-    const view = this.network.view()
+    const view = this.network.createView()
     this.#networkViews.set(nodeId, view)
     const runtime: Runtime = {
       clock: systemClock,

@@ -31,9 +31,9 @@ export function appendKeyed(
     })),
     ...rest,
   })
-  const result = log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
+  const appendResult = log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
   log.advanceHighWatermark(log.logEndOffset)
-  return result
+  return appendResult
 }
 
 /** Appends a commit or abort marker for the producer, with producer epoch 0. */
@@ -50,7 +50,7 @@ export function endTransaction(log: PartitionLog, producerId: number, isCommit: 
 }
 
 /** A throttle that never pauses compaction. */
-export const NO_PAUSES: CompactionThrottle = {
+export const NO_THROTTLE: CompactionThrottle = {
   addBytes: () => {},
   mustPause: () => false,
   pause: () => Promise.resolve(),
@@ -65,7 +65,7 @@ export async function compactNow(
     readonly throttle?: CompactionThrottle
   } = {},
 ): Promise<CompactionResult | null> {
-  const { nowMs = 1_700_000_000_000, offsetMapBytes = 65_536, throttle = NO_PAUSES } = options
+  const { nowMs = 1_700_000_000_000, offsetMapBytes = 65_536, throttle = NO_THROTTLE } = options
   return log.compaction.run({ nowMs, offsetMapBytes, seed: Buffer.alloc(16, 7), throttle })
 }
 

@@ -9,7 +9,7 @@ import { SECOND_MS } from '../base/units.ts'
 import { validateTopicConfigs } from '../config/alter.ts'
 import { handleBrokerHeartbeat, registerBroker } from '../controller/broker-commands.ts'
 import { Controller } from '../controller/controller.ts'
-import type { SnapshotLimits } from '../controller/metadata-snapshots.ts'
+import type { SnapshotLimits } from '../controller/metadata-snapshot-writer.ts'
 import { QuorumDriver } from '../controller/quorum-driver.ts'
 import type { QuorumPeers } from '../controller/quorum-peers.ts'
 import { createTopics, type TopicCreationSettings } from '../controller/topic-commands.ts'
@@ -21,7 +21,7 @@ import { MemoryDisk } from './memory-disk.ts'
 const CLUSTER_ID = 'test-cluster'
 const CONTROLLER_ID = 101
 
-/** Segments are small, so that truncating the log frees disk space. */
+/** Segments are small, so that deleting old metadata records frees disk space. */
 const SEGMENT_BYTES = 4_096
 
 /** Peer stubs that fail if they are called, because a quorum with one voter sends no requests. */
@@ -41,7 +41,7 @@ export interface ControllerFixture {
   readonly controller: Controller
   readonly clock: ManualClock
   readonly disk: MemoryDisk
-  readonly createSettings: TopicCreationSettings
+  readonly topicCreationSettings: TopicCreationSettings
 }
 
 /** Opens a controller. Pass the disk of an earlier controller to simulate a restart. */
@@ -75,11 +75,11 @@ export async function openController(
       log,
       runtime,
       peers: NO_PEERS,
-      snapshots: options.snapshots ?? {
+      snapshotLimits: options.snapshots ?? {
         maxBytesBetweenSnapshots: Number.POSITIVE_INFINITY,
         maxIntervalMs: 0,
       },
-      timers: { electionTimeoutMs: 1_000, fetchTimeoutMs: 2_000 },
+      timeouts: { electionTimeoutMs: 1_000, fetchTimeoutMs: 2_000 },
       logger: silentLogger,
       onFatal: (error) => {
         throw error
@@ -89,7 +89,7 @@ export async function openController(
   })
   controller.start()
   let topicCount = 0
-  const createSettings: TopicCreationSettings = {
+  const topicCreationSettings: TopicCreationSettings = {
     defaultPartitionCount: 1,
     defaultReplicationFactor: 1,
     random,
@@ -97,7 +97,7 @@ export async function openController(
     checkConfigs: validateTopicConfigs,
     staticConfigs: new Map(),
   }
-  return { controller, clock, disk, createSettings }
+  return { controller, clock, disk, topicCreationSettings }
 }
 
 /** Registers a broker and sends its first heartbeat. Returns the broker epoch. */
@@ -125,7 +125,7 @@ export async function registerAndUnfenceBroker(
       {
         clusterId: CLUSTER_ID,
         isPreviousIncarnationAlive: controller.sessions.isAlive(brokerId),
-        policy: controller.electionPolicy(),
+        policy: controller.currentElectionPolicy(),
       },
     ),
   )
@@ -156,14 +156,14 @@ export function sendHeartbeat(
         offlineLogDirs: [...(options.offlineLogDirs ?? [])],
         cordonedLogDirs: [],
       },
-      controller.electionPolicy(),
+      controller.currentElectionPolicy(),
     ),
   )
 }
 
 /** Creates a topic with automatic replica assignment. */
 export function createTopic(
-  { controller, createSettings }: ControllerFixture,
+  { controller, topicCreationSettings }: ControllerFixture,
   topic: {
     readonly name: string
     readonly partitions?: number
@@ -187,7 +187,7 @@ export function createTopic(
         timeoutMs: 1_000,
         validateOnly: false,
       },
-      createSettings,
+      topicCreationSettings,
     ),
   )
 }

@@ -75,7 +75,7 @@ export class FakeBroker {
   }
 
   /** All requests of one API, in order. */
-  requestsOf<Req, ReqInput, Res, ResInput>(
+  requestsForApi<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
   ): { readonly version: number; readonly request: Req }[] {
     return this.requests
@@ -205,8 +205,8 @@ export class FakeConnection implements NetworkConnection {
     if (onFlushed !== undefined) queueMicrotask(onFlushed)
     if (this.#isClosed) return false
     this.#assembler.push(Buffer.concat(chunks), (frame) => {
-      const copy = Buffer.from(frame)
-      this.#responseQueue = this.#responseQueue.then(() => this.#sendResponse(copy))
+      const frameCopy = Buffer.from(frame)
+      this.#responseQueue = this.#responseQueue.then(() => this.#sendResponse(frameCopy))
     })
     return true
   }

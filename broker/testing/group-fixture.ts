@@ -39,7 +39,7 @@ import { splitBatches } from '../wire/record-batch.ts'
 import { decodeRecords } from '../wire/record-batch-records.ts'
 import { Writer } from '../wire/writer.ts'
 import { MemoryDisk } from './memory-disk.ts'
-import { MemoryShareStates } from './memory-share-states.ts'
+import { MemoryShareStateStore } from './memory-share-state-store.ts'
 import { standaloneReplicaManagerOptions } from './replica-fixture.ts'
 
 const BROKER_ID = 1
@@ -51,7 +51,7 @@ const BROKER_ID = 1
 const SETTLE_TURNS = 30
 
 /** Default settings of the group coordinator in tests. */
-export const GROUP_SETTINGS: BrokerGroupSettings = {
+export const COORDINATOR_SETTINGS: BrokerGroupSettings = {
   minSessionTimeoutMs: 6_000,
   maxSessionTimeoutMs: 1_800_000,
   initialRebalanceDelayMs: 3_000,
@@ -69,7 +69,7 @@ export const GROUP_SETTINGS: BrokerGroupSettings = {
   offsetsCommitTimeoutMs: 5_000,
 }
 
-/** The value or the error of a promise, once it has settled. Tests can read it without `await`. */
+/** The value or the error of a promise, once it has settled. Tests can read both fields without `await`. */
 export interface TrackedPromise<Value> {
   value: Value | null
   /** The Kafka error name if the promise was rejected, otherwise null. */
@@ -87,21 +87,23 @@ export function track<Value>(promise: Promise<Value>): TrackedPromise<Value> {
 }
 
 /** Returns the Kafka error name for the error code of a response. */
-export function errorOf(response: { readonly errorCode: number } | null | undefined): string {
+export function responseErrorName(response: { readonly errorCode: number } | null | undefined): string {
   return response === null || response === undefined ? 'no answer' : errorNameOf(response.errorCode)
 }
 
 /** Returns the subscription metadata of a consumer that subscribes to the topics. */
-export function subscriptionOf(topics: readonly string[], userData: Buffer | null = null): Buffer {
+export function encodeSubscription(topics: readonly string[], userData: Buffer | null = null): Buffer {
   return encodeConsumerSubscription({ topics, userData, ownedPartitions: [] }, 1)
 }
 
-/** Topic id of a test topic, derived from its name. */
-export function topicIdOf(name: string, incarnation = 'A'): Uuid {
+/**
+ * Derives a topic id from the topic name. Pass a different `topicIdPadding` letter to get the id of a re-created topic.
+ */
+export function testTopicId(name: string, topicIdPadding = 'A'): Uuid {
   return (
     name
       .replaceAll(/[^a-zA-Z]/g, '')
-      .padEnd(21, incarnation)
+      .padEnd(21, topicIdPadding)
       .slice(0, 21) + 'A'
   )
 }
@@ -115,9 +117,9 @@ export class GroupFixture {
   readonly coordinator: GroupCoordinator
   readonly #logs: LogDirectories
   readonly #seed: number
-  settings: BrokerGroupSettings
-  readonly shareStates = new MemoryShareStates()
-  groupSettings: GroupSettings = {
+  coordinatorSettings: BrokerGroupSettings
+  readonly shareStates = new MemoryShareStateStore()
+  perGroupSettings: GroupSettings = {
     consumerSessionTimeoutMs: 45_000,
     consumerHeartbeatIntervalMs: 5_000,
     shareSessionTimeoutMs: 45_000,
@@ -129,7 +131,7 @@ export class GroupFixture {
       readonly disk?: MemoryDisk
       readonly clock?: ManualClock
       readonly seed?: number
-      readonly settings?: Partial<BrokerGroupSettings>
+      readonly coordinatorSettings?: Partial<BrokerGroupSettings>
       readonly inSyncReplicas?: readonly number[]
       readonly logConfig?: Partial<LogConfig>
     } = {},
@@ -137,7 +139,7 @@ export class GroupFixture {
     this.clock = options.clock ?? new ManualClock()
     for (const feature of FEATURES) this.image.features.set(feature.name, feature.max)
     this.disk = options.disk ?? new MemoryDisk()
-    this.settings = { ...GROUP_SETTINGS, ...options.settings }
+    this.coordinatorSettings = { ...COORDINATOR_SETTINGS, ...options.coordinatorSettings }
     this.#seed = options.seed ?? 1
     const random = new SeededRandom(this.#seed)
     const runtime = { clock: this.clock, disk: this.disk, random }
@@ -162,8 +164,8 @@ export class GroupFixture {
       runtime,
       replicas: this.replicas,
       image: this.image,
-      settings: () => this.settings,
-      groupSettings: () => this.groupSettings,
+      settings: () => this.coordinatorSettings,
+      groupSettings: () => this.perGroupSettings,
       shareStates: this.shareStates,
       logger: silentLogger,
     })
@@ -175,11 +177,11 @@ export class GroupFixture {
   }
 
   /** Adds a topic to the image. Its replicas are on other brokers. */
-  putTopic(name: string, partitionCount: number, incarnation = 'A'): void {
+  putTopic(name: string, partitionCount: number, topicIdPadding = 'A'): void {
     const partitions = Array.from({ length: partitionCount }, (_, index) =>
       partitionImage(index, { leaderId: 9, inSyncReplicas: [9] }),
     )
-    this.image.topics.put({ name, topicId: topicIdOf(name, incarnation), partitions })
+    this.image.topics.put({ name, topicId: testTopicId(name, topicIdPadding), partitions })
     this.image.lastOffset += 1
   }
 
@@ -191,7 +193,7 @@ export class GroupFixture {
 
   /** Replaces the partitions of a topic in the metadata image, and applies the change to the replicas. */
   putPartitions(name: string, partitions: readonly PartitionImage[]): void {
-    const topicId = topicIdOf(name)
+    const topicId = testTopicId(name)
     this.image.topics.put({ name, topicId, partitions })
     const changes = new ImageChanges()
     changes.topics.add(topicId)
@@ -210,7 +212,7 @@ export class GroupFixture {
       disk: this.disk,
       clock: this.clock,
       seed: this.#seed + 1,
-      settings: this.settings,
+      coordinatorSettings: this.coordinatorSettings,
     })
     await restartedFixture.advance(0)
     return restartedFixture
@@ -226,7 +228,7 @@ export class GroupFixture {
     for (let index = 0; index < SETTLE_TURNS; index += 1) await Promise.resolve()
   }
 
-  /** Advances the clock in steps, so that the work of a timer finishes before the next timer starts. */
+  /** Advances the clock in steps, so that the work of one timer finishes before the next timer fires. */
   async advance(durationMs: number): Promise<void> {
     const targetMs = this.clock.nowMs() + durationMs
     for (;;) {
@@ -279,7 +281,7 @@ export class GroupFixture {
           memberId: '',
           groupInstanceId: null,
           protocolType: 'consumer',
-          protocols: [{ name: 'range', metadata: subscriptionOf(['orders']) }],
+          protocols: [{ name: 'range', metadata: encodeSubscription(['orders']) }],
           reason: null,
           ...request,
         },
@@ -319,7 +321,7 @@ export class GroupFixture {
     const identities = members.map(({ memberId, groupInstanceId = null }) => ({ memberId, groupInstanceId }))
     const outcomes = this.coordinator.leaveGroup('shop', identities)
     assert(!(outcomes instanceof Promise), 'classic members must leave synchronously')
-    return outcomes.map(errorOf)
+    return outcomes.map(responseErrorName)
   }
 
   /** Sends a ConsumerGroupHeartbeat. By default, the first heartbeat subscribes to `orders`. */

@@ -13,7 +13,7 @@ export const TEST_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAA'
 /** Directory of the test log. */
 export const TEST_LOG_DIRECTORY = '/data/orders-0'
 
-/** Opens a log with an in-memory disk. Open it again with the same disk to simulate a restart. */
+/** Opens a log with an in-memory disk. To simulate a restart, open the log again with the same disk. */
 export function openTestLog(
   options: {
     readonly disk?: MemoryDisk
@@ -37,7 +37,7 @@ export function openTestLog(
 }
 
 /** Encodes a record batch with the given string values, as a producer would send it. */
-export function batchOf(
+export function encodeTestBatch(
   values: readonly string[],
   options: Partial<BatchInput> & { readonly timestampMs?: number; readonly key?: string } = {},
 ): Buffer {
@@ -54,9 +54,9 @@ export function batchOf(
 export function append(
   log: PartitionLog,
   values: readonly string[],
-  options: Parameters<typeof batchOf>[1] = {},
+  options: Parameters<typeof encodeTestBatch>[1] = {},
 ) {
-  return log.appendAsLeader(batchOf(values, options), { leaderEpoch: 0, origin: 'client' })
+  return log.appendAsLeader(encodeTestBatch(values, options), { leaderEpoch: 0, origin: 'client' })
 }
 
 /** Reads all records from `fromOffset` to the log end offset. */

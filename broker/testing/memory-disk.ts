@@ -38,7 +38,7 @@ export class MemoryDisk implements Disk {
   openFileCount = 0
   /** Number of file creations, renames and deletions that succeed before the simulated process is killed. */
   fileChangesUntilKill = Number.POSITIVE_INFINITY
-  /** Functions that revert the renames, deletions and new files since the last sync, in order. */
+  /** One undo function for each file creation, rename or deletion since the last sync, oldest first. */
   #journal: ((files: Map<string, FileContent>) => void)[] = []
   #isKilled = false
 
@@ -65,42 +65,42 @@ export class MemoryDisk implements Disk {
     return copy
   }
 
-  /** Makes all earlier renames, deletions and new files durable. A sync of any file calls this method. */
+  /** Makes all earlier file creations, renames and deletions durable. A sync of any file calls this method. */
   commitJournal(): void {
     this.#journal = []
   }
 
   /** Returns a copy of the content of a file. */
-  contentOf(path: string): Buffer {
-    const content = this.#content(path)
+  copyFileContent(path: string): Buffer {
+    const content = this.#requireFileContent(path)
     return Buffer.from(content.bytes.subarray(0, content.size))
   }
 
   /** Replaces the content of a file, to simulate corruption. */
   overwrite(path: string, bytes: Uint8Array): void {
-    Object.assign(this.#content(path), durableContent(Buffer.from(bytes)))
+    Object.assign(this.#requireFileContent(path), durableContent(Buffer.from(bytes)))
   }
 
   open(path: string, options: { readonly create: boolean }): DiskFile {
     this.#requireAlive(path)
     if (!this.#files.has(path)) {
-      if (!options.create || !this.#directories.has(parentOf(path))) throw notFoundError(path)
+      if (!options.create || !this.#directories.has(parentDirectory(path))) throw notFoundError(path)
       this.#journalChange(path, [path])
       this.#files.set(path, durableContent(Buffer.alloc(0)))
     }
     this.openFileCount += 1
-    return new MemoryFile(path, this.#content(path), this)
+    return new MemoryFile(path, this.#requireFileContent(path), this)
   }
 
   readFile(path: string): Uint8Array {
     this.#requireAlive(path)
     if (this.shouldFailRead(path)) throw new DiskError('IO', path, 'injected read failure')
-    return this.contentOf(path)
+    return this.copyFileContent(path)
   }
 
   replaceFile(path: string, content: Uint8Array): void {
     this.#requireAlive(path)
-    if (!this.#directories.has(parentOf(path))) throw notFoundError(path)
+    if (!this.#directories.has(parentDirectory(path))) throw notFoundError(path)
     // This is atomic. If the process is killed or the disk is full, the old content remains.
     this.performWrite(path, content.length, () => {})
     this.commitJournal()
@@ -142,7 +142,11 @@ export class MemoryDisk implements Disk {
 
   makeDirectory(path: string): void {
     this.#requireAlive(path)
-    for (let directory = path; directory !== '/' && directory !== ''; directory = parentOf(directory)) {
+    for (
+      let directory = path;
+      directory !== '/' && directory !== '';
+      directory = parentDirectory(directory)
+    ) {
       this.#directories.add(directory)
     }
   }
@@ -153,7 +157,7 @@ export class MemoryDisk implements Disk {
       this.#renameDirectory(from, to)
       return
     }
-    const content = this.#content(from)
+    const content = this.#requireFileContent(from)
     this.#journalChange(from, [from, to])
     this.#files.delete(from)
     this.#files.set(to, content)
@@ -228,7 +232,7 @@ export class MemoryDisk implements Disk {
     })
   }
 
-  /** Frees the disk space of truncated bytes. */
+  /** Adds the bytes that a truncation has removed to the free disk space. */
   releaseSpace(byteCount: number): void {
     this.freeBytes += byteCount
   }
@@ -247,7 +251,7 @@ export class MemoryDisk implements Disk {
     }
   }
 
-  #content(path: string): FileContent {
+  #requireFileContent(path: string): FileContent {
     const content = this.#files.get(path)
     if (content === undefined) throw notFoundError(path)
     return content
@@ -293,28 +297,28 @@ function survivingBytes(content: FileContent, random: Random): Buffer {
 
 class MemoryFile implements DiskFile {
   readonly path: string
-  readonly #content: FileContent
+  readonly #requireFileContent: FileContent
   readonly #disk: MemoryDisk
   #isOpen = true
 
   constructor(path: string, content: FileContent, disk: MemoryDisk) {
     this.path = path
-    this.#content = content
+    this.#requireFileContent = content
     this.#disk = disk
   }
 
   sizeBytes(): number {
     this.#requireOpen()
-    return this.#content.size
+    return this.#requireFileContent.size
   }
 
   read(target: Uint8Array, position: number): number {
     this.#requireOpen()
     if (this.#disk.shouldFailRead(this.path)) throw new DiskError('IO', this.path, 'injected read failure')
     this.#disk.readCount += 1
-    const end = Math.min(this.#content.size, position + target.length)
+    const end = Math.min(this.#requireFileContent.size, position + target.length)
     if (end <= position) return 0
-    target.set(this.#content.bytes.subarray(position, end))
+    target.set(this.#requireFileContent.bytes.subarray(position, end))
     return end - position
   }
 
@@ -323,15 +327,15 @@ class MemoryFile implements DiskFile {
     const bytes = chunks.length === 1 ? (chunks[0] ?? Buffer.alloc(0)) : Buffer.concat(chunks)
     this.#disk.performWrite(this.path, bytes.length, (allowedBytes) => {
       if (allowedBytes === 0) return
-      preserveSyncedBytes(this.#content, position)
+      preserveSyncedBytes(this.#requireFileContent, position)
       const end = position + allowedBytes
-      if (end > this.#content.bytes.length) {
-        const largerBuffer = Buffer.alloc(Math.max(end, this.#content.bytes.length * 2))
-        this.#content.bytes.copy(largerBuffer)
-        this.#content.bytes = largerBuffer
+      if (end > this.#requireFileContent.bytes.length) {
+        const largerBuffer = Buffer.alloc(Math.max(end, this.#requireFileContent.bytes.length * 2))
+        this.#requireFileContent.bytes.copy(largerBuffer)
+        this.#requireFileContent.bytes = largerBuffer
       }
-      this.#content.bytes.set(bytes.subarray(0, allowedBytes), position)
-      this.#content.size = Math.max(this.#content.size, end)
+      this.#requireFileContent.bytes.set(bytes.subarray(0, allowedBytes), position)
+      this.#requireFileContent.size = Math.max(this.#requireFileContent.size, end)
     })
   }
 
@@ -340,12 +344,12 @@ class MemoryFile implements DiskFile {
     if (this.#disk.shouldFailTruncate(this.path))
       throw new DiskError('IO', this.path, 'injected truncate failure')
     this.#disk.performWrite(this.path, 0, () => {})
-    preserveSyncedBytes(this.#content, sizeBytes)
-    if (sizeBytes < this.#content.size) {
-      this.#disk.releaseSpace(this.#content.size - sizeBytes)
-      this.#content.bytes.fill(0, sizeBytes)
+    preserveSyncedBytes(this.#requireFileContent, sizeBytes)
+    if (sizeBytes < this.#requireFileContent.size) {
+      this.#disk.releaseSpace(this.#requireFileContent.size - sizeBytes)
+      this.#requireFileContent.bytes.fill(0, sizeBytes)
     }
-    this.#content.size = sizeBytes
+    this.#requireFileContent.size = sizeBytes
   }
 
   sync(): Promise<void> {
@@ -358,8 +362,8 @@ class MemoryFile implements DiskFile {
   syncNow(): void {
     this.#requireOpen()
     this.#disk.commitJournal()
-    this.#content.syncedBytes = null
-    this.#content.syncedSize = this.#content.size
+    this.#requireFileContent.syncedBytes = null
+    this.#requireFileContent.syncedSize = this.#requireFileContent.size
   }
 
   close(): void {
@@ -373,7 +377,7 @@ class MemoryFile implements DiskFile {
   }
 }
 
-function parentOf(path: string): string {
+function parentDirectory(path: string): string {
   const separatorIndex = path.lastIndexOf('/')
   return separatorIndex <= 0 ? '/' : path.slice(0, separatorIndex)
 }

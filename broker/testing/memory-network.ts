@@ -13,7 +13,7 @@ import {
 
 const FIRST_FREE_PORT = 40_000
 
-/** The writer must wait if more than this many bytes are queued. */
+/** The writer must wait for `onDrain` if more than this many bytes are queued. */
 const MAX_QUEUED_BYTES = 64 * 1024
 
 /** A delivered chunk is overwritten with this byte, to simulate a reused read buffer. */
@@ -34,7 +34,7 @@ export class MemoryNetwork implements Network {
   #nextPort = FIRST_FREE_PORT
 
   /** Creates a `NetworkView` for a new simulated machine. */
-  view(): NetworkView {
+  createView(): NetworkView {
     return new MachineView(this)
   }
 
@@ -71,11 +71,11 @@ export class MemoryNetwork implements Network {
         new NetworkError('REFUSED', `${options.host}:${options.port} refused the connection`),
       )
     }
-    const [local, remote] = MemoryConnection.pair(options.port, this.#nextPort++)
-    if (options.reusesMemory === true) local.reuseMemory()
-    remote.reuseMemory()
-    accept(remote)
-    return Promise.resolve(local)
+    const [clientSide, serverSide] = MemoryConnection.createPair(options.port, this.#nextPort++)
+    if (options.reusesMemory === true) clientSide.reuseMemory()
+    serverSide.reuseMemory()
+    accept(serverSide)
+    return Promise.resolve(clientSide)
   }
 }
 
@@ -134,12 +134,12 @@ class MemoryConnection implements NetworkConnection {
   /** The last chunk passed to the handler. It is overwritten when the next chunk arrives. */
   #reusedChunk = Buffer.alloc(0)
 
-  static pair(serverPort: number, clientPort: number): [MemoryConnection, MemoryConnection] {
-    const local = new MemoryConnection(serverPort, clientPort)
-    const remote = new MemoryConnection(clientPort, serverPort)
-    local.#peer = remote
-    remote.#peer = local
-    return [local, remote]
+  static createPair(serverPort: number, clientPort: number): [MemoryConnection, MemoryConnection] {
+    const clientSide = new MemoryConnection(serverPort, clientPort)
+    const serverSide = new MemoryConnection(clientPort, serverPort)
+    clientSide.#peer = serverSide
+    serverSide.#peer = clientSide
+    return [clientSide, serverSide]
   }
 
   private constructor(remotePort: number, localPort: number) {

@@ -14,7 +14,7 @@ export function standaloneServices(clock: Clock): PartitionServices {
   return {
     clock,
     maxLagTimeMs: () => 30 * SECOND_MS,
-    brokerOf: () => undefined,
+    getBroker: () => undefined,
     proposeIsr: () => unreachable('a single replica does not propose ISR changes'),
   }
 }
@@ -38,7 +38,7 @@ export function standaloneReplicaManagerOptions(
       replicaFetchBackoffMs: SECOND_MS,
       leaderThrottledRate: Number.MAX_SAFE_INTEGER,
       followerThrottledRate: Number.MAX_SAFE_INTEGER,
-      alterLogDirsRate: Number.MAX_SAFE_INTEGER,
+      alterLogDirsBytesPerSecond: Number.MAX_SAFE_INTEGER,
       replicationQuotaSampleCount: 11,
       replicationQuotaSampleMs: SECOND_MS,
     }),

@@ -21,7 +21,7 @@ export interface AckInput {
 export const ACK = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const
 
 /** Initializes the state of a share partition, as the group coordinator does for a new subscription. */
-export async function initializeState(
+export async function initializeShareState(
   cluster: ClusterFixture,
   key: { readonly groupId: string; readonly topicId: Uuid; readonly partition?: number },
   options: { readonly startOffset?: number; readonly stateEpoch?: number; readonly broker?: number } = {},

@@ -1,8 +1,8 @@
 /**
  * Simulated consumers for group coordinator tests. A test decides when each consumer sends its next request.
- * `ConsumerProtocolClient` uses the consumer protocol. `ClassicProtocolClient` uses the classic protocol. It revokes
- * all partitions before JoinGroup, and it can be the group leader. `ownedPartitions` contains the partitions that the
- * consumer currently reads.
+ * `ConsumerProtocolClient` uses the consumer protocol. `ClassicProtocolClient` uses the classic protocol, revokes all
+ * partitions before JoinGroup, and can be the group leader. `ownedPartitions` contains the partitions that the consumer
+ * currently reads.
  */
 import type { SeededRandom } from '../base/random.ts'
 import { type ClusterImage } from '../metadata/cluster-image.ts'
@@ -17,7 +17,12 @@ import type {
 } from '../wire/generated/consumer-group-heartbeat.ts'
 import type { JoinGroupResponseInput } from '../wire/generated/join-group.ts'
 import type { SyncGroupResponseInput } from '../wire/generated/sync-group.ts'
-import { errorOf, type GroupFixture, subscriptionOf, type TrackedPromise } from './group-fixture.ts'
+import {
+  encodeSubscription,
+  type GroupFixture,
+  responseErrorName,
+  type TrackedPromise,
+} from './group-fixture.ts'
 
 /** A set of partitions, each formatted as `topicId:partition`. */
 export type OwnedPartitions = ReadonlySet<string>
@@ -166,7 +171,7 @@ export class ClassicProtocolClient implements SimulatedConsumer {
       {
         memberId: this.#memberId,
         sessionTimeoutMs: 45_000,
-        protocols: [{ name: 'range', metadata: subscriptionOf(this.subscription.topics) }],
+        protocols: [{ name: 'range', metadata: encodeSubscription(this.subscription.topics) }],
       },
       { requiresKnownMemberId: true },
     )
@@ -188,16 +193,16 @@ export class ClassicProtocolClient implements SimulatedConsumer {
     if (pendingJoin === null || (pendingJoin.value === null && pendingJoin.error === null)) return
     this.#pendingJoin = null
     const response = pendingJoin.value
-    const error = response === null ? pendingJoin.error : errorOf(response)
-    if (response !== null && error === 'NONE') {
+    const errorName = response === null ? pendingJoin.error : responseErrorName(response)
+    if (response !== null && errorName === 'NONE') {
       this.#memberId = response.memberId
       this.#generation = response.generationId ?? -1
       this.#joinResponseToSync = response
       return
     }
     this.#mustJoin = true
-    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = response?.memberId ?? ''
-    else if (error !== 'REBALANCE_IN_PROGRESS') this.#memberId = ''
+    if (errorName === 'MEMBER_ID_REQUIRED') this.#memberId = response?.memberId ?? ''
+    else if (errorName !== 'REBALANCE_IN_PROGRESS') this.#memberId = ''
   }
 
   #startSync(fixture: GroupFixture, response: JoinGroupResponseInput): void {

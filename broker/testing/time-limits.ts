@@ -17,12 +17,12 @@ const slowdownFactor = Math.min(
 )
 
 /** Scales a time limit by the system load at startup. */
-export function scaledMs(limitWhenIdleMs: number): number {
+export function scaleTimeout(limitWhenIdleMs: number): number {
   return Math.round(limitWhenIdleMs * slowdownFactor)
 }
 
 /** Time limit for one response or event. */
-export const WAIT_TIMEOUT_MS = scaledMs(20_000)
+export const WAIT_TIMEOUT_MS = scaleTimeout(20_000)
 
 /** Time limit for one test or its setup. */
-export const TEST_LIMIT_MS = scaledMs(120_000)
+export const TEST_TIMEOUT_MS = scaleTimeout(120_000)

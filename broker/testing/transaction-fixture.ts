@@ -16,7 +16,7 @@ import { ClusterFixture } from './cluster-fixture.ts'
 export const TRANSACTIONAL_ID = 'copy-job'
 
 /** With these configs, another broker replaces a disconnected leader within half a second. */
-export const FAST_FAILOVER = {
+export const FAST_FAILOVER_CONFIGS = {
   'broker.session.timeout.ms': '400',
   'broker.heartbeat.interval.ms': '100',
   'replica.fetch.wait.max.ms': '100',
@@ -25,7 +25,7 @@ export const FAST_FAILOVER = {
 /**
  * Starts a cluster for transaction tests. The transaction log and the offsets topic have a replica on every broker.
  */
-export function startForTransactions(
+export function startTransactionCluster(
   brokerCount = 1,
   configs: Readonly<Record<string, string>> = {},
 ): Promise<ClusterFixture> {
@@ -41,8 +41,8 @@ export function startForTransactions(
   })
 }
 
-/** Producer id and epoch. */
-export interface Producer {
+/** The identity of a transactional producer. */
+export interface ProducerIdAndEpoch {
   readonly producerId: number
   readonly producerEpoch: number
 }
@@ -75,17 +75,17 @@ export async function sendToCoordinator<Req, ReqInput, Res, ResInput>(
 }
 
 /** The FindCoordinator key of the test's transactional id. */
-export const TRANSACTIONAL_KEY = { key: TRANSACTIONAL_ID, keyType: 1 }
+export const TRANSACTION_COORDINATOR_KEY = { key: TRANSACTIONAL_ID, keyType: 1 }
 
 /** Sends InitProducerId, and retries while an earlier transaction is completing or the coordinator is not ready. */
 export async function initProducer(
   fixture: ClusterFixture,
-  identity: Producer = { producerId: -1, producerEpoch: -1 },
+  identity: ProducerIdAndEpoch = { producerId: -1, producerEpoch: -1 },
   transactionTimeoutMs = 60_000,
 ) {
   let coordinatorResponse = { errorCode: 0, producerId: -1, producerEpoch: -1 }
   await fixture.until(async () => {
-    coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    coordinatorResponse = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
       api: initProducerId,
       body: {
         transactionalId: TRANSACTIONAL_ID,
@@ -105,12 +105,12 @@ export async function initProducer(
 /** Sends AddPartitionsToTxn, like a client that uses transaction version 1. Returns the error name. */
 export async function addPartitionToTxn(
   fixture: ClusterFixture,
-  producer: Producer,
+  producer: ProducerIdAndEpoch,
   topic = 'orders',
 ): Promise<string> {
   let errorName = ''
   await fixture.until(async () => {
-    const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
       api: addPartitionsToTxn,
       body: {
         v3AndBelowTransactionalId: TRANSACTIONAL_ID,
@@ -138,7 +138,7 @@ export interface TransactionalBatch {
 }
 
 /** The body of a Produce request with one batch per partition. */
-export function produceBody(producer: Producer, batches: readonly TransactionalBatch[]) {
+export function produceBody(producer: ProducerIdAndEpoch, batches: readonly TransactionalBatch[]) {
   return {
     transactionalId: TRANSACTIONAL_ID,
     acks: -1,
@@ -163,22 +163,22 @@ export function produceBody(producer: Producer, batches: readonly TransactionalB
 /** Produces one record in the transaction. Returns the name of the error code. */
 export async function produceInTxn(
   fixture: ClusterFixture,
-  producer: Producer,
-  record: TransactionalBatch & { readonly version?: number; readonly broker?: number },
+  producer: ProducerIdAndEpoch,
+  batch: TransactionalBatch & { readonly version?: number; readonly broker?: number },
 ): Promise<string> {
-  const { version = 11, broker = 1 } = record
-  const response = await fixture.call(produce, produceBody(producer, [record]), { version, broker })
+  const { version = 11, broker = 1 } = batch
+  const response = await fixture.call(produce, produceBody(producer, [batch]), { version, broker })
   return errorNameOf(response.responses[0]?.partitionResponses[0]?.errorCode ?? -1)
 }
 
 /** Sends EndTxn. */
 export async function endTransaction(
   fixture: ClusterFixture,
-  producer: Producer,
+  producer: ProducerIdAndEpoch,
   isCommit: boolean,
   version = 3,
 ) {
-  const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+  const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
     api: endTxn,
     body: { transactionalId: TRANSACTIONAL_ID, ...producer, committed: isCommit },
     version,

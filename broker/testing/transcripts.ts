@@ -21,29 +21,29 @@ export function describeTranscripts(directory: string, createRunner: () => RunEv
   describe('transcripts', () => {
     it.each(files)('%s', (name) => {
       const file = path.join(directory, name)
-      const expected = fs.readFileSync(file, 'utf8')
-      const actual: string[] = []
+      const expectedText = fs.readFileSync(file, 'utf8')
+      const actualLines: string[] = []
       const runEvent = createRunner()
       let isAfterEvent = false
-      for (const line of expected.split('\n')) {
+      for (const line of expectedText.split('\n')) {
         if (line.startsWith('> ')) {
-          actual.push(line, ...runEvent(line.slice(2)))
+          actualLines.push(line, ...runEvent(line.slice(2)))
           isAfterEvent = true
         } else if (line === '' || line.startsWith('#')) {
-          actual.push(line)
+          actualLines.push(line)
           isAfterEvent = false
         } else {
           assert(isAfterEvent, 'an output line must follow an event', { name, line })
         }
       }
-      if (process.env['UPDATE_TRANSCRIPTS'] === '1') fs.writeFileSync(file, actual.join('\n'))
-      expect(actual.join('\n')).toBe(expected)
+      if (process.env['UPDATE_TRANSCRIPTS'] === '1') fs.writeFileSync(file, actualLines.join('\n'))
+      expect(actualLines.join('\n')).toBe(expectedText)
     })
   })
 }
 
 /** Parses an event line: a verb, followed by flags and `name value` pairs. */
-export class EventWords {
+export class EventLine {
   readonly verb: string
   readonly #words: readonly string[]
   readonly #line: string

@@ -10,12 +10,12 @@ import { delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
-import { Shards } from '../coordinator/shards.ts'
+import { ShardManager } from '../coordinator/shard-manager.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { decideEndTxn, decideNextIdentity, requireKnownProducerId, requireProducer } from './decisions.ts'
-import type { TransactionMarkers } from './markers.ts'
+import type { TransactionMarkerSender } from './markers.ts'
 import { TransactionShard } from './shard.ts'
 import {
   completeTransaction,
@@ -23,7 +23,7 @@ import {
   isEnding,
   isEpochExhausted,
   NO_PARTITIONS,
-  NONE,
+  NO_VALUE,
   type ProducerIdentity,
   prepareTransaction,
   TRANSACTION_V2,
@@ -45,7 +45,7 @@ const MAX_TRANSACTIONAL_ID_LENGTH = 8_000
  * Maximum number of consecutive state changes that a request waits for. If yet another change is pending, the request
  * fails with CONCURRENT_TRANSACTIONS.
  */
-const MAX_TRANSITION_WAITS = 100
+const MAX_CHANGE_WAITS = 100
 
 /** Maximum time to wait for a state change to be replicated to the ISR. */
 const COMMIT_TIMEOUT_MS = 5_000
@@ -69,7 +69,7 @@ export interface TransactionCoordinatorSettings {
 export interface TransactionCoordinatorOptions {
   readonly runtime: Pick<Runtime, 'clock'>
   readonly replicas: CoordinatorReplicas
-  readonly markers: TransactionMarkers
+  readonly markers: TransactionMarkerSender
   readonly logger: Logger
   /** Returns the partition of `__transaction_state` that stores a transactional id. */
   readonly partitionOf: (transactionalId: string) => number
@@ -87,17 +87,17 @@ export interface TransactionCoordinatorOptions {
 /** The transaction coordinator of one broker. */
 export class TransactionCoordinator implements LeadershipListener {
   readonly #options: TransactionCoordinatorOptions
-  readonly #shards: Shards<TransactionShard>
+  readonly #shards: ShardManager<TransactionShard>
 
   constructor(options: TransactionCoordinatorOptions) {
     this.#options = options
-    const { replicas, logger, partitionOf, transactionVersion } = options
+    const { replicas, logger, partitionOf: partitionForKey, transactionVersion } = options
     const { clock } = options.runtime
     const { abortIntervalMs, expirationIntervalMs } = options.settings()
     const onLoaded = (shard: TransactionShard) => this.#completePreparedTransactions(shard)
-    this.#shards = new Shards({
+    this.#shards = new ShardManager({
       topic: TRANSACTIONS_TOPIC,
-      partitionOf,
+      partitionForKey,
       replicas,
       clock,
       logger,
@@ -107,8 +107,8 @@ export class TransactionCoordinator implements LeadershipListener {
       // shard again.
       survivesReelection: false,
       periodicTasks: [
-        { intervalMs: abortIntervalMs, run: () => this.#abortTimedOut() },
-        { intervalMs: expirationIntervalMs, run: () => this.#removeExpired() },
+        { intervalMs: abortIntervalMs, run: () => this.#abortTimedOutTransactions() },
+        { intervalMs: expirationIntervalMs, run: () => this.#removeExpiredTransactionalIds() },
       ],
     })
   }
@@ -143,7 +143,7 @@ export class TransactionCoordinator implements LeadershipListener {
     readonly expectedProducer: ProducerIdentity
   }): Promise<ProducerIdentity> {
     const { transactionalId, timeoutMs, expectedProducer } = request
-    const shard = this.#shardOf(transactionalId)
+    const shard = this.#requireShard(transactionalId)
     if (timeoutMs <= 0 || timeoutMs > this.#options.settings().maxTimeoutMs) {
       throw new KafkaError('INVALID_TRANSACTION_TIMEOUT')
     }
@@ -171,7 +171,7 @@ export class TransactionCoordinator implements LeadershipListener {
       timeoutMs,
       state: 'Empty',
       partitions: NO_PARTITIONS,
-      startedAtMs: NONE,
+      startedAtMs: NO_VALUE,
       updatedAtMs: this.#nowMs,
     }
     await shard.store(transactionalId, { before: currentTransaction, after: updatedTransaction })
@@ -180,15 +180,16 @@ export class TransactionCoordinator implements LeadershipListener {
 
   /**
    * Adds partitions to the producer's transaction, and starts the transaction if none is open. On failure, rejects with
-   * KafkaError. If an earlier state change of this transaction is still being written, this method waits for it. Apache
-   * Kafka returns CONCURRENT_TRANSACTIONS instead, which is slower because the client retries only after 20 ms.
+   * KafkaError. If an earlier state change of this transaction is still being written, this method waits for that
+   * write. Apache Kafka returns CONCURRENT_TRANSACTIONS instead, which is slower because the client retries only after
+   * 20 ms.
    */
   async addPartitions(
     transactionalId: string,
     producer: ProducerIdentity,
     addition: { readonly partitions: TransactionPartitions; readonly clientTransactionVersion: number },
   ): Promise<void> {
-    const shard = this.#shardOf(transactionalId)
+    const shard = this.#requireShard(transactionalId)
     for (let changeCount = 0; shard.hasPendingChange(transactionalId); changeCount += 1) {
       await waitForChange(shard, transactionalId, changeCount)
     }
@@ -207,8 +208,11 @@ export class TransactionCoordinator implements LeadershipListener {
    * Returns the partitions of the producer's open transaction. The result is empty if no transaction is open. On
    * failure, rejects with KafkaError.
    */
-  async partitionsOf(transactionalId: string, producer: ProducerIdentity): Promise<TransactionPartitions> {
-    const shard = this.#shardOf(transactionalId)
+  async getTransactionPartitions(
+    transactionalId: string,
+    producer: ProducerIdentity,
+  ): Promise<TransactionPartitions> {
+    const shard = this.#requireShard(transactionalId)
     for (let changeCount = 0; shard.hasPendingChange(transactionalId); changeCount += 1) {
       await waitForChange(shard, transactionalId, changeCount)
     }
@@ -227,7 +231,7 @@ export class TransactionCoordinator implements LeadershipListener {
     producer: ProducerIdentity,
     endRequest: { readonly isCommit: boolean; readonly clientTransactionVersion: number },
   ): Promise<ProducerIdentity> {
-    const shard = this.#shardOf(transactionalId)
+    const shard = this.#requireShard(transactionalId)
     const currentTransaction = shard.find(transactionalId)
     if (currentTransaction === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
     const bumpsEpoch = endRequest.clientTransactionVersion >= TRANSACTION_V2
@@ -245,13 +249,13 @@ export class TransactionCoordinator implements LeadershipListener {
     const nextProducerId =
       bumpsEpoch && isEpochExhausted(currentTransaction.producerEpoch)
         ? await this.#options.nextProducerId()
-        : NONE
+        : NO_VALUE
     const preparedTransaction = await this.#prepareAndWriteMarkers(shard, currentTransaction, {
       ...endRequest,
       mustFence: false,
       nextProducerId,
     })
-    return nextProducerId === NONE
+    return nextProducerId === NO_VALUE
       ? { producerId: preparedTransaction.producerId, producerEpoch: preparedTransaction.producerEpoch }
       : { producerId: nextProducerId, producerEpoch: 0 }
   }
@@ -261,7 +265,7 @@ export class TransactionCoordinator implements LeadershipListener {
    * and others.
    */
   describe(transactionalId: string): Transaction {
-    const transaction = this.#shardOf(transactionalId).find(transactionalId)
+    const transaction = this.#requireShard(transactionalId).find(transactionalId)
     if (transaction === undefined) throw new KafkaError('TRANSACTIONAL_ID_NOT_FOUND')
     return transaction
   }
@@ -283,7 +287,7 @@ export class TransactionCoordinator implements LeadershipListener {
     return this.#options.runtime.clock.nowMs()
   }
 
-  #shardOf(transactionalId: string): TransactionShard {
+  #requireShard(transactionalId: string): TransactionShard {
     if (transactionalId === '' || transactionalId.length > MAX_TRANSACTIONAL_ID_LENGTH) {
       throw new KafkaError('INVALID_REQUEST', 'The transactional id is empty or too long')
     }
@@ -315,14 +319,14 @@ export class TransactionCoordinator implements LeadershipListener {
     const newTransaction: Transaction = {
       transactionalId,
       producerId,
-      previousProducerId: NONE,
-      nextProducerId: NONE,
+      previousProducerId: NO_VALUE,
+      nextProducerId: NO_VALUE,
       producerEpoch: 0,
-      lastProducerEpoch: NONE,
+      lastProducerEpoch: NO_VALUE,
       timeoutMs,
       state: 'Empty',
       partitions: NO_PARTITIONS,
-      startedAtMs: NONE,
+      startedAtMs: NO_VALUE,
       updatedAtMs: this.#nowMs,
       clientTransactionVersion: 0,
     }
@@ -336,7 +340,7 @@ export class TransactionCoordinator implements LeadershipListener {
       isCommit: false,
       clientTransactionVersion: this.#options.transactionVersion(),
       mustFence: true,
-      nextProducerId: NONE,
+      nextProducerId: NO_VALUE,
     }).catch((error: unknown) => this.#handleBackgroundError(error, transaction.transactionalId))
   }
 
@@ -366,7 +370,7 @@ export class TransactionCoordinator implements LeadershipListener {
    */
   #writeMarkersAndComplete(shard: TransactionShard, preparedTransaction: Transaction): void {
     const { transactionalId } = preparedTransaction
-    const complete = async () => {
+    const writeMarkersAndStore = async () => {
       // The client's request may time out before the prepared state is replicated. Continue anyway.
       await this.#retryWhileUnavailable(shard, () => shard.log.waitForCommit())
       await this.#options.markers.write({
@@ -388,7 +392,7 @@ export class TransactionCoordinator implements LeadershipListener {
         }
       })
     }
-    complete().catch((error: unknown) => this.#handleBackgroundError(error, transactionalId))
+    writeMarkersAndStore().catch((error: unknown) => this.#handleBackgroundError(error, transactionalId))
   }
 
   /**
@@ -425,8 +429,7 @@ export class TransactionCoordinator implements LeadershipListener {
     }
   }
 
-  /** Aborts transactions that have timed out. */
-  #abortTimedOut(): void {
+  #abortTimedOutTransactions(): void {
     const nowMs = this.#nowMs
     for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
       const { state, startedAtMs, timeoutMs, transactionalId } = transaction
@@ -436,8 +439,7 @@ export class TransactionCoordinator implements LeadershipListener {
     }
   }
 
-  /** Removes expired transactional ids. */
-  #removeExpired(): void {
+  #removeExpiredTransactionalIds(): void {
     const nowMs = this.#nowMs
     const { expirationMs } = this.#options.settings()
     for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
@@ -466,13 +468,13 @@ export class TransactionCoordinator implements LeadershipListener {
 
 /**
  * Waits until the pending change of a transaction is committed. Rejects with KafkaError
- * CONCURRENT_TRANSACTIONS if the caller has already waited for `MAX_TRANSITION_WAITS` changes.
+ * CONCURRENT_TRANSACTIONS if the caller has already waited for `MAX_CHANGE_WAITS` changes.
  */
 async function waitForChange(
   shard: TransactionShard,
   transactionalId: string,
   changeCount: number,
 ): Promise<void> {
-  if (changeCount >= MAX_TRANSITION_WAITS) throw new KafkaError('CONCURRENT_TRANSACTIONS')
+  if (changeCount >= MAX_CHANGE_WAITS) throw new KafkaError('CONCURRENT_TRANSACTIONS')
   await shard.waitForChange(transactionalId)
 }

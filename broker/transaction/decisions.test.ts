@@ -5,26 +5,26 @@ import {
   completeTransaction,
   MAX_EPOCH,
   NO_PARTITIONS,
-  NONE,
+  NO_VALUE,
   prepareTransaction,
   type Transaction,
   type TransactionState,
 } from './transaction.ts'
 
-const transaction = (changes: Partial<Transaction> = {}): Transaction => ({
+const transaction = (overrides: Partial<Transaction> = {}): Transaction => ({
   transactionalId: 'id',
   producerId: 10,
-  previousProducerId: NONE,
-  nextProducerId: NONE,
+  previousProducerId: NO_VALUE,
+  nextProducerId: NO_VALUE,
   producerEpoch: 5,
-  lastProducerEpoch: NONE,
+  lastProducerEpoch: NO_VALUE,
   timeoutMs: 60_000,
   state: 'Empty',
   partitions: NO_PARTITIONS,
-  startedAtMs: NONE,
+  startedAtMs: NO_VALUE,
   updatedAtMs: 0,
   clientTransactionVersion: 2,
-  ...changes,
+  ...overrides,
 })
 
 function resultOrErrorName<Result>(action: () => Result): Result | string {
@@ -100,13 +100,13 @@ describe('EndTxn', () => {
 })
 
 describe('InitProducerId', () => {
-  const unknownProducer = { producerId: NONE, producerEpoch: NONE }
+  const unknownProducer = { producerId: NO_VALUE, producerEpoch: NO_VALUE }
 
   it('bumps the producer epoch', () => {
     expect(decideNextIdentity(transaction(), unknownProducer)).toEqual({
       producerId: 10,
       producerEpoch: 6,
-      lastProducerEpoch: NONE,
+      lastProducerEpoch: NO_VALUE,
     })
   })
 
@@ -122,7 +122,7 @@ describe('InitProducerId', () => {
   })
 
   it('fences a producer after a new producer has sent InitProducerId without a producer id and epoch', () => {
-    const reinitializedTransaction = transaction({ producerEpoch: 6, lastProducerEpoch: NONE })
+    const reinitializedTransaction = transaction({ producerEpoch: 6, lastProducerEpoch: NO_VALUE })
     const previousProducerOutcome = resultOrErrorName(() =>
       decideNextIdentity(reinitializedTransaction, { producerId: 10, producerEpoch: 5 }),
     )
@@ -148,7 +148,7 @@ describe('InitProducerId', () => {
     expect(decideNextIdentity(exhaustedTransaction, unknownProducer)).toEqual({
       producerId: null,
       producerEpoch: 0,
-      lastProducerEpoch: NONE,
+      lastProducerEpoch: NO_VALUE,
     })
   })
 })
@@ -172,8 +172,8 @@ describe('a producer id with exhausted epochs', () => {
     const completedTransaction = completeTransaction(preparedTransaction, 2)
     expect(completedTransaction).toMatchObject({ producerId: 11, producerEpoch: 0, previousProducerId: 10 })
     const previousProducer = { producerId: 10, producerEpoch: MAX_EPOCH - 1 }
-    const repeatedRequest = { isCommit: true, bumpsEpoch: true, hasPendingChange: false }
-    expect(decideEndTxn(completedTransaction, previousProducer, repeatedRequest)).toBe('ended')
+    const retryOptions = { isCommit: true, bumpsEpoch: true, hasPendingChange: false }
+    expect(decideEndTxn(completedTransaction, previousProducer, retryOptions)).toBe('ended')
     expect(decideNextIdentity(completedTransaction, previousProducer)).toMatchObject({
       producerId: 11,
       producerEpoch: 0,

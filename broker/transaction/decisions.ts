@@ -8,7 +8,7 @@ import {
   isEnding,
   isEpochExhausted,
   MAX_EPOCH,
-  NONE,
+  NO_VALUE,
   type ProducerIdentity,
   type Transaction,
 } from './transaction.ts'
@@ -38,17 +38,17 @@ export function decideEndTxn(
     readonly hasPendingChange: boolean
   },
 ): 'end' | 'ended' {
-  const isPending = endRequest.hasPendingChange || isEnding(transaction)
+  const isChangeInProgress = endRequest.hasPendingChange || isEnding(transaction)
   if (endRequest.bumpsEpoch) {
     // Check this first: the client might already be using the next producer id, which is valid only after the markers
     // are written.
-    if (isPending) throw new KafkaError('CONCURRENT_TRANSACTIONS')
+    if (isChangeInProgress) throw new KafkaError('CONCURRENT_TRANSACTIONS')
     return decideEndTxnWithEpochBump(transaction, producer, endRequest.isCommit)
   }
   requireProducer(transaction, producer)
-  if (isPending) throw new KafkaError('CONCURRENT_TRANSACTIONS')
+  if (isChangeInProgress) throw new KafkaError('CONCURRENT_TRANSACTIONS')
   if (transaction.state === 'Ongoing') return 'end'
-  if (transaction.state === completeState(endRequest.isCommit)) return 'ended'
+  if (transaction.state === completedStateFor(endRequest.isCommit)) return 'ended'
   throw invalidStateError(transaction)
 }
 
@@ -72,7 +72,7 @@ function decideEndTxnWithEpochBump(
   const hasEnded = state === 'CompleteCommit' || state === 'CompleteAbort'
   const isRetry = isRetryAfterEpochOverflow || producerEpoch === producer.producerEpoch + 1
   if (hasEnded && isRetry) {
-    if (state === completeState(isCommit)) return 'ended'
+    if (state === completedStateFor(isCommit)) return 'ended'
     throw invalidStateError(transaction)
   }
   if (!belongsToProducer(transaction, producer)) throw new KafkaError('PRODUCER_FENCED')
@@ -88,7 +88,7 @@ function decideEndTxnWithEpochBump(
  */
 export function requireKnownProducerId(transaction: Transaction, clientIdentity: ProducerIdentity): void {
   const { producerId, previousProducerId } = transaction
-  if (clientIdentity.producerId === NONE || clientIdentity.producerId === producerId) return
+  if (clientIdentity.producerId === NO_VALUE || clientIdentity.producerId === producerId) return
   if (clientIdentity.producerId === previousProducerId && isEpochExhausted(clientIdentity.producerEpoch))
     return
   throw new KafkaError('PRODUCER_FENCED')
@@ -101,13 +101,13 @@ export function requireKnownProducerId(transaction: Transaction, clientIdentity:
  */
 export function decideNextIdentity(transaction: Transaction, clientIdentity: ProducerIdentity): NextIdentity {
   const { producerId, producerEpoch, lastProducerEpoch } = transaction
-  const hasClientIdentity = clientIdentity.producerId !== NONE
+  const hasClientIdentity = clientIdentity.producerId !== NO_VALUE
   if (hasClientIdentity && !belongsToProducer(transaction, clientIdentity)) {
-    const isRetry = lastProducerEpoch !== NONE && clientIdentity.producerEpoch === lastProducerEpoch
+    const isRetry = lastProducerEpoch !== NO_VALUE && clientIdentity.producerEpoch === lastProducerEpoch
     if (!isRetry) throw new KafkaError('PRODUCER_FENCED')
     return { producerId, producerEpoch, lastProducerEpoch }
   }
-  const lastEpochField = { lastProducerEpoch: hasClientIdentity ? producerEpoch : NONE }
+  const lastEpochField = { lastProducerEpoch: hasClientIdentity ? producerEpoch : NO_VALUE }
   if (isEpochExhausted(producerEpoch)) return { ...lastEpochField, producerId: null, producerEpoch: 0 }
   return { ...lastEpochField, producerId, producerEpoch: producerEpoch + 1 }
 }
@@ -120,7 +120,7 @@ export function requireProducer(transaction: Transaction, producer: ProducerIden
   if (transaction.producerEpoch !== producer.producerEpoch) throw new KafkaError('PRODUCER_FENCED')
 }
 
-function completeState(isCommit: boolean): Transaction['state'] {
+function completedStateFor(isCommit: boolean): Transaction['state'] {
   return isCommit ? 'CompleteCommit' : 'CompleteAbort'
 }
 

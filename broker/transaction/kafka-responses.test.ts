@@ -7,12 +7,12 @@ import { assert } from '../base/assert.ts'
 import type { Int64 } from '../base/int64.ts'
 import type { ClusterFixture } from '../testing/cluster-fixture.ts'
 import {
-  type Producer,
+  type ProducerIdAndEpoch,
   produceBody,
   sendToCoordinator,
-  startForTransactions,
+  startTransactionCluster,
+  TRANSACTION_COORDINATOR_KEY,
   TRANSACTIONAL_ID,
-  TRANSACTIONAL_KEY,
 } from '../testing/transaction-fixture.ts'
 import { addOffsetsToTxn } from '../wire/generated/add-offsets-to-txn.ts'
 import { addPartitionsToTxn } from '../wire/generated/add-partitions-to-txn.ts'
@@ -41,7 +41,7 @@ const RETRIABLE_ERRORS = new Set([
 /** The error code of a response, and optionally other response fields in the text format of the recording. */
 type RecordedResponse = readonly [errorCode: number | undefined, rest?: string]
 
-class RequestReplay {
+class RequestReplayer {
   readonly #fixture: ClusterFixture
   #producerId = -1
 
@@ -56,7 +56,7 @@ class RequestReplay {
   async run(line: string, lineIndex: number): Promise<string> {
     const [request = ''] = line.split(' -> ')
     const outcomes: string[] = []
-    for (const send of this.#requestSenders(request.split(' '), lineIndex))
+    for (const send of this.#createRequestSenders(request.split(' '), lineIndex))
       outcomes.push(await this.#sendWithRetries(send))
     return `${request} -> ${outcomes.join(' ')} ${await this.#describeState()}`
   }
@@ -78,7 +78,7 @@ class RequestReplay {
     return `group offset ${offset < 0 ? 'none' : offset}`
   }
 
-  #requestSenders(words: readonly string[], lineIndex: number): (() => Promise<RecordedResponse>)[] {
+  #createRequestSenders(words: readonly string[], lineIndex: number): (() => Promise<RecordedResponse>)[] {
     const verb = words[0]
     const isV2 = words.includes('v2')
     if (verb === 'init') return [() => this.#initProducerId(words.at(-1) ?? '', isV2)]
@@ -107,7 +107,10 @@ class RequestReplay {
     return [response.errorCode, this.#formatProducer(response)]
   }
 
-  async #addPartition({ producerId, producerEpoch }: Producer, partition: number): Promise<RecordedResponse> {
+  async #addPartition(
+    { producerId, producerEpoch }: ProducerIdAndEpoch,
+    partition: number,
+  ): Promise<RecordedResponse> {
     const body = {
       v3AndBelowTransactionalId: TRANSACTIONAL_ID,
       v3AndBelowProducerId: producerId,
@@ -119,7 +122,7 @@ class RequestReplay {
   }
 
   async #produce(
-    producer: Producer,
+    producer: ProducerIdAndEpoch,
     batch: {
       readonly isV2: boolean
       readonly partition: number
@@ -133,13 +136,13 @@ class RequestReplay {
     return [partitionResponse?.errorCode, `@${partitionResponse?.baseOffset}`]
   }
 
-  async #addOffsets(producer: Producer): Promise<RecordedResponse> {
+  async #addOffsets(producer: ProducerIdAndEpoch): Promise<RecordedResponse> {
     const body = { transactionalId: TRANSACTIONAL_ID, groupId: GROUP, ...producer }
     return [(await this.#fixture.call(addOffsetsToTxn, body, { version: 4 })).errorCode]
   }
 
   async #commitOffset(
-    producer: Producer,
+    producer: ProducerIdAndEpoch,
     { isV2, lineIndex }: { readonly isV2: boolean; readonly lineIndex: number },
   ): Promise<RecordedResponse> {
     const partitions = [{ partitionIndex: 0, committedOffset: lineIndex, committedMetadata: null }]
@@ -150,7 +153,7 @@ class RequestReplay {
   }
 
   async #endTxn(
-    producer: Producer,
+    producer: ProducerIdAndEpoch,
     { isV2, isCommit }: { readonly isV2: boolean; readonly isCommit: boolean },
   ): Promise<RecordedResponse> {
     const body = { transactionalId: TRANSACTIONAL_ID, ...producer, committed: isCommit }
@@ -162,14 +165,14 @@ class RequestReplay {
     let outcome = ''
     await this.#fixture.until(async () => {
       const [errorCode, ...otherFields] = await send()
-      const error = errorNameOf(errorCode ?? -1)
-      outcome = [error, ...otherFields].join(' ')
-      return !RETRIABLE_ERRORS.has(error)
+      const errorName = errorNameOf(errorCode ?? -1)
+      outcome = [errorName, ...otherFields].join(' ')
+      return !RETRIABLE_ERRORS.has(errorName)
     })
     return outcome
   }
 
-  /** Waits until all markers are written, and returns the transaction state as text. */
+  /** Waits until all transaction markers are written, and returns the transaction state as text. */
   async #describeState(): Promise<string> {
     let state = ''
     await this.#fixture.until(async () => {
@@ -188,9 +191,9 @@ class RequestReplay {
     return state
   }
 
-  #parseProducer(name: string): Producer {
-    if (name === 'none' || name === '-/-1') return { producerId: -1, producerEpoch: -1 }
-    return { producerId: this.#producerId, producerEpoch: Number(name.slice('P/'.length)) }
+  #parseProducer(producerText: string): ProducerIdAndEpoch {
+    if (producerText === 'none' || producerText === '-/-1') return { producerId: -1, producerEpoch: -1 }
+    return { producerId: this.#producerId, producerEpoch: Number(producerText.slice('P/'.length)) }
   }
 
   #formatProducer({
@@ -215,26 +218,26 @@ describe('responses to transaction requests match the responses recorded from Ap
   it.each(fs.readdirSync(RECORDINGS_DIRECTORY))('%s', async (name) => {
     const lines = fs.readFileSync(path.join(RECORDINGS_DIRECTORY, name), 'utf8').trimEnd().split('\n')
     const recordedLines = lines.filter((line) => !line.startsWith('#'))
-    cluster = await startForTransactions()
+    cluster = await startTransactionCluster()
     await cluster.topic('orders', { partitions: 2 })
-    // FindCoordinator creates the internal topics.
-    for (const coordinator of [TRANSACTIONAL_KEY, { key: GROUP, keyType: 0 }]) {
+    // `sendToCoordinator` first sends FindCoordinator, which creates the internal topics.
+    for (const coordinator of [TRANSACTION_COORDINATOR_KEY, { key: GROUP, keyType: 0 }]) {
       await sendToCoordinator(cluster, coordinator, {
         api: listTransactions,
         body: { stateFilters: [], producerIdFilters: [] },
         version: 0,
       })
     }
-    const replay = new RequestReplay(cluster)
-    const responses: string[] = []
+    const replayer = new RequestReplayer(cluster)
+    const actualLines: string[] = []
     for (const [lineIndex, line] of recordedLines.entries()) {
-      if (line.includes(' -> ')) responses.push(await replay.run(line, lineIndex))
+      if (line.includes(' -> ')) actualLines.push(await replayer.run(line, lineIndex))
     }
-    responses.push(
-      ...(await replay.describeActiveProducers(0)),
-      ...(await replay.describeActiveProducers(1)),
-      await replay.describeGroupOffset(),
+    actualLines.push(
+      ...(await replayer.describeActiveProducers(0)),
+      ...(await replayer.describeActiveProducers(1)),
+      await replayer.describeGroupOffset(),
     )
-    expect(responses).toEqual(recordedLines)
+    expect(actualLines).toEqual(recordedLines)
   })
 })

@@ -37,7 +37,7 @@ export interface EndedTransaction {
    */
   readonly transactionVersion: number
   readonly partitions: TransactionPartitions
-  /** This signal fires when this broker stops coordinating the transaction. */
+  /** This signal is aborted when this broker stops coordinating the transaction. */
   readonly signal: AbortSignal
 }
 
@@ -49,14 +49,14 @@ interface QueuedMarker {
 }
 
 /** The error codes after which a marker is not sent again. */
-const NON_RETRIABLE_OUTCOMES: ReadonlySet<ErrorName> = new Set([
+const FINAL_OUTCOMES: ReadonlySet<ErrorName> = new Set([
   'NONE',
   'INVALID_PRODUCER_EPOCH',
   'TRANSACTION_COORDINATOR_FENCED',
 ])
 
-/** Dependencies of `TransactionMarkers`. */
-export interface TransactionMarkersOptions {
+/** Dependencies of `TransactionMarkerSender`. */
+export interface TransactionMarkerSenderOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly image: ClusterImage
@@ -66,18 +66,18 @@ export interface TransactionMarkersOptions {
 }
 
 /** Sends transaction markers to partition leaders. */
-export class TransactionMarkers {
-  readonly #options: TransactionMarkersOptions
+export class TransactionMarkerSender {
+  readonly #options: TransactionMarkerSenderOptions
   readonly #queueByLeader = new Map<number, QueuedMarker[]>()
   readonly #busyBrokers = new Set<number>()
 
-  constructor(options: TransactionMarkersOptions) {
+  constructor(options: TransactionMarkerSenderOptions) {
     this.#options = options
   }
 
   /**
    * Resolves when every partition has a marker. Rejects with KafkaError TRANSACTION_COORDINATOR_FENCED when
-   * another broker has become the coordinator, or with the signal's reason when `transaction.signal` fires.
+   * another broker has become the coordinator, or with the signal's reason when `transaction.signal` is aborted.
    */
   async write(transaction: EndedTransaction): Promise<void> {
     const writes = [...transaction.partitions].flatMap(([topic, indexes]) =>
@@ -96,7 +96,7 @@ export class TransactionMarkers {
           ? 'LEADER_NOT_AVAILABLE'
           : await this.#enqueue(transaction, { topic, partition, leaderId: image.leaderId })
       if (outcome === 'TRANSACTION_COORDINATOR_FENCED') throw new KafkaError(outcome)
-      if (NON_RETRIABLE_OUTCOMES.has(outcome)) return
+      if (FINAL_OUTCOMES.has(outcome)) return
       await delay(this.#options.clock, RETRY_DELAY_MS, transaction.signal)
     }
   }
@@ -158,10 +158,12 @@ export class TransactionMarkers {
       markerLists.forEach(([, queuedMarkers], index) => {
         const topics = response.markers[index]?.topics ?? []
         for (const { topic, partition, resolve } of queuedMarkers) {
-          const result = topics
+          const partitionResult = topics
             .find(({ name }) => name === topic)
             ?.partitions.find(({ partitionIndex }) => partitionIndex === partition)
-          resolve(result === undefined ? 'UNKNOWN_SERVER_ERROR' : errorNameOf(result.errorCode))
+          resolve(
+            partitionResult === undefined ? 'UNKNOWN_SERVER_ERROR' : errorNameOf(partitionResult.errorCode),
+          )
         }
       })
     } catch (error) {

@@ -5,7 +5,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { Reader } from '../wire/reader.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import { Writer } from '../wire/writer.ts'
-import { NONE, TRANSACTION_STATES, type Transaction } from './transaction.ts'
+import { NO_VALUE, TRANSACTION_STATES, type Transaction } from './transaction.ts'
 
 /** A record of `__transaction_state`. If `transaction` is null, the record is a tombstone. */
 export interface TransactionRecord {
@@ -18,7 +18,7 @@ const KEY_VERSION = 0
  * Value version 0 is for transaction.version 0. Value version 1 is for higher transaction versions and has tagged
  * fields.
  */
-const CLASSIC_VALUE_VERSION = 0
+const NON_FLEXIBLE_VALUE_VERSION = 0
 const FLEXIBLE_VALUE_VERSION = 1
 const CHUNK_BYTES = 256
 
@@ -27,20 +27,20 @@ export function encodeTransactionRecord(
   record: TransactionRecord,
   { timestampMs, transactionVersion }: { readonly timestampMs: number; readonly transactionVersion: number },
 ): Buffer {
-  const key = new Writer(CHUNK_BYTES)
-  key.int16(KEY_VERSION)
-  transactionLogKey.encode(key, record, KEY_VERSION)
+  const keyWriter = new Writer(CHUNK_BYTES)
+  keyWriter.int16(KEY_VERSION)
+  transactionLogKey.encode(keyWriter, record, KEY_VERSION)
   const value =
     record.transaction === null
       ? null
       : encodeValue(
           record.transaction,
-          transactionVersion > 0 ? FLEXIBLE_VALUE_VERSION : CLASSIC_VALUE_VERSION,
+          transactionVersion > 0 ? FLEXIBLE_VALUE_VERSION : NON_FLEXIBLE_VALUE_VERSION,
         )
-  return encodeBatch({ records: [{ timestampMs, key: key.toBuffer(), value }] })
+  return encodeBatch({ records: [{ timestampMs, key: keyWriter.toBuffer(), value }] })
 }
 
-/** Decodes a record; null for an unknown key version. @throws KafkaError for a malformed record. */
+/** Decodes a record. Returns null for an unknown key version. @throws KafkaError for a malformed record. */
 export function decodeTransactionRecord(key: Buffer, value: Buffer | null): TransactionRecord | null {
   const reader = new Reader(key)
   const version = reader.int16()
@@ -87,7 +87,7 @@ function decodeValue(transactionalId: string, bytes: Buffer): Transaction {
     previousProducerId: value.previousProducerId,
     nextProducerId: value.nextProducerId,
     producerEpoch: value.producerEpoch,
-    lastProducerEpoch: NONE,
+    lastProducerEpoch: NO_VALUE,
     timeoutMs: value.transactionTimeoutMs,
     state,
     partitions: new Map(

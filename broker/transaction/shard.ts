@@ -4,7 +4,7 @@
  */
 import type { Clock } from '../base/clock.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
-import type { CoordinatorShard } from '../coordinator/shards.ts'
+import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { decodeTransactionRecord, encodeTransactionRecord } from './records.ts'
 import type { Transaction } from './transaction.ts'
@@ -78,8 +78,8 @@ export class TransactionShard implements CoordinatorShard {
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many transactional ids')
     }
     const { clock, transactionVersion } = this.#options
-    const settings = { timestampMs: clock.nowMs(), transactionVersion: transactionVersion() }
-    this.log.append(encodeTransactionRecord({ transactionalId, transaction: after }, settings))
+    const encodeOptions = { timestampMs: clock.nowMs(), transactionVersion: transactionVersion() }
+    this.log.append(encodeTransactionRecord({ transactionalId, transaction: after }, encodeOptions))
     this.#applyChange(transactionalId, after)
     const whenCommitted = this.log.waitForCommit()
     const clearPendingChange = () => void this.#pendingChanges.delete(transactionalId)

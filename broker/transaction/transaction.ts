@@ -61,7 +61,7 @@ export interface Transaction {
 export const NO_PARTITIONS: TransactionPartitions = new Map()
 
 /** The value for a missing producer id, epoch or time. */
-export const NONE = -1
+export const NO_VALUE = -1
 
 /** The highest possible producer epoch. Only markers use it, to fence the producer. */
 export const MAX_EPOCH = 0x7fff
@@ -146,30 +146,31 @@ export interface TransactionEnd {
  * Returns the transaction in the PrepareCommit or PrepareAbort state. Its producer epoch is the epoch that the markers
  * will carry.
  */
-export function prepareTransaction(transaction: Transaction, end: TransactionEnd): Transaction {
-  const bumpsEpoch = end.clientTransactionVersion >= TRANSACTION_V2
+export function prepareTransaction(transaction: Transaction, transactionEnd: TransactionEnd): Transaction {
+  const bumpsEpoch = transactionEnd.clientTransactionVersion >= TRANSACTION_V2
   return {
     ...transaction,
-    state: end.isCommit ? 'PrepareCommit' : 'PrepareAbort',
-    producerEpoch: bumpsEpoch || end.mustFence ? fencingEpoch(transaction) : transaction.producerEpoch,
-    lastProducerEpoch: newLastProducerEpoch(transaction, { bumpsEpoch, mustFence: end.mustFence }),
-    nextProducerId: end.nextProducerId,
-    startedAtMs: transaction.state === 'Ongoing' ? transaction.startedAtMs : end.nowMs,
-    updatedAtMs: end.nowMs,
-    clientTransactionVersion: end.clientTransactionVersion,
+    state: transactionEnd.isCommit ? 'PrepareCommit' : 'PrepareAbort',
+    producerEpoch:
+      bumpsEpoch || transactionEnd.mustFence ? fencingEpoch(transaction) : transaction.producerEpoch,
+    lastProducerEpoch: newLastProducerEpoch(transaction, { bumpsEpoch, mustFence: transactionEnd.mustFence }),
+    nextProducerId: transactionEnd.nextProducerId,
+    startedAtMs: transaction.state === 'Ongoing' ? transaction.startedAtMs : transactionEnd.nowMs,
+    updatedAtMs: transactionEnd.nowMs,
+    clientTransactionVersion: transactionEnd.clientTransactionVersion,
   }
 }
 
 function newLastProducerEpoch(
   transaction: Transaction,
-  end: { readonly bumpsEpoch: boolean; readonly mustFence: boolean },
+  transactionEnd: { readonly bumpsEpoch: boolean; readonly mustFence: boolean },
 ): number {
-  if (end.bumpsEpoch) return transaction.producerEpoch
-  return end.mustFence ? NONE : transaction.lastProducerEpoch
+  if (transactionEnd.bumpsEpoch) return transaction.producerEpoch
+  return transactionEnd.mustFence ? NO_VALUE : transaction.lastProducerEpoch
 }
 
 /**
- * Returns the transaction in the CompleteCommit or CompleteAbort state. If `nextProducerId` is set, it becomes the
+ * Returns the transaction in the CompleteCommit or CompleteAbort state. If `nextProducerId` is not -1, it becomes the
  * producer id.
  */
 export function completeTransaction(transaction: Transaction, nowMs: number): Transaction {
@@ -179,12 +180,12 @@ export function completeTransaction(transaction: Transaction, nowMs: number): Tr
     partitions: NO_PARTITIONS,
     updatedAtMs: nowMs,
   }
-  if (transaction.nextProducerId === NONE) return completedTransaction
+  if (transaction.nextProducerId === NO_VALUE) return completedTransaction
   return {
     ...completedTransaction,
     producerId: transaction.nextProducerId,
     producerEpoch: 0,
     previousProducerId: transaction.producerId,
-    nextProducerId: NONE,
+    nextProducerId: NO_VALUE,
   }
 }

@@ -3,15 +3,15 @@ import type { ClusterFixture } from '../testing/cluster-fixture.ts'
 import {
   addPartitionToTxn,
   endTransaction,
-  FAST_FAILOVER,
+  FAST_FAILOVER_CONFIGS,
   initProducer,
-  type Producer,
+  type ProducerIdAndEpoch,
   produceInTxn,
   readCommittedValues,
   sendToCoordinator,
-  startForTransactions,
+  startTransactionCluster,
+  TRANSACTION_COORDINATOR_KEY,
   TRANSACTIONAL_ID,
-  TRANSACTIONAL_KEY,
 } from '../testing/transaction-fixture.ts'
 import { addOffsetsToTxn } from '../wire/generated/add-offsets-to-txn.ts'
 import { describeProducers } from '../wire/generated/describe-producers.ts'
@@ -34,13 +34,13 @@ afterEach(async () => {
   cluster = null
 })
 
-async function start(...options: Parameters<typeof startForTransactions>): Promise<ClusterFixture> {
-  cluster = await startForTransactions(...options)
+async function startCluster(...options: Parameters<typeof startTransactionCluster>): Promise<ClusterFixture> {
+  cluster = await startTransactionCluster(...options)
   return cluster
 }
 
 async function findCoordinatorId(fixture: ClusterFixture): Promise<number> {
-  const { coordinators } = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+  const { coordinators } = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
     api: findCoordinator,
     body: { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] },
     version: 4,
@@ -49,7 +49,12 @@ async function findCoordinatorId(fixture: ClusterFixture): Promise<number> {
 }
 
 /** Sends EndTxn with transaction version 2 to the given broker, even if it is not the coordinator. */
-async function sendEndTxn(fixture: ClusterFixture, broker: number, producer: Producer, isCommit: boolean) {
+async function sendEndTxn(
+  fixture: ClusterFixture,
+  broker: number,
+  producer: ProducerIdAndEpoch,
+  isCommit: boolean,
+) {
   const { producerId, producerEpoch } = producer
   const body = { transactionalId: TRANSACTIONAL_ID, producerId, producerEpoch, committed: isCommit }
   const response = await fixture.call(endTxn, body, { version: 5, broker })
@@ -58,7 +63,7 @@ async function sendEndTxn(fixture: ClusterFixture, broker: number, producer: Pro
 
 describe('a transaction', () => {
   it('makes records visible after a commit, and hides them after an abort', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     expect(producer).toMatchObject({ errorCode: 0, producerEpoch: 0 })
@@ -78,7 +83,7 @@ describe('a transaction', () => {
   })
 
   it('rejects records for a partition that was not added to it', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     const record = { value: 'x', sequence: 0 }
@@ -88,7 +93,7 @@ describe('a transaction', () => {
   })
 
   it('accepts records for a partition that was not added to it if `transaction.partition.verification.enable` is false', async () => {
-    const fixture = await start(1, { 'transaction.partition.verification.enable': 'false' })
+    const fixture = await startCluster(1, { 'transaction.partition.verification.enable': 'false' })
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     expect(await produceInTxn(fixture, producer, { value: 'x', sequence: 0 })).toBe('NONE')
@@ -96,9 +101,9 @@ describe('a transaction', () => {
   })
 
   it('adds partitions implicitly and bumps the epoch for clients with transaction version 2', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
-    let producer: Producer = await initProducer(fixture)
+    let producer: ProducerIdAndEpoch = await initProducer(fixture)
     for (const [round, isCommit] of [true, false, true].entries()) {
       await fixture.until(
         async () =>
@@ -116,7 +121,7 @@ describe('a transaction', () => {
   })
 
   it('fences the previous producer and aborts its open transaction', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const firstProducer = await initProducer(fixture)
     await addPartitionToTxn(fixture, firstProducer)
@@ -130,7 +135,7 @@ describe('a transaction', () => {
   })
 
   it('commits the offsets of a group atomically with the records', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     const fetchGroupOffset = async (requireStable: boolean) => {
@@ -151,7 +156,7 @@ describe('a transaction', () => {
     await fixture.until(async () => (await fetchGroupOffset(false))?.errorCode === 0)
     for (const [round, isCommit] of [false, true].entries()) {
       await fixture.until(async () => {
-        const addOffsetsResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+        const addOffsetsResponse = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
           api: addOffsetsToTxn,
           body: { transactionalId: TRANSACTIONAL_ID, ...producer, groupId: GROUP },
           version: 3,
@@ -187,14 +192,14 @@ describe('a transaction', () => {
   })
 
   it('rejects TxnOffsetCommit without a prior AddOffsetsToTxn, except in v5', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     const { producerId, producerEpoch } = producer
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }]
     const topics = [{ name: 'orders', partitions }]
     const body = { transactionalId: TRANSACTIONAL_ID, groupId: GROUP, producerId, producerEpoch, topics }
-    const commit = async (version: number) => {
+    const sendTxnOffsetCommit = async (version: number) => {
       const call = { api: txnOffsetCommit, body, version }
       let errorName = ''
       await fixture.until(async () => {
@@ -204,18 +209,18 @@ describe('a transaction', () => {
       })
       return errorName
     }
-    expect(await commit(3)).toBe('INVALID_TXN_STATE')
-    expect(await commit(4)).toBe('TRANSACTION_ABORTABLE')
-    expect(await commit(5)).toBe('NONE')
+    expect(await sendTxnOffsetCommit(3)).toBe('INVALID_TXN_STATE')
+    expect(await sendTxnOffsetCommit(4)).toBe('TRANSACTION_ABORTABLE')
+    expect(await sendTxnOffsetCommit(5)).toBe('NONE')
   })
 
   it('is returned by DescribeTransactions, ListTransactions and DescribeProducers', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     await addPartitionToTxn(fixture, producer)
     await produceInTxn(fixture, producer, { value: 'a', sequence: 0 })
-    const descriptions = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    const descriptions = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
       api: describeTransactions,
       body: { transactionalIds: [TRANSACTIONAL_ID] },
       version: 0,
@@ -225,7 +230,7 @@ describe('a transaction', () => {
       producerId: producer.producerId,
       topics: [{ topic: 'orders', partitions: [0] }],
     })
-    const listing = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    const listing = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
       api: listTransactions,
       body: { stateFilters: ['Ongoing', 'Odd'], producerIdFilters: [], transactionalIdPattern: 'copy-.*' },
       version: 2,
@@ -235,7 +240,7 @@ describe('a transaction', () => {
     ])
     expect(listing.unknownStateFilters).toEqual(['Odd'])
     // A backtracking regular expression engine would need hours to match this pattern.
-    const expensivePatternListing = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    const expensivePatternListing = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
       api: listTransactions,
       body: { stateFilters: [], producerIdFilters: [], transactionalIdPattern: '(.*){500}!' },
       version: 2,
@@ -253,34 +258,34 @@ describe('a transaction', () => {
   })
 
   it('cannot be aborted while the markers of the previous transaction are being written', async () => {
-    const fixture = await start(2, { 'transaction.state.log.replication.factor': '1' })
+    const fixture = await startCluster(2, { 'transaction.state.log.replication.factor': '1' })
     const producer = await initProducer(fixture)
-    const coordinator = await findCoordinatorId(fixture)
-    const ordersLeaderId = coordinator === 1 ? 2 : 1
+    const coordinatorId = await findCoordinatorId(fixture)
+    const ordersLeaderId = coordinatorId === 1 ? 2 : 1
     await fixture.topic('orders', { assignment: [ordersLeaderId] })
     const record = { value: 'a', sequence: 0, version: 12, broker: ordersLeaderId }
     expect(await produceInTxn(fixture, producer, record)).toBe('NONE')
     fixture.isolate(ordersLeaderId)
-    const nextProducer = await sendEndTxn(fixture, coordinator, producer, true)
+    const nextProducer = await sendEndTxn(fixture, coordinatorId, producer, true)
     expect(nextProducer.error).toBe('NONE')
-    expect((await sendEndTxn(fixture, coordinator, nextProducer, false)).error).toBe(
+    expect((await sendEndTxn(fixture, coordinatorId, nextProducer, false)).error).toBe(
       'CONCURRENT_TRANSACTIONS',
     )
     fixture.reconnect(ordersLeaderId)
     await fixture.until(
-      async () => (await sendEndTxn(fixture, coordinator, nextProducer, false)).error === 'NONE',
+      async () => (await sendEndTxn(fixture, coordinatorId, nextProducer, false)).error === 'NONE',
     )
   })
 
   it('is not ended by a late marker of the previous transaction if the marker has transaction version 2', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const firstProducer = await initProducer(fixture)
-    const sendAs = (producer: Producer) =>
+    const produceAs = (producer: ProducerIdAndEpoch) =>
       produceInTxn(fixture, producer, { value: 'v', sequence: 0, version: 12 })
-    expect(await sendAs(firstProducer)).toBe('NONE')
+    expect(await produceAs(firstProducer)).toBe('NONE')
     const secondProducer = await endTransaction(fixture, firstProducer, true, 5)
-    await fixture.until(async () => (await sendAs(secondProducer)) === 'NONE')
+    await fixture.until(async () => (await produceAs(secondProducer)) === 'NONE')
     const sendAbortMarker = async (transactionVersion: number) => {
       const { producerId, producerEpoch } = secondProducer
       const topics = [{ name: 'orders', partitionIndexes: [0] }]
@@ -294,39 +299,41 @@ describe('a transaction', () => {
   })
 
   it('completes when __transaction_state has enough in-sync replicas again', async () => {
-    const fixture = await start(3, {
-      ...FAST_FAILOVER,
+    const fixture = await startCluster(3, {
+      ...FAST_FAILOVER_CONFIGS,
       'transaction.state.log.replication.factor': '2',
       'transaction.state.log.min.isr': '2',
     })
     const producer = await initProducer(fixture)
-    const { leaderId: firstLeader } = await fixture.partition(TRANSACTIONS_TOPIC, 0, 1)
-    const stateTopicPartition = (await findCoordinatorId(fixture)) === firstLeader ? 0 : 1
-    const { leaderId: coordinator, replicaNodes } = await fixture.partition(
+    const { leaderId: firstPartitionLeaderId } = await fixture.partition(TRANSACTIONS_TOPIC, 0, 1)
+    const stateTopicPartition = (await findCoordinatorId(fixture)) === firstPartitionLeaderId ? 0 : 1
+    const { leaderId: coordinatorId, replicaNodes } = await fixture.partition(
       TRANSACTIONS_TOPIC,
       stateTopicPartition,
       1,
     )
-    const follower = replicaNodes.find((brokerId) => brokerId !== coordinator) ?? -1
+    const followerId = replicaNodes.find((brokerId) => brokerId !== coordinatorId) ?? -1
     const ordersLeaderId = fixture.brokerIds.find((brokerId) => !replicaNodes.includes(brokerId)) ?? -1
     await fixture.topic('orders', { assignment: [ordersLeaderId] })
     const record = { value: 'a', sequence: 0, version: 12, broker: ordersLeaderId }
     expect(await produceInTxn(fixture, producer, record)).toBe('NONE')
     fixture.isolate(ordersLeaderId)
-    expect((await sendEndTxn(fixture, coordinator, producer, true)).error).toBe('NONE')
-    fixture.isolate(follower)
+    expect((await sendEndTxn(fixture, coordinatorId, producer, true)).error).toBe('NONE')
+    fixture.isolate(followerId)
     await fixture.until(async () => {
-      const { isrNodes } = await fixture.partition(TRANSACTIONS_TOPIC, stateTopicPartition, coordinator)
+      const { isrNodes } = await fixture.partition(TRANSACTIONS_TOPIC, stateTopicPartition, coordinatorId)
       return isrNodes.length === 1
     })
     fixture.reconnect(ordersLeaderId)
     await fixture.until(async () => (await readCommittedValues(fixture, ordersLeaderId)).length === 1)
-    fixture.reconnect(follower)
-    await fixture.until(async () => (await sendEndTxn(fixture, coordinator, producer, true)).error === 'NONE')
+    fixture.reconnect(followerId)
+    await fixture.until(
+      async () => (await sendEndTxn(fixture, coordinatorId, producer, true)).error === 'NONE',
+    )
   })
 
   it('is removed when the transactional id expires', async () => {
-    const fixture = await start(1, {
+    const fixture = await startCluster(1, {
       'transactional.id.expiration.ms': '50',
       'transaction.remove.expired.transaction.cleanup.interval.ms': '20',
     })
@@ -337,8 +344,10 @@ describe('a transaction', () => {
     expect(await initProducer(fixture)).toMatchObject({ errorCode: 0, producerEpoch: 0 })
   })
 
-  it('is aborted after the timeout, and the producer can initialize again', async () => {
-    const fixture = await start(1, { 'transaction.abort.timed.out.transaction.cleanup.interval.ms': '20' })
+  it('is aborted after the timeout, and the producer can send InitProducerId again', async () => {
+    const fixture = await startCluster(1, {
+      'transaction.abort.timed.out.transaction.cleanup.interval.ms': '20',
+    })
     await fixture.topic('orders')
     const producer = await initProducer(fixture, undefined, 100)
     expect(await produceInTxn(fixture, producer, { value: 'a', sequence: 0, version: 12 })).toBe('NONE')
@@ -354,23 +363,23 @@ describe('a transaction', () => {
   })
 
   it('is completed by the new coordinator if the old coordinator is disconnected after EndTxn', async () => {
-    const fixture = await start(3, FAST_FAILOVER)
+    const fixture = await startCluster(3, FAST_FAILOVER_CONFIGS)
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
     const producer = await initProducer(fixture)
     await addPartitionToTxn(fixture, producer)
     await produceInTxn(fixture, producer, { value: 'a', sequence: 0 })
-    const oldCoordinator = await findCoordinatorId(fixture)
+    const oldCoordinatorId = await findCoordinatorId(fixture)
     expect((await endTransaction(fixture, producer, true)).error).toBe('NONE')
-    fixture.isolate(oldCoordinator)
-    const liveBroker = fixture.brokerIds.find((brokerId) => brokerId !== oldCoordinator) ?? -1
+    fixture.isolate(oldCoordinatorId)
+    const liveBrokerId = fixture.brokerIds.find((brokerId) => brokerId !== oldCoordinatorId) ?? -1
     let leaderId = -1
     await fixture.until(async () => {
-      leaderId = (await fixture.partition('orders', 0, liveBroker)).leaderId
-      return leaderId > 0 && leaderId !== oldCoordinator
+      leaderId = (await fixture.partition('orders', 0, liveBrokerId)).leaderId
+      return leaderId > 0 && leaderId !== oldCoordinatorId
     })
     await fixture.until(async () => (await readCommittedValues(fixture, leaderId)).length === 1)
     const nextProducer = await initProducer(fixture)
     expect(nextProducer.producerEpoch).toBe(producer.producerEpoch + 1)
-    fixture.reconnect(oldCoordinator)
+    fixture.reconnect(oldCoordinatorId)
   })
 })

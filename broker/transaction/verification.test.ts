@@ -4,14 +4,14 @@ import {
   addPartitionToTxn,
   endTransaction,
   initProducer,
-  type Producer,
+  type ProducerIdAndEpoch,
   produceBody,
   produceInTxn,
   readCommittedValues,
   sendToCoordinator,
-  startForTransactions,
+  startTransactionCluster,
+  TRANSACTION_COORDINATOR_KEY,
   TRANSACTIONAL_ID,
-  TRANSACTIONAL_KEY,
   type TransactionalBatch,
 } from '../testing/transaction-fixture.ts'
 import { describeTransactions } from '../wire/generated/describe-transactions.ts'
@@ -28,15 +28,15 @@ afterEach(async () => {
   cluster = null
 })
 
-async function start(...options: Parameters<typeof startForTransactions>): Promise<ClusterFixture> {
-  cluster = await startForTransactions(...options)
+async function startCluster(...options: Parameters<typeof startTransactionCluster>): Promise<ClusterFixture> {
+  cluster = await startTransactionCluster(...options)
   return cluster
 }
 
 /** Sends requests over one connection without waiting for responses. Returns the errors in each response. */
 async function sendPipelined(
   fixture: ClusterFixture,
-  producer: Producer,
+  producer: ProducerIdAndEpoch,
   requests: readonly (readonly TransactionalBatch[])[],
 ): Promise<string[][]> {
   const connection = await fixture.connect()
@@ -57,13 +57,13 @@ async function sendPipelined(
 
 describe('verification of transactional Produce requests', () => {
   it('keeps pipelined requests in order while one of them waits for the coordinator', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders', { partitions: 3 })
     const producer = await initProducer(fixture)
     expect(
       await produceInTxn(fixture, producer, { value: 'a', sequence: 0, version: AUTO_ADD_VERSION }),
     ).toBe('NONE')
-    const outcomes = await sendPipelined(fixture, producer, [
+    const errorNames = await sendPipelined(fixture, producer, [
       [
         { value: 'b', sequence: 1 },
         { value: 'x', sequence: 0, partition: 1 },
@@ -75,18 +75,18 @@ describe('verification of transactional Produce requests', () => {
       ],
       [{ value: 'e', sequence: 4 }],
     ])
-    expect(new Set(outcomes.flat())).toEqual(new Set(['NONE']))
+    expect(new Set(errorNames.flat())).toEqual(new Set(['NONE']))
     expect((await endTransaction(fixture, producer, true, 5)).error).toBe('NONE')
     await fixture.until(async () => (await readCommittedValues(fixture)).length > 0)
     expect(await readCommittedValues(fixture)).toEqual(['a', 'b', 'c', 'd', 'e'])
   })
 
   it('adds all partitions to the transaction if several brokers add partitions concurrently', async () => {
-    const fixture = await start(3)
+    const fixture = await startCluster(3)
     const partitions = Array.from({ length: 12 }, (_, partition) => partition)
     await fixture.topic('orders', { assignment: partitions.map((partition) => (partition % 3) + 1) })
     const producer = await initProducer(fixture)
-    const outcomes = await Promise.all(
+    const errorNames = await Promise.all(
       partitions.map((partition) =>
         produceInTxn(fixture, producer, {
           value: 'v',
@@ -97,8 +97,8 @@ describe('verification of transactional Produce requests', () => {
         }),
       ),
     ) // `Promise.all` needs no concurrency limit, because the test sends only twelve requests
-    expect(outcomes).toEqual(partitions.map(() => 'NONE'))
-    const { transactionStates } = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    expect(errorNames).toEqual(partitions.map(() => 'NONE'))
+    const { transactionStates } = await sendToCoordinator(fixture, TRANSACTION_COORDINATOR_KEY, {
       api: describeTransactions,
       body: { transactionalIds: [TRANSACTIONAL_ID] },
       version: 0,
@@ -108,7 +108,7 @@ describe('verification of transactional Produce requests', () => {
   })
 
   it('requires sequence number 0 for the first batch', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     const version = AUTO_ADD_VERSION
@@ -120,7 +120,7 @@ describe('verification of transactional Produce requests', () => {
   })
 
   it('rejects later batches until a batch that failed verification is retried', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     expect(await produceInTxn(fixture, producer, { value: 'a', sequence: 0 })).toBe('TRANSACTION_ABORTABLE')
@@ -133,7 +133,7 @@ describe('verification of transactional Produce requests', () => {
   })
 
   it('rejects a batch of a fenced producer with INVALID_PRODUCER_EPOCH', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     await initProducer(fixture)
@@ -145,7 +145,7 @@ describe('verification of transactional Produce requests', () => {
   })
 
   it('rejects a transactional batch in a request without a transactional id', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const { producerId, producerEpoch } = await initProducer(fixture)
     const records = [{ timestampMs: 1, key: null, value: Buffer.from('hangs') }]
@@ -155,9 +155,9 @@ describe('verification of transactional Produce requests', () => {
   })
 })
 
-describe('the application log of the broker', () => {
+describe('the broker’s log output', () => {
   it('contains the producer and the reason for each rejected batch', async () => {
-    const fixture = await start()
+    const fixture = await startCluster()
     await fixture.topic('orders')
     const producer = await initProducer(fixture)
     await produceInTxn(fixture, producer, { value: 'x', sequence: 7 })

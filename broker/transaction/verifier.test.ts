@@ -28,7 +28,7 @@ it('sends a new AddPartitionsToTxn request if verify() is called while the previ
   const verifier = new TransactionVerifier({
     clock: new ManualClock(),
     channels: acceptingCoordinator,
-    coordinatorOf: () => 1,
+    findCoordinator: () => 1,
     settings: () => ({ retryBackoffMs: 20, retryBackoffMaxMs: 100 }),
     onFatal: (error) => {
       throw error
@@ -39,7 +39,7 @@ it('sends a new AddPartitionsToTxn request if verify() is called while the previ
       transactionalId: 'id',
       producer: { producerId: 1, producerEpoch: 0 },
       isVerifyOnly: false,
-      candidates: [{ topic: 'orders', partition: 0, begin: () => VERIFICATION_GUARD }],
+      partitionsToVerify: [{ topic: 'orders', partition: 0, beginVerification: () => VERIFICATION_GUARD }],
     })
   for (let microtaskCount = 0; microtaskCount < 20; microtaskCount += 1) {
     expect(await verify()).toEqual([VERIFICATION_GUARD])

@@ -15,7 +15,7 @@ import type { BrokerChannels } from '../net/broker-channels.ts'
 import { addPartitionsToTxn } from '../wire/generated/add-partitions-to-txn.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
-import { RequestOrder } from './request-order.ts'
+import { RequestSequencer } from './request-sequencer.ts'
 import type { ProducerIdentity } from './transaction.ts'
 
 const RESPONSE_TIMEOUT_MS = 10_000
@@ -36,10 +36,10 @@ const MAX_TRANSACTIONS_PER_REQUEST = 500
 const INITIAL_BACKOFF_MS = 2
 
 /**
- * Errors that usually clear within milliseconds: the previous transaction is still ending, or a new topic is not in the
- * coordinator's metadata yet.
+ * Errors that usually disappear within milliseconds: the previous transaction is still ending, or a new topic is not in
+ * the coordinator's metadata yet.
  */
-const RETRIED_ERRORS: ReadonlySet<ErrorName> = new Set([
+const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
   'CONCURRENT_TRANSACTIONS',
   'UNKNOWN_TOPIC_OR_PARTITION',
 ])
@@ -49,11 +49,11 @@ export interface PartitionToVerify {
   readonly topic: string
   readonly partition: number
   /**
-   * Starts the verification in the partition's log, and returns a guard that the append must present. Returns null if
-   * the log already contains batches of the transaction, so that no verification is needed.
+   * Starts the verification in the partition's log, and returns a guard that the caller must pass to the append.
+   * Returns null if the log already contains batches of the transaction, so that no verification is needed.
    * @throws KafkaError.
    */
-  readonly begin: () => VerificationGuard | null
+  readonly beginVerification: () => VerificationGuard | null
 }
 
 /** A transaction with the partitions that it writes to. */
@@ -62,7 +62,7 @@ export interface VerificationRequest {
   readonly producer: ProducerIdentity
   /** True if the client adds partitions itself with AddPartitionsToTxn. The coordinator then only checks them. */
   readonly isVerifyOnly: boolean
-  readonly candidates: readonly PartitionToVerify[]
+  readonly partitionsToVerify: readonly PartitionToVerify[]
 }
 
 /**
@@ -91,8 +91,8 @@ export interface VerifierSettings {
 export interface TransactionVerifierOptions {
   readonly clock: Clock
   readonly channels: Pick<BrokerChannels, 'send'>
-  /** The coordinator of a transactional id, or null if there is none. */
-  readonly coordinatorOf: (transactionalId: string) => number | null
+  /** Returns the broker id of the coordinator of a transactional id, or null if there is none. */
+  readonly findCoordinator: (transactionalId: string) => number | null
   readonly settings: () => VerifierSettings
   /** Called with an unexpected error. */
   readonly onFatal: (error: unknown) => void
@@ -103,7 +103,7 @@ export class TransactionVerifier {
   readonly timer: Timer
   readonly failures: Meter
   /** Keeps the requests of each connection in order while some of them wait for verification. */
-  readonly order = new RequestOrder()
+  readonly requestSequencer = new RequestSequencer()
   readonly #options: TransactionVerifierOptions
   readonly #queues = new Map<number, QueuedVerification[]>()
   readonly #busyCoordinators = new Set<number>()
@@ -115,13 +115,13 @@ export class TransactionVerifier {
   }
 
   /**
-   * Verifies the partitions in `request.candidates`, and returns one result for each. Returns synchronously if none of
-   * them needs verification.
+   * Verifies the partitions in `request.partitionsToVerify`, and returns one result for each. Returns synchronously if
+   * none of them needs verification.
    */
   verify(
     request: VerificationRequest,
   ): readonly VerificationResult[] | Promise<readonly VerificationResult[]> {
-    const results = request.candidates.map(begin)
+    const results = request.partitionsToVerify.map(beginVerification)
     return results.every((verification) => verification === null)
       ? results
       : this.#verifyWithRetries(request, results)
@@ -139,7 +139,7 @@ export class TransactionVerifier {
       await delay(this.#options.clock, backoffMs)
       waitedMs += backoffMs
       backoffMs = Math.min(2 * backoffMs, retryBackoffMs)
-      results = await this.#verifyWithCoordinator(request, request.candidates.map(begin))
+      results = await this.#verifyWithCoordinator(request, request.partitionsToVerify.map(beginVerification))
     }
     stopTimer()
     this.failures.mark(results.filter((result) => result instanceof KafkaError).length)
@@ -151,9 +151,9 @@ export class TransactionVerifier {
     request: VerificationRequest,
     results: readonly VerificationResult[],
   ): Promise<readonly VerificationResult[]> {
-    const candidates = request.candidates.filter((_, index) => isGuard(results[index]))
-    if (candidates.length === 0) return results
-    const outcomes = await this.#enqueue({ ...request, candidates })
+    const partitionsToVerify = request.partitionsToVerify.filter((_, index) => isGuard(results[index]))
+    if (partitionsToVerify.length === 0) return results
+    const outcomes = await this.#enqueue({ ...request, partitionsToVerify })
     let outcomeIndex = 0
     return results.map((verification) => {
       if (!isGuard(verification)) return verification
@@ -165,8 +165,8 @@ export class TransactionVerifier {
   }
 
   #enqueue(request: VerificationRequest): Promise<readonly ErrorName[]> {
-    const coordinatorId = this.#options.coordinatorOf(request.transactionalId)
-    const sameErrorForAll = (name: ErrorName) => request.candidates.map(() => name)
+    const coordinatorId = this.#options.findCoordinator(request.transactionalId)
+    const sameErrorForAll = (name: ErrorName) => request.partitionsToVerify.map(() => name)
     if (coordinatorId === null) return Promise.resolve(sameErrorForAll('COORDINATOR_NOT_AVAILABLE'))
     const queue = this.#queues.get(coordinatorId) ?? []
     if (queue.length >= MAX_QUEUED_VERIFICATIONS)
@@ -204,7 +204,7 @@ export class TransactionVerifier {
       )
       batch.forEach(({ request, resolve }, index) => {
         const topics = resultsByTransaction[index]?.topicResults ?? []
-        const outcomes = request.candidates.map(({ topic, partition }) => {
+        const outcomes = request.partitionsToVerify.map(({ topic, partition }) => {
           const partitionResult = topics
             .find(({ name }) => name === topic)
             ?.resultsByPartition.find(({ partitionIndex }) => partitionIndex === partition)
@@ -214,14 +214,14 @@ export class TransactionVerifier {
       })
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      for (const { request, resolve } of batch) resolve(request.candidates.map(() => error.errorName))
+      for (const { request, resolve } of batch) resolve(request.partitionsToVerify.map(() => error.errorName))
     }
   }
 }
 
-function begin(candidate: PartitionToVerify): VerificationResult {
+function beginVerification(partitionToVerify: PartitionToVerify): VerificationResult {
   try {
-    return candidate.begin()
+    return partitionToVerify.beginVerification()
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return error
@@ -233,12 +233,17 @@ function isGuard(verification: VerificationResult | undefined): verification is 
 }
 
 function mustRetry(verification: VerificationResult): boolean {
-  return verification instanceof KafkaError && RETRIED_ERRORS.has(verification.errorName)
+  return verification instanceof KafkaError && RETRIABLE_ERRORS.has(verification.errorName)
 }
 
-function toRequestTransaction({ transactionalId, producer, isVerifyOnly, candidates }: VerificationRequest) {
+function toRequestTransaction({
+  transactionalId,
+  producer,
+  isVerifyOnly,
+  partitionsToVerify,
+}: VerificationRequest) {
   const topics = new Map<string, number[]>()
-  for (const { topic, partition } of candidates) {
+  for (const { topic, partition } of partitionsToVerify) {
     const partitions = topics.get(topic)
     if (partitions === undefined) topics.set(topic, [partition])
     else partitions.push(partition)

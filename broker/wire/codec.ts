@@ -35,7 +35,7 @@ export interface RecordCodec<Value, Input> extends MessageCodec<Value, Input> {
 /** The codecs of the request and the response of one API. */
 export interface ApiCodec<Request, RequestInput, Response, ResponseInput> {
   readonly key: number
-  /** Kafka's name of the API, for example `FindCoordinator`. */
+  /** Kafka's name for the API, for example `FindCoordinator`. */
   readonly name: string
   readonly minVersion: number
   readonly maxVersion: number

@@ -17,8 +17,8 @@ import { Writer } from './writer.ts'
 
 /**
  * Records of `__consumer_offsets` in Kafka's format. The key and the value start with an int16 version. The
- * version of the key determines the type of the record: 0 and 1 are committed offsets, 2 is a classic group.
- * Decoding a key of any other type returns null.
+ * version of the key determines the type of the record: versions 0 and 1 are for committed offsets, and version 2 is
+ * for classic group metadata. Decoding a key of any other type returns null.
  */
 
 /** The decoded key of a record. */
@@ -70,12 +70,12 @@ export function decodeOffsetCommitValue(bytes: Buffer): OffsetCommitValue {
   return offsetCommitValue.decode(reader, reader.int16())
 }
 
-/** Encodes a classic group. */
+/** Encodes the metadata of a classic group. */
 export function encodeGroupMetadataValue(value: GroupMetadataValueInput): Buffer {
   return encodeVersioned(groupMetadataValue, value, VALUE_VERSION)
 }
 
-/** Decodes a classic group. @throws KafkaError INVALID_REQUEST, UNSUPPORTED_VERSION. */
+/** Decodes the metadata of a classic group. @throws KafkaError INVALID_REQUEST, UNSUPPORTED_VERSION. */
 export function decodeGroupMetadataValue(bytes: Buffer): GroupMetadataValue {
   const reader = new Reader(bytes)
   return groupMetadataValue.decode(reader, reader.int16())

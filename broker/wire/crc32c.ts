@@ -29,11 +29,11 @@ export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length): number
 
 /** The JavaScript implementation, for any length. Exported so that a test can compare both implementations. */
 export function crc32cInJavaScript(bytes: Uint8Array, start: number, end: number): number {
-  const table = sliceTables()
+  const table = getSliceTables()
   let crc = 0xffffffff
   let position = start
   // The loop conditions and the table size of 8 * 256 guarantee that no index is out of range.
-  for (const lastGroupEnd = end - 7; position < lastGroupEnd; position += 8) {
+  for (const blockLoopEnd = end - 7; position < blockLoopEnd; position += 8) {
     crc ^=
       byteAt(bytes, position) |
       (byteAt(bytes, position + 1) << 8) |
@@ -63,11 +63,11 @@ function wordAt(table: Int32Array, index: number): number {
 }
 
 const POLYNOMIAL_REFLECTED = 0x82f63b78
-let tables: Int32Array | null = null
+let cachedTables: Int32Array | null = null
 
 /** Eight consecutive tables of 256 words. Table k processes a byte that is followed by k zero bytes. */
-function sliceTables(): Int32Array {
-  if (tables !== null) return tables
+function getSliceTables(): Int32Array {
+  if (cachedTables !== null) return cachedTables
   const newTables = new Int32Array(8 * 256)
   for (let byte = 0; byte < 256; byte += 1) {
     let crc = byte
@@ -78,7 +78,7 @@ function sliceTables(): Int32Array {
     const previous = wordAt(newTables, index - 256)
     newTables[index] = wordAt(newTables, previous & 0xff) ^ (previous >>> 8)
   }
-  tables = newTables
+  cachedTables = newTables
   return newTables
 }
 

@@ -1,6 +1,7 @@
 /**
- * Creates and reads Envelope requests. A broker uses an Envelope to forward a client's request to the controller. A
- * request that does not depend on the client's principal is forwarded without an Envelope.
+ * Creates and reads Envelope requests. A broker uses an Envelope to forward a client's request to the controller
+ * together with the client's principal. A request that does not depend on the principal is forwarded without an
+ * Envelope.
  */
 import type { AnyApiCodec, ApiCodec } from './codec.ts'
 import { defaultPrincipalData } from './generated/default-principal-data.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BufferPool } from '../base/buffer-pool.ts'
-import { runCount } from '../testing/run-counts.ts'
+import { caseCount } from '../testing/case-counts.ts'
 import { FrameAssembler, withLengthPrefix } from './frame.ts'
 import { KafkaError } from './kafka-error.ts'
 
@@ -66,8 +66,11 @@ describe('FrameAssembler', () => {
           let frameCount = 0
           for (let position = 0, round = 0; position < stream.length; round += 1) {
             const maxChunkBytes = chunkSizes[round % chunkSizes.length] ?? 1
-            const target = assembler.freeSpace ?? Buffer.alloc(maxChunkBytes)
-            const chunk = target.subarray(0, Math.min(maxChunkBytes, target.length, stream.length - position))
+            const readBuffer = assembler.freeSpace ?? Buffer.alloc(maxChunkBytes)
+            const chunk = readBuffer.subarray(
+              0,
+              Math.min(maxChunkBytes, readBuffer.length, stream.length - position),
+            )
             position += stream.copy(chunk, 0, position)
             assembler.push(chunk, (frame, release) => {
               expect(frame.equals(bodies[frameCount] ?? Buffer.alloc(0))).toBe(true)
@@ -79,7 +82,7 @@ describe('FrameAssembler', () => {
           expect(pool).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })
         },
       ),
-      { seed: 12, numRuns: runCount(40) },
+      { seed: 12, numRuns: caseCount(40) },
     )
   })
 
@@ -108,10 +111,10 @@ describe('FrameAssembler', () => {
 
   it('does not allocate the whole declared length before the data arrives', () => {
     const bytesBeforePush = process.memoryUsage().arrayBuffers
-    const prefix = Buffer.alloc(5)
-    prefix.writeInt32BE(100 * 1024 * 1024)
+    const lengthPrefix = Buffer.alloc(5)
+    lengthPrefix.writeInt32BE(100 * 1024 * 1024)
     const assembler = new FrameAssembler({ maxFrameBytes: 100 * 1024 * 1024 })
-    assembler.push(prefix, () => expect.unreachable())
+    assembler.push(lengthPrefix, () => expect.unreachable())
     expect(process.memoryUsage().arrayBuffers - bytesBeforePush).toBeLessThan(4 * 1024 * 1024)
     expect(assembler.bufferedBytes).toBe(1)
   })
@@ -119,11 +122,11 @@ describe('FrameAssembler', () => {
   it.each([-1, -2_147_483_648, MAX_FRAME_BYTES + 1])(
     'throws for a frame length of %i, and again for every later chunk',
     (length) => {
-      const prefix = Buffer.alloc(4)
-      prefix.writeInt32BE(length)
+      const lengthPrefix = Buffer.alloc(4)
+      lengthPrefix.writeInt32BE(length)
       const assembler = new FrameAssembler({ maxFrameBytes: MAX_FRAME_BYTES })
-      assembler.push(prefix.subarray(0, 3), () => expect.unreachable())
-      expect(() => assembler.push(prefix.subarray(3), () => expect.unreachable())).toThrow(KafkaError)
+      assembler.push(lengthPrefix.subarray(0, 3), () => expect.unreachable())
+      expect(() => assembler.push(lengthPrefix.subarray(3), () => expect.unreachable())).toThrow(KafkaError)
       expect(() => assembler.push(Buffer.alloc(4), () => expect.unreachable())).toThrow(KafkaError)
     },
   )

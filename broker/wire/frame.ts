@@ -111,7 +111,7 @@ export class FrameAssembler {
     }
   }
 
-  /** Collects a length prefix, which can be split across chunks, and begins its frame. */
+  /** Collects a length prefix, which can be split across chunks. Begins a new frame when the prefix is complete. */
   #readPrefix(chunk: Buffer, start: number, onFrame: OnFrame): number {
     const copiedBytes = chunk.copy(this.#prefix, this.#receivedPrefixBytes, start)
     this.#receivedPrefixBytes += copiedBytes
@@ -145,10 +145,10 @@ export class FrameAssembler {
 
   #collectBody(body: Buffer, chunk: Buffer, start: number): number {
     const bodyBuffer = this.#bufferWithSpace(body)
-    const isInBuffer =
+    const isAlreadyInBuffer =
       chunk.buffer === bodyBuffer.buffer &&
       chunk.byteOffset + start === bodyBuffer.byteOffset + this.#receivedBodyBytes
-    const copiedBytes = isInBuffer
+    const copiedBytes = isAlreadyInBuffer
       ? chunk.length - start
       : chunk.copy(bodyBuffer, this.#receivedBodyBytes, start)
     this.#receivedBodyBytes += copiedBytes

@@ -23,7 +23,7 @@ interface GoldenFrame {
   readonly api: AnyApiCodec
   readonly version: number
   readonly correlationId: number
-  /** The input of `encode`. The result of `decode` must contain the same fields. */
+  /** The request or response body, which is passed to `encode`. The result of `decode` must contain the same fields. */
   readonly message: Record<string, unknown>
 }
 

@@ -12,7 +12,7 @@ import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 
-function apiOf(key: number): NonNullable<ReturnType<typeof apiByKey.get>> {
+function getApi(key: number): NonNullable<ReturnType<typeof apiByKey.get>> {
   const api = apiByKey.get(key)
   if (api === undefined) throw new TypeError(`no API ${key}`)
   return api
@@ -20,23 +20,23 @@ function apiOf(key: number): NonNullable<ReturnType<typeof apiByKey.get>> {
 
 describe('requestHeaderVersion and responseHeaderVersion', () => {
   it('return the header version for flexible and non-flexible API versions', () => {
-    expect(requestHeaderVersion(apiOf(3), 8)).toBe(1)
-    expect(requestHeaderVersion(apiOf(3), 9)).toBe(2)
-    expect(responseHeaderVersion(apiOf(3), 8)).toBe(0)
-    expect(responseHeaderVersion(apiOf(3), 9)).toBe(1)
+    expect(requestHeaderVersion(getApi(3), 8)).toBe(1)
+    expect(requestHeaderVersion(getApi(3), 9)).toBe(2)
+    expect(responseHeaderVersion(getApi(3), 8)).toBe(0)
+    expect(responseHeaderVersion(getApi(3), 9)).toBe(1)
   })
 
   it('return header versions without tagged fields for SaslHandshake and OffsetDelete', () => {
     for (const key of [17, 47]) {
-      expect(requestHeaderVersion(apiOf(key), 100)).toBe(1)
-      expect(responseHeaderVersion(apiOf(key), 100)).toBe(0)
+      expect(requestHeaderVersion(getApi(key), 100)).toBe(1)
+      expect(responseHeaderVersion(getApi(key), 100)).toBe(0)
     }
   })
 
-  it('return 0 for every ApiVersions response, but follow the usual rule for ApiVersions requests', () => {
-    for (const version of [0, 2, 3, 4, 99]) expect(responseHeaderVersion(apiOf(18), version)).toBe(0)
-    expect(requestHeaderVersion(apiOf(18), 2)).toBe(1)
-    expect(requestHeaderVersion(apiOf(18), 3)).toBe(2)
+  it('return 0 for every ApiVersions response, but 2 for flexible ApiVersions requests', () => {
+    for (const version of [0, 2, 3, 4, 99]) expect(responseHeaderVersion(getApi(18), version)).toBe(0)
+    expect(requestHeaderVersion(getApi(18), 2)).toBe(1)
+    expect(requestHeaderVersion(getApi(18), 3)).toBe(2)
   })
 
   it('return 0 for ControlledShutdown requests', () => {

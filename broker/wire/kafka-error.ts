@@ -32,5 +32,5 @@ export function errorNameOf(code: number): ErrorName {
 
 const nameByCode: ReadonlyMap<number, ErrorName> = new Map(
   // Object.entries widens the keys to string, but every key of `errors` is an `ErrorName`.
-  Object.entries(errors).map(([name, row]) => [row.code, name as ErrorName]),
+  Object.entries(errors).map(([name, definition]) => [definition.code, name as ErrorName]),
 )

@@ -1,17 +1,22 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { CASE_STEP, runCount } from '../testing/run-counts.ts'
+import { CASE_STEP, caseCount } from '../testing/case-counts.ts'
 import type { MessageCodec } from './codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
 import type { Fields } from './schema/schema-dsl.ts'
 import { loadApis, loadMessages } from './testing/load-schemas.ts'
-import { defaultOf, includesVersion, messageArbitrary, nonDefaultValue } from './testing/schema-arbitrary.ts'
+import {
+  fieldDefault,
+  includesVersion,
+  messageArbitrary,
+  nonDefaultValue,
+} from './testing/schema-arbitrary.ts'
 import { Writer } from './writer.ts'
 
 const SEED = 20_260_801
-const ROUND_TRIPS_PER_VERSION = runCount(12)
-const MUTATIONS_PER_VERSION = runCount(40)
+const ROUND_TRIPS_PER_VERSION = caseCount(12)
+const MUTATIONS_PER_VERSION = caseCount(40)
 
 interface MessageType {
   readonly name: string
@@ -41,9 +46,9 @@ const messageTypes: MessageType[] = [
 ]
 
 describe.each(messageTypes)('$name', (messageType) => {
-  const versions = range(messageType.minVersion, messageType.maxVersion)
+  const versions = inclusiveRange(messageType.minVersion, messageType.maxVersion)
 
-  it('keeps all values when it is encoded and decoded, in every version', () => {
+  it('has the same values after encoding and decoding, in every version', () => {
     for (const version of versions) {
       fc.assert(
         fc.property(messageArbitrary(messageType.fields, version), (value) => {
@@ -88,7 +93,7 @@ describe.each(messageTypes)('$name', (messageType) => {
     }
   })
 
-  it('rejects a non-default value in a field that the version lacks, unless the field is `ignorable`', () => {
+  it('rejects a non-default value in a field that does not exist in the encoded version, unless the field is `ignorable`', () => {
     for (const version of versions) {
       for (const [name, field] of Object.entries(messageType.fields)) {
         if (includesVersion(field.versions, version)) continue
@@ -149,7 +154,7 @@ function encode(messageType: MessageType, value: unknown, version: number): Buff
 }
 
 function defaultMessage(fields: Fields): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, defaultOf(field)]))
+  return Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, fieldDefault(field)]))
 }
 
 function withoutTaggedFields(fields: Fields): Fields {
@@ -163,6 +168,6 @@ function versionRangeOf(codec: {
   return { minVersion: codec.minVersion, maxVersion: codec.maxVersion }
 }
 
-function range(min: number, max: number): number[] {
+function inclusiveRange(min: number, max: number): number[] {
   return Array.from({ length: max - min + 1 }, (_, index) => min + index)
 }

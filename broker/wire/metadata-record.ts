@@ -92,9 +92,9 @@ import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 
 /**
- * Records of the metadata log, `__cluster_metadata`, in Kafka's format. A record starts with the frame version
- * (1), the record type and the record version as unsigned varints. The content follows. Records are encoded in
- * their latest version and can be decoded in all versions.
+ * Records of the metadata log, `__cluster_metadata`, in Kafka's format. A record starts with three unsigned varints:
+ * the frame version (1), the record type and the record version. The content follows. Records are encoded in their
+ * latest version and can be decoded in all versions.
  */
 
 /** Any decoded record of the metadata log. */

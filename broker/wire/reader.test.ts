@@ -53,7 +53,7 @@ describe('Reader', () => {
     ['an array of length -2', (reader: Reader) => reader.nullableArrayLength(), 'fffffffe'],
     ['a null array', (reader: Reader) => reader.arrayLength(), 'ffffffff'],
     [
-      'elements larger than the remaining bytes',
+      'array elements that need more bytes than remain',
       (reader: Reader) => reader.arrayLength(4),
       '0000000200000000',
     ],

@@ -16,7 +16,7 @@ import { MAX_VARINT_BYTES, unzigzag } from './varint.ts'
  */
 export type Uuid = string
 
-/** The zero id. It means that there is no id. */
+/** The zero UUID. It means that there is no id. */
 export const ZERO_UUID: Uuid = 'AAAAAAAAAAAAAAAAAAAAAA'
 
 /** Maximum number of elements in an array (the same limit as in Kafka 4.4). */
@@ -197,7 +197,7 @@ export class Reader {
     return count
   }
 
-  /** Reads the size of a tagged field and returns its end position. */
+  /** Reads the size of a tagged field, and returns the position at which the field ends. */
   taggedFieldEnd(): number {
     const size = this.unsignedVarint()
     if (size > this.remaining) throw truncatedMessageError()

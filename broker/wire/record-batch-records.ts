@@ -3,7 +3,7 @@ import { type Int64, maxInt64, subtractInt64, writeInt64 } from '../base/int64.t
 import {
   type CompressionName,
   compress,
-  compressionIdOf,
+  compressionIdByName,
   decompress,
   MAX_DECOMPRESSED_BATCH_BYTES,
 } from './compression/codec.ts'
@@ -63,20 +63,20 @@ export function encodeBatch(input: BatchInput): Buffer {
   const baseOffset = input.baseOffset ?? 0
   const baseTimestampMs = records[0]?.timestampMs ?? NO_TIMESTAMP
   const compression = input.compression ?? 'none'
-  const body = encodeRecords(records, baseOffset, baseTimestampMs)
+  const encodedRecords = encodeRecords(records, baseOffset, baseTimestampMs)
   const payload =
     compression === 'none'
-      ? body.bytes
-      : compress(compression, body.bytes.subarray(BATCH_HEADER_BYTES), input.compressionLevel)
-  const batch = compression === 'none' ? body.bytes : withSpaceForHeader(payload)
+      ? encodedRecords.bytes
+      : compress(compression, encodedRecords.bytes.subarray(BATCH_HEADER_BYTES), input.compressionLevel)
+  const batch = compression === 'none' ? encodedRecords.bytes : withSpaceForHeader(payload)
   writeBaseOffset(batch, 0, baseOffset)
   batch.writeInt32BE(batch.length - BATCH_LOG_OVERHEAD_BYTES, BATCH_FIELD_POSITIONS.batchLength)
   writePartitionLeaderEpoch(batch, 0, input.partitionLeaderEpoch ?? -1)
   batch.writeInt8(MAGIC_V2, BATCH_FIELD_POSITIONS.magic)
-  batch.writeInt16BE(attributesOf(input, compression), BATCH_FIELD_POSITIONS.attributes)
-  batch.writeInt32BE(body.lastOffsetDelta, BATCH_FIELD_POSITIONS.lastOffsetDelta)
+  batch.writeInt16BE(encodeAttributes(input, compression), BATCH_FIELD_POSITIONS.attributes)
+  batch.writeInt32BE(encodedRecords.lastOffsetDelta, BATCH_FIELD_POSITIONS.lastOffsetDelta)
   writeInt64(batch, BATCH_FIELD_POSITIONS.baseTimestamp, baseTimestampMs)
-  writeInt64(batch, BATCH_FIELD_POSITIONS.maxTimestamp, body.maxTimestampMs)
+  writeInt64(batch, BATCH_FIELD_POSITIONS.maxTimestamp, encodedRecords.maxTimestampMs)
   writeInt64(batch, BATCH_FIELD_POSITIONS.producerId, input.producerId ?? NO_PRODUCER_ID)
   batch.writeInt16BE(input.producerEpoch ?? -1, BATCH_FIELD_POSITIONS.producerEpoch)
   batch.writeInt32BE(input.baseSequence ?? -1, BATCH_FIELD_POSITIONS.baseSequence)
@@ -101,7 +101,7 @@ export function recompressBatch(
   buffer.copy(batch, 0, header.position, header.position + BATCH_HEADER_BYTES)
   batch.writeInt32BE(batch.length - BATCH_LOG_OVERHEAD_BYTES, BATCH_FIELD_POSITIONS.batchLength)
   const attributes = header.attributes & ~BATCH_ATTRIBUTES.compressionMask
-  batch.writeInt16BE(attributes | compressionIdOf(target.compression), BATCH_FIELD_POSITIONS.attributes)
+  batch.writeInt16BE(attributes | compressionIdByName(target.compression), BATCH_FIELD_POSITIONS.attributes)
   writeCrc(batch, 0, batch.length)
   return batch
 }
@@ -110,7 +110,7 @@ export function recompressBatch(
  * Reads the records of one batch without creating an object for each record. The constructor decompresses the
  * batch. `buffer` must contain the whole batch.
  */
-export class BatchRecords {
+export class BatchRecordReader {
   /** The current record. `next` reuses the same object. */
   readonly view = new RecordView()
   readonly #cursor: RecordCursor
@@ -142,7 +142,7 @@ export class BatchRecords {
   next(): boolean {
     if (this.#remainingRecords === 0) {
       if (this.#cursor.position !== this.view.bytes.length) {
-        throw corruptRecordError('bytes follow the last record of the batch')
+        throw corruptRecordError('there are extra bytes after the last record of the batch')
       }
       return false
     }
@@ -163,8 +163,8 @@ export function forEachRecord(
   visit: (view: RecordView) => boolean | void,
   maxDecompressedBytes = MAX_DECOMPRESSED_BATCH_BYTES,
 ): void {
-  const records = new BatchRecords(buffer, header, maxDecompressedBytes)
-  while (records.next()) if (visit(records.view) === false) return
+  const recordReader = new BatchRecordReader(buffer, header, maxDecompressedBytes)
+  while (recordReader.next()) if (visit(recordReader.view) === false) return
 }
 
 /** Returns all records of a batch. @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE. */
@@ -231,8 +231,8 @@ function withSpaceForHeader(payload: Buffer): Buffer {
   return batch
 }
 
-function attributesOf(input: BatchInput, compression: CompressionName): number {
-  let attributes = compressionIdOf(compression)
+function encodeAttributes(input: BatchInput, compression: CompressionName): number {
+  let attributes = compressionIdByName(compression)
   if (input.timestampType === 'LogAppendTime') attributes |= BATCH_ATTRIBUTES.logAppendTime
   if (input.isTransactional) attributes |= BATCH_ATTRIBUTES.transactional
   if (input.isControl) attributes |= BATCH_ATTRIBUTES.control

@@ -13,14 +13,14 @@ const limits: ProduceLimits = {
   timestampAfterMaxMs: 5_000,
 }
 
-function batchOf(input: Partial<BatchInput> = {}, timestampMs = NOW_MS): Buffer {
+function createBatch(input: Partial<BatchInput> = {}, timestampMs = NOW_MS): Buffer {
   const records = [1, 2].map((byte) => ({ timestampMs, key: null, value: Buffer.from([byte]) }))
   return encodeBatch({ records, ...input })
 }
 
-function validationOutcome(batch: Buffer, changedLimits: Partial<ProduceLimits> = {}): string {
+function validationOutcome(batch: Buffer, limitOverrides: Partial<ProduceLimits> = {}): string {
   try {
-    validateProducedBatch(batch, { ...limits, ...changedLimits })
+    validateProducedBatch(batch, { ...limits, ...limitOverrides })
   } catch (error) {
     if (error instanceof KafkaError) return error.errorName
     throw error
@@ -30,7 +30,7 @@ function validationOutcome(batch: Buffer, changedLimits: Partial<ProduceLimits> 
 
 /** Returns a batch with one changed header field and a valid checksum. */
 function createModifiedBatch(change: (batch: Buffer) => void): Buffer {
-  const batch = batchOf()
+  const batch = createBatch()
   change(batch)
   writeCrc(batch, 0, batch.length)
   return batch
@@ -38,28 +38,28 @@ function createModifiedBatch(change: (batch: Buffer) => void): Buffer {
 
 describe('validateProducedBatch', () => {
   it('accepts plain, idempotent and transactional batches with every compression type', () => {
-    expect(validationOutcome(batchOf())).toBe('accepted')
+    expect(validationOutcome(createBatch())).toBe('accepted')
     for (const compression of ['gzip', 'snappy', 'lz4', 'zstd'] as const) {
-      expect(validationOutcome(batchOf({ compression }))).toBe('accepted')
+      expect(validationOutcome(createBatch({ compression }))).toBe('accepted')
     }
     const producerFields = { producerId: 4, producerEpoch: 0, baseSequence: 0 }
-    expect(validationOutcome(batchOf(producerFields))).toBe('accepted')
-    expect(validationOutcome(batchOf({ ...producerFields, isTransactional: true }))).toBe('accepted')
+    expect(validationOutcome(createBatch(producerFields))).toBe('accepted')
+    expect(validationOutcome(createBatch({ ...producerFields, isTransactional: true }))).toBe('accepted')
   })
 
   it('ignores the partition leader epoch that the client has set', () => {
-    expect(validationOutcome(batchOf({ partitionLeaderEpoch: 0 }))).toBe('accepted')
-    expect(validationOutcome(batchOf({ partitionLeaderEpoch: 99 }))).toBe('accepted')
+    expect(validationOutcome(createBatch({ partitionLeaderEpoch: 0 }))).toBe('accepted')
+    expect(validationOutcome(createBatch({ partitionLeaderEpoch: 99 }))).toBe('accepted')
   })
 
   it('rejects a batch larger than max.message.bytes', () => {
-    const batch = batchOf()
+    const batch = createBatch()
     expect(validationOutcome(batch, { maxMessageBytes: batch.length })).toBe('accepted')
     expect(validationOutcome(batch, { maxMessageBytes: batch.length - 1 })).toBe('MESSAGE_TOO_LARGE')
   })
 
   it('rejects a wrong checksum, a wrong record count and a magic byte other than 2', () => {
-    const batchWithWrongCrc = batchOf()
+    const batchWithWrongCrc = createBatch()
     batchWithWrongCrc.writeUInt32BE(1, BATCH_FIELD_POSITIONS.crc)
     expect(validationOutcome(batchWithWrongCrc)).toBe('CORRUPT_MESSAGE')
     expect(
@@ -90,38 +90,38 @@ describe('validateProducedBatch', () => {
 
   it('rejects control batches from clients', () => {
     expect(
-      validationOutcome(batchOf({ isControl: true, producerId: 1, producerEpoch: 0, baseSequence: 0 })),
+      validationOutcome(createBatch({ isControl: true, producerId: 1, producerEpoch: 0, baseSequence: 0 })),
     ).toBe('INVALID_RECORD')
   })
 
   it('rejects a batch with only some of the producer fields', () => {
-    expect(validationOutcome(batchOf({ producerId: 4, producerEpoch: 0, baseSequence: -1 }))).toBe(
+    expect(validationOutcome(createBatch({ producerId: 4, producerEpoch: 0, baseSequence: -1 }))).toBe(
       'INVALID_RECORD',
     )
-    expect(validationOutcome(batchOf({ producerId: 4, producerEpoch: -1, baseSequence: 0 }))).toBe(
+    expect(validationOutcome(createBatch({ producerId: 4, producerEpoch: -1, baseSequence: 0 }))).toBe(
       'INVALID_RECORD',
     )
-    expect(validationOutcome(batchOf({ producerId: -5 }))).toBe('INVALID_RECORD')
-    expect(validationOutcome(batchOf({ isTransactional: true }))).toBe('INVALID_RECORD')
+    expect(validationOutcome(createBatch({ producerId: -5 }))).toBe('INVALID_RECORD')
+    expect(validationOutcome(createBatch({ isTransactional: true }))).toBe('INVALID_RECORD')
   })
 
   it('rejects a request with no batch, two batches, an incomplete batch, or a base offset other than 0', () => {
-    const batch = batchOf()
+    const batch = createBatch()
     expect(validationOutcome(Buffer.alloc(0))).toBe('INVALID_RECORD')
     expect(validationOutcome(Buffer.concat([batch, batch]))).toBe('INVALID_RECORD')
     expect(validationOutcome(batch.subarray(0, batch.length - 1))).toBe('CORRUPT_MESSAGE')
-    const batchWithBaseOffset = batchOf()
+    const batchWithBaseOffset = createBatch()
     writeBaseOffset(batchWithBaseOffset, 0, 3)
     expect(validationOutcome(batchWithBaseOffset)).toBe('INVALID_RECORD')
   })
 
   it('rejects timestamps that are too old or too new, but only for topics with CreateTime', () => {
-    expect(validationOutcome(batchOf({}, NOW_MS - 10_000))).toBe('accepted')
-    expect(validationOutcome(batchOf({}, NOW_MS - 10_001))).toBe('INVALID_TIMESTAMP')
-    expect(validationOutcome(batchOf({}, NOW_MS + 5_000))).toBe('accepted')
-    expect(validationOutcome(batchOf({}, NOW_MS + 5_001))).toBe('INVALID_TIMESTAMP')
-    expect(validationOutcome(batchOf({}, -1))).toBe('accepted')
-    expect(validationOutcome(batchOf({}, 5), { timestampType: 'LogAppendTime' })).toBe('accepted')
-    expect(validationOutcome(batchOf({ timestampType: 'LogAppendTime' }))).toBe('INVALID_TIMESTAMP')
+    expect(validationOutcome(createBatch({}, NOW_MS - 10_000))).toBe('accepted')
+    expect(validationOutcome(createBatch({}, NOW_MS - 10_001))).toBe('INVALID_TIMESTAMP')
+    expect(validationOutcome(createBatch({}, NOW_MS + 5_000))).toBe('accepted')
+    expect(validationOutcome(createBatch({}, NOW_MS + 5_001))).toBe('INVALID_TIMESTAMP')
+    expect(validationOutcome(createBatch({}, -1))).toBe('accepted')
+    expect(validationOutcome(createBatch({}, 5), { timestampType: 'LogAppendTime' })).toBe('accepted')
+    expect(validationOutcome(createBatch({ timestampType: 'LogAppendTime' }))).toBe('INVALID_TIMESTAMP')
   })
 })

@@ -15,16 +15,16 @@ import {
 import { decodeRecords, encodeBatch, forEachRecord, recompressBatch } from './record-batch-records.ts'
 
 /** A batch from kafkajs 2.2.4 with two records, producer id 7, epoch 1, sequence number 3 and no compression. */
-const KAFKAJS_PLAIN =
+const KAFKAJS_UNCOMPRESSED_HEX =
   '00000000000000000000004d0000000002a92fb1160000000000010000018bcfe568000000018bcfe5680500000000000000070001' +
   '00000003000000021c000000046b31047631020268027818000a02010c7365636f6e6400'
 /** The same batch with gzip compression. */
-const KAFKAJS_GZIP =
+const KAFKAJS_GZIP_HEX =
   '00000000000000000000006100000000026fa012660001000000010000018bcfe568000000018bcfe5680500000000000000070001' +
   '00000003000000021f8b08000000000000039361606060c9366429336462ca60aa9060e06262e4294e4dcecf4b610000690768dc1c' +
   '000000'
 
-function errorNameFrom(action: () => unknown): string {
+function errorNameThrownBy(action: () => unknown): string {
   try {
     action()
   } catch (error) {
@@ -48,7 +48,7 @@ function randomRecords(random: SeededRandom, count: number): RecordInput[] {
 
 describe('readBatchHeader', () => {
   it('reads the header of a batch from kafkajs', () => {
-    const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
+    const buffer = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
     const header = readBatchHeader(buffer, 0)
     expect(header).toMatchObject({
       baseOffset: 0,
@@ -70,8 +70,8 @@ describe('readBatchHeader', () => {
     expect(isCrcValid(buffer, header)).toBe(true)
   })
 
-  it('returns an overwritten base offset and leader epoch, and the checksum stays valid', () => {
-    const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
+  it('returns the new base offset and leader epoch after they are overwritten, and the checksum stays valid', () => {
+    const buffer = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
     writeBaseOffset(buffer, 0, 2 ** 40 + 5)
     writePartitionLeaderEpoch(buffer, 0, 12)
     const header = readBatchHeader(buffer, 0)
@@ -84,7 +84,7 @@ describe('readBatchHeader', () => {
   })
 
   it('returns LogAppendTime and a valid checksum after `writeLogAppendTime`', () => {
-    const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
+    const buffer = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
     writeLogAppendTime(buffer, readBatchHeader(buffer, 0), 1_800_000_000_000)
     const header = readBatchHeader(buffer, 0)
     expect(header).toMatchObject({ timestampType: 'LogAppendTime', maxTimestampMs: 1_800_000_000_000 })
@@ -95,11 +95,11 @@ describe('readBatchHeader', () => {
   })
 
   it('detects every changed byte that the checksum covers', () => {
-    const batch = Buffer.from(KAFKAJS_PLAIN, 'hex')
+    const batch = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
     for (let position = BATCH_FIELD_POSITIONS.attributes + 1; position < batch.length; position += 1) {
       const corruptBatch = Buffer.from(batch)
       corruptBatch[position] = (corruptBatch[position] ?? 0) ^ 0x10
-      const errorName = errorNameFrom(() =>
+      const errorName = errorNameThrownBy(() =>
         expect(isCrcValid(corruptBatch, readBatchHeader(corruptBatch, 0))).toBe(false),
       )
       expect(['nothing thrown', 'CORRUPT_MESSAGE'], `byte ${position}`).toContain(errorName)
@@ -113,17 +113,17 @@ describe('readBatchHeader', () => {
       [3, 'CORRUPT_MESSAGE'],
       [-1, 'CORRUPT_MESSAGE'],
     ] as const) {
-      const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
+      const buffer = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
       buffer.writeInt8(magic, BATCH_FIELD_POSITIONS.magic)
-      expect(errorNameFrom(() => readBatchHeader(buffer, 0))).toBe(errorName)
+      expect(errorNameThrownBy(() => readBatchHeader(buffer, 0))).toBe(errorName)
     }
   })
 
   it('rejects unknown compression types, invalid lengths, negative offset deltas and offsets above 2^53', () => {
     const errorNameAfterChange = (change: (buffer: Buffer) => void) => {
-      const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
+      const buffer = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
       change(buffer)
-      return errorNameFrom(() => readBatchHeader(buffer, 0))
+      return errorNameThrownBy(() => readBatchHeader(buffer, 0))
     }
     expect(errorNameAfterChange((buffer) => buffer.writeInt16BE(7, BATCH_FIELD_POSITIONS.attributes))).toBe(
       'CORRUPT_MESSAGE',
@@ -137,12 +137,12 @@ describe('readBatchHeader', () => {
     expect(
       errorNameAfterChange((buffer) => buffer.writeInt32BE(0x7fffffff, BATCH_FIELD_POSITIONS.baseOffset)),
     ).toBe('INVALID_RECORD')
-    expect(errorNameFrom(() => readBatchHeader(Buffer.alloc(60), 0))).toBe('CORRUPT_MESSAGE')
+    expect(errorNameThrownBy(() => readBatchHeader(Buffer.alloc(60), 0))).toBe('CORRUPT_MESSAGE')
   })
 })
 
 describe('splitBatches', () => {
-  const singleBatch = Buffer.from(KAFKAJS_PLAIN, 'hex')
+  const singleBatch = Buffer.from(KAFKAJS_UNCOMPRESSED_HEX, 'hex')
 
   it('returns the header of every batch in a buffer', () => {
     const headers = splitBatches(Buffer.concat([singleBatch, singleBatch, singleBatch]), 'strict')
@@ -153,7 +153,7 @@ describe('splitBatches', () => {
     for (let length = 1; length < singleBatch.length; length += 1) {
       const buffer = Buffer.concat([singleBatch, singleBatch.subarray(0, length)])
       expect(splitBatches(buffer, 'tolerant').length).toBe(1)
-      expect(errorNameFrom(() => splitBatches(buffer, 'strict'))).toBe('CORRUPT_MESSAGE')
+      expect(errorNameThrownBy(() => splitBatches(buffer, 'strict'))).toBe('CORRUPT_MESSAGE')
     }
   })
 
@@ -161,7 +161,7 @@ describe('splitBatches', () => {
     for (const length of [-1, 0, 10]) {
       const buffer = Buffer.from(singleBatch)
       buffer.writeInt32BE(length, BATCH_FIELD_POSITIONS.batchLength)
-      expect(errorNameFrom(() => splitBatches(buffer, 'tolerant'))).toBe('CORRUPT_MESSAGE')
+      expect(errorNameThrownBy(() => splitBatches(buffer, 'tolerant'))).toBe('CORRUPT_MESSAGE')
     }
   })
 
@@ -172,7 +172,7 @@ describe('splitBatches', () => {
 
 describe('encodeBatch and decodeRecords', () => {
   it('decode batches from kafkajs, with and without gzip', () => {
-    for (const hex of [KAFKAJS_PLAIN, KAFKAJS_GZIP]) {
+    for (const hex of [KAFKAJS_UNCOMPRESSED_HEX, KAFKAJS_GZIP_HEX]) {
       const buffer = Buffer.from(hex, 'hex')
       expect(decodeRecords(buffer, readBatchHeader(buffer, 0))).toEqual([
         {
@@ -203,7 +203,7 @@ describe('encodeBatch and decodeRecords', () => {
         { timestampMs: 1_700_000_000_005, key: null, value: Buffer.from('second') },
       ],
     })
-    expect(batch.toString('hex')).toBe(KAFKAJS_PLAIN)
+    expect(batch.toString('hex')).toBe(KAFKAJS_UNCOMPRESSED_HEX)
   })
 
   it('round-trip all records with every compression type', () => {
@@ -285,7 +285,7 @@ describe('encodeBatch and decodeRecords', () => {
   it('reject a record count that is too high for the batch size, before reading any record', () => {
     const batch = encodeBatch({ records: randomRecords(new SeededRandom(2), 3) })
     batch.writeInt32BE(0x7fffffff, BATCH_FIELD_POSITIONS.recordCount)
-    expect(errorNameFrom(() => decodeRecords(batch, readBatchHeader(batch, 0)))).toBe('CORRUPT_MESSAGE')
+    expect(errorNameThrownBy(() => decodeRecords(batch, readBatchHeader(batch, 0)))).toBe('CORRUPT_MESSAGE')
   })
 
   it('return records or throw CORRUPT_MESSAGE for corrupt bytes', () => {
@@ -296,7 +296,7 @@ describe('encodeBatch and decodeRecords', () => {
         batch[61 + random.below(batch.length - 61)] = random.below(256)
       }
       writeCrc(batch, 0, batch.length)
-      const errorName = errorNameFrom(() => decodeRecords(batch, readBatchHeader(batch, 0)))
+      const errorName = errorNameThrownBy(() => decodeRecords(batch, readBatchHeader(batch, 0)))
       expect(['nothing thrown', 'CORRUPT_MESSAGE'], `round ${round}`).toContain(errorName)
     }
   })
@@ -304,7 +304,7 @@ describe('encodeBatch and decodeRecords', () => {
   it('limit the decompressed size', () => {
     const records = [{ timestampMs: 0, key: null, value: Buffer.alloc(1_000_000) }]
     const batch = encodeBatch({ compression: 'gzip', records })
-    expect(errorNameFrom(() => decodeRecords(batch, readBatchHeader(batch, 0), 10_000))).toBe(
+    expect(errorNameThrownBy(() => decodeRecords(batch, readBatchHeader(batch, 0), 10_000))).toBe(
       'CORRUPT_MESSAGE',
     )
   })

@@ -1,11 +1,11 @@
 import { type Int64, readClampedInt64, readInt64, writeInt64 } from '../base/int64.ts'
-import { type CompressionName, compressionNameOf } from './compression/codec.ts'
+import { type CompressionName, compressionNameById } from './compression/codec.ts'
 import { crc32c } from './crc32c.ts'
 import { KafkaError } from './kafka-error.ts'
 
 /**
  * Reads and validates the headers of record batches (format version 2), and writes the header fields that a broker
- * sets. The base offset and the leader epoch are not part of the checksum.
+ * sets. The checksum does not cover the base offset or the leader epoch.
  *
  * `record-batch-records.ts` reads the records. Reading a header creates one small object and copies no bytes,
  * so the time for an append does not depend on the number of records. Source: KIP-98.
@@ -40,7 +40,7 @@ export const CRC_START_POSITION = 21
 export const MAGIC_V2 = 2
 /** Minimum size of a record: seven fields of at least one byte each. */
 export const MIN_RECORD_BYTES = 7
-/** Timestamp of a record that has no timestamp. */
+/** Placeholder for a missing record timestamp. */
 export const NO_TIMESTAMP = -1
 /** Producer id of a producer that is not idempotent. */
 export const NO_PRODUCER_ID = -1
@@ -99,7 +99,7 @@ export function readBatchHeader(buffer: Buffer, position: number): BatchHeader {
     throw corruptBatchError(`the batch length ${batchLength} is smaller than a header`)
   }
   const attributes = buffer.readInt16BE(position + BATCH_FIELD_POSITIONS.attributes)
-  const compression = compressionNameOf(attributes & BATCH_ATTRIBUTES.compressionMask)
+  const compression = compressionNameById(attributes & BATCH_ATTRIBUTES.compressionMask)
   if (compression === null) throw corruptBatchError('the compression type is unknown')
   const baseOffset = readClampedInt64(buffer, position + BATCH_FIELD_POSITIONS.baseOffset)
   const lastOffsetDelta = buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.lastOffsetDelta)

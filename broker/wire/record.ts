@@ -33,7 +33,7 @@ export interface KafkaRecord {
   readonly headers: readonly RecordHeader[]
 }
 
-/** A record that will be encoded. */
+/** A record to encode. */
 export interface RecordInput {
   readonly timestampMs: Int64
   readonly key: Uint8Array | null
@@ -101,7 +101,7 @@ export class RecordView {
         value: valueStart < 0 ? null : this.bytes.subarray(valueStart, valueStart + valueLength),
       })
     }
-    if (cursor.position !== this.end) throw corruptRecordError('bytes follow the headers')
+    if (cursor.position !== this.end) throw corruptRecordError('there are extra bytes after the headers')
     return headers
   }
 
@@ -154,7 +154,7 @@ export function readRecord(cursor: RecordCursor, context: RecordContext, view: R
     throw corruptRecordError(`the header count ${view.headerCount} is not valid`)
   }
   if (view.headerCount === 0 && cursor.position !== end)
-    throw corruptRecordError('bytes follow the record fields')
+    throw corruptRecordError('there are extra bytes after the record fields')
   view.offset = context.baseOffset + offsetDelta
   view.timestampMs = context.logAppendTimeMs ?? addInt64(context.baseTimestampMs, timestampDelta)
   cursor.position = end

@@ -16,7 +16,7 @@ const FOOTER_VALUE_BYTES = 3
 const INT16_BYTES = 2
 
 /** Offset, leader epoch and timestamp of a snapshot control batch. */
-export interface SnapshotBatchPosition {
+export interface SnapshotBatchInfo {
   readonly baseOffset: number
   readonly epoch: number
   readonly timestampMs: number
@@ -24,19 +24,19 @@ export interface SnapshotBatchPosition {
 
 /** Encodes the first batch of a snapshot. */
 export function encodeSnapshotHeader(
-  position: SnapshotBatchPosition & { readonly lastContainedLogTimestampMs: number },
+  batchInfo: SnapshotBatchInfo & { readonly lastContainedLogTimestampMs: number },
 ): Buffer {
   const value = Buffer.alloc(HEADER_VALUE_BYTES)
   value.writeInt16BE(VALUE_VERSION, 0)
-  writeInt64(value, INT16_BYTES, position.lastContainedLogTimestampMs)
-  return encodeControlBatch(HEADER_TYPE, value, position)
+  writeInt64(value, INT16_BYTES, batchInfo.lastContainedLogTimestampMs)
+  return encodeControlBatch(HEADER_TYPE, value, batchInfo)
 }
 
 /** Encodes the last batch of a snapshot. If this batch is missing, the snapshot is incomplete. */
-export function encodeSnapshotFooter(position: SnapshotBatchPosition): Buffer {
+export function encodeSnapshotFooter(batchInfo: SnapshotBatchInfo): Buffer {
   const value = Buffer.alloc(FOOTER_VALUE_BYTES)
   value.writeInt16BE(VALUE_VERSION, 0)
-  return encodeControlBatch(FOOTER_TYPE, value, position)
+  return encodeControlBatch(FOOTER_TYPE, value, batchInfo)
 }
 
 /**
@@ -56,14 +56,14 @@ export function decodeSnapshotControlType(buffer: Buffer, header: BatchHeader): 
   return controlType
 }
 
-function encodeControlBatch(type: number, value: Buffer, position: SnapshotBatchPosition): Buffer {
+function encodeControlBatch(type: number, value: Buffer, batchInfo: SnapshotBatchInfo): Buffer {
   const key = Buffer.alloc(KEY_BYTES)
   key.writeInt16BE(KEY_VERSION, 0)
   key.writeInt16BE(type, INT16_BYTES)
   return encodeBatch({
-    records: [{ timestampMs: position.timestampMs, key, value }],
-    baseOffset: position.baseOffset,
-    partitionLeaderEpoch: position.epoch,
+    records: [{ timestampMs: batchInfo.timestampMs, key, value }],
+    baseOffset: batchInfo.baseOffset,
+    partitionLeaderEpoch: batchInfo.epoch,
     isControl: true,
   })
 }

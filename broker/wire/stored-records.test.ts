@@ -72,7 +72,7 @@ describe('records of the group coordinator', () => {
     expect(decodeOffsetCommitValue(value)).toMatchObject({ offset: 42, leaderEpoch: 1, metadata: 'm' })
   })
 
-  it('can be decoded from older and newer value versions', () => {
+  it('can be decoded from versions 1 and 4 of the offset commit value', () => {
     const v1 = Buffer.from('0001000000000000002a00000000000000000007ffffffffffffffff', 'hex')
     expect(decodeOffsetCommitValue(v1)).toMatchObject({ offset: 42, leaderEpoch: -1, expireTimestamp: -1 })
     const v4 = Buffer.from('0004000000000000002a00000001026d000000000000000700', 'hex')

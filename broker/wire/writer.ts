@@ -30,7 +30,7 @@ export class Writer {
   #finishedBytes = 0
   #chunk: Buffer
   /** Position in the current chunk of the first byte that is not in `#finishedChunks` yet. */
-  #start = 0
+  #pendingStart = 0
   #offset = 0
   #framePrefix: Buffer | null = null
 
@@ -42,7 +42,7 @@ export class Writer {
 
   /** Number of bytes written since the last `finish`, including the frame prefix. */
   get sizeBytes(): number {
-    return this.#finishedBytes + this.#offset - this.#start
+    return this.#finishedBytes + this.#offset - this.#pendingStart
   }
 
   int8(value: number): void {
@@ -197,11 +197,11 @@ export class Writer {
 
   /** Writes the tag, the size and the content of a tagged field. */
   taggedField(tag: number, writeContent: (writer: Writer) => void): void {
-    const content = new Writer(TAGGED_CHUNK_BYTES)
-    writeContent(content)
+    const contentWriter = new Writer(TAGGED_CHUNK_BYTES)
+    writeContent(contentWriter)
     this.unsignedVarint(tag)
-    this.unsignedVarint(content.sizeBytes)
-    for (const chunk of content.finish()) this.raw(chunk)
+    this.unsignedVarint(contentWriter.sizeBytes)
+    for (const chunk of contentWriter.finish()) this.raw(chunk)
   }
 
   /** Writes bytes without a length prefix. Does not copy fields of at least `MIN_ZERO_COPY_BYTES` bytes. */
@@ -264,19 +264,19 @@ export class Writer {
     else for (const chunk of value) this.raw(chunk)
   }
 
-  /** Appends the range [`#start`, `#offset`) of the current chunk to `#finishedChunks`. */
+  /** Appends the range [`#pendingStart`, `#offset`) of the current chunk to `#finishedChunks`. */
   #finishChunk(): void {
-    if (this.#offset === this.#start) return
-    this.#finishedChunks.push(this.#chunk.subarray(this.#start, this.#offset))
-    this.#finishedBytes += this.#offset - this.#start
-    this.#start = this.#offset
+    if (this.#offset === this.#pendingStart) return
+    this.#finishedChunks.push(this.#chunk.subarray(this.#pendingStart, this.#offset))
+    this.#finishedBytes += this.#offset - this.#pendingStart
+    this.#pendingStart = this.#offset
   }
 
   #reserve(sizeBytes: number): number {
     if (this.#offset + sizeBytes > this.#chunk.length) {
       this.#finishChunk()
       this.#chunk = Buffer.allocUnsafeSlow(Math.max(this.#chunkBytes, sizeBytes))
-      this.#start = 0
+      this.#pendingStart = 0
       this.#offset = 0
     }
     const position = this.#offset

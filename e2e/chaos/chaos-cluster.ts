@@ -66,8 +66,8 @@ export async function createReplicatedTopic(
 }
 
 /**
- * Kills a random node every `killEveryMs` for the duration of the plan. Resolves to the number of kills after the last
- * killed node has restarted.
+ * Kills a random node every `killEveryMs` for the duration of the plan. When the last killed node has restarted,
+ * resolves to the number of kills.
  */
 export async function killRandomNodes(
   cluster: RunningCluster,
@@ -101,8 +101,8 @@ export interface ReplicaComparison {
 }
 
 /**
- * Waits until every replica is in sync, then compares the log files. If the files differ, it retries until the timeout,
- * because a follower can be in the ISR before it has fetched the last batch.
+ * Waits until every replica is in sync, then compares the log files. If the files differ, this function retries until
+ * the timeout, because a follower can be in the ISR before it has fetched the last batch.
  */
 export async function compareReplicas(
   cluster: RunningCluster,

@@ -24,15 +24,15 @@ const PARTITION_COUNT = 6
 const WORKER_COUNT = 3
 const RECORDS_PER_TRANSACTION = 500
 /**
- * Limits the produce rate of the source topic, so that the workers have input until the last
- * kill.
+ * Number of records that are produced to the source topic every `STEP_MS`. The limit spreads the input over the whole
+ * run, so that the workers are busy until the last kill.
  */
 const NUMBERS_PER_STEP = 300
 const STEP_MS = 20
 /**
  * Maximum time between two simulated worker crashes. A crash blocks the group until the session of the member expires.
  */
-const MAX_CRASH_GAP_MS = 15_000
+const MAX_CRASH_INTERVAL_MS = 15_000
 /**
  * The session timeout of the workers. It is short, so that the coordinator quickly removes a crashed worker from the
  * group.
@@ -53,7 +53,7 @@ export interface CopyOutcome {
   /** How many numbers were written to the source topic. */
   readonly numberCount: number
   readonly sum: number
-  /** Sum of the copied values. It must be twice `sum`. */
+  /** Sum of the copied values. It must be twice `sum`, which is the sum of the source numbers. */
   readonly copiedSum: number
   readonly missingCount: number
   readonly duplicateCount: number
@@ -62,10 +62,10 @@ export interface CopyOutcome {
 
 interface CopyJob {
   readonly cluster: RunningCluster
-  readonly stop: AbortSignal
+  readonly stopSignal: AbortSignal
   readonly random: Random
   /** Time of the next worker crash. */
-  nextCrashMs: number
+  nextCrashAtMs: number
   readonly counts: { committed: number; aborted: number; crashes: number }
   /** How often each error message occurred. */
   readonly errorCounts: Map<string, number>
@@ -82,9 +82,9 @@ export async function runCopyWorkload(plan: ChaosPlan): Promise<CopyOutcome> {
     const random = new SeededRandom(plan.seed + 1)
     const job: CopyJob = {
       random,
-      nextCrashMs: performance.now() + random.below(MAX_CRASH_GAP_MS),
+      nextCrashAtMs: performance.now() + random.below(MAX_CRASH_INTERVAL_MS),
       cluster,
-      stop: stopController.signal,
+      stopSignal: stopController.signal,
       counts,
       errorCounts: new Map(),
     }
@@ -98,7 +98,7 @@ export async function runCopyWorkload(plan: ChaosPlan): Promise<CopyOutcome> {
       return `${counts.committed} committed, ${counts.aborted} aborted, ${counts.crashes} crashed; ${errorCounts}`
     })
     sourceStopController.abort()
-    job.nextCrashMs = Number.POSITIVE_INFINITY
+    job.nextCrashAtMs = Number.POSITIVE_INFINITY
     const numberCount = await pendingNumberCount
     await waitUntilCaughtUp(client)
     stopController.abort()
@@ -122,7 +122,7 @@ export async function runCopyWorkload(plan: ChaosPlan): Promise<CopyOutcome> {
   }
 }
 
-/** Produces 0, 1, 2… until `signal` aborts. Resolves with the number of records after all records are acknowledged. */
+/** Produces 0, 1, 2… until `signal` aborts. When all records are acknowledged, resolves with their count. */
 async function writeNumbers(client: KafkaClient, signal: AbortSignal): Promise<number> {
   const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   let nextNumber = 0
@@ -142,9 +142,12 @@ async function writeNumbers(client: KafkaClient, signal: AbortSignal): Promise<n
   return nextNumber
 }
 
-/** Runs a worker. After an error or a simulated crash, restarts it with new clients and the same transactional id. */
+/**
+ * Runs a worker. After an error or a simulated crash, the worker restarts with new clients and the same transactional
+ * id.
+ */
 async function runWorker(job: CopyJob, workerIndex: number): Promise<void> {
-  while (!job.stop.aborted) {
+  while (!job.stopSignal.aborted) {
     const client = createChaosClient(job.cluster, `copy-${workerIndex}`)
     const consumer = client.consumer({
       groupId: GROUP_ID,
@@ -160,15 +163,15 @@ async function runWorker(job: CopyJob, workerIndex: number): Promise<void> {
       deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
     })
     try {
-      // InitProducerId aborts the previous worker's open transaction. Until then, the consumer cannot fetch the
-      // committed offsets.
+      // InitProducerId aborts the previous worker's open transaction. While that transaction is open, the consumer
+      // cannot fetch the committed offsets.
       await producer.init({ timeoutMs: DELIVERY_TIMEOUT_MS })
       await consumer.subscribe([SOURCE_TOPIC])
-      while (!job.stop.aborted) {
+      while (!job.stopSignal.aborted) {
         const records = await consumer.poll({ maxWaitMs: 200 })
         if (records.length > 0 && (await copyBatch(job, consumer, producer, records)) === 'crashed') break
       }
-      if (job.stop.aborted) await consumer.close()
+      if (job.stopSignal.aborted) await consumer.close()
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error)
       job.errorCounts.set(reason, (job.errorCounts.get(reason) ?? 0) + 1)
@@ -202,8 +205,8 @@ async function copyBatch(
       const doubledValue = Buffer.from(String(Number(String(value)) * 2))
       return producer.send({ topic: TARGET_TOPIC, partition, key: null, value: doubledValue })
     })
-    if (performance.now() >= job.nextCrashMs) {
-      job.nextCrashMs = performance.now() + job.random.below(MAX_CRASH_GAP_MS)
+    if (performance.now() >= job.nextCrashAtMs) {
+      job.nextCrashAtMs = performance.now() + job.random.below(MAX_CRASH_INTERVAL_MS)
       sends.forEach((send) => void send.catch(() => undefined))
       await delay(50) // Lets the broker write some of the records before the crash.
       job.counts.crashes += 1

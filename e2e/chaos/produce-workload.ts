@@ -54,10 +54,10 @@ export async function runProduceWorkload(plan: ChaosPlan): Promise<ProduceOutcom
     const verification = await verifyLog(client, results)
     const replicas = await compareReplicas(cluster, client, TOPIC)
     await client.close()
-    const { acknowledgedTotal, failureCountsByMessage, longestGapMs } = results
+    const { acknowledgedCount, failureCountsByMessage, longestGapMs } = results
     return {
       kills,
-      acknowledgedCount: acknowledgedTotal,
+      acknowledgedCount,
       failureCounts: Object.fromEntries(failureCountsByMessage),
       longestGapMs,
       ...verification,
@@ -72,26 +72,26 @@ export async function runProduceWorkload(plan: ChaosPlan): Promise<ProduceOutcom
 class ProduceResults {
   readonly acknowledgedValuesByPartition: number[][] = Array.from({ length: PARTITION_COUNT }, () => [])
   readonly failureCountsByMessage = new Map<string, number>()
-  acknowledgedTotal = 0
+  acknowledgedCount = 0
   longestGapMs = 0
   #lastAcknowledgedAtMs = performance.now()
 
-  recordAcknowledged(partition: number, value: number): void {
+  addAcknowledgement(partition: number, value: number): void {
     this.acknowledgedValuesByPartition[partition]?.push(value)
-    this.acknowledgedTotal += 1
+    this.acknowledgedCount += 1
     const nowMs = performance.now()
     this.longestGapMs = Math.max(this.longestGapMs, nowMs - this.#lastAcknowledgedAtMs)
     this.#lastAcknowledgedAtMs = nowMs
   }
 
-  recordFailed(error: unknown): void {
+  addFailure(error: unknown): void {
     const message = error instanceof Error ? error.message : String(error)
     this.failureCountsByMessage.set(message, (this.failureCountsByMessage.get(message) ?? 0) + 1)
   }
 
   get summary(): string {
     const failedCount = [...this.failureCountsByMessage.values()].reduce((sum, count) => sum + count, 0)
-    return `${this.acknowledgedTotal} acknowledged, ${failedCount} failed`
+    return `${this.acknowledgedCount} acknowledged, ${failedCount} failed`
   }
 }
 
@@ -104,8 +104,8 @@ async function produce(client: KafkaClient, results: ProduceResults, signal: Abo
     producer
       .send({ topic: TOPIC, partition, key: null, value: Buffer.from(String(value)) })
       .then(
-        () => results.recordAcknowledged(partition, value),
-        (error: unknown) => results.recordFailed(error),
+        () => results.addAcknowledgement(partition, value),
+        (error: unknown) => results.addFailure(error),
       )
       .finally(() => {
         inFlightCount -= 1
@@ -123,8 +123,8 @@ async function verifyLog(
   const consumer = client.consumer({ maxPollRecords: 10_000 })
   const partitions = Array.from({ length: PARTITION_COUNT }, (_, partition) => partition)
   consumer.assign(partitions.map((partition) => ({ topic: TOPIC, partition, offset: 'earliest' as const })))
-  const seenValues = partitions.map(() => new Set<number>())
-  const lastValues = partitions.map(() => -1)
+  const seenValuesByPartition = partitions.map(() => new Set<number>())
+  const lastValueByPartition = partitions.map(() => -1)
   let duplicateCount = 0
   let outOfOrderCount = 0
   for (let emptyPolls = 0; emptyPolls < MAX_EMPTY_POLLS; ) {
@@ -132,16 +132,18 @@ async function verifyLog(
     emptyPolls = records.length === 0 ? emptyPolls + 1 : 0
     for (const { partition, value } of records) {
       const number = Number(String(value))
-      const seenNumbers = seenValues[partition]
+      const seenNumbers = seenValuesByPartition[partition]
       if (seenNumbers?.has(number)) duplicateCount += 1
       seenNumbers?.add(number)
-      if (number < (lastValues[partition] ?? -1)) outOfOrderCount += 1
-      lastValues[partition] = number
+      if (number < (lastValueByPartition[partition] ?? -1)) outOfOrderCount += 1
+      lastValueByPartition[partition] = number
     }
   }
   await consumer.close()
   const lostCount = results.acknowledgedValuesByPartition
-    .map((values, partition) => values.filter((value) => !seenValues[partition]?.has(value)).length)
+    .map(
+      (values, partition) => values.filter((value) => !seenValuesByPartition[partition]?.has(value)).length,
+    )
     .reduce((sum, count) => sum + count, 0)
   return { lostCount, duplicateCount, outOfOrderCount }
 }

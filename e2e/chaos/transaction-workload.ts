@@ -45,7 +45,8 @@ const ABORTED_COMMIT_ERRORS: ReadonlySet<string> = new Set([
 ])
 
 /**
- * If the outcome is unknown, a `read_committed` consumer must read either all records of the transaction or none.
+ * The outcome of a transaction, as its producer saw it. If the outcome is `unknown`, a `read_committed` consumer must
+ * read either all records of the transaction or none.
  */
 type Outcome = 'committed' | 'aborted' | 'unknown'
 
@@ -60,7 +61,7 @@ export interface TransactionWorkloadOutcome {
   readonly seed: number
   readonly kills: number
   readonly transactions: Readonly<Record<Outcome, number>>
-  readonly records: number
+  readonly recordCount: number
   /** Differences between the committed records and the records that were read, one line each. */
   readonly differences: readonly string[]
   readonly replicas: ReplicaComparison
@@ -68,7 +69,7 @@ export interface TransactionWorkloadOutcome {
 
 interface WorkloadRun {
   readonly cluster: RunningCluster
-  readonly stop: AbortSignal
+  readonly stopSignal: AbortSignal
   readonly transactions: SentTransaction[]
 }
 
@@ -78,11 +79,11 @@ export async function runTransactionWorkload(plan: ChaosPlan): Promise<Transacti
   const client = createChaosClient(cluster, 'chaos-transactions')
   try {
     await createReplicatedTopic(client, TOPIC, PARTITION_COUNT)
-    const run: WorkloadRun = { cluster, stop: stopController.signal, transactions: [] }
+    const run: WorkloadRun = { cluster, stopSignal: stopController.signal, transactions: [] }
     const pendingValuesDuringKills = readCommittedValues(client)
     const whenProduced = Promise.all(
-      Array.from({ length: PRODUCER_COUNT }, (_, producer) =>
-        produce(run, producer, new SeededRandom(plan.seed * PRODUCER_COUNT + producer)),
+      Array.from({ length: PRODUCER_COUNT }, (_, producerIndex) =>
+        produce(run, producerIndex, new SeededRandom(plan.seed * PRODUCER_COUNT + producerIndex)),
       ),
     )
     const kills = await killRandomNodes(cluster, plan, () => JSON.stringify(countOutcomes(run.transactions)))
@@ -96,14 +97,14 @@ export async function runTransactionWorkload(plan: ChaosPlan): Promise<Transacti
       ...valuesDuringKills.flatMap((values, partition) =>
         values.join() === valuesAfterKills[partition]?.join()
           ? []
-          : [`partition ${partition}: the consumer has read different records during the workload`],
+          : [`partition ${partition}: the consumers during and after the workload read different records`],
       ),
     ]
     return {
       seed: plan.seed,
       kills,
       transactions: countOutcomes(run.transactions),
-      records: valuesAfterKills.flat().length,
+      recordCount: valuesAfterKills.flat().length,
       differences: differences.slice(0, MAX_DIFFERENCES_SHOWN),
       replicas: await compareReplicas(cluster, client, TOPIC),
     }
@@ -115,28 +116,31 @@ export async function runTransactionWorkload(plan: ChaosPlan): Promise<Transacti
 }
 
 /**
- * Runs transactions with one transactional id. After a fatal error or a crash, a new producer with the same id
- * continues.
+ * Runs transactions with one transactional id. After a fatal error or a simulated crash, starts a new producer with the
+ * same transactional id.
  */
-async function produce(run: WorkloadRun, producer: number, random: Random): Promise<void> {
+async function produce(run: WorkloadRun, producerIndex: number, random: Random): Promise<void> {
   for (let isLastProducer = false; !isLastProducer; ) {
-    const client = createChaosClient(run.cluster, `ledger-${producer}`)
+    const client = createChaosClient(run.cluster, `ledger-${producerIndex}`)
     const transactionalProducer = client.transactionalProducer({
-      transactionalId: `ledger-${producer}`,
+      transactionalId: `ledger-${producerIndex}`,
       transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
-      batchBytes: producer % 2 === 0 ? SMALL_BATCH_BYTES : DEFAULT_BATCH_BYTES,
+      batchBytes: producerIndex % 2 === 0 ? SMALL_BATCH_BYTES : DEFAULT_BATCH_BYTES,
     })
     try {
       await transactionalProducer.init({ timeoutMs: TRANSACTION_API_TIMEOUT_MS })
       // After the workload is stopped, one last producer starts only to end the transaction that its predecessor left
       // open.
-      isLastProducer = run.stop.aborted
-      while (!run.stop.aborted && (await runTransaction(run, transactionalProducer, { producer, random }))) {
+      isLastProducer = run.stopSignal.aborted
+      while (
+        !run.stopSignal.aborted &&
+        (await runTransaction(run, transactionalProducer, { producer: producerIndex, random }))
+      ) {
         await delay(random.below(MAX_PAUSE_MS))
       }
     } catch {
-      // The producer was fenced or had a fatal error. The transaction's outcome is already recorded, so start a new
-      // producer.
+      // The producer was fenced or had a fatal error. `runTransaction` has already stored the outcome of the
+      // transaction, so start a new producer.
       await delay(MAX_PAUSE_MS)
     }
     await client.close()
@@ -157,16 +161,16 @@ async function runTransaction(
     outcome: 'aborted',
     values: Array.from({ length: PARTITION_COUNT }, () => []),
   }
-  const id = run.transactions.push(transaction)
+  const transactionNumber = run.transactions.push(transaction)
   await transactionalProducer.begin()
   const partitions = Array.from({ length: PARTITION_COUNT }, (_, partition) => partition).filter(
     () => random.below(2) === 0,
   )
-  const count = 1 + random.below(MAX_RECORDS_PER_TRANSACTION)
+  const recordCount = 1 + random.below(MAX_RECORDS_PER_TRANSACTION)
   const pendingSends: Promise<unknown>[] = []
-  for (let index = 0; index < count; index += 1) {
+  for (let index = 0; index < recordCount; index += 1) {
     const partition = partitions[random.below(partitions.length)] ?? 0
-    const value = `${producer}/${id}/${index}`
+    const value = `${producer}/${transactionNumber}/${index}`
     transaction.values[partition]?.push(value)
     const pendingSend = transactionalProducer.send({
       topic: TOPIC,
@@ -174,9 +178,9 @@ async function runTransaction(
       key: null,
       value: Buffer.from(value),
     })
-    pendingSend.catch(() => undefined) // the commit fails with the same error
+    pendingSend.catch(() => undefined) // if this send fails, the commit fails with the same error
     pendingSends.push(pendingSend)
-    if (random.below(8) === 0) await delay(1) // A pause makes later sends add partitions mid-transaction.
+    if (random.below(8) === 0) await delay(1) // After a pause, later sends add partitions to an open transaction.
   }
   const action = random.below(20)
   if (action === 0) return false
@@ -239,11 +243,11 @@ function findDifferences(
   return valuesByPartition.flatMap((values, partition) => {
     const differences =
       values.at(-1) === SENTINEL_VALUE ? [] : [`partition ${partition}: the sentinel record was not read`]
-    for (let producer = 0; producer < PRODUCER_COUNT; producer += 1) {
+    for (let producerIndex = 0; producerIndex < PRODUCER_COUNT; producerIndex += 1) {
       const expectedValues = transactions
-        .filter((transaction) => transaction.producer === producer && isVisible(transaction))
+        .filter((transaction) => transaction.producer === producerIndex && isVisible(transaction))
         .flatMap((transaction) => transaction.values[partition] ?? [])
-      const actualValues = values.filter((value) => value.startsWith(`${producer}/`))
+      const actualValues = values.filter((value) => value.startsWith(`${producerIndex}/`))
       const index = Array.from({ length: Math.max(expectedValues.length, actualValues.length) }).findIndex(
         (_, index) => expectedValues[index] !== actualValues[index],
       )

@@ -63,7 +63,7 @@ export async function startApacheKafka(
   const startedNodes: StartedCommand[] = []
   for (const node of nodes) {
     const configPath = path.join(run.folder, `server-${node.id}.properties`)
-    const config = customizeConfig(serverConfig(run, { ...node, controllerPort }))
+    const config = customizeConfig(buildServerConfig(run, { ...node, controllerPort }))
     fs.writeFileSync(
       configPath,
       Object.entries(config)
@@ -84,7 +84,7 @@ export async function startApacheKafka(
   return bootstrap
 }
 
-function serverConfig(
+function buildServerConfig(
   { brokerCount, folder }: RunContext,
   node: { readonly id: number; readonly port: number; readonly controllerPort: number },
 ): ServerConfig {

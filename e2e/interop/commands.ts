@@ -29,8 +29,8 @@ export interface StartedCommand {
 }
 
 /**
- * Long output is trimmed to this many trailing characters, per command and stream. The checks read this output from
- * memory.
+ * The output of each command and stream is kept in memory for the checks. Long output is trimmed to this many trailing
+ * characters.
  */
 const MAX_KEPT_CHARACTERS = 10_000_000
 
@@ -44,14 +44,14 @@ const LOGGED_END_CHARACTERS = 20_000
 /** Windows has no process groups, so a signal reaches only the command itself, not its child processes. */
 const HAS_PROCESS_GROUPS = process.platform !== 'win32'
 
-export class Commands {
-  readonly #logFile: number
+export class CommandRunner {
+  readonly #logFileDescriptor: number
   readonly #runningProcesses = new Set<ChildProcess>()
-  readonly #startedAt = performance.now()
+  readonly #startedAtMs = performance.now()
   #stopReason: string | null = null
 
   constructor(logPath: string) {
-    this.#logFile = fs.openSync(logPath, 'w')
+    this.#logFileDescriptor = fs.openSync(logPath, 'w')
   }
 
   /**
@@ -74,7 +74,7 @@ export class Commands {
   /** Starts a command in the background. */
   start(command: Command): StartedCommand {
     if (this.#stopReason !== null) throw new CheckFailure(this.#stopReason)
-    const seconds = ((performance.now() - this.#startedAt) / 1_000).toFixed(1)
+    const seconds = ((performance.now() - this.#startedAtMs) / 1_000).toFixed(1)
     this.log(`\n[${seconds} s] ${command.file} ${command.args.join(' ')}\n`)
     const child = spawn(command.file, command.args, {
       cwd: command.folder,
@@ -106,12 +106,12 @@ export class Commands {
       stderr,
       waitForOutput,
       whenExited,
-      signal: (signal) => signalGroup(child, signal),
+      signal: (signal) => signalProcessGroup(child, signal),
     }
   }
 
   log(text: string): void {
-    fs.writeSync(this.#logFile, text)
+    fs.writeSync(this.#logFileDescriptor, text)
   }
 
   /** Stops every command. Pending calls reject with `reason`. Resolves when all commands have exited. */
@@ -120,19 +120,19 @@ export class Commands {
     const exits = [...this.#runningProcesses].map(
       (child) => new Promise((resolve) => child.once('close', resolve)),
     )
-    for (const child of this.#runningProcesses) signalGroup(child, 'SIGKILL')
+    for (const child of this.#runningProcesses) signalProcessGroup(child, 'SIGKILL')
     await Promise.all(exits)
   }
 
   /** Stops every command and closes the log file. */
   async close(): Promise<void> {
     await this.killAll('the run has ended')
-    fs.closeSync(this.#logFile)
+    fs.closeSync(this.#logFileDescriptor)
   }
 
   #waitForExit(child: ChildProcess): Promise<number | null> {
-    // Also stop the processes that the command has started.
-    child.on('exit', () => signalGroup(child, 'SIGKILL'))
+    // When the command exits, kill the child processes that it has started.
+    child.on('exit', () => signalProcessGroup(child, 'SIGKILL'))
     return new Promise((resolve) => {
       child.on('error', (error) => {
         this.log(`${error.message}\n`)
@@ -166,7 +166,7 @@ export class Commands {
   }
 }
 
-function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
+function signalProcessGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   if (child.pid === undefined) return
   try {
     if (HAS_PROCESS_GROUPS) process.kill(-child.pid, signal)

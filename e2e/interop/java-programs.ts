@@ -4,7 +4,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { CheckFailure, expectEqual, expectText } from './checks.ts'
 import type { StartedCommand } from './commands.ts'
-import { createTopicWithValues, numbers, runTool, sendValues, toolCommand } from './kafka-tools/tool.ts'
+import { createTopicWithValues, numberStrings, runTool, sendValues, toolCommand } from './kafka-tools/tool.ts'
 import type { Program, RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
@@ -14,7 +14,7 @@ const POLL_INTERVAL_MS = 200
  * Returns a function that runs a class in `java/` with the bootstrap servers as its argument. The test passes if the
  * program exits with code 0.
  */
-function javaProgram(mainClass: string): Program['run'] {
+function createJavaRunner(mainClass: string): Program['run'] {
   return async ({ bootstrap, commands }) => void (await commands.run(javaCommand(mainClass, [bootstrap])))
 }
 
@@ -28,7 +28,7 @@ export const javaPrograms: readonly Program[] = [
     package: 'kafka',
     checksDescription:
       'every codec, headers, null keys and values, both group protocols, copying records in transactions',
-    run: javaProgram('JavaClient'),
+    run: createJavaRunner('JavaClient'),
   },
   {
     name: 'Java client: many transactions',
@@ -37,7 +37,7 @@ export const javaPrograms: readonly Program[] = [
     checksDescription:
       'small batches, several requests in flight, transactions that grow from one partition to six',
     timeoutMs: 120_000,
-    run: javaProgram('ManyTransactions'),
+    run: createJavaRunner('ManyTransactions'),
   },
   {
     name: 'Java client: subscription by pattern',
@@ -45,7 +45,7 @@ export const javaPrograms: readonly Program[] = [
     package: 'kafka',
     checksDescription:
       'a consumer that uses the KIP-848 protocol reads topics that match a regular expression',
-    run: javaProgram('PatternSubscription'),
+    run: createJavaRunner('PatternSubscription'),
   },
   {
     name: 'Kafka Streams',
@@ -75,17 +75,19 @@ export const javaPrograms: readonly Program[] = [
 ]
 
 /**
- * Runs the Kafka Streams word count application, and kills it once. The emitted counts for each word must be 1, 2, 3
- * and so on.
+ * Runs the Kafka Streams word count application, and kills it once. For each word, the application must emit the counts
+ * 1, 2, 3 and so on, without gaps or duplicates.
  */
 async function countWords(run: RunContext): Promise<void> {
-  const lines = numbers(LINE_COUNT).map((line) => WORDS.slice(0, 1 + (Number(line) % WORDS.length)).join(' '))
+  const lines = numberStrings(LINE_COUNT).map((line) =>
+    WORDS.slice(0, 1 + (Number(line) % WORDS.length)).join(' '),
+  )
   const [firstHalf, secondHalf] = [lines.slice(0, LINE_COUNT / 2), lines.slice(LINE_COUNT / 2)]
   const wordCount = lines.join(' ').split(' ').length
-  await createTopicWithValues(run, { topic: 'counts', partitions: 2, values: [] })
-  await createTopicWithValues(run, { topic: 'lines', partitions: 2, values: firstHalf })
-  const application = javaCommand('WordCount', [run.bootstrap, path.join(run.folder, 'state')])
-  const firstInstance = run.commands.start(application)
+  await createTopicWithValues(run, { topic: 'counts', partitionCount: 2, values: [] })
+  await createTopicWithValues(run, { topic: 'lines', partitionCount: 2, values: firstHalf })
+  const applicationCommand = javaCommand('WordCount', [run.bootstrap, path.join(run.folder, 'state')])
+  const firstInstance = run.commands.start(applicationCommand)
   const options = '--isolation-level read_committed --from-beginning --formatter-property print.key=true'
   const consumer = run.commands.start(toolCommand(run, 'kafka-console-consumer', `--topic counts ${options}`))
   await consumer.waitForOutput(
@@ -94,8 +96,8 @@ async function countWords(run: RunContext): Promise<void> {
   )
   firstInstance.signal('SIGKILL')
   await firstInstance.whenExited
-  run.commands.start(application)
-  await sendValues(run, { topic: 'lines', partitions: 2, values: secondHalf })
+  run.commands.start(applicationCommand)
+  await sendValues(run, { topic: 'lines', partitionCount: 2, values: secondHalf })
   await consumer.waitForOutput('all words were counted', (stdout) => splitLines(stdout).length >= wordCount)
   for (const word of WORDS) {
     const counts = splitLines(consumer.stdout()).filter((line) => line.startsWith(`${word}\t`))
@@ -108,54 +110,54 @@ async function countWords(run: RunContext): Promise<void> {
 const FAST_WORKER_CONFIGS = { 'offset.flush.interval.ms': '500', 'plugin.discovery': 'service_load' }
 
 async function copyFileWithConnect(run: RunContext): Promise<void> {
-  const inFolder = (name: string) => path.join(run.folder, name)
-  const [source, target] = [inFolder('source.txt'), inFolder('target.txt')]
+  const pathInRunFolder = (name: string) => path.join(run.folder, name)
+  const [sourceFile, targetFile] = [pathInRunFolder('source.txt'), pathInRunFolder('target.txt')]
   const writeConfig = (name: string, config: Readonly<Record<string, string>>) =>
-    fs.writeFileSync(inFolder(name), formatProperties(config))
+    fs.writeFileSync(pathInRunFolder(name), formatProperties(config))
   const converter = 'org.apache.kafka.connect.storage.StringConverter'
   writeConfig('worker.properties', {
     'bootstrap.servers': run.bootstrap,
     'key.converter': converter,
     'value.converter': converter,
-    'offset.storage.file.filename': inFolder('offsets'),
+    'offset.storage.file.filename': pathInRunFolder('offsets'),
     ...FAST_WORKER_CONFIGS,
     listeners: 'http://127.0.0.1:0',
   })
-  const connector = (kind: string) => ({
+  const connectorConfig = (kind: string) => ({
     name: kind,
     'connector.class': `FileStream${kind}`,
     'tasks.max': '1',
   })
-  writeConfig('source.properties', { ...connector('Source'), file: source, topic: 'lines' })
-  writeConfig('sink.properties', { ...connector('Sink'), file: target, topics: 'lines' })
-  fs.writeFileSync(source, joinLines(numbers(500)))
-  const configPaths = ['worker.properties', 'source.properties', 'sink.properties'].map(inFolder)
+  writeConfig('source.properties', { ...connectorConfig('Source'), file: sourceFile, topic: 'lines' })
+  writeConfig('sink.properties', { ...connectorConfig('Sink'), file: targetFile, topics: 'lines' })
+  fs.writeFileSync(sourceFile, joinLines(numberStrings(500)))
+  const configPaths = ['worker.properties', 'source.properties', 'sink.properties'].map(pathInRunFolder)
   const worker = run.commands.start(
     javaCommand('org.apache.kafka.connect.cli.ConnectStandalone', configPaths),
   )
-  const copiedText = () => (fs.existsSync(target) ? fs.readFileSync(target, 'utf8') : '')
-  await waitWhileRunning(worker, () => copiedText() === joinLines(numbers(500)))
-  fs.appendFileSync(source, 'appended\n')
-  await waitWhileRunning(worker, () => copiedText().endsWith('appended\n'))
-  expectEqual('lines copied', splitLines(copiedText()).length, 501)
+  const readCopiedText = () => (fs.existsSync(targetFile) ? fs.readFileSync(targetFile, 'utf8') : '')
+  await waitWhileRunning(worker, () => readCopiedText() === joinLines(numberStrings(500)))
+  fs.appendFileSync(sourceFile, 'appended\n')
+  await waitWhileRunning(worker, () => readCopiedText().endsWith('appended\n'))
+  expectEqual('lines copied', splitLines(readCopiedText()).length, 501)
   worker.signal('SIGTERM')
   await worker.whenExited
 }
 
 async function runMirrorMaker(run: RunContext): Promise<void> {
-  const target = { ...run, bootstrap: (await run.startCluster()).bootstrap }
-  await createTopicWithValues(run, { topic: 'orders', values: numbers(10) })
+  const targetRun = { ...run, bootstrap: (await run.startCluster()).bootstrap }
+  await createTopicWithValues(run, { topic: 'orders', values: numberStrings(10) })
   await runTool(run, 'kafka-configs', '--alter --topic orders --add-config retention.ms=3600000')
   await runTool(
     run,
     'kafka-console-consumer',
     '--topic orders --group readers --from-beginning --max-messages 10',
   )
-  const config = path.join(run.folder, 'mirror.properties')
+  const configPath = path.join(run.folder, 'mirror.properties')
   const mirrorConfigs = {
     clusters: 'a, b',
     'a.bootstrap.servers': run.bootstrap,
-    'b.bootstrap.servers': target.bootstrap,
+    'b.bootstrap.servers': targetRun.bootstrap,
     'a->b.enabled': 'true',
     'a->b.topics': 'orders',
     'b->a.enabled': 'false',
@@ -174,17 +176,17 @@ async function runMirrorMaker(run: RunContext): Promise<void> {
     'refresh.topics.interval.seconds': '5',
     'refresh.groups.interval.seconds': '5',
   }
-  fs.writeFileSync(config, formatProperties(mirrorConfigs))
-  const worker = run.commands.start(javaCommand('org.apache.kafka.connect.mirror.MirrorMaker', [config]))
+  fs.writeFileSync(configPath, formatProperties(mirrorConfigs))
+  const worker = run.commands.start(javaCommand('org.apache.kafka.connect.mirror.MirrorMaker', [configPath]))
   const consumerArgs = `--topic a.orders --from-beginning --max-messages 10`
   expectEqual(
     'records',
-    splitLines(await runTool(target, 'kafka-console-consumer', consumerArgs)),
-    numbers(10),
+    splitLines(await runTool(targetRun, 'kafka-console-consumer', consumerArgs)),
+    numberStrings(10),
   )
-  expectText(await runTool(target, 'kafka-configs', '--describe --topic a.orders'), 'retention.ms=3600000')
+  expectText(await runTool(targetRun, 'kafka-configs', '--describe --topic a.orders'), 'retention.ms=3600000')
   await waitWhileRunning(worker, async () => {
-    const groups = await runTool(target, 'kafka-consumer-groups', '--describe --all-groups')
+    const groups = await runTool(targetRun, 'kafka-consumer-groups', '--describe --all-groups')
     return /readers\s+a\.orders\s+0\s+10\s+10\s+0\s/.test(groups)
   })
 }

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { formatObjectName, parseObjectName } from '#broker/metrics/object-name'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { defaultRules } from '../../electron/services/metrics/metrics-settings.ts'
-import { prometheusRules, promqlOf } from '../../electron/services/metrics/promql.ts'
+import { toPrometheusRuleFile, toPromql } from '../../electron/services/metrics/promql.ts'
 import { mbeanSourcesFor } from '../../electron/services/metrics/scrape.ts'
 import { findFreePort, startApacheKafka } from './apache-kafka.ts'
 import { expectEqual } from './checks.ts'
@@ -18,7 +18,15 @@ import { javaCommand } from './toolchains.ts'
 /**
  * The comparison ignores the values of these properties in MBean names, because they depend on the node or the traffic.
  */
-const VARIABLE_KEYS = new Set(['id', 'topic', 'partition', 'version', 'error', 'logDirectory', 'clientId'])
+const VARIABLE_PROPERTIES = new Set([
+  'id',
+  'topic',
+  'partition',
+  'version',
+  'error',
+  'logDirectory',
+  'clientId',
+])
 
 /** The name of an MBean, followed by its attributes. */
 type MBean = readonly string[]
@@ -42,7 +50,7 @@ export const metricsPrograms: readonly Program[] = [
     package: 'kafka',
     timeoutMs: 240_000,
     checksDescription:
-      'scrapes all nodes after the Java client has sent traffic, loads the exported rules, and returns data for the exported queries',
+      'after the Java client has sent traffic, Prometheus scrapes all nodes, loads the exported rules, and returns data for the exported queries',
     skipReason: () =>
       spawnSync('prometheus', ['--version']).status === 0 ? null : 'prometheus is not installed',
     run: queryPrometheus,
@@ -63,7 +71,7 @@ async function compareMBeans(run: RunContext): Promise<void> {
     for (const [name, attributes] of Object.entries(value))
       loupeMBeans.push([name, ...Object.keys(attributes)])
   }
-  const loupeKeys = new Set(loupeMBeans.flatMap(comparisonKeysOf).filter((key) => key.startsWith('kafka.')))
+  const loupeKeys = new Set(loupeMBeans.flatMap(toComparisonKeys).filter((key) => key.startsWith('kafka.')))
   const jmxPort = await findFreePort()
   const jmxOptions = [`port=${jmxPort}`, 'host=127.0.0.1', 'authenticate=false', 'ssl=false'].map(
     (option) => `-Dcom.sun.management.jmxremote.${option}`,
@@ -73,25 +81,28 @@ async function compareMBeans(run: RunContext): Promise<void> {
   })
   const output = await run.commands.run(javaCommand('MetricsLoad', [bootstrap, String(jmxPort)]))
   const kafkaMBeans = output.split('\n').map((line) => line.split('\t'))
-  const kafkaKeys = new Set(kafkaMBeans.flatMap(comparisonKeysOf))
+  const kafkaKeys = new Set(kafkaMBeans.flatMap(toComparisonKeys))
   const keysMissingInKafka = [...loupeKeys].filter((key) => !kafkaKeys.has(key))
   run.commands.log(
     `\n${loupeKeys.size} attributes compared\n${keysMissingInKafka.map((key) => `only in Loupe: ${key}\n`).join('')}`,
   )
   checkMonitoredMetrics(run, {
-    loupeMetrics: attributesByMetric(loupeMBeans),
-    kafka: attributesByMetric(kafkaMBeans),
+    loupeMetrics: groupAttributesByMetric(loupeMBeans),
+    kafkaMetrics: groupAttributesByMetric(kafkaMBeans),
   })
   expectEqual('attributes that Apache Kafka does not have', keysMissingInKafka, [])
 }
 
 function checkMonitoredMetrics(
   { brokerCount }: RunContext,
-  { loupeMetrics, kafka }: Readonly<Record<'loupeMetrics' | 'kafka', ReadonlyMap<string, readonly string[]>>>,
+  {
+    loupeMetrics,
+    kafkaMetrics,
+  }: Readonly<Record<'loupeMetrics' | 'kafkaMetrics', ReadonlyMap<string, readonly string[]>>>,
 ): void {
-  const metricsMissingInKafka = MONITORED_METRICS.filter((metric) => !kafka.has(metric))
+  const metricsMissingInKafka = MONITORED_METRICS.filter((metric) => !kafkaMetrics.has(metric))
   const metricsMissingInLoupe = MONITORED_METRICS.filter((metric) =>
-    kafka.get(metric)?.some((attribute) => !loupeMetrics.get(metric)?.includes(attribute)),
+    kafkaMetrics.get(metric)?.some((attribute) => !loupeMetrics.get(metric)?.includes(attribute)),
   )
   const followerOnlyMetrics = brokerCount === 1 ? ['FetcherLagMetrics ConsumerLag'] : []
   expectEqual('monitored metrics that Kafka does not have', metricsMissingInKafka, [
@@ -104,7 +115,7 @@ function checkMonitoredMetrics(
 /**
  * Groups the attribute names by metric. The keys have the form `<type> <name or attribute>`, as in `MONITORED_METRICS`.
  */
-function attributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, readonly string[]> {
+function groupAttributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, readonly string[]> {
   const metrics = new Map<string, readonly string[]>()
   for (const [objectName = '', ...attributes] of mbeans) {
     const { type, name, delayedOperation } = parseObjectName(objectName)?.properties ?? {}
@@ -114,13 +125,13 @@ function attributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, reado
   return metrics
 }
 
-function comparisonKeysOf([objectName = '', ...attributes]: MBean): string[] {
+function toComparisonKeys([objectName = '', ...attributes]: MBean): string[] {
   const name = parseObjectName(objectName)
   if (name === null) return []
   // Ignore the API name in rate metrics: Kafka creates these meters only when it receives the first request for the
   // API.
   const isVariable = (key: string) =>
-    VARIABLE_KEYS.has(key) || (key === 'request' && objectName.includes('PerSec'))
+    VARIABLE_PROPERTIES.has(key) || (key === 'request' && objectName.includes('PerSec'))
   const properties = Object.fromEntries(
     Object.entries(name.properties).map(([key, value]) => [key, isVariable(key) ? '' : value]),
   )
@@ -134,7 +145,10 @@ async function queryPrometheus(run: RunContext): Promise<void> {
     rule_files: ['rules.yml'],
     scrape_configs: [{ job_name: 'kafka', static_configs: [{ targets }] }],
   }
-  fs.writeFileSync(path.join(run.folder, 'rules.yml'), prometheusRules(defaultRules(LOCAL_CONNECTION_ID)))
+  fs.writeFileSync(
+    path.join(run.folder, 'rules.yml'),
+    toPrometheusRuleFile(defaultRules(LOCAL_CONNECTION_ID)),
+  )
   fs.writeFileSync(path.join(run.folder, 'prometheus.yml'), JSON.stringify(config))
   const address = `127.0.0.1:${await findFreePort()}`
   run.commands.start({
@@ -146,7 +160,7 @@ async function queryPrometheus(run: RunContext): Promise<void> {
     `sum(up) == ${targets.length}`,
     // The expected count is 3,000 records plus one transaction marker per partition.
     'sum(kafka_server_brokertopicmetrics_messagesin_total{topic="load"}) == 3003',
-    ...[...mbeanSourcesFor([]).keys()].map((metric) => promqlOf({ metric, by: 'each' }) ?? metric),
+    ...[...mbeanSourcesFor([]).keys()].map((metric) => toPromql({ metric, by: 'each' }) ?? metric),
   ])
   for (let attempt = 0; attempt < 20 && pendingQueries.size > 0; attempt += 1) {
     await pause(3_000)

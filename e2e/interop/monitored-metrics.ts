@@ -1,6 +1,6 @@
 /**
- * The metrics that Kafka dashboards use, grouped by MBean `type`. Each word is either an MBean `name` or an attribute
- * name.
+ * The metrics that Kafka dashboards use, grouped by MBean `type`. Each word in a value is either an MBean `name` or an
+ * attribute name.
  */
 const METRICS_BY_MBEAN_TYPE = {
   BrokerTopicMetrics: `MessagesInPerSec BytesInPerSec BytesOutPerSec BytesRejectedPerSec ReplicationBytesInPerSec
@@ -55,8 +55,8 @@ const METRICS_BY_MBEAN_TYPE = {
 }
 
 /** The metrics that Kafka dashboards use, each in the form `<type> <name or attribute>`. */
-export const MONITORED_METRICS = Object.entries(METRICS_BY_MBEAN_TYPE).flatMap(([type, entries]) =>
-  entries.split(/\s+/).map((entry) => `${type} ${entry}`),
+export const MONITORED_METRICS = Object.entries(METRICS_BY_MBEAN_TYPE).flatMap(([type, metricNames]) =>
+  metricNames.split(/\s+/).map((metricName) => `${type} ${metricName}`),
 )
 
 /** Kafka 4 removed these metrics together with ZooKeeper and the old group coordinator. */

@@ -10,7 +10,7 @@ import type { ResetStrategy } from '../../contract/offsets.ts'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createOffsetsService } from '../../electron/services/offsets/offsets-service.ts'
 import { OFFSETS_FILE } from '../../electron/services/offsets/reset-command.ts'
-import { SNAPSHOTS_SCHEMA, Snapshots } from '../../electron/services/offsets/snapshots.ts'
+import { SNAPSHOTS_SCHEMA, SnapshotStore } from '../../electron/services/offsets/snapshot-store.ts'
 import { Database } from '../../electron/store/database.ts'
 import { createConnections, saveConnection } from '../../electron/testing/connections-fixture.ts'
 import { startApacheKafka } from './apache-kafka.ts'
@@ -55,7 +55,7 @@ export const offsetResetProgram: Program = {
   toolchain: 'java',
   package: 'kafka',
   checksDescription:
-    'Loupe plans the same new offsets as kafka-consumer-groups and kafka-share-groups, on the built-in cluster and on Apache Kafka',
+    'Loupe calculates the same new offsets as kafka-consumer-groups and kafka-share-groups, on the built-in cluster and on Apache Kafka',
   timeoutMs: 900_000,
   run: async (run) => {
     await compareAllStrategies(run)
@@ -76,7 +76,7 @@ async function compareAllStrategies(run: RunContext): Promise<void> {
     clock,
     scan: (input, context) => records.scan({ ...connections.address(connectionId), input }, context),
     jobs: { start: () => ({ id: '' }), cancel: () => {} },
-    snapshots: new Snapshots({ database, clock, logger: silentLogger }),
+    snapshots: new SnapshotStore({ database, clock, logger: silentLogger }),
   })
   const compare = async (tool: ToolName, groupId: string, strategy: ResetStrategy) => {
     const { command, partitions } = await service.plan(
@@ -111,8 +111,8 @@ async function compareAllStrategies(run: RunContext): Promise<void> {
 }
 
 /**
- * Creates a topic with two partitions, deletes the first records of partition 0, and commits a group offset in the
- * middle of each partition.
+ * Creates a topic with two partitions, deletes the first records of partition 0, and commits an offset for the group in
+ * the middle of each partition.
  */
 async function createTopicAndGroup(client: KafkaClient): Promise<void> {
   const configs = new Map([['retention.ms', '-1']]) // the records have old timestamps, so retention would delete them
@@ -134,10 +134,10 @@ async function createTopicAndGroup(client: KafkaClient): Promise<void> {
 
 /** Reads one record in a share group, so that the group has start offsets. */
 async function createShareGroup(run: RunContext): Promise<void> {
-  const config = `--alter --group ${SHARE_GROUP} --add-config share.auto.offset.reset=earliest`
-  await runTool(run, 'kafka-configs', config)
-  const options = `--topic ${TOPIC} --group ${SHARE_GROUP} --max-messages 1`
-  await runTool(run, 'kafka-console-share-consumer', options)
+  const configArgs = `--alter --group ${SHARE_GROUP} --add-config share.auto.offset.reset=earliest`
+  await runTool(run, 'kafka-configs', configArgs)
+  const consumerArgs = `--topic ${TOPIC} --group ${SHARE_GROUP} --max-messages 1`
+  await runTool(run, 'kafka-console-share-consumer', consumerArgs)
 }
 
 /** Parses the tool's output into `topic partition offset` lines, sorted by partition. */

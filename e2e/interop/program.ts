@@ -1,6 +1,6 @@
 /** A client or tool that `npm run interop` tests. */
 import type { RunningCluster } from '../../broker/start-cluster.ts'
-import type { Commands } from './commands.ts'
+import type { CommandRunner } from './commands.ts'
 import type { ToolchainName } from './toolchains.ts'
 
 /** The cluster and the environment of one run. */
@@ -12,7 +12,7 @@ export interface RunContext {
   /** An empty folder for the files of this run. It is deleted at the end. */
   readonly folder: string
   /** Starts child processes, and stops them at the end of the run. */
-  readonly commands: Commands
+  readonly commands: CommandRunner
   /** Starts another cluster with the same number of brokers. It is stopped at the end of the run. */
   readonly startCluster: () => Promise<RunningCluster>
 }
@@ -20,7 +20,10 @@ export interface RunContext {
 export interface Program {
   readonly name: string
   readonly toolchain: ToolchainName
-  /** The package name in the toolchain's dependency file, such as `go.mod`. The result table shows its version. */
+  /**
+   * The package name in the toolchain's dependency file, such as `go.mod`. The result table shows the version of this
+   * package.
+   */
   readonly package: string
   readonly checksDescription: string
   /** Maximum time for one run. Default: 60 s. */

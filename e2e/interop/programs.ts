@@ -17,22 +17,31 @@ import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchai
  * Returns a function that runs a test program from this folder, with the bootstrap servers as its argument. The test
  * passes if the program exits with code 0.
  */
-function runWithBootstrap(commandFor: (args: readonly string[]) => Command): Program['run'] {
-  return async ({ bootstrap, commands }: RunContext) => void (await commands.run(commandFor([bootstrap])))
+function runWithBootstrap(buildCommand: (args: readonly string[]) => Command): Program['run'] {
+  return async ({ bootstrap, commands }: RunContext) => void (await commands.run(buildCommand([bootstrap])))
 }
 
-const franzGo = 'github.com/twmb/franz-go'
+const FRANZ_GO_MODULE = 'github.com/twmb/franz-go'
 
 /** Returns a program that runs franz-go's own tests against the cluster. */
-function franzGoTests(title: string, selection: readonly string[], checksDescription: string): Program {
+function createFranzGoProgram(
+  title: string,
+  testSelectionArgs: readonly string[],
+  checksDescription: string,
+): Program {
   return {
     name: `franz-go’s own tests: ${title}`,
     toolchain: 'go',
-    package: franzGo,
+    package: FRANZ_GO_MODULE,
     checksDescription,
     timeoutMs: 420_000,
     run: async ({ bootstrap, brokerCount, commands }) => {
-      const command = goTestCommand(`${franzGo}/pkg/kgo`, ['-v', '-vet=off', '-timeout=400s', ...selection])
+      const command = goTestCommand(`${FRANZ_GO_MODULE}/pkg/kgo`, [
+        '-v',
+        '-vet=off',
+        '-timeout=400s',
+        ...testSelectionArgs,
+      ])
       const env = {
         KGO_SEEDS: bootstrap,
         KGO_TEST_RF: String(brokerCount),
@@ -47,18 +56,22 @@ function franzGoTests(title: string, selection: readonly string[], checksDescrip
 }
 
 const goPrograms: readonly Program[] = [
-  franzGoTests(
+  createFranzGoProgram(
     'transactions',
     ['-run=^TestTxnEtl$'],
     'a pipeline of consumer groups copies records in transactions while members join and leave',
   ),
-  franzGoTests(
+  createFranzGoProgram(
     'groups',
     ['-run=^TestGroupETL$'],
     'a pipeline of consumer groups copies records without transactions, with every assignor and both protocols',
   ),
-  franzGoTests('share groups', ['-run=^TestShareGroup'], 'share groups: pipelines, acknowledgement, offsets'),
-  franzGoTests(
+  createFranzGoProgram(
+    'share groups',
+    ['-run=^TestShareGroup'],
+    'share groups: pipelines, acknowledgement, offsets',
+  ),
+  createFranzGoProgram(
     'all others',
     ['-skip=^(TestTxnEtl$|TestGroupETL$|TestShareGroup)'],
     'consuming by name and pattern, hooks, producing, pooling',
@@ -66,7 +79,7 @@ const goPrograms: readonly Program[] = [
   {
     name: 'franz-go: transaction speed',
     toolchain: 'go',
-    package: franzGo,
+    package: FRANZ_GO_MODULE,
     checksDescription: 'transactions of two producers over four partitions take at most two seconds',
     timeoutMs: 120_000,
     run: runWithBootstrap((args) => goCommand('transaction-speed', args)),
@@ -74,7 +87,7 @@ const goPrograms: readonly Program[] = [
   {
     name: 'franz-go: transaction edge cases',
     toolchain: 'go',
-    package: franzGo,
+    package: FRANZ_GO_MODULE,
     checksDescription:
       'abort immediately after a commit, sequence numbers of an unknown producer, empty transactions',
     run: runWithBootstrap((args) => goCommand('transaction-edges', args)),

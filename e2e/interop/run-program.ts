@@ -5,7 +5,7 @@ import path from 'node:path'
 import { deferred } from '../../broker/base/deferred.ts'
 import { type RunningCluster, startCluster } from '../../broker/start-cluster.ts'
 import { CheckFailure } from './checks.ts'
-import { Commands } from './commands.ts'
+import { CommandRunner } from './commands.ts'
 import type { Program } from './program.ts'
 import { CACHE_FOLDER } from './toolchains.ts'
 
@@ -22,11 +22,11 @@ const DEFAULT_TIMEOUT_MS = 60_000
 /** Maximum number of broker warnings and errors in the output of a failed program. */
 const MAX_BROKER_LOG_LINES = 200
 
-/** Runs one program. Aborting `interruption` stops the run, which then counts as failed. */
+/** Runs one program. Aborting `interruptSignal` stops the run, which then counts as failed. */
 export async function runProgram(
   program: Program,
   brokerCount: number,
-  interruption: AbortSignal,
+  interruptSignal: AbortSignal,
 ): Promise<Outcome> {
   const outputFolder = path.join(CACHE_FOLDER, 'output')
   fs.mkdirSync(outputFolder, { recursive: true })
@@ -35,7 +35,7 @@ export async function runProgram(
     `${program.name.replaceAll(/[^\w.-]+/g, '-')}-${brokerCount}.txt`,
   )
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-interop-'))
-  const commands = new Commands(outputPath)
+  const commands = new CommandRunner(outputPath)
   const clusters: RunningCluster[] = []
   const crashMessages = new Set<string>()
   const openCluster = async () => {
@@ -48,7 +48,7 @@ export async function runProgram(
     })
     return cluster
   }
-  const startedAt = performance.now()
+  const startedAtMs = performance.now()
   let failure: string | null = null
   try {
     const cluster = await openCluster()
@@ -60,13 +60,13 @@ export async function runProgram(
       commands,
       startCluster: openCluster,
     }
-    await runWithTimeout(program, commands, interruption, () => program.run(run))
+    await runWithTimeout(program, commands, interruptSignal, () => program.run(run))
   } catch (error) {
     failure = error instanceof CheckFailure ? error.message : String(error)
   }
   await commands.killAll('the run has ended')
   failure = [...crashMessages][0] ?? failure
-  const durationMs = Math.round(performance.now() - startedAt)
+  const durationMs = Math.round(performance.now() - startedAtMs)
   if (failure !== null) commands.log(`\nFAILED: ${failure}\n${clusters.map(formatBrokerLogs).join('\n')}\n`)
   await commands.close()
   for (const cluster of clusters) await cluster.stop()
@@ -78,8 +78,8 @@ export async function runProgram(
 /** Calls `run`. On a timeout or an interruption, kills the program's child processes and rejects. */
 async function runWithTimeout(
   { timeoutMs = DEFAULT_TIMEOUT_MS }: Program,
-  commands: Commands,
-  interruption: AbortSignal,
+  commands: CommandRunner,
+  interruptSignal: AbortSignal,
   run: () => Promise<void>,
 ): Promise<void> {
   const { promise: whenStopped, reject } = deferred<never>()
@@ -89,12 +89,12 @@ async function runWithTimeout(
   }
   const timer = setTimeout(() => stop(`timed out after ${timeoutMs / 1_000} s`), timeoutMs)
   const onInterrupt = () => stop('interrupted')
-  interruption.addEventListener('abort', onInterrupt)
+  interruptSignal.addEventListener('abort', onInterrupt)
   try {
     await Promise.race([run(), whenStopped])
   } finally {
     clearTimeout(timer)
-    interruption.removeEventListener('abort', onInterrupt)
+    interruptSignal.removeEventListener('abort', onInterrupt)
   }
 }
 

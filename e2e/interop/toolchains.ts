@@ -1,12 +1,12 @@
 /**
  * Finds the installed toolchains (Java, Go, Python, Rust), downloads the client libraries and builds the test programs.
- * The libraries have pinned versions. Each language's package manager downloads them to
+ * The libraries have pinned versions. Each language's package manager downloads the libraries to
  * `.loupe/interop`.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import type { Command, Commands } from './commands.ts'
+import type { Command, CommandRunner } from './commands.ts'
 
 export type ToolchainName = 'java' | 'go' | 'python' | 'rust'
 
@@ -18,19 +18,19 @@ export interface Toolchain {
   /** Returns a pattern whose first group captures the version of a package in the manifest. */
   readonly versionPattern: (packageName: string) => RegExp
   /** Downloads the packages. Rejects if the package registry is not available. */
-  readonly fetch: (commands: Commands) => Promise<void>
+  readonly fetch: (commands: CommandRunner) => Promise<void>
   /** Compiles the test programs. Rejects if compilation fails. */
-  readonly build: (commands: Commands) => Promise<void>
+  readonly build: (commands: CommandRunner) => Promise<void>
 }
 
-const SOURCES = import.meta.dirname
-const ROOT = path.resolve(SOURCES, '../..')
+const SOURCE_FOLDER = import.meta.dirname
+const ROOT = path.resolve(SOURCE_FOLDER, '../..')
 
 /** The folder that holds downloaded packages, compiled programs and the logs of failed runs. */
 export const CACHE_FOLDER = path.join(ROOT, '.loupe', 'interop')
 
 const cachePath = (...parts: string[]) => path.join(CACHE_FOLDER, ...parts)
-const sourcePath = (...parts: string[]) => path.join(SOURCES, ...parts)
+const sourcePath = (...parts: string[]) => path.join(SOURCE_FOLDER, ...parts)
 
 const MAVEN_COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
 const JAVA_CLASS_PATH = [
@@ -133,7 +133,7 @@ function copyRustSources(): void {
  */
 export async function fetchAndBuild(
   name: ToolchainName,
-  commands: Commands,
+  commands: CommandRunner,
   onFetched: () => void,
 ): Promise<void> {
   const { manifest, fetch, build } = toolchains[name]
@@ -151,7 +151,7 @@ export async function fetchAndBuild(
 }
 
 /** Returns the reason why a toolchain cannot be used on this machine, or null. */
-export function unavailableReason(name: ToolchainName): string | null {
+export function findUnavailableReason(name: ToolchainName): string | null {
   for (const [file, argument] of toolchains[name].requiredCommands) {
     if (spawnSync(file, [argument], { stdio: 'ignore' }).status !== 0) return `${file} was not found`
   }
@@ -168,7 +168,7 @@ export function readPinnedVersion(name: ToolchainName, packageName: string): str
 
 /** Returns the command that runs a Java test program or a main class from the downloaded jars. */
 export function javaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
-  // The programs are short-lived, so the JVM's C1 compiler is enough.
+  // The programs are short-lived, so use only the JVM's fast C1 compiler.
   const options = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
   return { file: 'java', args: [...options, '-cp', JAVA_CLASS_PATH, mainClass, ...args] }
 }

@@ -42,7 +42,7 @@ test('connects to Apache Kafka and opens a topic', async ({ loupe: { page } }) =
   await expect(recordGrid(page)).toContainText('Genève')
 })
 
-test('finds one message among all records', async ({ loupe: { page } }) => {
+test('searches all records and finds the only match', async ({ loupe: { page } }) => {
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   await filter.fill('zürich')
   await filter.press('ControlOrMeta+Enter')
@@ -60,7 +60,7 @@ test('produces a record and shows it in the live tail', async ({ loupe: { page }
   await panel.locator('.monaco-editor').first().click()
   await page.keyboard.insertText(`{"id":${LARGE_INTEGER}}`)
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(panel.getByRole('status')).toContainText('Stored in')
+  await expect(panel.getByRole('status')).toContainText('Acknowledged by')
   await expect(recordGrid(page)).toContainText(LARGE_INTEGER)
   await panel.getByRole('button', { name: 'Close' }).click()
   await page.getByRole('button', { name: 'Live', exact: true }).click()

@@ -10,7 +10,9 @@ import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 test.describe.configure({ mode: 'serial' })
 
 /** The text of `client.properties` for each authentication method. */
-const PROPERTIES: Readonly<Record<string, string>> = JSON.parse(process.env['LOUPE_KAFKA_PROPERTIES'] ?? '{}')
+const PROPERTIES_BY_AUTH_METHOD: Readonly<Record<string, string>> = JSON.parse(
+  process.env['LOUPE_KAFKA_PROPERTIES'] ?? '{}',
+)
 
 /** Pastes client properties into the "Add connection" dialog, and returns the region that shows the connection test. */
 async function pasteProperties(page: Page, properties: string) {
@@ -31,15 +33,15 @@ test('reports invalid settings', async ({ loupe: { page } }) => {
     ['OAUTHBEARER', 'sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:1', 'Check its URL'],
     ['mutual TLS', 'ssl.keystore.location=', 'certificate'],
   ] as const) {
-    await expect(await pasteProperties(page, `${PROPERTIES[authMethod]}\n${invalidProperty}`)).toContainText(
-      expectedMessage,
-    )
+    await expect(
+      await pasteProperties(page, `${PROPERTIES_BY_AUTH_METHOD[authMethod]}\n${invalidProperty}`),
+    ).toContainText(expectedMessage)
     await saveScreenshot(page, `kafka-${expectedMessage}`)
     await page.keyboard.press('Escape')
   }
 })
 
-for (const [authMethod, properties] of Object.entries(PROPERTIES)) {
+for (const [authMethod, properties] of Object.entries(PROPERTIES_BY_AUTH_METHOD)) {
   test(`reads a record with ${authMethod}`, async ({ loupe: { page } }) => {
     await expect(await pasteProperties(page, properties)).toContainText('The cluster is reachable')
     await saveScreenshot(page, `kafka-${authMethod}`)

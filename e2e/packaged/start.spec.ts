@@ -1,6 +1,6 @@
 /** Smoke tests of the packaged app, which must load the broker workers from its asar archive. */
 
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -9,7 +9,7 @@ test('starts the local cluster with demo data', async ({ loupe }) => {
   await waitForLocalCluster(page)
   await goTo(page, 'Topics')
   await expect(page.getByRole('link', { name: 'orders', exact: true })).toBeVisible({
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   await page.getByRole('link', { name: 'orders', exact: true }).click()
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')

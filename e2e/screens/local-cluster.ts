@@ -1,12 +1,12 @@
 /** Locators and actions for the "Local cluster" page. */
 import type { Page } from '@playwright/test'
 
-/** The row of a node, for example `Broker 2` or `Controller 101`. */
+/** Locates the table row of a node. `name` is, for example, `Broker 2` or `Controller 101`. */
 export const nodeRow = (page: Page, name: string) => page.getByRole('row', { name, exact: true })
 
 const COLUMNS = ['Node', 'State', 'Address', 'Leads', 'Records in', 'Clients', 'Heap', 'Disk'] as const
 
-/** The cell of a node in one column. */
+/** Locates the cell in the given column of a node's row. */
 export const nodeCell = (page: Page, name: string, column: (typeof COLUMNS)[number]) =>
   nodeRow(page, name).getByRole('cell').nth(COLUMNS.indexOf(column))
 

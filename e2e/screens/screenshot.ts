@@ -12,7 +12,7 @@ export async function saveScreenshot(page: Page, name: string): Promise<void> {
 }
 
 /** Saves four screenshots: both themes, each in a large and a small window. */
-export async function saveScreenshots(page: Page, name: string): Promise<void> {
+export async function saveScreenshotVariants(page: Page, name: string): Promise<void> {
   if (SCREENSHOT_FOLDER === undefined) return
   for (const size of [
     { width: 1680, height: 1050 },

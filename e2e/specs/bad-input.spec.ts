@@ -3,14 +3,14 @@
  * killed broker).
  */
 import type { Page } from '@playwright/test'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { nodeRow, readBrokerAddress, selectAction } from '../screens/local-cluster.ts'
-import { saveScreenshots } from '../screens/screenshot.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
-test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
+test.describe.configure({ mode: 'serial', timeout: scaleTimeout(60_000) })
 
 const MIB = 1024 * 1024
 
@@ -18,7 +18,7 @@ const recordGrid = (page: Page, topic: string) => page.getByRole('grid', { name:
 
 const inspectorPanel = (page: Page) => page.getByRole('complementary', { name: 'Inspector' })
 
-async function enterCondition(page: Page, code: string): Promise<void> {
+async function enterJavaScriptCondition(page: Page, code: string): Promise<void> {
   const field = page.getByRole('textbox', { name: 'JavaScript condition' })
   if (!(await field.isVisible())) await page.getByRole('button', { name: 'JavaScript condition' }).click()
   await field.fill(code)
@@ -27,7 +27,7 @@ async function enterCondition(page: Page, code: string): Promise<void> {
 
 test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
-  await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, { name: 'e2e.bytes', values: [Buffer.from('ff00fe41', 'hex'), Buffer.from('text')] }),
   )
@@ -36,7 +36,7 @@ test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { pag
   await expect(inspectorPanel(page)).toContainText('The bytes are not valid UTF-8.')
 })
 
-test('shows the first records that arrive in an empty topic, and a count of newer records', async ({
+test('shows the first record that arrives in an empty topic, and includes later records in searches and in the record count', async ({
   loupe: { page },
 }) => {
   await goTo(page, 'Local cluster')
@@ -83,14 +83,16 @@ test('marks the record count of a transactional topic as inexact, and reads time
     await expect(recordGrid(page, topic)).toContainText('second')
     await expect(page.getByText('records at most')).toBeVisible()
     await expect(page.getByRole('slider', { name: /^Records over time/ })).toBeVisible()
-    await saveScreenshots(page, 'transactional-topic')
+    await saveScreenshotVariants(page, 'transactional-topic')
     await goTo(page, 'Overview')
     const overviewRow = page.getByRole('table', { name: 'Topics by rate' }).getByRole('row', { name: topic })
     await expect(overviewRow).toContainText('≈ 3')
   })
 })
 
-test('marks the records of a deleted topic after the topic is created again', async ({ loupe: { page } }) => {
+test('warns that listed records are from a deleted topic after a topic with the same name is created', async ({
+  loupe: { page },
+}) => {
   await goTo(page, 'Local cluster')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     const topic = 'e2e.recreated'
@@ -99,23 +101,25 @@ test('marks the records of a deleted topic after the topic is created again', as
       await createTopic(client, { name: topic, values: [Buffer.from(value)] })
     }
     const grid = recordGrid(page, topic)
-    const note = page.getByRole('alert').filter({ hasText: 'This topic was deleted and created again.' })
+    const recreatedAlert = page
+      .getByRole('alert')
+      .filter({ hasText: 'This topic was deleted and created again.' })
     await createTopic(client, { name: topic, values: [Buffer.from('first topic')] })
     await goToRoute(page, `#/c/local/topics/${topic}`)
     await expect(grid).toContainText('first topic')
     await recreateTopic('second topic')
-    await expect(note).toContainText('The listed record is from the deleted topic.')
-    await note.getByRole('button', { name: 'Read the new topic' }).click()
+    await expect(recreatedAlert).toContainText('The listed record is from the deleted topic.')
+    await recreatedAlert.getByRole('button', { name: 'Read the new topic' }).click()
     await expect(grid).toContainText('second topic')
-    await expect(note).toBeHidden()
+    await expect(recreatedAlert).toBeHidden()
 
     await page.getByRole('button', { name: 'Live', exact: true }).click()
     await expect(page.getByText('up to date')).toBeVisible()
     await recreateTopic('third topic')
-    await expect(grid).toContainText('third topic', { timeout: scaledMs(20_000) })
-    await expect(note).toContainText('1 of the listed records is from the deleted topic.')
-    await saveScreenshots(page, 'recreated-topic')
-    await note.getByRole('button', { name: 'Read the new topic' }).click()
+    await expect(grid).toContainText('third topic', { timeout: scaleTimeout(20_000) })
+    await expect(recreatedAlert).toContainText('1 of the listed records is from the deleted topic.')
+    await saveScreenshotVariants(page, 'recreated-topic')
+    await recreatedAlert.getByRole('button', { name: 'Read the new topic' }).click()
     await expect(grid).not.toContainText('second topic')
     await expect(grid).toContainText('third topic')
   })
@@ -154,7 +158,7 @@ test('shows an explanation if the start offset is beyond the end of the log', as
 test('aborts a JavaScript condition with an infinite loop, and keeps the loaded records visible', async ({
   loupe: { page },
 }) => {
-  await enterCondition(page, 'for (;;) {} return true')
+  await enterJavaScriptCondition(page, 'for (;;) {} return true')
   const errorAlert = page.getByRole('alert').filter({ hasText: 'did not finish within 2 s' })
   await expect(errorAlert).toContainText('offset')
   await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
@@ -183,14 +187,14 @@ test('the live tail reports a partition whose broker is down, and resumes when t
   await expect(nodeRow(page, 'Broker 2').getByText('Killed')).toBeVisible()
   await goToRoute(page, '#/c/local/topics/e2e.single')
   const errorAlert = page.getByRole('alert').filter({ hasText: /^Partition \d could not be read/ })
-  await expect(errorAlert).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(errorAlert).toBeVisible({ timeout: scaleTimeout(30_000) })
   await expect(page.getByText('1 partition not readable')).toBeVisible()
   await expect(recordGrid(page, 'e2e.single')).toContainText('three')
   await goTo(page, 'Local cluster')
   await page.getByRole('button', { name: 'Start broker 2' }).first().click()
-  await expect(nodeRow(page, 'Broker 2').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 2').getByText('Running')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await goToRoute(page, '#/c/local/topics/e2e.single')
-  await expect(errorAlert).toBeHidden({ timeout: scaledMs(30_000) })
+  await expect(errorAlert).toBeHidden({ timeout: scaleTimeout(30_000) })
 })
 
 test('reports that the topic was deleted, and keeps the loaded records visible', async ({

@@ -3,7 +3,7 @@
  * quorum page lists the brokers as observers. Set LOUPE_SCREENSHOTS to take screenshots.
  */
 
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow, selectAction } from '../screens/local-cluster.ts'
@@ -14,20 +14,22 @@ test.describe.configure({ mode: 'serial' })
 
 test('adds a broker and shows it as an observer of the quorum', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
-  await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await page.getByRole('button', { name: 'Cluster actions' }).click()
   await page.getByRole('menuitem', { name: 'Add a broker…' }).click()
   await saveScreenshot(page, 'add-broker')
   await page.getByRole('button', { name: 'Add broker', exact: true }).click()
-  await expect(nodeRow(page, 'Broker 4').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 4').getByText('Running')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await goToRoute(page, '#/c/local/brokers?view=quorum')
   const observers = page.getByRole('row').filter({ hasText: 'observer' })
-  await expect(observers).toHaveCount(4, { timeout: scaledMs(30_000) })
+  await expect(observers).toHaveCount(4, { timeout: scaleTimeout(30_000) })
   await expect(page.getByRole('row', { name: 'leader Leader' })).toContainText('101')
   await goTo(page, 'Local cluster')
 })
 
-test('isolates a broker and restores the network', async ({ loupe: { page } }) => {
+test('isolates one broker and slows down the disk of another, then removes both faults', async ({
+  loupe: { page },
+}) => {
   await selectAction(page, 'Broker 2', 'Cut off…')
   await saveScreenshot(page, 'cut-off')
   await page.getByRole('button', { name: 'Cut off', exact: true }).click()
@@ -49,10 +51,10 @@ test('moves replicas away from a broker and removes it', async ({ loupe: { page 
   await saveScreenshot(page, 'remove')
   await page.getByRole('button', { name: 'Move and remove' }).click()
   const removalStatus = page.getByRole('status').filter({ hasText: /Removing broker 1|Broker removed/ })
-  await expect(removalStatus).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(removalStatus).toBeVisible({ timeout: scaleTimeout(30_000) })
   await saveScreenshot(page, 'removing')
   await expect(page.getByRole('status').filter({ hasText: 'Broker removed' })).toBeVisible({
-    timeout: scaledMs(60_000),
+    timeout: scaleTimeout(60_000),
   })
   await expect(nodeRow(page, 'Broker 1')).toHaveCount(0)
   await expect(nodeRow(page, 'Broker 4').getByText('Running')).toBeVisible()
@@ -64,7 +66,7 @@ test('rejects the removal of a broker whose replicas cannot move, and shows the 
   await selectAction(page, 'Broker 2', 'Move replicas and remove broker…')
   await page.getByRole('button', { name: 'Move and remove' }).click()
   await expect(page.getByText('has 3 replicas, and only 2 other brokers are running')).toBeVisible({
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   await saveScreenshot(page, 'refused')
   await page.getByRole('button', { name: 'Cancel' }).click()

@@ -69,7 +69,7 @@ test('deletes a production topic only if its name is given as confirmation, even
   await page.getByRole('menuitem', { name: 'Shop production Connected' }).click()
   await expect(page.getByText('Changes: type the name')).toBeVisible()
   const connectionId = /#\/c\/([^/]+)/.exec(page.url())?.[1] ?? ''
-  const deleteTopicCall = (confirmation?: string) => ({
+  const buildDeleteTopicCall = (confirmation?: string) => ({
     area: 'changes',
     method: 'apply',
     input: {
@@ -78,12 +78,12 @@ test('deletes a production topic only if its name is given as confirmation, even
       confirmation,
     },
   })
-  expect(await callHost(page, deleteTopicCall())).toBe('confirmation-required')
-  expect(await callHost(page, deleteTopicCall('yes'))).toBe('confirmation-required')
+  expect(await callHost(page, buildDeleteTopicCall())).toBe('confirmation-required')
+  expect(await callHost(page, buildDeleteTopicCall('yes'))).toBe('confirmation-required')
   await goTo(page, 'Topics')
   const row = page.getByRole('row', { name: /orders.dead-letters/ })
   await expect(row).toBeVisible()
-  expect(await callHost(page, deleteTopicCall('orders.dead-letters'))).toBeNull()
+  expect(await callHost(page, buildDeleteTopicCall('orders.dead-letters'))).toBeNull()
   await page.reload() // in Electron, `callHost` disconnects the UI from the back end
   await expect(page.getByRole('row', { name: /customers/ })).toBeVisible()
   await expect(row).toBeHidden()
@@ -107,11 +107,11 @@ test('restores the tabs and the open page of each connection after a restart', a
 
 /** Returns the last route that the back end has saved to disk. */
 function readSavedRoute(dataDirectory: string): string {
-  const folder = path.join(dataDirectory, 'workspace')
+  const workspaceDirectory = path.join(dataDirectory, 'workspace')
   const lastRouteEntry = fs
-    .readdirSync(folder)
+    .readdirSync(workspaceDirectory)
     .filter((file) => file.endsWith('.json'))
-    .map((file): unknown => JSON.parse(fs.readFileSync(path.join(folder, file), 'utf8')))
+    .map((file): unknown => JSON.parse(fs.readFileSync(path.join(workspaceDirectory, file), 'utf8')))
     .find((entry) => Reflect.get(Object(entry), 'name') === 'address.last')
   return JSON.parse(String(Reflect.get(Object(lastRouteEntry), 'value') ?? '""'))
 }

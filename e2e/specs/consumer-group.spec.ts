@@ -12,9 +12,7 @@ import { RawClient } from '../wire/raw-client.ts'
 const GROUP = 'invoice-writer'
 const TOPIC = 'orders'
 
-test('shows the epochs of the members, and the partitions that they will lose or receive', async ({
-  loupe,
-}) => {
+test('shows the epochs of the members, and the partitions to be revoked or assigned', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
   const bootstrapClient = await RawClient.connect(await readBrokerAddress(page))
@@ -41,12 +39,12 @@ test('shows the epochs of the members, and the partitions that they will lose or
   await expect(row).toContainText('Reconciling')
   await row.getByRole('link', { name: GROUP, exact: true }).click()
   await expect(page.getByText('Epoch 2', { exact: true })).toBeVisible()
-  const members = page.getByRole('complementary', { name: 'Members' })
-  await expect(members).toContainText('epoch 1')
-  await expect(members).toContainText('epoch 2')
-  await expect(members.getByTitle(/To be revoked/).first()).toBeVisible()
-  await expect(members.getByTitle(/To be assigned/).first()).toBeVisible()
-  await members.getByRole('option').first().click()
+  const membersPanel = page.getByRole('complementary', { name: 'Members' })
+  await expect(membersPanel).toContainText('epoch 1')
+  await expect(membersPanel).toContainText('epoch 2')
+  await expect(membersPanel.getByTitle(/To be revoked/).first()).toBeVisible()
+  await expect(membersPanel.getByTitle(/To be assigned/).first()).toBeVisible()
+  await membersPanel.getByRole('option').first().click()
   await page.keyboard.press('Enter')
   await expect(page.getByText('Member epoch')).toBeVisible()
   for (const memberId of ['writer-a', 'writer-b']) await sendHeartbeat(memberId, -1)

@@ -1,6 +1,6 @@
 /** Checks that long dialogs show their messages and buttons without scrolling in a window of 1280 by 800 pixels. */
 
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -17,7 +17,7 @@ test('keeps the result of a connection test and the dialog buttons in the viewpo
   await dialog.getByRole('button', { name: 'Test', exact: true }).click()
   await expect(dialog.getByText('not reachable from this machine')).toBeInViewport({
     ratio: 1,
-    timeout: scaledMs(20_000),
+    timeout: scaleTimeout(20_000),
   })
   await expect(dialog.getByRole('button', { name: 'Save and open' })).toBeInViewport({ ratio: 1 })
   await page.keyboard.press('Escape')

@@ -1,8 +1,8 @@
 /**
- * Tests the UI during faults in the local cluster: a killed, isolated or frozen broker, and a stopped controller. Set
+ * Tests the UI during faults in the local cluster: a killed, isolated or frozen broker, and a killed controller. Set
  * LOUPE_SCREENSHOTS to take screenshots.
  */
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { killNode, nodeCell, nodeRow, selectAction } from '../screens/local-cluster.ts'
@@ -13,13 +13,13 @@ import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
  * The UI reads node states from the supervisor of the local cluster, so it must show a fault quickly. With this short
  * timeout, a test fails if the UI waits for a Kafka request to time out instead.
  */
-const SHORT_TIMEOUT = { timeout: scaledMs(3_000) }
+const SHORT_TIMEOUT = { timeout: scaleTimeout(3_000) }
 
-test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
+test.describe.configure({ mode: 'serial', timeout: scaleTimeout(60_000) })
 
 test('shows an isolated broker as fenced and as the leader of 0 partitions', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
-  await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaleTimeout(30_000) })
   await selectAction(page, 'Broker 3', 'Cut off…')
   await page.getByRole('button', { name: 'Cut off', exact: true }).click()
   await expect(nodeRow(page, 'Broker 3').getByText('Fenced')).toBeVisible()
@@ -92,7 +92,7 @@ test('shows that the quorum has no leader while the controller is down', async (
   await page.getByRole('button', { name: 'Start controller 101' }).first().click()
   await goToRoute(page, '#/c/local/brokers?view=quorum')
   await expect(page.getByRole('row', { name: 'leader Leader' })).toContainText('101', {
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   await expect(noLeaderAlert).toHaveCount(0)
   await goTo(page, 'Local cluster')
@@ -106,7 +106,7 @@ test('shows that the quorum has no leader while the controller is down', async (
   await page.getByRole('button', { name: 'Start controller 101' }).first().click()
   await goToRoute(page, '#/c/local/brokers?view=quorum')
   await expect(page.getByRole('row', { name: 'leader Leader' })).toContainText('101', {
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   expect(pageErrors).toEqual([])
 })

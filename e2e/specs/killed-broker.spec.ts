@@ -2,14 +2,14 @@
  * Kills a broker, and checks that the "Local cluster" page shows which partitions lost their leader and for how long.
  * Set LOUPE_SCREENSHOTS to take screenshots.
  */
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { killNode, nodeCell, nodeRow } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { waitForLocalCluster } from '../screens/shell.ts'
 
-test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
+test.describe.configure({ mode: 'serial', timeout: scaleTimeout(60_000) })
 
 const FAILURE_SUMMARY = /^\d+ partitions lost their leader; the longest gap was [\d.]+ m?s$/
 
@@ -17,7 +17,7 @@ test('shows how many partitions lost their leader after a broker is killed, and 
   loupe: { page },
 }) => {
   await waitForLocalCluster(page)
-  await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaleTimeout(30_000) })
   await expect
     .poll(async () => Number(await nodeCell(page, 'Broker 3', 'Leads').textContent()))
     .toBeGreaterThan(10)
@@ -28,7 +28,7 @@ test('shows how many partitions lost their leader after a broker is killed, and 
     'true',
   )
   await expect(page.getByRole('heading', { name: FAILURE_SUMMARY })).toBeVisible({
-    timeout: scaledMs(20_000),
+    timeout: scaleTimeout(20_000),
   })
   await expect(nodeCell(page, 'Broker 3', 'Leads')).toContainText(/^\d+ → 0$/)
   await expect(page.getByRole('button', { name: 'Start broker 3' }).first()).toHaveClass(/button--primary/)
@@ -50,13 +50,13 @@ test('expands an event to show the affected partitions', async ({ loupe: { page 
 test('keeps the events after a restart of the app', async ({ loupe }) => {
   const { page } = loupe
   await page.getByRole('button', { name: 'Start broker 3' }).first().click()
-  await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaledMs(30_000) })
+  await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaleTimeout(30_000) })
   await expect(page.getByText('Running with 3 brokers')).toBeVisible()
   const summaryText = await page.getByRole('heading', { name: FAILURE_SUMMARY }).textContent()
   const restartedApp = await loupe.restart()
   await waitForLocalCluster(restartedApp.page)
   await expect(restartedApp.page.getByRole('heading', { name: summaryText ?? '' })).toBeVisible({
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   expect(restartedApp.pageErrors).toEqual([])
 })

@@ -3,7 +3,7 @@
  * stop a broker.
  */
 import type { Locator, Page } from '@playwright/test'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { nodeRow } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, NAVIGATION_LABELS, waitForLocalCluster } from '../screens/shell.ts'
@@ -43,7 +43,7 @@ test('creates a topic', async ({ loupe }) => {
   await expect(page.getByText(TOPIC).first()).toBeVisible()
 })
 
-test('shows the allowed characters for an invalid topic name', async ({ loupe }) => {
+test('lists the allowed characters if a topic name is invalid', async ({ loupe }) => {
   const { page } = loupe
   await goTo(page, 'Topics')
   await page.getByRole('button', { name: 'Create topic' }).click()
@@ -61,9 +61,9 @@ test('produces a record and shows its 64-bit integer exactly', async ({ loupe })
   await page.getByRole('button', { name: 'Produce', exact: true }).first().click()
   const panel = page.getByRole('region', { name: `Produce to ${TOPIC}` })
   await panel.getByRole('combobox', { name: 'Key', exact: true }).fill('letter-1')
-  await typeInto(page, panel.locator('.monaco-editor').first(), `{"id":${LARGE_INTEGER},"to":"Zürich"}`)
+  await typeIntoEditor(page, panel.locator('.monaco-editor').first(), `{"id":${LARGE_INTEGER},"to":"Zürich"}`)
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(panel.getByRole('status')).toContainText('Stored in')
+  await expect(panel.getByRole('status')).toContainText('Acknowledged by')
   await expect(panel.getByRole('region', { name: 'Sent' })).toContainText('@ 0')
   const grid = page.getByRole('grid', { name: `Records of ${TOPIC}` })
   await expect(grid).toContainText('letter-1')
@@ -114,13 +114,13 @@ test('updates the lag of a slow consumer group', async ({ loupe }) => {
   const { page } = loupe
   await goTo(page, 'Consumer groups')
   await expect(page.getByRole('link', { name: 'order-fulfilment', exact: true })).toBeVisible({
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   await page.getByRole('link', { name: 'click-analytics', exact: true }).click()
   const lag = page.getByRole('region', { name: 'Lag' }).getByText(/records?$/)
-  await expect(lag).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(lag).toBeVisible({ timeout: scaleTimeout(30_000) })
   const initialLagText = await lag.textContent()
-  await expect.poll(() => lag.textContent(), { timeout: scaledMs(30_000) }).not.toBe(initialLagText)
+  await expect.poll(() => lag.textContent(), { timeout: scaleTimeout(30_000) }).not.toBe(initialLagText)
 })
 
 test('opens the "Reset offsets" page from a point in the lag history, using the keyboard', async ({
@@ -130,7 +130,7 @@ test('opens the "Reset offsets" page from a point in the lag history, using the 
   await goToRoute(page, '#/c/local/groups/click-analytics')
   // The lag history is shown only after the first sample has been taken.
   const timeSlider = page.getByRole('slider', { name: 'Selected time in the lag history' })
-  await expect(timeSlider).toBeVisible({ timeout: scaledMs(60_000) })
+  await expect(timeSlider).toBeVisible({ timeout: scaleTimeout(60_000) })
   await timeSlider.focus()
   await page.keyboard.press('End')
   await page.keyboard.press('Enter')
@@ -144,28 +144,28 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   await goTo(page, 'Local cluster')
   const row = nodeRow(page, 'Broker 2')
   await row.getByRole('button', { name: 'Stop broker 2' }).click()
-  await confirmIfAsked(page)
+  await confirmStopIfPrompted(page)
   await expect(row).toContainText('Stopped')
   await goTo(page, 'Overview')
   const problem = page.getByRole('listitem').filter({ hasText: 'Broker 2 is down' })
-  await expect(problem).toContainText('under-replicated', { timeout: scaledMs(15_000) })
+  await expect(problem).toContainText('under-replicated', { timeout: scaleTimeout(15_000) })
   await expect(page.getByText(/^All \d+ partitions have a leader$/)).toBeVisible()
   await goTo(page, 'Local cluster')
   await row.getByRole('button', { name: 'Start broker 2' }).click()
-  await expect(row).toContainText('Running', { timeout: scaledMs(20_000) })
+  await expect(row).toContainText('Running', { timeout: scaleTimeout(20_000) })
 })
 
 test('logs no console errors during the previous tests', async ({ loupe }) => {
   expect(loupe.pageErrors).toEqual([])
 })
 
-async function confirmIfAsked(page: Page): Promise<void> {
+async function confirmStopIfPrompted(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog')
   await page.waitForTimeout(200) // the confirmation dialog may still be opening
   if (await dialog.isVisible()) await dialog.getByRole('button', { name: /^Stop/ }).click()
 }
 
-async function typeInto(page: Page, editor: Locator, text: string): Promise<void> {
+async function typeIntoEditor(page: Page, editor: Locator, text: string): Promise<void> {
   await editor.click()
   await page.keyboard.insertText(text)
 }

@@ -1,8 +1,8 @@
-/** Tests that the message browser finds records by text, field and time, and preserves its state. */
+/** Tests that the messages page finds records by text, field and time, and preserves its state. */
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
@@ -18,7 +18,7 @@ const filterChip = (page: Page, name: string | RegExp) =>
   page.locator('.filter-field').getByRole('button', { name })
 const matchCountStatus = (page: Page) => page.getByRole('region', { name: 'Progress' }).getByRole('status')
 
-test('finds a message with only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
+test('finds a record using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
   await expect(page.getByText('127.0.0.1:').first()).toBeVisible()
@@ -161,16 +161,16 @@ test('turns the live tail off when the user clicks Stop, and leaves it off after
   await expect(liveButton).toHaveAttribute('aria-pressed', 'false')
 })
 
-test('lists the changes between the records of a key, and filters by a field', async ({ loupe }) => {
+test('lists the changes between records with the same key, and filters by a field', async ({ loupe }) => {
   const { page } = loupe
   await goToRoute(page, '#/c/local/topics/customers')
   const grid = recordGrid(page, 'customers')
   await grid.getByRole('row').filter({ hasText: 'updatedAt' }).first().click()
   const inspector = page.getByRole('complementary', { name: 'Inspector' })
   await inspector.getByRole('button', { name: 'Records with this key' }).click()
-  const history = inspector.getByRole('region', { name: 'Records with this key' })
-  await expect(history.getByRole('status')).toHaveText(/^[1-9][0-9]* records?$/)
-  await expect(history.getByRole('button').last()).toContainText('created')
+  const keyHistory = inspector.getByRole('region', { name: 'Records with this key' })
+  await expect(keyHistory.getByRole('status')).toHaveText(/^[1-9][0-9]* records?$/)
+  await expect(keyHistory.getByRole('button').last()).toContainText('created')
   const field = inspector.getByRole('treeitem').filter({ hasText: 'updatedAt' }).last()
   await field.hover()
   await field.getByRole('button', { name: 'Include' }).click()
@@ -179,7 +179,7 @@ test('lists the changes between the records of a key, and filters by a field', a
   await filterChip(page, /^Remove updatedAt/).click()
 })
 
-test('scans only one partition when filtering by key, and shows which partition', async ({ loupe }) => {
+test('scans only one partition when filtering by key, and shows the partition number', async ({ loupe }) => {
   const { page } = loupe
   await goToRoute(page, ORDERS_ROUTE)
   const grid = recordGrid(page)
@@ -196,7 +196,7 @@ test('scans only one partition when filtering by key, and shows which partition'
   await filterChip(page, `Remove key = ${key}`).click()
 })
 
-test('shows matches during a search, stops within 200 ms after Stop, and resumes after Continue', async ({
+test('shows matches during a search, stops within 200 ms of a click on "Stop", and resumes after a click on "Continue"', async ({
   loupe,
 }) => {
   const { page } = loupe
@@ -211,7 +211,7 @@ test('shows matches during a search, stops within 200 ms after Stop, and resumes
   const conditionField = page.getByRole('textbox', { name: 'JavaScript condition' })
   await conditionField.fill('for (let i = 0; i < 100_000; i += 1); return value.id % 2 === 0')
   await conditionField.press('ControlOrMeta+Enter')
-  await expect(matchCountStatus(page)).toHaveText(/[1-9].* match/, { timeout: scaledMs(30_000) })
+  await expect(matchCountStatus(page)).toHaveText(/[1-9].* match/, { timeout: scaleTimeout(30_000) })
   const stoppedAfterMs = await page
     .getByRole('button', { name: 'Stop' })
     .evaluate(async (button: HTMLElement) => {
@@ -220,11 +220,11 @@ test('shows matches during a search, stops within 200 ms after Stop, and resumes
       while (button.isConnected) await new Promise((resolve) => requestAnimationFrame(resolve))
       return performance.now() - startedAtMs
     })
-  expect(stoppedAfterMs).toBeLessThan(scaledMs(200))
+  expect(stoppedAfterMs).toBeLessThan(scaleTimeout(200))
   const readMatchCount = async () => Number((await matchCountStatus(page).textContent())?.replace(/\D/g, ''))
   const initialMatchCount = await readMatchCount()
   await page.getByRole('button', { name: 'Continue' }).click()
-  await expect.poll(readMatchCount, { timeout: scaledMs(30_000) }).toBeGreaterThan(initialMatchCount)
+  await expect.poll(readMatchCount, { timeout: scaleTimeout(30_000) }).toBeGreaterThan(initialMatchCount)
   await page.keyboard.press('Control+.')
   await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible()
 })

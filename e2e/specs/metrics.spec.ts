@@ -26,7 +26,7 @@ async function selectMenuItem(page: Page, menuLabel: string, itemLabel: string):
   await page.getByRole('menu').getByText(itemLabel, { exact: true }).click()
 }
 
-test('charts an MBean, fires an alert, and zooms the dashboard', { tag: '@electron' }, async ({
+test('charts an MBean, fires an alert, and zooms in on a time range', { tag: '@electron' }, async ({
   loupe: { page },
 }) => {
   await openMetrics(page)
@@ -73,7 +73,7 @@ test('charts an MBean, fires an alert, and zooms the dashboard', { tag: '@electr
 
 test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { page } }) => {
   await openMetrics(page)
-  const download = async (menuLabel: string, itemLabel: string) => {
+  const downloadAndRead = async (menuLabel: string, itemLabel: string) => {
     const [file] = await Promise.all([
       page.waitForEvent('download'),
       selectMenuItem(page, menuLabel, itemLabel),
@@ -84,18 +84,22 @@ test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { pag
   await expect(
     page.getByRole('region', { name: 'Active controllers' }).locator('.recharts-area'),
   ).toBeAttached(SAMPLING_TIMEOUT)
-  expect(await download('Active controllers', 'Save as CSV')).toMatch(
+  expect(await downloadAndRead('Active controllers', 'Save as CSV')).toMatch(
     /^time,"Active controllers \(count\)"\n.*Z,\n.*Z,1\n/s,
   )
-  expect(await download('Active controllers', 'Save as PNG')).toMatch(/^.PNG/)
-  expect(await download('More actions', 'Export Prometheus rules')).toContain('alert: KafkaOfflinePartitions')
-  expect(JSON.parse(await download('More actions', 'Export a Grafana dashboard'))).toHaveProperty(
+  expect(await downloadAndRead('Active controllers', 'Save as PNG')).toMatch(/^.PNG/)
+  expect(await downloadAndRead('More actions', 'Export Prometheus rules')).toContain(
+    'alert: KafkaOfflinePartitions',
+  )
+  expect(JSON.parse(await downloadAndRead('More actions', 'Export a Grafana dashboard'))).toHaveProperty(
     'panels.1.targets.0.expr',
     'sum(kafka_server_replicamanager_underreplicatedpartitions)',
   )
 })
 
-test('charts a remote cluster without setup, and adds a metrics endpoint', async ({ loupe: { page } }) => {
+test('shows charts for a remote cluster that has no metrics endpoint, and then adds a metrics endpoint', async ({
+  loupe: { page },
+}) => {
   await openMetrics(page)
   await selectMenuItem(page, 'More actions', 'Metrics endpoints…')
   const dialog = page.getByRole('dialog')

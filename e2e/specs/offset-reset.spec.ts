@@ -49,7 +49,7 @@ async function getOrCreateClient({ page }: LoupeApp): Promise<KafkaClient> {
 }
 
 /** Commits `offset` for each partition, with the metadata `checkpoint <partition>`. */
-async function commit({ admin }: KafkaClient, groupId: string, offset: number): Promise<void> {
+async function commitOffsets({ admin }: KafkaClient, groupId: string, offset: number): Promise<void> {
   await admin.alterGroupOffsets(
     groupId,
     PARTITIONS.map((partition) => ({ topic: TOPIC, partition, offset, metadata: `checkpoint ${partition}` })),
@@ -76,8 +76,8 @@ const effectRegion = (page: Page) => page.getByRole('region', { name: 'Effect' }
 const newOffsetField = (page: Page, partition: number) =>
   page.getByRole('textbox', { name: `New offset of ${TOPIC}-${partition}` })
 
-async function pressTabUntil(page: Page, name: string): Promise<void> {
-  for (let stop = 0; stop < MAX_TAB_STOPS; stop += 1) {
+async function pressTabUntilFocused(page: Page, name: string): Promise<void> {
+  for (let tabPressCount = 0; tabPressCount < MAX_TAB_STOPS; tabPressCount += 1) {
     const isFocused = await page.evaluate((expectedName) => {
       const element = document.activeElement
       return (element?.getAttribute('aria-label') ?? element?.textContent)?.trim() === expectedName
@@ -90,8 +90,8 @@ async function pressTabUntil(page: Page, name: string): Promise<void> {
 
 test('changes only the selected partitions, and restores offsets and metadata on Undo', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
-  await commit(kafka, 'audit', 10)
+  const kafkaClient = await getOrCreateClient(loupe)
+  await commitOffsets(kafkaClient, 'audit', 10)
   await openResetPage(page, 'audit')
   await page.getByRole('radio', { name: 'Earliest' }).click()
   await page.getByRole('checkbox', { name: `Change ${TOPIC}-2` }).click()
@@ -103,12 +103,12 @@ test('changes only the selected partitions, and restores offsets and metadata on
     await expectAccessible(page)
   }
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
-  await expect(page.getByText(/^Applied at .* and read back\.$/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'audit')).toEqual(['0', '0', '10 checkpoint 2'])
+  await expect(page.getByText(/^Applied at .* and verified\.$/)).toBeVisible()
+  expect(await readCommittedOffsets(kafkaClient, 'audit')).toEqual(['0', '0', '10 checkpoint 2'])
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByText('The group is empty:')).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'audit')).toEqual([
+  expect(await readCommittedOffsets(kafkaClient, 'audit')).toEqual([
     '10 checkpoint 0',
     '10 checkpoint 1',
     '10 checkpoint 2',
@@ -119,7 +119,7 @@ test('reports a target time or offset that is outside the log, and uses the log 
   loupe,
 }) => {
   const { page } = loupe
-  await commit(await getOrCreateClient(loupe), 'limits', 10)
+  await commitOffsets(await getOrCreateClient(loupe), 'limits', 10)
   await openResetPage(page, 'limits')
   const timeField = page.getByRole('textbox', { name: 'Date and time' })
   await timeField.fill('2090-01-01 12:00')
@@ -144,7 +144,7 @@ test('moves the offsets of all partitions with the time slider, and the offset o
   loupe,
 }) => {
   const { page } = loupe
-  await commit(await getOrCreateClient(loupe), 'dragged', 10)
+  await commitOffsets(await getOrCreateClient(loupe), 'dragged', 10)
   await openResetPage(page, 'dragged')
   await page.getByRole('radio', { name: 'Earliest' }).click()
   await expect(effectRegion(page)).toContainText('30 read again')
@@ -161,7 +161,7 @@ test('moves the offsets of all partitions with the time slider, and the offset o
       PARTITIONS.map(async (partition) => Number(await newOffsetField(page, partition).inputValue())),
     )
   const timeSlider = page.getByRole('slider', { name: 'Start time of all selected partitions' })
-  // The time axis covers only the last hour until the log start timestamp has loaded.
+  // Wait for the log start timestamp to load. Until then, the time axis covers the last hour.
   await expect
     .poll(async () => Number(await timeSlider.getAttribute('aria-valuemin')))
     .toBeGreaterThan(Date.now() - 2 * RECORDS_PER_PARTITION * RECORD_INTERVAL_MS)
@@ -172,7 +172,7 @@ test('moves the offsets of all partitions with the time slider, and the offset o
   const [offsetAtSliderTime = 0] = await readNewOffsets()
   expect(offsetAtSliderTime).toBeGreaterThan(10)
   expect(await readNewOffsets()).toEqual([offsetAtSliderTime, offsetAtSliderTime, offsetAtSliderTime])
-  await dragTo(partitionSlider.locator('.lane-grip'), 0)
+  await dragTo(partitionSlider.locator('.timeline-grip'), 0)
   await expect.poll(async () => (await readNewOffsets())[1]).toBeLessThan(offsetAtSliderTime)
   expect(await readNewOffsets()).toMatchObject([offsetAtSliderTime, expect.anything(), offsetAtSliderTime])
   await expect(page.getByText('--from-file')).toBeVisible()
@@ -180,8 +180,8 @@ test('moves the offsets of all partitions with the time slider, and the offset o
 
 test('resets each partition to the first record that matches the filter', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
-  await commit(kafka, 'matching', 10)
+  const kafkaClient = await getOrCreateClient(loupe)
+  await commitOffsets(kafkaClient, 'matching', 10)
   await openResetPage(page, 'matching')
   await page.getByRole('radio', { name: 'Filter match' }).click()
   const filter = page.getByRole('combobox', { name: 'Filter records' })
@@ -195,19 +195,23 @@ test('resets each partition to the first record that matches the filter', async 
   await expect(effectRegion(page)).toContainText('3 read again')
   // Another client commits an offset for the group. The page does not rerun the search automatically, so it still shows
   // the old plan.
-  await kafka.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
+  await kafkaClient.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(`The plan for ${TOPIC}-1 was out of date.`)).toBeVisible()
   await expect(effectRegion(page)).toContainText('5 skipped')
-  expect(await readCommittedOffsets(kafka, 'matching')).toContain('2')
+  expect(await readCommittedOffsets(kafkaClient, 'matching')).toContain('2')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'matching')).toEqual(['10 checkpoint 0', '7', '10 checkpoint 2'])
+  expect(await readCommittedOffsets(kafkaClient, 'matching')).toEqual([
+    '10 checkpoint 0',
+    '7',
+    '10 checkpoint 2',
+  ])
 })
 
 test('commits the chosen offsets for a new group, and deletes them on Undo', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
+  const kafkaClient = await getOrCreateClient(loupe)
   await openResetPage(page, 'replica-of-audit')
   await page.getByRole('combobox', { name: 'Add topic' }).click()
   await page.getByRole('option', { name: TOPIC }).click()
@@ -218,18 +222,18 @@ test('commits the chosen offsets for a new group, and deletes them on Undo', asy
   await expect(page.getByRole('button', { name: 'Save offsets.csv' })).toBeVisible()
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'replica-of-audit')).toEqual(['0', '7', '0'])
+  expect(await readCommittedOffsets(kafkaClient, 'replica-of-audit')).toEqual(['0', '7', '0'])
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByText('The group has no offsets yet:')).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'replica-of-audit')).toEqual([])
+  expect(await readCommittedOffsets(kafkaClient, 'replica-of-audit')).toEqual([])
 })
 
 test('applies a pending reset after the last member has left the group', { tag: '@electron' }, async ({
   loupe,
 }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
-  const consumer = kafka.consumer({ groupId: 'live', autoOffsetReset: 'earliest' })
+  const kafkaClient = await getOrCreateClient(loupe)
+  const consumer = kafkaClient.consumer({ groupId: 'live', autoOffsetReset: 'earliest' })
   await consumer.subscribe([TOPIC])
   expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
   await openResetPage(page, 'live')
@@ -245,15 +249,15 @@ test('applies a pending reset after the last member has left the group', { tag: 
   await expect(offset).toHaveValue('3')
   await consumer.close()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'live')).toEqual(['3', '3', '3'])
+  expect(await readCommittedOffsets(kafkaClient, 'live')).toEqual(['3', '3', '3'])
 })
 
 test('disables Apply for an invalid offset, and rejects Undo if the group has committed since the reset', async ({
   loupe,
 }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
-  await commit(kafka, 'careful', 10)
+  const kafkaClient = await getOrCreateClient(loupe)
+  await commitOffsets(kafkaClient, 'careful', 10)
   await openResetPage(page, 'careful')
   await page.getByRole('radio', { name: 'Offset', exact: true }).click()
   const offset = page.getByRole('textbox', { name: 'Offset', exact: true })
@@ -267,25 +271,25 @@ test('disables Apply for an invalid offset, and rejects Undo if the group has co
   await offset.press('Escape')
   await applyButton.click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  await commit(kafka, 'careful', 5)
+  await commitOffsets(kafkaClient, 'careful', 5)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByText(/committed offset 5 of .* after the reset/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'careful')).toContain('5 checkpoint 0')
+  expect(await readCommittedOffsets(kafkaClient, 'careful')).toContain('5 checkpoint 0')
 })
 
-test('resets a group with the keyboard alone', { tag: '@electron' }, async ({ loupe }) => {
+test('resets the offsets of a group using only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
-  await commit(kafka, 'nightly-report', 12)
+  const kafkaClient = await getOrCreateClient(loupe)
+  await commitOffsets(kafkaClient, 'nightly-report', 12)
   await goToRoute(page, '#/c/local/groups/nightly-report')
-  await pressTabUntil(page, 'Reset offsets')
+  await pressTabUntilFocused(page, 'Reset offsets')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('radio', { name: 'Date and time' })).toBeFocused()
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
   await expect(page.getByRole('radio', { name: 'Earliest' })).toBeChecked()
   await expect(effectRegion(page)).toContainText('36 read again')
-  await pressTabUntil(page, `Offset of ${TOPIC}-0`)
+  await pressTabUntilFocused(page, `Offset of ${TOPIC}-0`)
   await page.keyboard.press('Space')
   await page.keyboard.press('ArrowDown')
   await expect(page.getByRole('slider', { name: `Offset of ${TOPIC}-1` })).toBeFocused()
@@ -295,11 +299,11 @@ test('resets a group with the keyboard alone', { tag: '@electron' }, async ({ lo
   await page.keyboard.type('5')
   await page.keyboard.press('Enter')
   await expect(effectRegion(page)).toContainText('19 read again')
-  await pressTabUntil(page, 'Apply')
+  await pressTabUntilFocused(page, 'Apply')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'nightly-report')).toEqual(['12 checkpoint 0', '5', '0'])
-  await pressTabUntil(page, 'Undo')
+  expect(await readCommittedOffsets(kafkaClient, 'nightly-report')).toEqual(['12 checkpoint 0', '5', '0'])
+  await pressTabUntilFocused(page, 'Undo')
   await page.keyboard.press('Enter')
   await expect(page.getByText('The group is empty:')).toBeVisible()
   await page.keyboard.press('Escape')
@@ -308,8 +312,8 @@ test('resets a group with the keyboard alone', { tag: '@electron' }, async ({ lo
 
 test('clones a group, and deletes the offsets of a topic', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await getOrCreateClient(loupe)
-  await commit(kafka, 'original', 8)
+  const kafkaClient = await getOrCreateClient(loupe)
+  await commitOffsets(kafkaClient, 'original', 8)
   await goToRoute(page, '#/c/local/groups/original')
   await page.getByRole('button', { name: 'Group actions' }).click()
   await page.getByRole('menuitem', { name: 'Clone group…' }).click()
@@ -318,10 +322,10 @@ test('clones a group, and deletes the offsets of a topic', async ({ loupe }) => 
   await expect(newOffsetField(page, 2)).toHaveValue('8')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await readCommittedOffsets(kafka, 'clone')).toEqual(['8', '8', '8'])
+  expect(await readCommittedOffsets(kafkaClient, 'clone')).toEqual(['8', '8', '8'])
   await goToRoute(page, '#/c/local/groups/original')
   await page.getByRole('gridcell', { name: TOPIC }).first().click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Delete offsets of this topic…' }).click()
   await page.getByRole('button', { name: 'Delete offsets' }).click()
-  await expect.poll(() => readCommittedOffsets(kafka, 'original')).toEqual([])
+  await expect.poll(() => readCommittedOffsets(kafkaClient, 'original')).toEqual([])
 })

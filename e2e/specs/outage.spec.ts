@@ -2,14 +2,14 @@
  * Tests the UI while no broker responds: the outage banner, the diagnosis dialog, and filtering of already loaded
  * records.
  */
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow, selectAction } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
-test.describe.configure({ mode: 'serial', timeout: scaledMs(90_000) })
+test.describe.configure({ mode: 'serial', timeout: scaleTimeout(90_000) })
 
 const BROKER_IDS = [1, 2, 3]
 
@@ -30,11 +30,11 @@ test('shows an outage banner and a diagnosis of each broker when all brokers are
   }
   await goToRoute(page, '#/c/local/topics/orders')
   const banner = page.getByRole('alert').filter({ hasText: 'stopped responding' })
-  await expect(banner).toContainText(/Next check in \d s|Checking/, { timeout: scaledMs(30_000) })
+  await expect(banner).toContainText(/Next check in \d s|Checking/, { timeout: scaleTimeout(30_000) })
   await saveScreenshot(page, 'outage')
   await banner.getByRole('button', { name: 'Diagnose' }).click()
   const dialog = page.getByRole('dialog', { name: 'Brokers of Local cluster' })
-  await expect(dialog).toContainText('0 of 3 brokers respond.', { timeout: scaledMs(30_000) })
+  await expect(dialog).toContainText('0 of 3 brokers respond.', { timeout: scaleTimeout(30_000) })
   await expect(dialog.getByRole('row', { name: /^1 127\.0\.0\.1:\d+ OK.* OK.* Failed/ })).toBeVisible()
   await saveScreenshot(page, 'diagnosis')
   await expectAccessible(page)
@@ -45,9 +45,9 @@ test('shows only the last known health of topics while the cluster is unreachabl
   loupe: { page },
 }) => {
   await goTo(page, 'Topics')
-  const topics = page.getByRole('grid', { name: 'Topics' })
-  await expect(topics.getByTitle('Last known: Healthy').first()).toBeVisible()
-  await expect(topics.getByTitle('Healthy', { exact: true })).toHaveCount(0)
+  const topicGrid = page.getByRole('grid', { name: 'Topics' })
+  await expect(topicGrid.getByTitle('Last known: Healthy').first()).toBeVisible()
+  await expect(topicGrid.getByTitle('Healthy', { exact: true })).toHaveCount(0)
   await goToRoute(page, '#/c/local/topics/orders')
 })
 
@@ -70,7 +70,7 @@ test('hides the banner when the brokers respond again', async ({ loupe: { page, 
       .click()
   await goToRoute(page, '#/c/local/topics/orders')
   await expect(page.getByRole('alert').filter({ hasText: 'stopped responding' })).toBeHidden({
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   })
   expect(pageErrors).toEqual([])
 })

@@ -1,7 +1,7 @@
 /** Produces single records and runs bulk produce jobs, and verifies the bytes of the stored records. */
 import type { Page } from '@playwright/test'
 import { readRecord, systemRuntime } from '#broker'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
@@ -30,7 +30,7 @@ test('keeps a bulk produce job running while the panel is closed, and lets the u
   await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click()
   await expect(panel.getByRole('status')).toContainText('sent')
   await expect(page.getByRole('grid', { name: `Records of ${TOPIC}` })).toContainText('hello key-', {
-    timeout: scaledMs(15_000),
+    timeout: scaleTimeout(15_000),
   })
   await panel.getByRole('button', { name: 'Close' }).click()
   await expect(panel).toBeHidden()
@@ -38,22 +38,24 @@ test('keeps a bulk produce job running while the panel is closed, and lets the u
   const readSentCount = async () =>
     Number((await panel.getByRole('status').locator('b').textContent())?.replace(/\s/g, ''))
   await expect.poll(readSentCount).toBeGreaterThan(0)
-  const earlierCount = await readSentCount()
-  await expect.poll(readSentCount).toBeGreaterThan(earlierCount)
+  const previousSentCount = await readSentCount()
+  await expect.poll(readSentCount).toBeGreaterThan(previousSentCount)
   await panel.getByRole('button', { name: 'Pause' }).click()
   await expect(panel.getByRole('status')).toContainText('paused')
   await page.getByRole('button', { name: '1 job' }).click()
-  const job = page.getByRole('listitem').filter({ hasText: `Produce to ${TOPIC}` })
-  await expect(job).toContainText('Paused')
-  await job.getByRole('button', { name: 'Resume' }).click()
-  await expect(job.getByRole('button', { name: 'Pause' })).toBeVisible()
+  const jobItem = page.getByRole('listitem').filter({ hasText: `Produce to ${TOPIC}` })
+  await expect(jobItem).toContainText('Paused')
+  await jobItem.getByRole('button', { name: 'Resume' }).click()
+  await expect(jobItem.getByRole('button', { name: 'Pause' })).toBeVisible()
   await goToRoute(page, `#/c/local/topics/${TOPIC}?tab=messages&produce=true`)
   const rateField = panel.getByRole('textbox', { name: 'Records/s' })
   await rateField.fill('2000')
   await rateField.press('Enter')
   const countBeforeSpeedUp = await readSentCount()
   // At the old rate of 50 records/s, 5,000 records would take 100 s, which exceeds the timeout.
-  await expect.poll(readSentCount, { timeout: scaledMs(30_000) }).toBeGreaterThan(countBeforeSpeedUp + 5_000)
+  await expect
+    .poll(readSentCount, { timeout: scaleTimeout(30_000) })
+    .toBeGreaterThan(countBeforeSpeedUp + 5_000)
   await panel.getByRole('button', { name: /^Stop/ }).click()
   await expect(panel.getByRole('status')).toContainText('stopped')
 })
@@ -95,7 +97,7 @@ test('shows a produced record even if the filter excludes it', async ({ loupe })
   const panel = page.getByRole('region', { name: 'Produce to payments' })
   await panel.getByRole('combobox', { name: 'Key', exact: true }).fill('p-1')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(panel.getByRole('status')).toContainText('Stored in')
+  await expect(panel.getByRole('status')).toContainText('Acknowledged by')
   const grid = page.getByRole('grid', { name: 'Records of payments' })
   await expect(grid).toContainText('Just sent, outside the filter')
   await expect(grid).toContainText('p-1')
@@ -129,7 +131,7 @@ async function readStoredRecords(page: Page, offsets: readonly number[]): Promis
 
 test('“Edit as new” sends the same bytes', async ({ loupe }) => {
   const { page } = loupe
-  const original: StoredRecord = {
+  const originalRecord: StoredRecord = {
     key: Buffer.from('ff00fe', 'hex'),
     value: Buffer.from('first\r\nsecond\n{{uuid}}\r'),
     headers: [
@@ -143,7 +145,7 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: COPY_TOPIC, values: [] })
     const producer = client.producer()
-    await producer.send({ topic: COPY_TOPIC, partition: 0, ...original })
+    await producer.send({ topic: COPY_TOPIC, partition: 0, ...originalRecord })
     await producer.close()
   })
   await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}`)
@@ -154,8 +156,8 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
   await page.getByRole('button', { name: 'Edit as new' }).click()
   await expect(producePanel(page).locator('.monaco-editor').first()).toBeVisible()
   await producePanel(page).getByRole('button', { name: /^Send/ }).first().click()
-  await expect(producePanel(page).getByRole('status')).toContainText('Stored in')
-  expect(await readStoredRecords(page, [0, 1])).toEqual([original, original])
+  await expect(producePanel(page).getByRole('status')).toContainText('Acknowledged by')
+  expect(await readStoredRecords(page, [0, 1])).toEqual([originalRecord, originalRecord])
 })
 
 test('stores a null key as null and an empty key as zero bytes', async ({ loupe }) => {
@@ -163,8 +165,8 @@ test('stores a null key as null and an empty key as zero bytes', async ({ loupe 
   await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
   const keyTypeOptions = producePanel(page).getByRole('radiogroup', { name: 'Key is' })
   const sentItems = producePanel(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
-  for (const [index, mode] of ['Null', 'Empty'].entries()) {
-    await keyTypeOptions.getByRole('radio', { name: mode }).click()
+  for (const [index, keyType] of ['Null', 'Empty'].entries()) {
+    await keyTypeOptions.getByRole('radio', { name: keyType }).click()
     await producePanel(page).getByRole('button', { name: /^Send/ }).first().click()
     await expect(sentItems).toHaveCount(index + 2)
   }

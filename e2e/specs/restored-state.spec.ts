@@ -37,7 +37,7 @@ test('keeps the open tabs, the selected topics and the collapsed side bar after 
 
 /** Returns the stored UI state as text. */
 function readStoredState(dataDirectory: string): string {
-  const folder = path.join(dataDirectory, 'workspace')
-  const files = fs.readdirSync(folder).filter((name) => name.endsWith('.json'))
-  return files.map((name) => fs.readFileSync(path.join(folder, name), 'utf8')).join('\n')
+  const workspaceDirectory = path.join(dataDirectory, 'workspace')
+  const files = fs.readdirSync(workspaceDirectory).filter((name) => name.endsWith('.json'))
+  return files.map((name) => fs.readFileSync(path.join(workspaceDirectory, name), 'utf8')).join('\n')
 }

@@ -8,7 +8,7 @@ import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
-import { saveScreenshots } from '../screens/screenshot.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 let bootstrap = ''
@@ -19,9 +19,9 @@ test.beforeEach(async ({ loupe: { page } }) => {
   bootstrap = await readBrokerAddress(page)
 })
 
-async function selectOption(page: Page, field: string, option: string): Promise<void> {
-  await page.getByRole('combobox', { name: field, exact: true }).click()
-  await page.getByRole('option', { name: option, exact: true }).click()
+async function selectOption(page: Page, fieldLabel: string, optionLabel: string): Promise<void> {
+  await page.getByRole('combobox', { name: fieldLabel, exact: true }).click()
+  await page.getByRole('option', { name: optionLabel, exact: true }).click()
 }
 
 test('produces an Avro record with logical types and unions from the generated form', async ({
@@ -47,14 +47,14 @@ test('produces an Avro record with logical types and unions from the generated f
   await panel.getByRole('textbox', { name: 'value.order.long' }).fill('9007199254740993')
   await panel.getByRole('button', { name: 'Add entry to value.tags' }).click()
   await panel.getByRole('textbox', { name: 'Key 1 of value.tags' }).pressSequentially('gift')
-  const amount = panel.getByRole('textbox', { name: 'value.amount' })
-  await amount.clear()
-  await amount.pressSequentially('-1.255')
+  const amountField = panel.getByRole('textbox', { name: 'value.amount' })
+  await amountField.clear()
+  await amountField.pressSequentially('-1.255')
   await expect(panel.getByRole('alert')).toBeVisible()
   await expectAccessible(page)
-  await saveScreenshots(page, 'value-form')
-  await amount.press('Backspace')
-  await amount.press('ControlOrMeta+Enter')
+  await saveScreenshotVariants(page, 'value-form')
+  await amountField.press('Backspace')
+  await amountField.press('ControlOrMeta+Enter')
   const grid = page.getByRole('grid', { name: 'Records of refunds' })
   await expect(grid).toContainText(/-1\.25.*long.*9007199254740993.*gift/)
   await expect(grid).not.toContainText(/00000000-0000|2026-01-01T00:00:00/)
@@ -86,7 +86,7 @@ test('decodes and produces Protobuf with user-supplied .proto files', async ({ l
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`syntax = "proto3"; ${text}`) })
   await addFile('trip.proto', 'import "geo/place.proto"; message Trip { Place to = 1; }')
   await expect(dialog).toContainText('Add the imported file geo/place.proto.')
-  await saveScreenshots(page, 'proto-files')
+  await saveScreenshotVariants(page, 'proto-files')
   await addFile('place.proto', 'message Place { string city = 1; }')
   await expect(dialog.getByRole('combobox', { name: 'Message' })).toHaveValue('Trip')
   await expectAccessible(page)

@@ -78,8 +78,8 @@ test('resolves schema references in Avro, JSON Schema and Protobuf', async ({ lo
     await expect(link).toBeVisible()
     await link.click()
     await page.getByRole('tab', { name: 'References' }).click()
-    const usedByRegion = page.getByRole('region', { name: 'Used by schemas' })
-    await expect(usedByRegion.getByRole('link', { name: `${format}-bill` })).toBeVisible()
+    const referencedByRegion = page.getByRole('region', { name: 'Referenced by' })
+    await expect(referencedByRegion.getByRole('link', { name: `${format}-bill` })).toBeVisible()
   }
 })
 
@@ -89,8 +89,8 @@ test('fixes an incompatible schema edit with a quick fix, keeps the edit after a
   const id = await registerSchema(registryUrl, 'tickets-value', {
     schema: avroRecord('Ticket', [{ name: 'seat', type: 'int' }]),
   })
-  // Confluent's wire format: the magic byte 0, the schema id, and the Avro data (42 is the zigzag encoding of seat =
-  // 21).
+  // Confluent's wire format: the magic byte 0, the schema id, and the Avro data (the field `seat` is 21, which is 42 in
+  // zigzag encoding).
   const value = Buffer.from([0, 0, 0, 0, 0, 42])
   value.writeUInt32BE(id, 1)
   await withKafkaClient(bootstrap, (client) =>

@@ -8,7 +8,7 @@ import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
-/** Columns: the screen's name, its route, and a text that appears when its data has loaded. */
+/** Each entry contains the name of a screen, its route, and a text that appears when its data has loaded. */
 const SCREENS = [
   ['overview', '#/c/local/overview', 'clicks'],
   ['topics', '#/c/local/topics', 'orders.dead-letters'],
@@ -27,7 +27,7 @@ const SCREENS = [
   ['schema', '#/c/local/schemas/shop.Money', 'cents'],
   ['evolve', '#/c/local/schemas/shop.Money?tab=evolve', 'No changes yet'],
   ['local-cluster', '#/local-cluster', 'Broker 1'],
-  ['activity', '#/activity', 'Changes that Loupe made'],
+  ['activity', '#/activity', 'changes made with Loupe'],
   ['settings', '#/settings', 'Theme'],
 ] as const
 

@@ -4,14 +4,14 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { NO_CONNECTION_SECURITY } from '#contract/connections'
 import { createFileCipher } from '../../electron/platform/headless/file-cipher.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
-import { saveScreenshot, saveScreenshots } from '../screens/screenshot.ts'
+import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -19,7 +19,7 @@ test.describe.configure({ mode: 'serial' })
 let bootstrapServers = ''
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const field = (page: Page, name: string) =>
+const dialogField = (page: Page, name: string) =>
   page.getByRole('dialog').getByLabel(name, { exact: true }).and(page.locator('input, textarea'))
 
 async function submitDialog(page: Page, name: string): Promise<void> {
@@ -44,9 +44,9 @@ test('secures the local cluster without losing records, and masks sensitive valu
   await page.getByRole('switch', { name: 'Secure this cluster' }).click()
   await button(page, 'Restart cluster').click()
   await expect(page.getByRole('dialog')).toContainText('kcat.conf', {
-    timeout: scaledMs(60_000),
+    timeout: scaleTimeout(60_000),
   })
-  await saveScreenshots(page, 'security-client')
+  await saveScreenshotVariants(page, 'security-client')
   await page.keyboard.press('Escape')
 
   await goToRoute(page, '/c/local/topics/accounts')
@@ -84,7 +84,9 @@ test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
   expect(stdout).toContain('topic "accounts"')
 })
 
-test('imports ACLs, and shows them in the matrix and on the page of a topic', async ({ loupe: { page } }) => {
+test('imports ACLs, and shows them in the ACL matrix and on the topic and group pages', async ({
+  loupe: { page },
+}) => {
   await goToRoute(page, '/c/local/acls')
   await button(page, 'Import and export').click()
   await page.getByRole('menuitem', { name: 'Import…' }).click()
@@ -127,13 +129,13 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
 
 test('shows which quota applies to a client', async ({ loupe: { page } }) => {
   await goToRoute(page, '/c/local/acls?view=quotas')
-  for (const [user, quota] of [
+  for (const [user, quotaFieldLabel] of [
     ['', 'Consume'],
     ['billing', 'Produce'],
   ] as const) {
     await button(page, 'Add quota').click()
-    await field(page, 'User').fill(user)
-    await field(page, quota).fill('50 MiB')
+    await dialogField(page, 'User').fill(user)
+    await dialogField(page, quotaFieldLabel).fill('50 MiB')
     await submitDialog(page, 'Save quota')
   }
   await page.getByPlaceholder('any other').first().fill('billing')
@@ -149,8 +151,8 @@ const USER_PASSWORD = 'password-of-billing'
 test('adds a user as a staged change, and applies the change', async ({ loupe: { page } }) => {
   await goToRoute(page, '/c/local/acls?view=users')
   await button(page, 'Add user').click()
-  await field(page, 'Name').fill('billing')
-  await field(page, 'Password').fill(USER_PASSWORD)
+  await dialogField(page, 'Name').fill('billing')
+  await dialogField(page, 'Password').fill(USER_PASSWORD)
   await submitDialog(page, 'Stage for later')
   await saveScreenshot(page, 'security-staged')
   await page.getByRole('button', { name: 'Apply 1' }).click()
@@ -188,15 +190,15 @@ test('imports a connection, duplicates it and exports both', async ({ loupe: { p
   await expect(page.getByRole('dialog')).toContainText(bootstrapServers)
   await submitDialog(page, 'Add 1 connection')
   await button(page, 'Duplicate Shop').click()
-  await expect(field(page, 'Name')).toHaveValue('Shop (2)')
+  await expect(dialogField(page, 'Name')).toHaveValue('Shop (2)')
   await button(page, 'Use a proxy or an SSH tunnel').click()
-  await field(page, 'Proxy or SSH tunnel').fill('ssh://bastion')
+  await dialogField(page, 'Proxy or SSH tunnel').fill('ssh://bastion')
   await submitDialog(page, 'Save')
   await goTo(page, 'Settings')
   await button(page, 'Export…').click()
-  await field(page, 'Folder').fill(dataDirectory)
+  await dialogField(page, 'Folder').fill(dataDirectory)
   await button(page, 'Export without passwords').click()
-  expect(fs.readFileSync(await field(page, 'File').inputValue(), 'utf8')).toContain('ssh://bastion')
+  expect(fs.readFileSync(await dialogField(page, 'File').inputValue(), 'utf8')).toContain('ssh://bastion')
   await page.keyboard.press('Escape')
 })
 
@@ -211,7 +213,7 @@ test('shows only the authorized resources to a restricted user, and names the mi
     overview: 'clicks',
     topics: 'customers',
     brokers: '127.0.0.1',
-    groups: 'only the groups that your user may describe',
+    groups: 'only the groups that your user is authorized to describe',
     'topics/accounts': 'Read on the topic',
     'topics/clicks?tab=configuration': 'DescribeConfigs on the topic',
     'topics/orders': 'Describe on the topic',
@@ -245,12 +247,12 @@ test('stores no plaintext secret in the data directory or in the memory of the U
   expect(secrets).toHaveLength(4) // the other three are the admin password, the internal user's password and the delegation token key
   const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
   expect(files.filter((file) => hasSecret(readIfPresent(file)))).toEqual([])
-  // Reloading removes the passwords that earlier tests typed from the JavaScript heap. The back end must not send any
+  // Earlier tests typed passwords. Reloading removes them from the JavaScript heap. The back end must not send any
   // password to the new page.
   await page.reload()
   await button(page, 'Edit Shop').click()
-  const heap = await takeHeapSnapshot(page)
-  expect([heap.includes('ssh://bastion'), hasSecret(heap)]).toEqual([true, false])
+  const heapSnapshot = await takeHeapSnapshot(page)
+  expect([heapSnapshot.includes('ssh://bastion'), hasSecret(heapSnapshot)]).toEqual([true, false])
   expect(pageErrors).toEqual([])
 })
 
@@ -266,6 +268,6 @@ function readIfPresent(file: string): Buffer | string {
   try {
     return fs.readFileSync(file)
   } catch {
-    return '' // the running cluster has renamed a temporary file
+    return '' // the running cluster can rename a temporary file after the directory was listed
   }
 }

@@ -35,21 +35,21 @@ test('shows the members of a share group, and deletes the group after the member
     await row.getByRole('link', { name: GROUP, exact: true }).click()
     await expect(page.getByText(/Stable, 2 members, simple/)).toBeVisible()
     await expect(page.getByText(/records? unprocessed/)).toBeVisible()
-    const table = page.getByRole('grid', { name: 'Partitions of the group' })
-    await expect(table.getByRole('columnheader', { name: 'Start offset' })).toBeVisible()
-    await expect(table.getByRole('columnheader', { name: 'Members' })).toBeVisible()
+    const partitionGrid = page.getByRole('grid', { name: 'Partitions of the group' })
+    await expect(partitionGrid.getByRole('columnheader', { name: 'Start offset' })).toBeVisible()
+    await expect(partitionGrid.getByRole('columnheader', { name: 'Members' })).toBeVisible()
     await expect(page.getByText('Committed')).toHaveCount(0)
-    const members = page.getByRole('complementary', { name: 'Members' })
-    await expect(members.getByRole('option')).toHaveCount(2)
-    await expect(members.getByText(/No partitions/)).toHaveCount(0)
+    const membersPanel = page.getByRole('complementary', { name: 'Members' })
+    await expect(membersPanel.getByRole('option')).toHaveCount(2)
+    await expect(membersPanel.getByText(/No partitions/)).toHaveCount(0)
     await expect.poll(() => results.acknowledgedValues.size).toBeGreaterThan(0)
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      await page.waitForTimeout(700) // the values are updated every second
+      await page.waitForTimeout(700) // wait for the next update of the displayed offsets and lag
       await saveScreenshot(page, `share-group-${colorScheme}`)
       await expectAccessible(page)
     }
-    const member = members.getByRole('option').first()
+    const member = membersPanel.getByRole('option').first()
     await member.click()
     await expect(member).toHaveAttribute('aria-selected', 'true')
     const memberEpochLabel = page.getByText('Member epoch')
@@ -60,7 +60,7 @@ test('shows the members of a share group, and deletes the group after the member
   } finally {
     await Promise.all(readers.map((reader) => reader.stop()))
   }
-  expect(results.violations).toEqual([])
+  expect(results.redeliveredAcknowledgedValues).toEqual([])
   await expect(page.getByText('Empty').first()).toBeVisible()
   await expect(page.getByText(/stored until the group is deleted/).first()).toBeVisible()
   await page.getByRole('button', { name: 'Group actions' }).click()

@@ -6,7 +6,7 @@ import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
-import { saveScreenshots } from '../screens/screenshot.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -39,7 +39,7 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   await goTo(page, 'SQL')
   await expect(page.getByRole('button', { name: /^Revenue per minute/ })).toBeVisible()
 
-  // Retry, because the demo may still be writing its first records.
+  // Retry, because the demo data generator may still be writing its first records.
   await expect(async () => {
     await runQuery(page, JOIN_QUERY)
     await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden()
@@ -56,7 +56,7 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
     await page.locator('.recharts-bar-rectangle').first().hover({ force: true })
     await expect(page.locator('.table-row--marked')).toHaveCount(1, { timeout: 1_000 })
   }).toPass()
-  await saveScreenshots(page, 'sql-join')
+  await saveScreenshotVariants(page, 'sql-join')
   const cellTexts = await resultGrid(page).getByRole('gridcell').allTextContents()
 
   await clickButton(page, 'Export')

@@ -2,7 +2,7 @@
 
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { saveScreenshots } from '../screens/screenshot.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -17,10 +17,10 @@ test('corrects an invalid staged value, and keeps the staged changes after a res
   const panel = page.getByRole('region', { name: 'Staged changes' })
   await expect(panel).toContainText('0 ready')
   await panel.getByRole('button', { name: 'Edit retention.ms of payments' }).click()
-  const field = panel.getByRole('textbox', { name: 'New value for retention.ms of payments' })
-  await expect(field).toHaveValue('soon')
-  await field.fill('3600000')
-  await field.press('Enter')
+  const valueField = panel.getByRole('textbox', { name: 'New value for retention.ms of payments' })
+  await expect(valueField).toHaveValue('soon')
+  await valueField.fill('3600000')
+  await valueField.press('Enter')
   await expect(panel).toContainText('1 ready')
   await expect(panel).toContainText('--add-config retention.ms=3600000')
   await goTo(page, 'Topics')
@@ -55,18 +55,18 @@ test('applies the staged changes after the user confirms the topic deletion by t
 
 test('undoes a config change in the activity log', async ({ loupe: { page, pageErrors } }) => {
   await page.getByRole('button', { name: 'Activity' }).click()
-  const log = page.getByRole('grid', { name: 'Activity log' })
-  await expect(log.getByRole('row', { name: /Delete topic orders.dead-letters/ })).toBeVisible()
-  await log.getByRole('row', { name: /Change config payments/ }).click()
+  const activityLog = page.getByRole('grid', { name: 'Activity log' })
+  await expect(activityLog.getByRole('row', { name: /Delete topic orders.dead-letters/ })).toBeVisible()
+  await activityLog.getByRole('row', { name: /Change config payments/ }).click()
   await expectAccessible(page)
   const inspector = page.getByRole('complementary', { name: 'Inspector' })
   await inspector.getByRole('button', { name: 'Undo' }).click()
-  await expect(log.getByRole('row', { name: /Reset config payments/ })).toBeVisible()
-  await expect(log.getByRole('row', { name: /Change config payments/ })).toContainText('Undone at')
-  await inspector.getByRole('button', { name: 'Show the change that undid this change' }).click()
+  await expect(activityLog.getByRole('row', { name: /Reset config payments/ })).toBeVisible()
+  await expect(activityLog.getByRole('row', { name: /Change config payments/ })).toContainText('Undone at')
+  await inspector.getByRole('button', { name: 'Show the undo entry' }).click()
   await expect(inspector).toContainText('Reset config payments')
-  await saveScreenshots(page, 'activity')
-  const resetRow = log.getByRole('row', { name: /Reset config payments/ })
+  await saveScreenshotVariants(page, 'activity')
+  const resetRow = activityLog.getByRole('row', { name: /Reset config payments/ })
   await resetRow.getByRole('button', { name: 'Undo' }).click()
   await expect(resetRow).toContainText('Undone at')
   expect(pageErrors).toEqual([])

@@ -11,13 +11,13 @@ test('shows the consumer group with the highest lag for each topic, and filters 
 }) => {
   await waitForLocalCluster(page)
   await goTo(page, 'Topics')
-  const topics = page.getByRole('grid', { name: 'Topics' })
-  await expect(topics.getByRole('row', { name: /orders .*order-fulfilment/ })).toBeVisible()
+  const topicGrid = page.getByRole('grid', { name: 'Topics' })
+  await expect(topicGrid.getByRole('row', { name: /orders .*order-fulfilment/ })).toBeVisible()
   await page.getByRole('button', { name: 'Unused' }).click()
-  await expect(topics.getByRole('row', { name: /customers/ })).toBeVisible()
-  await expect(topics.getByRole('row', { name: /order-fulfilment/ })).toHaveCount(0)
+  await expect(topicGrid.getByRole('row', { name: /customers/ })).toBeVisible()
+  await expect(topicGrid.getByRole('row', { name: /order-fulfilment/ })).toHaveCount(0)
   await page.getByRole('button', { name: 'Remove unused' }).click()
-  await expect(topics.getByRole('row', { name: /order-fulfilment/ }).first()).toBeVisible()
+  await expect(topicGrid.getByRole('row', { name: /order-fulfilment/ }).first()).toBeVisible()
 })
 
 test('keeps the filter while another tab is open', async ({ loupe: { page } }) => {
@@ -62,15 +62,15 @@ test('stages the same config change for several topics', async ({ loupe: { page 
 
 test('keeps scroll positions after switching tabs or reloading', async ({ loupe: { page } }) => {
   await goToRoute(page, '#/c/local/topics/orders?tab=configuration')
-  const configs = page.getByRole('group', { name: 'Configs of topic orders' })
-  const readScrollTop = () => configs.evaluate((element) => element.scrollTop)
-  await expect(configs.getByText('retention.ms').first()).toBeVisible()
-  await configs.evaluate((element) => element.scrollTo({ top: 200 }))
+  const configList = page.getByRole('group', { name: 'Configs of topic orders' })
+  const readScrollTop = () => configList.evaluate((element) => element.scrollTop)
+  await expect(configList.getByText('retention.ms').first()).toBeVisible()
+  await configList.evaluate((element) => element.scrollTo({ top: 200 }))
   await goTo(page, 'Topics')
   await page.getByRole('button', { name: 'orders', exact: true }).click()
   await expect.poll(readScrollTop).toBe(200)
   await page.reload()
-  await expect(configs).toBeVisible()
+  await expect(configList).toBeVisible()
   await expect.poll(readScrollTop).toBe(200)
 })
 
@@ -79,6 +79,6 @@ test('marks the replicas of a stopped broker as offline', async ({ loupe: { page
   await nodeRow(page, 'Broker 3').getByRole('button', { name: 'Stop broker 3' }).click()
   await expect(nodeRow(page, 'Broker 3')).toContainText('Stopped')
   await goToRoute(page, '#/c/local/topics/orders?tab=partitions')
-  const partitions = page.getByRole('grid', { name: 'Partitions' })
-  await expect(partitions.getByTitle('Broker 3, offline').first()).toBeVisible()
+  const partitionGrid = page.getByRole('grid', { name: 'Partitions' })
+  await expect(partitionGrid.getByTitle('Broker 3, offline').first()).toBeVisible()
 })

@@ -3,27 +3,27 @@
  * producer, a transactional copy job, and random transactions.
  */
 import { describe, expect, it } from 'vitest'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { runCopyWorkload } from '../chaos/copy-workload.ts'
 import { runProduceWorkload } from '../chaos/produce-workload.ts'
 import { runTransactionWorkload } from '../chaos/transaction-workload.ts'
 
-const plan = { seconds: 8, killEveryMs: 4_000, seed: 7, isolation: 'process', victims: 'all' } as const
+const chaosPlan = { seconds: 8, killEveryMs: 4_000, seed: 7, isolation: 'process', victims: 'all' } as const
 
 describe('a cluster whose nodes are killed at random', () => {
   it('keeps every acknowledged record once and in order, with the same bytes on every replica', {
-    timeout: scaledMs(180_000),
+    timeout: scaleTimeout(180_000),
   }, async () => {
-    const outcome = await runProduceWorkload(plan)
+    const outcome = await runProduceWorkload(chaosPlan)
     expect(outcome.acknowledgedCount).toBeGreaterThan(1_000)
     expect(outcome).toMatchObject({ lostCount: 0, duplicateCount: 0, outOfOrderCount: 0 })
     expect(outcome.replicas.differentPartitions).toEqual([])
   })
 
-  it('copies every number exactly once in transactions while workers crash', {
-    timeout: scaledMs(300_000),
+  it('lets a transactional copy job copy every record exactly once, even if its workers crash', {
+    timeout: scaleTimeout(300_000),
   }, async () => {
-    const outcome = await runCopyWorkload(plan)
+    const outcome = await runCopyWorkload(chaosPlan)
     expect(outcome.numberCount).toBeGreaterThan(100)
     expect(outcome).toMatchObject({ missingCount: 0, duplicateCount: 0, copiedSum: 2 * outcome.sum })
     expect(outcome.replicas.differentPartitions).toEqual([])

@@ -9,11 +9,11 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import type { HttpServer } from '#broker/http/http-server'
 import { openLocalCluster } from '#broker/start-cluster'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { openControlPort } from '../../electron/control-port.ts'
 
-const POLL_OPTIONS = { timeout: scaledMs(30_000), interval: 50 }
-const TEST_TIMEOUT_MS = scaledMs(90_000)
+const POLL_OPTIONS = { timeout: scaleTimeout(30_000), interval: 50 }
+const TEST_TIMEOUT_MS = scaleTimeout(90_000)
 
 interface ControlPortResponse {
   readonly error?: string
@@ -32,7 +32,7 @@ interface ControlPortResponse {
 
 interface TestCluster {
   readonly cluster: ReturnType<typeof openLocalCluster>
-  readonly control: HttpServer
+  readonly controlServer: HttpServer
   readonly client: KafkaClient
   readonly dataDir: string
 }
@@ -54,9 +54,9 @@ async function startTestCluster(
     dataDir,
   })
   await cluster.start()
-  const control = await openControlPort(cluster, 0)
+  const controlServer = await openControlPort(cluster, 0)
   const client = createClient(cluster.bootstrapServers.split(','))
-  currentCluster = { cluster, control, client, dataDir }
+  currentCluster = { cluster, controlServer, client, dataDir }
   return currentCluster
 }
 
@@ -64,10 +64,10 @@ function createClient(bootstrapServers: readonly string[]): KafkaClient {
   return new KafkaClient({ bootstrapServers, clientId: 'elastic', runtime: systemRuntime })
 }
 
-async function stopTestCluster({ cluster, control, client }: TestCluster): Promise<void> {
+async function stopTestCluster({ cluster, controlServer, client }: TestCluster): Promise<void> {
   currentCluster = null
   await client.close()
-  await control.close()
+  await controlServer.close()
   await cluster.dispose()
 }
 
@@ -79,13 +79,13 @@ afterEach(async () => {
 })
 
 function callControlPort(
-  { control }: TestCluster,
+  { controlServer }: TestCluster,
   method: string,
   requestPath: string,
 ): Promise<{ code: number; body: ControlPortResponse }> {
   return new Promise((resolve, reject) => {
     const request = http.request(
-      { host: '127.0.0.1', port: control.port, method, path: requestPath },
+      { host: '127.0.0.1', port: controlServer.port, method, path: requestPath },
       (response) => {
         let text = ''
         response.on('data', (chunk) => (text += String(chunk)))
@@ -117,7 +117,7 @@ async function produceRecords({ client }: TestCluster, topic: string, count: num
 
 describe('a running cluster', () => {
   it(
-    'adds a broker, removes another broker after moving its replicas, and keeps both changes after a restart',
+    'adds a broker, removes another broker after moving its replicas, and keeps the new broker list after a restart',
     async () => {
       const initialCluster = await startTestCluster()
       await createTopic(initialCluster, 'orders', 3)
@@ -134,7 +134,7 @@ describe('a running cluster', () => {
       const { brokers } = await initialCluster.client.admin.describeCluster()
       expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1, 3, 4])
       expect(fs.existsSync(path.join(initialCluster.dataDir, 'node-2'))).toBe(false)
-      // The new broker reuses the id of the removed broker, but must not inherit its removal status.
+      // The next broker that is added reuses the id of the removed broker, but must not inherit its removal status.
       const secondAddResponse = await callControlPort(initialCluster, 'POST', '/brokers')
       expect(secondAddResponse).toMatchObject({ code: 200, body: { id: 2, removal: null } })
       expect((await callControlPort(initialCluster, 'DELETE', '/brokers/2')).body.removal).toMatchObject({
@@ -156,17 +156,17 @@ describe('a running cluster', () => {
   it(
     'rejects the removal of a voter, and of a broker whose replicas cannot move to another broker',
     async () => {
-      const threeBrokers = await startTestCluster()
-      await createTopic(threeBrokers, 'orders', 3)
-      const rejection = await callControlPort(threeBrokers, 'DELETE', '/brokers/2')
+      const testCluster = await startTestCluster()
+      await createTopic(testCluster, 'orders', 3)
+      const rejection = await callControlPort(testCluster, 'DELETE', '/brokers/2')
       expect(rejection.code).toBe(409)
       expect(rejection.body.error).toContain(
         'topic orders has 3 replicas, and only 2 other brokers are running',
       )
-      expect((await callControlPort(threeBrokers, 'DELETE', '/brokers/101')).body.error).toContain('voter')
-      expect((await callControlPort(threeBrokers, 'DELETE', '/brokers/8')).code).toBe(404)
-      expect((await callControlPort(threeBrokers, 'GET', '/brokers/2')).code).toBe(405)
-      expect((await readReplicaLists(threeBrokers)).every(({ length }) => length === 3)).toBe(true)
+      expect((await callControlPort(testCluster, 'DELETE', '/brokers/101')).body.error).toContain('voter')
+      expect((await callControlPort(testCluster, 'DELETE', '/brokers/8')).code).toBe(404)
+      expect((await callControlPort(testCluster, 'GET', '/brokers/2')).code).toBe(405)
+      expect((await readReplicaLists(testCluster)).every(({ length }) => length === 3)).toBe(true)
     },
     TEST_TIMEOUT_MS,
   )
@@ -174,30 +174,30 @@ describe('a running cluster', () => {
   it(
     'cancels the removal of a broker and the remaining reassignments',
     async () => {
-      const threeBrokers = await startTestCluster()
-      await createTopic(threeBrokers, 'orders', 2, 12)
-      await produceRecords(threeBrokers, 'orders', 100)
+      const testCluster = await startTestCluster()
+      await createTopic(testCluster, 'orders', 2, 12)
+      await produceRecords(testCluster, 'orders', 100)
       // Slow disks delay the reassignment, so that the test has time to cancel the removal.
-      for (const id of [1, 3]) await callControlPort(threeBrokers, 'POST', `/brokers/${id}/slow-disk?ms=400`)
-      const deleteResponse = callControlPort(threeBrokers, 'DELETE', '/brokers/2')
+      for (const id of [1, 3]) await callControlPort(testCluster, 'POST', `/brokers/${id}/slow-disk?ms=400`)
+      const deleteResponse = callControlPort(testCluster, 'DELETE', '/brokers/2')
       await expect
         .poll(
-          async () => (await callControlPort(threeBrokers, 'GET', '/status')).body.removal?.replicaCount,
+          async () => (await callControlPort(testCluster, 'GET', '/status')).body.removal?.replicaCount,
           POLL_OPTIONS,
         )
         .toBeGreaterThan(0)
-      expect((await callControlPort(threeBrokers, 'POST', '/brokers/3/keep')).code).toBe(409)
-      expect((await callControlPort(threeBrokers, 'POST', '/brokers/2/keep')).code).toBe(200)
+      expect((await callControlPort(testCluster, 'POST', '/brokers/3/keep')).code).toBe(409)
+      expect((await callControlPort(testCluster, 'POST', '/brokers/2/keep')).code).toBe(200)
       const removalResponse = await deleteResponse
       expect(removalResponse.body.error).toContain('was cancelled')
-      for (const id of [1, 3]) await callControlPort(threeBrokers, 'POST', `/brokers/${id}/slow-disk?ms=0`)
+      for (const id of [1, 3]) await callControlPort(testCluster, 'POST', `/brokers/${id}/slow-disk?ms=0`)
       expect(
-        (await callControlPort(threeBrokers, 'GET', '/status')).body.nodes?.map(({ id }) => id),
+        (await callControlPort(testCluster, 'GET', '/status')).body.nodes?.map(({ id }) => id),
       ).toContain(2)
       await expect
-        .poll(async () => (await threeBrokers.client.admin.listReassignments()).length, POLL_OPTIONS)
+        .poll(async () => (await testCluster.client.admin.listReassignments()).length, POLL_OPTIONS)
         .toBe(0)
-      await createTopic(threeBrokers, 'later', 3)
+      await createTopic(testCluster, 'later', 3)
     },
     TEST_TIMEOUT_MS,
   )
@@ -205,13 +205,13 @@ describe('a running cluster', () => {
   it(
     'elects new leaders when a broker is isolated, and adds the broker to the ISR again after the network is restored',
     async () => {
-      const threeBrokers = await startTestCluster()
-      await createTopic(threeBrokers, 'orders', 3, 3)
-      await produceRecords(threeBrokers, 'orders', 10)
-      const networkPartitionResponse = await callControlPort(threeBrokers, 'POST', '/partitions?nodes=2')
+      const testCluster = await startTestCluster()
+      await createTopic(testCluster, 'orders', 3, 3)
+      await produceRecords(testCluster, 'orders', 10)
+      const networkPartitionResponse = await callControlPort(testCluster, 'POST', '/partitions?nodes=2')
       expect(networkPartitionResponse.body.nodes?.find(({ id }) => id === 2)?.cutFrom).toEqual([101, 1, 3])
       const readLeadersAndIsr = async () => {
-        const { topics } = await threeBrokers.client.admin.describePlacement({ broker: 1 })
+        const { topics } = await testCluster.client.admin.describePlacement({ broker: 1 })
         return (topics.get('orders')?.partitions ?? []).map(({ leaderId, inSyncReplicas }) => ({
           leaderId,
           inSync: [...inSyncReplicas].sort((a, b) => a - b),
@@ -227,11 +227,11 @@ describe('a running cluster', () => {
         )
         .toBe(true)
       // Use a client that does not bootstrap from the isolated broker, because that broker cannot acknowledge records.
-      const otherBrokers = threeBrokers.cluster.brokers.filter(({ nodeId }) => nodeId !== 2)
+      const otherBrokers = testCluster.cluster.brokers.filter(({ nodeId }) => nodeId !== 2)
       const client = createClient(otherBrokers.map(({ port }) => `127.0.0.1:${port}`))
-      await produceRecords({ ...threeBrokers, client }, 'orders', 50)
+      await produceRecords({ ...testCluster, client }, 'orders', 50)
       await client.close()
-      const healResponse = await callControlPort(threeBrokers, 'DELETE', '/partitions')
+      const healResponse = await callControlPort(testCluster, 'DELETE', '/partitions')
       expect(healResponse.body.nodes?.every(({ cutFrom }) => cutFrom.length === 0)).toBe(true)
       await expect
         .poll(
@@ -239,10 +239,10 @@ describe('a running cluster', () => {
           POLL_OPTIONS,
         )
         .toBe(true)
-      expect((await callControlPort(threeBrokers, 'POST', '/partitions')).code).toBe(400)
-      expect((await callControlPort(threeBrokers, 'POST', '/partitions?nodes=1,x')).code).toBe(400)
-      expect((await callControlPort(threeBrokers, 'POST', '/partitions?nodes=1&nodes=1,2')).code).toBe(409)
-      expect((await callControlPort(threeBrokers, 'POST', '/partitions?nodes=7')).code).toBe(409)
+      expect((await callControlPort(testCluster, 'POST', '/partitions')).code).toBe(400)
+      expect((await callControlPort(testCluster, 'POST', '/partitions?nodes=1,x')).code).toBe(400)
+      expect((await callControlPort(testCluster, 'POST', '/partitions?nodes=1&nodes=1,2')).code).toBe(409)
+      expect((await callControlPort(testCluster, 'POST', '/partitions?nodes=7')).code).toBe(409)
     },
     TEST_TIMEOUT_MS,
   )
@@ -250,9 +250,9 @@ describe('a running cluster', () => {
   it(
     'delays acknowledgements while the disk has additional latency, and recovers when the latency is removed',
     async () => {
-      const oneBroker = await startTestCluster({ brokers: 1 })
-      await createTopic(oneBroker, 'orders', 1, 1)
-      const producer = oneBroker.client.producer()
+      const testCluster = await startTestCluster({ brokers: 1 })
+      await createTopic(testCluster, 'orders', 1, 1)
+      const producer = testCluster.client.producer()
       const measureSendMs = async () => {
         const startMs = performance.now()
         await producer.send({ topic: 'orders', key: null, value: Buffer.from('x') })
@@ -260,14 +260,14 @@ describe('a running cluster', () => {
       }
       await measureSendMs()
       expect(
-        (await callControlPort(oneBroker, 'POST', '/brokers/1/slow-disk?ms=300')).body.nodes?.[1]
+        (await callControlPort(testCluster, 'POST', '/brokers/1/slow-disk?ms=300')).body.nodes?.[1]
           ?.diskLatencyMs,
       ).toBe(300)
       expect(await measureSendMs()).toBeGreaterThanOrEqual(290)
-      await callControlPort(oneBroker, 'POST', '/brokers/1/slow-disk?ms=0')
+      await callControlPort(testCluster, 'POST', '/brokers/1/slow-disk?ms=0')
       await expect.poll(measureSendMs, POLL_OPTIONS).toBeLessThan(290)
-      expect((await callControlPort(oneBroker, 'POST', '/brokers/1/slow-disk?ms=99999')).code).toBe(400)
-      expect((await callControlPort(oneBroker, 'POST', '/brokers/1/slow-disk')).code).toBe(400)
+      expect((await callControlPort(testCluster, 'POST', '/brokers/1/slow-disk?ms=99999')).code).toBe(400)
+      expect((await callControlPort(testCluster, 'POST', '/brokers/1/slow-disk')).code).toBe(400)
       await producer.close()
     },
     TEST_TIMEOUT_MS,

@@ -8,36 +8,36 @@ import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 
-const root = path.resolve(import.meta.dirname, '../..')
-const CLUSTER_SCRIPT = path.join(root, 'electron/cluster.ts')
-const HEADLESS_SCRIPT = path.join(root, 'electron/headless.ts')
-const RESPONSE_TIMEOUT_MS = scaledMs(15_000)
+const repositoryRoot = path.resolve(import.meta.dirname, '../..')
+const CLUSTER_SCRIPT = path.join(repositoryRoot, 'electron/cluster.ts')
+const HEADLESS_SCRIPT = path.join(repositoryRoot, 'electron/headless.ts')
+const RESPONSE_TIMEOUT_MS = scaleTimeout(15_000)
 
 /** A script that starts a command like `scripts/bootstrap.mjs` does, but skips the install and build steps. */
 const BOOTSTRAP_SCRIPT = `
-  import { runProgram } from ${JSON.stringify(path.join(root, 'scripts/run-program.mjs'))}
+  import { runProgram } from ${JSON.stringify(path.join(repositoryRoot, 'scripts/run-program.mjs'))}
   runProgram(process.execPath, process.argv.slice(1), { cwd: process.cwd(), onError: (error) => { throw error } })
 `
 
 describe('a command', () => {
-  let folder: string
+  let tempDirectory: string
   const children: ChildProcess[] = []
   beforeEach(() => {
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-commands-'))
+    tempDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-commands-'))
   })
   afterEach(() => {
     for (const child of children.splice(0)) child.kill('SIGKILL')
-    fs.rmSync(folder, { recursive: true, force: true })
+    fs.rmSync(tempDirectory, { recursive: true, force: true })
   })
 
-  const dataDirectory = () => path.join(folder, 'data')
+  const dataDirectory = () => path.join(tempDirectory, 'data')
   const clusterArgs = () => [CLUSTER_SCRIPT, '--brokers', '1', '--port', '0', '--data-dir', dataDirectory()]
 
   const launch = (args: readonly string[], env: Record<string, string> = {}) => {
-    const [program = '', ...rest] = args
-    const child = spawn(program, rest, {
+    const [program = '', ...programArgs] = args
+    const child = spawn(program, programArgs, {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, npm_lifecycle_event: undefined, DISPLAY: undefined, ...env },
     })
@@ -165,25 +165,28 @@ describe('a command', () => {
     ['the cluster', 'the app'],
     ['the app', 'the app'],
     ['the cluster', 'the cluster'],
-  ])('%s locks the data directory; with the same directory, %s exits with code 1', async (first, second) => {
-    const args = (name: string) =>
-      name === 'the app'
-        ? [HEADLESS_SCRIPT, '--headless', '--no-demo', '--data-dir', dataDirectory()]
-        : clusterArgs()
-    const lockHolder = launch([process.execPath, ...args(first)])
-    await lockHolder.whenReady()
-    const secondCommand = launch([process.execPath, ...args(second)])
-    expect(await secondCommand.whenExited).toBe(1)
-    expect(secondCommand.stdout()).toBe('')
-    expect(secondCommand.stderr()).toBe(
-      `loupe: The data directory ${dataDirectory()} is in use by process ${lockHolder.child.pid}. Stop it, or choose another with --data-dir.\n`,
-    )
-    lockHolder.child.kill('SIGTERM')
-    expect(await lockHolder.whenExited).toBe(0)
-  })
+  ])(
+    '%s locks the data directory; with the same directory, %s exits with code 1',
+    async (firstCommand, secondProgram) => {
+      const args = (name: string) =>
+        name === 'the app'
+          ? [HEADLESS_SCRIPT, '--headless', '--no-demo', '--data-dir', dataDirectory()]
+          : clusterArgs()
+      const lockHolder = launch([process.execPath, ...args(firstCommand)])
+      await lockHolder.whenReady()
+      const secondCommand = launch([process.execPath, ...args(secondProgram)])
+      expect(await secondCommand.whenExited).toBe(1)
+      expect(secondCommand.stdout()).toBe('')
+      expect(secondCommand.stderr()).toBe(
+        `loupe: The data directory ${dataDirectory()} is in use by process ${lockHolder.child.pid}. Stop that process, or choose another directory with --data-dir.\n`,
+      )
+      lockHolder.child.kill('SIGTERM')
+      expect(await lockHolder.whenExited).toBe(0)
+    },
+  )
 
   it('reports the path and the reason if the data directory is not writable', () => {
-    fs.writeFileSync(path.join(folder, 'data'), '')
+    fs.writeFileSync(path.join(tempDirectory, 'data'), '')
     for (const args of [clusterArgs(), [HEADLESS_SCRIPT, '--headless', '--data-dir', dataDirectory()]]) {
       const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
       expect([status, stdout]).toEqual([1, ''])
@@ -201,15 +204,15 @@ describe('a command', () => {
     )
     const args = [HEADLESS_SCRIPT, '--headless', '--no-demo', '--brokers', '1', '--data-dir', dataDirectory()]
     const portMessagePattern = /^loupe: The port 9092 is in use[.] The local cluster listens on (\d+)[.]$/m
-    const first = launch([process.execPath, ...args])
-    await expect.poll(first.stderr, { timeout: RESPONSE_TIMEOUT_MS }).toMatch(portMessagePattern)
-    first.child.kill('SIGTERM')
-    expect(await first.whenExited).toBe(0)
+    const firstCommand = launch([process.execPath, ...args])
+    await expect.poll(firstCommand.stderr, { timeout: RESPONSE_TIMEOUT_MS }).toMatch(portMessagePattern)
+    firstCommand.child.kill('SIGTERM')
+    expect(await firstCommand.whenExited).toBe(0)
     server.close()
     const storedPorts = JSON.parse(
       fs.readFileSync(path.join(dataDirectory(), 'cluster/ports.json'), 'utf8'),
     ) as unknown
-    expect(storedPorts).toEqual({ firstPort: Number(portMessagePattern.exec(first.stderr())?.[1]) })
+    expect(storedPorts).toEqual({ firstPort: Number(portMessagePattern.exec(firstCommand.stderr())?.[1]) })
   })
 
   it('exits with code 1 if the port given with `--port` is in use', async () => {

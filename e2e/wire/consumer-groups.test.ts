@@ -10,16 +10,16 @@ import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-he
 import { listGroups } from '#broker/wire/generated/list-groups'
 import { runJava, runPython, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
 import {
+  createRecord,
   createTopic,
   eventually,
   findCoordinatorAddress,
-  produceTo,
-  recordOf,
   responseErrorName,
+  sendProduce,
   type Topic,
 } from './raw-calls.ts'
-import { ConnectionClosed, RawClient } from './raw-client.ts'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { ConnectionClosedError, RawClient } from './raw-client.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({
   profile: 'fast',
@@ -85,7 +85,11 @@ class RawMember {
       )
       this.#applyResponse(responseErrorName(response), response)
     } catch (error) {
-      if (!(error instanceof ConnectionClosed) && !(error instanceof TypeError) && !isNetworkError(error))
+      if (
+        !(error instanceof ConnectionClosedError) &&
+        !(error instanceof TypeError) &&
+        !isNetworkError(error)
+      )
         throw error
       this.#disconnect()
     }
@@ -163,9 +167,9 @@ async function produceRecords(topic: Topic, recordsPerPartition: number): Promis
   await withClient(async (client) => {
     for (let partition = 0; partition < PARTITION_COUNT; partition += 1) {
       const records = Array.from({ length: recordsPerPartition }, (_, index) =>
-        recordOf(`${partition}-${index}`),
+        createRecord(`${partition}-${index}`),
       )
-      expect(responseErrorName(await produceTo(client, topic, { records }, { partition }))).toBe('NONE')
+      expect(responseErrorName(await sendProduce(client, topic, { records }, { partition }))).toBe('NONE')
     }
   })
 }
@@ -184,24 +188,30 @@ describe('a group that uses the KIP-848 consumer protocol', () => {
   it('rebalances when a member joins or leaves', async () => {
     const topic = await createTestTopic(uniqueName('shared'))
     const group = uniqueName('raw-group')
-    const first = new RawMember(group, topic, 'first')
-    await until('all partitions for the first member', () => first.partitions.length === PARTITION_COUNT)
-    const second = new RawMember(group, topic, 'second')
-    await until('half of the partitions for each member', () =>
-      [first, second].every(({ partitions }) => partitions.length === 2),
+    const firstMember = new RawMember(group, topic, 'first')
+    await waitUntil(
+      'all partitions for the first member',
+      () => firstMember.partitions.length === PARTITION_COUNT,
     )
-    expect(assignedPartitions([first, second])).toEqual(ALL_PARTITIONS)
+    const secondMember = new RawMember(group, topic, 'second')
+    await waitUntil('half of the partitions for each member', () =>
+      [firstMember, secondMember].every(({ partitions }) => partitions.length === 2),
+    )
+    expect(assignedPartitions([firstMember, secondMember])).toEqual(ALL_PARTITIONS)
     await eventually('a stable group', async () => {
       const description = await describeGroup(group)
       return description?.groupState === 'Stable' ? description : null
     })
-    await first.stop()
-    await until('all partitions for the second member', () => second.partitions.length === PARTITION_COUNT)
-    await second.stop()
+    await firstMember.stop()
+    await waitUntil(
+      'all partitions for the second member',
+      () => secondMember.partitions.length === PARTITION_COUNT,
+    )
+    await secondMember.stop()
     expect((await describeGroup(group))?.groupState).toBe('Empty')
   })
 
-  it('shares partitions between a classic-protocol member (kafkajs) and a KIP-848 member', async () => {
+  it('divides the partitions between a classic-protocol member (kafkajs) and a KIP-848 member', async () => {
     const topic = await createTestTopic(uniqueName('mixed'))
     await produceRecords(topic, 50)
     const group = uniqueName('mixed-group')
@@ -230,9 +240,12 @@ describe('a group that uses the KIP-848 consumer protocol', () => {
         return Promise.resolve()
       },
     })
-    await until('all records for the classic consumer', () => receivedValues.size === 50 * PARTITION_COUNT)
+    await waitUntil(
+      'all records for the classic consumer',
+      () => receivedValues.size === 50 * PARTITION_COUNT,
+    )
     const member = new RawMember(group, topic, 'newcomer')
-    await until(
+    await waitUntil(
       'half of the partitions for each member',
       () => member.partitions.length === 2 && assignedPartitions.length === 2,
     )
@@ -243,7 +256,7 @@ describe('a group that uses the KIP-848 consumer protocol', () => {
         .sort((left, right) => left - right),
     ).toEqual([0, 1])
     await member.stop()
-    await until(
+    await waitUntil(
       'all partitions for the classic consumer',
       () => assignedPartitions.length === PARTITION_COUNT,
     )
@@ -258,10 +271,10 @@ describe('a group that uses the KIP-848 consumer protocol', () => {
     const topic = await createTestTopic(uniqueName('killed'))
     const group = uniqueName('killed-group')
     const members = ['a', 'b'].map((memberId) => new RawMember(group, topic, memberId))
-    await until('half of the partitions for each member', () =>
+    await waitUntil('half of the partitions for each member', () =>
       members.every(({ partitions }) => partitions.length === 2),
     )
-    const epochBefore = (await describeGroup(group))?.groupEpoch
+    const previousGroupEpoch = (await describeGroup(group))?.groupEpoch
     const address = await withClient((client) => findCoordinatorAddress(client, group))
     killedBrokerIndex = bootstrap().split(',').indexOf(address)
     await cluster().supervisor.act(killedBrokerIndex + 1, 'kill')
@@ -270,12 +283,12 @@ describe('a group that uses the KIP-848 consumer protocol', () => {
       return description?.errorCode === 0 ? description : null
     })
     expect(newDescription.members).toHaveLength(2)
-    expect(newDescription.groupEpoch).toBe(epochBefore)
+    expect(newDescription.groupEpoch).toBe(previousGroupEpoch)
     expect(assignedPartitions(members)).toEqual(ALL_PARTITIONS)
-    const third = new RawMember(group, topic, 'c')
-    await until('one partition for the third member', () => third.partitions.length === 1)
-    expect(assignedPartitions([...members, third])).toEqual(ALL_PARTITIONS)
-    for (const member of [...members, third]) await member.stop()
+    const thirdMember = new RawMember(group, topic, 'c')
+    await waitUntil('one partition for the third member', () => thirdMember.partitions.length === 1)
+    expect(assignedPartitions([...members, thirdMember])).toEqual(ALL_PARTITIONS)
+    for (const member of [...members, thirdMember]) await member.stop()
     await cluster().supervisor.act(killedBrokerIndex + 1, 'start')
     killedBrokerIndex = -1
   })
@@ -343,7 +356,7 @@ describe('client libraries with the consumer protocol', () => {
     const topic = await createTestTopic(uniqueName('java'))
     await produceRecords(topic, 25)
     const group = uniqueName('java-group')
-    const text = await runJava([
+    const output = await runJava([
       'org.apache.kafka.tools.consumer.ConsoleConsumer',
       '--bootstrap-server',
       bootstrap(),
@@ -359,7 +372,7 @@ describe('client libraries with the consumer protocol', () => {
       '--timeout-ms',
       '30000',
     ])
-    expect(text).toContain('Processed a total of 100 messages')
+    expect(output).toContain('Processed a total of 100 messages')
     expect((await describeGroup(group))?.groupState).toBe('Empty')
   })
 })

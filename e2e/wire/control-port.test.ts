@@ -9,14 +9,14 @@ import { systemRuntime } from '#broker'
 import type { HttpServer } from '#broker/http/http-server'
 import { ClientConnection } from '#broker/net/client-connection'
 import { openLocalCluster } from '#broker/start-cluster'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { metadata } from '#broker/wire/generated/metadata'
 import { openControlPort } from '../../electron/control-port.ts'
 
-const POLL_OPTIONS = { timeout: scaledMs(15_000), interval: 20 }
-const RESPONSE_TIMEOUT_MS = scaledMs(10_000)
+const POLL_OPTIONS = { timeout: scaleTimeout(15_000), interval: 20 }
+const RESPONSE_TIMEOUT_MS = scaleTimeout(10_000)
 
-interface Reply {
+interface ControlPortResponse {
   readonly status: number
   readonly body: {
     readonly error?: string
@@ -37,7 +37,7 @@ interface Reply {
 describe('the control port', () => {
   let dataDir: string
   let cluster: ReturnType<typeof openLocalCluster>
-  let control: HttpServer
+  let controlServer: HttpServer
   beforeAll(async () => {
     dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-control-'))
     cluster = openLocalCluster({
@@ -50,10 +50,10 @@ describe('the control port', () => {
       logLevel: 'error',
     })
     await cluster.start()
-    control = await openControlPort(cluster, 0)
+    controlServer = await openControlPort(cluster, 0)
   })
   afterAll(async () => {
-    await control.close()
+    await controlServer.close()
     await cluster.dispose()
     fs.rmSync(dataDir, { recursive: true, force: true })
   })
@@ -62,16 +62,20 @@ describe('the control port', () => {
     method: string,
     requestPath: string,
     headers: Record<string, string> = {},
-  ): Promise<Reply> =>
+  ): Promise<ControlPortResponse> =>
     new Promise((resolve, reject) => {
       const request = http.request(
-        { host: '127.0.0.1', port: control.port, method, path: requestPath, headers },
+        { host: '127.0.0.1', port: controlServer.port, method, path: requestPath, headers },
         (response) => {
           let text = ''
           response.on('data', (chunk) => (text += String(chunk)))
           response.on(
             'end',
-            () => resolve({ status: response.statusCode ?? 0, body: JSON.parse(text) as Reply['body'] }), // the cast is unchecked; the tests assert the fields
+            () =>
+              resolve({
+                status: response.statusCode ?? 0,
+                body: JSON.parse(text) as ControlPortResponse['body'],
+              }), // the cast is unchecked; the tests assert the fields
           )
         },
       )
@@ -79,7 +83,7 @@ describe('the control port', () => {
       request.end()
     })
   const post = (requestPath: string) => sendRequest('POST', requestPath)
-  const node = (reply: Reply, id: number) => reply.body.nodes?.find((node) => node.id === id)
+  const node = (reply: ControlPortResponse, id: number) => reply.body.nodes?.find((node) => node.id === id)
   const readNodePort = async (id: number) => node(await sendRequest('GET', '/status'), id)?.port ?? 0
   const isListening = (port: number) =>
     new Promise<boolean>((resolve) => {

@@ -12,7 +12,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 
 const KCAT = process.env['LOUPE_KCAT'] ?? 'kcat'
-const root = path.resolve(import.meta.dirname, '../..')
+const repositoryRoot = path.resolve(import.meta.dirname, '../..')
 const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-durability-'))
 // The path contains a space and non-ASCII letters, which brokers must support.
 const dataDirectory = path.join(temporaryFolder, 'Daten Zürich')
@@ -26,10 +26,10 @@ afterAll(() => {
 })
 
 /** Starts the built cluster script in a child process, like `npm run cluster`. Returns the bootstrap servers. */
-function startProcess(): Promise<string> {
+function startClusterProcess(): Promise<string> {
   const child = spawn(
     process.execPath,
-    [path.join(root, 'dist/main/cluster.js'), '--port', '0', '--data-dir', dataDirectory],
+    [path.join(repositoryRoot, 'dist/main/cluster.js'), '--port', '0', '--data-dir', dataDirectory],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   )
   cluster = child
@@ -42,7 +42,7 @@ function startProcess(): Promise<string> {
   })
 }
 
-async function stopProcess(signal: NodeJS.Signals): Promise<void> {
+async function stopClusterProcess(signal: NodeJS.Signals): Promise<void> {
   const child = cluster
   cluster = null
   if (child === null) return
@@ -58,9 +58,9 @@ async function createTopic(bootstrap: string, name: string, partitionCount: numb
     clientId: 'durability',
     runtime: systemRuntime,
   })
-  const [result] = await client.admin.createTopics([{ name, partitionCount, replicationFactor: -1 }])
+  const [createResult] = await client.admin.createTopics([{ name, partitionCount, replicationFactor: -1 }])
   await client.close()
-  expect(result?.error).toBeNull()
+  expect(createResult?.error).toBeNull()
 }
 
 function runKcatWithInput(args: readonly string[], inputFile: string): Promise<number | null> {
@@ -110,7 +110,7 @@ describe('a cluster in a separate process', () => {
   ])(
     'stores %i records of %i bytes from librdkafka and returns them in order',
     async (count, recordBytes) => {
-      const bootstrap = await startProcess()
+      const bootstrap = await startClusterProcess()
       const topic = `volume-${recordBytes}`
       await createTopic(bootstrap, topic, 1)
       const file = path.join(temporaryFolder, `${topic}.txt`)
@@ -137,17 +137,17 @@ describe('a cluster in a separate process', () => {
       await expect(
         digestOfConsumedRecords(['-b', bootstrap, '-C', '-t', topic, '-p', '0', '-e', '-q']),
       ).resolves.toBe(digest)
-      await stopProcess('SIGTERM')
-      const newBootstrap = await startProcess()
+      await stopClusterProcess('SIGTERM')
+      const newBootstrap = await startClusterProcess()
       await expect(
         digestOfConsumedRecords(['-b', newBootstrap, '-C', '-t', topic, '-p', '0', '-e', '-q']),
       ).resolves.toBe(digest)
-      await stopProcess('SIGTERM')
+      await stopClusterProcess('SIGTERM')
     },
   )
 
   it('keeps every acknowledged record if the process is killed while a producer is sending', async () => {
-    const bootstrap = await startProcess()
+    const bootstrap = await startClusterProcess()
     const topic = 'killed'
     const partitionCount = 6
     await createTopic(bootstrap, topic, partitionCount)
@@ -160,7 +160,7 @@ describe('a cluster in a separate process', () => {
     }).producer()
     await producer.connect()
     let isKilled = false
-    const produce = async (partition: number) => {
+    const produceUntilKilled = async (partition: number) => {
       for (let round = 0; !isKilled; round += 1) {
         const values = Array.from(
           { length: 20 },
@@ -182,19 +182,19 @@ describe('a cluster in a separate process', () => {
       }
     }
     const whenProducersStopped = Promise.all(
-      Array.from({ length: partitionCount }, (_, partition) => produce(partition)),
+      Array.from({ length: partitionCount }, (_, partition) => produceUntilKilled(partition)),
     )
     while (acknowledgedRecords.length < 20_000) await new Promise((resolve) => setTimeout(resolve, 10))
-    await stopProcess('SIGKILL')
+    await stopClusterProcess('SIGKILL')
     isKilled = true
     await whenProducersStopped
     await producer.disconnect().catch(() => {})
-    const newBootstrap = await startProcess()
+    const newBootstrap = await startClusterProcess()
     const storedValues = await readValuesByOffset(newBootstrap, topic, partitionCount)
     const lostRecords = acknowledgedRecords.filter(
       ({ partition, offset, value }) => storedValues.get(`${partition}@${offset}`) !== value,
     )
-    await stopProcess('SIGTERM')
+    await stopClusterProcess('SIGTERM')
     expect(acknowledgedRecords.length).toBeGreaterThanOrEqual(20_000)
     expect(lostRecords).toEqual([])
   })
@@ -221,13 +221,13 @@ async function readValuesByOffset(
   consumer.assign(
     endOffsetQueries.map(({ partition }) => ({ topic, partition, offset: 'earliest' as const })),
   )
-  const valueByPosition = new Map<string, string>()
-  while (valueByPosition.size < totalCount) {
+  const valueByPartitionAndOffset = new Map<string, string>()
+  while (valueByPartitionAndOffset.size < totalCount) {
     for (const record of await consumer.poll({ maxWaitMs: 200 })) {
-      valueByPosition.set(`${record.partition}@${record.offset}`, String(record.value))
+      valueByPartitionAndOffset.set(`${record.partition}@${record.offset}`, String(record.value))
     }
   }
   await consumer.close()
   await client.close()
-  return valueByPosition
+  return valueByPartitionAndOffset
 }

@@ -1,25 +1,25 @@
-/** Tests client libraries while the leader is killed: no acknowledged record is lost or duplicated. */
+/** Tests client libraries while a partition leader is killed: no acknowledged record is lost or duplicated. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { Consumer, ProduceAcks, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka'
 import { Kafka, logLevel } from 'kafkajs'
 import { afterEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import type { KafkajsReaderInput } from './kafkajs-reader.ts'
 import {
   hasKcat,
-  kcatSettings,
+  kcatConfigArgs,
   killKcatProcesses,
   runKcat,
   startKcatConsumer,
   startKcatProducer,
 } from './kcat.ts'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, profile: 'fast' })
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
-const TIMEOUT = { timeout: scaledMs(90_000) }
+const TIMEOUT = { timeout: scaleTimeout(90_000) }
 /** ListOffsets timestamp for the log end offset. */
 const LATEST_TIMESTAMP = -1
 
@@ -55,7 +55,7 @@ async function withClient<Result>(use: (client: KafkaClient) => Promise<Result>)
 /** Creates a topic with three replicas. Broker 1 is the preferred leader of all partitions. */
 async function createTopicLedByBroker1(name: string, partitionCount: number): Promise<void> {
   await withClient(async ({ admin }) => {
-    const [result] = await admin.createTopics([
+    const [createResult] = await admin.createTopics([
       {
         name,
         partitionCount: -1,
@@ -67,7 +67,7 @@ async function createTopicLedByBroker1(name: string, partitionCount: number): Pr
         configs: new Map([['min.insync.replicas', '2']]),
       },
     ])
-    expect(result?.error).toBe(null)
+    expect(createResult?.error).toBe(null)
   })
 }
 
@@ -108,7 +108,7 @@ async function waitForRecordCount(topic: string, count: number): Promise<void> {
 
 /** Returns the values that a `read_committed` consumer reads from the topic. */
 async function readCommittedValues(topic: string): Promise<string[]> {
-  const settings = kcatSettings('isolation.level=read_committed')
+  const settings = kcatConfigArgs('isolation.level=read_committed')
   const { stdout } = await runKcat([
     '-C',
     '-q',
@@ -130,11 +130,11 @@ const numberStrings = (start: number, end: number) =>
 describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
   it('stores every record once and in order, with every compression type', TIMEOUT, async () => {
     await restorePreferredLeaders()
-    const runs = await Promise.all(
+    const codecRuns = await Promise.all(
       CODECS.map(async (codec) => {
         const topic = uniqueName(`codec-${codec}`)
         await createTopicLedByBroker1(topic, 1)
-        const settings = kcatSettings(
+        const settings = kcatConfigArgs(
           'acks=all',
           'enable.idempotence=true',
           'linger.ms=5',
@@ -146,7 +146,7 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
       }),
     )
     await killBroker1()
-    for (const { codec, topic, producer } of runs) {
+    for (const { codec, topic, producer } of codecRuns) {
       await producer.write(numberStrings(10_000, 20_000))
       expect(await producer.end(), producer.log()).toBe(0)
       expect(await readCommittedValues(topic), codec).toEqual(numberStrings(0, 20_000))
@@ -166,11 +166,11 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
         kcatBootstrap(),
         '-t',
         topic,
-        ...kcatSettings(`transactional.id=${id}`, 'linger.ms=5'),
+        ...kcatConfigArgs(`transactional.id=${id}`, 'linger.ms=5'),
       ]
-      const [committedId, abandonedId] = [uniqueName('kept'), uniqueName('left')]
-      const producer = startKcatProducer(args(committedId))
-      const abandonedProducer = startKcatProducer(args(abandonedId))
+      const [committedTransactionalId, abandonedTransactionalId] = [uniqueName('kept'), uniqueName('left')]
+      const producer = startKcatProducer(args(committedTransactionalId))
+      const abandonedProducer = startKcatProducer(args(abandonedTransactionalId))
       // Wait for only some of the records: kcat reads its input in blocks, so it holds back the last lines until more
       // input arrives.
       await producer.write(numberStrings(0, 2_000))
@@ -181,8 +181,8 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
       await killBroker1()
       await producer.write(numberStrings(2_000, 4_000))
       expect(await producer.end(), producer.log()).toBe(0)
-      // The next producer with the same transactional id aborts the open transaction.
-      expect((await runKcat(args(abandonedId), 'after\n')).code).toBe(0)
+      // A new producer with the transactional id of the killed producer aborts its open transaction.
+      expect((await runKcat(args(abandonedTransactionalId), 'after\n')).code).toBe(0)
       expect(await readCommittedValues(topic)).toEqual([...numberStrings(0, 4_000), 'after'])
     },
   )
@@ -193,7 +193,7 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
     const group = uniqueName('cooperative-group')
     await createTopicLedByBroker1(topic, 4)
     const startMember = (groupInstanceId: string) => {
-      const settings = kcatSettings(
+      const settings = kcatConfigArgs(
         'auto.offset.reset=earliest',
         'partition.assignment.strategy=cooperative-sticky',
         `group.instance.id=${groupInstanceId}`,
@@ -221,19 +221,19 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
     }
     const [firstMember, secondMember] = [startMember('one'), startMember('two')]
     const receivedLines = () => new Set([...firstMember.lines, ...secondMember.lines])
-    await until('partitions for both members', () =>
+    await waitUntil('partitions for both members', () =>
       [firstMember, secondMember].every(({ log }) => /incremental assignment of [1-9]/.test(log())),
     )
     await produce(0, 500)
-    await until('all records are read', () => receivedLines().size === 2_000)
+    await waitUntil('all records are read', () => receivedLines().size === 2_000)
     await killBroker1()
     await produce(500, 1_000)
-    await until('the records after the kill are read', () => receivedLines().size === 4_000, 60_000)
+    await waitUntil('the records after the kill are read', () => receivedLines().size === 4_000, 60_000)
     await firstMember.stop()
     const restartedMember = startMember('one')
     await produce(1_000, 1_100)
-    await until('records for the restarted member', () => restartedMember.lines.length > 0, 60_000)
-    await until(
+    await waitUntil('records for the restarted member', () => restartedMember.lines.length > 0, 60_000)
+    await waitUntil(
       'all records are read',
       () => new Set([...receivedLines(), ...restartedMember.lines]).size === 4_400,
       60_000,
@@ -274,7 +274,7 @@ describe('kafkajs, when the leader is killed', () => {
         await runTransaction([`aborted-${round}`], false)
       }
       const isDone = () => receivedValues.size >= 600 || readerErrors.length > 0
-      await until('all records are read', isDone, 60_000)
+      await waitUntil('all records are read', isDone, 60_000)
       expect(readerErrors).toEqual([])
       expect([...receivedValues].toSorted((a, b) => Number(a) - Number(b))).toEqual(numberStrings(0, 600))
     } finally {
@@ -301,7 +301,7 @@ describe('kafkajs, when the leader is killed', () => {
       await producer.send({ topic, acks: -1, messages: values.map((value) => ({ partition: 0, value })) })
     }
     await producer.disconnect()
-    expect(await readAll(topic)).toEqual(numberStrings(0, 1_000))
+    expect(await readAllValues(topic)).toEqual(numberStrings(0, 1_000))
   })
 })
 
@@ -315,7 +315,7 @@ describe('@platformatic/kafka, when the leader is killed', () => {
 
   it('stores every record once and in order, with every compression type', TIMEOUT, async () => {
     await restorePreferredLeaders()
-    const runs = await Promise.all(
+    const codecRuns = await Promise.all(
       CODECS.map(async (codec) => {
         const topic = uniqueName(`platformatic-${codec}`)
         await createTopicLedByBroker1(topic, 1)
@@ -331,10 +331,10 @@ describe('@platformatic/kafka, when the leader is killed', () => {
       }),
     )
     await killBroker1()
-    for (const { codec, topic, producer } of runs) {
+    for (const { codec, topic, producer } of codecRuns) {
       await producer.send({ messages: numberStrings(500, 1_000).map((value) => ({ topic, value })) })
       await producer.close()
-      expect(await readAll(topic), codec).toEqual(numberStrings(0, 1_000))
+      expect(await readAllValues(topic), codec).toEqual(numberStrings(0, 1_000))
     }
   })
 
@@ -363,10 +363,10 @@ describe('@platformatic/kafka, when the leader is killed', () => {
       const receivedValues = new Set<string>()
       stream.on('data', ({ value }) => receivedValues.add(value))
       await produce(topic, numberStrings(0, 100))
-      await until('the first records are read', () => receivedValues.size === 100)
+      await waitUntil('the first records are read', () => receivedValues.size === 100)
       await killBroker1()
       await produce(topic, numberStrings(100, 200))
-      await until('the remaining records are read', () => receivedValues.size === 200, 60_000)
+      await waitUntil('the remaining records are read', () => receivedValues.size === 200, 60_000)
       await stream.close()
       await consumer.close()
       expect([...receivedValues]).toEqual(numberStrings(0, 200))
@@ -386,7 +386,7 @@ async function produce(topic: string, values: readonly string[]): Promise<void> 
 }
 
 /** Reads every value of partition 0 with Loupe's client. */
-async function readAll(topic: string): Promise<string[]> {
+async function readAllValues(topic: string): Promise<string[]> {
   return withClient(async (client) => {
     const consumer = client.consumer({})
     consumer.assign([{ topic, partition: 0, offset: 'earliest' }])

@@ -7,9 +7,9 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { describeQuorum } from '#broker/wire/generated/describe-quorum'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, controllers: 3, profile: 'fast' })
 const hasKcat = spawnSync('kcat', ['-V']).status === 0
@@ -37,12 +37,12 @@ async function withClient<Result>(use: (client: KafkaClient) => Promise<Result>)
 }
 
 async function createTopic(name: string, partitionCount: number): Promise<void> {
-  const [result] = await withClient(({ admin }) =>
+  const [createResult] = await withClient(({ admin }) =>
     admin.createTopics([
       { name, partitionCount, replicationFactor: 3, configs: new Map([['min.insync.replicas', '2']]) },
     ]),
   )
-  expect(result?.error).toBe(null)
+  expect(createResult?.error).toBe(null)
 }
 
 const readLeaderId = (topic: string, partition = 0) =>
@@ -52,7 +52,7 @@ const readLeaderId = (topic: string, partition = 0) =>
   })
 
 /** Reads all values of a single-partition topic with kcat, in offset order. */
-function readAll(topic: string): string[] {
+function readAllValues(topic: string): string[] {
   const { stdout } = spawnSync(
     'kcat',
     ['-C', '-q', '-e', '-o', 'beginning', '-b', bootstrap(), '-t', topic],
@@ -67,7 +67,7 @@ function readAll(topic: string): string[] {
 describe('a cluster of three brokers and three controllers', () => {
   it.skipIf(!hasKcat)(
     'stores every record from librdkafka once and in order when the leader is killed',
-    { timeout: scaledMs(90_000) },
+    { timeout: scaleTimeout(90_000) },
     async () => {
       const topic = uniqueName('failover')
       await createTopic(topic, 1)
@@ -89,31 +89,31 @@ describe('a cluster of three brokers and three controllers', () => {
         { stdio: ['pipe', 'ignore', 'inherit'] },
       )
       const whenExited = new Promise<number | null>((resolve) => producer.once('close', resolve))
-      const write = async (start: number, end: number) => {
+      const writeNumbers = async (start: number, end: number) => {
         for (let value = start; value < end; value += 1) {
           if (!producer.stdin.write(`${value}\n`))
             await new Promise((resolve) => producer.stdin.once('drain', resolve))
         }
       }
-      await write(0, RECORD_COUNT / 3)
-      const firstLeader = await readLeaderId(topic)
-      await cluster().supervisor.act(firstLeader, 'kill')
-      await write(RECORD_COUNT / 3, (RECORD_COUNT * 2) / 3)
-      await cluster().supervisor.act(firstLeader, 'start')
-      const secondLeader = await readLeaderId(topic)
-      await cluster().supervisor.act(secondLeader, 'kill')
-      await write((RECORD_COUNT * 2) / 3, RECORD_COUNT)
+      await writeNumbers(0, RECORD_COUNT / 3)
+      const firstLeaderId = await readLeaderId(topic)
+      await cluster().supervisor.act(firstLeaderId, 'kill')
+      await writeNumbers(RECORD_COUNT / 3, (RECORD_COUNT * 2) / 3)
+      await cluster().supervisor.act(firstLeaderId, 'start')
+      const secondLeaderId = await readLeaderId(topic)
+      await cluster().supervisor.act(secondLeaderId, 'kill')
+      await writeNumbers((RECORD_COUNT * 2) / 3, RECORD_COUNT)
       producer.stdin.end()
       expect(await whenExited).toBe(0)
-      await cluster().supervisor.act(secondLeader, 'start')
-      const values = readAll(topic)
+      await cluster().supervisor.act(secondLeaderId, 'start')
+      const values = readAllValues(topic)
       expect(values).toHaveLength(RECORD_COUNT)
       expect(values.every((value, index) => value === String(index))).toBe(true)
     },
   )
 
   it('delivers only committed records to kafkajs when a leader is killed and the controller restarts', {
-    timeout: scaledMs(60_000),
+    timeout: scaleTimeout(60_000),
   }, async () => {
     const topic = uniqueName('transactions')
     await createTopic(topic, 2)
@@ -152,13 +152,13 @@ describe('a cluster of three brokers and three controllers', () => {
     await consumer.run({
       eachMessage: async ({ message }) => void receivedValues.push(String(message.value)),
     })
-    await until('every committed record', () => receivedValues.length >= committedValues.length)
+    await waitUntil('every committed record', () => receivedValues.length >= committedValues.length)
     await consumer.disconnect()
     expect(receivedValues.toSorted()).toEqual(committedValues.toSorted())
   })
 
   it('elects a new controller after the active controller was killed', {
-    timeout: scaledMs(30_000),
+    timeout: scaleTimeout(30_000),
   }, async () => {
     const { supervisor } = cluster()
     const quorum = await withClient((client) =>
@@ -168,10 +168,10 @@ describe('a cluster of three brokers and three controllers', () => {
         { broker: 'any' },
       ),
     )
-    const activeController = quorum.topics[0]?.partitions[0]?.leaderId ?? -1
-    expect(activeController).toBeGreaterThan(100)
-    await supervisor.act(activeController, 'kill')
+    const activeControllerId = quorum.topics[0]?.partitions[0]?.leaderId ?? -1
+    expect(activeControllerId).toBeGreaterThan(100)
+    await supervisor.act(activeControllerId, 'kill')
     await createTopic(uniqueName('after'), 1)
-    await supervisor.act(activeController, 'start')
+    await supervisor.act(activeControllerId, 'start')
   })
 })

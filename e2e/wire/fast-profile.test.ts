@@ -3,13 +3,13 @@
  */
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, controllers: 3, profile: 'fast' })
-const TEST_TIMEOUT_MS = scaledMs(60_000)
+const TEST_TIMEOUT_MS = scaleTimeout(60_000)
 /** The timeout is long, because the machine can be busy. */
-const POLL_OPTIONS = { timeout: scaledMs(30_000), interval: 20 }
+const POLL_OPTIONS = { timeout: scaleTimeout(30_000), interval: 20 }
 
 const waitUntil = (isDone: () => Promise<boolean>) => expect.poll(isDone, POLL_OPTIONS).toBe(true)
 
@@ -28,14 +28,16 @@ describe('a cluster with the fast profile', () => {
     const { leaderId, leaderEpoch } = await client.admin.describeQuorum()
     await cluster().supervisor.act(leaderId, 'kill')
     await waitUntil(async () => {
-      const latestState = await client.admin.describeQuorum().catch(() => null)
+      const currentState = await client.admin.describeQuorum().catch(() => null)
       return (
-        latestState !== null && latestState.leaderId !== leaderId && latestState.leaderEpoch > leaderEpoch
+        currentState !== null && currentState.leaderId !== leaderId && currentState.leaderEpoch > leaderEpoch
       )
     })
     const name = uniqueName('after')
-    const [result] = await client.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 3 }])
-    expect(result?.error).toBeNull()
+    const [createResult] = await client.admin.createTopics([
+      { name, partitionCount: 1, replicationFactor: 3 },
+    ])
+    expect(createResult?.error).toBeNull()
     await cluster().supervisor.act(leaderId, 'start')
     await waitUntil(async () => {
       const { voters, highWatermark } = await client.admin.describeQuorum()
@@ -55,20 +57,20 @@ describe('a cluster with the fast profile', () => {
       return placement?.topics.get(name)?.partitions[0] ?? null
     }
     await waitUntil(async () => ((await readPartition(allBrokersClient))?.leaderId ?? -1) >= 0)
-    const leader = (await readPartition(allBrokersClient))?.leaderId ?? -1
-    const followers = cluster().supervisor.brokers.filter(({ nodeId }) => nodeId !== leader)
+    const oldLeaderId = (await readPartition(allBrokersClient))?.leaderId ?? -1
+    const followers = cluster().supervisor.brokers.filter(({ nodeId }) => nodeId !== oldLeaderId)
     const client = createClient(followers.map(({ port }) => `127.0.0.1:${port}`).join(','))
-    await cluster().supervisor.act(leader, 'kill')
+    await cluster().supervisor.act(oldLeaderId, 'kill')
     await waitUntil(async () => {
-      const latestState = await readPartition(client)
-      return latestState !== null && latestState.leaderId >= 0 && latestState.leaderId !== leader
+      const currentState = await readPartition(client)
+      return currentState !== null && currentState.leaderId >= 0 && currentState.leaderId !== oldLeaderId
     })
     const producer = client.producer()
     await expect(producer.send({ topic: name, key: null, value: Buffer.from('x') })).resolves.toMatchObject({
       offset: 0,
     })
     await producer.close()
-    await cluster().supervisor.act(leader, 'start')
+    await cluster().supervisor.act(oldLeaderId, 'start')
     await waitUntil(async () => (await readPartition(client))?.inSyncReplicas.length === 3)
     await client.close()
     await allBrokersClient.close()

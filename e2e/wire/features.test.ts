@@ -6,14 +6,14 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { updateFeatures } from '#broker/wire/generated/update-features'
 import { errorNameOf } from '#broker/wire/kafka-error'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 2, controllers: 1, profile: 'fast' })
 const toolsPath = process.env['LOUPE_KAFKA_TOOLS']
-const POLL_OPTIONS = { timeout: scaledMs(15_000), interval: 20 }
+const POLL_OPTIONS = { timeout: scaleTimeout(15_000), interval: 20 }
 
 const UPGRADE = 1
 const SAFE_DOWNGRADE = 2
@@ -40,7 +40,7 @@ const readFeatureLevel = (name: string) =>
     return features.find((feature) => feature.name === name)?.level
   })
 
-async function setLevel(name: string, level: number, upgradeType: number): Promise<string> {
+async function updateFeatureLevel(name: string, level: number, upgradeType: number): Promise<string> {
   const response = await withClient((client) =>
     client.send(
       updateFeatures,
@@ -96,7 +96,7 @@ describe('a cluster with feature levels', () => {
     [1, UPGRADE, [0, 0, 1]],
     [2, UPGRADE, [1, 2, 3]],
   ])('supports transactions with transaction.version %i', async (level, upgradeType, epochs) => {
-    expect(await setLevel('transaction.version', level, upgradeType)).toBe('NONE')
+    expect(await updateFeatureLevel('transaction.version', level, upgradeType)).toBe('NONE')
     await expect.poll(() => readFeatureLevel('transaction.version'), POLL_OPTIONS).toBe(level)
     const topic = uniqueName('levels')
     await withClient(({ admin }) =>
@@ -106,16 +106,16 @@ describe('a cluster with feature levels', () => {
   })
 
   it('keeps the feature levels, including level 0 (disabled), after the controller restarts', async () => {
-    expect(await setLevel('share.version', 0, SAFE_DOWNGRADE)).toBe('NONE')
+    expect(await updateFeatureLevel('share.version', 0, SAFE_DOWNGRADE)).toBe('NONE')
     await cluster().supervisor.act(101, 'restart')
     await expect.poll(() => readFeatureLevel('share.version').catch(() => null), POLL_OPTIONS).toBe(0)
     expect(await readFeatureLevel('group.version')).toBe(1)
-    expect(await setLevel('share.version', 1, UPGRADE)).toBe('NONE')
+    expect(await updateFeatureLevel('share.version', 1, UPGRADE)).toBe('NONE')
   })
 
   it.skipIf(toolsPath === undefined)(
     'lets the kafka-features tool describe and update the levels',
-    { timeout: scaledMs(60_000) },
+    { timeout: scaleTimeout(60_000) },
     () => {
       const runFeaturesTool = (...args: string[]) => {
         const { stdout, status } = spawnSync(

@@ -3,7 +3,7 @@
  * requests are created from the schemas, so new APIs are included automatically.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { brokerTable } from '#broker/handlers/table'
+import { brokerHandlerTable } from '#broker/handlers/table'
 import type { AnyApiCodec } from '#broker/wire/codec'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { initProducerId } from '#broker/wire/generated/init-producer-id'
@@ -13,9 +13,16 @@ import { offsetFetch } from '#broker/wire/generated/offset-fetch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ApiSchema, Field, Fields } from '#broker/wire/schema/schema-dsl'
 import { loadApis } from '#broker/wire/testing/load-schemas'
-import { defaultOf, includesVersion } from '#broker/wire/testing/schema-arbitrary'
+import { fieldDefault, includesVersion } from '#broker/wire/testing/schema-arbitrary'
 import { LARGE_INTEGERS } from './invalid-requests.ts'
-import { createTopic, eventually, produceTo, recordOf, responseErrorName, type Topic } from './raw-calls.ts'
+import {
+  createRecord,
+  createTopic,
+  eventually,
+  responseErrorName,
+  sendProduce,
+  type Topic,
+} from './raw-calls.ts'
 import { encodeRequest, RawClient } from './raw-client.ts'
 import { useCluster } from './wire-cluster.ts'
 
@@ -31,7 +38,7 @@ const MIN_FIELD_COUNT = 25
 const CORRELATION_ID = 1_000_000_000
 
 /**
- * The codecs cannot write offsets above 2^53. So the test encodes the request with this placeholder, and then
+ * The codecs cannot write offsets above 2^53, so the test encodes the request with this placeholder, and then
  * overwrites the placeholder's bytes with the real value.
  */
 const PLACEHOLDER = 0x1b_adca_fe15_600d
@@ -44,7 +51,7 @@ let topic: Topic
 beforeAll(async () => {
   client = await RawClient.connect(bootstrap())
   topic = await createTopic(client, 'int64')
-  await produceTo(client, topic, { records: [recordOf('v')] })
+  await sendProduce(client, topic, { records: [createRecord('v')] })
   for (const [keyType, key] of [GROUP, TRANSACTIONAL_ID, `${GROUP}:${topic.topicId}:0`].entries()) {
     await eventually(`a coordinator for ${key}`, async () => {
       const { coordinators } = await client.call(findCoordinator, { keyType, coordinatorKeys: [key] }, 6)
@@ -63,12 +70,13 @@ describe('a broker that receives 64-bit integers', () => {
   it('responds to extreme values in every int64 field of every API', async () => {
     const testedFields = new Set<string>()
     for (const { schema, codec } of await loadApis()) {
-      const handler = brokerTable.get(codec.key)
+      const handler = brokerHandlerTable.get(codec.key)
       if (handler === undefined) continue
       for (const version of new Set([handler.versions.min, handler.versions.max])) {
         for (const path of int64Paths(schema.request, version)) {
           testedFields.add(`${codec.name}.${path}`)
-          for (const value of EXTREME_VALUES) await sendValue({ schema, codec, version, path, value })
+          for (const value of EXTREME_VALUES)
+            await sendRequestWithValue({ schema, codec, version, path, value })
         }
       }
     }
@@ -104,7 +112,7 @@ describe('a broker that receives 64-bit integers', () => {
   })
 })
 
-interface Int64FieldTest {
+interface Int64FieldCase {
   readonly schema: ApiSchema
   readonly codec: AnyApiCodec
   readonly version: number
@@ -112,7 +120,7 @@ interface Int64FieldTest {
   readonly value: number | bigint
 }
 
-async function sendValue({ schema, codec, version, path, value }: Int64FieldTest): Promise<void> {
+async function sendRequestWithValue({ schema, codec, version, path, value }: Int64FieldCase): Promise<void> {
   const request = validRequest(schema.request, version, path)
   const bytes = encodeRequest(codec, request, { version, correlationId: CORRELATION_ID })
   bytes.writeBigInt64BE(BigInt(value), bytes.indexOf(PLACEHOLDER_BYTES))
@@ -142,7 +150,7 @@ function int64Paths(fields: Fields, version: number): string[] {
 function validRequest(fields: Fields, version: number, path: string): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => {
-      if (!includesVersion(field.versions, version)) return [name, defaultOf(field)]
+      if (!includesVersion(field.versions, version)) return [name, fieldDefault(field)]
       if (path === name) return [name, field.kind === 'array' ? [PLACEHOLDER] : PLACEHOLDER]
       const nestedPath = path.startsWith(`${name}.`) ? path.slice(name.length + 1) : ''
       return [name, validValue(name, field, version, nestedPath)]
@@ -161,9 +169,9 @@ function validValue(name: string, field: Field, version: number, path: string): 
     case 'uuid':
       return topic.topicId
     case 'records':
-      return encodeBatch({ records: [recordOf('v')] })
+      return encodeBatch({ records: [createRecord('v')] })
     default:
-      return defaultOf(field)
+      return fieldDefault(field)
   }
 }
 

@@ -7,7 +7,7 @@ import { type Int64, toInt64 } from '#broker/base/int64'
 import { ZERO_UUID } from '#broker/wire/reader'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { Field, Fields } from '#broker/wire/schema/schema-dsl'
-import { defaultOf, includesVersion } from '#broker/wire/testing/schema-arbitrary'
+import { fieldDefault, includesVersion } from '#broker/wire/testing/schema-arbitrary'
 
 const INTEGERS = [-2, -1, 0, 1, 2, 3, 5, 100]
 
@@ -61,7 +61,7 @@ export interface ExistingTopics {
 }
 
 /** Returns an arbitrary that generates random requests for one API version. */
-export function invalidRequests(
+export function invalidRequestArbitrary(
   fields: Fields,
   version: number,
   topics: ExistingTopics,
@@ -70,7 +70,7 @@ export function invalidRequests(
   for (const [name, field] of Object.entries(fields)) {
     fieldArbitraries[name] = includesVersion(field.versions, version)
       ? fieldArbitrary(field, version, topics)
-      : fc.constant(defaultOf(field))
+      : fc.constant(fieldDefault(field))
   }
   return fc.record(fieldArbitraries, { noNullPrototype: true })
 }
@@ -88,7 +88,7 @@ function nonNullArbitrary(field: Field, version: number, topics: ExistingTopics)
     case 'array':
       return fc.array(nonNullArbitrary(field.elementType, version, topics), { maxLength: 3 })
     case 'struct':
-      return invalidRequests(field.fields, version, topics)
+      return invalidRequestArbitrary(field.fields, version, topics)
     case 'int8':
       return oneOfValues([...INTEGERS, -128, 127])
     case 'int16':
@@ -116,7 +116,7 @@ function nonNullArbitrary(field: Field, version: number, topics: ExistingTopics)
   }
 }
 
-/** A valid batch, a batch with one changed byte, an incomplete batch, or random bytes. */
+/** Generates a valid batch, a batch with one changed byte, an incomplete batch, or random bytes. */
 function recordsArbitrary(): fc.Arbitrary<Buffer> {
   const batch = fc
     .record({

@@ -2,12 +2,12 @@
 import { CompressionCodecs, CompressionTypes, Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { type CompressionName, compress, decompress } from '#broker/wire/compression/codec'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap } = useCluster()
 const MAX_BYTES = 64 * 1024 * 1024
 
-// kafkajs supports only gzip. For the other compression types, the tests use the codecs of the broker.
+// kafkajs supports only gzip. For the other compression types, the tests register Loupe’s own codecs with kafkajs.
 for (const [type, name] of [
   [CompressionTypes.Snappy, 'snappy'],
   [CompressionTypes.LZ4, 'lz4'],
@@ -82,7 +82,7 @@ describe('kafkajs', () => {
           })
         },
       })
-      await until('200 messages', () => receivedRecords.length >= 200)
+      await waitUntil('200 messages', () => receivedRecords.length >= 200)
       await consumer.disconnect()
       expect(receivedRecords).toEqual(
         messages.map(({ key, value, headers }) => ({ key, value, trace: headers.trace })),
@@ -130,29 +130,35 @@ describe('kafkajs', () => {
       })
       return { consumer, partitions }
     }
-    const first = await startMember('first')
-    await until('all records for the first member', () => (valuesByMember.get('first')?.length ?? 0) === 40)
-    const second = await startMember('second')
-    await until(
-      'two partitions for each member',
-      () => first.partitions.length === 2 && second.partitions.length === 2,
+    const firstMember = await startMember('first')
+    await waitUntil(
+      'all records for the first member',
+      () => (valuesByMember.get('first')?.length ?? 0) === 40,
     )
-    expect(new Set([...first.partitions, ...second.partitions])).toEqual(new Set([0, 1, 2, 3]))
+    const secondMember = await startMember('second')
+    await waitUntil(
+      'two partitions for each member',
+      () => firstMember.partitions.length === 2 && secondMember.partitions.length === 2,
+    )
+    expect(new Set([...firstMember.partitions, ...secondMember.partitions])).toEqual(new Set([0, 1, 2, 3]))
     await send(40, 40)
-    await until(
+    await waitUntil(
       'the next records are distributed over both members',
       () => (valuesByMember.get('first')?.length ?? 0) + (valuesByMember.get('second')?.length ?? 0) >= 80,
     )
     expect(valuesByMember.get('second')?.length).toBe(20)
-    await first.consumer.disconnect()
-    await until('all partitions for the second member', () => second.partitions.length === 4)
-    await second.consumer.disconnect()
+    await firstMember.consumer.disconnect()
+    await waitUntil('all partitions for the second member', () => secondMember.partitions.length === 4)
+    await secondMember.consumer.disconnect()
     const offsets = await admin.fetchOffsets({ groupId, topics: [topic] })
     expect(offsets[0]?.partitions.map(({ offset }) => offset).sort()).toEqual(['20', '20', '20', '20'])
     await send(80, 8)
-    const third = await startMember('third')
-    await until('records after the committed offsets', () => (valuesByMember.get('third')?.length ?? 0) >= 8)
-    await third.consumer.disconnect()
+    const thirdMember = await startMember('third')
+    await waitUntil(
+      'records after the committed offsets',
+      () => (valuesByMember.get('third')?.length ?? 0) >= 8,
+    )
+    await thirdMember.consumer.disconnect()
     expect([...(valuesByMember.get('third') ?? [])].sort((a, b) => a - b)).toEqual([
       80, 81, 82, 83, 84, 85, 86, 87,
     ])

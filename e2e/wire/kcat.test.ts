@@ -1,7 +1,7 @@
 /** Tests the cluster with kcat, which uses librdkafka 2. Many client libraries are based on librdkafka. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { hasKcat, killKcatProcesses, runKcat, startKcatConsumer } from './kcat.ts'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 afterEach(killKcatProcesses)
 
@@ -78,7 +78,7 @@ describe.skipIf(!hasKcat)('kcat (librdkafka)', () => {
 
   it('assigns partitions to two members, and resumes from the committed offsets', async () => {
     const topic = uniqueName('kcat-group')
-    const group = uniqueName('kcat-group-id')
+    const groupId = uniqueName('kcat-group-id')
     for (const partition of [0, 1, 2, 3]) {
       // kcat can create only topics with the default number of partitions, so an admin client creates this topic.
       if (partition === 0) await createTopic(topic, 4)
@@ -99,26 +99,26 @@ describe.skipIf(!hasKcat)('kcat (librdkafka)', () => {
       '-f',
       '%p:%o\n',
       '-G',
-      group,
+      groupId,
       topic,
     ]
-    const first = startKcatConsumer(args)
-    await until('all records for the first member', () => first.lines.length === 20)
-    const second = startKcatConsumer(args)
-    await until('partitions for the second member', () => /assigned: .*\[\d\]/.test(second.log()))
+    const firstMember = startKcatConsumer(args)
+    await waitUntil('all records for the first member', () => firstMember.lines.length === 20)
+    const secondMember = startKcatConsumer(args)
+    await waitUntil('partitions for the second member', () => /assigned: .*\[\d\]/.test(secondMember.log()))
     for (const partition of [0, 1, 2, 3])
       await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-p', String(partition)], 'f\n')
-    await until(
+    await waitUntil(
       'the next records are distributed over both members',
-      () => first.lines.length + second.lines.length >= 24 && second.lines.length === 2,
+      () => firstMember.lines.length + secondMember.lines.length >= 24 && secondMember.lines.length === 2,
     )
-    await first.stop()
-    await second.stop()
+    await firstMember.stop()
+    await secondMember.stop()
     await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-p', '2'], 'g\n')
-    const third = startKcatConsumer(args)
-    await until('records after the committed offsets', () => third.lines.length > 0)
-    await third.stop()
-    expect(third.lines).toEqual(['2:6'])
+    const thirdMember = startKcatConsumer(args)
+    await waitUntil('records after the committed offsets', () => thirdMember.lines.length > 0)
+    await thirdMember.stop()
+    expect(thirdMember.lines).toEqual(['2:6'])
   })
 
   async function createTopic(topic: string, partitionCount: number): Promise<void> {

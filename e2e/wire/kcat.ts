@@ -25,7 +25,7 @@ export function runKcat(args: readonly string[], input = ''): Promise<KcatOutput
 }
 
 /** Converts librdkafka settings to `-X` arguments. */
-export function kcatSettings(...settings: readonly string[]): string[] {
+export function kcatConfigArgs(...settings: readonly string[]): string[] {
   return settings.flatMap((setting) => ['-X', setting])
 }
 

@@ -4,7 +4,7 @@ import { brokerConfigs } from '#broker/config/broker-configs'
 import { type ConfigCatalogue, MAX_LONG } from '#broker/config/definition'
 import { topicConfigs } from '#broker/config/topic-configs'
 import { describeConfigs } from '#broker/wire/generated/describe-configs'
-import { createTopic, fetchFrom, produceTo, recordOf, responseErrorName } from './raw-calls.ts'
+import { createRecord, createTopic, responseErrorName, sendFetch, sendProduce } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { useCluster } from './wire-cluster.ts'
 
@@ -21,10 +21,10 @@ describe('a cluster with the maximum value for every LONG config', () => {
     const configs = { ...maxTopicConfigs, 'cleanup.policy': 'compact,delete' }
     const topic = await createTopic(client, 'no-limits', { configs })
     for (const timestampMs of [0, Date.now(), 1_700_000_000_000_000_000n]) {
-      const records = [{ ...recordOf('v', 'k'), timestampMs }]
-      expect(responseErrorName(await produceTo(client, topic, { records }))).toBe('NONE')
+      const records = [{ ...createRecord('v', 'k'), timestampMs }]
+      expect(responseErrorName(await sendProduce(client, topic, { records }))).toBe('NONE')
     }
-    expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(3)
+    expect((await sendFetch(client, topic, 0)).highWatermark).toBe(3)
     const resources = [
       { resourceType: 2, resourceName: topic.name, configurationKeys: Object.keys(maxTopicConfigs) },
       { resourceType: 4, resourceName: '1', configurationKeys: Object.keys(maxBrokerConfigs) },
@@ -36,7 +36,7 @@ describe('a cluster with the maximum value for every LONG config', () => {
     }
     await cluster().supervisor.act(1, 'restart')
     const newClient = await RawClient.connect(bootstrap())
-    expect((await fetchFrom(newClient, topic, 0)).logStartOffset).toBe(0)
+    expect((await sendFetch(newClient, topic, 0)).logStartOffset).toBe(0)
     client.close()
     newClient.close()
   })

@@ -8,12 +8,12 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { startCluster } from '#broker/start-cluster'
 
 describe('startCluster', () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-library-'))
-  const listTemporaryFolder = () => fs.readdirSync(folder)
-  beforeAll(() => void vi.stubEnv('TMPDIR', folder))
+  const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-library-'))
+  const listTemporaryFolder = () => fs.readdirSync(temporaryFolder)
+  beforeAll(() => void vi.stubEnv('TMPDIR', temporaryFolder))
   afterAll(() => {
     vi.unstubAllEnvs()
-    fs.rmSync(folder, { recursive: true, force: true })
+    fs.rmSync(temporaryFolder, { recursive: true, force: true })
   })
 
   it('starts a cluster, and deletes its files when the cluster stops', async () => {
@@ -25,7 +25,7 @@ describe('startCluster', () => {
   })
 
   it('starts an ephemeral cluster in a missing or empty folder, but not in the folder of an existing cluster', async () => {
-    const dataDir = path.join(folder, 'kept')
+    const dataDir = path.join(temporaryFolder, 'kept')
     await (await startCluster({ brokers: 1, dataDir, ephemeral: true })).stop()
     expect(listTemporaryFolder()).toEqual([])
     fs.mkdirSync(dataDir)
@@ -46,7 +46,7 @@ describe('startCluster', () => {
   })
 
   it('does not delete files of other programs', async () => {
-    const dataDir = path.join(folder, 'foreign')
+    const dataDir = path.join(temporaryFolder, 'foreign')
     fs.mkdirSync(dataDir)
     fs.writeFileSync(path.join(dataDir, 'thesis.txt'), 'years of work')
     await (await startCluster({ brokers: 1, dataDir, ephemeral: true })).stop()
@@ -77,15 +77,19 @@ describe('startCluster', () => {
     await cluster.stop()
   })
 
-  const root = path.resolve(import.meta.dirname, '../..')
-  const isBuilt = fs.existsSync(path.join(root, 'dist/main/library.js'))
+  const repositoryRoot = path.resolve(import.meta.dirname, '../..')
+  const isBuilt = fs.existsSync(path.join(repositoryRoot, 'dist/main/library.js'))
   it.runIf(isBuilt)('compiles and runs in a TypeScript project that has Loupe as a local dependency', () => {
-    const project = path.join(folder, 'project')
-    const modules = path.join(project, 'node_modules')
-    fs.mkdirSync(modules, { recursive: true })
-    fs.symlinkSync(root, path.join(modules, 'loupe'), 'junction') // like `npm install <folder>`, which creates a symlink
-    fs.symlinkSync(path.join(root, 'node_modules/@types'), path.join(modules, '@types'), 'junction')
-    const program = `
+    const projectDirectory = path.join(temporaryFolder, 'project')
+    const nodeModulesDirectory = path.join(projectDirectory, 'node_modules')
+    fs.mkdirSync(nodeModulesDirectory, { recursive: true })
+    fs.symlinkSync(repositoryRoot, path.join(nodeModulesDirectory, 'loupe'), 'junction') // like `npm install <folder>`, which creates a symlink
+    fs.symlinkSync(
+      path.join(repositoryRoot, 'node_modules/@types'),
+      path.join(nodeModulesDirectory, '@types'),
+      'junction',
+    )
+    const programSource = `
       import { startCluster, type StartClusterOptions } from 'loupe'
       const options: StartClusterOptions = { brokers: 1 }
       const cluster = await startCluster(options)
@@ -104,17 +108,18 @@ describe('startCluster', () => {
     const files = {
       'package.json': JSON.stringify({ type: 'module' }),
       'tsconfig.json': JSON.stringify({ compilerOptions, files: ['program.ts'] }),
-      'program.ts': program,
+      'program.ts': programSource,
     }
-    for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(project, name), text)
+    for (const [name, text] of Object.entries(files))
+      fs.writeFileSync(path.join(projectDirectory, name), text)
     const runNode = (...args: string[]) => {
       const { status, stdout, stderr } = spawnSync(process.execPath, args, {
-        cwd: project,
+        cwd: projectDirectory,
         encoding: 'utf8',
       })
       return { status, stdout, stderr }
     }
-    expect(runNode(path.join(root, 'node_modules/typescript/bin/tsc'))).toEqual({
+    expect(runNode(path.join(repositoryRoot, 'node_modules/typescript/bin/tsc'))).toEqual({
       status: 0,
       stdout: '',
       stderr: '',
@@ -122,7 +127,7 @@ describe('startCluster', () => {
     const programResult = runNode('program.js')
     expect(programResult).toMatchObject({ status: 0, stderr: '' })
     expect(programResult.stdout).toMatch(/^127\.0\.0\.1:\d+$/)
-    fs.rmSync(project, { recursive: true })
+    fs.rmSync(projectDirectory, { recursive: true })
   })
 
   it.each([

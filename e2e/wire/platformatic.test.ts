@@ -9,7 +9,7 @@ import {
   stringSerializers,
 } from '@platformatic/kafka'
 import { describe, expect, it } from 'vitest'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap } = useCluster()
 const clientOptions = () => ({ clientId: 'wire-test', bootstrapBrokers: bootstrap().split(',') })
@@ -88,7 +88,7 @@ describe('@platformatic/kafka', () => {
       await producer.close()
       const receivedRecords: { partition: number; value: string }[] = []
       const { close } = await openConsumer(uniqueName('platformatic-codec-group'), topic, receivedRecords)
-      await until('200 messages', () => receivedRecords.length >= 200)
+      await waitUntil('200 messages', () => receivedRecords.length >= 200)
       await close()
       expect(receivedRecords.map(({ value }) => value)).toEqual(values)
     },
@@ -111,22 +111,22 @@ describe('@platformatic/kafka', () => {
     const firstMemberRecords: { partition: number; value: string }[] = []
     const secondMemberRecords: { partition: number; value: string }[] = []
     const firstConsumer = await openConsumer(groupId, topic, firstMemberRecords)
-    await until('all records for the first member', () => firstMemberRecords.length === 40)
+    await waitUntil('all records for the first member', () => firstMemberRecords.length === 40)
     const secondConsumer = await openConsumer(groupId, topic, secondMemberRecords)
-    await until('two partitions for each member', () => {
+    await waitUntil('two partitions for each member', () => {
       const partitionCounts = [firstConsumer, secondConsumer].map(
         ({ consumer }) => consumer.assignments?.find((a) => a.topic === topic)?.partitions.length ?? 0,
       )
       return partitionCounts[0] === 2 && partitionCounts[1] === 2
     })
     await sendRecords(40, 40)
-    await until(
+    await waitUntil(
       'records for both members',
       () => firstMemberRecords.length + secondMemberRecords.length >= 80 && secondMemberRecords.length >= 20,
     )
     await firstConsumer.close()
     await sendRecords(80, 40)
-    await until(
+    await waitUntil(
       'the second member reads all records',
       () =>
         new Set(secondMemberRecords.filter(({ value }) => Number(value) >= 80).map(({ value }) => value))
@@ -136,7 +136,7 @@ describe('@platformatic/kafka', () => {
     await sendRecords(120, 8)
     const thirdMemberRecords: { partition: number; value: string }[] = []
     const thirdConsumer = await openConsumer(groupId, topic, thirdMemberRecords)
-    await until('records after the committed offsets', () => thirdMemberRecords.length >= 8)
+    await waitUntil('records after the committed offsets', () => thirdMemberRecords.length >= 8)
     await thirdConsumer.close()
     expect(thirdMemberRecords.map(({ value }) => Number(value)).sort((a, b) => a - b)).toEqual([
       120, 121, 122, 123, 124, 125, 126, 127,

@@ -1,8 +1,8 @@
-/** Tests a cluster with one process per node. The tests kill and suspend the processes to simulate host failures. */
+/** Tests a cluster with one process per node. The tests kill and freeze the processes to simulate host failures. */
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { scaledMs } from '#broker/testing/time-limits'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { scaleTimeout } from '#broker/testing/time-limits'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, isolation: 'process', profile: 'fast' })
 const RECORD_COUNT = 20_000
@@ -17,7 +17,7 @@ describe('a cluster with one process per node', () => {
   })
 
   it('keeps every record once and in order when a broker is killed with SIGKILL', {
-    timeout: scaledMs(60_000),
+    timeout: scaleTimeout(60_000),
   }, async () => {
     const client = new KafkaClient({
       bootstrapServers: bootstrap().split(','),
@@ -46,7 +46,10 @@ describe('a cluster with one process per node', () => {
     }
     await Promise.all(sendPromises)
     await producer.close()
-    await until('the killed broker to be reported as failed', () => findNode(leaderId)?.state === 'failed')
+    await waitUntil(
+      'the killed broker to be reported as failed',
+      () => findNode(leaderId)?.state === 'failed',
+    )
     await cluster().supervisor.act(leaderId, 'start')
     const consumer = client.consumer({})
     consumer.assign([{ topic, partition: 0, offset: 'earliest' }])
@@ -62,7 +65,7 @@ describe('a cluster with one process per node', () => {
   it('does not restart a killed process automatically, and resumes a frozen process', async () => {
     const { supervisor } = cluster()
     process.kill(findNode(3)?.pid ?? -1, 'SIGKILL')
-    await until('the killed process to be reported', () => findNode(3)?.state === 'failed')
+    await waitUntil('the killed process to be reported', () => findNode(3)?.state === 'failed')
     await new Promise((resolve) => setTimeout(resolve, 1_500)) // wait longer than the restart delay that applies to a crashed worker thread
     expect(findNode(3)?.state).toBe('failed')
     await supervisor.act(3, 'start')

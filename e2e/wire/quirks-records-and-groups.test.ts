@@ -18,14 +18,14 @@ import { BATCH_FIELD_POSITIONS, writeCrc } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { errors } from '#broker/wire/schema/errors'
 import {
+  buildProduceRequest,
+  createRecord,
   createTopic,
   eventually,
-  fetchFrom,
   findCoordinatorAddress,
-  produceRequest,
-  produceTo,
-  recordOf,
   responseErrorName,
+  sendFetch,
+  sendProduce,
 } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
@@ -49,7 +49,7 @@ afterEach(() => {
   )
 })
 
-async function connectAnother(address = bootstrap()): Promise<RawClient> {
+async function connectExtraClient(address = bootstrap()): Promise<RawClient> {
   const newClient = await RawClient.connect(address)
   extraClients.push(newClient)
   return newClient
@@ -61,7 +61,7 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
     baseSequence: number,
     options: { epoch?: number; count?: number } = {},
   ) => ({
-    records: Array.from({ length: options.count ?? 1 }, () => recordOf('v')),
+    records: Array.from({ length: options.count ?? 1 }, () => createRecord('v')),
     producerId,
     producerEpoch: options.epoch ?? 0,
     baseSequence,
@@ -69,7 +69,7 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
 
   it('accepts any first sequence number from an unknown producer', async () => {
     const topic = await createTopic(client, uniqueName('unknown'))
-    expect(await produceTo(client, topic, idempotentBatch(900, 41))).toMatchObject({
+    expect(await sendProduce(client, topic, idempotentBatch(900, 41))).toMatchObject({
       errorCode: 0,
       baseOffset: 0,
     })
@@ -80,12 +80,12 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
     async (version) => {
       const topic = await createTopic(client, uniqueName('again'))
       const produceBatch = (sequence: number) =>
-        produceTo(client, topic, idempotentBatch(901, sequence), { version })
+        sendProduce(client, topic, idempotentBatch(901, sequence), { version })
       for (let sequence = 0; sequence < 7; sequence += 1) await produceBatch(sequence)
       for (let sequence = 2; sequence < 7; sequence += 1) {
         expect(await produceBatch(sequence)).toMatchObject({ errorCode: 0, baseOffset: sequence })
       }
-      expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(7)
+      expect((await sendFetch(client, topic, 0)).highWatermark).toBe(7)
       expect(responseErrorName(await produceBatch(9))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
       expect(responseErrorName(await produceBatch(1))).not.toBe('NONE')
     },
@@ -94,7 +94,7 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
   it('rejects a lower epoch, and accepts a higher epoch only with sequence number 0', async () => {
     const topic = await createTopic(client, uniqueName('epochs'))
     const produceBatch = async (epoch: number, sequence: number) =>
-      responseErrorName(await produceTo(client, topic, idempotentBatch(902, sequence, { epoch })))
+      responseErrorName(await sendProduce(client, topic, idempotentBatch(902, sequence, { epoch })))
     expect(await produceBatch(5, 0)).toBe('NONE')
     expect(await produceBatch(4, 1)).toBe('INVALID_PRODUCER_EPOCH')
     expect(await produceBatch(6, 1)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
@@ -104,12 +104,14 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
   it('wraps sequence numbers around to 0 after 2^31-1', async () => {
     const topic = await createTopic(client, uniqueName('wrap'))
     expect(
-      responseErrorName(await produceTo(client, topic, idempotentBatch(903, MAX_INT32 - 1, { count: 4 }))),
+      responseErrorName(await sendProduce(client, topic, idempotentBatch(903, MAX_INT32 - 1, { count: 4 }))),
     ).toBe('NONE')
-    expect(await produceTo(client, topic, idempotentBatch(903, MAX_INT32 - 1, { count: 4 }))).toMatchObject({
-      baseOffset: 0,
-    })
-    expect(responseErrorName(await produceTo(client, topic, idempotentBatch(903, 2)))).toBe('NONE')
+    expect(await sendProduce(client, topic, idempotentBatch(903, MAX_INT32 - 1, { count: 4 }))).toMatchObject(
+      {
+        baseOffset: 0,
+      },
+    )
+    expect(responseErrorName(await sendProduce(client, topic, idempotentBatch(903, 2)))).toBe('NONE')
   })
 })
 
@@ -118,27 +120,29 @@ describe('quirks 12 and 13: fields of record batches', () => {
     const topic = await createTopic(client, uniqueName('epoch'))
     for (const partitionLeaderEpoch of [-1, 0, 4_711]) {
       expect(
-        responseErrorName(await produceTo(client, topic, { records: [recordOf('v')], partitionLeaderEpoch })),
+        responseErrorName(
+          await sendProduce(client, topic, { records: [createRecord('v')], partitionLeaderEpoch }),
+        ),
       ).toBe('NONE')
     }
-    const { batches } = await fetchFrom(client, topic, 0)
+    const { batches } = await sendFetch(client, topic, 0)
     expect(batches.map((batch) => batch.partitionLeaderEpoch)).toEqual([0, 0, 0])
   })
 
   it.each([3, 9, 13])('13: rejects control batches and corrupt batches in v%i', async (version) => {
     const topic = await createTopic(client, uniqueName('forged'))
     const modifiedBatch = (modify: (batch: Buffer) => void, hasValidCrc = true) => {
-      const batch = encodeBatch({ records: [recordOf('a'), recordOf('b')] })
+      const batch = encodeBatch({ records: [createRecord('a'), createRecord('b')] })
       modify(batch)
       if (hasValidCrc) writeCrc(batch, 0, batch.length)
       return batch
     }
     const outcome = async (batch: Buffer) =>
-      responseErrorName(await produceTo(client, topic, batch, { version }))
+      responseErrorName(await sendProduce(client, topic, batch, { version }))
     expect(
       await outcome(
         encodeBatch({
-          records: [recordOf('a')],
+          records: [createRecord('a')],
           isControl: true,
           producerId: 1,
           producerEpoch: 0,
@@ -147,16 +151,18 @@ describe('quirks 12 and 13: fields of record batches', () => {
       ),
     ).toBe('INVALID_RECORD')
     expect(
-      await outcome(modifiedBatch((b) => b.writeInt32BE(5, BATCH_FIELD_POSITIONS.lastOffsetDelta))),
+      await outcome(modifiedBatch((batch) => batch.writeInt32BE(5, BATCH_FIELD_POSITIONS.lastOffsetDelta))),
     ).toBe('CORRUPT_MESSAGE')
-    expect(await outcome(modifiedBatch((b) => b.writeUInt8(1, b.length - 1), false))).toBe('CORRUPT_MESSAGE')
-    expect(await outcome(modifiedBatch((b) => b.writeInt8(0, BATCH_FIELD_POSITIONS.magic)))).toBe(
-      'UNSUPPORTED_FOR_MESSAGE_FORMAT',
-    )
-    expect(await outcome(modifiedBatch((b) => b.writeInt8(3, BATCH_FIELD_POSITIONS.magic)))).toBe(
+    expect(await outcome(modifiedBatch((batch) => batch.writeUInt8(1, batch.length - 1), false))).toBe(
       'CORRUPT_MESSAGE',
     )
-    expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(0)
+    expect(await outcome(modifiedBatch((batch) => batch.writeInt8(0, BATCH_FIELD_POSITIONS.magic)))).toBe(
+      'UNSUPPORTED_FOR_MESSAGE_FORMAT',
+    )
+    expect(await outcome(modifiedBatch((batch) => batch.writeInt8(3, BATCH_FIELD_POSITIONS.magic)))).toBe(
+      'CORRUPT_MESSAGE',
+    )
+    expect((await sendFetch(client, topic, 0)).highWatermark).toBe(0)
   })
 })
 
@@ -165,23 +171,27 @@ describe('quirk 14: acks', () => {
     'sends no response for acks=0, and closes the connection if such a request fails, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('silent'))
-      const batch = { records: [recordOf('v')] }
+      const batch = { records: [createRecord('v')] }
       const correlationId = client.sendRequest(
         produce,
-        produceRequest(topic, batch, { version, acks: 0 }),
+        buildProduceRequest(topic, batch, { version, acks: 0 }),
         version,
       )
       await client.call(apiVersions, {}, 0)
-      expect(client.respondedIds).not.toContain(correlationId)
-      expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(1)
-      client.sendRequest(produce, produceRequest(topic, Buffer.from('noise'), { version, acks: 0 }), version)
+      expect(client.responseCorrelationIds).not.toContain(correlationId)
+      expect((await sendFetch(client, topic, 0)).highWatermark).toBe(1)
+      client.sendRequest(
+        produce,
+        buildProduceRequest(topic, Buffer.from('noise'), { version, acks: 0 }),
+        version,
+      )
       await client.waitForClose()
     },
   )
 
   it.each([7, -3])('rejects acks=%i with INVALID_REQUIRED_ACKS', async (acks) => {
     const topic = await createTopic(client, uniqueName('acks'))
-    expect((await produceTo(client, topic, { records: [recordOf('v')] }, { acks })).errorCode).toBe(21)
+    expect((await sendProduce(client, topic, { records: [createRecord('v')] }, { acks })).errorCode).toBe(21)
   })
 })
 
@@ -190,26 +200,26 @@ describe('quirk 15: order of responses', () => {
     const topic = await createTopic(client, uniqueName('order'))
     const correlationIds: number[] = []
     for (let round = 0; round < 40; round += 1) {
-      const batch = { records: [recordOf('v')] }
-      correlationIds.push(client.sendRequest(produce, produceRequest(topic, batch, { version: 9 }), 9))
+      const batch = { records: [createRecord('v')] }
+      correlationIds.push(client.sendRequest(produce, buildProduceRequest(topic, batch, { version: 9 }), 9))
       correlationIds.push(client.sendRequest(metadata, { topics: null }, 9))
       const name = uniqueName('order')
-      const spec = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }
+      const topicSpec = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }
       if (round % 20 === 0)
-        correlationIds.push(client.sendRequest(createTopics, { topics: [spec], timeoutMs: 1_000 }, 5))
+        correlationIds.push(client.sendRequest(createTopics, { topics: [topicSpec], timeoutMs: 1_000 }, 5))
       correlationIds.push(client.sendRequest(apiVersions, {}, 0))
     }
     await client.waitForFrame(correlationIds.at(-1) ?? 0)
-    expect(client.respondedIds.slice(-correlationIds.length)).toEqual(correlationIds)
+    expect(client.responseCorrelationIds.slice(-correlationIds.length)).toEqual(correlationIds)
   })
 })
 
 describe('quirk 17: read_committed', () => {
   it('returns all records of a topic without transactions', async () => {
     const topic = await createTopic(client, uniqueName('committed'))
-    await produceTo(client, topic, { records: [recordOf('a'), recordOf('b')] })
+    await sendProduce(client, topic, { records: [createRecord('a'), createRecord('b')] })
     for (const version of [4, 11, 13]) {
-      const fetchedPartition = await fetchFrom(client, topic, 0, { version, isolationLevel: 1 })
+      const fetchedPartition = await sendFetch(client, topic, 0, { version, isolationLevel: 1 })
       expect(fetchedPartition).toMatchObject({ lastStableOffset: 2, highWatermark: 2 })
       expect(fetchedPartition.abortedTransactions ?? []).toEqual([])
       expect(fetchedPartition.batches).toHaveLength(1)
@@ -223,7 +233,7 @@ describe('quirk 17: read_committed', () => {
       clientId: 'quirk-17',
       runtime: systemRuntime,
     })
-    const writeTransaction = async (id: string, count: number, end: 'commit' | 'abort' | 'leave') => {
+    const writeTransaction = async (id: string, count: number, endAction: 'commit' | 'abort' | 'leave') => {
       const producer = kafkaClient.transactionalProducer({ transactionalId: uniqueName(id) })
       await producer.begin()
       for (let index = 0; index < count; index += 1)
@@ -233,29 +243,29 @@ describe('quirk 17: read_committed', () => {
           key: null,
           value: Buffer.from(`${id}-${index}`),
         })
-      if (end === 'commit') await producer.commit()
-      if (end === 'abort') await producer.abort()
+      if (endAction === 'commit') await producer.commit()
+      if (endAction === 'abort') await producer.abort()
     }
     await writeTransaction('first', 2, 'abort') // offsets 0 and 1, marker at 2
     await writeTransaction('second', 2, 'commit') // offsets 3 and 4, marker at 5
     await writeTransaction('third', 1, 'abort') // offset 6, marker at 7
     await writeTransaction('fourth', 1, 'leave') // 8
-    await produceTo(client, topic, { records: [recordOf('plain')] }) // offset 9, after the open transaction
-    const abortedFirstOffsets = ({ abortedTransactions }: Awaited<ReturnType<typeof fetchFrom>>) =>
+    await sendProduce(client, topic, { records: [createRecord('plain')] }) // offset 9, after the open transaction
+    const abortedFirstOffsets = ({ abortedTransactions }: Awaited<ReturnType<typeof sendFetch>>) =>
       abortedTransactions?.map(({ firstOffset }) => firstOffset) ?? null
     for (const version of [4, 11, 12, 13]) {
-      const committedFetch = await fetchFrom(client, topic, 0, { version, isolationLevel: 1 })
+      const committedFetch = await sendFetch(client, topic, 0, { version, isolationLevel: 1 })
       expect(committedFetch).toMatchObject({ lastStableOffset: 8, highWatermark: 10 })
       expect(committedFetch.batches.at(-1)?.lastOffset).toBe(7)
       expect(abortedFirstOffsets(committedFetch)).toEqual([0, 6])
       // An aborted transaction that ends before the fetch offset is not in the response.
-      expect(abortedFirstOffsets(await fetchFrom(client, topic, 1, { version, isolationLevel: 1 }))).toEqual([
+      expect(abortedFirstOffsets(await sendFetch(client, topic, 1, { version, isolationLevel: 1 }))).toEqual([
         0, 6,
       ])
-      expect(abortedFirstOffsets(await fetchFrom(client, topic, 3, { version, isolationLevel: 1 }))).toEqual([
+      expect(abortedFirstOffsets(await sendFetch(client, topic, 3, { version, isolationLevel: 1 }))).toEqual([
         6,
       ])
-      const uncommittedFetch = await fetchFrom(client, topic, 0, { version })
+      const uncommittedFetch = await sendFetch(client, topic, 0, { version })
       expect(abortedFirstOffsets(uncommittedFetch)).toBe(null)
       expect(uncommittedFetch.batches.at(-1)?.lastOffset).toBe(9)
     }
@@ -275,28 +285,30 @@ describe('quirk 18: classic groups', () => {
   })
 
   it('responds to the first JoinGroup with MEMBER_ID_REQUIRED and a member id, in v4 and later', async () => {
-    const group = uniqueName('join')
-    const coordinator = await connectAnother(await findCoordinatorAddress(client, group))
-    const first = await coordinator.call(joinGroup, joinRequest(group), 4)
+    const groupId = uniqueName('join')
+    const coordinatorClient = await connectExtraClient(await findCoordinatorAddress(client, groupId))
+    const first = await coordinatorClient.call(joinGroup, joinRequest(groupId), 4)
     expect(responseErrorName(first)).toBe('MEMBER_ID_REQUIRED')
     expect(first.memberId).not.toBe('')
-    const second = await coordinator.call(joinGroup, joinRequest(group, first.memberId), 4)
+    const second = await coordinatorClient.call(joinGroup, joinRequest(groupId, first.memberId), 4)
     expect(second).toMatchObject({ errorCode: 0, memberId: first.memberId, leader: first.memberId })
     const oldVersionGroup = uniqueName('join')
-    const otherCoordinator = await connectAnother(await findCoordinatorAddress(client, oldVersionGroup))
-    expect(responseErrorName(await otherCoordinator.call(joinGroup, joinRequest(oldVersionGroup), 2))).toBe(
-      'NONE',
+    const otherCoordinatorClient = await connectExtraClient(
+      await findCoordinatorAddress(client, oldVersionGroup),
     )
+    expect(
+      responseErrorName(await otherCoordinatorClient.call(joinGroup, joinRequest(oldVersionGroup), 2)),
+    ).toBe('NONE')
   })
 
   it('fences a static member after another member joins with the same instance id', async () => {
-    const group = uniqueName('static')
-    const address = await findCoordinatorAddress(client, group)
-    const [first, second] = [await connectAnother(address), await connectAnother(address)]
-    const firstJoin = await first.call(joinGroup, joinRequest(group, '', 'instance'), 5)
+    const groupId = uniqueName('static')
+    const address = await findCoordinatorAddress(client, groupId)
+    const [first, second] = [await connectExtraClient(address), await connectExtraClient(address)]
+    const firstJoin = await first.call(joinGroup, joinRequest(groupId, '', 'instance'), 5)
     expect(responseErrorName(firstJoin)).toBe('NONE')
     const syncRequest = {
-      groupId: group,
+      groupId,
       generationId: firstJoin.generationId,
       memberId: firstJoin.memberId,
       groupInstanceId: 'instance',
@@ -306,10 +318,10 @@ describe('quirk 18: classic groups', () => {
       { ...syncRequest, assignments: [{ memberId: firstJoin.memberId, assignment: Buffer.alloc(2) }] },
       3,
     )
-    const secondJoin = await second.call(joinGroup, joinRequest(group, '', 'instance'), 5)
+    const secondJoin = await second.call(joinGroup, joinRequest(groupId, '', 'instance'), 5)
     expect(responseErrorName(secondJoin)).toBe('NONE')
     const heartbeatRequest = {
-      groupId: group,
+      groupId,
       generationId: firstJoin.generationId,
       memberId: firstJoin.memberId,
       groupInstanceId: 'instance',
@@ -317,15 +329,15 @@ describe('quirk 18: classic groups', () => {
     expect(responseErrorName(await first.call(heartbeat, heartbeatRequest, 3))).toBe('FENCED_INSTANCE_ID')
   })
 
-  it('responds to known members with REBALANCE_IN_PROGRESS during a rebalance', async () => {
-    const group = uniqueName('rebalance')
-    const address = await findCoordinatorAddress(client, group)
-    const [first, second] = [await connectAnother(address), await connectAnother(address)]
-    const member = await first.call(joinGroup, joinRequest(group), 2)
-    const memberFields = { groupId: group, generationId: member.generationId, memberId: member.memberId }
-    const assignments = [{ memberId: member.memberId, assignment: Buffer.alloc(2) }]
+  it('responds to existing members with REBALANCE_IN_PROGRESS during a rebalance', async () => {
+    const groupId = uniqueName('rebalance')
+    const address = await findCoordinatorAddress(client, groupId)
+    const [first, second] = [await connectExtraClient(address), await connectExtraClient(address)]
+    const joinResponse = await first.call(joinGroup, joinRequest(groupId), 2)
+    const memberFields = { groupId, generationId: joinResponse.generationId, memberId: joinResponse.memberId }
+    const assignments = [{ memberId: joinResponse.memberId, assignment: Buffer.alloc(2) }]
     expect(responseErrorName(await first.call(syncGroup, { ...memberFields, assignments }, 1))).toBe('NONE')
-    second.sendRequest(joinGroup, joinRequest(group), 2) // starts a rebalance and waits for the first member
+    second.sendRequest(joinGroup, joinRequest(groupId), 2) // starts a rebalance and waits for the first member
     await eventually('a rebalance', async () => {
       const outcome = responseErrorName(await first.call(heartbeat, memberFields, 1))
       expect(['NONE', 'REBALANCE_IN_PROGRESS']).toContain(outcome)
@@ -357,7 +369,7 @@ describe('quirk 19: fetch sessions', () => {
       )
       expect(sessionId).toBeGreaterThan(0)
       expect((await sendFetch({ sessionId, sessionEpoch: 1 }, version)).responses).toEqual([])
-      await produceTo(client, topic, { records: [recordOf('v')] })
+      await sendProduce(client, topic, { records: [createRecord('v')] })
       expect((await sendFetch({ sessionId, sessionEpoch: 2 }, version)).responses).toHaveLength(1)
       expect(responseErrorName(await sendFetch({ sessionId, sessionEpoch: 2 }, version))).toBe(
         'INVALID_FETCH_SESSION_EPOCH',
@@ -371,7 +383,7 @@ describe('quirk 19: fetch sessions', () => {
 
   it('caches at most 1,000 sessions, and serves further clients without a session', async () => {
     const topic = await createTopic(client, uniqueName('slots'))
-    await produceTo(client, topic, { records: [recordOf('v')] })
+    await sendProduce(client, topic, { records: [createRecord('v')] })
     const sessionIds: number[] = []
     for (let count = 0; count < 1_005; count += 1) {
       const response = await sendFetch({ sessionEpoch: 0, topics: topicsToFetch(topic.name, 0) })
@@ -388,20 +400,26 @@ describe('quirk 20: topic ids', () => {
   it('assigns a new id to a topic that is created again, and rejects the old id', async () => {
     const name = uniqueName('phoenix')
     const deletedTopic = await createTopic(client, name)
-    await produceTo(client, deletedTopic, { records: [recordOf('old')] }, { version: 13 })
-    const deletion = await client.call(deleteTopics, { topics: [], topicNames: [name], timeoutMs: 1_000 }, 3)
-    expect(deletion.responses.map(responseErrorName)).toEqual(['NONE'])
+    await sendProduce(client, deletedTopic, { records: [createRecord('old')] }, { version: 13 })
+    const deleteResponse = await client.call(
+      deleteTopics,
+      { topics: [], topicNames: [name], timeoutMs: 1_000 },
+      3,
+    )
+    expect(deleteResponse.responses.map(responseErrorName)).toEqual(['NONE'])
     await eventually('the topic to be deleted', async () => {
       const { topics } = await client.call(metadata, { topics: null }, 9)
       return topics.some((topic) => topic.name === name) ? null : true
     })
     const newTopic = await createTopic(client, name)
     expect(newTopic.topicId).not.toBe(deletedTopic.topicId)
-    expect(responseErrorName(await fetchFrom(client, deletedTopic, 0, { version: 13 }))).toBe(
+    expect(responseErrorName(await sendFetch(client, deletedTopic, 0, { version: 13 }))).toBe(
       'UNKNOWN_TOPIC_ID',
     )
     expect(
-      responseErrorName(await produceTo(client, deletedTopic, { records: [recordOf('v')] }, { version: 13 })),
+      responseErrorName(
+        await sendProduce(client, deletedTopic, { records: [createRecord('v')] }, { version: 13 }),
+      ),
     ).toBe('UNKNOWN_TOPIC_ID')
     const metadataById = await client.call(
       metadata,
@@ -409,7 +427,7 @@ describe('quirk 20: topic ids', () => {
       12,
     )
     expect(metadataById.topics.map(responseErrorName)).toEqual(['UNKNOWN_TOPIC_ID'])
-    expect(await fetchFrom(client, newTopic, 0)).toMatchObject({ errorCode: 0, highWatermark: 0 })
+    expect(await sendFetch(client, newTopic, 0)).toMatchObject({ errorCode: 0, highWatermark: 0 })
   })
 
   it('returns UNKNOWN_TOPIC_ID or INCONSISTENT_TOPIC_ID in a fetch session after the topic is deleted', async () => {

@@ -18,17 +18,17 @@ import { produce } from '#broker/wire/generated/produce'
 import { apiByKey } from '#broker/wire/generated/table'
 import { Reader } from '#broker/wire/reader'
 import { loadApis } from '#broker/wire/testing/load-schemas'
-import { defaultOf } from '#broker/wire/testing/schema-arbitrary'
+import { fieldDefault } from '#broker/wire/testing/schema-arbitrary'
 import {
+  createRecord,
   createTopic,
   eventually,
-  fetchFrom,
   findCoordinatorAddress,
-  produceTo,
-  recordOf,
   responseErrorName,
+  sendFetch,
+  sendProduce,
 } from './raw-calls.ts'
-import { int32, RawClient } from './raw-client.ts'
+import { encodeInt32, RawClient } from './raw-client.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const TOPIC_RESOURCE_TYPE = 2
@@ -53,7 +53,7 @@ afterEach(() => {
   )
 })
 
-async function connectAnother(address = bootstrap()): Promise<RawClient> {
+async function connectExtraClient(address = bootstrap()): Promise<RawClient> {
   const newClient = await RawClient.connect(address)
   extraClients.push(newClient)
   return newClient
@@ -105,7 +105,7 @@ describe('ApiVersions', () => {
       if (api === undefined || schema === undefined) throw new TypeError(`key ${apiKey} has no schema`)
       for (let version = minVersion; version <= maxVersion; version += 1) {
         const defaultRequest = Object.fromEntries(
-          Object.entries(schema.request).map(([name, field]) => [name, defaultOf(field)]),
+          Object.entries(schema.request).map(([name, field]) => [name, fieldDefault(field)]),
         )
         const request = api.key === produce.key ? { ...defaultRequest, acks: 1 } : defaultRequest
         await client.call(api, request, version)
@@ -121,7 +121,7 @@ describe('ApiVersions', () => {
     const { apiKeys } = await client.call(apiVersions, {}, 0)
     expect(apiKeys.find(({ apiKey }) => apiKey === 0)).toMatchObject({ minVersion: 0 })
     for (const version of [0, 1, 2]) {
-      const response = await produceTo(client, topic, { records: [recordOf('v')] }, { version })
+      const response = await sendProduce(client, topic, { records: [createRecord('v')] }, { version })
       expect(responseErrorName(response)).toBe('UNSUPPORTED_VERSION')
     }
   })
@@ -132,10 +132,10 @@ describe('quirk 1: Fetch with an offset within a batch', () => {
     'returns the complete batch that contains the offset, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('inside'))
-      await produceTo(client, topic, { records: [recordOf('0'), recordOf('1')] })
-      await produceTo(client, topic, { records: [recordOf('2'), recordOf('3'), recordOf('4')] })
+      await sendProduce(client, topic, { records: [createRecord('0'), createRecord('1')] })
+      await sendProduce(client, topic, { records: [createRecord('2'), createRecord('3'), createRecord('4')] })
       const fetchBaseOffsets = async (fetchOffset: number) =>
-        (await fetchFrom(client, topic, fetchOffset, { version })).batches.map(({ baseOffset }) => baseOffset)
+        (await sendFetch(client, topic, fetchOffset, { version })).batches.map(({ baseOffset }) => baseOffset)
       expect(await fetchBaseOffsets(1)).toEqual([0, 2])
       expect(await fetchBaseOffsets(3)).toEqual([2])
       expect(await fetchBaseOffsets(4)).toEqual([2])
@@ -149,17 +149,17 @@ describe('quirk 2: Fetch with a small size limit', () => {
     async (version) => {
       const topic = await createTopic(client, uniqueName('large'))
       for (let batchIndex = 0; batchIndex < 3; batchIndex += 1)
-        await produceTo(client, topic, { records: [recordOf('x'.repeat(5_000))] })
-      const smallFetch = await fetchFrom(client, topic, 0, { version, maxBytes: 1 })
+        await sendProduce(client, topic, { records: [createRecord('x'.repeat(5_000))] })
+      const smallFetch = await sendFetch(client, topic, 0, { version, maxBytes: 1 })
       expect(smallFetch.batches.map(({ baseOffset }) => baseOffset)).toEqual([0])
-      const limitedFetch = await fetchFrom(client, topic, 0, { version, maxBytes: 8_000 })
+      const limitedFetch = await sendFetch(client, topic, 0, { version, maxBytes: 8_000 })
       expect(limitedFetch.batches.map(({ baseOffset }) => baseOffset)).toEqual([0])
     },
   )
 })
 
 describe('quirk 3: Metadata', () => {
-  it('returns all topics for null and no topics for an empty list, except in v0', async () => {
+  it('returns all topics for `null` and none for an empty list, but v0 returns all topics for an empty list', async () => {
     const { name } = await createTopic(client, uniqueName('seen'))
     const names = async (topics: [] | null, version: number) =>
       (await client.call(metadata, { topics }, version)).topics.map((topic) => topic.name)
@@ -170,13 +170,13 @@ describe('quirk 3: Metadata', () => {
     }
   })
 
-  it('creates a missing topic with num.partitions only if allow_auto_topic_creation is true', async () => {
-    const [expected, neverCreatedTopic] = [uniqueName('wanted'), uniqueName('unwanted')]
+  it('creates a missing topic only if allow_auto_topic_creation is true, and uses num.partitions as its partition count', async () => {
+    const [autoCreatedTopic, neverCreatedTopic] = [uniqueName('wanted'), uniqueName('unwanted')]
     const sendRequest = async (name: string, allowAutoTopicCreation: boolean) =>
       (await client.call(metadata, { topics: [{ name }], allowAutoTopicCreation }, 4)).topics[0]
     expect(responseErrorName(await sendRequest(neverCreatedTopic, false))).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     const newTopic = await eventually('the topic to be auto-created', async () => {
-      const topic = await sendRequest(expected, true)
+      const topic = await sendRequest(autoCreatedTopic, true)
       return topic?.errorCode === 0 ? topic : null
     })
     expect(newTopic.partitions).toHaveLength(4)
@@ -240,7 +240,7 @@ describe('quirk 4: CreateTopics and CreatePartitions', () => {
 })
 
 describe('quirk 5: config changes', () => {
-  const describeTopic = async (name: string, version: number) => {
+  const describeTopicConfigs = async (name: string, version: number) => {
     const { results } = await client.call(
       describeConfigs,
       {
@@ -256,7 +256,7 @@ describe('quirk 5: config changes', () => {
     'AlterConfigs accepts all config values exactly as DescribeConfigs v%i returned them',
     async (version) => {
       const { name } = await createTopic(client, uniqueName('rmw'), { configs: { 'retention.ms': '5000' } })
-      const previousConfigs = await describeTopic(name, version)
+      const previousConfigs = await describeTopicConfigs(name, version)
       expect(previousConfigs.length).toBeGreaterThan(25)
       expect(previousConfigs.every(({ value }) => value !== null)).toBe(true)
       expect(
@@ -272,7 +272,7 @@ describe('quirk 5: config changes', () => {
         1,
       )
       expect(responses.map(responseErrorName)).toEqual(['NONE'])
-      const newConfigs = await describeTopic(name, version)
+      const newConfigs = await describeTopicConfigs(name, version)
       expect(newConfigs.map((config) => [config.name, config.value])).toEqual(
         configs.map((config) => [config.name, config.value]),
       )
@@ -289,7 +289,9 @@ describe('quirk 5: config changes', () => {
     }
     const waitForPolicy = (expectedPolicy: string) =>
       eventually(`cleanup.policy ${expectedPolicy}`, async () => {
-        const policy = (await describeTopic(name, 2)).find((config) => config.name === 'cleanup.policy')
+        const policy = (await describeTopicConfigs(name, 2)).find(
+          (config) => config.name === 'cleanup.policy',
+        )
         return policy?.value === expectedPolicy ? true : null
       })
     await alterCleanupPolicy(2, 'compact')
@@ -303,7 +305,7 @@ describe('quirk 6: metadata of committed offsets', () => {
   it.each([2, 8])('returns metadata of up to 4,096 bytes unchanged, in v%i', async (version) => {
     const group = uniqueName('committer')
     const { name } = await createTopic(client, uniqueName('committed'))
-    const coordinator = await connectAnother(await findCoordinatorAddress(client, group))
+    const coordinator = await connectExtraClient(await findCoordinatorAddress(client, group))
     const commit = async (committedMetadata: string) => {
       const partitions = [{ partitionIndex: 0, committedOffset: 7, committedMetadata }]
       const request = {
@@ -346,10 +348,10 @@ describe('quirk 7: transaction timeouts', () => {
     }
   })
 
-  it('rejects timeouts of 0 and above transaction.max.timeout.ms with INVALID_TRANSACTION_TIMEOUT', async () => {
+  it('returns INVALID_TRANSACTION_TIMEOUT if the timeout is 0 or exceeds transaction.max.timeout.ms', async () => {
     const transactionalId = uniqueName('timeout')
     const address = await findCoordinatorAddress(client, transactionalId, TRANSACTION_KEY_TYPE)
-    const coordinator = await connectAnother(address)
+    const coordinator = await connectExtraClient(address)
     for (const version of [0, 4, 5]) {
       const sendRequest = async (transactionTimeoutMs: number) =>
         responseErrorName(
@@ -371,33 +373,33 @@ describe('quirk 8: null keys in compacted topics', () => {
       const topic = await createTopic(client, uniqueName('compact'), {
         configs: { 'cleanup.policy': 'compact' },
       })
-      const records = [recordOf('a', 'k'), recordOf('b'), recordOf('c', 'k'), recordOf('d')]
+      const records = [createRecord('a', 'k'), createRecord('b'), createRecord('c', 'k'), createRecord('d')]
       for (const compression of ['none', 'gzip', 'lz4'] as const) {
-        const rejection = await produceTo(client, topic, { records, compression }, { version })
+        const rejection = await sendProduce(client, topic, { records, compression }, { version })
         expect(responseErrorName(rejection)).toBe('INVALID_RECORD')
         expect(rejection.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual(version >= 8 ? [1, 3] : [])
       }
-      expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(0)
+      expect((await sendFetch(client, topic, 0)).highWatermark).toBe(0)
     },
   )
 })
 
 describe('quirk 9: size limits', () => {
-  it('rejects a batch above max.message.bytes with MESSAGE_TOO_LARGE', async () => {
+  it('returns MESSAGE_TOO_LARGE for a batch that exceeds max.message.bytes', async () => {
     const topic = await createTopic(client, uniqueName('limited'), {
       configs: { 'max.message.bytes': '1000' },
     })
-    const records = Array.from({ length: 10 }, () => recordOf('x'.repeat(150)))
+    const records = Array.from({ length: 10 }, () => createRecord('x'.repeat(150)))
     for (const version of [3, 9, 13]) {
-      expect(responseErrorName(await produceTo(client, topic, { records }, { version }))).toBe(
+      expect(responseErrorName(await sendProduce(client, topic, { records }, { version }))).toBe(
         'MESSAGE_TOO_LARGE',
       )
     }
-    expect(responseErrorName(await produceTo(client, topic, { records: records.slice(0, 5) }))).toBe('NONE')
+    expect(responseErrorName(await sendProduce(client, topic, { records: records.slice(0, 5) }))).toBe('NONE')
   })
 
-  it('closes the connection after a request above socket.request.max.bytes', async () => {
-    client.write(int32(2_000_001))
+  it('closes the connection if a request exceeds socket.request.max.bytes', async () => {
+    client.write(encodeInt32(2_000_001))
     await client.waitForClose()
   })
 })
@@ -412,8 +414,8 @@ describe('quirk 10: ListOffsets', () => {
         [0, 10],
         [30, 20],
       ]) {
-        await produceTo(client, topic, {
-          records: timestampDeltasMs.map((ms) => ({ ...recordOf('v'), timestampMs: baseMs + ms })),
+        await sendProduce(client, topic, {
+          records: timestampDeltasMs.map((ms) => ({ ...createRecord('v'), timestampMs: baseMs + ms })),
         })
       }
       const listOffset = async (timestamp: number) => {

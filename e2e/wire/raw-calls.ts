@@ -1,6 +1,6 @@
 /** Sends common requests with `RawClient`. */
 
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { createTopics } from '#broker/wire/generated/create-topics'
 import { fetch } from '#broker/wire/generated/fetch'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
@@ -11,12 +11,12 @@ import { splitBatches } from '#broker/wire/record-batch'
 import { type BatchInput, encodeBatch } from '#broker/wire/record-batch-records'
 import type { RawClient } from './raw-client.ts'
 
-/** First versions that use topic ids. */
+/** The first Produce and Fetch versions that use topic ids. */
 const FIRST_PRODUCE_VERSION_WITH_IDS = 13
 const FIRST_FETCH_VERSION_WITH_IDS = 13
 
 const RETRY_INTERVAL_MS = 10
-const RESPONSE_TIMEOUT_MS = scaledMs(10_000)
+const RESPONSE_TIMEOUT_MS = scaleTimeout(10_000)
 
 /** A topic with its id. */
 export interface Topic {
@@ -25,7 +25,7 @@ export interface Topic {
 }
 
 /** Creates a record with the current time as its timestamp. The key is null by default. */
-export function recordOf(value: string, key: string | null = null) {
+export function createRecord(value: string, key: string | null = null) {
   return {
     timestampMs: Date.now(),
     key: key === null ? null : Buffer.from(key),
@@ -95,7 +95,7 @@ export async function createTopic(
 }
 
 /** Produces one batch and returns the response for the partition. */
-export async function produceTo(
+export async function sendProduce(
   client: RawClient,
   topic: Topic,
   batch: BatchInput | Buffer,
@@ -104,7 +104,7 @@ export async function produceTo(
   const version = options.version ?? 9
   const { responses } = await client.call(
     produce,
-    produceRequest(topic, batch, { ...options, version }),
+    buildProduceRequest(topic, batch, { ...options, version }),
     version,
   )
   const response = responses[0]?.partitionResponses[0]
@@ -112,8 +112,8 @@ export async function produceTo(
   return response
 }
 
-/** A produce request for one partition. */
-export function produceRequest(
+/** Builds a Produce request for one partition. */
+export function buildProduceRequest(
   topic: Topic,
   batch: BatchInput | Buffer,
   options: { readonly version: number; readonly acks?: number; readonly partition?: number },
@@ -135,7 +135,7 @@ export function produceRequest(
 }
 
 /** Fetches from partition 0 without a fetch session. */
-export async function fetchFrom(
+export async function sendFetch(
   client: RawClient,
   topic: Topic,
   fetchOffset: number,

@@ -1,6 +1,6 @@
 /** A Kafka test client that does not validate what it sends. It can send any bytes, and any request in any version. */
 import net from 'node:net'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import type { ApiCodec } from '#broker/wire/codec'
 import { FrameAssembler, withLengthPrefix } from '#broker/wire/frame'
 import { decodeResponseHeader, encodeRequestHeader } from '#broker/wire/header'
@@ -8,12 +8,12 @@ import { Reader } from '#broker/wire/reader'
 import { Writer } from '#broker/wire/writer'
 
 /** Maximum time to wait for a response or for the broker to close the connection. */
-const RESPONSE_TIMEOUT_MS = scaledMs(10_000)
+const RESPONSE_TIMEOUT_MS = scaleTimeout(10_000)
 
 const MAX_RESPONSE_BYTES = 256 * 1024 * 1024
 
 /** The broker closed the connection without a response. */
-export class ConnectionClosed extends Error {
+export class ConnectionClosedError extends Error {
   constructor() {
     super('the broker closed the connection')
     this.name = 'ConnectionClosed'
@@ -22,7 +22,7 @@ export class ConnectionClosed extends Error {
 
 export class RawClient {
   /** The correlation ids of the responses, in order of arrival. */
-  readonly respondedIds: number[] = []
+  readonly responseCorrelationIds: number[] = []
   readonly #socket: net.Socket
   readonly #assembler = new FrameAssembler({ maxFrameBytes: MAX_RESPONSE_BYTES })
   readonly #frames = new Map<number, Buffer>()
@@ -46,7 +46,7 @@ export class RawClient {
     socket.on('data', (chunk) => {
       this.#assembler.push(chunk, (frame) => {
         const correlationId = frame.readInt32BE(0)
-        this.respondedIds.push(correlationId)
+        this.responseCorrelationIds.push(correlationId)
         this.#frames.set(correlationId, Buffer.from(frame))
       })
       this.#notifyListeners()
@@ -84,13 +84,13 @@ export class RawClient {
   }
 
   /**
-   * Waits for the response with `correlationId`. Rejects if the connection closes (`ConnectionClosed`) or the wait
+   * Waits for the response with `correlationId`. Rejects if the connection closes (`ConnectionClosedError`) or the wait
    * times out.
    */
   async waitForFrame(correlationId: number, timeoutMs = RESPONSE_TIMEOUT_MS): Promise<Buffer> {
     await this.#waitUntil(`response ${correlationId}`, () => this.#frames.has(correlationId), timeoutMs)
     const frame = this.#frames.get(correlationId)
-    if (frame === undefined) throw new ConnectionClosed()
+    if (frame === undefined) throw new ConnectionClosedError()
     this.#frames.delete(correlationId)
     return frame
   }
@@ -166,7 +166,7 @@ export function encodeRequest<Req, ReqInput, Res, ResInput>(
 }
 
 /** Encodes a big-endian int32, for example a length prefix. */
-export function int32(value: number): Buffer {
+export function encodeInt32(value: number): Buffer {
   const bytes = Buffer.alloc(4)
   bytes.writeInt32BE(value)
   return bytes

@@ -2,22 +2,25 @@
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { hasKcat, kcatSettings, runKcat } from './kcat.ts'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { hasKcat, kcatConfigArgs, runKcat } from './kcat.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVersion) => {
   const { bootstrap } = useCluster({ brokers: 2, kafkaVersion })
 
   it.skipIf(!hasKcat)('stores compressed transactional records from librdkafka', async () => {
     const topic = uniqueName('old-kcat')
-    const settings = kcatSettings(`transactional.id=${uniqueName('old-tx')}`, 'compression.codec=zstd')
-    const { code, stderr } = await runKcat(['-P', '-b', bootstrap(), '-t', topic, ...settings], 'one\ntwo\n')
+    const configArgs = kcatConfigArgs(`transactional.id=${uniqueName('old-tx')}`, 'compression.codec=zstd')
+    const { code, stderr } = await runKcat(
+      ['-P', '-b', bootstrap(), '-t', topic, ...configArgs],
+      'one\ntwo\n',
+    )
     expect(code, stderr).toBe(0)
     const { stdout } = await runKcat(['-C', '-q', '-e', '-b', bootstrap(), '-t', topic])
     expect(stdout).toBe('one\ntwo\n')
   })
 
-  it('delivers all records to a kafkajs group', async () => {
+  it('delivers all records to a KafkaJS consumer group', async () => {
     const topic = uniqueName('old-kafkajs')
     const kafka = new Kafka({
       clientId: 'old',
@@ -40,7 +43,7 @@ describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVers
     await consumer.run({
       eachMessage: async ({ message }) => void receivedValues.push(String(message.value)),
     })
-    await until('both records', () => receivedValues.length === 2)
+    await waitUntil('both records', () => receivedValues.length === 2)
     await consumer.disconnect()
     expect(receivedValues).toEqual(['a', 'b'])
   })

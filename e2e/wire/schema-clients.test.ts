@@ -10,10 +10,10 @@ import { type RecordPreview, type ScanInput } from '#contract/messages'
 import type { SchemaType } from '#contract/schemas'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
-import { openPayloadEncoder } from '../../electron/services/producing/payload-encoder.ts'
+import { createPayloadEncoder } from '../../electron/services/producing/payload-encoder.ts'
 import { createSchemaCache } from '../../electron/services/schema-decoders.ts'
 import { runPython, skipWithoutPython } from './external-clients.ts'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 1, schemaRegistry: true })
 const registryUrl = () => cluster().schemaRegistry ?? ''
@@ -94,7 +94,7 @@ async function readDecodedValues(topic: string): Promise<readonly RecordPreview[
 /** Encodes text as the app's Produce panel does. */
 async function encode(id: number, message: string | null, text: string): Promise<Buffer> {
   const input = { type: 'text', text, schema: { id, message } } as const
-  const encoder = await openPayloadEncoder(
+  const encoder = await createPayloadEncoder(
     [input],
     schemasFor({ schemaRegistry: { url: registryUrl(), authorization: null } }),
   )
@@ -131,7 +131,7 @@ describe('@platformatic/kafka', () => {
     const stream = await consumer.consume({ topics: [topic], mode: 'earliest' })
     const receivedValues: unknown[] = []
     stream.on('data', ({ value }) => receivedValues.push(value))
-    await until('both records', () => receivedValues.length === 2)
+    await waitUntil('both records', () => receivedValues.length === 2)
     expect(receivedValues).toMatchObject([{ id: 5 }, { id: 6, note: 'b' }])
     await stream.close()
     await consumer.close()
@@ -168,7 +168,7 @@ interface KafkaJsRegistry {
   decode(payload: Buffer): Promise<unknown>
 }
 
-function openKafkaJsRegistry(): KafkaJsRegistry {
+function createKafkaJsRegistry(): KafkaJsRegistry {
   const { SchemaRegistry } = createRequire(import.meta.url)('@kafkajs/confluent-schema-registry') as {
     readonly SchemaRegistry: new (options: { readonly host: string }) => KafkaJsRegistry
   } // the cast follows the package's documented API
@@ -181,7 +181,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
     ['JSON', JSON_SCHEMA, '{"id":5,"note":"ü"}'],
     ['PROTOBUF', SINGLE_MESSAGE_PROTO, '{"id":"5","note":"ü"}'],
   ])('%s: registers a schema, and encodes and decodes like Loupe', async (type, schema, text) => {
-    const registry = openKafkaJsRegistry()
+    const registry = createKafkaJsRegistry()
     const topic = await createTopic('kafkajs-schema')
     const { id } = await registry.register({ type, schema }, { subject: `${topic}-value` })
     const producer = client().producer({ lingerMs: 0 })
@@ -218,8 +218,8 @@ describe('confluent-kafka for Python', () => {
       encode(schemaIds[1] ?? 0, null, '{"id":9007199254740993}'),
       encode(schemaIds[2] ?? 0, 'shop.Payment', '{"id":9007199254740993}'),
     ])
-    const hex = payloads.map((payload) => payload.toString('hex'))
-    expect(await runPython([script, bootstrap(), registryUrl(), topic, ...hex])).toContain(
+    const hexPayloads = payloads.map((payload) => payload.toString('hex'))
+    expect(await runPython([script, bootstrap(), registryUrl(), topic, ...hexPayloads])).toContain(
       'decoded 9007199254740993 9007199254740993 9007199254740993',
     )
   })

@@ -1,6 +1,6 @@
 /**
  * Sends malformed requests to a secured broker before, during and after SASL authentication. The authenticated user has
- * no permissions. LOUPE_FUZZ_SECONDS sets a longer duration.
+ * no permissions. Set LOUPE_FUZZ_SECONDS to run the test for longer.
  */
 
 import { createHash } from 'node:crypto'
@@ -10,29 +10,33 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { UnsecuredJWT } from 'jose'
 import { expect, it, onTestFinished } from 'vitest'
-import { createClientRuntime, internalAccessTo, KafkaClient, openLocalCluster } from '#broker'
-import { brokerTable } from '#broker/handlers/table'
+import { createClientRuntime, internalAccessOf, KafkaClient, openLocalCluster } from '#broker'
+import { brokerHandlerTable } from '#broker/handlers/table'
 import { ACCESS_CASES, TOPIC } from '#broker/testing/access-table'
-import { TEST_LIMIT_MS } from '#broker/testing/time-limits'
+import { TEST_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
-import { ConnectionClosed, encodeRequest, RawClient } from './raw-client.ts'
+import { ConnectionClosedError, encodeRequest, RawClient } from './raw-client.ts'
 
 const DURATION_MS = Number(process.env['LOUPE_FUZZ_SECONDS'] ?? 2) * 1_000
 const CLIENT_COUNT = 4
 const PAUSE_MS = 5
 const SECRET = 'confidential'
 const CORRELATION_ID = 77
-/** The API key, the version and the correlation id stay valid, so that the request reaches its handler. */
+/**
+ * The number of leading bytes that are never corrupted. They hold the API key, the version and the correlation id, so
+ * the request reaches its handler.
+ */
 const INTACT_HEADER_BYTES = 8
 /**
- * How long to wait for a response. A corrupted request can turn into a long poll, or into one that gets no response.
+ * How long to wait for a response. A corrupted request can turn into a long poll, or into a request that gets no
+ * response.
  */
 const RESPONSE_WAIT_MS = 300
 
 it('survives malformed requests without leaking or changing data', {
-  timeout: DURATION_MS + TEST_LIMIT_MS,
+  timeout: DURATION_MS + TEST_TIMEOUT_MS,
 }, async () => {
   const cluster = openLocalCluster({
     brokers: 1,
@@ -50,7 +54,7 @@ it('survives malformed requests without leaking or changing data', {
   })
   onTestFinished(() => cluster.dispose())
   await cluster.start()
-  const { bootstrapServers, credentials } = internalAccessTo(cluster)
+  const { bootstrapServers, credentials } = internalAccessOf(cluster)
   const client = new KafkaClient({
     bootstrapServers,
     clientId: 'owner',
@@ -65,8 +69,8 @@ it('survives malformed requests without leaking or changing data', {
   const fetchTopics = async () => (await client.metadata({ fresh: true })).topics
   const topicId = (await fetchTopics()).get(TOPIC)?.topicId ?? ''
   const requests = ACCESS_CASES.map(({ key, request, version }) => {
-    const handler = brokerTable.get(key)
-    // The casts are safe, because each row pairs an API with a request of that API.
+    const handler = brokerHandlerTable.get(key)
+    // The casts are safe, because each entry of `ACCESS_CASES` pairs an API with a request of that API.
     return encodeRequest(handler?.api as never, request(topicId) as never, {
       version: version ?? handler?.versions.max ?? -1,
       correlationId: CORRELATION_ID,
@@ -110,12 +114,12 @@ async function sendCorruptedRequest(
   seed: number,
 ): Promise<void> {
   const randomBytes = createHash('sha256').update(String(seed)).digest()
-  const stage = (['none', 'PLAIN', 'SCRAM-SHA-512'] as const)[seed % 8] ?? 'OAUTHBEARER'
+  const loginStage = (['none', 'PLAIN', 'SCRAM-SHA-512'] as const)[seed % 8] ?? 'OAUTHBEARER'
   const client = await RawClient.connect(bootstrap)
   try {
-    if (stage === 'none') await client.call(apiVersions, {}, 0)
-    else await client.call(saslHandshake, { mechanism: stage }, 1)
-    if (stage === 'OAUTHBEARER') {
+    if (loginStage === 'none') await client.call(apiVersions, {}, 0)
+    else await client.call(saslHandshake, { mechanism: loginStage }, 1)
+    if (loginStage === 'OAUTHBEARER') {
       const token = new UnsecuredJWT().setSubject('guest').setExpirationTime('1h').encode()
       const response = await client.call(
         saslAuthenticate,
@@ -123,10 +127,10 @@ async function sendCorruptedRequest(
         1,
       )
       expect(response).toMatchObject({ errorCode: 0, authBytes: Buffer.alloc(0) })
-    } else if (stage !== 'none')
+    } else if (loginStage !== 'none')
       await client.call(
         saslAuthenticate,
-        { authBytes: corruptBytes(Buffer.from(FIRST_SASL_MESSAGES[stage]), randomBytes, 0) },
+        { authBytes: corruptBytes(Buffer.from(FIRST_SASL_MESSAGES[loginStage]), randomBytes, 0) },
         1,
       )
     client.writeFrame(
@@ -137,10 +141,10 @@ async function sendCorruptedRequest(
       ),
     )
     const response = await client.waitForFrame(CORRELATION_ID, RESPONSE_WAIT_MS).catch(() => null) // null if the broker disconnects or does not respond
-    if (stage === 'OAUTHBEARER') expect(String(response), `seed ${seed}`).not.toContain(SECRET)
+    if (loginStage === 'OAUTHBEARER') expect(String(response), `seed ${seed}`).not.toContain(SECRET)
     else expect(response, `seed ${seed}`).toBeNull()
   } catch (error) {
-    if (stage === 'OAUTHBEARER' || !(error instanceof ConnectionClosed)) throw error
+    if (loginStage === 'OAUTHBEARER' || !(error instanceof ConnectionClosedError)) throw error
   } finally {
     client.close()
   }

@@ -13,10 +13,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { basicAuthorization } from '#broker/http/http-client'
 import { createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { runJava, runPython, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
-import { hasKcat, kcatSettings, runKcat } from './kcat.ts'
-import { uniqueName, until } from './wire-cluster.ts'
+import { hasKcat, kcatConfigArgs, runKcat } from './kcat.ts'
+import { uniqueName, waitUntil } from './wire-cluster.ts'
 
 let cluster: RunningCluster
 let folder = ''
@@ -67,7 +67,7 @@ function createUnsignedToken(username: string): string {
   return `${encode({ alg: 'none' })}.${encode({ sub: username, iat: nowSeconds, exp: nowSeconds + 600 })}.`
 }
 
-const securityFile = (name: string) => path.join(path.dirname(clientSettings().propertiesFile), name)
+const securityFilePath = (name: string) => path.join(path.dirname(clientSettings().propertiesFile), name)
 
 function librdkafkaSettings(protocol: string, mechanism: string | null): string[] {
   const { username, password } = clientSettings()
@@ -78,18 +78,18 @@ function librdkafkaSettings(protocol: string, mechanism: string | null): string[
   return [
     `bootstrap.servers=${bootstrapServersFor(protocol)}`,
     `security.protocol=${protocol}`,
-    `ssl.ca.location=${securityFile('ca.pem')}`,
+    `ssl.ca.location=${securityFilePath('ca.pem')}`,
     ...(mechanism === null
       ? [
-          `ssl.certificate.location=${securityFile('admin.pem')}`,
-          `ssl.key.location=${securityFile('admin.key')}`,
+          `ssl.certificate.location=${securityFilePath('admin.pem')}`,
+          `ssl.key.location=${securityFilePath('admin.key')}`,
         ]
       : [`sasl.mechanism=${mechanism}`, ...login]),
   ]
 }
 
 const kcatArguments = (protocol: string, mechanism: string | null) =>
-  kcatSettings(...librdkafkaSettings(protocol, mechanism))
+  kcatConfigArgs(...librdkafkaSettings(protocol, mechanism))
 
 /**
  * Returns the properties for the Java client. The store type is not set, because the default type, JKS, can also read
@@ -104,16 +104,16 @@ function javaProperties(protocol: string, mechanism: (typeof MECHANISMS)[number]
   return [
     `bootstrap.servers=${bootstrapServersFor(protocol)}`,
     `security.protocol=${protocol}`,
-    `ssl.truststore.location=${securityFile('truststore.p12')}`,
+    `ssl.truststore.location=${securityFilePath('truststore.p12')}`,
     `ssl.truststore.password=${password}`,
     ...(mechanism === null
-      ? [`ssl.keystore.location=${securityFile('admin.p12')}`, `ssl.keystore.password=${password}`]
+      ? [`ssl.keystore.location=${securityFilePath('admin.p12')}`, `ssl.keystore.password=${password}`]
       : [`sasl.mechanism=${mechanism}`, `sasl.jaas.config=org.apache.kafka.common.security.${login};`]),
   ].join('\n')
 }
 
 it('the Java client writes and reads with every listener and mechanism', {
-  timeout: scaledMs(180_000),
+  timeout: scaleTimeout(180_000),
 }, async (context) => {
   skipWithoutJava(context)
   const output = await runJava([
@@ -124,7 +124,7 @@ it('the Java client writes and reads with every listener and mechanism', {
 })
 
 it('confluent-kafka writes and reads with every listener and mechanism', {
-  timeout: scaledMs(180_000),
+  timeout: scaleTimeout(180_000),
 }, async (context) => {
   skipWithoutPython(context)
   const program = path.join(import.meta.dirname, 'python/secured_client.py')
@@ -139,18 +139,18 @@ it('confluent-kafka writes and reads with every listener and mechanism', {
 })
 
 describe.skipIf(!hasKcat)('kcat', () => {
-  it('connects with the file kcat.conf', async () => {
+  it('connects with the generated kcat.conf file', async () => {
     expect(
-      (await runKcat(['-b', cluster.bootstrap, '-F', securityFile('kcat.conf'), '-L'])).stdout,
+      (await runKcat(['-b', cluster.bootstrap, '-F', securityFilePath('kcat.conf'), '-L'])).stdout,
     ).toContain('2 brokers')
   })
 
   it.each(PROTOCOL_MECHANISM_PAIRS)('writes and reads with %s %s', async (protocol, mechanism) => {
     const topic = uniqueName('kcat')
-    const settings = kcatArguments(protocol, mechanism)
-    const produceResult = await runKcat([...settings, '-P', '-t', topic], 'a secret message\n')
+    const configArgs = kcatArguments(protocol, mechanism)
+    const produceResult = await runKcat([...configArgs, '-P', '-t', topic], 'a secret message\n')
     expect(produceResult).toMatchObject({ code: 0 })
-    const consumeResult = await runKcat([...settings, '-C', '-e', '-q', '-o', 'beginning', '-t', topic])
+    const consumeResult = await runKcat([...configArgs, '-C', '-e', '-q', '-o', 'beginning', '-t', topic])
     expect(consumeResult.stdout).toBe('a secret message\n')
   })
 })
@@ -221,7 +221,7 @@ describe('clients with wrong settings', () => {
       .recentLogs(2_000)
       .map(({ record }) => `${record.message} ${JSON.stringify(record.fields)}`)
   const waitForLogLine = (text: string) =>
-    until(`the log contains "${text}"`, () => readLogLines().some((line) => line.includes(text)))
+    waitUntil(`the log contains "${text}"`, () => readLogLines().some((line) => line.includes(text)))
 
   /** Sends bytes to the first broker and resolves when the broker closes the connection. */
   function sendBytes(protocol: string, bytes: Buffer): Promise<void> {
@@ -251,7 +251,7 @@ describe('clients with wrong settings', () => {
     await waitForLogLine('it might not trust the certificate')
   })
 
-  it('returns an error for a wrong password, a missing mechanism and a request without authentication', async () => {
+  it('rejects a wrong password, and closes the connection if a request arrives before authentication', async () => {
     const { username } = clientSettings()
     const connect = (sasl: SASLOptions) =>
       new Kafka({
@@ -269,17 +269,18 @@ describe('clients with wrong settings', () => {
       'invalid credentials',
     )
     await waitForLogLine('authentication failed')
-    const listOffsets = Buffer.from('000000110002000100000001000174ffffffff00000000', 'hex')
-    await sendBytes('SASL_PLAINTEXT', listOffsets)
+    const listOffsetsRequest = Buffer.from('000000110002000100000001000174ffffffff00000000', 'hex')
+    await sendBytes('SASL_PLAINTEXT', listOffsetsRequest)
     await waitForLogLine('before it was authenticated')
   })
 
   it('serves the metrics of brokers and controllers only with the password', async () => {
     const { username, password } = clientSettings()
     for (const { metricsUrl } of cluster.supervisor.nodes) {
-      const fetchHttpStatus = async (page: string, secret: string | null) => {
-        const headers = secret === null ? {} : { authorization: basicAuthorization(username, secret) }
-        const response = await fetch(`${metricsUrl}/${page}`, { headers })
+      const fetchHttpStatus = async (urlPath: string, attemptedPassword: string | null) => {
+        const headers =
+          attemptedPassword === null ? {} : { authorization: basicAuthorization(username, attemptedPassword) }
+        const response = await fetch(`${metricsUrl}/${urlPath}`, { headers })
         await response.body?.cancel()
         return response.status
       }
@@ -290,7 +291,7 @@ describe('clients with wrong settings', () => {
   })
 
   it('logs no secret', () => {
-    const secrets = [...fs.readFileSync(securityFile('passwords'), 'utf8').split('\n'), 'PRIVATE KEY']
+    const secrets = [...fs.readFileSync(securityFilePath('passwords'), 'utf8').split('\n'), 'PRIVATE KEY']
     expect(readLogLines()).not.toEqual([])
     expect(readLogLines().filter((line) => secrets.some((secret) => line.includes(secret)))).toEqual([])
   })
@@ -361,7 +362,7 @@ describe('TLS between brokers', () => {
           )
           socket.on('error', reject)
         })
-      const endMs = Date.now() + scaledMs(30_000)
+      const endMs = Date.now() + scaleTimeout(30_000)
       while (
         (await fetchCertificateCommonName(node?.port)) !== 'next' ||
         (await fetchCertificateCommonName(node?.quorumPort)) !== 'next'

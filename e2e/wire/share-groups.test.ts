@@ -1,6 +1,6 @@
 /**
- * Tests share groups (KIP-932) on three brokers, including a broker failure. The members send raw requests. The
- * Java client is tested too if LOUPE_KAFKA_CLASSPATH contains the jars of Apache Kafka 4.2 or later.
+ * Tests share groups (KIP-932) on three brokers, including a broker failure. The group members are simulated with raw
+ * requests. The Java client is tested too if LOUPE_KAFKA_CLASSPATH contains the jars of Apache Kafka 4.2 or later.
  */
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -8,10 +8,10 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { createTopics } from '#broker/wire/generated/create-topics'
 import { incrementalAlterConfigs } from '#broker/wire/generated/incremental-alter-configs'
 import { runJava, skipWithoutJava } from './external-clients.ts'
-import { eventually, produceTo, recordOf, type Topic } from './raw-calls.ts'
+import { createRecord, eventually, sendProduce, type Topic } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { ShareGroupResults, ShareReader } from './share-reader.ts'
-import { uniqueName, until, useCluster } from './wire-cluster.ts'
+import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const GROUP_RESOURCE_TYPE = 32
 const SET_OPERATION = 0
@@ -29,7 +29,7 @@ const { bootstrap, cluster } = useCluster({
   },
 })
 
-/** Addresses of the brokers that were not killed. */
+/** Returns the addresses of the brokers that have not been killed. */
 let runningBrokerAddresses: () => readonly string[] = () => bootstrap().split(',')
 
 async function withClient<Value>(use: (client: RawClient) => Promise<Value>): Promise<Value> {
@@ -98,9 +98,9 @@ async function produceNumbers(topic: Topic, count: number): Promise<void> {
     const client = await RawClient.connect(address)
     for (let value = partition; value < count; value += PARTITION_COUNT * 10) {
       const values = Array.from({ length: 10 }, (_, index) => value + index * PARTITION_COUNT)
-      const records = values.filter((value) => value < count).map((value) => recordOf(String(value)))
+      const records = values.filter((value) => value < count).map((value) => createRecord(String(value)))
       await eventually('a leader', async () => {
-        const { errorCode } = await produceTo(client, topic, { records }, { partition })
+        const { errorCode } = await sendProduce(client, topic, { records }, { partition })
         return errorCode === 0 ? true : null
       })
     }
@@ -118,8 +118,8 @@ describe('a share group', () => {
     const readers = ['a', 'b', 'c', 'd'].map(
       (memberId) => new ShareReader({ group, topic, memberId }, results, () => runningBrokerAddresses()),
     )
-    await until('all records are acknowledged', () => results.acknowledgedValues.size === 300)
-    expect(results.violations).toEqual([])
+    await waitUntil('all records are acknowledged', () => results.acknowledgedValues.size === 300)
+    expect(results.redeliveredAcknowledgedValues).toEqual([])
     expect([...results.deliveryCounts.values()].filter((count) => count !== 1)).toEqual([])
     await Promise.all(readers.map((reader) => reader.stop()))
   })
@@ -154,7 +154,7 @@ describe('a share group', () => {
     await client.close()
     const results = new ShareGroupResults()
     const reader = new ShareReader({ group, topic, memberId: 'a' }, results, () => runningBrokerAddresses())
-    await until('the committed records are acknowledged', () => results.acknowledgedValues.size === 6)
+    await waitUntil('the committed records are acknowledged', () => results.acknowledgedValues.size === 6)
     expect([...results.deliveryCounts.keys()].every((value) => value.startsWith('commit'))).toBe(true)
     await reader.stop()
   })
@@ -165,7 +165,7 @@ describe('a share group', () => {
     const group = uniqueName('java-share-group')
     await configureGroup(group, { 'share.auto.offset.reset': 'earliest' })
     await produceNumbers(topic, 100)
-    const text = await runJava([
+    const output = await runJava([
       'org.apache.kafka.tools.consumer.ConsoleShareConsumer',
       '--bootstrap-server',
       bootstrap(),
@@ -178,7 +178,7 @@ describe('a share group', () => {
       '--timeout-ms',
       '30000',
     ])
-    expect(text).toContain('Processed a total of 100 messages')
+    expect(output).toContain('Processed a total of 100 messages')
     const toolArgs = [
       'org.apache.kafka.tools.consumer.group.ShareGroupCommand',
       '--bootstrap-server',
@@ -201,8 +201,8 @@ describe('a share group', () => {
     await configureGroup(group, { 'share.auto.offset.reset': 'earliest' })
     await produceNumbers(topic, 600)
     const program = path.join(import.meta.dirname, 'java', 'ShareConsumers.java')
-    const text = await runJava([program, bootstrap(), topic.name, group, '600', '3'])
-    expect(text).toContain('accepted=588 rejected=12 redelivered=0 errors=0')
+    const output = await runJava([program, bootstrap(), topic.name, group, '600', '3'])
+    expect(output).toContain('accepted=588 rejected=12 redelivered=0 errors=0')
   })
 
   it('delivers every record when a broker is killed, and does not deliver acknowledged records again', async () => {
@@ -214,19 +214,19 @@ describe('a share group', () => {
     const readers = ['a', 'b', 'c'].map(
       (memberId) => new ShareReader({ group, topic, memberId }, results, () => runningBrokerAddresses()),
     )
-    await until('the first acknowledgements', () => results.acknowledgedValues.size > 100)
-    const [first = '', second = ''] = bootstrap().split(',')
-    runningBrokerAddresses = () => [second, first]
+    await waitUntil('the first acknowledgements', () => results.acknowledgedValues.size > 100)
+    const [firstAddress = '', secondAddress = ''] = bootstrap().split(',')
+    runningBrokerAddresses = () => [secondAddress, firstAddress]
     await cluster().supervisor.act(1, 'kill')
-    await until('all records are delivered', () => results.deliveryCounts.size === 900, 60_000)
-    // If a ShareAcknowledge response is lost, its records are never added to `acknowledgedValues`. Killing the broker
-    // can lose one response per reader, and one response covers at most 20 records.
-    await until(
+    await waitUntil('all records are delivered', () => results.deliveryCounts.size === 900, 60_000)
+    // If a ShareAcknowledge response is lost, its records are never added to `acknowledgedValues`. When the broker is
+    // killed, each reader can lose one response, and one response covers at most 20 records.
+    await waitUntil(
       'nearly all records are acknowledged',
       () => results.acknowledgedValues.size >= 900 - 20 * readers.length,
       60_000,
     )
-    expect(results.violations).toEqual([])
+    expect(results.redeliveredAcknowledgedValues).toEqual([])
     // A failover must cause only retriable errors: clients do not retry UNKNOWN_SERVER_ERROR.
     expect([...results.errors]).not.toContain('UNKNOWN_SERVER_ERROR')
     await Promise.all(readers.map((reader) => reader.stop()))

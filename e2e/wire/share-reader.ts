@@ -9,7 +9,7 @@ import { shareGroupHeartbeat } from '#broker/wire/generated/share-group-heartbea
 import { splitBatches } from '#broker/wire/record-batch'
 import { decodeRecords } from '#broker/wire/record-batch-records'
 import { findCoordinatorAddress, responseErrorName, type Topic } from './raw-calls.ts'
-import { ConnectionClosed, RawClient } from './raw-client.ts'
+import { ConnectionClosedError, RawClient } from './raw-client.ts'
 
 const HEARTBEAT_INTERVAL_MS = 100
 const ACCEPT = 1
@@ -22,13 +22,13 @@ export class ShareGroupResults {
   /** Number of deliveries per value. */
   readonly deliveryCounts = new Map<string, number>()
   /** Values that were delivered again after a successful acknowledgement. */
-  readonly violations: string[] = []
+  readonly redeliveredAcknowledgedValues: string[] = []
   /** The names of all top-level and partition-level errors in the responses. */
   readonly errors = new Set<string>()
 
   countDelivery(value: string): void {
     this.deliveryCounts.set(value, (this.deliveryCounts.get(value) ?? 0) + 1)
-    if (this.acknowledgedValues.has(value)) this.violations.push(value)
+    if (this.acknowledgedValues.has(value)) this.redeliveredAcknowledgedValues.push(value)
   }
 }
 
@@ -49,13 +49,13 @@ interface AcquiredRange {
 export class ShareReader {
   readonly results: ShareGroupResults
   readonly #options: { readonly group: string; readonly topic: Topic; readonly memberId: string }
-  readonly #bootstrap: () => readonly string[]
+  readonly #getBrokerAddresses: () => readonly string[]
   readonly #sessions = new Map<string, Session>()
   #coordinator: RawClient | null = null
   #memberEpoch = 0
-  #lastHeartbeatMs = 0
+  #lastHeartbeatAtMs = 0
   #isRunning = true
-  partitions: readonly number[] = []
+  assignedPartitions: readonly number[] = []
   readonly #whenStopped: Promise<void>
 
   /** @param bootstrap returns the broker addresses. The first address must be reachable. */
@@ -66,7 +66,7 @@ export class ShareReader {
   ) {
     this.#options = options
     this.results = results
-    this.#bootstrap = bootstrap
+    this.#getBrokerAddresses = bootstrap
     this.#whenStopped = this.#run()
   }
 
@@ -82,7 +82,7 @@ export class ShareReader {
       await new Promise((resolve) => setTimeout(resolve, 10))
     }
     this.#memberEpoch = -1
-    this.#lastHeartbeatMs = 0
+    this.#lastHeartbeatAtMs = 0
     await this.#resetConnectionsOnError(() => this.#heartbeat())
     this.#closeConnections()
   }
@@ -96,7 +96,7 @@ export class ShareReader {
       await task()
     } catch (error) {
       const isNetworkError = error instanceof Error && 'code' in error
-      if (!(error instanceof ConnectionClosed) && !(error instanceof TypeError) && !isNetworkError)
+      if (!(error instanceof ConnectionClosedError) && !(error instanceof TypeError) && !isNetworkError)
         throw error
       this.#closeConnections()
     }
@@ -110,7 +110,7 @@ export class ShareReader {
   }
 
   async #heartbeat(): Promise<void> {
-    if (performance.now() - this.#lastHeartbeatMs < HEARTBEAT_INTERVAL_MS) return
+    if (performance.now() - this.#lastHeartbeatAtMs < HEARTBEAT_INTERVAL_MS) return
     const { group, topic, memberId } = this.#options
     this.#coordinator ??= await this.#withAnyBroker(async (client) =>
       RawClient.connect(await findCoordinatorAddress(client, group)),
@@ -125,32 +125,33 @@ export class ShareReader {
       },
       1,
     )
-    this.#lastHeartbeatMs = performance.now()
+    this.#lastHeartbeatAtMs = performance.now()
     const error = responseErrorName(response)
     this.#collectError(response)
     if (error === 'NONE') {
       this.#memberEpoch = response.memberEpoch
       if (response.assignment !== null)
-        this.partitions = response.assignment.topicPartitions[0]?.partitions ?? []
+        this.assignedPartitions = response.assignment.topicPartitions[0]?.partitions ?? []
     } else if (error === 'FENCED_MEMBER_EPOCH' || error === 'UNKNOWN_MEMBER_ID') {
       this.#memberEpoch = 0
-      this.partitions = []
+      this.assignedPartitions = []
     } else throw new TypeError(`heartbeat: ${error}`)
   }
 
   async #fetchAndAcknowledge(): Promise<void> {
-    if (this.partitions.length === 0) return
-    for (const [address, partitions] of await this.#partitionsByLeader()) {
+    if (this.assignedPartitions.length === 0) return
+    for (const [address, assignedPartitions] of await this.#groupPartitionsByLeader()) {
       const session = this.#sessions.get(address) ?? {
         client: await RawClient.connect(address),
         epoch: 0,
       }
       this.#sessions.set(address, session)
-      for (const range of await this.#fetch(session, partitions)) await this.#acknowledge(session, range)
+      for (const range of await this.#fetch(session, assignedPartitions))
+        await this.#acknowledge(session, range)
     }
   }
 
-  async #partitionsByLeader(): Promise<Map<string, number[]>> {
+  async #groupPartitionsByLeader(): Promise<Map<string, number[]>> {
     const { topic } = this.#options
     const { brokers, topics } = await this.#withAnyBroker((client) =>
       client.call(metadata, { topics: [{ name: topic.name }], allowAutoTopicCreation: false }, 12),
@@ -158,14 +159,14 @@ export class ShareReader {
     const partitionsByAddress = new Map<string, number[]>()
     for (const { partitionIndex, leaderId } of topics[0]?.partitions ?? []) {
       const broker = brokers.find(({ nodeId }) => nodeId === leaderId)
-      if (broker === undefined || !this.partitions.includes(partitionIndex)) continue
+      if (broker === undefined || !this.assignedPartitions.includes(partitionIndex)) continue
       const address = `${broker.host}:${broker.port}`
       partitionsByAddress.set(address, [...(partitionsByAddress.get(address) ?? []), partitionIndex])
     }
     return partitionsByAddress
   }
 
-  async #fetch(session: Session, partitions: readonly number[]): Promise<AcquiredRange[]> {
+  async #fetch(session: Session, assignedPartitions: readonly number[]): Promise<AcquiredRange[]> {
     const { group, topic, memberId } = this.#options
     const response = await session.client.call(
       shareFetch,
@@ -181,7 +182,10 @@ export class ShareReader {
         topics: [
           {
             topicId: topic.topicId,
-            partitions: partitions.map((partitionIndex) => ({ partitionIndex, acknowledgementBatches: [] })),
+            partitions: assignedPartitions.map((partitionIndex) => ({
+              partitionIndex,
+              acknowledgementBatches: [],
+            })),
           },
         ],
         forgottenTopicsData: [],
@@ -253,7 +257,7 @@ export class ShareReader {
   }
 
   async #withAnyBroker<Value>(use: (client: RawClient) => Promise<Value>): Promise<Value> {
-    const client = await RawClient.connect(this.#bootstrap()[0] ?? '')
+    const client = await RawClient.connect(this.#getBrokerAddresses()[0] ?? '')
     try {
       return await use(client)
     } finally {

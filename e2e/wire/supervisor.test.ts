@@ -1,4 +1,7 @@
-/** Tests the supervisor with real threads, ports and folders: starting, stopping and killing nodes, and crashes. */
+/**
+ * Tests the supervisor with real threads, ports and folders: how it starts, stops and kills nodes, and how it handles
+ * crashes.
+ */
 import fs from 'node:fs'
 import net from 'node:net'
 import os from 'node:os'
@@ -12,13 +15,13 @@ import type * as launching from '#broker/cluster/launch'
 import { LocalCluster } from '#broker/cluster/local-cluster'
 import { ClientConnection } from '#broker/net/client-connection'
 import { openLocalCluster, startCluster } from '#broker/start-cluster'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 import { createTopics } from '#broker/wire/generated/create-topics'
 import { metadata } from '#broker/wire/generated/metadata'
 
-const READY_TIMEOUT_MS = scaledMs(10_000)
+const READY_TIMEOUT_MS = scaleTimeout(10_000)
 
-/** All started threads. A test can terminate one directly to simulate a crash. */
+/** All node threads that the supervisor has started. A test can terminate a thread directly to simulate a crash. */
 const threads = vi.hoisted((): Worker[] => [])
 vi.mock('#broker/cluster/launch', async (importActual) => {
   const actual = await importActual<typeof launching>()
@@ -35,13 +38,13 @@ vi.mock('#broker/cluster/launch', async (importActual) => {
 describe('the supervisor', () => {
   let parentFolder: string
   const openClusters: LocalCluster[] = []
-  const servers: net.Server[] = []
+  const portBlockingServers: net.Server[] = []
   beforeEach(() => {
     parentFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sup-'))
   })
   afterEach(async () => {
     for (const cluster of openClusters.splice(0)) await cluster.dispose()
-    for (const server of servers.splice(0)) server.close()
+    for (const server of portBlockingServers.splice(0)) server.close()
     fs.rmSync(parentFolder, { recursive: true, force: true })
   })
 
@@ -65,7 +68,7 @@ describe('the supervisor', () => {
   const waitUntilRunning = (cluster: LocalCluster) =>
     expect.poll(() => cluster.state, { timeout: READY_TIMEOUT_MS, interval: 5 }).toBe('running')
 
-  /** Returns the ids of the brokers in the Metadata response of `nodeId`. */
+  /** Sends a Metadata request to the node `nodeId` and returns the broker ids in the response. */
   const brokerIdsInMetadata = async (cluster: LocalCluster, nodeId: number) => {
     const client = await connect(cluster, nodeId)
     try {
@@ -96,7 +99,7 @@ describe('the supervisor', () => {
   const occupyPort = (port: number) =>
     new Promise<number>((resolve) => {
       const server = net.createServer()
-      servers.push(server)
+      portBlockingServers.push(server)
       server.listen({ port, host: '127.0.0.1' }, () => {
         const address = server.address()
         resolve(typeof address === 'object' && address !== null ? address.port : 0)
@@ -162,7 +165,7 @@ describe('the supervisor', () => {
     client.close()
   })
 
-  it('rejects a second cluster with the same data directory', async () => {
+  it('refuses to start a second cluster in the same data directory', async () => {
     const cluster = openCluster()
     await cluster.start()
     await expect(
@@ -223,7 +226,7 @@ describe('the supervisor', () => {
     })
     const cluster = openCluster({ brokers: 1, port })
     await expect(cluster.start()).rejects.toMatchObject({ code: 'ADDRESS_IN_USE' })
-    for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve))
+    for (const server of portBlockingServers.splice(0)) await new Promise((resolve) => server.close(resolve))
     await cluster.start()
     expect(cluster.bootstrapServers).toBe(`127.0.0.1:${port}`)
   })
@@ -246,7 +249,7 @@ describe('the supervisor', () => {
       brokers: 2,
       port,
       isPortStrict: false,
-      onPortsMoved: (move: unknown) => void portChanges.push(move),
+      onPortsChanged: (portChange: unknown) => void portChanges.push(portChange),
     }
     const firstCluster = openCluster(options)
     await firstCluster.start()
@@ -257,7 +260,7 @@ describe('the supervisor', () => {
       ['the configured ports are in use; the brokers use other ports', portChanges[0]],
     ])
     await firstCluster.dispose()
-    for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve))
+    for (const server of portBlockingServers.splice(0)) await new Promise((resolve) => server.close(resolve))
     const secondCluster = openCluster(options)
     await secondCluster.start()
     expect(secondCluster.brokers.map((node) => node.port)).toEqual(ports)
@@ -266,7 +269,7 @@ describe('the supervisor', () => {
 
   it('ignores stored ports that are not valid', async () => {
     const port = await occupyPort(0)
-    for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve))
+    for (const server of portBlockingServers.splice(0)) await new Promise((resolve) => server.close(resolve))
     const cluster = openCluster({ brokers: 1, port, isPortStrict: false })
     fs.writeFileSync(path.join(cluster.directory.path, 'ports.json'), '{"firstPort":"many"}')
     await cluster.start()
@@ -280,9 +283,9 @@ describe('the supervisor', () => {
     const cluster = openCluster()
     await cluster.start()
     await cluster.act(FIRST_CONTROLLER_ID, action)
-    const startedAt = performance.now()
+    const stopStartMs = performance.now()
     await cluster.stop()
-    expect(performance.now() - startedAt).toBeLessThan(scaledMs(2_000))
+    expect(performance.now() - stopStartMs).toBeLessThan(scaleTimeout(2_000))
     for (const nodeId of [1, 2]) {
       const cleanShutdownFile = path.join(cluster.directory.nodeDirectory(nodeId), '.kafka_cleanshutdown')
       expect(fs.existsSync(cleanShutdownFile)).toBe(true)
@@ -380,14 +383,14 @@ describe('the supervisor', () => {
     cluster.freeze(1, null)
     await new Promise((resolve) => setTimeout(resolve, 100)) // wait until the freeze message has reached the broker's thread
     let hasResponse = false
-    const response = sendRequest().then(() => {
+    const whenResponseArrives = sendRequest().then(() => {
       hasResponse = true
     })
     await expect.poll(() => brokerIdsInMetadata(cluster, 2), { timeout: READY_TIMEOUT_MS }).toEqual([2])
     expect(hasResponse).toBe(false)
     expect(cluster.state).toBe('degraded')
     await cluster.act(1, 'unfreeze')
-    await response
+    await whenResponseArrives
     await expect.poll(() => brokerIdsInMetadata(cluster, 2), { timeout: READY_TIMEOUT_MS }).toEqual([1, 2])
     client.close()
   })

@@ -1,7 +1,7 @@
 /** Starts a cluster for all tests of a file, and creates unique names for topics and groups. */
 import { afterAll, beforeAll } from 'vitest'
 import { type RunningCluster, type StartClusterOptions, startCluster } from '#broker/start-cluster'
-import { scaledMs } from '#broker/testing/time-limits'
+import { scaleTimeout } from '#broker/testing/time-limits'
 
 let cluster: RunningCluster | null = null
 let nameCount = 0
@@ -38,14 +38,14 @@ export function uniqueName(prefix: string): string {
 }
 
 /** Resolves when `condition` returns true. After `timeoutMs`, rejects with an error that contains `description`. */
-export async function until(
+export async function waitUntil(
   description: string,
   condition: () => boolean,
-  timeoutMs = scaledMs(30_000),
+  timeoutMs = scaleTimeout(30_000),
 ): Promise<void> {
-  const deadline = performance.now() + timeoutMs
+  const deadlineMs = performance.now() + timeoutMs
   while (!condition()) {
-    if (performance.now() > deadline) throw new TypeError(`timed out: ${description}`)
+    if (performance.now() > deadlineMs) throw new TypeError(`timed out: ${description}`)
     await new Promise((resolve) => setTimeout(resolve, 20))
   }
 }

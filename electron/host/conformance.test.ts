@@ -12,8 +12,8 @@ import { type Implements, mutation, query, stream } from '#contract/define'
 import { STREAM_CREDIT, type Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 import { openHttpHost } from './http-host.ts'
-import { memoryTransportPair } from './memory-transport.ts'
-import { messagePortTransport, type PortLike } from './message-port-transport.ts'
+import { createMemoryTransportPair } from './memory-transport.ts'
+import { createMessagePortTransport, type PortLike } from './message-port-transport.ts'
 import { serveTransport } from './rpc-server.ts'
 
 const contract = {
@@ -96,7 +96,7 @@ const logger = silentLogger
 
 async function connectInMemory(): Promise<TestHost> {
   const counters = new ServiceCounters()
-  const [clientTransport, hostTransport] = memoryTransportPair()
+  const [clientTransport, hostTransport] = createMemoryTransportPair()
   serveTransport(hostTransport, { contract, services: createServices(counters), logger })
   return {
     handle: createClient(contract, clientTransport),
@@ -109,12 +109,12 @@ async function connectOverMessagePort(): Promise<TestHost> {
   const counters = new ServiceCounters()
   const { port1, port2 } = new MessageChannel()
   const identity = (value: unknown) => value
-  serveTransport(messagePortTransport(port1 satisfies PortLike, identity), {
+  serveTransport(createMessagePortTransport(port1 satisfies PortLike, identity), {
     contract,
     services: createServices(counters),
     logger,
   })
-  const handle = createClient(contract, messagePortTransport(port2 satisfies PortLike, identity))
+  const handle = createClient(contract, createMessagePortTransport(port2 satisfies PortLike, identity))
   return { handle, counters, close: async () => port2.close() }
 }
 
@@ -137,7 +137,7 @@ async function connectOverWebSocket(): Promise<TestHost> {
   })
   const transport: Transport = {
     send: (message) => socket.send(JSON.stringify(message)),
-    // Text frames arrive as one buffer.
+    // The cast is safe, because each text frame arrives as a single Buffer.
     onMessage: (listener) =>
       socket.on('message', (data) => listener(JSON.parse((data as Buffer).toString()))),
     onClose: (listener) => socket.on('close', listener),
@@ -152,7 +152,7 @@ describe.each([
   ['WebSocket', connectOverWebSocket],
 ])('the contract over %s', (_name, openTransport) => {
   let testHost: TestHost | null = null
-  const start = async () => {
+  const connect = async () => {
     testHost = await openTransport()
     return testHost
   }
@@ -162,19 +162,19 @@ describe.each([
   })
 
   it('returns the result of a call', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     await expect(handle.client.numbers.double({ value: 21 })).resolves.toBe(42)
   })
 
   it('returns the correct result for each of many parallel calls', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     const values = Array.from({ length: 50 }, (_, index) => index)
     const results = await Promise.all(values.map((value) => handle.client.numbers.double({ value })))
     expect(results).toEqual(values.map((value) => value * 2))
   })
 
   it('sends an error with the code, the message and the detail', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     const error = await handle.client.numbers.fail({}).catch((reason: unknown) => reason)
     expect(error).toBeInstanceOf(AppError)
     expect(error).toMatchObject({ code: 'not-found', message: 'It does not exist.', isRetriable: true })
@@ -182,26 +182,26 @@ describe.each([
   })
 
   it('reports an unexpected error as `internal`, without its message', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     const error = await handle.client.numbers.crash({}).catch((reason: unknown) => reason)
     expect(error).toMatchObject({ code: 'internal' })
     expect(String(error)).not.toContain('secret detail')
   })
 
   it('rejects input that does not match the schema', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     // A different version of the UI might send this input.
     const call = handle.client.numbers.double({ value: 'two' as unknown as number })
     await expect(call).rejects.toMatchObject({ code: 'invalid-input', detail: { path: 'value' } })
   })
 
   it('fails with `internal` if a result does not match the schema', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     await expect(handle.client.numbers.wrongShape({})).rejects.toMatchObject({ code: 'internal' })
   })
 
   it('aborts the signal of the service method when the client cancels a call', async () => {
-    const { handle, counters } = await start()
+    const { handle, counters } = await connect()
     const abortController = new AbortController()
     const call = handle.client.numbers.wait({}, { signal: abortController.signal })
     await handle.client.numbers.double({ value: 1 }) // ensures that the `wait` call has reached the host
@@ -211,14 +211,14 @@ describe.each([
   })
 
   it('streams all items in order, even if there are more items than the initial credit allows', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     const items: number[] = []
     for await (const item of handle.client.numbers.count({ to: STREAM_CREDIT * 5 })) items.push(item)
     expect(items).toEqual(Array.from({ length: STREAM_CREDIT * 5 }, (_, index) => index + 1))
   })
 
-  it('stops producing items when the client does not read', async () => {
-    const { handle, counters } = await start()
+  it('pauses a stream while the client does not read its items', async () => {
+    const { handle, counters } = await connect()
     const stream = handle.client.numbers.count({ to: 1_000_000 })[Symbol.asyncIterator]()
     await stream.next()
     await handle.client.numbers.double({ value: 1 })
@@ -228,7 +228,7 @@ describe.each([
   })
 
   it('delivers the items that a stream produced before it failed, and then throws the error', async () => {
-    const { handle } = await start()
+    const { handle } = await connect()
     const items: number[] = []
     const consume = async () => {
       for await (const item of handle.client.numbers.countThenFail({})) items.push(item)
@@ -238,7 +238,7 @@ describe.each([
   })
 
   it('rejects pending calls when the transport closes', async () => {
-    const { handle, counters } = await start()
+    const { handle, counters } = await connect()
     const call = handle.client.numbers.wait({})
     const expectedRejection = expect(call).rejects.toMatchObject({ code: 'disconnected' })
     await handle.client.numbers.double({ value: 1 })

@@ -32,7 +32,7 @@ function get(
   })
 }
 
-function connect(options: {
+function tryWebSocketUpgrade(options: {
   readonly token?: string
   readonly origin?: string
   readonly host?: string
@@ -51,7 +51,7 @@ function connect(options: {
   })
 }
 
-/** Sends `text` and resets the connection: immediately, or when data arrives. */
+/** Sends `text` and then resets the connection, either immediately or when the first response bytes arrive. */
 function sendAndReset(text: string, resetTiming: 'immediately' | 'when data arrives'): Promise<void> {
   return new Promise((resolve) => {
     const socket = net.connect(host.port, '127.0.0.1', () => {
@@ -89,20 +89,20 @@ describe('the local HTTP host', () => {
   })
 
   it('accepts a WebSocket that has the right token, origin and host', async () => {
-    await expect(connect({})).resolves.toBe('open')
+    await expect(tryWebSocketUpgrade({})).resolves.toBe('open')
   })
 
   it('rejects a WebSocket with a wrong token', async () => {
-    await expect(connect({ token: 'guess' })).resolves.toBe('401')
+    await expect(tryWebSocketUpgrade({ token: 'guess' })).resolves.toBe('401')
   })
 
   it('rejects a WebSocket from another origin', async () => {
-    await expect(connect({ origin: 'https://example.org' })).resolves.toBe('403')
+    await expect(tryWebSocketUpgrade({ origin: 'https://example.org' })).resolves.toBe('403')
   })
 
   it('rejects a Host header that is not a loopback address, for WebSockets and for static files', async () => {
     await expect(
-      connect({ host: 'rebound.example.org', origin: 'http://rebound.example.org' }),
+      tryWebSocketUpgrade({ host: 'rebound.example.org', origin: 'http://rebound.example.org' }),
     ).resolves.toBe('403')
     await expect(get('/', { Host: 'rebound.example.org' })).resolves.toMatchObject({ status: 403 })
   })
@@ -125,20 +125,20 @@ describe('the local HTTP host', () => {
     },
   )
 
-  it('does not serve files outside the page directory', async () => {
+  it('does not serve files outside the static directory', async () => {
     await expect(get('/../loupe-outside.txt')).resolves.toMatchObject({ status: 404 })
     await expect(get('/%2e%2e/loupe-outside.txt')).resolves.toMatchObject({ status: 404 })
     await expect(get('/%zz')).resolves.toMatchObject({ status: 404 })
   })
 
   it('fails with an error that contains the port number if the port is in use', async () => {
-    const secondHost = openHttpHost({
+    const secondHostPromise = openHttpHost({
       port: host.port,
       staticDirectory,
       contract: {},
       services: {},
       logger: silentLogger,
     })
-    await expect(secondHost).rejects.toThrow(String(host.port))
+    await expect(secondHostPromise).rejects.toThrow(String(host.port))
   })
 })

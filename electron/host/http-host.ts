@@ -21,7 +21,8 @@ import { type ServeOptions, serveTransport } from './rpc-server.ts'
 const RPC_PATH = '/rpc'
 
 /**
- * Maximum size of a message from the UI. It leaves room for the largest allowed record value, encoded as base64.
+ * Maximum size of a message from the UI. The limit is large enough for the largest allowed record value, encoded as
+ * base64.
  */
 const MAX_MESSAGE_BYTES = 96 * MIB
 
@@ -95,14 +96,14 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
         handle: (request) => serveStaticFile(options.staticDirectory, request.param('*')),
       },
     ],
-    origins: 'own',
+    originPolicy: 'same-origin',
     logger: options.logger,
     headers: SECURITY_HEADERS,
     maxConnections: MAX_CONNECTIONS,
     upgrade: (message, socket, head) => {
       checkUpgradeRequest(message, { token, openTabCount: webSocketServer.clients.size })
       webSocketServer.handleUpgrade(message, socket, head, (webSocket) =>
-        serveTransport(webSocketTransport(webSocket), options),
+        serveTransport(createWebSocketTransport(webSocket), options),
       )
     },
   })
@@ -130,13 +131,13 @@ function checkUpgradeRequest(
   if (!offeredProtocols.some((protocol) => isSameSecret(protocol, TOKEN_PROTOCOL_PREFIX + token))) {
     throw new HttpError(401, 'The token is wrong.')
   }
-  if (openTabCount >= MAX_TABS) throw new HttpError(503, `At most ${MAX_TABS} pages can be open.`)
+  if (openTabCount >= MAX_TABS) throw new HttpError(503, `At most ${MAX_TABS} browser tabs can be connected.`)
 }
 
 async function serveStaticFile(staticDirectory: string, name: string): Promise<HttpReply> {
   const file = path.join(staticDirectory, name === '' ? 'index.html' : name)
-  const isInPageDirectory = file.startsWith(staticDirectory + path.sep)
-  const content = isInPageDirectory ? await readFileOrNull(file) : null
+  const isInStaticDirectory = file.startsWith(staticDirectory + path.sep)
+  const content = isInStaticDirectory ? await readFileOrNull(file) : null
   if (content === null) throw new HttpError(404, 'This page does not exist.')
   const hasHashInName = name.startsWith('assets/')
   return {
@@ -162,7 +163,7 @@ async function readFileOrNull(file: string): Promise<Buffer | null> {
  */
 const MAX_BUFFERED_BYTES = 256 * MIB
 
-function webSocketTransport(socket: WebSocket): Transport {
+function createWebSocketTransport(socket: WebSocket): Transport {
   return {
     send: (message) => {
       if (socket.readyState !== socket.OPEN) return

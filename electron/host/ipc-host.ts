@@ -4,7 +4,7 @@
  */
 import { type IpcMainEvent, ipcMain, MessageChannelMain } from 'electron'
 import type { Contract } from '#contract/define'
-import { messagePortTransport, type PortLike } from './message-port-transport.ts'
+import { createMessagePortTransport, type PortLike } from './message-port-transport.ts'
 import { type ServeOptions, serveTransport } from './rpc-server.ts'
 
 /** The name of the only IPC channel between the preload script and the main process. */
@@ -33,7 +33,7 @@ export function serveWindows<C extends Contract>(
       start: () => port1.start(),
       close: () => port1.close(),
     }
-    serveTransport(messagePortTransport(port, unwrapEventData), options)
+    serveTransport(createMessagePortTransport(port, unwrapEventData), options)
     event.sender.postMessage(CONNECT_CHANNEL, null, [port2])
   })
 }

@@ -5,7 +5,7 @@ import type { Transport } from '#contract/envelope'
  * Returns two transports that are connected to each other. Messages are copied through JSON, and are delivered
  * asynchronously and in order.
  */
-export function memoryTransportPair(): readonly [Transport, Transport] {
+export function createMemoryTransportPair(): readonly [Transport, Transport] {
   const left = new MemoryTransport()
   const right = new MemoryTransport()
   left.peer = right

@@ -13,7 +13,7 @@ export interface PortLike {
 }
 
 /** @param unwrap extracts the message from the port's event. */
-export function messagePortTransport(port: PortLike, unwrap: (event: unknown) => unknown): Transport {
+export function createMessagePortTransport(port: PortLike, unwrap: (event: unknown) => unknown): Transport {
   const closeListeners: (() => void)[] = []
   let isClosed = false
   const handleClose = () => {

@@ -21,7 +21,10 @@ class Call {
     this.#wake()
   }
 
-  /** Resolves with true when an item may be sent, or with false when the call is cancelled. */
+  /**
+   * Waits for a credit and uses it. Resolves with true when an item can be sent, or with false when the call is
+   * cancelled.
+   */
   async takeCredit(): Promise<boolean> {
     while (this.#credit === 0) {
       if (this.abortController.signal.aborted) return false
@@ -82,7 +85,7 @@ export function serveTransport<C extends Contract>(transport: Transport, options
   })
 }
 
-interface CallContext {
+interface ServerCallContext {
   readonly contract: Contract
   readonly services: unknown
   readonly logger: Logger
@@ -97,7 +100,7 @@ interface CallMessage {
   readonly input: unknown
 }
 
-async function handleCall(message: CallMessage, callContext: CallContext): Promise<void> {
+async function handleCall(message: CallMessage, callContext: ServerCallContext): Promise<void> {
   try {
     const { definition, method } = findMethod(message, callContext, ['query', 'mutation'])
     const input = parseInput(definition, message.input)
@@ -117,7 +120,7 @@ async function handleCall(message: CallMessage, callContext: CallContext): Promi
   }
 }
 
-async function handleStream(message: CallMessage, callContext: CallContext): Promise<void> {
+async function handleStream(message: CallMessage, callContext: ServerCallContext): Promise<void> {
   try {
     const { definition, method } = findMethod(message, callContext, ['stream'])
     const input = parseInput(definition, message.input)
@@ -141,7 +144,7 @@ async function handleStream(message: CallMessage, callContext: CallContext): Pro
 
 function findMethod(
   { area, method: name }: CallMessage,
-  { contract, services }: CallContext,
+  { contract, services }: ServerCallContext,
   kinds: readonly MethodDefinition['kind'][],
 ): { readonly definition: MethodDefinition; readonly method: AnyMethod } {
   const definition = Object.hasOwn(contract, area) ? findOwnDefinition(contract[area], name) : undefined
@@ -160,25 +163,25 @@ function findOwnDefinition(area: Contract[string] | undefined, name: string): Me
 }
 
 function parseInput(definition: MethodDefinition, input: unknown): unknown {
-  const result = definition.input.safeParse(input)
-  if (result.success) return result.data
-  const issue = result.error.issues[0]
+  const parseResult = definition.input.safeParse(input)
+  if (parseResult.success) return parseResult.data
+  const issue = parseResult.error.issues[0]
   const path = issue?.path.join('.') ?? ''
   throw new AppError('invalid-input', issue?.message ?? 'The input is invalid.', { detail: { path } })
 }
 
 /**
  * Validates the result of a service method. A result that does not match its schema is a bug. The call then fails, so
- * that the result cannot break the UI.
+ * that the UI never receives the invalid result.
  */
 function parseOutput(
   schema: { safeParse: MethodDefinition['input']['safeParse'] },
   output: unknown,
   message: CallMessage,
 ): unknown {
-  const result = schema.safeParse(output)
-  if (result.success) return result.data
-  const issue = result.error.issues[0]
+  const parseResult = schema.safeParse(output)
+  if (parseResult.success) return parseResult.data
+  const issue = parseResult.error.issues[0]
   const methodName = `${message.area}.${message.method}`
   throw new AppError('internal', `The result of ${methodName} is invalid at ${issue?.path.join('.') ?? '?'}.`)
 }

@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { DataDirectoryError, lockDirectory } from '#broker'
-import { claimDataDirectory, clusterDirectoryIn } from './data-directory.ts'
+import { lockDataDirectory, resolveClusterDirectory } from './data-directory.ts'
 
 describe('the data directory of a command', () => {
   let directory: string
@@ -23,37 +23,37 @@ describe('the data directory of a command', () => {
   }
 
   it('can be locked by one process at a time', () => {
-    const release = claimDataDirectory(directory)
-    const [code, message] = errorCodeAndMessage(() => claimDataDirectory(directory))
+    const unlock = lockDataDirectory(directory)
+    const [code, message] = errorCodeAndMessage(() => lockDataDirectory(directory))
     expect(code).toBe('LOCKED')
     expect(message).toContain(directory)
-    release()
-    expect(errorCodeAndMessage(() => claimDataDirectory(directory)())).toEqual(['none', ''])
+    unlock()
+    expect(errorCodeAndMessage(() => lockDataDirectory(directory)())).toEqual(['none', ''])
   })
 
   it('is rejected while another cluster uses it, and the failed attempt leaves no lock file', () => {
     const unlockCluster = lockDirectory(path.join(directory, 'cluster'), 'cluster.lock')
-    expect(errorCodeAndMessage(() => claimDataDirectory(directory))[0]).toBe('LOCKED')
+    expect(errorCodeAndMessage(() => lockDataDirectory(directory))[0]).toBe('LOCKED')
     expect(fs.readdirSync(directory)).toEqual(['cluster'])
     unlockCluster()
-    expect(errorCodeAndMessage(() => claimDataDirectory(directory)())).toEqual(['none', ''])
+    expect(errorCodeAndMessage(() => lockDataDirectory(directory)())).toEqual(['none', ''])
   })
 
   it('is rejected if it is not writable, and the error names the path and the reason', () => {
     fs.writeFileSync(path.join(directory, 'file'), '')
     const unwritablePath = path.join(directory, 'file', 'below', 'deep')
-    const [code, message] = errorCodeAndMessage(() => claimDataDirectory(unwritablePath))
+    const [code, message] = errorCodeAndMessage(() => lockDataDirectory(unwritablePath))
     expect(code).toBe('NOT_WRITABLE')
     expect(message).toContain(`The data directory ${unwritablePath} cannot be written`)
     expect(message).toContain(`part of the path is a file (ENOTDIR at ${path.dirname(unwritablePath)})`)
   })
 
   it('stores the cluster in a subfolder, unless the directory itself already contains a cluster', () => {
-    expect(clusterDirectoryIn(directory)).toBe(path.join(directory, 'cluster'))
+    expect(resolveClusterDirectory(directory)).toBe(path.join(directory, 'cluster'))
     fs.writeFileSync(path.join(directory, 'cluster.json'), '{}')
-    expect(clusterDirectoryIn(directory)).toBe(directory)
+    expect(resolveClusterDirectory(directory)).toBe(directory)
     fs.mkdirSync(path.join(directory, 'cluster'))
     fs.writeFileSync(path.join(directory, 'cluster', 'cluster.json'), '{}')
-    expect(clusterDirectoryIn(directory)).toBe(path.join(directory, 'cluster'))
+    expect(resolveClusterDirectory(directory)).toBe(path.join(directory, 'cluster'))
   })
 })

@@ -9,7 +9,10 @@ import { lockDirectory } from '#broker'
 
 const LOCK_FILE = 'loupe.lock'
 
-/** Returns the absolute path of the default data directory, which might not exist yet. `LOUPE_HOME` overrides it. */
+/**
+ * Returns the absolute path of the default data directory, which might not exist yet. The environment variable
+ * `LOUPE_HOME` overrides the default.
+ */
 export function defaultDataDirectory(
   env: Readonly<Record<string, string | undefined>> = process.env,
   platform: NodeJS.Platform = process.platform,
@@ -28,9 +31,9 @@ export function defaultDataDirectory(
  * @throws DataDirectoryError with the code `LOCKED` or `NOT_WRITABLE`. Its message is a single line that can be shown
  * to the user.
  */
-export function claimDataDirectory(directory: string): () => void {
+export function lockDataDirectory(directory: string): () => void {
   const release = lockDirectory(directory, LOCK_FILE)
-  const clusterDirectory = clusterDirectoryIn(directory)
+  const clusterDirectory = resolveClusterDirectory(directory)
   try {
     // Another process might already run a cluster in this directory. Acquire and release the cluster lock here, so that
     // the error appears before the local cluster starts.
@@ -46,7 +49,7 @@ export function claimDataDirectory(directory: string): () => void {
  * Returns the folder in which the local cluster stores its data. This is normally the subfolder `cluster`. Returns the
  * data directory itself if it has a `cluster.json` and the subfolder has none.
  */
-export function clusterDirectoryIn(directory: string): string {
+export function resolveClusterDirectory(directory: string): string {
   const subfolder = path.join(directory, 'cluster')
   const isClusterDirectory = (folder: string) => fs.existsSync(path.join(folder, 'cluster.json'))
   return isClusterDirectory(directory) && !isClusterDirectory(subfolder) ? directory : subfolder

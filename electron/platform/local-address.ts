@@ -19,7 +19,7 @@ export type LocalAddress = z.infer<typeof LocalAddress>
  * Returns a function that writes the address file if the address has changed. Passing null deletes the file. Only the
  * owner of the file can read it.
  */
-export function localAddressWriter(dataDirectory: string): (address: LocalAddress | null) => void {
+export function createLocalAddressWriter(dataDirectory: string): (address: LocalAddress | null) => void {
   const file = path.join(dataDirectory, ADDRESS_FILE_NAME)
   let lastWrittenText = ''
   return (address) => {

@@ -1,5 +1,5 @@
 /**
- * Lists, creates and deletes ACLs of a secured cluster, and checks that Loupe's authorization decisions match the
+ * Tests ACLs, SCRAM users and quotas on a secured cluster, and checks that Loupe's authorization decisions match the
  * broker's.
  */
 import fs from 'node:fs'
@@ -13,21 +13,21 @@ import type { ClusterChange } from '#contract/changes'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../store/staged-changes-store.ts'
-import { createConnections, PLAINTEXT } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
 import { createAclsService } from './acls/acls-service.ts'
 import { createChangesService } from './changes/changes-service.ts'
-import type { ActivityRecord } from './cluster-access.ts'
+import type { NewActivityEntry } from './cluster-access.ts'
 import { createQuotasService } from './quotas/quotas-service.ts'
 import { createUsersService } from './users/users-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-acls-'))
-const activity: ActivityRecord[] = []
-const connections = createConnections(dataDirectory, (entry) => activity.push(entry))
+const activityEntries: NewActivityEntry[] = []
+const connections = createConnections(dataDirectory, (entry) => activityEntries.push(entry))
 const context = () => ({ signal: new AbortController().signal })
-const acls = createAclsService(connections)
-const changes = createChangesService(connections, {
+const aclsService = createAclsService(connections)
+const changesService = createChangesService(connections, {
   plans: new StagedChangesStore(dataDirectory, silentLogger),
-  nameOf: (id) => connections.nameOf(id),
+  getConnectionName: (id) => connections.getName(id),
   clock: systemRuntime.clock,
 })
 
@@ -48,7 +48,7 @@ async function saveConnection(
       color: 1,
       environment: 'production',
       guard,
-      ...PLAINTEXT,
+      ...PLAINTEXT_SETTINGS,
       ...settings,
     },
     context(),
@@ -93,9 +93,9 @@ const acl = (overrides: Partial<Acl>): Acl => ({
 })
 const clusterAcl = acl({ resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'kafka-cluster' })
 
-const listAcls = (connectionId: ConnectionId) => acls.list({ connectionId }, context())
+const listAcls = (connectionId: ConnectionId) => aclsService.list({ connectionId }, context())
 const apply = (...changesToApply: readonly ClusterChange[]) =>
-  changes.apply(
+  changesService.apply(
     { connectionId: adminConnectionId, changes: changesToApply.map((change) => ({ change })) },
     context(),
   )
@@ -128,7 +128,7 @@ describe('the list of ACLs', () => {
     try {
       const id = await saveConnection('open', { bootstrapServers: unsecuredCluster.bootstrap })
       expect(await listAcls(id)).toEqual({ state: 'no-authorizer' })
-      const [preview] = await changes.preview(
+      const [preview] = await changesService.preview(
         { connectionId: id, changes: [{ type: 'createAcl', acl: clusterAcl }] },
         context(),
       )
@@ -145,7 +145,7 @@ describe('ACL changes', () => {
       type: 'createAcl',
       acl: acl({ operation: 'DESCRIBE_CONFIGS', host: '10.0.0.4' }),
     } as const
-    const [preview] = await changes.preview(
+    const [preview] = await changesService.preview(
       { connectionId: adminConnectionId, changes: [creation] },
       context(),
     )
@@ -159,7 +159,7 @@ describe('ACL changes', () => {
     await expect.poll(async () => (await apply(creation))[0]?.error).toBe('This ACL already exists.')
     const deletion = { type: 'deleteAcl', acl: creation.acl } as const
     expect(
-      await changes.preview({ connectionId: adminConnectionId, changes: [deletion] }, context()),
+      await changesService.preview({ connectionId: adminConnectionId, changes: [deletion] }, context()),
     ).toMatchObject([
       { property: 'DescribeConfigs on topics orders* from 10.0.0.4', before: 'Allow', after: 'none' },
     ])
@@ -179,7 +179,7 @@ describe('ACL changes', () => {
     } as const
     const id = await saveConnection('typed', { security, secrets: { password } }, 'typed')
     const applyWithConfirmation = (confirmation: string) =>
-      changes.apply(
+      changesService.apply(
         { connectionId: id, changes: [{ change: { type: 'createAcl', acl: clusterAcl } }], confirmation },
         context(),
       )
@@ -191,8 +191,8 @@ describe('ACL changes', () => {
 })
 
 it('makes the same authorization decisions as the broker', async () => {
-  const { admin: kafka } = connections.client(adminConnectionId)
-  await kafka.createTopics(
+  const { admin } = connections.client(adminConnectionId)
+  await admin.createTopics(
     ['orders.eu', 'orders.us'].map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })),
   )
   await apply(
@@ -200,7 +200,7 @@ it('makes the same authorization decisions as the broker', async () => {
     { type: 'createAcl', acl: acl({ permission: 'DENY', pattern: 'LITERAL', resourceName: 'orders.us' }) },
   )
   const checkDescribeAccess = async (resourceName: string) =>
-    acls.checkAccess(
+    aclsService.checkAccess(
       {
         connectionId: adminConnectionId,
         question: {
@@ -224,11 +224,11 @@ it('makes the same authorization decisions as the broker', async () => {
 })
 
 it('sets the password of a user, replaces it and deletes the user', async () => {
-  const users = createUsersService(connections)
+  const usersService = createUsersService(connections)
   const user = 'alice'
   const mechanism = 'SCRAM-SHA-256'
   let loginCount = 0
-  const logIn = async (password: string) => {
+  const tryLogin = async (password: string) => {
     loginCount += 1
     const security = {
       ...NO_CONNECTION_SECURITY,
@@ -247,31 +247,31 @@ it('sets the password of a user, replaces it and deletes the user', async () => 
       )
   }
   const listUserNames = async () =>
-    (await users.list({ connectionId: adminConnectionId }, context()))?.map(({ name }) => name)
+    (await usersService.list({ connectionId: adminConnectionId }, context()))?.map(({ name }) => name)
 
   const change = { type: 'setPassword', user, mechanism } as const
-  await changes.stage(
+  await changesService.stage(
     { connectionId: adminConnectionId, changes: [{ ...change, password: 'first-secret' }] },
     context(),
   )
   expect(new StagedChangesStore(dataDirectory, silentLogger).get(adminConnectionId)).toEqual([change])
   expect(await apply(change)).toMatchObject([{ state: 'done', undo: { type: 'deleteUser', user } }])
-  await expect.poll(() => logIn('first-secret')).toBe('accepted')
-  expect(await users.list({ connectionId: adminConnectionId }, context())).toContainEqual({
+  await expect.poll(() => tryLogin('first-secret')).toBe('accepted')
+  expect(await usersService.list({ connectionId: adminConnectionId }, context())).toContainEqual({
     name: 'alice',
     mechanisms: [mechanism],
   })
   expect(await apply(change)).toMatchObject([{ error: expect.stringContaining('Enter the password again') }])
   await apply({ ...change, password: 'second-secret' })
-  await expect.poll(() => logIn('first-secret')).toBe('rejected')
-  expect(await logIn('second-secret')).toBe('accepted')
+  await expect.poll(() => tryLogin('first-secret')).toBe('rejected')
+  expect(await tryLogin('second-secret')).toBe('accepted')
 
   await apply({ type: 'deleteUser', user })
   await expect.poll(listUserNames).not.toContain('alice')
-  expect(await logIn('second-secret')).toBe('rejected')
-  expect(activity.filter(({ objectName }) => objectName === 'alice')).toHaveLength(4)
-  expect(JSON.stringify(activity)).not.toContain('-secret')
-  expect(await users.list({ connectionId: anonymousConnectionId }, context())).toBeNull()
+  expect(await tryLogin('second-secret')).toBe('rejected')
+  expect(activityEntries.filter(({ objectName }) => objectName === 'alice')).toHaveLength(4)
+  expect(JSON.stringify(activityEntries)).not.toContain('-secret')
+  expect(await usersService.list({ connectionId: anonymousConnectionId }, context())).toBeNull()
 })
 
 it('sets a quota and undoes the change', async () => {
@@ -281,7 +281,7 @@ it('sets a quota and undoes the change', async () => {
   const change = { type: 'quota', entity, quota: 'producer_byte_rate', value: 1_024 } as const
   const undo = { ...change, value: null }
   expect(await apply(change)).toMatchObject([{ state: 'done', undo }])
-  expect(activity.at(-1)?.command).toContain(
+  expect(activityEntries.at(-1)?.command).toContain(
     '--entity-type users --entity-name billing --entity-type clients --entity-default --add-config producer_byte_rate=1024',
   )
   await expect.poll(listQuotas).toEqual([{ entity, values: { producer_byte_rate: 1_024 } }])

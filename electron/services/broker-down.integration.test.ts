@@ -35,8 +35,8 @@ beforeAll(async () => {
   })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap)
-  const topics = createTopicsService(connections, clock)
-  await topics.create(
+  const topicsService = createTopicsService(connections, clock)
+  await topicsService.create(
     { connectionId, name: 'orders', partitionCount: 4, replicationFactor: 1, configs: {} },
     context(),
   )
@@ -61,15 +61,15 @@ afterAll(async () => {
 
 describe('a cluster with a broker that is down', () => {
   it('reports the broker as unreachable in the group list, because its groups might be missing', async () => {
-    const groups = createGroupsService(connections, clock)
-    await expect(groups.list({ connectionId }, context())).resolves.toMatchObject({
+    const groupsService = createGroupsService(connections, clock)
+    await expect(groupsService.list({ connectionId }, context())).resolves.toMatchObject({
       unreachable: [KILLED_BROKER_ID],
     })
   })
 
   it('marks the statistics of a topic as partial', async () => {
-    const topics = createTopicsService(connections, clock)
-    const [stats] = await topics.stats({ connectionId, names: ['orders'] }, context())
+    const topicsService = createTopicsService(connections, clock)
+    const [stats] = await topicsService.stats({ connectionId, names: ['orders'] }, context())
     expect(stats).toMatchObject({ recordCount: 0, isPartial: true, error: null })
   })
 

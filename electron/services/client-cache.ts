@@ -30,6 +30,6 @@ export class ClientCache {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#clients.values()].map((client) => client.close())) // at most MAX_CLIENTS
+    await Promise.all([...this.#clients.values()].map((client) => client.close())) // closes at most `MAX_CLIENTS` clients in parallel
   }
 }

@@ -10,7 +10,7 @@ import type { HttpEndpoint } from '#broker/http/http-client'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
-import { commandConfigArgs, shellCommand } from '#contract/shell-command'
+import { commandConfigArgs, formatShellCommand } from '#contract/shell-command'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from './sentence.ts'
 
@@ -33,7 +33,7 @@ export interface ClusterAddress {
   readonly schemaRegistry: HttpEndpoint | null
   /**
    * The folder that contains the certificates and client properties. Used in the CLI commands that the UI shows (see
-   * `securityFolderOf`).
+   * `getClientConfigFolder`).
    */
   readonly securityFolder?: string | undefined
   /**
@@ -43,8 +43,8 @@ export interface ClusterAddress {
   readonly masking?: MaskingRules | undefined
 }
 
-/** An entry of the activity log. */
-export interface ActivityRecord {
+/** An entry to add to the activity log. */
+export interface NewActivityEntry {
   readonly connectionId: ConnectionId
   /** `change` by default. */
   readonly kind?: 'change' | 'job'
@@ -64,7 +64,7 @@ export interface ActivityRecord {
 }
 
 /** Writes an entry to the activity log. Never fails and returns immediately. */
-export type RecordActivity = (entry: ActivityRecord) => void
+export type RecordActivity = (entry: NewActivityEntry) => void
 
 export interface ClusterAccess {
   /** @throws AppError with code `not-found` or `not-connected`. */
@@ -74,13 +74,13 @@ export interface ClusterAccess {
   /**
    * Checks that the change is allowed. @throws AppError with code `read-only`, `confirmation-required` or `not-found`.
    */
-  guard(change: GuardedChange): void
+  checkWriteProtection(change: GuardedChange): void
   /** Writes a successful or failed change to the activity log. */
   readonly recordActivity: RecordActivity
 }
 
 /**
- * A change that is written to the activity log. `command` is the CLI tool and its arguments, without
+ * A change that is written to the activity log. `log.command` is the CLI tool and its arguments, without
  * `--bootstrap-server`.
  */
 export interface LoggedChange<T> extends GuardedChange {
@@ -93,12 +93,12 @@ export interface LoggedChange<T> extends GuardedChange {
 }
 
 /** Checks the write protection, makes the change, and writes the result to the activity log. */
-export async function makeChange<T>(
+export async function runLoggedChange<T>(
   access: ClusterAccess,
   change: LoggedChange<T>,
   run: () => Promise<T>,
 ): Promise<T> {
-  access.guard(change)
+  access.checkWriteProtection(change)
   const { connectionId, objectName, log } = change
   const logOutcome = ({ after, error = null }: ReturnType<typeof log.outcome>) =>
     access.recordActivity({
@@ -108,7 +108,7 @@ export async function makeChange<T>(
       before: null,
       after,
       error,
-      command: log.command === null ? null : kafkaCommand(access.address(connectionId), log.command),
+      command: log.command === null ? null : formatKafkaCommand(access.address(connectionId), log.command),
     })
   try {
     const result = await run()
@@ -121,11 +121,11 @@ export async function makeChange<T>(
 }
 
 /** Returns a Kafka CLI command for a POSIX shell: the tool, the bootstrap servers, and the other arguments. */
-export function kafkaCommand(
+export function formatKafkaCommand(
   { bootstrapServers, securityFolder }: Pick<ClusterAddress, 'bootstrapServers' | 'securityFolder'>,
   [tool = '', ...args]: readonly string[],
 ): string {
-  return shellCommand([
+  return formatShellCommand([
     tool,
     '--bootstrap-server',
     bootstrapServers.join(','),
@@ -179,7 +179,7 @@ export function toAppError(error: unknown, operationName: string): unknown {
  * Runs `task` and converts its Kafka errors. The error message starts with `operationName`, for example `Listing
  * topics`.
  */
-export async function asAppErrors<T>(operationName: string, task: () => Promise<T>): Promise<T> {
+export async function withAppErrors<T>(operationName: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task()
   } catch (error) {

@@ -26,17 +26,17 @@ const TYPES_BY_ID = [
   'PASSWORD',
 ] as const
 
-/** Returns the entries sorted by name. */
+/** Converts the configs and sorts them by name. */
 export function toConfigEntries(configs: readonly ConfigDescription[]): ConfigEntry[] {
   return [...configs].sort((a, b) => a.name.localeCompare(b.name)).map(toConfigEntry)
 }
 
 function toConfigEntry(config: ConfigDescription): ConfigEntry {
-  const source = sourceOf(config.sourceId)
+  const source = toConfigSource(config.sourceId)
   const synonyms = config.synonyms.map(({ name, value, sourceId }) => ({
     name,
     value,
-    source: sourceOf(sourceId),
+    source: toConfigSource(sourceId),
   }))
   const inheritedSynonym = synonyms.find((synonym) => synonym.source !== source)
   return {
@@ -75,6 +75,6 @@ function convertSynonymValue(
   return factor === 1 ? synonym.value : String(Number(synonym.value) * factor)
 }
 
-function sourceOf(id: number): ConfigSource {
+function toConfigSource(id: number): ConfigSource {
   return SOURCES_BY_ID[id] ?? 'unknown'
 }

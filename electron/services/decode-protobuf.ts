@@ -16,16 +16,19 @@ const codecs = new WeakMap<ProtoSchema, SchemaCodec | string>()
  * contains the reason.
  */
 export function decodeProtobuf(bytes: Buffer, schema: ProtoSchema): DecodeResult {
-  const codec =
-    codecs.get(schema) ?? resultOrReason(() => openPlainProtobufCodec(schema.files, schema.message))
-  codecs.set(schema, codec)
-  const result = typeof codec === 'string' ? codec : resultOrReason(() => ({ text: codec.decode(bytes) }))
-  return typeof result === 'string'
-    ? { isDecoded: false, reason: result }
-    : { isDecoded: true, kind: 'json', ...result }
+  const codecOrError =
+    codecs.get(schema) ?? resultOrErrorMessage(() => openPlainProtobufCodec(schema.files, schema.message))
+  codecs.set(schema, codecOrError)
+  const resultOrError =
+    typeof codecOrError === 'string'
+      ? codecOrError
+      : resultOrErrorMessage(() => ({ text: codecOrError.decode(bytes) }))
+  return typeof resultOrError === 'string'
+    ? { isDecoded: false, reason: resultOrError }
+    : { isDecoded: true, kind: 'json', ...resultOrError }
 }
 
-function resultOrReason<Result extends object>(run: () => Result): Result | string {
+function resultOrErrorMessage<Result extends object>(run: () => Result): Result | string {
   try {
     return run()
   } catch (error) {

@@ -8,7 +8,7 @@ import { AppError } from '#contract/errors'
  * the home folder if there is no Downloads folder.
  * @throws AppError with code `invalid-input` if `folder` is not an absolute path.
  */
-export function exportFilePath({
+export function buildExportFilePath({
   folder,
   name,
   format,
@@ -19,18 +19,18 @@ export function exportFilePath({
   readonly format: string
   readonly nowMs: number
 }): string {
-  const targetFolder = folder.trim() === '' ? downloadsFolder() : folder.trim()
+  const targetFolder = folder.trim() === '' ? findDownloadsFolder() : folder.trim()
   if (!path.isAbsolute(targetFolder)) {
     throw new AppError(
       'invalid-input',
-      `“${targetFolder}” is not an absolute path. Enter a path such as ${downloadsFolder()}.`,
+      `“${targetFolder}” is not an absolute path. Enter a path such as ${findDownloadsFolder()}.`,
     )
   }
   const time = new Date(nowMs).toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15)
   return path.join(targetFolder, `${name}-${time}.${format}`)
 }
 
-function downloadsFolder(): string {
+function findDownloadsFolder(): string {
   const downloads = path.join(os.homedir(), 'Downloads')
   return existsSync(downloads) ? downloads : os.homedir()
 }

@@ -10,7 +10,7 @@ import { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
 import type { Sample } from './history/snapshot-samples.ts'
-import { SNAPSHOTS_SCHEMA, Snapshots } from './offsets/snapshots.ts'
+import { SNAPSHOTS_SCHEMA, SnapshotStore } from './offsets/snapshot-store.ts'
 
 const CONNECTION_ID = ConnectionId.parse('disk')
 const PARTITION_COUNT = 20_000
@@ -22,7 +22,7 @@ function mountSmallDisk(): string | null {
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=16m', 'tmpfs', folder], { stdio: 'ignore' })
     return folder
   } catch {
-    fs.rmdirSync(folder) // the test is skipped if the user is not root or has no mount program
+    fs.rmdirSync(folder) // the tests are skipped if the user is not root or `mount` is not installed
     return null
   }
 }
@@ -54,11 +54,11 @@ describe.runIf(mountPoint !== null)('a full disk', () => {
       await addSample(index).catch((error: unknown) => (failure = error))
     expect(String(failure)).toMatch(/space|full|disk|write/i)
     expect(store.storageProblem).toBe('The disk that holds the data directory is full.')
-    const snapshots = new Snapshots({ database, clock: systemRuntime.clock, logger: silentLogger })
+    const snapshotStore = new SnapshotStore({ database, clock: systemRuntime.clock, logger: silentLogger })
     const group = { connectionId: CONNECTION_ID, groupId: 'billing' }
     const offsets = [{ topic: 'orders', partition: 0, offset: 4, metadata: 'm' }]
-    const { id } = await snapshots.save(group, { reason: 'Before: Earliest', offsets })
-    expect(await snapshots.offsetsOf(group, id)).toEqual(offsets)
+    const { id } = await snapshotStore.save(group, { reason: 'Before: Earliest', offsets })
+    expect(await snapshotStore.loadOffsets(group, id)).toEqual(offsets)
     fs.rmSync(fillerFile)
     await expect.poll(() => addSample(MAX_SAMPLES + 1).then(() => 'stored', String)).toBe('stored')
     expect(store.storageProblem).toBeNull()

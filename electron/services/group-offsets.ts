@@ -92,7 +92,7 @@ export function computeLag(
 }
 
 /** Returns the sum of the known lags (null if none is known), and whether some lags are unknown. */
-export function sumOfLags(lags: readonly (number | null)[]): {
+export function sumLags(lags: readonly (number | null)[]): {
   readonly lagRecords: number | null
   readonly isLagPartial: boolean
 } {

@@ -11,7 +11,7 @@ import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { createHistoryService } from './history/history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
-import { SAMPLE_INTERVAL_MS, Sampler } from './history/sampler.ts'
+import { HistorySampler, SAMPLE_INTERVAL_MS } from './history/sampler.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sampler-'))
 const context = () => ({ signal: new AbortController().signal })
@@ -41,7 +41,7 @@ describe('the sampler', () => {
     await client.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 0 }])
     const clock = new ManualClock(systemRuntime.clock.nowMs())
     const store = new HistoryStore(database)
-    const sampler = new Sampler({
+    const sampler = new HistorySampler({
       store,
       clock,
       logger: silentLogger,

@@ -25,8 +25,8 @@ export interface JobSpec {
    */
   readonly title: string
   /**
-   * Runs the job and returns a sentence that describes the result. After `signal` aborts, it may return a partial
-   * result.
+   * Runs the job and returns a sentence that describes the result. If `signal` is aborted, the function can return a
+   * partial result.
    */
   readonly run: (context: JobContext) => Promise<string>
   /**

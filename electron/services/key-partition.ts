@@ -1,6 +1,6 @@
 /** Finds the partition of a key, so that a search for the key has to read only that partition. */
 import { crc32 } from 'node:zlib'
-import { partitionOfKey } from '#broker'
+import { partitionForKey } from '#broker'
 import type { KeyPartitioner } from '#contract/messages'
 
 /**
@@ -30,7 +30,7 @@ export function locateKey(
 ): KeyLocation {
   const partitioner = query.partitioner ?? detectPartitioner(query.samples, partitionCount)
   if (partitioner === null) return { partition: null, partitioner }
-  return { partition: partitionFor(query.key, partitionCount, partitioner), partitioner }
+  return { partition: computePartition(query.key, partitionCount, partitioner), partitioner }
 }
 
 /**
@@ -42,7 +42,7 @@ function detectPartitioner(samples: readonly KeySample[], partitionCount: number
   if (partitionByKey.size < MIN_SAMPLES) return null
   const matchesAllSamples = (partitioner: KeyPartitioner) =>
     [...partitionByKey].every(
-      ([key, partition]) => partitionFor(key, partitionCount, partitioner) === partition,
+      ([key, partition]) => computePartition(key, partitionCount, partitioner) === partition,
     )
   return (['murmur2', 'crc32'] as const).find(matchesAllSamples) ?? null
 }
@@ -51,7 +51,7 @@ function detectPartitioner(samples: readonly KeySample[], partitionCount: number
  * Returns the partition that the partitioner selects for a key. Java clients use murmur2. librdkafka and the clients
  * based on it use CRC-32 by default (`consistent_random`).
  */
-function partitionFor(key: string, partitionCount: number, partitioner: KeyPartitioner): number {
+function computePartition(key: string, partitionCount: number, partitioner: KeyPartitioner): number {
   const bytes = Buffer.from(key, 'utf8')
-  return partitioner === 'murmur2' ? partitionOfKey(bytes, partitionCount) : crc32(bytes) % partitionCount
+  return partitioner === 'murmur2' ? partitionForKey(bytes, partitionCount) : crc32(bytes) % partitionCount
 }

@@ -9,7 +9,7 @@ const masker = new Masker({
 it.each([
   ['a field at any depth', '{"a":[{"dbPassword" : "x\\",y"}]}', '{"a":[{"dbPassword" :"••••"}]}'],
   [
-    'an object, without changing large numbers in other fields',
+    'an object, without rounding large integers in other fields',
     '{"address":{"a":["}"]},"id":9007199254740993}',
     '{"address":"••••","id":9007199254740993}',
   ],

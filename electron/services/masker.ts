@@ -1,6 +1,6 @@
 /**
- * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. Truncated JSON, as
- * in a preview, is also supported. Patterns use RE2, so every rule runs in linear time.
+ * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. Truncated JSON,
+ * such as the preview of a record value, is also supported. Patterns use RE2, so every rule runs in linear time.
  */
 import { RE2JS } from 're2js'
 import { describeError } from '#broker/base/logger'
@@ -21,14 +21,14 @@ export class Masker {
   /** @throws AppError with code `invalid-input` for an invalid pattern. */
   constructor({ fields, patterns }: MaskingRules) {
     this.#fieldNamePatterns = fields.map((field) =>
-      compile(
+      compilePattern(
         `(?is)${field
           .split('*')
           .map((part) => RE2JS.quote(part))
           .join('.*')}`,
       ),
     )
-    this.#valuePatterns = patterns.map(compile)
+    this.#valuePatterns = patterns.map(compilePattern)
   }
 
   /** Returns true if the whole value of a field or header with this name is hidden. */
@@ -58,10 +58,10 @@ export class Masker {
     let maskedText = ''
     let lastString = ''
     for (let start = 0, end = 0; start < text.length; start = end) {
-      end = endOfToken(text, start)
+      end = findTokenEnd(text, start)
       const token = text.slice(start, end)
       if (token === ':' && this.hidesField(lastString)) {
-        end = endOfValue(text, end)
+        end = findValueEnd(text, end)
         maskedText += `:"${MASK}"`
       } else if (token.startsWith('"')) {
         lastString = decodeJsonString(token)
@@ -82,7 +82,7 @@ const PUNCTUATION = '{}[]:,'
  * Returns the end position of the token at `start`. A token is a punctuation character, a quoted string, or a run of
  * any other characters.
  */
-function endOfToken(text: string, start: number): number {
+function findTokenEnd(text: string, start: number): number {
   let end = start + 1
   if (PUNCTUATION.includes(text.charAt(start))) return end
   if (text[start] === '"') {
@@ -93,9 +93,9 @@ function endOfToken(text: string, start: number): number {
   return end
 }
 
-function endOfValue(text: string, start: number): number {
+function findValueEnd(text: string, start: number): number {
   let depth = 0
-  for (let index = start; index < text.length; index = endOfToken(text, index)) {
+  for (let index = start; index < text.length; index = findTokenEnd(text, index)) {
     const character = text.charAt(index)
     if (depth === 0 && ',}]'.includes(character)) return index
     if ('{['.includes(character)) depth += 1
@@ -115,7 +115,7 @@ function decodeJsonString(token: string): string {
     )
 }
 
-function compile(pattern: string): RE2JS {
+function compilePattern(pattern: string): RE2JS {
   try {
     return RE2JS.compile(pattern)
   } catch (error) {

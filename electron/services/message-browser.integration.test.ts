@@ -6,17 +6,17 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import {
+  createSearchFilter,
   PREVIEW_CHARACTERS,
   type RecordPreview,
   type ScanEvent,
   type ScanInput,
-  searchFilter,
   VALUE_CHUNK_BYTES,
 } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
-import { Jobs } from './jobs/jobs.ts'
+import { JobManager } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
 import { ReaderThread } from './messages/reader-thread.ts'
 import { createTopicsService } from './topics/topics-service.ts'
@@ -27,30 +27,30 @@ const context = () => ({ signal: new AbortController().signal })
 let cluster: RunningCluster
 let connections: Connections
 let connectionId: ConnectionId
-let messages: ReturnType<typeof createMessagesService>
-const reader = new ReaderThread(silentLogger)
+let messagesService: ReturnType<typeof createMessagesService>
+const readerThread = new ReaderThread(silentLogger)
 let client: KafkaClient
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3, profile: 'fast' })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
-  messages = createMessagesService(connections, {
-    records: reader.records,
+  messagesService = createMessagesService(connections, {
+    records: readerThread.records,
     clock: systemRuntime.clock,
-    jobs: new Jobs({ clock: systemRuntime.clock, recordActivity: () => {} }),
+    jobs: new JobManager({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
   client = connections.client(connectionId)
 })
 
 afterAll(async () => {
-  await reader.dispose()
+  await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-async function makeTopic(name: string, partitionCount = 1): Promise<void> {
+async function createTopic(name: string, partitionCount = 1): Promise<void> {
   const replicationFactor = 3
   const [creationResult] = await client.admin.createTopics([
     { name, partitionCount, replicationFactor, configs: new Map() },
@@ -85,7 +85,7 @@ const recordValues = (events: readonly ScanEvent[]) =>
 
 async function scanValues(topic: string, overrides: Partial<ScanInput> = {}): Promise<string[]> {
   const events: ScanEvent[] = []
-  for await (const event of messages.scan(scanInput(topic, overrides), context())) events.push(event)
+  for await (const event of messagesService.scan(scanInput(topic, overrides), context())) events.push(event)
   return recordValues(events)
 }
 
@@ -95,7 +95,8 @@ function startLiveTail(topic: string, overrides: Partial<ScanInput> = {}) {
   const events: ScanEvent[] = []
   const whenEnded = (async () => {
     const input = scanInput(topic, { from: { type: 'live' }, ...overrides })
-    for await (const event of messages.scan(input, { signal: abortController.signal })) events.push(event)
+    for await (const event of messagesService.scan(input, { signal: abortController.signal }))
+      events.push(event)
   })()
   return {
     rows: (): RecordPreview[] => events.flatMap((event) => (event.type === 'records' ? event.records : [])),
@@ -119,7 +120,7 @@ const POLL_OPTIONS = { timeout: 15_000 }
 
 describe('transactional records', () => {
   beforeAll(async () => {
-    await makeTopic('payments')
+    await createTopic('payments')
     await produce('payments', ['plain'])
     const producer = client.transactionalProducer({ transactionalId: 'payments-1', lingerMs: 0 })
     for (const outcome of ['aborted', 'committed']) {
@@ -136,7 +137,7 @@ describe('transactional records', () => {
     ['newest', { order: 'newest' }],
     ['an offset', { from: { type: 'offset', offset: 1 } }],
     ['a time', { from: { type: 'timestamp', timestampMs: 1 } }],
-    ['a search', { filters: [searchFilter('ted')] }],
+    ['a search', { filters: [createSearchFilter('ted')] }],
   ])('are hidden if aborted, unless the scan reads uncommitted records (%s)', async (_name, overrides) => {
     expect(await scanValues('payments', overrides)).not.toContain('aborted')
     expect(await scanValues('payments', overrides)).toContain('committed')
@@ -144,7 +145,7 @@ describe('transactional records', () => {
   })
 
   it('make the record count of the topic approximate', async () => {
-    await makeTopic('plain')
+    await createTopic('plain')
     await produce('plain', ['a', 'b'])
     const topics = createTopicsService(connections, systemRuntime.clock)
     const stats = await topics.stats({ connectionId, names: ['payments', 'plain'] }, context())
@@ -183,7 +184,7 @@ describe('transactional records', () => {
       })
       const rows: RecordPreview[] = []
       const input = scanInput('payments', { order, isolation: 'readUncommitted' })
-      for await (const event of messages.scan(input, context())) {
+      for await (const event of messagesService.scan(input, context())) {
         if (event.type === 'records') rows.push(...event.records)
       }
       await producerWithOpenTransaction.commit()
@@ -196,8 +197,8 @@ describe('transactional records', () => {
 })
 
 describe('a topic that changes while the message browser shows it', () => {
-  it('has its new partitions added to the live tail', async () => {
-    await makeTopic('growing')
+  it('shows the records of its new partitions in the live tail', async () => {
+    await createTopic('growing')
     const liveTail = startLiveTail('growing')
     await liveTail.waitUntilStarted()
     await client.admin.createPartitions('growing', 2)
@@ -207,8 +208,8 @@ describe('a topic that changes while the message browser shows it', () => {
     await liveTail.stop()
   })
 
-  it('continues the live tail with the records of the new topic after it was deleted and created again', async () => {
-    await makeTopic('replaced')
+  it('stays in the live tail after it is deleted and created again, and its old and new records have different topic ids', async () => {
+    await createTopic('replaced')
     await produce('replaced', ['old 0', 'old 1'])
     const liveTail = startLiveTail('replaced')
     await liveTail.waitUntilStarted()
@@ -216,21 +217,21 @@ describe('a topic that changes while the message browser shows it', () => {
     await liveTail.expectValues(['old 0', 'old 1', 'old 2'])
     const oldRow = liveTail.rows().at(-1)
     await client.admin.deleteTopics(['replaced'])
-    await makeTopic('replaced')
+    await createTopic('replaced')
     await produce('replaced', ['new 0', 'new 1', 'new 2'])
     await liveTail.expectValues(['old 0', 'old 1', 'old 2', 'new 0', 'new 1', 'new 2'])
     await liveTail.stop()
-    const address = { connectionId, topic: 'replaced', partition: 0, offset: 2 }
+    const recordAddress = { connectionId, topic: 'replaced', partition: 0, offset: 2 }
     const newRow = liveTail.rows().at(-1)
     expect(newRow?.topicId).not.toBe(oldRow?.topicId)
     await expect(
-      messages.get({ ...address, topicId: newRow?.topicId ?? null }, context()),
+      messagesService.get({ ...recordAddress, topicId: newRow?.topicId ?? null }, context()),
     ).resolves.toMatchObject({ value: { text: 'new 2' } })
-    await expect(messages.get({ ...address, topicId: null }, context())).resolves.toMatchObject({
+    await expect(messagesService.get({ ...recordAddress, topicId: null }, context())).resolves.toMatchObject({
       value: { text: 'new 2' },
     })
     await expect(
-      messages.get({ ...address, topicId: oldRow?.topicId ?? null }, context()),
+      messagesService.get({ ...recordAddress, topicId: oldRow?.topicId ?? null }, context()),
     ).rejects.toMatchObject({
       code: 'not-found',
       message: expect.stringMatching(/deleted and created again/),
@@ -238,14 +239,16 @@ describe('a topic that changes while the message browser shows it', () => {
   })
 
   it('can still be read after the partition leader is killed', async () => {
-    await makeTopic('led')
+    await createTopic('led')
     await produce('led', ['here'])
-    const address = { connectionId, topic: 'led', topicId: null, partition: 0, offset: 0 }
-    await messages.get(address, context())
+    const recordAddress = { connectionId, topic: 'led', topicId: null, partition: 0, offset: 0 }
+    await messagesService.get(recordAddress, context())
     const { topics } = await client.metadata({ topics: ['led'] })
     const leaderId = topics.get('led')?.partitions[0]?.leaderId ?? -1
     await cluster.supervisor.act(leaderId, 'kill')
-    await expect(messages.get(address, context())).resolves.toMatchObject({ value: { text: 'here' } })
+    await expect(messagesService.get(recordAddress, context())).resolves.toMatchObject({
+      value: { text: 'here' },
+    })
     await expect(scanValues('led')).resolves.toEqual(['here'])
     await cluster.supervisor.act(leaderId, 'start')
   })
@@ -256,7 +259,7 @@ describe('a scan of a topic that cannot be read completely', () => {
    * Creates a topic with more data than the reader can buffer, so that the scan still has to fetch records after its
    * first rows.
    */
-  async function makeLargeTopic(name: string, partitionCount: number): Promise<void> {
+  async function createLargeTopic(name: string, partitionCount: number): Promise<void> {
     await client.admin.createTopics([{ name, partitionCount, replicationFactor: 1 }])
     const values = Array.from({ length: 12 }, (_, index) => `${index} ${'x'.repeat(900_000)}`)
     for (let partition = 0; partition < partitionCount; partition += 1) await produce(name, values, partition)
@@ -268,7 +271,7 @@ describe('a scan of a topic that cannot be read completely', () => {
    */
   async function scanWithDisruption(topic: string, disrupt: () => Promise<unknown>) {
     const events: ScanEvent[] = []
-    for await (const event of messages.scan(scanInput(topic, { order: 'oldest' }), context())) {
+    for await (const event of messagesService.scan(scanInput(topic, { order: 'oldest' }), context())) {
       if (event.type === 'records' && recordValues(events).length === 0) await disrupt()
       events.push(event)
     }
@@ -280,7 +283,7 @@ describe('a scan of a topic that cannot be read completely', () => {
   }
 
   it('ends with the error and the unread range when the topic is deleted', async () => {
-    await makeLargeTopic('deleted', 1)
+    await createLargeTopic('deleted', 1)
     const { rowCount, progress, done } = await scanWithDisruption('deleted', () =>
       client.admin.deleteTopics(['deleted']),
     )
@@ -290,7 +293,7 @@ describe('a scan of a topic that cannot be read completely', () => {
   })
 
   it('returns the records of the other brokers when a broker is killed', async () => {
-    await makeLargeTopic('spread', 3)
+    await createLargeTopic('spread', 3)
     const { topics } = await client.metadata({ topics: ['spread'], fresh: true })
     const leaderId = topics.get('spread')?.partitions[0]?.leaderId ?? -1
     const { progress, done } = await scanWithDisruption('spread', () =>
@@ -305,7 +308,7 @@ describe('a scan of a topic that cannot be read completely', () => {
 })
 
 describe('a value of 100 MB', () => {
-  it('has a short preview, and is returned in small parts', async () => {
+  it('has a short preview, and is streamed in small chunks', async () => {
     const configs = new Map([['max.message.bytes', '104000000']])
     await client.admin.createTopics([{ name: 'huge', partitionCount: 1, replicationFactor: 1, configs }])
     const value = 'line of text\n'.repeat(100_000_000 / 13)
@@ -314,24 +317,25 @@ describe('a value of 100 MB', () => {
     await producer.close()
     const [preview = ''] = await scanValues('huge')
     expect(preview).toBe(value.slice(0, PREVIEW_CHARACTERS))
-    const address = { connectionId, topic: 'huge', topicId: null, partition: 0, offset: 0 }
-    const { value: valuePrefix } = await messages.get(address, context())
+    const recordAddress = { connectionId, topic: 'huge', topicId: null, partition: 0, offset: 0 }
+    const { value: valuePrefix } = await messagesService.get(recordAddress, context())
     expect(valuePrefix).toMatchObject({ kind: 'text', isPartial: true, sizeBytes: value.length })
     expect(value.startsWith(valuePrefix.text ?? 'no text')).toBe(true)
-    const texts: string[] = []
-    for await (const part of messages.readValue(address, context())) texts.push(part.text ?? '')
-    expect(Math.max(...texts.map(({ length }) => length))).toBeLessThanOrEqual(VALUE_CHUNK_BYTES)
-    expect(texts.join('') === value).toBe(true)
+    const chunkTexts: string[] = []
+    for await (const chunk of messagesService.readValue(recordAddress, context()))
+      chunkTexts.push(chunk.text ?? '')
+    expect(Math.max(...chunkTexts.map(({ length }) => length))).toBeLessThanOrEqual(VALUE_CHUNK_BYTES)
+    expect(chunkTexts.join('') === value).toBe(true)
   })
 })
 
 describe('a search', () => {
   it('returns an excerpt if the match lies beyond the preview', async () => {
-    await makeTopic('long')
+    await createTopic('long')
     await produce('long', [`{"text":"${'ä'.repeat(3_000)}","note":"Needle ${'b'.repeat(3_000)}"}`])
     const rows: RecordPreview[] = []
-    const input = scanInput('long', { filters: [searchFilter('needle')] })
-    for await (const event of messages.scan(input, context())) {
+    const input = scanInput('long', { filters: [createSearchFilter('needle')] })
+    for await (const event of messagesService.scan(input, context())) {
       if (event.type === 'records') rows.push(...event.records)
     }
     expect(rows[0]?.value.text).not.toContain('Needle')
@@ -339,21 +343,21 @@ describe('a search', () => {
   })
 
   it('reports the same record size, including headers, in the list and in the inspector', async () => {
-    await makeTopic('sized')
+    await createTopic('sized')
     const producer = client.producer({ lingerMs: 0 })
     const headers = [{ key: 'trace', value: Buffer.from('t1') }]
     await producer.send({ topic: 'sized', partition: 0, key: null, value: Buffer.from('order'), headers })
     await producer.close()
     const rowSizes: number[] = []
-    for await (const event of messages.scan(scanInput('sized', {}), context())) {
+    for await (const event of messagesService.scan(scanInput('sized', {}), context())) {
       if (event.type === 'records') rowSizes.push(...event.records.map(({ sizeBytes }) => sizeBytes))
     }
-    const address = { connectionId, topic: 'sized', topicId: null, partition: 0, offset: 0 }
-    expect(rowSizes).toEqual([(await messages.get(address, context())).sizeBytes])
+    const recordAddress = { connectionId, topic: 'sized', topicId: null, partition: 0, offset: 0 }
+    expect(rowSizes).toEqual([(await messagesService.get(recordAddress, context())).sizeBytes])
   })
 
-  it('finds text within a key, value or header, but not across them', async () => {
-    await makeTopic('searched')
+  it('finds text inside a key, a value or a header, but not text that spans two of them', async () => {
+    await createTopic('searched')
     const producer = client.producer({ lingerMs: 0 })
     const headers = [{ key: 'trace', value: Buffer.from('t1') }]
     await producer.send({
@@ -365,13 +369,13 @@ describe('a search', () => {
     })
     await producer.close()
     const isFound = async (searchText: string) =>
-      (await scanValues('searched', { filters: [searchFilter(searchText, true)] })).length === 1
+      (await scanValues('searched', { filters: [createSearchFilter(searchText, true)] })).length === 1
     expect(await isFound('omer')).toBe(true)
     expect(await isFound('order')).toBe(true)
     expect(await isFound('trace')).toBe(true)
     expect(await isFound('t1')).toBe(true)
     // In the raw batch, the value's length (a varint) lies between the key and the value. The search must not match
-    // across it.
+    // text that spans this length field.
     expect(await isFound('customer\u000e\u0006order')).toBe(false)
   })
 })

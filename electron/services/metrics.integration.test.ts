@@ -14,7 +14,7 @@ import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { Collector } from './metrics/collector.ts'
-import { METRICS_SCHEMA, MetricStore, timeGridOf } from './metrics/metric-store.ts'
+import { createTimeGrid, METRICS_SCHEMA, MetricStore } from './metrics/metric-store.ts'
 import { createMetricsService } from './metrics/metrics-service.ts'
 import { createEndpointReader, mbeanSourcesFor } from './metrics/scrape.ts'
 
@@ -33,7 +33,7 @@ const platform = {
 const collector = new Collector({ store, platform, clock, logger, connections, localNodes: () => [] })
 const service = createMetricsService(collector, { watch: async function* () {} })
 const webhookBodies: unknown[] = []
-let reply: HttpReply | Promise<HttpReply> = { body: '' }
+let nextReply: HttpReply | Promise<HttpReply> = { body: '' }
 let cluster: RunningCluster
 let server: HttpServer
 let connectionId: ConnectionId
@@ -43,16 +43,16 @@ beforeAll(async () => {
   connectionId = await saveConnection(connections, cluster.bootstrap)
   server = await openHttpServer({
     port: 0,
-    origins: 'none',
+    originPolicy: 'deny-all',
     logger,
     routes: [
-      { method: 'GET', path: '/*', handle: () => reply },
+      { method: 'GET', path: '/*', handle: () => nextReply },
       {
         method: 'POST',
         path: '/*',
         handle: async (request) => {
           webhookBodies.push(await request.json())
-          return reply
+          return nextReply
         },
       },
     ],
@@ -142,22 +142,24 @@ describe('the collector', () => {
   })
 
   it('reports an invalid, unreachable or slow endpoint', async () => {
-    reply = { body: '<html>' }
+    nextReply = { body: '<html>' }
     await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow(
-      'did not respond like Jolokia',
+      'did not return a Jolokia response',
     )
     await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('no Prometheus metrics')
     await expect(addEndpoint('x', 'prometheus', 'http://127.0.0.1:2')).rejects.toThrow('cannot be reached')
-    reply = { body: 'up 1' }
-    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('no Kafka metrics')
-    reply = { body: Buffer.alloc(17 << 20) }
+    nextReply = { body: 'up 1' }
+    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow(
+      'did not recognize any Kafka metrics',
+    )
+    nextReply = { body: Buffer.alloc(17 << 20) }
     await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow('more than 16 MiB')
-    reply = new Promise(() => {})
+    nextReply = new Promise(() => {})
     await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('did not respond in time')
   })
 
   it('reads a 64-bit attribute without losing precision', async () => {
-    reply = { body: '[{"status":200,"value":{"Max":9223372036854775807,"Mean":0.1234567890123456}}]' }
+    nextReply = { body: '[{"status":200,"value":{"Max":9223372036854775807,"Mean":0.1234567890123456}}]' }
     const reader = createEndpointReader(
       { node: 'x', kind: 'jolokia', url: fakeEndpointUrl(), authorization: null },
       context.signal,
@@ -170,10 +172,10 @@ describe('the collector', () => {
 
   it('leaves a gap in the series of a failed endpoint, but not in other series', async () => {
     const body = 'jvm_memory_used_bytes{area="heap",} 5.0E1\n'
-    reply = { body }
+    nextReply = { body }
     await addEndpoint('x', 'prometheus', fakeEndpointUrl())
     for (const status of [200, 500, 200]) {
-      reply = { status, body }
+      nextReply = { status, body }
       await takeNextSample()
     }
     expect(await lastValues({ metric: 'heap_used', by: 'node', nodes: ['x'] }, 3)).toEqual([[50, null, 50]])
@@ -181,9 +183,9 @@ describe('the collector', () => {
   })
 
   it('sends an alert even if samples cannot be stored, and stores no secret in plain text', async () => {
-    const alerts = collector.alerts.service
-    await alerts.setWebhook({ connectionId, url: fakeEndpointUrl() }, context)
-    await alerts.saveRule(
+    const alertsService = collector.alerts.service
+    await alertsService.setWebhook({ connectionId, url: fakeEndpointUrl() }, context)
+    await alertsService.saveRule(
       {
         connectionId,
         rule: {
@@ -208,18 +210,22 @@ describe('the collector', () => {
     await expect.poll(() => webhookBodies.at(-1)).toMatchObject({ status: 'firing', value: 1 })
     await takeNextSample()
     expect(await lastValues({ metric: 'brokers', by: 'none' }, 3)).toEqual([[1, null, 1]])
-    expect(JSON.stringify(collector.settings.of(connectionId).webhook)).not.toContain('secret-path')
+    expect(JSON.stringify(collector.settings.get(connectionId).webhook)).not.toContain('secret-path')
     expect(fs.readFileSync(path.join(dataDirectory, 'metrics.json'), 'utf8')).not.toMatch(/hunter2|Basic /)
   })
 })
 
 describe('the store', () => {
-  it('runs other statements during a long query, and cancels the query', async () => {
+  it('runs other statements during a long query, and can cancel the long query', async () => {
     const abortController = new AbortController()
-    const scan = database.scan('SELECT sum(hash(range)) FROM range(1e13::BIGINT)', [], abortController.signal)
+    const longQuery = database.scan(
+      'SELECT sum(hash(range)) FROM range(1e13::BIGINT)',
+      [],
+      abortController.signal,
+    )
     for (const value of [1, 2, 3]) expect(await database.run(`SELECT ${value} AS value`)).toEqual([{ value }])
     abortController.abort(new RangeError('cancelled'))
-    await expect(scan).rejects.toThrow('cancelled')
+    await expect(longQuery).rejects.toThrow('cancelled')
   })
 
   it('can be queried again after a query has failed', async () => {
@@ -234,7 +240,7 @@ describe('the store', () => {
     }
   })
 
-  it('downsamples above the row limit, keeps peaks, and deletes data after 90 days', async () => {
+  it('downsamples when the row limit is exceeded, keeps peaks, and deletes data after 90 days', async () => {
     const id = ConnectionId.parse('other')
     const fromMs = clock.nowMs()
     for (let index = 0; index < 20; index += 1) {
@@ -252,14 +258,14 @@ describe('the store', () => {
     const { lines, lineCount } = await store.querySeries(
       id,
       { metric: 'group_lag', by: 'item' },
-      timeGridOf({ fromMs, toMs: fromMs + 19 * 120_000 }),
+      createTimeGrid({ fromMs, toMs: fromMs + 19 * 120_000 }),
     )
     expect(lineCount).toBe(100)
     expect(lines.map(({ values }) => Math.max(...values.map(Number)))).toEqual(
       [...Array(100).keys()].reverse(),
     )
     expect(lines[0]?.values).not.toContain(null)
-    const oneDayGrid = timeGridOf({ fromMs, toMs: fromMs + 86_400_000 })
+    const oneDayGrid = createTimeGrid({ fromMs, toMs: fromMs + 86_400_000 })
     const summarizedResult = await store.querySeries(id, { metric: 'group_lag', by: 'none' }, oneDayGrid)
     expect(summarizedResult.lines[0]?.values.filter(Boolean)).toEqual([4_950])
     await store.cleanUp(fromMs + 91 * 86_400_000)

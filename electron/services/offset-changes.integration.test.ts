@@ -29,18 +29,18 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.stop())
 
-/** Each test has its own topic, and a group that has committed offset 4 in both partitions. */
+/** Creates a new topic for each test, and a group whose committed offset is 4 in both partitions. */
 beforeEach(async () => {
   testCount += 1
   topic = `orders${testCount}`
   groupId = `billing${testCount}`
   await createTopic(topic)
-  await commit(topic, 4)
+  await commitOffsets(topic, 4)
 })
 
 async function createTopic(
   name: string,
-  timestampOf = (index: number) => FIRST_TIMESTAMP_MS + index * 1_000,
+  getTimestampMs = (index: number) => FIRST_TIMESTAMP_MS + index * 1_000,
 ) {
   const { admin } = fixture.client
   const configs = new Map([['retention.ms', '-1']]) // the test records have old timestamps, so retention would delete them
@@ -54,7 +54,7 @@ async function createTopic(
           partition,
           key: null,
           value: Buffer.from(`value ${index}`),
-          timestampMs: timestampOf(index),
+          timestampMs: getTimestampMs(index),
         }),
       ),
     ),
@@ -62,14 +62,19 @@ async function createTopic(
   await producer.close()
 }
 
-async function commit(name: string, offset: number): Promise<void> {
-  const offsets = [0, 1].map((partition) => ({ topic: name, partition, offset, metadata: `m${partition}` }))
-  await fixture.client.admin.alterGroupOffsets(groupId, offsets)
+async function commitOffsets(topicName: string, offset: number): Promise<void> {
+  const readStartOffsets = [0, 1].map((partition) => ({
+    topic: topicName,
+    partition,
+    offset,
+    metadata: `m${partition}`,
+  }))
+  await fixture.client.admin.alterGroupOffsets(groupId, readStartOffsets)
 }
 
 const readCommittedOffsets = () => committedOffsets(fixture.client, groupId)
 
-async function plan(strategy: ResetStrategy): Promise<readonly PlannedOffset[]> {
+async function planReset(strategy: ResetStrategy): Promise<readonly PlannedOffset[]> {
   const input = { connectionId, groupId, strategy, topics: [], selected: null, moved: [] }
   return (await fixture.service.plan(input, callContext())).partitions
 }
@@ -77,7 +82,7 @@ async function plan(strategy: ResetStrategy): Promise<readonly PlannedOffset[]> 
 type ApplyInput = Parameters<AppServices['offsets']['apply']>[0]
 
 function toApplyInput(partitions: readonly PlannedOffset[], overrides: Partial<ApplyInput> = {}): ApplyInput {
-  const offsets = partitions.flatMap((row) =>
+  const readStartOffsets = partitions.flatMap((row) =>
     row.newOffset === null
       ? []
       : [
@@ -89,7 +94,7 @@ function toApplyInput(partitions: readonly PlannedOffset[], overrides: Partial<A
           },
         ],
   )
-  return { connectionId, groupId, offsets, reason: 'Earliest', ...overrides }
+  return { connectionId, groupId, offsets: readStartOffsets, reason: 'Earliest', ...overrides }
 }
 
 const apply = (partitions: readonly PlannedOffset[]) =>
@@ -102,7 +107,7 @@ describe('write protection', () => {
   it('refuses all offset changes on a read-only connection', async () => {
     const group = { connectionId: await fixture.connect('readOnly'), groupId }
     const { service } = fixture
-    const input = toApplyInput(await plan({ type: 'earliest' }), group)
+    const input = toApplyInput(await planReset({ type: 'earliest' }), group)
     const strategy = { type: 'earliest' } as const
     const snapshot = await service.saveSnapshot({ ...group, reason: 'allowed' }, callContext())
     const changes = [
@@ -122,7 +127,7 @@ describe('write protection', () => {
 
   it('accepts a change only after the user has typed the group id', async () => {
     const typedGuardConnection = { connectionId: await fixture.connect('typed') }
-    const partitions = await plan({ type: 'earliest' })
+    const partitions = await planReset({ type: 'earliest' })
     const applyWithConfirmation = (confirmation?: string) =>
       fixture.service.apply(
         toApplyInput(partitions, {
@@ -141,8 +146,8 @@ describe('a change that is only partly applied', () => {
   it('reports an error for deleted partitions, and undo restores the other partitions', async () => {
     const deletedTopic = `${topic}-deleted`
     await createTopic(deletedTopic)
-    await commit(deletedTopic, 6)
-    const partitions = await plan({ type: 'earliest' })
+    await commitOffsets(deletedTopic, 6)
+    const partitions = await planReset({ type: 'earliest' })
     await fixture.client.admin.deleteTopics([deletedTopic])
     const result = await apply(partitions)
     expect(result.partitions.map((row) => [row.topic, row.error])).toEqual([
@@ -162,7 +167,7 @@ describe('a change that is only partly applied', () => {
   })
 
   it('does not change an offset that another client committed after the plan was made', async () => {
-    const partitions = await plan({ type: 'earliest' })
+    const partitions = await planReset({ type: 'earliest' })
     await fixture.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 1, offset: 9 }])
     const result = await apply(partitions)
     expect(result.partitions).toMatchObject([
@@ -181,8 +186,8 @@ describe('a change that is only partly applied', () => {
 
 describe('two app windows that reset the same group', () => {
   it('do not overwrite each other', async () => {
-    const firstPlan = await plan({ type: 'earliest' })
-    const secondPlan = await plan({ type: 'latest' })
+    const firstPlan = await planReset({ type: 'earliest' })
+    const secondPlan = await planReset({ type: 'latest' })
     await apply(firstPlan)
     await expect(apply(secondPlan)).rejects.toMatchObject({
       message: expect.stringContaining('Nothing was changed.'),
@@ -191,7 +196,7 @@ describe('two app windows that reset the same group', () => {
   })
 
   it('cannot apply their plans at the same time', async () => {
-    const partitions = await plan({ type: 'earliest' })
+    const partitions = await planReset({ type: 'earliest' })
     const results = await Promise.allSettled([apply(partitions), apply(partitions)])
     expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'rejected'])
     expect(results[1]).toMatchObject({ reason: { message: expect.stringContaining('Another change') } })
@@ -200,7 +205,7 @@ describe('two app windows that reset the same group', () => {
 
 describe('an outdated reset plan', () => {
   it('is refused if a consumer has joined', async () => {
-    const partitions = await plan({ type: 'earliest' })
+    const partitions = await planReset({ type: 'earliest' })
     const consumer = fixture.client.consumer({ groupId, autoOffsetReset: 'earliest' })
     await consumer.subscribe([topic])
     expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
@@ -212,7 +217,7 @@ describe('an outdated reset plan', () => {
   })
 
   it('ignores partitions that were added later, unlike `applyWhenEmpty`, which computes a new plan', async () => {
-    const partitions = await plan({ type: 'earliest' })
+    const partitions = await planReset({ type: 'earliest' })
     await fixture.client.admin.createPartitions(topic, 3)
     await apply(partitions)
     expect(Object.keys(await readCommittedOffsets())).toEqual([`${topic}-0`, `${topic}-1`])
@@ -230,32 +235,32 @@ describe('an outdated reset plan', () => {
   })
 
   it('uses the new log start offset if records were deleted after planning', async () => {
-    const partitions = await plan({ type: 'earliest' })
+    const partitions = await planReset({ type: 'earliest' })
     await fixture.client.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }])
     expect((await apply(partitions)).partitions.map(({ committedOffset }) => committedOffset)).toEqual([3, 0])
   })
 })
 
-describe('resets on unusual logs', () => {
-  it('count only existing records if the committed offset is below the log start', async () => {
+describe('offset resets on unusual partition logs', () => {
+  it('count only existing records if the committed offset is below the log start offset', async () => {
     await fixture.client.admin.deleteRecords(topic, [{ partition: 0, offset: 7 }])
-    const [earliestRow] = await plan({ type: 'earliest' })
+    const [earliestRow] = await planReset({ type: 'earliest' })
     expect(earliestRow).toMatchObject({
       committedOffset: 4,
       newOffset: 7,
       readAgainCount: 0,
       skippedCount: 0,
     })
-    const [shiftedRow] = await plan({ type: 'shift', by: -1 })
+    const [shiftedRow] = await planReset({ type: 'shift', by: -1 })
     expect(shiftedRow).toMatchObject({ newOffset: 7, note: 'log-start', deletedCount: 4 })
-    const [latestRow] = await plan({ type: 'latest' })
+    const [latestRow] = await planReset({ type: 'latest' })
     expect(latestRow).toMatchObject({ newOffset: 10, skippedCount: 3 })
   })
 
-  it('skip partitions without record timestamps if the target is a time', async () => {
+  it('skip partitions without record timestamps when they reset to a timestamp', async () => {
     const topicWithoutTimestamps = `${topic}-timeless`
     await createTopic(topicWithoutTimestamps, () => NO_TIMESTAMP)
-    await commit(topicWithoutTimestamps, 4)
+    await commitOffsets(topicWithoutTimestamps, 4)
     const input = { connectionId, groupId, topics: [], selected: null, moved: [] }
     const strategy = { type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 2_000 } as const
     const { partitions, command, file } = await fixture.service.plan({ ...input, strategy }, callContext())
@@ -284,14 +289,14 @@ describe('a share group', () => {
         ),
       )
       .toBe(true)
-    const offsets = async () =>
+    const readStartOffsets = async () =>
       (await client.admin.listShareGroupOffsets([group.groupId]))[0]?.partitions.map((row) => row.startOffset)
     const { snapshotId, partitions } = await service.deleteTopicOffsets({ ...group, topic }, callContext())
     expect(partitions.map(({ error }) => error)).toEqual([null, null])
-    expect(await offsets()).toEqual([])
+    expect(await readStartOffsets()).toEqual([])
     expect(activity.at(-1)?.command).toMatch(/^kafka-share-groups\.sh .* --delete-offsets --topic /)
     await service.restore({ ...group, snapshotId }, callContext())
-    expect(await offsets()).toEqual([3, 3])
+    expect(await readStartOffsets()).toEqual([3, 3])
     expect(activity.slice(-2).map(({ action }) => action)).toEqual(['Delete offsets', 'Restore offsets'])
     const input = { ...group, topics: [], selected: null, moved: [] }
     const plannedCommand = async (strategy: ResetStrategy) =>

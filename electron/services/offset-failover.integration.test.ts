@@ -60,13 +60,13 @@ it('reports what was changed when the coordinator is killed, and undo restores t
   // exists.
   await expect.poll(() => service.snapshots(group, callContext()), { interval: 1 }).toHaveLength(1)
   await cluster.supervisor.act(groupDescription?.coordinatorId ?? 0, 'kill')
-  const result = await applyPromise
+  const resultOrError = await applyPromise
   const offsetsAfter = await waitForCommittedOffsets()
-  if (typeof result === 'string') {
-    expect(result).toContain('Nothing was changed.')
+  if (typeof resultOrError === 'string') {
+    expect(resultOrError).toContain('Nothing was changed.')
     expect(offsetsAfter).toEqual(offsetsBefore)
   } else {
-    expect(result.partitions.map(({ error }) => error)).toEqual(topicPartitions.map(() => null))
+    expect(resultOrError.partitions.map(({ error }) => error)).toEqual(topicPartitions.map(() => null))
     expect(Object.values(offsetsAfter)).toEqual(topicPartitions.map(() => 0))
   }
   const [snapshot] = await service.snapshots(group, callContext())

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
-import { searchFilter } from '#contract/messages'
+import { createSearchFilter } from '#contract/messages'
 import type { OffsetsResult, ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import {
@@ -12,7 +12,7 @@ import {
   type OffsetsFixture,
   startOffsetsFixture,
 } from '../testing/offsets-fixture.ts'
-import { Snapshots } from './offsets/snapshots.ts'
+import { SnapshotStore } from './offsets/snapshot-store.ts'
 
 /** Timestamp of the first record; each later record is one second newer. */
 const FIRST_TIMESTAMP_MS = 1_700_000_000_000
@@ -49,21 +49,21 @@ async function createTopic(topic: string): Promise<void> {
   await producer.close()
 }
 
-async function commit(groupId: string, offset: number, topic = 'orders'): Promise<void> {
+async function commitOffsets(groupId: string, offset: number, topic = 'orders'): Promise<void> {
   const offsets = [0, 1].map((partition) => ({ topic, partition, offset, metadata: `m${partition}` }))
   await client.admin.alterGroupOffsets(groupId, offsets)
 }
 
 const readCommittedOffsets = (groupId: string) => committedOffsets(client, groupId)
 
-const plan = (groupId: string, strategy: ResetStrategy, options = {}) =>
+const planReset = (groupId: string, strategy: ResetStrategy, options = {}) =>
   service.plan(
     { connectionId, groupId, strategy, topics: [], selected: null, moved: [], ...options },
     callContext(),
   )
 
 async function applyPlan(groupId: string, strategy: ResetStrategy, options = {}): Promise<OffsetsResult> {
-  const { partitions } = await plan(groupId, strategy, options)
+  const { partitions } = await planReset(groupId, strategy, options)
   const offsets = partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
     newOffset === null ? [] : [{ topic, partition, expectedOffset: committedOffset, offset: newOffset }],
   )
@@ -72,10 +72,10 @@ async function applyPlan(groupId: string, strategy: ResetStrategy, options = {})
 
 describe('an offset reset plan', () => {
   const planNewOffsets = async (strategy: ResetStrategy) =>
-    (await plan('planned', strategy)).partitions.map(({ newOffset, note }) =>
+    (await planReset('planned', strategy)).partitions.map(({ newOffset, note }) =>
       note === null ? newOffset : `${newOffset} ${note}`,
     )
-  beforeAll(() => commit('planned', 4))
+  beforeAll(() => commitOffsets('planned', 4))
 
   it.each<[ResetStrategy, (number | string)[]]>([
     [{ type: 'earliest' }, [0, 0]],
@@ -88,10 +88,10 @@ describe('an offset reset plan', () => {
     [{ type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 3_600_000 }, ['10 log-end', '10 log-end']],
     [{ type: 'ago', durationMs: 1_000 }, ['10 log-end', '10 log-end']],
     [{ type: 'file', offsets: [{ topic: 'orders', partition: 1, offset: 2 }] }, ['null no-commit', 2]],
-    [{ type: 'match', filters: [searchFilter('VALUE 6')], predicate: '', fromMs: null }, [6, 6]],
+    [{ type: 'match', filters: [createSearchFilter('VALUE 6')], predicate: '', fromMs: null }, [6, 6]],
     [{ type: 'match', filters: [], predicate: 'offset > 3 && value.endsWith("5")', fromMs: null }, [5, 5]],
     [
-      { type: 'match', filters: [searchFilter('missing')], predicate: '', fromMs: null },
+      { type: 'match', filters: [createSearchFilter('missing')], predicate: '', fromMs: null },
       ['null no-match', 'null no-match'],
     ],
   ])('computes the new offsets for the strategy %j', async (strategy, expected) => {
@@ -99,13 +99,13 @@ describe('an offset reset plan', () => {
   })
 
   it('copies the offsets of another group', async () => {
-    await commit('other', 8)
+    await commitOffsets('other', 8)
     expect(await planNewOffsets({ type: 'group', groupId: 'other' })).toEqual([8, 8])
   })
 
   it('counts the records that would be reprocessed or skipped', async () => {
     const moved = [{ topic: 'orders', partition: 1, offset: 9 }]
-    const { partitions } = await plan('planned', { type: 'earliest' }, { moved })
+    const { partitions } = await planReset('planned', { type: 'earliest' }, { moved })
     expect(partitions).toMatchObject([
       { readAgainCount: 4, skippedCount: 0 },
       { readAgainCount: 0, skippedCount: 5 },
@@ -114,7 +114,7 @@ describe('an offset reset plan', () => {
 
   it('does not change partitions that are not selected', async () => {
     const selected = [{ topic: 'orders', partition: 1 }]
-    const { partitions, command } = await plan('planned', { type: 'earliest' }, { selected })
+    const { partitions, command } = await planReset('planned', { type: 'earliest' }, { selected })
     expect(partitions.map(({ isSelected, newOffset }) => [isSelected, newOffset])).toEqual([
       [false, null],
       [true, 0],
@@ -126,24 +126,24 @@ describe('an offset reset plan', () => {
 
   it('uses a CSV file if no command-line option can express the offsets', async () => {
     const moved = [{ topic: 'orders', partition: 1, offset: 9 }]
-    const { command, file } = await plan('planned', { type: 'earliest' }, { moved })
+    const { command, file } = await planReset('planned', { type: 'earliest' }, { moved })
     expect(command).toContain('--from-file offsets.csv')
     expect(file).toBe('orders,0,0\norders,1,9\n')
   })
 })
 
 describe('applying a plan', () => {
-  it('changes only the selected partitions, and `restore` brings back the offsets and their metadata', async () => {
-    await commit('restored', 4)
-    await commit('restored', 5, 'payments')
+  it('changes only the selected partitions, and `restore` commits the previous offsets and their metadata again', async () => {
+    await commitOffsets('restored', 4)
+    await commitOffsets('restored', 5, 'payments')
     const offsetsBefore = await readCommittedOffsets('restored')
     const selected = [{ topic: 'orders', partition: 0 }]
-    const result = await applyPlan('restored', { type: 'latest' }, { selected })
-    expect(result.partitions).toEqual([
+    const applyResult = await applyPlan('restored', { type: 'latest' }, { selected })
+    expect(applyResult.partitions).toEqual([
       { topic: 'orders', partition: 0, previousOffset: 4, committedOffset: 10, error: null },
     ])
     expect(await readCommittedOffsets('restored')).toEqual({ ...offsetsBefore, 'orders-0': 10 })
-    const { snapshotId } = result
+    const { snapshotId } = applyResult
     await service.restore({ connectionId, groupId: 'restored', snapshotId }, callContext())
     expect(await readCommittedOffsets('restored')).toEqual(offsetsBefore)
   })
@@ -190,7 +190,7 @@ describe('applying a plan', () => {
   })
 })
 
-describe('a member', () => {
+describe('a group member', () => {
   it('can be removed from its group', async () => {
     const groupId = 'crowded'
     const consumer = client.consumer({ groupId, autoOffsetReset: 'earliest' })
@@ -207,20 +207,20 @@ describe('a member', () => {
 })
 
 describe('snapshots', () => {
-  it('are stored in the database, and can be the target of a reset', async () => {
-    await commit('kept', 4)
+  it('are stored in the database, and a group can be reset to their offsets', async () => {
+    await commitOffsets('kept', 4)
     const savedSnapshot = await service.saveSnapshot(
       { connectionId, groupId: 'kept', reason: 'nightly' },
       callContext(),
     )
-    await commit('kept', 9)
-    const snapshots = new Snapshots({
+    await commitOffsets('kept', 9)
+    const snapshotStore = new SnapshotStore({
       database: fixture.database,
       clock: systemRuntime.clock,
       logger: silentLogger,
     })
-    expect(await snapshots.list({ connectionId, groupId: 'kept' })).toEqual([savedSnapshot])
-    const { partitions } = await plan('kept', { type: 'snapshot', snapshotId: savedSnapshot.id })
+    expect(await snapshotStore.list({ connectionId, groupId: 'kept' })).toEqual([savedSnapshot])
+    const { partitions } = await planReset('kept', { type: 'snapshot', snapshotId: savedSnapshot.id })
     expect(partitions.map(({ newOffset }) => newOffset)).toEqual([4, 4])
   })
 })
@@ -234,8 +234,8 @@ describe('offsets over time', () => {
       toMs: FIRST_TIMESTAMP_MS + 10_000,
       bucketCount: 5,
     }
-    const { lanes } = await service.lanes(input, callContext())
-    expect(lanes).toMatchObject([
+    const { timelines } = await service.timelines(input, callContext())
+    expect(timelines).toMatchObject([
       {
         startOffset: 0,
         endOffset: 10,
@@ -244,7 +244,7 @@ describe('offsets over time', () => {
         error: null,
       },
     ])
-    const fullRangeResult = await service.lanes({ ...input, fromMs: null, toMs: null }, callContext())
+    const fullRangeResult = await service.timelines({ ...input, fromMs: null, toMs: null }, callContext())
     expect(fullRangeResult.fromMs).toBe(FIRST_TIMESTAMP_MS)
   })
 })

@@ -29,7 +29,7 @@ const FIXED_SIZE_FORMATS: Readonly<
   },
 }
 
-/** Returns the payload as text, or null if it is binary or does not have this format. */
+/** Returns the payload as text, or null if the format is `hex` or the payload does not match the format. */
 export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>): string | null {
   if (typeof format === 'object') {
     const result = decodeProtobuf(bytes, format)
@@ -42,7 +42,7 @@ export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>):
 }
 
 /** Formats bytes as lower-case hex pairs, separated by spaces. */
-export function hexText(bytes: Buffer): string {
+export function formatHex(bytes: Buffer): string {
   return bytes.toString('hex').replace(/(..)(?=.)/g, '$1 ')
 }
 
@@ -73,7 +73,7 @@ export function isUtf8(format: PayloadFormat): boolean {
 }
 
 /** Returns the UTF-8 bytes of the text that the UI shows for a payload. */
-export function decodedBytes(bytes: Buffer | null, format: PayloadFormat): Buffer | null {
+export function displayedTextBytes(bytes: Buffer | null, format: PayloadFormat): Buffer | null {
   if (bytes === null || format === 'auto' || format === 'text') return bytes
-  return Buffer.from(decodeAs(bytes, format) ?? hexText(bytes))
+  return Buffer.from(decodeAs(bytes, format) ?? formatHex(bytes))
 }

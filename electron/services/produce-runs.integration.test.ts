@@ -1,4 +1,4 @@
-/** Tests produce runs (many records from one template) with a real cluster. */
+/** Tests produce runs with a real cluster. A produce run generates many records from one template. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -10,7 +10,7 @@ import type { RunInput, RunStatus } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
-import { Jobs } from './jobs/jobs.ts'
+import { JobManager } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
 import { ReaderThread } from './messages/reader-thread.ts'
 import { ProducingService } from './producing/producing-service.ts'
@@ -19,8 +19,8 @@ import { createTopicsService } from './topics/topics-service.ts'
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-runs-'))
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
-const jobs = new Jobs({ clock, recordActivity: () => {} })
-const reader = new ReaderThread(silentLogger)
+const jobManager = new JobManager({ clock, recordActivity: () => {} })
+const readerThread = new ReaderThread(silentLogger)
 
 let cluster: RunningCluster
 let connections: Connections
@@ -31,12 +31,12 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
-  producingService = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
+  producingService = new ProducingService(connections, { clock, startJob: (spec) => jobManager.start(spec) })
 })
 
 afterAll(async () => {
-  await jobs.dispose()
-  await reader.dispose()
+  await jobManager.dispose()
+  await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
   fs.rmSync(dataDirectory, { recursive: true, force: true })
@@ -89,8 +89,15 @@ describe('a produce run', () => {
     expect(status.partitionCounts.reduce((sum, count) => sum + count, 0)).toBe(600)
     expect(status.samples.length).toBeGreaterThan(0)
     const partition = status.partitionCounts.findIndex((count) => count > 0)
-    const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
-    const record = await messages.get({ connectionId, topic, topicId: null, partition, offset: 0 }, context())
+    const messagesService = createMessagesService(connections, {
+      records: readerThread.records,
+      clock,
+      jobs: jobManager,
+    })
+    const record = await messagesService.get(
+      { connectionId, topic, topicId: null, partition, offset: 0 },
+      context(),
+    )
     const keyIndex = Number(record.key.text?.slice(2)) - 1
     expect(record.value.text).toBe(`{"n":${9007199254740993n + BigInt(keyIndex)},"key":"${record.key.text}"}`)
     expect(record.headers.map(({ key, value }) => [key, value.text])).toEqual([
@@ -99,7 +106,7 @@ describe('a produce run', () => {
     ])
   })
 
-  it('can be paused, resumed, changed and cancelled, and blocks other runs of its topic', async () => {
+  it('can be paused, resumed, changed and cancelled, and prevents a second run on the same topic', async () => {
     const topic = 'run.changes'
     const input = await createTopicAndRunInput(topic, { ratePerSecond: 50, total: 1_000 })
     const { id, jobId } = await producingService.startRun(input, context())
@@ -113,7 +120,7 @@ describe('a produce run', () => {
     await producingService.changeRun({ id, isPaused: false, ratePerSecond: 60 }, context())
     const resumedStatus = await waitForStatus(topic, ({ sentCount }) => sentCount > pausedStatus.sentCount)
     expect(resumedStatus).toMatchObject({ state: 'running', input: { ratePerSecond: 60 } })
-    await jobs.service.cancel({ id: jobId }, context())
+    await jobManager.service.cancel({ id: jobId }, context())
     const stoppedStatus = await waitForStatus(topic, ({ state }) => state === 'stopped')
     expect(stoppedStatus.storedCount).toBe(stoppedStatus.sentCount)
     expect(stoppedStatus.storedCount).toBeLessThan(1_000)

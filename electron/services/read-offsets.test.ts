@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
-import { readBounds, readEndOffsets, readOffsets } from './read-offsets.ts'
+import { readEndOffsets, readOffsets, readStartAndEndOffsets } from './read-offsets.ts'
 
 /**
- * Returns a fake client that records its requests. In topic `t`, partition 0 has leader 1, and partition 1 has no
- * leader. ListOffsets always returns 42.
+ * Returns a fake client that logs its requests in the given arrays. In topic `t`, partition 0 has leader 1, and
+ * partition 1 has no leader. ListOffsets always returns 42.
  */
 function createFakeClient(requestedPartitions: string[], metadataRequests: string[] = []): KafkaClient {
   const partition = (index: number, leaderId: number) => ({ partition: index, leaderId })
@@ -60,17 +60,17 @@ it('requests offsets only for partitions that have a leader, and returns results
 it('reads start and end offsets with one metadata request', async () => {
   const metadataRequests: string[] = []
   const partitions = [0, 1].map((partition) => ({ topic: 't', partition }))
-  const bounds = await readBounds(
+  const startAndEndOffsets = await readStartAndEndOffsets(
     createFakeClient([], metadataRequests),
     partitions,
     new AbortController().signal,
   )
   expect(metadataRequests).toEqual(['metadata'])
-  expect(bounds.map(({ start, end }) => [start?.offset, end?.offset])).toEqual([
+  expect(startAndEndOffsets.map(({ start, end }) => [start?.offset, end?.offset])).toEqual([
     [42, 42],
     [-1, -1],
   ])
-  expect(bounds[1]?.end?.error?.errorName).toBe('LEADER_NOT_AVAILABLE')
+  expect(startAndEndOffsets[1]?.end?.error?.errorName).toBe('LEADER_NOT_AVAILABLE')
 })
 
 it('requests the end offset only once for a partition that is listed twice, and omits failed partitions', async () => {
@@ -90,7 +90,7 @@ it('sends no request for an empty list', async () => {
   const client = createFakeClient([], metadataRequests)
   const { signal } = new AbortController()
   expect(await readOffsets(client, [], signal)).toEqual([])
-  expect(await readBounds(client, [], signal)).toEqual([])
+  expect(await readStartAndEndOffsets(client, [], signal)).toEqual([])
   expect((await readEndOffsets(client, [], signal)).size).toBe(0)
   expect(metadataRequests).toEqual([])
 })

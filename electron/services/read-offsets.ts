@@ -1,4 +1,4 @@
-/** Reads offsets for the UI. A partition without a leader must not delay the others. */
+/** Reads offsets for the UI. A partition without a leader does not delay the results of the other partitions. */
 import { type KafkaClient, KafkaError } from '#broker'
 
 /** Timeout of a ListOffsets request to a leader. If it expires, each partition of that leader gets an error. */
@@ -50,7 +50,7 @@ export async function createTimeLookup(
 }
 
 /** Returns the log start offset and the log end offset of each partition, in the requested order. */
-export async function readBounds(
+export async function readStartAndEndOffsets(
   client: KafkaClient,
   partitions: readonly TopicPartition[],
   signal: AbortSignal,

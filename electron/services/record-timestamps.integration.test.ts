@@ -14,7 +14,7 @@ import type { ConnectionId } from '#contract/values'
 import { Int64 as Int64Value } from '#contract/values'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
-import { Jobs } from './jobs/jobs.ts'
+import { JobManager } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
 import { ReaderThread } from './messages/reader-thread.ts'
 
@@ -22,7 +22,7 @@ const TOPIC = 'clocks'
 const MAX_INT64 = 2n ** 63n - 1n
 
 /**
- * The timestamps of the records: 1970, milliseconds, microseconds, values around `Number.MAX_SAFE_INTEGER`,
+ * The timestamps of the records: the Unix epoch, milliseconds, microseconds, values around `Number.MAX_SAFE_INTEGER`,
  * nanoseconds, and the largest 64-bit integers.
  */
 const TIMESTAMPS: readonly Int64[] = [
@@ -43,7 +43,7 @@ const TIMESTAMPS: readonly Int64[] = [
  */
 const TOMBSTONE_INDEX = 5
 
-const CONFIGS = new Map([
+const TOPIC_CONFIGS = new Map([
   ['cleanup.policy', 'compact'],
   ['min.cleanable.dirty.ratio', '0'],
   ['segment.ms', '1000'],
@@ -66,7 +66,7 @@ let client: KafkaClient
 let connections: Connections
 let connectionId: ConnectionId
 let messages: ReturnType<typeof createMessagesService>
-const reader = new ReaderThread(silentLogger)
+const readerThread = new ReaderThread(silentLogger)
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, configs: { 'log.cleaner.backoff.ms': '50' } })
@@ -75,12 +75,12 @@ beforeAll(async () => {
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   messages = createMessagesService(connections, {
-    records: reader.records,
+    records: readerThread.records,
     clock: systemRuntime.clock,
-    jobs: new Jobs({ clock: systemRuntime.clock, recordActivity: () => {} }),
+    jobs: new JobManager({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
   await client.admin.createTopics([
-    { name: TOPIC, partitionCount: 1, replicationFactor: 1, configs: CONFIGS },
+    { name: TOPIC, partitionCount: 1, replicationFactor: 1, configs: TOPIC_CONFIGS },
   ])
   const producer = client.producer({ lingerMs: 0 })
   for (const [index, timestampMs] of TIMESTAMPS.entries()) {
@@ -95,7 +95,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await client.close()
-  await reader.dispose()
+  await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
   fs.rmSync(dataDirectory, { recursive: true, force: true })
@@ -148,10 +148,10 @@ async function expectExactTimestamps(): Promise<void> {
 }
 
 describe('record timestamps that are not in milliseconds', () => {
-  it('are allowed by 64-bit config values, which DescribeConfigs returns without rounding', async () => {
+  it('need 64-bit topic config values, and DescribeConfigs returns these values without rounding', async () => {
     const [configResult] = await client.admin.describeConfigs([{ type: 'topic', name: TOPIC }])
     const values = new Map(configResult?.configs.map(({ name, value }) => [name, value]))
-    expect([...CONFIGS.keys()].map((name) => [name, values.get(name)])).toEqual([...CONFIGS])
+    expect([...TOPIC_CONFIGS.keys()].map((name) => [name, values.get(name)])).toEqual([...TOPIC_CONFIGS])
   })
 
   it('are found by ListOffsets and are read without losing precision', async () => {
@@ -173,14 +173,14 @@ describe('record timestamps that are not in milliseconds', () => {
   })
 
   it('keep full precision in a scan by timestamp and in `messages.get`', async () => {
-    const nanoseconds = '1700000000000123456'
-    const [firstRow] = await scan({ type: 'timestamp', timestampMs: nanoseconds })
-    expect(firstRow?.timestampMs).toBe(nanoseconds)
+    const timestampNanoseconds = '1700000000000123456'
+    const [firstRow] = await scan({ type: 'timestamp', timestampMs: timestampNanoseconds })
+    expect(firstRow?.timestampMs).toBe(timestampNanoseconds)
     const record = await messages.get(
       { connectionId, topic: TOPIC, topicId: null, partition: 0, offset: firstRow?.offset ?? -1 },
       context(),
     )
-    expect(record.timestampMs).toBe(nanoseconds)
+    expect(record.timestampMs).toBe(timestampNanoseconds)
   })
 
   it.each(['oldest', 'newest'] as const)(
@@ -188,7 +188,7 @@ describe('record timestamps that are not in milliseconds', () => {
     async (order) => {
       const topic = `merged-${order}`
       await client.admin.createTopics([
-        { name: topic, partitionCount: 2, replicationFactor: 1, configs: CONFIGS },
+        { name: topic, partitionCount: 2, replicationFactor: 1, configs: TOPIC_CONFIGS },
       ])
       const producer = client.producer({ lingerMs: 0 })
       // Consecutive integers that are equal when they are rounded to a double.

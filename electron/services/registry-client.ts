@@ -6,7 +6,7 @@ import { describeError } from '#broker/base/logger'
 import { HttpClient, type HttpEndpoint, type HttpResponse } from '#broker/http/http-client'
 import { qualifyReferences } from '#broker/registry/subject-name'
 import type { SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { asSentence } from './sentence.ts'
 
@@ -51,7 +51,7 @@ export class RegistryClient {
   readonly #url: string
   readonly #http: HttpClient
   readonly #timeoutMs: number
-  readonly #schemas = new Map<SchemaKey, Promise<SchemaText>>()
+  readonly #schemaCache = new Map<SchemaIdOrGuid, Promise<SchemaText>>()
 
   constructor(endpoint: HttpEndpoint, { timeoutMs = REQUEST_TIMEOUT_MS } = {}) {
     this.#url = endpoint.url
@@ -91,7 +91,7 @@ export class RegistryClient {
     if (parseResult.success) return parseResult.data
     throw new AppError(
       'broker-error',
-      `${this.#url} does not respond like a schema registry. Check the URL of the registry in the connection.`,
+      `${this.#url} did not return a schema registry response. Check the registry URL in the connection settings.`,
     )
   }
 
@@ -99,19 +99,20 @@ export class RegistryClient {
    * Returns a schema with its references. The result is cached. @throws AppError with code `not-found`, `not-connected`
    * or `broker-error`.
    */
-  schema(key: SchemaKey): Promise<SchemaText> {
-    const cachedSchema = this.#schemas.get(key)
+  schema(key: SchemaIdOrGuid): Promise<SchemaText> {
+    const cachedSchema = this.#schemaCache.get(key)
     if (cachedSchema !== undefined) return cachedSchema
     const schema = this.#load(key)
-    this.#schemas.set(key, schema)
-    const [oldestKey] = this.#schemas.keys()
-    if (this.#schemas.size > MAX_CACHED_SCHEMAS && oldestKey !== undefined) this.#schemas.delete(oldestKey)
-    schema.catch(() => this.#schemas.delete(key)) // failures are not cached, so that the next call retries
+    this.#schemaCache.set(key, schema)
+    const [oldestKey] = this.#schemaCache.keys()
+    if (this.#schemaCache.size > MAX_CACHED_SCHEMAS && oldestKey !== undefined)
+      this.#schemaCache.delete(oldestKey)
+    schema.catch(() => this.#schemaCache.delete(key)) // failures are not cached, so that the next call retries
     return schema
   }
 
   /** Returns the subject versions that use the schema with this id or GUID. @throws the same errors as `schema`. */
-  async versionsOf(key: SchemaKey): Promise<readonly SubjectVersion[]> {
+  async listSubjectVersions(key: SchemaIdOrGuid): Promise<readonly SubjectVersion[]> {
     if (typeof key === 'number') return this.request(SubjectVersions, { path: `schemas/ids/${key}/versions` })
     const [first] = await this.request(ContextIds, { path: `schemas/guids/${key}/ids` })
     if (first === undefined) return []
@@ -119,7 +120,7 @@ export class RegistryClient {
     return this.request(SubjectVersions, { path: `schemas/ids/${first.id}/versions?subject=${subject}` })
   }
 
-  async #load(key: SchemaKey): Promise<SchemaText> {
+  async #load(key: SchemaIdOrGuid): Promise<SchemaText> {
     const path = typeof key === 'number' ? `schemas/ids/${key}` : `schemas/guids/${key}`
     const { schema, schemaType, references } = await this.request(SchemaReply, { path })
     return { type: schemaType, text: schema, references: await this.references(references ?? []) }
@@ -128,18 +129,18 @@ export class RegistryClient {
   /** Resolves references transitively. Each schema comes after the schemas that it references. */
   async references(references: readonly z.infer<typeof Reference>[]): Promise<SchemaText['references']> {
     const resolvedByName = new Map<string, { readonly name: string; readonly text: string }>()
-    const ancestors = new Set<string>()
+    const namesBeingResolved = new Set<string>()
     const resolveReference = async ({ name, subject, version }: z.infer<typeof Reference>): Promise<void> => {
-      if (resolvedByName.has(name) || ancestors.has(name)) return
-      if (ancestors.size + resolvedByName.size >= MAX_REFERENCES)
-        throw new AppError('broker-error', `The schema uses more than ${MAX_REFERENCES} other schemas.`)
-      ancestors.add(name)
+      if (resolvedByName.has(name) || namesBeingResolved.has(name)) return
+      if (namesBeingResolved.size + resolvedByName.size >= MAX_REFERENCES)
+        throw new AppError('broker-error', `The schema references more than ${MAX_REFERENCES} other schemas.`)
+      namesBeingResolved.add(name)
       const path = `subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`
       const referencedSchema = await this.request(SchemaReply, { path })
       for (const nestedReference of qualifyReferences(referencedSchema.references ?? [], subject))
         await resolveReference(nestedReference)
       resolvedByName.set(name, { name, text: referencedSchema.schema })
-      ancestors.delete(name)
+      namesBeingResolved.delete(name)
     }
     for (const reference of references) await resolveReference(reference)
     return [...resolvedByName.values()]
@@ -160,7 +161,7 @@ function parseJson(text: string): unknown {
 function unreachableError(url: string, error: unknown, timeoutMs: number | null): AppError {
   const reason = timeoutMs === null ? describeError(error) : `no response within ${timeoutMs / 1_000} s`
   const advice = /certificate/i.test(reason)
-    ? ' Check “Trusted certificates” and “Client certificate” of the connection.'
+    ? ' Check “Trusted certificates” and “Client certificate” in the connection settings.'
     : ''
   return new AppError(
     timeoutMs === null ? 'not-connected' : 'timeout',
@@ -184,7 +185,9 @@ function responseError(status: number, value: unknown): AppError {
     : `The schema registry returned HTTP status ${status}.`
   const detail = { registryError: reply.data?.error_code ?? status }
   const advice =
-    status === 401 ? ' Check “Registry user name” and “Registry password or token” of the connection.' : ''
+    status === 401
+      ? ' Check “Registry user name” and “Registry password or token” in the connection settings.'
+      : ''
   return new AppError(ERROR_CODE_BY_STATUS[status] ?? 'broker-error', message + advice, {
     detail,
     isRetriable: status >= 500,

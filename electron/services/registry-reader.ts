@@ -63,7 +63,7 @@ const LatestReply = z.array(VersionReply.extend({ subject: z.string() }))
 
 interface CachedVersion {
   readonly value: Promise<RegisteredVersion>
-  readonly atMs: number
+  readonly cachedAtMs: number
   characterCount: number
 }
 
@@ -75,10 +75,12 @@ export function subjectPath(subject: string): string {
 export class RegistryReader {
   readonly client: RegistryClient
   readonly #nowMs: () => number
-  readonly #versions = new Map<string, CachedVersion>()
+  readonly #versionCache = new Map<string, CachedVersion>()
   #cachedCharacters = 0
-  #latestVersionsCache: { readonly value: Promise<readonly LatestVersion[]>; readonly atMs: number } | null =
-    null
+  #latestVersionsCache: {
+    readonly value: Promise<readonly LatestVersion[]>
+    readonly cachedAtMs: number
+  } | null = null
 
   constructor(client: RegistryClient, nowMs: () => number) {
     this.client = client
@@ -102,14 +104,14 @@ export class RegistryReader {
    * Returns the compatibility level that is set directly on a subject or context, or null if none is set. Pass null as
    * `subject` for the global level.
    */
-  async ownLevel(subject: string | null, signal: AbortSignal): Promise<CompatibilityLevel | null> {
+  async explicitLevel(subject: string | null, signal: AbortSignal): Promise<CompatibilityLevel | null> {
     const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
     return nullIfNotFound(this.client.request(ConfigReply, { path, signal }))
   }
 
   /** Returns the global compatibility level of the registry. */
-  async defaultLevel(signal: AbortSignal): Promise<CompatibilityLevel> {
-    return (await this.ownLevel(null, signal)) ?? 'BACKWARD'
+  async globalLevel(signal: AbortSignal): Promise<CompatibilityLevel> {
+    return (await this.explicitLevel(null, signal)) ?? 'BACKWARD'
   }
 
   /** The effective compatibility level for a subject. */
@@ -117,7 +119,7 @@ export class RegistryReader {
     subject: string,
     signal: AbortSignal,
   ): Promise<{ readonly level: CompatibilityLevel; readonly isInherited: boolean }> {
-    const subjectLevel = await this.ownLevel(subject, signal)
+    const subjectLevel = await this.explicitLevel(subject, signal)
     if (subjectLevel !== null) return { level: subjectLevel, isInherited: false }
     return { level: await this.inheritedLevel(subject, signal), isInherited: true }
   }
@@ -125,12 +127,13 @@ export class RegistryReader {
   /** Returns the compatibility level that a subject inherits: the level of its context, or else the global level. */
   async inheritedLevel(subject: string, signal: AbortSignal): Promise<CompatibilityLevel> {
     const context = /^:\.[^:]*:/.exec(subject)?.[0]
-    const contextLevel = context === undefined ? null : await this.ownLevel(context, signal)
-    return contextLevel ?? this.defaultLevel(signal)
+    const contextLevel = context === undefined ? null : await this.explicitLevel(context, signal)
+    return contextLevel ?? this.globalLevel(signal)
   }
 
   /**
-   * The ids of the schemas that refer to a version. Empty if the registry does not support the `referencedby` endpoint.
+   * The ids of the schemas that reference a version of a subject. Empty if the registry does not support the
+   * `referencedby` endpoint.
    */
   async referencingIds(subject: string, version: number, signal: AbortSignal): Promise<readonly number[]> {
     const path = `${subjectPath(subject)}/versions/${version}/referencedby`
@@ -150,16 +153,16 @@ export class RegistryReader {
   /** Reads a version of a subject, even if it is soft-deleted.  @throws AppError with code `not-found`. */
   version(subject: string, version: number): Promise<RegisteredVersion> {
     const key = `${version} ${subject}`
-    const cacheEntry = this.#versions.get(key)
-    if (cacheEntry !== undefined && this.#nowMs() - cacheEntry.atMs < VERSION_CACHE_TTL_MS)
+    const cacheEntry = this.#versionCache.get(key)
+    if (cacheEntry !== undefined && this.#nowMs() - cacheEntry.cachedAtMs < VERSION_CACHE_TTL_MS)
       return cacheEntry.value
     this.#evict(key)
     const entry: CachedVersion = {
       value: this.#load(subject, version),
-      atMs: this.#nowMs(),
+      cachedAtMs: this.#nowMs(),
       characterCount: 0,
     }
-    this.#versions.set(key, entry)
+    this.#versionCache.set(key, entry)
     entry.value.then(
       ({ text }) => this.#addToCacheSize(key, entry, text.length),
       () => this.#evict(key), // the next request tries again
@@ -168,8 +171,8 @@ export class RegistryReader {
   }
 
   /** Reads several versions, in the given order. */
-  versions(subject: string, numbers: readonly number[]): Promise<RegisteredVersion[]> {
-    return inParallel(numbers, MAX_PARALLEL_REQUESTS, (number) => this.version(subject, number))
+  versions(subject: string, versionNumbers: readonly number[]): Promise<RegisteredVersion[]> {
+    return inParallel(versionNumbers, MAX_PARALLEL_REQUESTS, (number) => this.version(subject, number))
   }
 
   /**
@@ -178,10 +181,10 @@ export class RegistryReader {
    */
   latestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
     const cacheEntry = this.#latestVersionsCache
-    if (cacheEntry !== null && this.#nowMs() - cacheEntry.atMs < LATEST_VERSIONS_CACHE_TTL_MS)
+    if (cacheEntry !== null && this.#nowMs() - cacheEntry.cachedAtMs < LATEST_VERSIONS_CACHE_TTL_MS)
       return cacheEntry.value
     const value = this.#loadLatest(signal)
-    this.#latestVersionsCache = { value, atMs: this.#nowMs() }
+    this.#latestVersionsCache = { value, cachedAtMs: this.#nowMs() }
     value.catch(() => {
       this.#latestVersionsCache = null // the next request tries again
     })
@@ -211,18 +214,18 @@ export class RegistryReader {
   }
 
   #addToCacheSize(key: string, entry: CachedVersion, characterCount: number): void {
-    if (this.#versions.get(key) !== entry) return
+    if (this.#versionCache.get(key) !== entry) return
     entry.characterCount = characterCount
     this.#cachedCharacters += characterCount
-    for (const oldestKey of this.#versions.keys()) {
+    for (const oldestKey of this.#versionCache.keys()) {
       if (this.#cachedCharacters <= MAX_CACHED_CHARACTERS) break
       this.#evict(oldestKey)
     }
   }
 
   #evict(key: string): void {
-    this.#cachedCharacters -= this.#versions.get(key)?.characterCount ?? 0
-    this.#versions.delete(key)
+    this.#cachedCharacters -= this.#versionCache.get(key)?.characterCount ?? 0
+    this.#versionCache.delete(key)
   }
 }
 

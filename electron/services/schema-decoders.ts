@@ -1,13 +1,13 @@
 /**
  * Loads and caches the decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded
- * first. Failures are cached briefly. Thousands of records with the same unknown schema id therefore cause only one
+ * first. Failures are cached briefly. As a result, thousands of records with the same unknown schema id cause only one
  * request, and an unreachable registry causes only one timeout.
  */
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from './cluster-access.ts'
 import { RegistryClient } from './registry-client.ts'
@@ -28,8 +28,8 @@ const FAILURE_CACHE_TTL_MS = 30_000
 const OUTAGE_BACKOFF_MS = 10_000
 
 /**
- * Maximum number of cached failures. At this limit, no new schemas are requested. So many failures suggest that the
- * payloads are arbitrary binary data that happens to start with a magic byte.
+ * Maximum number of cached failures. At this limit, no new schemas are requested. Such a large number of failures
+ * suggests that the payloads are arbitrary binary data that starts with a magic byte by chance.
  */
 const MAX_FAILURES = 50
 
@@ -43,13 +43,13 @@ export function createSchemaCache(clock: MonotonicClock): SchemaCache {
   return ({ schemaRegistry }) => {
     if (schemaRegistry === null) return null
     const key = JSON.stringify(schemaRegistry)
-    const schemas =
+    const decoders =
       cache.get(key) ??
       new SchemaDecoders(new RegistryClient(schemaRegistry, { timeoutMs: SCHEMA_TIMEOUT_MS }), clock)
-    cache.set(key, schemas)
+    cache.set(key, decoders)
     const [oldestKey] = cache.keys()
     if (cache.size > MAX_REGISTRIES && oldestKey !== undefined) cache.delete(oldestKey)
-    return schemas
+    return decoders
   }
 }
 
@@ -66,8 +66,8 @@ interface Failure {
 export class SchemaDecoders {
   readonly registry: RegistryClient
   readonly #clock: MonotonicClock
-  readonly #decoders = new Map<SchemaKey, SchemaDecoder>()
-  readonly #failures = new Map<SchemaKey, Failure>()
+  readonly #decoders = new Map<SchemaIdOrGuid, SchemaDecoder>()
+  readonly #failures = new Map<SchemaIdOrGuid, Failure>()
   #outage: Failure | null = null
 
   constructor(registry: RegistryClient, clock: MonotonicClock) {
@@ -76,7 +76,7 @@ export class SchemaDecoders {
   }
 
   /** Returns the cached decoder or failure for a schema, or undefined if the schema must be loaded first. */
-  find(key: SchemaKey): SchemaDecoder | undefined {
+  find(key: SchemaIdOrGuid): SchemaDecoder | undefined {
     const decoder = this.#decoders.get(key)
     if (decoder !== undefined) return decoder
     const nowMs = this.#clock.monotonicMs()
@@ -92,7 +92,7 @@ export class SchemaDecoders {
   }
 
   /** Loads a schema. Never rejects: after a failure, `find` returns the reason. */
-  async load(key: SchemaKey): Promise<SchemaDecoder> {
+  async load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     const cachedDecoder = this.find(key)
     if (cachedDecoder !== undefined) return cachedDecoder
     try {
@@ -107,7 +107,7 @@ export class SchemaDecoders {
     }
   }
 
-  #cacheFailure(key: SchemaKey, error: unknown): Failure {
+  #cacheFailure(key: SchemaIdOrGuid, error: unknown): Failure {
     const nowMs = this.#clock.monotonicMs()
     const code = error instanceof AppError ? error.code : null
     if (code === 'not-connected' || code === 'timeout') {

@@ -1,6 +1,6 @@
 /** Finds and decodes payloads that use a registered schema. */
 import { describeError } from '#broker/base/logger'
-import { readSchemaFrame, SCHEMA_HEADERS, type SchemaKey } from '#broker/serde/schema-frame'
+import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'
 import type { SchemaDecoder } from './schema-decoders.ts'
 
@@ -11,7 +11,7 @@ export type PayloadPart = 'key' | 'value'
  * prefix.
  */
 export interface SchemaPayload {
-  readonly key: SchemaKey
+  readonly key: SchemaIdOrGuid
   readonly bytes: Buffer
   /** The whole key or value. The UI shows these bytes if they cannot be decoded. */
   readonly rawBytes: Buffer
@@ -20,7 +20,7 @@ export interface SchemaPayload {
 }
 
 /** The text of a payload with a schema, or the reason why it cannot be decoded. */
-export type SchemaText = { readonly key: SchemaKey } & (
+export type DecodedPayload = { readonly key: SchemaIdOrGuid } & (
   | { readonly text: string }
   | { readonly reason: string }
 )
@@ -30,8 +30,8 @@ const SCHEMA_HEADER_SUFFIX = Buffer.from('_schema_id')
 
 /**
  * Splits a key or value into its schema id and its encoded bytes. Returns null if the payload has no schema id. As in
- * Confluent's deserializers, an id in a header takes precedence. Plain Avro data often starts with 0 or 1, which looks
- * like a magic byte.
+ * Confluent's deserializers, an id in a header takes precedence over an id in the payload. This matters because Avro
+ * data without a prefix often starts with 0 or 1, which looks like a magic byte.
  */
 export function findSchemaPayload(record: RecordView, part: PayloadPart): SchemaPayload | null {
   const bytes = part === 'key' ? record.key() : record.value()
@@ -61,7 +61,7 @@ function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView):
   return headerCount > 0 && bytes.subarray(headersStart, end).includes(SCHEMA_HEADER_SUFFIX)
 }
 
-/** Placeholder batch values for `readRecord`. `mayContainSchemaPayloads` does not use offsets or timestamps. */
+/** Placeholder batch header values for `readRecord`. `mayContainSchemaPayloads` does not use offsets or timestamps. */
 const PLACEHOLDER_BATCH = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
 
 /**
@@ -90,7 +90,7 @@ export function mayContainSchemaPayloads(bytes: Buffer): boolean {
 /**
  * Decodes a payload to text. Returns errors instead of throwing them, so that one invalid record does not stop a scan.
  */
-export function decodeWithSchema({ key, bytes }: SchemaPayload, decoder: SchemaDecoder): SchemaText {
+export function decodeWithSchema({ key, bytes }: SchemaPayload, decoder: SchemaDecoder): DecodedPayload {
   if ('reason' in decoder) return { key, reason: decoder.reason }
   try {
     return { key, text: decoder.codec.decode(bytes) }

@@ -7,7 +7,7 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordFilter, type RecordPreview, type ScanInput } from '#contract/messages'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from './messages/records-service.ts'
-import { openPayloadEncoder } from './producing/payload-encoder.ts'
+import { createPayloadEncoder } from './producing/payload-encoder.ts'
 import { createSchemaCache } from './schema-decoders.ts'
 
 const PAYMENT_V1 = {
@@ -28,10 +28,13 @@ const PROTO = 'syntax = "proto3"; package shop; message Parcel { int64 id = 1; s
 let cluster: RunningCluster
 let client: KafkaClient
 let guid = ''
-let records: ReturnType<typeof createRecordsService>
+let recordsService: ReturnType<typeof createRecordsService>
 const context = { signal: new AbortController().signal }
 
-async function register(subject: string, { type, text }: Pick<SchemaText, 'type' | 'text'>): Promise<number> {
+async function registerSchema(
+  subject: string,
+  { type, text }: Pick<SchemaText, 'type' | 'text'>,
+): Promise<number> {
   const response = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions`, {
     method: 'POST',
     body: JSON.stringify({ schemaType: type, schema: text }),
@@ -45,11 +48,11 @@ async function registerAndEncode(
   schema: Pick<SchemaText, 'type' | 'text'>,
   text: string,
 ): Promise<Buffer> {
-  const id = await register(subject, schema)
+  const id = await registerSchema(subject, schema)
   return withSchemaFrame(id, openSchemaCodec({ ...schema, references: [] }).encode(text))
 }
 
-const avro = (schema: object) => ({ type: 'AVRO', text: JSON.stringify(schema) }) as const
+const avroSchema = (schema: object) => ({ type: 'AVRO', text: JSON.stringify(schema) }) as const
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, schemaRegistry: true })
@@ -58,7 +61,7 @@ beforeAll(async () => {
     clientId: 'test',
     runtime: systemRuntime,
   })
-  records = createRecordsService({
+  recordsService = createRecordsService({
     ...systemRuntime,
     clientFor: () => client,
     schemasFor: createSchemaCache(systemRuntime.clock),
@@ -66,12 +69,12 @@ beforeAll(async () => {
   await client.admin.createTopics([{ name: 'payments', partitionCount: 1, replicationFactor: 1 }])
   const validPayload = await registerAndEncode(
     'payments-value',
-    avro(PAYMENT_V1),
+    avroSchema(PAYMENT_V1),
     '{"id":9007199254740993,"amount":12.30}',
   )
   const payloads = [
     validPayload,
-    await registerAndEncode('payments-value', avro(PAYMENT_V2), '{"id":2,"amount":-5,"note":"late"}'),
+    await registerAndEncode('payments-value', avroSchema(PAYMENT_V2), '{"id":2,"amount":-5,"note":"late"}'),
     await registerAndEncode('parcels-value', { type: 'PROTOBUF', text: PROTO }, '{"id":"3","city":"Bern"}'),
     Buffer.from('{"id":4}'),
     withSchemaFrame(4_711, Buffer.from('x')),
@@ -96,8 +99,9 @@ beforeAll(async () => {
     topic: 'payments',
     partition: 0,
     key: null,
-    // The field `id` is 0, which Avro encodes as a zero byte, so the payload seems to start with the magic byte.
-    value: openSchemaCodec({ ...avro(PAYMENT_V1), references: [] }).encode(ZERO_ID_PAYMENT_JSON),
+    // The field `id` is 0, which Avro encodes as a zero byte, so the payload seems to start with the magic byte of the
+    // Confluent wire format.
+    value: openSchemaCodec({ ...avroSchema(PAYMENT_V1), references: [] }).encode(ZERO_ID_PAYMENT_JSON),
     headers: [{ key: '__value_schema_id', value: guidFrame }],
   })
   await producer.close()
@@ -133,7 +137,7 @@ async function scan(
     ...overrides,
   }
   const rows: RecordPreview[] = []
-  for await (const event of records.scan({ ...address, input }, context))
+  for await (const event of recordsService.scan({ ...address, input }, context))
     if (event.type === 'records') rows.push(...event.records)
   return rows
 }
@@ -178,7 +182,7 @@ describe('payloads with a schema', () => {
 
   it('show their subject and version', async () => {
     const getRecord = (offset: number) =>
-      records.get(
+      recordsService.get(
         {
           ...clusterAddress(),
           address: { topic: 'payments', topicId: null, partition: 0, offset },
@@ -216,7 +220,7 @@ describe('payloads with a schema', () => {
   it('are encoded back to the same bytes, and encoding errors include a position', async () => {
     const schemas = createSchemaCache(systemRuntime.clock)(clusterAddress())
     const input = (text: string, id = 1) => ({ type: 'text', text, schema: { id, message: null } }) as const
-    const encode = await openPayloadEncoder([input('')], schemas)
+    const encode = await createPayloadEncoder([input('')], schemas)
     const [firstRow] = await scan({ filters: [fieldEquals('id', '9007199254740993')] })
     const encodedBytes = encode(input(firstRow?.value.text ?? ''))
     expect(encodedBytes).toHaveLength(firstRow?.value.sizeBytes ?? -1)
@@ -229,8 +233,10 @@ describe('payloads with a schema', () => {
         detail: { start: 17, end: 22 },
       }),
     )
-    await expect(openPayloadEncoder([input('', 4_711)], schemas)).rejects.toMatchObject({ code: 'not-found' })
-    await expect(openPayloadEncoder([input('')], null)).rejects.toMatchObject({ code: 'unsupported' })
+    await expect(createPayloadEncoder([input('', 4_711)], schemas)).rejects.toMatchObject({
+      code: 'not-found',
+    })
+    await expect(createPayloadEncoder([input('')], null)).rejects.toMatchObject({ code: 'unsupported' })
   })
 
   it('are shown as bytes while the registry is down, with a message that explains why', async () => {

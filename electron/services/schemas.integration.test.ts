@@ -1,4 +1,4 @@
-/** Tests the `schemas` service with a real cluster and its registry. */
+/** Tests the `schemasService` service with a real cluster and its registry. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -10,7 +10,7 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import type { DraftImpact, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
-import { createConnections, PLAINTEXT } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
 import { schemasContract } from './schemas/schemas-contract.ts'
 import { createSchemasService } from './schemas/schemas-service.ts'
 import { ServiceThread } from './service-thread.ts'
@@ -22,7 +22,7 @@ const thread = new ServiceThread({
   contract: schemasContract,
   logger: silentLogger,
 })
-const schemas = createSchemasService(connections, thread)
+const schemasService = createSchemasService(connections, thread)
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
@@ -30,7 +30,7 @@ let connectionId: ConnectionId
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, schemaRegistry: true })
-  connectionId = await connect(cluster.schemaRegistry ?? null)
+  connectionId = await saveConnectionWithRegistry(cluster.schemaRegistry ?? null)
 })
 afterAll(async () => {
   await thread.dispose()
@@ -39,7 +39,7 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-async function connect(
+async function saveConnectionWithRegistry(
   schemaRegistry: string | null,
   bootstrapServers = cluster.bootstrap,
 ): Promise<ConnectionId> {
@@ -50,7 +50,7 @@ async function connect(
       color: 1,
       environment: 'development',
       guard: 'open',
-      ...PLAINTEXT,
+      ...PLAINTEXT_SETTINGS,
       schemaRegistry,
     },
     context(),
@@ -63,13 +63,13 @@ const avroRecordSchema = (name: string, ...fields: readonly object[]): SchemaTex
   text: JSON.stringify({ type: 'record', name, fields }, null, 2),
   references: [],
 })
-const id = { name: 'id', type: 'long' }
-const zip = { name: 'zip', type: 'string' }
-const note = { name: 'note', type: 'string' }
+const idField = { name: 'id', type: 'long' }
+const zipField = { name: 'zip', type: 'string' }
+const noteField = { name: 'note', type: 'string' }
 
 const adminClient = () => connections.client(connectionId).admin
 
-async function request(method: string, pathname: string, body?: object): Promise<void> {
+async function callRegistry(method: string, pathname: string, body?: object): Promise<void> {
   const response = await fetch(`${cluster.schemaRegistry}/${pathname}`, {
     method,
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
@@ -77,46 +77,57 @@ async function request(method: string, pathname: string, body?: object): Promise
   expect([response.status, await response.text()]).toEqual([200, expect.anything()])
 }
 
-function register(subject: string, { text, references }: SchemaText): Promise<void> {
-  return request('POST', `subjects/${subject}/versions`, { schema: text, references })
+function registerSchema(subject: string, { text, references }: SchemaText): Promise<void> {
+  return callRegistry('POST', `subjects/${subject}/versions`, { schema: text, references })
 }
 
 describe('the schemas service', () => {
-  it('lists subjects with their details, and a subject with an error does not affect the others', async () => {
-    await register('address', avroRecordSchema('Address', zip))
-    const home = { name: 'home', type: 'Address' }
+  it('lists subjects and returns their details, even if one of the requested subjects does not exist', async () => {
+    await registerSchema('address', avroRecordSchema('Address', zipField))
+    const homeField = { name: 'home', type: 'Address' }
     const references = [{ name: 'Address', subject: 'address', version: 1 }]
-    await register('customers-value', { ...avroRecordSchema('Customer', id, home), references })
+    await registerSchema('customers-value', {
+      ...avroRecordSchema('Customer', idField, homeField),
+      references,
+    })
     await adminClient().createTopics([{ name: 'customers', partitionCount: 1, replicationFactor: 1 }])
-    await request('PUT', 'config/customers-value', { compatibility: 'FULL' })
-    const { subjects, compatibility } = await schemas.list({ connectionId, withDeleted: false }, context())
+    await callRegistry('PUT', 'config/customers-value', { compatibility: 'FULL' })
+    const { subjects, compatibility } = await schemasService.list(
+      { connectionId, withDeleted: false },
+      context(),
+    )
     expect({ subjects, compatibility }).toEqual({
       subjects: ['address', 'customers-value'],
       compatibility: 'BACKWARD',
     })
     const names = ['customers-value', 'missing', 'address']
-    await expect(schemas.details({ connectionId, subjects: names }, context())).resolves.toMatchObject([
-      { topics: ['customers'], compatibility: 'FULL', isCompatibilityInherited: false, error: null },
-      { error: 'The subject missing does not exist.' },
-      { latestVersion: 1, referencedByCount: 1, isCompatibilityInherited: true, error: null },
-    ])
+    await expect(schemasService.details({ connectionId, subjects: names }, context())).resolves.toMatchObject(
+      [
+        { topics: ['customers'], compatibility: 'FULL', isCompatibilityInherited: false, error: null },
+        { error: 'The subject missing does not exist.' },
+        { latestVersion: 1, referencedByCount: 1, isCompatibilityInherited: true, error: null },
+      ],
+    )
   })
 
   it('finds subjects by a field and by a schema id', async () => {
     const search = async (text: string) =>
-      (await schemas.search({ connectionId, text }, context())).map(({ subject, match }) => [subject, match])
+      (await schemasService.search({ connectionId, text }, context())).map(({ subject, match }) => [
+        subject,
+        match,
+      ])
     await expect(search('ZIP')).resolves.toEqual([['address', 'zip']])
     await expect(search('hom')).resolves.toEqual([['customers-value', 'home']])
     await expect(search('1')).resolves.toEqual([['address', 'id 1']])
     await expect(search('nothing')).resolves.toEqual([])
   })
 
-  it('checks an edited schema against all compatibility levels, and reports the position of each problem and a fix', async () => {
-    const draft = avroRecordSchema('Address', zip, { name: 'city', type: 'string' })
-    const check = await schemas.check({ connectionId, subject: 'address', draft }, context())
-    if (check.type !== 'valid') throw new AppError('internal', check.message)
-    expect(check.changes).toEqual([{ path: 'city', change: 'added', before: null, after: 'string' }])
-    expect(check.levels.map(({ level, problemCount }) => [level, problemCount])).toEqual([
+  it('checks an edited schema against all compatibility levels, and reports the position and a suggested fix for each problem', async () => {
+    const draft = avroRecordSchema('Address', zipField, { name: 'city', type: 'string' })
+    const checkResult = await schemasService.check({ connectionId, subject: 'address', draft }, context())
+    if (checkResult.type !== 'valid') throw new AppError('internal', checkResult.message)
+    expect(checkResult.changes).toEqual([{ path: 'city', change: 'added', before: null, after: 'string' }])
+    expect(checkResult.levels.map(({ level, problemCount }) => [level, problemCount])).toEqual([
       ['NONE', 0],
       ['BACKWARD', 1],
       ['BACKWARD_TRANSITIVE', 1],
@@ -125,14 +136,14 @@ describe('the schemas service', () => {
       ['FULL', 1],
       ['FULL_TRANSITIVE', 1],
     ])
-    expect(check.levels[1]?.problems[0]).toMatchObject({
+    expect(checkResult.levels[1]?.problems[0]).toMatchObject({
       version: 1,
       position: { line: 10, column: 15 },
       fix: { label: 'Add a default to city', edit: { text: ', "default": ""' } },
     })
     const invalidDraft = { ...draft, text: '{"type": "record",\n  "name" "Address"}' }
     await expect(
-      schemas.check({ connectionId, subject: 'address', draft: invalidDraft }, context()),
+      schemasService.check({ connectionId, subject: 'address', draft: invalidDraft }, context()),
     ).resolves.toEqual({
       type: 'invalid',
       message: 'A colon is expected here.',
@@ -142,18 +153,21 @@ describe('the schemas service', () => {
 
   it('compares versions, and shows deleted versions', async () => {
     const subject = 'compared'
-    await register(subject, avroRecordSchema('Order', id, { name: 'note', type: 'string', default: '' }))
-    await register(
+    await registerSchema(
       subject,
-      avroRecordSchema('Order', id, { name: 'text', aliases: ['note'], type: 'string', default: 'x' }),
+      avroRecordSchema('Order', idField, { name: 'note', type: 'string', default: '' }),
     )
-    const comparison = await schemas.compare({ connectionId, subject, from: 1, to: 2 }, context())
+    await registerSchema(
+      subject,
+      avroRecordSchema('Order', idField, { name: 'text', aliases: ['note'], type: 'string', default: 'x' }),
+    )
+    const comparison = await schemasService.compare({ connectionId, subject, from: 1, to: 2 }, context())
     expect(comparison.changes).toEqual([
       { path: 'text', change: 'renamed', before: 'note', after: 'text' },
       { path: 'text', change: 'default', before: '""', after: '"x"' },
     ])
-    await request('DELETE', `subjects/${subject}/versions/1`)
-    await expect(schemas.versions({ connectionId, subject }, context())).resolves.toMatchObject([
+    await callRegistry('DELETE', `subjects/${subject}/versions/1`)
+    await expect(schemasService.versions({ connectionId, subject }, context())).resolves.toMatchObject([
       { version: 2, isDeleted: false },
       { version: 1, isDeleted: true },
     ])
@@ -161,16 +175,16 @@ describe('the schemas service', () => {
 
   it('decodes existing records with an edited schema, and estimates the group lag for each schema version', async () => {
     const subject = 'payments-value'
-    const schemaV1 = avroRecordSchema('Payment', id, {
+    const schemaV1 = avroRecordSchema('Payment', idField, {
       name: 'card',
       type: ['null', 'string'],
       default: null,
     })
-    const schemaV2 = avroRecordSchema('Payment', id)
-    await register(subject, schemaV1)
-    await register(subject, schemaV2)
+    const schemaV2 = avroRecordSchema('Payment', idField)
+    await registerSchema(subject, schemaV1)
+    await registerSchema(subject, schemaV2)
     await adminClient().createTopics([{ name: 'payments', partitionCount: 2, replicationFactor: 1 }])
-    const versions = await schemas.versions({ connectionId, subject }, context())
+    const versions = await schemasService.versions({ connectionId, subject }, context())
     const schemaIdOfVersion = (version: number) =>
       versions.find((candidate) => candidate.version === version)?.id ?? 0
     const producer = connections.client(connectionId).producer()
@@ -186,11 +200,15 @@ describe('the schemas service', () => {
     for (let index = 0; index < 10; index += 1) await send(schemaV2, schemaIdOfVersion(2), { id: index })
     await producer.close()
 
-    const draft = avroRecordSchema('Payment', id, note, { name: 'country', type: 'string', default: 'DE' })
-    const results: DraftImpact[] = []
+    const draft = avroRecordSchema('Payment', idField, noteField, {
+      name: 'country',
+      type: 'string',
+      default: 'DE',
+    })
+    const impactUpdates: DraftImpact[] = []
     const input = { connectionId, subject, draft, recordCount: 1_000 }
-    for await (const result of schemas.impact(input, context())) results.push(result)
-    expect(results.at(-1)).toEqual({
+    for await (const impactUpdate of schemasService.impact(input, context())) impactUpdates.push(impactUpdate)
+    expect(impactUpdates.at(-1)).toEqual({
       topics: ['payments'],
       readCount: 40,
       failedCount: 40,
@@ -206,7 +224,7 @@ describe('the schemas service', () => {
       { topic: 'payments', partition: 0, offset: 5 },
       { topic: 'payments', partition: 1, offset: 0 },
     ])
-    await expect(schemas.usage({ connectionId, subject }, context())).resolves.toEqual({
+    await expect(schemasService.usage({ connectionId, subject }, context())).resolves.toEqual({
       references: [],
       referencedBy: [],
       topics: ['payments'],
@@ -222,11 +240,13 @@ describe('the schemas service', () => {
         },
       ],
     })
-    await expect(schemas.usage({ connectionId, subject: 'address' }, context())).resolves.toMatchObject({
+    await expect(
+      schemasService.usage({ connectionId, subject: 'address' }, context()),
+    ).resolves.toMatchObject({
       referencedBy: [{ subject: 'customers-value', version: 1 }],
       groups: [],
     })
-    const inferredSchema = await schemas.inferSchema(
+    const inferredSchema = await schemasService.inferSchema(
       { connectionId, topic: 'payments', type: 'JSON' },
       context(),
     )
@@ -235,7 +255,7 @@ describe('the schemas service', () => {
       required: ['id'],
     })
     await expect(
-      schemas.inferSchema({ connectionId, topic: 'customers', type: 'AVRO' }, context()),
+      schemasService.inferSchema({ connectionId, topic: 'customers', type: 'AVRO' }, context()),
     ).rejects.toMatchObject({ code: 'not-found' })
   })
 
@@ -243,7 +263,7 @@ describe('the schemas service', () => {
     await adminClient().createTopics([{ name: 'events', partitionCount: 1, replicationFactor: 1 }])
     const producer = connections.client(connectionId).producer()
     const sendWithGuid = async (subject: string, schema: SchemaText, text: string) => {
-      await register(subject, schema)
+      await registerSchema(subject, schema)
       const response = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions/1`)
       const { guid } = (await response.json()) as { guid: string } // the registry API documents this response shape
       const frame = Buffer.from(`01${guid.replaceAll('-', '')}`, 'hex')
@@ -251,18 +271,18 @@ describe('the schemas service', () => {
       const headers = [{ key: '__value_schema_id', value: frame }]
       await producer.send({ topic: 'events', partition: 0, key: Buffer.from('k'), value, headers })
     }
-    await sendWithGuid('Opened', avroRecordSchema('Opened', id, note), '{"id":1,"note":"a"}')
-    await sendWithGuid('events-Closed', avroRecordSchema('Closed', zip), '{"zip":"8001"}')
+    await sendWithGuid('Opened', avroRecordSchema('Opened', idField, noteField), '{"id":1,"note":"a"}')
+    await sendWithGuid('events-Closed', avroRecordSchema('Closed', zipField), '{"zip":"8001"}')
     await producer.close()
     await adminClient().alterGroupOffsets('audit', [{ topic: 'events', partition: 0, offset: 0 }])
     // A different address gets a new client, so that the records sampled in earlier tests are not reused.
-    const newConnectionId = await connect(
+    const newConnectionId = await saveConnectionWithRegistry(
       `${cluster.schemaRegistry}/`,
       cluster.bootstrap.replace('127.0.0.1', 'localhost'),
     )
     for (const subject of ['Opened', 'events-Closed'])
       await expect(
-        schemas.usage({ connectionId: newConnectionId, subject }, context()),
+        schemasService.usage({ connectionId: newConnectionId, subject }, context()),
       ).resolves.toMatchObject({
         topics: ['events'],
         groups: [{ groupId: 'audit', lagRecords: 2, versions: [{ version: 1, records: 1 }] }],
@@ -270,12 +290,12 @@ describe('the schemas service', () => {
     const input = {
       connectionId: newConnectionId,
       subject: 'Opened',
-      draft: avroRecordSchema('Opened', id),
+      draft: avroRecordSchema('Opened', idField),
       recordCount: 10,
     }
-    const results: DraftImpact[] = []
-    for await (const result of schemas.impact(input, context())) results.push(result)
-    expect(results.at(-1)).toMatchObject({
+    const impactUpdates: DraftImpact[] = []
+    for await (const impactUpdate of schemasService.impact(input, context())) impactUpdates.push(impactUpdate)
+    expect(impactUpdates.at(-1)).toMatchObject({
       readCount: 1,
       failedCount: 0,
       fields: [{ path: 'note', effect: 'lost', records: 1 }],

@@ -27,17 +27,17 @@ import {
 import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
 import { createConnections } from '../testing/connections-fixture.ts'
-import { NO_SSH_SERVER, useSshServer } from '../testing/ssh-server.ts'
-import { kafkaCommand } from './cluster-access.ts'
-import { registryAddressOf } from './connections/client-access.ts'
-import { detectProtocol } from './connections/detect-protocol.ts'
+import { NO_SSH_SERVER_MESSAGE, setUpSshServer } from '../testing/ssh-server.ts'
+import { formatKafkaCommand } from './cluster-access.ts'
+import { buildRegistryEndpoint } from './connections/client-access.ts'
+import { findProtocolMismatch } from './connections/detect-protocol.ts'
 import { createRecordsService } from './messages/records-service.ts'
 import { RegistryClient, type RegistryRequest } from './registry-client.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-secured-'))
 const connections = createConnections(dataDirectory)
 const context = () => ({ signal: new AbortController().signal })
-const dataFile = (name: string) => path.join(dataDirectory, name)
+const dataFilePath = (name: string) => path.join(dataDirectory, name)
 
 let cluster: RunningCluster
 let clientCredentials: NonNullable<RunningCluster['client']>
@@ -59,7 +59,7 @@ beforeAll(async () => {
   })
   if (cluster.client === undefined) throw new TypeError('the cluster is secured')
   clientCredentials = cluster.client
-  fs.writeFileSync(dataFile('ca.pem'), clientCredentials.authority)
+  fs.writeFileSync(dataFilePath('ca.pem'), clientCredentials.authority)
 })
 afterAll(async () => {
   await connections.dispose()
@@ -72,7 +72,7 @@ const scramSecurity = (): ConnectionSecurity => ({
   protocol: 'SASL_SSL',
   mechanism: 'SCRAM-SHA-512',
   username: clientCredentials.username,
-  trustStore: dataFile('ca.pem'),
+  trustStore: dataFilePath('ca.pem'),
 })
 
 async function saveConnection(
@@ -135,7 +135,7 @@ describe('a connection to a secured cluster', () => {
     ])
     expect(JSON.stringify(profiles)).not.toContain(clientCredentials.password)
     for (const name of fs.readdirSync(dataDirectory)) {
-      expect(fs.readFileSync(dataFile(name), 'utf8'), name).not.toContain(clientCredentials.password)
+      expect(fs.readFileSync(dataFilePath(name), 'utf8'), name).not.toContain(clientCredentials.password)
     }
   })
 
@@ -187,7 +187,7 @@ describe('the connection test', () => {
   ) => {
     const steps: z.input<typeof TestStep>[] = []
     const settings = { bootstrapServers, schemaRegistry: cluster.schemaRegistry ?? null }
-    const test = connections.service.test(
+    const stepStream = connections.service.test(
       {
         ...settings,
         security: { ...security, registryUsername: clientCredentials.username },
@@ -195,12 +195,12 @@ describe('the connection test', () => {
       },
       context(),
     )
-    for await (const step of test) steps.push(step)
+    for await (const step of stepStream) steps.push(step)
     return steps
   }
 
   it('reports a result for each step', async () => {
-    await produce(await saveAdminConnection('tested'), 'tested', 'x')
+    await createTopicWithRecord(await saveAdminConnection('tested'), 'tested', 'x')
     const steps = await runConnectionTest(scramSecurity(), clientCredentials.password)
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
       'resolve ok',
@@ -222,14 +222,14 @@ describe('the connection test', () => {
     expect(steps[8]?.detail).toMatch(/^At most \d+ ms apart$/)
   })
 
-  it('resolves the override address if a bootstrap server has an address override', async () => {
+  it('looks up the override address in DNS if a bootstrap server has an address override', async () => {
     const server = 'broker.invalid:9093'
     expect(
       (await runConnectionTest(scramSecurity(), clientCredentials.password, server))[0]?.detail,
     ).toContain('broker.invalid cannot be resolved')
     const security = { ...scramSecurity(), addresses: { [server]: cluster.bootstrap } }
-    const [first] = await runConnectionTest(security, clientCredentials.password, server)
-    expect(first).toMatchObject({ step: 'resolve', outcome: 'ok' })
+    const [firstStep] = await runConnectionTest(security, clientCredentials.password, server)
+    expect(firstStep).toMatchObject({ step: 'resolve', outcome: 'ok' })
   })
 
   it('detects which security protocol the port expects', async () => {
@@ -241,7 +241,7 @@ describe('the connection test', () => {
     expect(await failedStepDetail(cluster.listeners['OPEN'])).toContain('Set “Security” to PLAINTEXT')
     const tlsWithoutSasl = { sasl: null, tls: { trustedCertificates: clientCredentials.authority } }
     expect(
-      await detectProtocol({ ...context(), runtime: systemRuntime }, cluster.bootstrap, tlsWithoutSasl),
+      await findProtocolMismatch({ ...context(), runtime: systemRuntime }, cluster.bootstrap, tlsWithoutSasl),
     ).toContain('requires a login (PLAIN, ')
   })
 
@@ -277,15 +277,15 @@ const saveAdminConnection = (name: string, overrides: Partial<ConnectionSecurity
 
 it('exports connections, and requires the passphrase to import their passwords', async () => {
   await connections.service.duplicate({ connectionId: await saveAdminConnection('moved') }, context())
-  const exportWith = async (passphrase: string) =>
+  const exportConnections = async (passphrase: string) =>
     fs.readFileSync(
       (await connections.service.export({ folder: dataDirectory, passphrase }, context())).filePath,
       'utf8',
     )
-  const plain = await exportWith('')
-  const text = await exportWith('open')
-  expect(plain + text).not.toContain(clientCredentials.password)
-  const otherConnections = createConnections(fs.mkdtempSync(dataFile('other-')))
+  const exportWithoutPassphrase = await exportConnections('')
+  const text = await exportConnections('open')
+  expect(exportWithoutPassphrase + text).not.toContain(clientCredentials.password)
+  const otherConnections = createConnections(fs.mkdtempSync(dataFilePath('other-')))
   onTestFinished(() => otherConnections.dispose())
   const importConnections = (content: string, passphrase = '') =>
     otherConnections.service.import({ text: content, passphrase, isPreview: false }, context())
@@ -296,10 +296,10 @@ it('exports connections, and requires the passphrase to import their passwords',
     otherConnections.profiles().find(({ name }) => name === 'moved (2)')?.id,
   )
   expect((await otherConnections.client(connectionId).admin.describeCluster()).brokers).toHaveLength(1)
-  expect(new Set((await importConnections(plain)).map(({ outcome }) => outcome))).toEqual(
+  expect(new Set((await importConnections(exportWithoutPassphrase)).map(({ outcome }) => outcome))).toEqual(
     new Set(['skipped']),
   )
-  await importConnections(plain.replaceAll(cluster.bootstrap, 'other.example:9092'))
+  await importConnections(exportWithoutPassphrase.replaceAll(cluster.bootstrap, 'other.example:9092'))
   expect(
     otherConnections
       .profiles()
@@ -310,7 +310,7 @@ it('exports connections, and requires the passphrase to import their passwords',
 
 it('adds the client settings to the displayed CLI commands', async () => {
   const address = connections.address(await saveAdminConnection('commands'))
-  expect(kafkaCommand(address, ['kafka-acls.sh', '--list'])).toContain(
+  expect(formatKafkaCommand(address, ['kafka-acls.sh', '--list'])).toContain(
     '--command-config ./client.properties --list',
   )
 })
@@ -320,7 +320,7 @@ const createToken = (user: string, expiry = '1h') =>
 
 const createRegistryClient = (security: Partial<ConnectionSecurity>, secrets: ConnectionSecrets) =>
   new RegistryClient(
-    registryAddressOf(cluster.schemaRegistry ?? '', { ...scramSecurity(), ...security }, secrets),
+    buildRegistryEndpoint(cluster.schemaRegistry ?? '', { ...scramSecurity(), ...security }, secrets),
     {
       timeoutMs: WAIT_TIMEOUT_MS,
     },
@@ -331,14 +331,14 @@ const tryRegistryRequest = (registry: RegistryClient, request: RegistryRequest =
   registry.request(z.unknown(), request).then(() => 'ok', describeError)
 
 describe('the schema registry of a secured cluster', () => {
-  it('accepts only the passwords, tokens and certificates of the cluster', async () => {
-    fs.writeFileSync(dataFile('service.cert'), clientCredentials.certificate)
-    fs.writeFileSync(dataFile('service.key'), clientCredentials.key)
+  it('accepts only passwords, tokens and certificates that are valid for the cluster', async () => {
+    fs.writeFileSync(dataFilePath('service.cert'), clientCredentials.certificate)
+    fs.writeFileSync(dataFilePath('service.key'), clientCredentials.key)
     const untrustedAuthority = createAuthority('admin', Date.now())
     for (const [security, secrets, outcome] of [
       [{ registryUsername: 'admin' }, { registryPassword: clientCredentials.password }, /^ok$/],
       [{}, { registryPassword: createToken('admin') }, /^ok$/],
-      [{ keyStore: dataFile('service.cert'), keyFile: dataFile('service.key') }, {}, /^ok$/],
+      [{ keyStore: dataFilePath('service.cert'), keyFile: dataFilePath('service.key') }, {}, /^ok$/],
       [{}, {}, /requires a password.*Registry user name/],
       [{ registryUsername: 'admin' }, { registryPassword: 'wrong' }, /does not accept/],
       [{}, { registryPassword: createToken('admin', '-1h') }, /does not accept/],
@@ -356,17 +356,17 @@ describe('the schema registry of a secured cluster', () => {
     const { admin } = connections.client(await saveAdminConnection('registry'))
     await admin.setScramPassword({ user: 'reader', password: 'a:b', mechanism: 'SCRAM-SHA-256' })
     const registry = createRegistryClient({ registryUsername: 'reader' }, { registryPassword: 'a:b' })
-    const post = (target: string) =>
+    const postSchema = (target: string) =>
       tryRegistryRequest(registry, { method: 'POST', path: target, body: { schema: '"int"' } })
-    await expect.poll(() => tryRegistryRequest(registry)).toContain('User:reader needs the permission Read')
+    await expect.poll(() => tryRegistryRequest(registry)).toContain('User:reader needs the Read permission')
     await admin.createAcls([toAllowAcl('User:reader', ['READ', 'TOPIC', '_schemas'])])
-    await expect.poll(() => post('subjects/a')).toContain('not found')
-    expect(await post('contexts/.x/subjects/compatibility/versions')).toContain('permission Write')
+    await expect.poll(() => postSchema('subjects/a')).toContain('not found')
+    expect(await postSchema('contexts/.x/subjects/compatibility/versions')).toContain('Write permission')
     expect(await tryRegistryRequest(registry, { method: 'DELETE', path: 'subjects/a' })).toContain(
-      'permission Write',
+      'Write permission',
     )
     await admin.createAcls([toAllowAcl('User:reader', ['WRITE', 'TOPIC', '_schemas'])])
-    await expect.poll(() => post('subjects/a/versions')).toBe('ok')
+    await expect.poll(() => postSchema('subjects/a/versions')).toBe('ok')
   })
 })
 
@@ -394,7 +394,7 @@ it('reaches the token endpoint and the registry through the proxy', async () => 
 })
 
 function createRecordReader(connectionId: ConnectionId, topic: string) {
-  const records = createRecordsService({
+  const recordsService = createRecordsService({
     ...systemRuntime,
     clientFor: () => connections.client(connectionId),
     schemasFor: () => null,
@@ -412,26 +412,36 @@ function createRecordReader(connectionId: ConnectionId, topic: string) {
     predicate: '',
     isolation: 'readCommitted',
   }
-  const call = { ...connections.address(connectionId), masking: { fields: ['pin'], patterns: ['\\w+@shop'] } }
+  const callOptions = {
+    ...connections.address(connectionId),
+    masking: { fields: ['pin'], patterns: ['\\w+@shop'] },
+  }
   return {
-    first: () =>
-      records.get(
-        { ...call, address: { topic, topicId: null, partition: 0, offset: 0 }, formats: AUTOMATIC_FORMATS },
+    getFirstRecord: () =>
+      recordsService.get(
+        {
+          ...callOptions,
+          address: { topic, topicId: null, partition: 0, offset: 0 },
+          formats: AUTOMATIC_FORMATS,
+        },
         context(),
       ),
-    exported: async () => {
-      const filePath = path.join(fs.mkdtempSync(dataFile('export-')), 'records')
-      for await (const progress of records.export({ ...call, input, format: 'ndjson', filePath }, context()))
+    exportRecords: async () => {
+      const filePath = path.join(fs.mkdtempSync(dataFilePath('export-')), 'records')
+      for await (const progress of recordsService.export(
+        { ...callOptions, input, format: 'ndjson', filePath },
+        context(),
+      ))
         expect(progress.failedPartitions).toEqual([])
       return fs.readFileSync(filePath, 'utf8')
     },
   }
 }
 
-async function produce(id: ConnectionId, topic: string, value: string): Promise<void> {
-  const kafka = connections.client(id)
-  await kafka.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
-  await kafka.producer().send({
+async function createTopicWithRecord(id: ConnectionId, topic: string, value: string): Promise<void> {
+  const client = connections.client(id)
+  await client.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
+  await client.producer().send({
     topic,
     key: Buffer.from('hidden@shop'),
     value: Buffer.from(value),
@@ -441,11 +451,15 @@ async function produce(id: ConnectionId, topic: string, value: string): Promise<
 
 it('masks keys, values, headers and raw bytes, both in record details and in exports', async () => {
   const id = await saveAdminConnection('masked')
-  await produce(id, 'cards', '{"pin":"hidden","kind":"debit"}')
-  const record = await createRecordReader(id, 'cards').first()
+  await createTopicWithRecord(id, 'cards', '{"pin":"hidden","kind":"debit"}')
+  const record = await createRecordReader(id, 'cards').getFirstRecord()
   const payloads = [record.key, record.value, ...record.headers.map(({ value }) => value)]
-  const bytes = payloads.map(({ base64 }) => Buffer.from(base64 ?? '', 'base64').toString()).join()
-  for (const text of [JSON.stringify(record), bytes, await createRecordReader(id, 'cards').exported()]) {
+  const rawPayloadText = payloads.map(({ base64 }) => Buffer.from(base64 ?? '', 'base64').toString()).join()
+  for (const text of [
+    JSON.stringify(record),
+    rawPayloadText,
+    await createRecordReader(id, 'cards').exportRecords(),
+  ]) {
     expect(text).toContain('debit')
     expect(text).not.toContain('hidden')
   }
@@ -453,25 +467,26 @@ it('masks keys, values, headers and raw bytes, both in record details and in exp
 
 it('writes allowed and denied requests to the audit log', async () => {
   const id = await saveAdminConnection('auditor')
-  await produce(id, 'audited', 'x')
+  await createTopicWithRecord(id, 'audited', 'x')
   const anonymousConnectionId = await saveConnection('anonymous', {
     bootstrapServers: cluster.listeners['CERTIFICATE'] ?? '',
     security: { ...scramSecurity(), protocol: 'SSL' },
     secrets: {},
   })
   await connections.client(anonymousConnectionId).admin.deleteTopics(['audited'])
-  const { exported } = createRecordReader(id, '_audit_log')
-  await expect.poll(exported).toMatch(/User:ANONYMOUS.*DELETE.*audited.*false/)
-  expect(await exported()).toMatch(/User:admin.*WRITE.*audited.*super-user/)
-  expect(await exported()).not.toContain('loupe-internal')
+  const { exportRecords } = createRecordReader(id, '_audit_log')
+  await expect.poll(exportRecords).toMatch(/User:ANONYMOUS.*DELETE.*audited.*false/)
+  expect(await exportRecords()).toMatch(/User:admin.*WRITE.*audited.*super-user/)
+  expect(await exportRecords()).not.toContain('loupe-internal')
 })
 
 it('reaches the brokers through an SSH server, and explains SSH failures', async ({ skip }) => {
-  const restoreEnvironment = useSshServer(fs.mkdtempSync(dataFile('ssh-'))) ?? skip(NO_SSH_SERVER)
+  const restoreEnvironment =
+    setUpSshServer(fs.mkdtempSync(dataFilePath('ssh-'))) ?? skip(NO_SSH_SERVER_MESSAGE)
   onTestFinished(restoreEnvironment)
   const id = await saveAdminConnection('ssh', { proxy: 'ssh://bastion' })
-  await produce(id, 'tunnelled', 'x'.repeat(400_000))
-  expect((await createRecordReader(id, 'tunnelled').first()).value.sizeBytes).toBe(400_000)
+  await createTopicWithRecord(id, 'tunnelled', 'x'.repeat(400_000))
+  expect((await createRecordReader(id, 'tunnelled').getFirstRecord()).value.sizeBytes).toBe(400_000)
   const plain = await saveConnection('ssh without TLS', {
     bootstrapServers: cluster.listeners['OPEN'] ?? '',
     security: { ...NO_CONNECTION_SECURITY, proxy: 'ssh://bastion' },

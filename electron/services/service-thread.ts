@@ -4,7 +4,7 @@ import { type RunningWorker, startWorker } from '#broker/cluster/start-worker'
 import type { WorkerEntry } from '#broker/cluster/worker-entries'
 import { type ClientHandle, createClient } from '#contract/client'
 import type { Client, Contract } from '#contract/define'
-import { messagePortTransport } from '../host/message-port-transport.ts'
+import { createMessagePortTransport } from '../host/message-port-transport.ts'
 
 interface Thread<C extends Contract> {
   readonly worker: RunningWorker
@@ -42,11 +42,11 @@ export class ServiceThread<C extends Contract> {
   /** Calls a streaming method of the thread and yields its items. A cancelled stream ends without an error. */
   async *stream<Item>(
     { signal }: { readonly signal: AbortSignal },
-    open: (client: Client<C>) => AsyncIterable<Item>,
+    openStream: (client: Client<C>) => AsyncIterable<Item>,
   ): AsyncGenerator<Item> {
     const client = await this.client()
     try {
-      yield* open(client)
+      yield* openStream(client)
     } catch (error) {
       if (!signal.aborted) throw error
     }
@@ -68,7 +68,7 @@ export class ServiceThread<C extends Contract> {
       const worker = await startWorker(entry, { name: entry, data: null })
       const handle = createClient(
         contract,
-        messagePortTransport(worker.port, (message) => message),
+        createMessagePortTransport(worker.port, (message) => message),
       )
       void worker.whenEnded.then((error) => {
         this.#thread = null

@@ -5,14 +5,14 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
-import { type ScanEvent, type ScanInput, searchFilter } from '#contract/messages'
+import { createSearchFilter, type ScanEvent, type ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
-import { createConnections, PLAINTEXT, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../testing/connections-fixture.ts'
 import { createBrokersService } from './brokers/brokers-service.ts'
 import { ClusterWatches } from './brokers/cluster-watches.ts'
 import type { Connections } from './connections/connections-service.ts'
 import { createGroupsService } from './groups/groups-service.ts'
-import { Jobs } from './jobs/jobs.ts'
+import { JobManager } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
 import { ReaderThread } from './messages/reader-thread.ts'
 import { ProducingService } from './producing/producing-service.ts'
@@ -27,33 +27,36 @@ const createClusterWatches = (access: Connections) => new ClusterWatches({ acces
 let cluster: RunningCluster
 let connections: Connections
 let connectionId: ConnectionId
-let topics: ReturnType<typeof createTopicsService>
-let messages: ReturnType<typeof createMessagesService>
+let topicsService: ReturnType<typeof createTopicsService>
+let messagesService: ReturnType<typeof createMessagesService>
 let producingService: ProducingService
-const reader = new ReaderThread(silentLogger)
+const readerThread = new ReaderThread(silentLogger)
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 2 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
-  topics = createTopicsService(connections, clock)
-  messages = createMessagesService(connections, {
-    records: reader.records,
+  topicsService = createTopicsService(connections, clock)
+  messagesService = createMessagesService(connections, {
+    records: readerThread.records,
     clock: systemRuntime.clock,
-    jobs: new Jobs({ clock: systemRuntime.clock, recordActivity: () => {} }),
+    jobs: new JobManager({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
   producingService = new ProducingService(connections, { clock, startJob: () => expect.fail('no run') })
 })
 
 afterAll(async () => {
-  await reader.dispose()
+  await readerThread.dispose()
   await connections.dispose()
   await cluster.stop()
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-async function makeTopic(name: string, partitionCount = 2): Promise<string> {
-  await topics.create({ connectionId, name, partitionCount, replicationFactor: 1, configs: {} }, context())
+async function createTopic(name: string, partitionCount = 2): Promise<string> {
+  await topicsService.create(
+    { connectionId, name, partitionCount, replicationFactor: 1, configs: {} },
+    context(),
+  )
   return name
 }
 
@@ -95,14 +98,14 @@ async function scan(topic: string, overrides: Partial<ScanInput>, signal = conte
     ...overrides,
   }
   const events: ScanEvent[] = []
-  for await (const event of messages.scan(input, { signal })) events.push(event)
+  for await (const event of messagesService.scan(input, { signal })) events.push(event)
   const rows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
   const doneEvent = events.find((event) => event.type === 'done')
   const progress = events.findLast((event) => event.type === 'progress')
   return { rows, reason: doneEvent?.reason, progress }
 }
 
-const errorCodeOf = (promise: Promise<unknown>) =>
+const errorCodeOrDone = (promise: Promise<unknown>) =>
   promise.then(
     () => 'done',
     (error: { code?: string }) => error.code,
@@ -110,11 +113,14 @@ const errorCodeOf = (promise: Promise<unknown>) =>
 
 describe('topics', () => {
   it('are listed with their statistics', async () => {
-    const name = await makeTopic('listed')
+    const name = await createTopic('listed')
     await produceValues(name, ['a', 'b', 'c'])
-    const list = await topics.list({ connectionId }, context())
-    expect(list.find((topic) => topic.name === name)).toMatchObject({ partitionCount: 2, leaderlessCount: 0 })
-    const [stats] = await topics.stats({ connectionId, names: [name] }, context())
+    const listedTopics = await topicsService.list({ connectionId }, context())
+    expect(listedTopics.find((topic) => topic.name === name)).toMatchObject({
+      partitionCount: 2,
+      leaderlessCount: 0,
+    })
+    const [stats] = await topicsService.stats({ connectionId, names: [name] }, context())
     expect(stats).toMatchObject({
       recordCount: 3,
       isRecordCountExact: true,
@@ -125,15 +131,18 @@ describe('topics', () => {
   })
 
   it('have an error in their statistics if they do not exist', async () => {
-    const [stats] = await topics.stats({ connectionId, names: ['gone'] }, context())
+    const [stats] = await topicsService.stats({ connectionId, names: ['gone'] }, context())
     expect(stats).toMatchObject({ name: 'gone', recordCount: null })
     expect(stats?.error).toContain('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
   it('cannot be created with a duplicate name or with more replicas than brokers', async () => {
     const create = (name: string, replicationFactor: number) =>
-      topics.create({ connectionId, name, partitionCount: 1, replicationFactor, configs: {} }, context())
-    await makeTopic('taken')
+      topicsService.create(
+        { connectionId, name, partitionCount: 1, replicationFactor, configs: {} },
+        context(),
+      )
+    await createTopic('taken')
     await expect(create('taken', 1)).rejects.toMatchObject({ code: 'already-exists' })
     await expect(create('wide', 9)).rejects.toMatchObject({
       code: 'invalid-input',
@@ -142,20 +151,20 @@ describe('topics', () => {
   })
 
   it('support deleting records before an offset', async () => {
-    const name = await makeTopic('emptied', 1)
+    const name = await createTopic('emptied', 1)
     await produceValues(name, ['a', 'b', 'c'], 0)
-    const [result] = await topics.deleteRecords(
+    const [deletionResult] = await topicsService.deleteRecords(
       { connectionId, name, partitions: [{ partition: 0, beforeOffset: 2 }] },
       context(),
     )
-    expect(result).toEqual({ partition: 0, startOffset: 2, error: null })
+    expect(deletionResult).toEqual({ partition: 0, startOffset: 2, error: null })
     expect((await scan(name, {})).rows.map(({ offset }) => offset)).toEqual([2])
   })
 })
 
 describe('scans', () => {
   it('read a topic to its end and report that they are complete', async () => {
-    const name = await makeTopic('scanned')
+    const name = await createTopic('scanned')
     await produceValues(name, ['one', 'two', 'three', 'four'])
     const { rows, reason, progress } = await scan(name, {})
     expect(rows).toHaveLength(4)
@@ -172,10 +181,12 @@ describe('scans', () => {
   })
 
   it('find case-sensitive text in keys, values and headers', async () => {
-    const name = await makeTopic('searched')
+    const name = await createTopic('searched')
     await produceValues(name, ['Zürich', 'Wien', 'Kraków'])
     const searchValues = async (searchText: string) =>
-      (await scan(name, { filters: [searchFilter(searchText, true)] })).rows.map(({ value }) => value.text)
+      (await scan(name, { filters: [createSearchFilter(searchText, true)] })).rows.map(
+        ({ value }) => value.text,
+      )
     await expect(searchValues('Zürich')).resolves.toEqual(['Zürich'])
     await expect(searchValues('k2')).resolves.toEqual(['Kraków'])
     await expect(searchValues('t1')).resolves.toEqual(['Wien'])
@@ -183,7 +194,7 @@ describe('scans', () => {
   })
 
   it('return the newest records first, and read older records until they find enough matches', async () => {
-    const name = await makeTopic('newest', 1)
+    const name = await createTopic('newest', 1)
     await produceValues(
       name,
       [...Array.from({ length: 60 }, () => 'noise'), 'needle', ...Array.from({ length: 60 }, () => 'noise')],
@@ -197,12 +208,16 @@ describe('scans', () => {
     expect(fullScan.reason).toBe('end')
     expect(fullScan.progress?.elapsedMs).toBeGreaterThan(0)
     expect(fullScan.progress?.partitions).toMatchObject([{ partition: 0, fromOffset: 0, position: 121 }])
-    const needleScan = await scan(name, { order: 'newest', limit: 1, filters: [searchFilter('needle')] })
+    const needleScan = await scan(name, {
+      order: 'newest',
+      limit: 1,
+      filters: [createSearchFilter('needle')],
+    })
     expect(needleScan.rows.map(({ offset }) => offset)).toEqual([60])
   })
 
-  it('start at an offset, in one partition, and stop at the limit', async () => {
-    const name = await makeTopic('ranged', 2)
+  it('read only the selected partition, start at the given offset and stop at the limit', async () => {
+    const name = await createTopic('ranged', 2)
     await produceValues(name, ['a', 'b', 'c', 'd', 'e'], 1)
     const { rows, reason } = await scan(name, {
       from: { type: 'offset', offset: 1 },
@@ -216,8 +231,8 @@ describe('scans', () => {
     expect(reason).toBe('limit')
   })
 
-  it('start at a time', async () => {
-    const name = await makeTopic('timed', 1)
+  it('start at a timestamp', async () => {
+    const name = await createTopic('timed', 1)
     await produceValues(name, ['before'], 0)
     const betweenMs = clock.nowMs() + 1
     while (clock.nowMs() <= betweenMs) await new Promise((resolve) => setImmediate(resolve))
@@ -227,10 +242,10 @@ describe('scans', () => {
   })
 
   it('return new records in live mode until the scan is cancelled', async () => {
-    const name = await makeTopic('tailed', 1)
+    const name = await createTopic('tailed', 1)
     const abortController = new AbortController()
     const receivedValues: string[] = []
-    const tailTask = (async () => {
+    const whenLiveTailEnds = (async () => {
       const input: ScanInput = {
         connectionId,
         topic: name,
@@ -244,19 +259,19 @@ describe('scans', () => {
         predicate: '',
         isolation: 'readCommitted',
       }
-      for await (const event of messages.scan(input, { signal: abortController.signal })) {
+      for await (const event of messagesService.scan(input, { signal: abortController.signal })) {
         if (event.type === 'progress' && receivedValues.length === 0)
           void produceValues(name, ['first', 'second'], 0)
         if (event.type === 'records') receivedValues.push(...event.records.map(({ value }) => value.text))
         if (receivedValues.length >= 2) abortController.abort()
       }
     })()
-    await tailTask
+    await whenLiveTailEnds
     expect(receivedValues.slice(0, 2)).toEqual(['first', 'second'])
   })
 
   it('reject a partition and a topic that do not exist', async () => {
-    await makeTopic('small', 1)
+    await createTopic('small', 1)
     await expect(scan('small', { partitions: [7] })).rejects.toMatchObject({ code: 'invalid-input' })
     await expect(scan('gone', {})).rejects.toMatchObject({ code: 'not-found' })
   })
@@ -264,7 +279,7 @@ describe('scans', () => {
 
 describe('records', () => {
   it('are returned with exact bytes, and distinguish tombstones from empty values', async () => {
-    const topic = await makeTopic('exact', 1)
+    const topic = await createTopic('exact', 1)
     const value = '{"id":9007199254740993,"n":1.10}'
     await produceValues(topic, [value], 0)
     const produce = (input: { type: 'null' } | { type: 'empty' } | { type: 'base64'; base64: string }) =>
@@ -285,7 +300,7 @@ describe('records', () => {
     await produce({ type: 'empty' })
     await produce({ type: 'base64', base64: '/wA=' })
     const getRecord = (offset: number) =>
-      messages.get({ connectionId, topic, topicId: null, partition: 0, offset }, context())
+      messagesService.get({ connectionId, topic, topicId: null, partition: 0, offset }, context())
     await expect(getRecord(0)).resolves.toMatchObject({
       value: { kind: 'json', text: value },
       compression: 'lz4',
@@ -301,8 +316,8 @@ describe('records', () => {
 
 describe('write protection', () => {
   const tryCreateTopic = (id: ConnectionId, name: string, confirmation?: string) =>
-    errorCodeOf(
-      topics.create(
+    errorCodeOrDone(
+      topicsService.create(
         { connectionId: id, name, partitionCount: 1, replicationFactor: 1, configs: {}, confirmation },
         context(),
       ),
@@ -341,27 +356,27 @@ describe('clusters', () => {
         color: 2,
         environment: 'development',
         guard: 'open',
-        ...PLAINTEXT,
+        ...PLAINTEXT_SETTINGS,
       },
       context(),
     )
     await expect(
-      errorCodeOf(topics.list({ connectionId: savedConnection.id as ConnectionId }, context())),
+      errorCodeOrDone(topicsService.list({ connectionId: savedConnection.id as ConnectionId }, context())),
     ).resolves.toBe('not-connected')
   })
 
   it('return the error `not-found` for an unknown group', async () => {
-    const groups = createGroupsService(connections, clock)
-    await expect(errorCodeOf(groups.get({ connectionId, groupId: 'unknown' }, context()))).resolves.toBe(
-      'not-found',
-    )
-    await expect(groups.list({ connectionId }, context())).resolves.toMatchObject({ unreachable: [] })
+    const groupsService = createGroupsService(connections, clock)
+    await expect(
+      errorCodeOrDone(groupsService.get({ connectionId, groupId: 'unknown' }, context())),
+    ).resolves.toBe('not-found')
+    await expect(groupsService.list({ connectionId }, context())).resolves.toMatchObject({ unreachable: [] })
   })
 
   it('get a result for each step of the connection test', async () => {
     const steps: { step: string; outcome: string }[] = []
     for await (const step of connections.service.test(
-      { bootstrapServers: cluster.bootstrap, ...PLAINTEXT },
+      { bootstrapServers: cluster.bootstrap, ...PLAINTEXT_SETTINGS },
       context(),
     ))
       steps.push(step)
@@ -369,7 +384,7 @@ describe('clusters', () => {
     expect(steps.map(({ step }) => step)).toContain('advertised')
     const unreachableSteps: { step: string; outcome: string }[] = []
     for await (const step of connections.service.test(
-      { bootstrapServers: '127.0.0.1:1', ...PLAINTEXT },
+      { bootstrapServers: '127.0.0.1:1', ...PLAINTEXT_SETTINGS },
       context(),
     ))
       unreachableSteps.push(step)

@@ -1,4 +1,4 @@
-/** Tests the services with a share group: members that share a partition, the start offset and the lag. */
+/** Tests how the services report a share group: its partition assignment, its start offset and its lag. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -19,7 +19,7 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-share-'))
 
 const GROUP = 'workers'
 const TOPIC = 'jobs'
-const ACCEPT = 1
+const ACKNOWLEDGE_TYPE_ACCEPT = 1
 
 describe('a share group', () => {
   let cluster: RunningCluster
@@ -57,7 +57,7 @@ describe('a share group', () => {
       { groupId: GROUP, topics: [{ topicName: TOPIC, partitions: [{ partitionIndex: 0, startOffset: 0 }] }] },
       { broker: 1 },
     )
-  const heartbeat = (memberId: string, memberEpoch: number) =>
+  const sendHeartbeat = (memberId: string, memberEpoch: number) =>
     client().send(
       shareGroupHeartbeat,
       {
@@ -89,7 +89,7 @@ describe('a share group', () => {
                 acknowledgementBatches: acceptedOffsets.map((offset) => ({
                   firstOffset: offset,
                   lastOffset: offset,
-                  acknowledgeTypes: [ACCEPT],
+                  acknowledgeTypes: [ACKNOWLEDGE_TYPE_ACCEPT],
                 })),
               },
             ],
@@ -104,11 +104,11 @@ describe('a share group', () => {
     await expect
       .poll(async () => (await setStartOffsetToZero()).responses[0]?.partitions[0]?.errorCode)
       .toBe(0)
-    const epochs = { a: 0, b: 0 }
+    const memberEpochs = { a: 0, b: 0 }
     await expect
       .poll(async () => {
-        epochs.a = (await heartbeat('a', epochs.a)).memberEpoch
-        epochs.b = (await heartbeat('b', epochs.b)).memberEpoch
+        memberEpochs.a = (await sendHeartbeat('a', memberEpochs.a)).memberEpoch
+        memberEpochs.b = (await sendHeartbeat('b', memberEpochs.b)).memberEpoch
         return (await groupsService().get({ connectionId, groupId: GROUP }, context())).partitions[0]
           ?.memberIds
       })
@@ -134,8 +134,8 @@ describe('a share group', () => {
       ],
     })
     expect(detail.members.map(({ memberId, modern }) => [memberId, modern?.memberEpoch])).toEqual([
-      ['a', epochs.a],
-      ['b', epochs.b],
+      ['a', memberEpochs.a],
+      ['b', memberEpochs.b],
     ])
     const summaries = await groupsService().summaries({ connectionId, groupIds: ['first', GROUP] }, context())
     expect(summaries).toMatchObject([
@@ -156,8 +156,8 @@ describe('a share group', () => {
     const deleteGroup = () =>
       groupsService().delete({ connectionId, groupId: GROUP, confirmation: GROUP }, context())
     await expect(deleteGroup()).rejects.toMatchObject({ detail: { kafkaError: 'NON_EMPTY_GROUP' } })
-    await heartbeat('a', -1)
-    await heartbeat('b', -1)
+    await sendHeartbeat('a', -1)
+    await sendHeartbeat('b', -1)
     await deleteGroup()
     await expect(groupsService().get({ connectionId, groupId: GROUP }, context())).rejects.toMatchObject({
       code: 'not-found',

@@ -6,7 +6,7 @@ const LEADERS_TIMEOUT_MS = 10_000
 const POLL_INTERVAL_MS = 50
 
 /**
- * Resolves when every partition has a leader. On timeout, it also resolves and does not throw.
+ * Resolves when every partition of the topic has a leader, or when the timeout expires. A timeout is not an error.
  */
 export async function waitForLeaders(
   client: KafkaClient,

@@ -9,18 +9,18 @@ export async function* watchValue<T>(
   subscribe: (listener: () => void) => () => void,
   signal: AbortSignal,
 ): AsyncGenerator<T> {
-  let isChanged = true
+  let hasChanged = true
   let wake: () => void = () => {}
   const onChange = () => {
-    isChanged = true
+    hasChanged = true
     wake()
   }
   const unsubscribe = subscribe(onChange)
   signal.addEventListener('abort', onChange, { once: true })
   try {
     while (!signal.aborted) {
-      if (isChanged) {
-        isChanged = false
+      if (hasChanged) {
+        hasChanged = false
         yield read()
         continue
       }

@@ -8,11 +8,12 @@ import type * as DuckDB from '@duckdb/node-api'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 
-/** Limits for DuckDB. Without limits, it uses all cores and most of the memory. */
+/** Without these limits, DuckDB uses all cores and most of the memory. */
 const RESOURCE_LIMITS = { threads: '2', memory_limit: '512MB' } as const
 
 /**
- * The block size of new files. With the default of 256 KiB, the tables of metric samples waste a third of each block.
+ * The block size of new database files. With the default of 256 KiB, the tables of metric samples waste a third of each
+ * block.
  */
 const BLOCK_SIZE = { default_block_size: '65536' } as const
 
@@ -73,8 +74,8 @@ export class Database {
 
   /**
    * Like `run`, but for a query that can take seconds. It uses a separate connection, so it does not delay other
-   * statements. Such queries run one at a time, because each one occupies a thread that Node.js also needs for file I/O
-   * and DNS lookups.
+   * statements. Long queries run one at a time, because each of them occupies a thread that Node.js also needs for file
+   * I/O and DNS lookups.
    */
   scan(sql: string, values: readonly SqlValue[] = [], signal?: AbortSignal): Promise<readonly SqlRow[]> {
     const runQuery = async ({ scanConnection: connection }: OpenDatabase) => {
@@ -139,10 +140,10 @@ export class Database {
       if (isDiskFull(error) && this.#openPromise === openPromise) this.#openPromise = null
       throw error
     })
-    const result = task(database)
-    database.runningStatements.add(result)
+    const taskPromise = task(database)
+    database.runningStatements.add(taskPromise)
     try {
-      return await result
+      return await taskPromise
     } catch (error) {
       if (FATAL_ERROR.test(describeError(error)) && this.#openPromise === openPromise) {
         this.#openPromise = null
@@ -150,7 +151,7 @@ export class Database {
       }
       throw error
     } finally {
-      database.runningStatements.delete(result)
+      database.runningStatements.delete(taskPromise)
     }
   }
 

@@ -27,7 +27,7 @@ export class ProfileStore {
     })
   }
 
-  /** Returns all connections, sorted by name. */
+  /** Returns all saved connection profiles, sorted by name. */
   all(): readonly ConnectionProfile[] {
     return [...this.#store.value].sort((a, b) => a.name.localeCompare(b.name))
   }

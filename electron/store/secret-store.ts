@@ -77,7 +77,7 @@ export class SecretStore {
   /** Replaces the given secrets. An empty string removes a secret. */
   async put(id: ConnectionId, changes: ConnectionSecrets): Promise<void> {
     if (Object.keys(changes).length === 0) return
-    const secrets = withChanges(this.get(id), changes)
+    const secrets = mergeSecrets(this.get(id), changes)
     const entries = Object.entries(secrets).map(async ([name, secret]) => [
       name,
       await this.#cipher.encrypt(secret ?? ''),
@@ -103,7 +103,7 @@ export class SecretStore {
 }
 
 /** Merges `changes` into a copy of `secrets`, and removes empty secrets. */
-export function withChanges(secrets: ConnectionSecrets, changes: ConnectionSecrets): ConnectionSecrets {
+export function mergeSecrets(secrets: ConnectionSecrets, changes: ConnectionSecrets): ConnectionSecrets {
   const entries = Object.entries({ ...secrets, ...changes }).filter(
     ([, secret]) => secret !== '' && secret !== undefined,
   )

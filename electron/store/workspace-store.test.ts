@@ -26,7 +26,7 @@ describe('the workspace store', () => {
     expect((await openStore()).changedSince(0)).toEqual({ 'tabs./c/local': '["topics"]' })
   })
 
-  it('returns only values that have changed since a version, including removed values', async () => {
+  it('returns only the values that have changed since the given store version, including removed values', async () => {
     const store = await openStore()
     await store.write({ first: '1', second: '2' })
     const { version } = store

@@ -51,7 +51,7 @@ export class WorkspaceStore {
     return this.#version
   }
 
-  /** Reads the files once. Damaged files are skipped. */
+  /** Reads the files on the first call only. Damaged files are skipped. */
   load(): Promise<void> {
     this.#loadPromise ??= this.#load()
     return this.#loadPromise
@@ -76,13 +76,13 @@ export class WorkspaceStore {
     await this.load()
     const names = Object.keys(changes)
     for (const name of names) this.#setEntry(name, changes[name] ?? null)
-    const removedNames = this.#removeOldest()
+    const removedNames = this.#evictOldestValues()
     for (const listener of this.#listeners) listener()
-    const whenWritten = this.#lastWrite.then(async () => {
+    const writePromise = this.#lastWrite.then(async () => {
       for (const name of new Set([...names, ...removedNames])) await this.#writeFile(name)
     })
-    this.#lastWrite = whenWritten.catch(() => {}) // the caller receives the error
-    await whenWritten
+    this.#lastWrite = writePromise.catch(() => {}) // the caller receives the error
+    await writePromise
   }
 
   onChange(listener: () => void): () => void {
@@ -101,7 +101,7 @@ export class WorkspaceStore {
     this.#entries.set(name, { value, version: this.#version })
   }
 
-  #removeOldest(): readonly string[] {
+  #evictOldestValues(): readonly string[] {
     const storedValues = [...this.#entries].flatMap(([name, { value }]) =>
       value === null ? [] : [{ name, value }],
     )
@@ -136,10 +136,10 @@ export class WorkspaceStore {
 
   async #load(): Promise<void> {
     const fileNames = await fs.readdir(this.#directory).catch(() => []) // The folder may not exist yet.
-    const files = fileNames.filter((name) => name.endsWith('.json'))
+    const jsonFileNames = fileNames.filter((name) => name.endsWith('.json'))
     const storedFiles: { readonly name: string; readonly value: string; readonly writtenAtMs: number }[] = []
-    for (let start = 0; start < files.length; start += MAX_PARALLEL_READS) {
-      const batch = files.slice(start, start + MAX_PARALLEL_READS)
+    for (let start = 0; start < jsonFileNames.length; start += MAX_PARALLEL_READS) {
+      const batch = jsonFileNames.slice(start, start + MAX_PARALLEL_READS)
       storedFiles.push(...(await Promise.all(batch.map((file) => this.#readFile(file)))).flat())
     }
     for (const { name, value } of storedFiles.sort((a, b) => a.writtenAtMs - b.writtenAtMs))
@@ -158,7 +158,7 @@ export class WorkspaceStore {
   }
 }
 
-/** Hashes the name, because it can contain characters that are not allowed in file names. */
+/** Returns a hash of the value's name, because the name can contain characters that are not allowed in file names. */
 function fileNameOf(name: string): string {
   return `${createHash('sha256').update(name).digest('hex').slice(0, 32)}.json`
 }

@@ -17,8 +17,8 @@ import type { TerminalOutput, TerminalQuery } from './terminal-query.ts'
 const COPIED_FILES = ['connections.json', 'secrets.json', 'settings.json', 'workspace']
 
 /**
- * Runs the query in this process. If the query names no connection, or names the local cluster, it runs against
- * `address`.
+ * Runs the query in this process. If `query.connection` is not set or refers to the local cluster, the query runs
+ * against `address`.
  */
 export async function* runWithoutApp(
   query: TerminalQuery,
@@ -97,19 +97,19 @@ function connectionInputFor({
 
 /** Reads the admin credentials from the files that a secured local cluster writes (`docs/internals/security.md`). */
 function readAdminCredentials(propertiesFile: string): Pick<ConnectionInput, 'security' | 'secrets'> {
-  const pathOf = (name: string) => path.join(path.dirname(propertiesFile), name)
+  const siblingFilePath = (name: string) => path.join(path.dirname(propertiesFile), name)
   const protocol = SecurityProtocol.parse(
     /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
   )
-  const [password] = fs.readFileSync(pathOf('passwords'), 'utf8').split('\n')
+  const [password] = fs.readFileSync(siblingFilePath('passwords'), 'utf8').split('\n')
   return {
     security: {
       ...NO_CONNECTION_SECURITY,
       protocol,
       username: 'admin',
       registryUsername: 'admin',
-      trustStore: pathOf('ca.pem'),
-      keyStore: pathOf('admin.pem'),
+      trustStore: siblingFilePath('ca.pem'),
+      keyStore: siblingFilePath('admin.pem'),
     },
     secrets: { password, registryPassword: password },
   }

@@ -1,13 +1,13 @@
 /** Parses the command-line arguments of `npm run sql`. */
 import { parseArgs } from 'node:util'
 import { describeError } from '#broker/base/logger'
-import { dataDirectoryOption, integerOption, UsageError } from '../options.ts'
+import { parseDataDirectoryOption, parseIntegerOption, UsageError } from '../options.ts'
 import { defaultDataDirectory } from '../platform/data-directory.ts'
 
 export const SQL_HELP = `Usage: npm run sql -- "SELECT ..." [flags]
 
   --connection NAME       a connection that is saved in the app (default: the local cluster)
-  --bootstrap HOST:PORT   a cluster without TLS and SASL
+  --bootstrap HOST:PORT   a cluster that uses neither TLS nor SASL
   --schema-registry URL   the Schema Registry to use with --bootstrap
   --format FORMAT         table (default), csv or json
   --header                adds a header row to csv output
@@ -43,8 +43,8 @@ export type SqlFlags = Exclude<ReturnType<typeof parseSqlFlags>, 'help'>
 export function parseSqlFlags(argv: readonly string[]) {
   const { values, positionals } = parse(argv)
   if (values.help) return 'help'
-  const [text, extra] = positionals
-  if (text === undefined || extra !== undefined) throw new UsageError('Pass one query, in quotes.')
+  const [text, extraArgument] = positionals
+  if (text === undefined || extraArgument !== undefined) throw new UsageError('Pass one query, in quotes.')
   const format = (['table', 'csv', 'json'] as const).find((name) => name === (values.format ?? 'table'))
   if (format === undefined)
     throw new UsageError(`--format must be table, csv or json, not "${values.format}".`)
@@ -66,12 +66,14 @@ export function parseSqlFlags(argv: readonly string[]) {
     limits: {
       ...(memory === undefined
         ? {}
-        : { memoryBytes: integerOption(memory, { name: 'memory', min: 128, max: 1_048_576 }) * 1024 ** 2 }),
+        : {
+            memoryBytes: parseIntegerOption(memory, { name: 'memory', min: 128, max: 1_048_576 }) * 1024 ** 2,
+          }),
       ...(timeout === undefined
         ? {}
-        : { timeoutMs: integerOption(timeout, { name: 'timeout', min: 1, max: 86_400 }) * 1_000 }),
+        : { timeoutMs: parseIntegerOption(timeout, { name: 'timeout', min: 1, max: 86_400 }) * 1_000 }),
     },
-    dataDirectory: dataDirectoryOption(values['data-dir'], defaultDataDirectory),
+    dataDirectory: parseDataDirectoryOption(values['data-dir'], defaultDataDirectory),
   } as const
 }
 

@@ -1,6 +1,6 @@
 /** The output formats of `npm run sql`. */
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { classifySqlType, rowJson } from '#contract/sql-text'
+import { classifySqlType, formatRowAsJson } from '#contract/sql-text'
 import type { SqlFlags } from './sql-flags.ts'
 
 /** Maximum column width in the `table` format. A longer value is printed in full, but does not widen its column. */
@@ -8,7 +8,7 @@ const MAX_COLUMN_WIDTH = 60
 
 export interface OutputFormatter {
   readonly start: string
-  readonly row: (row: SqlRow, index: number) => string
+  readonly formatRow: (row: SqlRow, index: number) => string
   readonly end: string
 }
 
@@ -22,9 +22,13 @@ export function createFormatter(
   firstRows: readonly SqlRow[],
 ): OutputFormatter {
   const names = columns.map(({ name }) => name)
-  if (format === 'csv') return { start: hasHeader ? csvLine(names) : '', row: csvLine, end: '' }
+  if (format === 'csv') return { start: hasHeader ? csvLine(names) : '', formatRow: csvLine, end: '' }
   if (format === 'json')
-    return { start: '[', row: (row, index) => (index > 0 ? ',\n' : '') + rowJson(columns, row), end: ']\n' }
+    return {
+      start: '[',
+      formatRow: (row, index) => (index > 0 ? ',\n' : '') + formatRowAsJson(columns, row),
+      end: ']\n',
+    }
   const widths = names.map((name, index) =>
     Math.min(
       MAX_COLUMN_WIDTH,
@@ -41,7 +45,7 @@ export function createFormatter(
   }
   return {
     start: formatTableRow(names) + formatTableRow(widths.map((width) => '-'.repeat(width))),
-    row: formatTableRow,
+    formatRow: formatTableRow,
     end: '',
   }
 }

@@ -27,7 +27,7 @@ export async function openSqlPort(runQuery: RunTerminalQuery, logger: Logger) {
   const server = await openHttpServer({
     port: 0,
     routes: [{ method: 'POST', path: PATH, handle }],
-    origins: 'none',
+    originPolicy: 'deny-all',
     token,
     logger,
   })
@@ -60,9 +60,9 @@ export async function* runInApp(
     if (response.statusCode !== 200) throw new AppError('invalid-input', `HTTP status ${response.statusCode}`)
     let line = ''
     for await (const chunk of response.setEncoding('utf8')) {
-      const [first = '', ...others] = String(chunk).split('\n')
-      line += first
-      for (const nextLine of others) {
+      const [firstPart = '', ...remainingParts] = String(chunk).split('\n')
+      line += firstPart
+      for (const nextLine of remainingParts) {
         yield TerminalOutput.parse(JSON.parse(line))
         line = nextLine
       }

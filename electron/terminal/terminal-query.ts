@@ -67,7 +67,7 @@ async function* streamResult(
   if (profile === undefined)
     throw new AppError(
       'not-found',
-      `The connection ${connection} does not exist. The connections are: ${profiles.map(({ name }) => name).join(', ')}.`,
+      `The connection ${connection} does not exist. Available connections: ${profiles.map(({ name }) => name).join(', ')}.`,
     )
   const statement = { connectionId: ConnectionId.parse(profile.id), text, parameters }
   const limits = { ...query.limits, resultRows: MAX_ROWS }
@@ -79,7 +79,7 @@ async function* streamResult(
     const formatter = createFormatter(query, columns, rows)
     yield { stdout: formatter.start }
     while (rows.length > 0) {
-      yield { stdout: rows.map((row, index) => formatter.row(row, offset + index)).join('') }
+      yield { stdout: rows.map((row, index) => formatter.formatRow(row, offset + index)).join('') }
       offset += rows.length
       rows = offset < rowCount ? await sql.service.rows({ runId: run.id, offset }, context) : []
     }

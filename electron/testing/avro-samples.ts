@@ -24,18 +24,18 @@ interface Sample {
   readonly payload: fc.Arbitrary<Buffer>
 }
 
-function varint(value: number | bigint): Buffer {
+function encodeVarint(value: number | bigint): Buffer {
   const bytes = Buffer.alloc(10)
   return bytes.subarray(0, writeVarint(bytes, 0, value))
 }
 
-const withLengthPrefix = (bytes: Uint8Array) => Buffer.concat([varint(bytes.length), bytes])
+const addLengthPrefix = (bytes: Uint8Array) => Buffer.concat([encodeVarint(bytes.length), bytes])
 const randomBytes = (length: number) =>
   fc.uint8Array({ minLength: length, maxLength: length }).map((bytes) => Buffer.from(bytes))
-const stringPayload = fc.constantFrom(...TRICKY_STRINGS).map((value) => withLengthPrefix(Buffer.from(value)))
-const bytesPayload = fc.uint8Array({ maxLength: 12 }).map(withLengthPrefix)
-const intPayload = fc.integer().map(varint)
-const longPayload = fc.oneof(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), fc.integer()).map(varint)
+const stringPayload = fc.constantFrom(...TRICKY_STRINGS).map((value) => addLengthPrefix(Buffer.from(value)))
+const bytesPayload = fc.uint8Array({ maxLength: 12 }).map(addLengthPrefix)
+const intPayload = fc.integer().map(encodeVarint)
+const longPayload = fc.oneof(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), fc.integer()).map(encodeVarint)
 
 const SCALARS: readonly Sample[] = [
   { schema: 'null', payload: fc.constant(Buffer.alloc(0)) },
@@ -64,7 +64,10 @@ const arbitraryBlocks = (item: fc.Arbitrary<Buffer>) =>
   fc
     .array(fc.array(item, { minLength: 1, maxLength: 3 }), { maxLength: 2 })
     .map((itemBlocks) =>
-      Buffer.concat([...itemBlocks.flatMap((items) => [varint(items.length), ...items]), varint(0)]),
+      Buffer.concat([
+        ...itemBlocks.flatMap((items) => [encodeVarint(items.length), ...items]),
+        encodeVarint(0),
+      ]),
     )
 
 const unionBranchKey = ({ schema }: Sample): unknown => {
@@ -78,7 +81,7 @@ const { type } = fc.letrec<{ type: Sample; single: Sample }>((tie) => ({
     fc.constantFrom(...SCALARS),
     randomBytes(1).map(() => ({
       schema: { type: 'enum', name: nextTypeName(), symbols: ['Ada', 'NEW'] },
-      payload: fc.constantFrom(varint(0), varint(1)),
+      payload: fc.constantFrom(encodeVarint(0), encodeVarint(1)),
     })),
     fc.constantFrom('uuid', 'decimal', 'none').map((logicalType) => ({
       schema: { type: 'fixed', name: nextTypeName(), size: 16, logicalType, precision: 9 },
@@ -112,7 +115,7 @@ const { type } = fc.letrec<{ type: Sample; single: Sample }>((tie) => ({
         schema: branches.map(({ schema }) => schema),
         payload: fc.oneof(
           ...branches.map(({ payload }, index) =>
-            payload.map((bytes) => Buffer.concat([varint(index), bytes])),
+            payload.map((bytes) => Buffer.concat([encodeVarint(index), bytes])),
           ),
         ),
       })),

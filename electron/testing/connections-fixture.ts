@@ -10,7 +10,7 @@ import { ProfileStore } from '../store/profile-store.ts'
 import { SecretStore } from '../store/secret-store.ts'
 
 /** The settings of a connection that uses no TLS, SASL or schema registry. */
-export const PLAINTEXT = { schemaRegistry: null, security: NO_CONNECTION_SECURITY, secrets: {} }
+export const PLAINTEXT_SETTINGS = { schemaRegistry: null, security: NO_CONNECTION_SECURITY, secrets: {} }
 
 /** Creates the connections service without a local cluster. The service stores its connections in `dataDirectory`. */
 export function createConnections(
@@ -48,7 +48,7 @@ export async function saveConnection(
       color: 1,
       environment: 'production',
       guard,
-      ...PLAINTEXT,
+      ...PLAINTEXT_SETTINGS,
     },
     { signal: new AbortController().signal },
   )

@@ -7,11 +7,11 @@ import { silentLogger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { GuardMode } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
-import type { ActivityRecord } from '../services/cluster-access.ts'
-import { Jobs } from '../services/jobs/jobs.ts'
+import type { NewActivityEntry } from '../services/cluster-access.ts'
+import { JobManager } from '../services/jobs/jobs.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
 import { createOffsetsService } from '../services/offsets/offsets-service.ts'
-import { SNAPSHOTS_SCHEMA, Snapshots } from '../services/offsets/snapshots.ts'
+import { SNAPSHOTS_SCHEMA, SnapshotStore } from '../services/offsets/snapshot-store.ts'
 import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from './connections-fixture.ts'
 
@@ -24,7 +24,7 @@ export interface OffsetsFixture {
   readonly service: AppServices['offsets']
   readonly database: Database
   /** The entries of the activity log. */
-  readonly activity: readonly ActivityRecord[]
+  readonly activity: readonly NewActivityEntry[]
   /** Saves another connection to the same cluster, with the given write protection mode. */
   readonly connect: (guard: GuardMode) => Promise<ConnectionId>
   readonly stop: () => Promise<void>
@@ -33,7 +33,7 @@ export interface OffsetsFixture {
 export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<OffsetsFixture> {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-offsets-'))
   const cluster = await startCluster({ brokers })
-  const activity: ActivityRecord[] = []
+  const activity: NewActivityEntry[] = []
   const connections = createConnections(dataDirectory, (entry) => activity.push(entry))
   const connect = (guard: GuardMode) => saveConnection(connections, cluster.bootstrap, guard)
   const connectionId = await connect('open')
@@ -48,8 +48,8 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
   const service = createOffsetsService(connections, {
     clock,
     scan: (input, options) => records.scan({ ...connections.address(connectionId), input }, options),
-    jobs: new Jobs({ clock, recordActivity: () => {} }),
-    snapshots: new Snapshots({ database, clock, logger: silentLogger }),
+    jobs: new JobManager({ clock, recordActivity: () => {} }),
+    snapshots: new SnapshotStore({ database, clock, logger: silentLogger }),
   })
   return {
     cluster,

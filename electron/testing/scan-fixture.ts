@@ -53,7 +53,7 @@ export function createFakeClient(
       ) {
         await new Promise((_, reject) => {
           signal?.addEventListener('abort', () => reject(signal.reason))
-          timeoutTriggers.push(() => reject(new KafkaError('REQUEST_TIMED_OUT', 'The broker is silent')))
+          fetchTimeoutTriggers.push(() => reject(new KafkaError('REQUEST_TIMED_OUT', 'The broker is silent')))
         })
       }
       fetchCounter.count += requestedPartitions.length
@@ -90,7 +90,7 @@ const identity = (batch: Buffer) => batch
  * Contains one callback for each fetch that hangs on an unresponsive broker. Calling the callback makes that fetch time
  * out.
  */
-export const timeoutTriggers: (() => void)[] = []
+export const fetchTimeoutTriggers: (() => void)[] = []
 
 /** The default scan input: all partitions, oldest records first. */
 export const DEFAULT_SCAN_INPUT: ScanInput = {

@@ -11,7 +11,7 @@ import { ConnectionId } from '#contract/values'
 import { createApp } from '../compose.ts'
 import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
 import type { SqlOptions } from '../services/sql/sql-service.ts'
-import { PLAINTEXT } from './connections-fixture.ts'
+import { PLAINTEXT_SETTINGS } from './connections-fixture.ts'
 
 export const CALL_CONTEXT = { signal: new AbortController().signal }
 
@@ -35,16 +35,16 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
     printNotice: () => {},
   })
   const { services } = app
-  const address = {
-    ...PLAINTEXT,
+  const connectionSettings = {
+    ...PLAINTEXT_SETTINGS,
     bootstrapServers: cluster.bootstrap,
     schemaRegistry: cluster.schemaRegistry ?? null,
   }
-  const connect = async (name: string, guard: GuardMode) => {
-    const profile = { ...address, name, guard, color: 1, environment: 'development' } as const
+  const saveConnection = async (name: string, guard: GuardMode) => {
+    const profile = { ...connectionSettings, name, guard, color: 1, environment: 'development' } as const
     return ConnectionId.parse((await services.connections.save(profile, CALL_CONTEXT)).id)
   }
-  const connectionId = await connect('Shop', 'open')
+  const connectionId = await saveConnection('Shop', 'open')
   const client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId: 'test',
@@ -56,7 +56,7 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
     openSqlEndpoint: () => app.openSqlEndpoint(),
     dataDirectory,
     connectionId,
-    connect,
+    saveConnection,
     client,
     createTopic: (name: string, partitionCount = 1) =>
       services.topics.create(

@@ -3,13 +3,13 @@ import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 
-export const NO_SSH_SERVER = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd'
+export const NO_SSH_SERVER_MESSAGE = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd'
 
 /**
  * Generates a key pair and an `ssh` wrapper script in `folder`, and prepends `folder` to the PATH. The only known host
  * is `bastion`. Returns a function that restores the PATH, or null if `LOUPE_SSHD` is not set.
  */
-export function useSshServer(folder: string): (() => void) | null {
+export function setUpSshServer(folder: string): (() => void) | null {
   const { LOUPE_SSHD: sshdPath, PATH: previousPath } = process.env
   if (sshdPath === undefined) return null
   const keyFile = path.join(folder, 'key')

@@ -46,8 +46,8 @@ function boundsOf({ x, y, width, height }: WindowState): Electron.BrowserWindowC
 }
 
 /**
- * Blocks navigation to other pages, new windows, and all permissions except clipboard writes. HTTPS links open in the
- * user's browser.
+ * Blocks new windows and navigation to other pages, and denies all permissions except clipboard writes. HTTPS links
+ * open in the user's browser.
  */
 function restrictNavigation(window: BrowserWindow, staticDirectory: string): void {
   window.webContents.setWindowOpenHandler(({ url }) => {

@@ -11,8 +11,8 @@ import { CONTENT_SECURITY_POLICY } from '../host/content-security-policy.ts'
 /** Handles `file:` requests from all windows. Requests for files outside the UI directory receive a 404 response. */
 export function servePageFiles(staticDirectory: string): void {
   protocol.handle('file', async (request) => {
-    const address = new URL(request.url)
-    const file = path.resolve(fileURLToPath(`file://${address.pathname}`))
+    const url = new URL(request.url)
+    const file = path.resolve(fileURLToPath(`file://${url.pathname}`))
     if (!file.startsWith(staticDirectory + path.sep))
       return new Response('This file does not exist.', { status: 404 })
     const response = await net.fetch(pathToFileURL(file).toString(), { bypassCustomProtocolHandlers: true })

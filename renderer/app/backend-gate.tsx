@@ -2,14 +2,14 @@ import type { ReactNode } from 'react'
 import { useBackendConnection } from '../bridge/client-context.tsx'
 import { useStoredState } from '../bridge/stored-state.ts'
 import type { AuthError } from '../bridge/websocket-transport.ts'
-import { useDelayed } from '../ui/skeleton.tsx'
+import { useDelayedFlag } from '../ui/skeleton.tsx'
 import './link-gate.css'
 
 /** Renders `children` once the UI is connected to the back end and the stored UI state has loaded. */
 export function BackendGate({ children }: { readonly children: ReactNode }) {
   const { client, failedAttempts, authError, retry } = useBackendConnection()
   const isLoaded = useStoredState(client)
-  const isSlow = useDelayed(client === null)
+  const isSlow = useDelayedFlag(client === null)
   if (isLoaded) return children
   if (!isSlow) return null
   if (authError !== null) return <AuthErrorNotice authError={authError} onRetry={retry} />
@@ -21,7 +21,7 @@ export function BackendGate({ children }: { readonly children: ReactNode }) {
       {failedAttempts >= 3 && (
         <p className="secondary">
           The Loupe process is not reachable. Start it again with <span className="mono">npm start</span>. If
-          it prints an address, open that address: it contains the access token for this page.
+          the command prints a URL, open that URL, because it contains the access token for this page.
         </p>
       )}
       {failedAttempts >= 3 && (

@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { Failure } from '../domain/describe-error.tsx'
+import { LoadFailure } from '../domain/describe-error.tsx'
 import { Page } from '../ui/page.tsx'
 
 /** Shows an error in place of a page that failed to render. The rest of the window keeps working. */
@@ -12,7 +12,7 @@ export function ErrorBoundaryPage({
 }) {
   return (
     <Page title="This page failed to render">
-      <Failure
+      <LoadFailure
         what="This page"
         error={error}
         onRetry={() => (reset === undefined ? location.reload() : reset())}

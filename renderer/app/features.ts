@@ -1,4 +1,4 @@
-/** The features of the app. To add one, add it to `features`. */
+/** All feature modules of the app. Register a new feature in this list. */
 
 import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'

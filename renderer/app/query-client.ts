@@ -4,9 +4,9 @@ import { AppError } from '#contract/errors'
 const MAX_RETRIES = 2
 
 /**
- * Creates the TanStack Query client that caches all data from the back end. It retries a failed query if the error is
- * retriable, except after a timeout: the back end has already retried, and the user is waiting. It never retries a
- * mutation.
+ * Creates the TanStack Query client that caches all data from the back end. The client retries a failed query if the
+ * error is retriable. It does not retry after a timeout, because the back end has already retried and the user is
+ * waiting. It never retries a mutation.
  */
 export function createQueryClient(): QueryClient {
   return new QueryClient({

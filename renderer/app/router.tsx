@@ -30,7 +30,7 @@ export function createAppRouter(): AnyRouter {
       }),
     ),
   )
-  // The URL of a broker opens the list of brokers and selects this broker.
+  // The URL of a single broker redirects to the broker list, with that broker selected.
   const brokerRoute = createRoute({
     getParentRoute: () => rootRoute,
     path: '/c/$connectionId/brokers/$broker',

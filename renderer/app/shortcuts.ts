@@ -27,7 +27,7 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
   {
     title: 'Messages',
     shortcuts: [
-      { keys: 'mod+Enter', description: 'Search the whole selected range of records, or send the message' },
+      { keys: 'mod+Enter', description: 'Search all records in the selected range, or produce the record' },
       { keys: 'mod+.', description: 'Stop the search or the live tail' },
       { keys: 'Home', description: 'Show the newest records of the live tail' },
     ],

@@ -5,17 +5,17 @@ import { useOpenPage } from '../navigation/navigation.tsx'
 import { routes } from '../navigation/routes.ts'
 import { lastVisitedHref } from '../navigation/tab-store.ts'
 
-/** Redirects to the welcome page at the first start, and to the last visited page at later starts. */
+/** Redirects to the welcome page when the app starts for the first time, and otherwise to the last visited page. */
 export function StartPage() {
   const { settings, isLoaded } = useSettings()
   const openPage = useOpenPage()
   const router = useRouter()
   useEffect(() => {
     if (!isLoaded) return
-    const address = lastVisitedHref()
+    const lastHref = lastVisitedHref()
     if (!settings.hasSeenWelcome) openPage(routes.welcome(), { replaces: true })
-    else if (address === null) openPage(routes.overview('local'), { replaces: true })
-    else router.history.replace(address)
+    else if (lastHref === null) openPage(routes.overview('local'), { replaces: true })
+    else router.history.replace(lastHref)
   }, [isLoaded, settings.hasSeenWelcome, openPage, router])
   return null
 }

@@ -24,7 +24,7 @@ export function Workbench() {
     <ErrorBoundary>
       <QueryClientProvider client={queryClient}>
         <SettingsProvider>
-          <ColorScheme />
+          <ColorSchemeSync />
           <LocalClusterProvider>
             <RouterProvider router={router} />
           </LocalClusterProvider>
@@ -35,7 +35,7 @@ export function Workbench() {
 }
 
 /** Applies the theme from the settings. */
-function ColorScheme() {
+function ColorSchemeSync() {
   const { settings, isLoaded } = useSettings()
   const { setColorScheme } = useMantineColorScheme()
   useEffect(() => {

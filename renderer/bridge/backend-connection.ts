@@ -6,16 +6,19 @@ import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import type { Transport } from '#contract/envelope'
 import { createStore, type Store } from '../lib/create-store.ts'
-import { type AuthError, authErrorOf } from './websocket-transport.ts'
+import { type AuthError, findAuthError } from './websocket-transport.ts'
 
-const FIRST_RETRY_MS = 250
-const MAX_RETRY_MS = 10_000
+const INITIAL_RETRY_DELAY_MS = 250
+const MAX_RETRY_DELAY_MS = 10_000
 
 export interface BackendConnectionState {
   readonly state: 'connecting' | 'open' | 'lost'
   /** The most recent client, which is closed while the connection is lost. Null before the first connection. */
   readonly client: AppClient | null
-  /** Number of failed attempts since the last connection. Losing the connection counts as the first failed attempt. */
+  /**
+   * Number of failed attempts since the last successful connection. Losing the connection counts as the first failed
+   * attempt.
+   */
   readonly failedAttempts: number
   /** Set if the back end is reachable but rejects the access token. */
   readonly authError: AuthError | null
@@ -40,7 +43,7 @@ export function createBackendConnection(openTransport: () => Promise<Transport>)
 
   const scheduleReconnect = () => {
     const { failedAttempts } = store.get()
-    const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** failedAttempts)
+    const backoffMs = Math.min(MAX_RETRY_DELAY_MS, INITIAL_RETRY_DELAY_MS * 2 ** failedAttempts)
     store.update((connection) => ({ ...connection, failedAttempts: failedAttempts + 1 }))
     timer = setTimeout(() => void connect(), backoffMs)
   }
@@ -60,7 +63,7 @@ export function createBackendConnection(openTransport: () => Promise<Transport>)
       store.update((connection) => ({
         ...connection,
         state: connection.client === null ? 'connecting' : 'lost',
-        authError: authErrorOf(error),
+        authError: findAuthError(error),
       }))
       scheduleReconnect()
     } finally {

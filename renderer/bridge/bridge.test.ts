@@ -2,10 +2,10 @@ import { describe, expect, it, vi } from 'vitest'
 import type { Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 import { createBackendConnection } from './backend-connection.ts'
-import { createMessagePortTransport, readPreload } from './message-port-transport.ts'
-import { authErrorOf, openWebSocketTransport, socketUrl, takeToken } from './websocket-transport.ts'
+import { createMessagePortTransport, readPreloadInfo } from './message-port-transport.ts'
+import { findAuthError, openWebSocketTransport, socketUrl, takeToken } from './websocket-transport.ts'
 
-/** Returns a transport that the test can close with `end`. */
+/** Returns a fake transport. Call `end` to simulate a lost connection. */
 function createTestTransport(): Transport & { readonly end: () => void } {
   const closeListeners: (() => void)[] = []
   const end = () => {
@@ -74,7 +74,7 @@ describe('openWebSocketTransport', () => {
     )
     vi.unstubAllGlobals()
     expect(error).toMatchObject({ code: 'disconnected' })
-    return authErrorOf(error)
+    return findAuthError(error)
   }
 
   it('distinguishes a rejected token from an unreachable back end', async () => {
@@ -83,7 +83,7 @@ describe('openWebSocketTransport', () => {
     await expect(authErrorFor('old', false)).resolves.toBeNull()
   })
 
-  it('reports the rejected token until a connection succeeds', async () => {
+  it('reports the authentication error until a connection attempt succeeds', async () => {
     vi.useFakeTimers()
     const authFailure = new AppError('disconnected', 'No.', { detail: { authError: 'wrong-key' } })
     const attempts = [Promise.reject(authFailure), Promise.resolve(createTestTransport())]
@@ -119,9 +119,9 @@ describe('createMessagePortTransport', () => {
   })
 
   it('detects the preload script by the `window.loupe` property', () => {
-    expect(readPreload({ loupe: { host: 'electron' } })).toEqual({ host: 'electron' })
-    expect(readPreload({})).toBeNull()
-    expect(readPreload({ loupe: 'electron' })).toBeNull()
+    expect(readPreloadInfo({ loupe: { host: 'electron' } })).toEqual({ host: 'electron' })
+    expect(readPreloadInfo({})).toBeNull()
+    expect(readPreloadInfo({ loupe: 'electron' })).toBeNull()
   })
 })
 
@@ -131,7 +131,7 @@ describe('takeToken', () => {
       token: storedToken,
       address: null,
     }
-    const target = {
+    const fakeWindow = {
       location: { hash, pathname: '/', search: '' },
       sessionStorage: {
         getItem: () => browserState.token,
@@ -145,22 +145,22 @@ describe('takeToken', () => {
         },
       },
     }
-    // The tested functions use only the members above.
-    return { browserState, target: target as unknown as Window }
+    // The cast is safe, because the tested functions use only the members above.
+    return { browserState, fakeWindow: fakeWindow as unknown as Window }
   }
 
   it('removes the token from the URL and stores the token', () => {
-    const { browserState, target } = createFakeWindow('#token=aB3-_x')
-    expect(takeToken(target)).toBe('aB3-_x')
+    const { browserState, fakeWindow } = createFakeWindow('#token=aB3-_x')
+    expect(takeToken(fakeWindow)).toBe('aB3-_x')
     expect(browserState).toEqual({ token: 'aB3-_x', address: '/' })
   })
 
   it('reads the token from the session storage after a reload', () => {
-    expect(takeToken(createFakeWindow('#/c/local/topics', 'kept').target)).toBe('kept')
-    expect(takeToken(createFakeWindow('#/c/local/topics').target)).toBeNull()
+    expect(takeToken(createFakeWindow('#/c/local/topics', 'kept').fakeWindow)).toBe('kept')
+    expect(takeToken(createFakeWindow('#/c/local/topics').fakeWindow)).toBeNull()
   })
 
-  it('connects to the back end that served the UI', () => {
+  it('`socketUrl` returns the WebSocket URL of the back end that served the UI', () => {
     const locationWithProtocol = (protocol: string) => ({ protocol, host: '127.0.0.1:4550' }) as Location
     expect(socketUrl(locationWithProtocol('http:'))).toBe('ws://127.0.0.1:4550/rpc')
     expect(socketUrl(locationWithProtocol('https:'))).toBe('wss://127.0.0.1:4550/rpc')

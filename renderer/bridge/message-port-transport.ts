@@ -10,7 +10,7 @@ export interface PreloadInfo {
 }
 
 /** Returns the value of `window.loupe`, or null in a browser. */
-export function readPreload(scope: object): PreloadInfo | null {
+export function readPreloadInfo(scope: object): PreloadInfo | null {
   const preloadApi = Reflect.get(scope, 'loupe')
   const isElectron =
     typeof preloadApi === 'object' && preloadApi !== null && Reflect.get(preloadApi, 'host') === 'electron'

@@ -9,7 +9,7 @@ function createWorkspaceClient(workspace: AppClient['workspace']): AppClient {
   return { workspace } as unknown as AppClient
 }
 
-function watchThatSends(values: Record<string, string | null>): AppClient['workspace']['watch'] {
+function createFakeWatch(values: Record<string, string | null>): AppClient['workspace']['watch'] {
   return async function* () {
     yield values
     await new Promise(() => {})
@@ -24,7 +24,7 @@ function startSync(client: AppClient): Promise<void> {
 
 it('reads the values that the back end has stored and sends changes to the back end', async () => {
   const write = vi.fn(async () => ({}))
-  await startSync(createWorkspaceClient({ watch: watchThatSends({ width: '300' }), write }))
+  await startSync(createWorkspaceClient({ watch: createFakeWatch({ width: '300' }), write }))
   expect(readStored('width', asNumber)).toBe(300)
   writeStored('width', 420)
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { width: '420' } }))
@@ -34,11 +34,11 @@ it('resends an unacknowledged change after a reconnect', async () => {
   const failingWrite = vi.fn(async () => {
     throw new AppError('disconnected', 'The connection was lost.')
   })
-  await startSync(createWorkspaceClient({ watch: watchThatSends({}), write: failingWrite }))
+  await startSync(createWorkspaceClient({ watch: createFakeWatch({}), write: failingWrite }))
   writeStored('height', 200)
   await vi.waitFor(() => expect(failingWrite).toHaveBeenCalledOnce())
   const write = vi.fn(async () => ({}))
-  await startSync(createWorkspaceClient({ watch: watchThatSends({ height: '100' }), write }))
+  await startSync(createWorkspaceClient({ watch: createFakeWatch({ height: '100' }), write }))
   expect(readStored('height', asNumber)).toBe(200)
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { height: '200' } }))
 })

@@ -36,17 +36,17 @@ export async function syncStoredState(
     )
     onLoad()
   }
-  let isStarted = false
+  let hasStartedSaving = false
   try {
     for await (const values of client.workspace.watch({}, { signal })) {
       receiveStored(values)
-      if (!isStarted) startSaving()
-      isStarted = true
+      if (!hasStartedSaving) startSaving()
+      hasStartedSaving = true
     }
   } catch (error) {
     // If the connection is lost, the UI waits until it reconnects. After other errors the UI starts with default
     // values.
-    if (!isStarted && !signal.aborted && !isDisconnected(error)) startSaving()
+    if (!hasStartedSaving && !signal.aborted && !isDisconnected(error)) startSaving()
   }
 }
 

@@ -37,16 +37,22 @@ export interface StreamOptions {
  */
 export type OpenStream<T> = (signal: AbortSignal) => AsyncIterable<T>
 
-const FIRST_REOPEN_MS = 500
-const MAX_REOPEN_MS = 10_000
+const INITIAL_REOPEN_DELAY_MS = 500
+const MAX_REOPEN_DELAY_MS = 10_000
 
 type Snapshot<T> = Omit<StreamView<T>, 'restart' | 'clear'>
 
-const IDLE: Snapshot<never> = { items: [], latest: undefined, state: 'idle', error: null, droppedCount: 0 }
+const IDLE_SNAPSHOT: Snapshot<never> = {
+  items: [],
+  latest: undefined,
+  state: 'idle',
+  error: null,
+  droppedCount: 0,
+}
 
 export function useStream<T>(open: OpenStream<T>, options: StreamOptions): StreamView<T> {
   const { capacity, isEnabled = true, shouldReopen = false } = options
-  const [view, setView] = useState<Snapshot<T>>(IDLE)
+  const [view, setView] = useState<Snapshot<T>>(IDLE_SNAPSHOT)
   const [restartCount, setRestartCount] = useState(0)
   const buffer = useRef<RingBuffer<T>>({ items: [], droppedCount: 0 })
   const previousOpen = useRef(open)
@@ -110,12 +116,12 @@ async function readStream<T>(
   reader: StreamReader<T>,
   signal: AbortSignal,
 ): Promise<void> {
-  let backoffMs = FIRST_REOPEN_MS
+  let backoffMs = INITIAL_REOPEN_DELAY_MS
   let isReopened = false
   reader.publish({ state: 'open', error: null })
   while (!signal.aborted) {
     const failure = await readItems(open, signal, (item) => {
-      backoffMs = FIRST_REOPEN_MS
+      backoffMs = INITIAL_REOPEN_DELAY_MS
       if (isReopened) clearBuffer(reader.buffer)
       isReopened = false
       addItem(reader, item)
@@ -126,7 +132,7 @@ async function readStream<T>(
     if (!reader.shouldReopen) return
     await wait(backoffMs, signal)
     isReopened = true
-    backoffMs = Math.min(MAX_REOPEN_MS, backoffMs * 2)
+    backoffMs = Math.min(MAX_REOPEN_DELAY_MS, backoffMs * 2)
   }
 }
 

@@ -67,7 +67,7 @@ const AUTH_ERROR_MESSAGES: Readonly<Record<AuthError, string>> = {
 }
 
 /** Returns why the token was rejected, or null if `openWebSocketTransport` failed for another reason. */
-export function authErrorOf(error: unknown): AuthError | null {
+export function findAuthError(error: unknown): AuthError | null {
   const authError = error instanceof AppError ? error.detail['authError'] : undefined
   return authError === 'no-key' || authError === 'wrong-key' ? authError : null
 }

@@ -8,7 +8,7 @@ import { useConnectionId } from './connection-context.tsx'
 export function MissingPermissionNotice({ resourceLabel }: { readonly resourceLabel: 'ACLs' | 'users' }) {
   return (
     <EmptyState title={`You are not allowed to list the ${resourceLabel}`}>
-      The user of this connection needs the operation <strong>Describe</strong> on the{' '}
+      The user of this connection needs permission for the operation <strong>Describe</strong> on the{' '}
       <strong>cluster</strong>. An administrator can grant this permission with kafka-acls.sh --add
       --operation Describe --cluster.
     </EmptyState>

@@ -57,7 +57,7 @@ export function ReplicaChips({ replicas, inSyncReplicas, offlineReplicas, leader
   )
 }
 
-/** Returns the colour of a broker. There are nine colours, selected by the broker id. */
+/** Returns the colour of a broker. The broker id selects one of nine colours. */
 export function brokerColor(id: number): string {
   return `var(--cat-${(((id - 1) % 9) + 9) % 9})`
 }

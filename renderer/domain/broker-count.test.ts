@@ -7,7 +7,7 @@ describe('brokerCountText', () => {
     [1, 1, '1 broker'],
     [2, 3, '2 of 3 brokers up'],
     [0, 1, '0 of 1 broker up'],
-  ])('formats %i running brokers out of %i as "%s"', (upCount, count, expectedText) => {
-    expect(brokerCountText(upCount, count)).toBe(expectedText)
+  ])('formats %i running brokers out of %i as "%s"', (upCount, brokerCount, expectedText) => {
+    expect(brokerCountText(upCount, brokerCount)).toBe(expectedText)
   })
 })

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { type ClusterChange, confirmationNameOf, isPermanentDeletion } from '#contract/changes'
+import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/changes'
 import { ConfirmDialog } from '../ui/confirm-dialog.tsx'
 import { useConnection } from './connection-context.tsx'
 import { errorMessage } from './describe-error.tsx'
@@ -13,8 +13,8 @@ export interface ChangeDialogProps {
   /** The changes to apply. Empty while the user has not changed anything. */
   readonly changes: readonly ClusterChange[]
   /**
-   * A validation error. While it is set, the user cannot apply the changes. The dialog shows it only after the user
-   * first tries to confirm.
+   * A validation error. While it is set, the user cannot apply the changes. The dialog shows the error only after the
+   * user first tries to confirm.
    */
   readonly problem?: string | null
   readonly children: ReactNode
@@ -37,7 +37,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
     onDone?.(result)
   }
   const hasDeletion = changes.some(isPermanentDeletion)
-  const confirmationName = confirmationNameOf(changes, name)
+  const confirmationName = getConfirmationText(changes, name)
   const submit = () => {
     setIsSubmitted(true)
     if (readOnlyReason !== null || problem !== null) return

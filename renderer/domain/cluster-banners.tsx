@@ -70,7 +70,7 @@ function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | nu
   )
 }
 
-/** The simulated network partition, with a button to end it. */
+/** Shows the simulated network partition, and a button that ends it. */
 function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly (readonly number[])[] }) {
   const client = useClient()
   const reconnect = useMutation({ mutationFn: () => client.localCluster.cutOff({ groups: [] }) })

@@ -4,7 +4,7 @@ import { createFakeClient } from '../testing/fake-client.ts'
 import { renderWithClient } from '../testing/render-with-client.tsx'
 import { useConnection } from './connection-context.tsx'
 
-function Address() {
+function BootstrapServersOutput() {
   const { profile } = useConnection()
   return <output>{profile === undefined ? 'loading' : `[${profile.bootstrapServers}]`}</output>
 }
@@ -25,7 +25,7 @@ it('reloads the bootstrap servers of the local cluster after the cluster has sta
       },
     },
   }
-  const screen = await renderWithClient(<Address />, client)
+  const screen = await renderWithClient(<BootstrapServersOutput />, client)
   await expect.element(screen.getByText('[]')).toBeVisible()
   bootstrapServers = '127.0.0.1:9098'
   clusterStarted.resolve()

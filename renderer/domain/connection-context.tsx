@@ -44,7 +44,7 @@ export function ConnectionsProvider(props: { readonly currentId: string; readonl
   const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, shouldReopen: true })
   const queryClient = useQueryClient()
   const localState = items.findLast(({ id }) => id === LOCAL_CONNECTION_ID)?.state
-  // Reload the profiles when the local cluster changes state, because the local profile has an address only while the
+  // Reload the profiles when the state of the local cluster changes, because its profile has an address only while the
   // cluster is running.
   useEffect(() => {
     if (localState !== undefined) void queryClient.invalidateQueries({ queryKey: connectionQueries.all })

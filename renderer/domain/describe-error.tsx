@@ -18,7 +18,7 @@ export function useIsOutageError(error: unknown): boolean {
   return useContext(OutageContext) && error instanceof AppError && OUTAGE_CODES.has(error.code)
 }
 
-export interface FailureProps {
+export interface LoadFailureProps {
   /** The name of the data that failed to load, for example `Topics`. */
   readonly what: string
   readonly error: unknown
@@ -28,7 +28,7 @@ export interface FailureProps {
 }
 
 /** Shows an error in place of the data that failed to load. */
-export function Failure({ what, error, onRetry, outageNote }: FailureProps) {
+export function LoadFailure({ what, error, onRetry, outageNote }: LoadFailureProps) {
   if (useIsOutageError(error))
     return (
       <EmptyState title={`${what} cannot be loaded now`}>

@@ -36,7 +36,10 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
     (signal: AbortSignal) => client.brokers.events({ connectionId }, { signal }),
     [client, connectionId],
   )
-  const { items, state } = useStream(openStream, { capacity: MAX_RETAINED_EVENTS, shouldReopen: true })
+  const { items, state } = useStream(openStream, {
+    capacity: MAX_RETAINED_EVENTS,
+    shouldReopen: true,
+  })
   const { latest: clusterMap } = useClusterMap(connectionId)
   const visibleEvents = useMemo(
     () => filterEvents(items, category, filterText),
@@ -70,7 +73,7 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
           className="event-lines"
           items={visibleEvents}
           rowHeight={ROW_HEIGHT}
-          keyOf={eventKey}
+          getKey={eventKey}
           render={(event) => <EventRow event={event} />}
         />
       )}

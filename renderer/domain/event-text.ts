@@ -14,7 +14,7 @@ export interface EventDescription {
   readonly text: string
 }
 
-const NODE_LABELS = {
+const NODE_EVENT_DESCRIPTIONS = {
   started: ['good', 'Started', 'accepts requests'],
   stopped: ['unknown', 'Stopped', 'was stopped cleanly'],
   killed: ['bad', 'Killed', 'was killed, as in a crash'],
@@ -80,7 +80,7 @@ export function describeEvent(event: ClusterEventDetail): EventDescription {
         text: event.change === 'fenced' ? 'was fenced by the controller' : 'joined the cluster',
       }
     case 'node': {
-      const [tone, label, text] = NODE_LABELS[event.change]
+      const [tone, label, text] = NODE_EVENT_DESCRIPTIONS[event.change]
       return { category: 'brokers', tone, label, subject: `Node ${event.nodeId}`, text }
     }
     case 'gap':

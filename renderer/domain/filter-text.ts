@@ -1,7 +1,7 @@
 /**
  * Parses the text that the user enters in the filter box of a list. A row must contain every word of the filter, but
- * `-word` excludes the rows that contain `word`. Quotes group a phrase: `"two words"`. Each list also defines keywords
- * and operators such as `size:>10MB`.
+ * `-word` excludes the rows that contain `word`. Quotes group a phrase: `"two words"`. Each list also defines its own
+ * keywords, and operators such as `size:>10MB`.
  */
 import { parseBytes } from '../lib/format-bytes.ts'
 
@@ -38,7 +38,7 @@ export interface Filter<Row, Condition extends FilterCondition<Row> = FilterCond
   readonly conditions: readonly (Condition | FilterCondition<Row>)[]
 }
 
-/** A predefined filter, see `QuickFilters`. */
+/** A predefined filter that the `QuickFilters` component offers. */
 export interface FilterPreset {
   readonly label: string
   readonly filter: string
@@ -73,8 +73,8 @@ function parseToken<Row, Condition extends FilterCondition<Row>>(
   }
   const quotedMatch = /^(-?)"([^"]*)"?$/.exec(token)
   if (quotedMatch !== null) return wordCondition(quotedMatch[2] ?? '', quotedMatch[1] === '-')
-  const keyword = ownValue(keywords, token.toLowerCase())
-  if (keyword !== undefined) return keyword
+  const keywordCondition = ownValue(keywords, token.toLowerCase())
+  if (keywordCondition !== undefined) return keywordCondition
   const operatorMatch = /^([a-z-]+):(.*)$/i.exec(token)
   if (operatorMatch === null)
     return token.startsWith('-') && token.length > 1

@@ -55,8 +55,8 @@ export function GuardProvider({ children }: { readonly children: ReactNode }) {
       new Promise((resolve) => setPendingConfirmation({ request, mustTypeName, resolve })),
     [],
   )
-  const closeWithAnswer = (value: { readonly confirmation?: string } | null) => {
-    pendingConfirmation?.resolve(value)
+  const closeWithAnswer = (answer: { readonly confirmation?: string } | null) => {
+    pendingConfirmation?.resolve(answer)
     setPendingConfirmation(null)
   }
   return (

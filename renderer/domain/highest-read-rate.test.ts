@@ -17,7 +17,7 @@ describe('highestReadRate', () => {
     expect(highestReadRate([point(2_000, 8), point(5, 110), point(5, 900)])).toBe(110)
   })
 
-  it('returns null if the group never had a backlog, or never read', () => {
+  it('returns null if the group never had a backlog, or consumed no records during its backlog', () => {
     expect(highestReadRate([point(5, 10), point(9_000, 0)])).toBeNull()
   })
 })

@@ -7,8 +7,8 @@ import type { GroupHistoryPoint } from '#contract/history'
 const BACKLOG_SECONDS = 30
 
 /**
- * Returns the highest rate at which a group has read while it had a backlog. Returns null if the group never read with
- * a backlog, because its maximum throughput is then unknown.
+ * Returns the highest rate at which a group has read while it had a backlog. Returns null if there was no such period,
+ * because the group’s maximum throughput is then unknown.
  */
 export function highestReadRate(points: readonly GroupHistoryPoint[]): number | null {
   // Each data point contains the lag at the end of its sampling interval. Check the previous point too, to include the

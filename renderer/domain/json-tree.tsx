@@ -2,34 +2,34 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import {
+  findJsonRoot,
   type JsonChildren,
   type JsonSpan,
-  jsonChildren,
-  jsonRoot,
-  jsonScalarText,
+  listJsonChildren,
+  readJsonScalar,
 } from '#contract/json-outline'
 import { CopyButton } from '../ui/copy-button.tsx'
 import './json-tree.css'
 
-/** The number of children that a node shows initially. Each click on the "more" button adds the same number. */
+/** The number of children that a node shows initially. Each click on the "more" button shows this many more. */
 const CHILDREN_PER_STEP = 200
 
 /** The number of levels that are expanded initially. */
 const INITIALLY_EXPANDED_LEVELS = 2
 
 /** Renders the actions for a scalar value. The actions are visible while the pointer is on the row of the value. */
-export type ScalarActions = (path: readonly string[], value: string) => ReactNode
+export type RenderScalarActions = (path: readonly string[], value: string) => ReactNode
 
 export interface JsonTreeProps {
   /** Valid JSON. It can be very large, because only the expanded levels are parsed. */
   readonly text: string
-  readonly actions?: ScalarActions
+  readonly actions?: RenderScalarActions
   /** Renders the source text of a scalar value, for example with highlighted matches. */
   readonly renderScalar?: (source: string) => ReactNode
 }
 
 export function JsonTree({ text, actions, renderScalar }: JsonTreeProps) {
-  const root = useMemo(() => jsonRoot(text), [text])
+  const root = useMemo(() => findJsonRoot(text), [text])
   return (
     <ul className="json-tree mono" role="tree" aria-label="JSON">
       <TreeNode key={text.length} path={NO_PATH} node={root} {...{ text, actions, renderScalar }} />
@@ -42,7 +42,7 @@ interface TreeNodeProps {
   readonly path: readonly string[]
   readonly node: JsonSpan
   readonly text: string
-  readonly actions: ScalarActions | undefined
+  readonly actions: RenderScalarActions | undefined
   readonly renderScalar: JsonTreeProps['renderScalar'] | undefined
 }
 
@@ -59,7 +59,7 @@ function TreeNode(props: TreeNodeProps) {
 
 function ScalarNode({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   const source = text.slice(node.start, node.end)
-  const value = jsonScalarText(text, node)
+  const value = readJsonScalar(text, node)
   return (
     <li role="treeitem" aria-level={path.length + 1} className="json-tree-row">
       <span className="json-tree-fold" />
@@ -80,7 +80,7 @@ function ContainerNode({ path, node, text, actions, renderScalar }: TreeNodeProp
   const [isOpen, setOpen] = useState(level < INITIALLY_EXPANDED_LEVELS)
   const [visibleCount, setVisibleCount] = useState(CHILDREN_PER_STEP)
   const { children, count } = useMemo(
-    () => jsonChildren(text, node, visibleCount),
+    () => listJsonChildren(text, node, visibleCount),
     [text, node, visibleCount],
   )
   return (

@@ -7,7 +7,7 @@ describe('ageText', () => {
     [0.4, false, '<1 s'],
     [121, false, '2 m 1 s'],
     [600, true, '>10 m'],
-  ])('formats %d seconds (isMinimum: %s) as %j', (seconds, isMinimum, text) => {
-    expect(ageText({ seconds, isMinimum })).toBe(text)
+  ])('formats %d seconds (isLowerBound: %s) as %j', (seconds, isLowerBound, text) => {
+    expect(ageText({ seconds, isLowerBound })).toBe(text)
   })
 })

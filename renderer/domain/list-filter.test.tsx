@@ -9,9 +9,9 @@ const onFocusRows = vi.fn()
 
 function TopicFilter({ initial = '' }: { readonly initial?: string }) {
   const [value, setValue] = useState(initial)
-  const handleChange = (next: string) => {
-    onChange(next)
-    setValue(next)
+  const handleChange = (newValue: string) => {
+    onChange(newValue)
+    setValue(newValue)
   }
   return (
     <>
@@ -34,7 +34,7 @@ beforeEach(() => {
 })
 
 describe('ListFilter', () => {
-  it('applies the text while the user types, and turns each word into a chip', async () => {
+  it('applies the filter while the user types, and turns each word into a chip', async () => {
     const screen = await renderWidget(<TopicFilter />)
     const input = screen.getByRole('textbox', { name: 'Filter topics' })
     await userEvent.type(input, 'rf:3 "a b" or')

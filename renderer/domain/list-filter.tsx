@@ -29,9 +29,9 @@ export function ListFilter(props: ListFilterProps) {
   // draft). If the parent component replaces `value`, the whole new value is shown as chips.
   const draft = value.endsWith(inputText) ? inputText : ''
   const chips = tokenizeFilter(value.slice(0, value.length - draft.length))
-  const updateFilter = (words: readonly string[], text: string) => {
+  const updateFilter = (tokens: readonly string[], text: string) => {
     setInputText(text)
-    onChange([...words, text].filter((word) => word !== '').join(' '))
+    onChange([...tokens, text].filter((token) => token !== '').join(' '))
   }
   const commitDraft = () => {
     if (draft !== '') updateFilter([...chips, ...tokenizeFilter(draft)], '')
@@ -61,12 +61,12 @@ export function ListFilter(props: ListFilterProps) {
     >
       <Search size={14} aria-hidden="true" />
       <div className="filter-conditions">
-        {chips.map((word, index) => (
+        {chips.map((token, index) => (
           <Chip
-            // The React key includes the index, because a word can occur twice.
-            key={`${index} ${word}`}
-            word={word}
-            onEdit={() => removeChip(index, word)}
+            // The React key includes the index, because a token can occur twice.
+            key={`${index} ${token}`}
+            token={token}
+            onEdit={() => removeChip(index, token)}
             onRemove={() => removeChip(index, draft)}
           />
         ))}
@@ -105,19 +105,19 @@ export function ListFilter(props: ListFilterProps) {
 }
 
 interface ChipProps {
-  readonly word: string
+  readonly token: string
   readonly onEdit: () => void
   readonly onRemove: () => void
 }
 
-function Chip({ word, onEdit, onRemove }: ChipProps) {
-  const [, operator = '', text = word] = /^([a-z-]+:)(.*)$/i.exec(word) ?? []
+function Chip({ token, onEdit, onRemove }: ChipProps) {
+  const [, operator = '', text = token] = /^([a-z-]+:)(.*)$/i.exec(token) ?? []
   return (
     <span className="chip">
       <button
         type="button"
         className="chip-text"
-        title={`${word}. Click to edit this condition.`}
+        title={`${token}. Click to edit this condition.`}
         onClick={onEdit}
       >
         <span className="truncate">
@@ -128,7 +128,7 @@ function Chip({ word, onEdit, onRemove }: ChipProps) {
       <button
         type="button"
         className="chip-remove"
-        aria-label={`Remove ${word}`}
+        aria-label={`Remove ${token}`}
         tabIndex={-1}
         onClick={onRemove}
       >
@@ -164,20 +164,20 @@ export interface QuickFiltersProps {
 
 /** Toggle buttons for predefined filters. Each button adds its conditions to the current filter, or removes them. */
 export function QuickFilters({ presets, value, onChange }: QuickFiltersProps) {
-  const words = tokenizeFilter(value)
+  const tokens = tokenizeFilter(value)
   return (
     <div className="quick-filters" role="group" aria-label="Quick filters">
       {presets.map(({ label, filter }) => {
-        const presetWords = tokenizeFilter(filter)
-        const isActive = presetWords.every((word) => words.includes(word))
-        const otherWords = words.filter((word) => !presetWords.includes(word))
+        const presetTokens = tokenizeFilter(filter)
+        const isActive = presetTokens.every((token) => tokens.includes(token))
+        const otherTokens = tokens.filter((token) => !presetTokens.includes(token))
         return (
           <button
             key={label}
             type="button"
             aria-pressed={isActive}
             title={filter}
-            onClick={() => onChange([...otherWords, ...(isActive ? [] : presetWords)].join(' '))}
+            onClick={() => onChange([...otherTokens, ...(isActive ? [] : presetTokens)].join(' '))}
           >
             {label}
           </button>
@@ -198,20 +198,20 @@ export interface ConditionCountsProps {
  * Shown when no row matches all conditions. Lists each condition with its number of matching rows and a Remove button.
  */
 export function ConditionCounts({ value, onChange, countMatchingRows }: ConditionCountsProps) {
-  const words = tokenizeFilter(value)
-  if (words.length < 2) return null
+  const tokens = tokenizeFilter(value)
+  if (tokens.length < 2) return null
   return (
     <ul className="condition-counts" aria-label="Matches of each condition">
-      {words.map((word, index) => (
-        // The React key includes the index, because a word can occur twice.
-        <li key={`${index} ${word}`}>
-          <span className="mono truncate">{word}</span>
-          <span>{formatInteger(countMatchingRows(word))}</span>
+      {tokens.map((token, index) => (
+        // The React key includes the index, because a token can occur twice.
+        <li key={`${index} ${token}`}>
+          <span className="mono truncate">{token}</span>
+          <span>{formatInteger(countMatchingRows(token))}</span>
           <Button
             isSmall
             variant="quiet"
-            aria-label={`Remove condition ${word}`}
-            onClick={() => onChange(words.toSpliced(index, 1).join(' '))}
+            aria-label={`Remove condition ${token}`}
+            onClick={() => onChange(tokens.toSpliced(index, 1).join(' '))}
           >
             Remove
           </Button>

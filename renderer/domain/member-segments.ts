@@ -13,8 +13,8 @@ export interface MemberSegment {
 const MAX_LABEL_CLIENTS = 3
 
 /**
- * Returns the periods in which the group had members. Adjacent spans with the same client ids are merged into one
- * segment, for example when only the number of members has changed.
+ * Returns the periods in which the group had members. Adjacent spans with the same label are merged into one segment.
+ * This happens, for example, if only the number of members has changed.
  */
 export function memberSegments(spans: readonly MemberSpan[]): readonly MemberSegment[] {
   const segments: MemberSegment[] = []

@@ -20,8 +20,8 @@ export interface NodeActionDialogState {
 }
 
 /**
- * The dialog that is currently open, or null. It is in a global store because both pages and the command palette can
- * open it.
+ * The dialog that is currently open, or null. The state is global, because pages and the command palette can both open
+ * the dialog.
  */
 const dialogStore = createStore<NodeActionDialogState | null>(null)
 
@@ -54,13 +54,13 @@ const ACTION_LABELS: Readonly<Record<ActionWithConfirmation, string>> = {
 
 function consequenceText(action: ActionWithConfirmation, { role }: LocalNode): string {
   if (role === 'controller') {
-    return 'If a majority of the controllers is still running, the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected, until the controller runs again. Producing and consuming continue on partitions with a leader.'
+    return 'If a majority of the controllers is still running, the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected, until this controller runs again. Clients can still produce to and consume from partitions that have a leader.'
   }
   switch (action) {
     case 'kill':
-      return 'The broker stops immediately, as in a crash, without a clean shutdown. The partitions that it leads have no leader until its session times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
+      return 'The broker stops immediately, as in a crash, without a clean shutdown. The partitions that it leads are unavailable until the broker’s session times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
     case 'restart':
-      return 'The broker transfers the leadership of its partitions to other brokers, shuts down and starts again. Partitions with a single replica are unavailable during the restart. After the restart, the broker replicates the missing records and then leads its partitions again.'
+      return 'The broker transfers the leadership of its partitions to other brokers, shuts down and starts again. Partitions with a single replica are unavailable during the restart. After the restart, the broker catches up with the leaders and then leads its partitions again.'
     case 'stop':
       return 'The broker transfers the leadership of its partitions to other brokers and shuts down. Partitions with a single replica are unavailable until you start the broker again.'
     case 'freeze':
@@ -88,7 +88,7 @@ export function useNodeActions(): {
     const notRunningReason =
       node.state === 'running' || node.state === 'frozen' ? null : 'The node is not running.'
     const isDown = node.state === 'stopped' || node.state === 'failed'
-    const dialogEntry = (action: ActionWithConfirmation, label: string): MenuEntry => ({
+    const createMenuEntry = (action: ActionWithConfirmation, label: string): MenuEntry => ({
       id: action,
       label,
       isDanger: action === 'kill',
@@ -98,12 +98,12 @@ export function useNodeActions(): {
     return [
       isDown
         ? { id: 'start', label: 'Start', onSelect: () => start.mutate(node.id) }
-        : dialogEntry('stop', 'Stop…'),
-      dialogEntry('restart', 'Restart…'),
+        : createMenuEntry('stop', 'Stop…'),
+      createMenuEntry('restart', 'Restart…'),
       node.state === 'frozen'
         ? { id: 'unfreeze', label: 'Unfreeze', onSelect: () => unfreeze.mutate(node.id) }
-        : dialogEntry('freeze', 'Freeze…'),
-      dialogEntry('kill', 'Kill (simulate a crash)…'),
+        : createMenuEntry('freeze', 'Freeze…'),
+      createMenuEntry('kill', 'Kill (simulate a crash)…'),
       'divider',
       ...faults.menuEntriesOf(node),
     ]

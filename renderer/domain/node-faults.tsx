@@ -17,7 +17,7 @@ interface FaultDialogState {
   readonly node: LocalNode
 }
 
-/** This latency is noticeable, but the cluster keeps working. */
+/** The default latency of a slow disk. It is noticeable, but the cluster keeps working. */
 const DEFAULT_LATENCY_MS = 200
 
 /**
@@ -42,7 +42,7 @@ export function useNodeFaults(status: LocalClusterStatus | undefined): {
       ? { id: 'quick', label: 'Restore disk speed', onSelect: () => restoreDiskSpeed.mutate(node.id) }
       : { id: 'slow', label: 'Slow disk…', onSelect: () => setDialogState({ fault: 'slow', node }) },
     ...(node.role === 'broker'
-      ? [removeBrokerMenuEntry(status, () => setDialogState({ fault: 'remove', node }))]
+      ? [createRemoveBrokerEntry(status, () => setDialogState({ fault: 'remove', node }))]
       : []),
   ]
   const close = () => setDialogState(null)
@@ -59,7 +59,7 @@ export function useNodeFaults(status: LocalClusterStatus | undefined): {
   }
 }
 
-function removeBrokerMenuEntry(status: LocalClusterStatus | undefined, onSelect: () => void): MenuEntry {
+function createRemoveBrokerEntry(status: LocalClusterStatus | undefined, onSelect: () => void): MenuEntry {
   const { brokers } = nodesByRole(status?.nodes ?? [])
   const isRemoving = status?.removal?.endedAtMs === null
   return {
@@ -108,26 +108,26 @@ function RemoveBrokerDialog({ node, onClose }: NodeDialogProps) {
       onConfirm={() => mutation.mutate()}
     >
       <p className="secondary">
-        The {node.partitionCount} replicas of the broker move to other brokers. Each old replica is deleted
-        when its replacement is in sync. Then the broker stops and is unregistered from the cluster, and its
-        data is deleted. You can cancel the removal until the broker stops. The removal is not possible if the
+        The broker’s {node.partitionCount} replicas move to other brokers. Each old replica is deleted when
+        its replacement is in sync. Then the broker stops and is unregistered from the cluster, and its data
+        is deleted. You can cancel the removal until the broker stops. The removal is not possible if the
         replication factor of a topic equals the number of brokers.
       </p>
     </ConfirmDialog>
   )
 }
 
-type CutOffTarget = 'all' | 'brokers' | 'controller'
+type CutOffScope = 'all' | 'brokers' | 'controller'
 
 function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
   const client = useClient()
-  const [cutOffTarget, setCutOffTarget] = useState<CutOffTarget>('all')
-  const nodesByTarget: Readonly<Record<CutOffTarget, readonly LocalNode[]>> = {
+  const [cutOffScope, setCutOffScope] = useState<CutOffScope>('all')
+  const nodesByScope: Readonly<Record<CutOffScope, readonly LocalNode[]>> = {
     all: status.nodes,
     brokers: nodesByRole(status.nodes).brokers,
     controller: votersOf(status.nodes),
   }
-  const otherNodeIds = nodesByTarget[cutOffTarget].map(({ id }) => id).filter((id) => id !== node.id)
+  const otherNodeIds = nodesByScope[cutOffScope].map(({ id }) => id).filter((id) => id !== node.id)
   const mutation = useMutation({
     mutationFn: () => client.localCluster.cutOff({ groups: [[node.id], otherNodeIds] }),
     onSuccess: onClose,
@@ -142,10 +142,10 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
       onConfirm={() => mutation.mutate()}
     >
       {node.role === 'broker' && (
-        <Segmented<CutOffTarget>
+        <Segmented<CutOffScope>
           label="Cut off from"
-          value={cutOffTarget}
-          onChange={setCutOffTarget}
+          value={cutOffScope}
+          onChange={setCutOffScope}
           options={[
             { value: 'all', label: 'All nodes' },
             { value: 'brokers', label: 'Brokers only' },
@@ -154,18 +154,18 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
         />
       )}
       <p className="secondary">
-        {cutOffConsequence(node, cutOffTarget)} To end the simulation, select “Reconnect the network” in the
+        {cutOffConsequence(node, cutOffScope)} To end the simulation, select “Reconnect the network” in the
         menu of the node.
       </p>
     </ConfirmDialog>
   )
 }
 
-function cutOffConsequence({ role }: LocalNode, cutOffTarget: CutOffTarget): string {
+function cutOffConsequence({ role }: LocalNode, cutOffScope: CutOffScope): string {
   if (role === 'controller') {
     return 'All traffic between this controller and the other nodes is blocked. If the other controllers are a majority of the quorum, one of them remains or becomes the active controller, and the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected. Clients still reach the brokers.'
   }
-  switch (cutOffTarget) {
+  switch (cutOffScope) {
     case 'all':
       return 'All traffic between the broker and the other nodes is blocked. When the broker’s session times out, the controller fences the broker and elects new leaders. Clients still reach the broker, but produce requests with acks=all time out.'
     case 'brokers':
@@ -193,8 +193,8 @@ function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
       onConfirm={() => mutation.mutate()}
     >
       <p className="secondary">
-        Adds this latency to each write and flush. The node is blocked during this time. Producers wait, and
-        slow followers leave the ISR. A very slow broker sends its heartbeats too late and is fenced.
+        Adds the latency below to each write and flush. The node is blocked during each delay. Producers wait,
+        and slow followers leave the ISR. A very slow broker sends its heartbeats too late and is fenced.
       </p>
       <NumberField
         label="Milliseconds per write"

@@ -5,25 +5,29 @@ import { downControllersIfQuorumLost } from './node-name.ts'
 
 describe('downControllersIfQuorumLost', () => {
   const controller = (state: LocalNode['state'], id = 101) => fakeLocalNode(id, { role: 'controller', state })
-  const lostIds = (...nodes: LocalNode[]) => downControllersIfQuorumLost(nodes).map(({ id }) => id)
+  const downControllerIds = (...nodes: LocalNode[]) => downControllersIfQuorumLost(nodes).map(({ id }) => id)
 
   it('returns the only controller if it is down', () => {
-    expect(lostIds(fakeLocalNode(1), controller('stopped'))).toEqual([101])
-    expect(lostIds(fakeLocalNode(1), controller('failed'))).toEqual([101])
+    expect(downControllerIds(fakeLocalNode(1), controller('stopped'))).toEqual([101])
+    expect(downControllerIds(fakeLocalNode(1), controller('failed'))).toEqual([101])
   })
 
   it('returns an empty list while the controller runs, even if a broker is down', () => {
-    expect(lostIds(fakeLocalNode(1, { state: 'stopped' }), controller('running'))).toEqual([])
-    expect(lostIds()).toEqual([])
+    expect(downControllerIds(fakeLocalNode(1, { state: 'stopped' }), controller('running'))).toEqual([])
+    expect(downControllerIds()).toEqual([])
   })
 
   it('returns an empty list while a majority of the controllers runs', () => {
-    const [second, third] = [controller('running', 102), controller('running', 103)]
-    expect(lostIds(controller('stopped'), second, third)).toEqual([])
-    expect(lostIds(controller('stopped'), second, controller('frozen', 103))).toEqual([101, 103])
+    const [secondController, thirdController] = [controller('running', 102), controller('running', 103)]
+    expect(downControllerIds(controller('stopped'), secondController, thirdController)).toEqual([])
+    expect(downControllerIds(controller('stopped'), secondController, controller('frozen', 103))).toEqual([
+      101, 103,
+    ])
   })
 
   it('returns a combined broker and controller node if it is down', () => {
-    expect(lostIds(fakeLocalNode(1, { role: 'combined', state: 'stopped' }), fakeLocalNode(2))).toEqual([1])
+    expect(
+      downControllerIds(fakeLocalNode(1, { role: 'combined', state: 'stopped' }), fakeLocalNode(2)),
+    ).toEqual([1])
   })
 })

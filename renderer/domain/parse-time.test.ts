@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { parseTime } from './parse-time.ts'
 
 const nowMs = Date.parse('2026-03-01T12:00:00Z')
-const utc = { timeZone: 'utc', nowMs } as const
+const utcOptions = { timeZone: 'utc', nowMs } as const
 const parseToIso = (text: string) => {
-  const timeMs = parseTime(text, utc)
+  const timeMs = parseTime(text, utcOptions)
   return timeMs === null ? null : new Date(timeMs).toISOString()
 }
 
@@ -34,13 +34,13 @@ describe('parseTime', () => {
   })
 
   it('accepts microsecond and nanosecond timestamps that fit in int64, and clamps times before 1970 to 0', () => {
-    expect(parseTime('1700000000000123', utc)).toBe(1_700_000_000_000_123)
-    expect(parseTime('1700000000000123456', utc)).toBe('1700000000000123456')
-    expect(parseTime('9223372036854775808', utc)).toBeNull()
-    expect(parseTime('99999999999999d ago', utc)).toBe(0)
+    expect(parseTime('1700000000000123', utcOptions)).toBe(1_700_000_000_000_123)
+    expect(parseTime('1700000000000123456', utcOptions)).toBe('1700000000000123456')
+    expect(parseTime('9223372036854775808', utcOptions)).toBeNull()
+    expect(parseTime('99999999999999d ago', utcOptions)).toBe(0)
   })
 
   it.each(['', 'soon', '42', '2026-13-40', '25:99', 'ago'])('rejects "%s"', (text) => {
-    expect(parseTime(text, utc)).toBeNull()
+    expect(parseTime(text, utcOptions)).toBeNull()
   })
 })

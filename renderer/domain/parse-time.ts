@@ -32,8 +32,9 @@ export interface TimeContext {
 }
 
 /**
- * Returns epoch milliseconds, or null if the text is not a time. A number of 12 to 19 digits is an epoch timestamp. It
- * is not converted, even if it is in microseconds or nanoseconds. A time without a date refers to the current day.
+ * Returns epoch milliseconds, or null if the text is not a time. A number of 12 to 19 digits is an epoch timestamp.
+ * Such a number is returned unchanged, even if it is in microseconds or nanoseconds. A time without a date refers to
+ * the current day.
  */
 export function parseTime(text: string, context: TimeContext): RecordTime | null {
   const trimmedText = text.trim()

@@ -1,8 +1,8 @@
 /** Parses and formats lists of partitions such as `3, 7-12`. */
 
 /**
- * Returns the partitions in a text, sorted and without duplicates. Returns null if the text is invalid or a partition
- * does not exist.
+ * Returns the partitions that the text lists, sorted and without duplicates. Returns null if the text is invalid or a
+ * partition does not exist.
  */
 export function parsePartitions(text: string, partitionCount: number): readonly number[] | null {
   const selectedPartitions = new Set<number>()

@@ -9,7 +9,7 @@ import type { ConnectionId } from '#contract/values'
 import { nowMs } from '../lib/now.ts'
 
 /** Refresh interval of visible lists. */
-const LIST_INTERVAL_MS = 5_000
+const LIST_REFRESH_INTERVAL_MS = 5_000
 /**
  * If the topic lag query returns at least this many entries, it is refreshed less often. The query is expensive because
  * it fetches the offsets of all groups.
@@ -17,7 +17,7 @@ const LIST_INTERVAL_MS = 5_000
 const SLOW_REFRESH_THRESHOLD = 1_000
 const SLOW_REFRESH_INTERVAL_MS = 30_000
 /** Refresh interval of detail views, such as one topic. */
-export const DETAIL_INTERVAL_MS = 2_000
+export const DETAIL_REFRESH_INTERVAL_MS = 2_000
 
 /** Sampling interval of the metrics history. */
 const SAMPLE_INTERVAL_MS = 10_000
@@ -30,13 +30,13 @@ export const brokerQueries = {
     queryOptions({
       queryKey: [...brokerQueries.all(id), 'summary'],
       queryFn: ({ signal }) => client.brokers.summary({ connectionId: id }, { signal }),
-      refetchInterval: DETAIL_INTERVAL_MS,
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
   quorum: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       queryKey: [...brokerQueries.all(id), 'quorum'],
       queryFn: ({ signal }) => client.brokers.quorum({ connectionId: id }, { signal }),
-      refetchInterval: DETAIL_INTERVAL_MS,
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
   configs: (client: AppClient, id: ConnectionId, brokerId: number) =>
     queryOptions({
@@ -51,25 +51,27 @@ export const topicQueries = {
     queryOptions({
       queryKey: [...topicQueries.all(id), 'list'],
       queryFn: ({ signal }) => client.topics.list({ connectionId: id }, { signal }),
-      refetchInterval: LIST_INTERVAL_MS,
+      refetchInterval: LIST_REFRESH_INTERVAL_MS,
     }),
   lags: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       queryKey: [...topicQueries.all(id), 'lags'],
       queryFn: ({ signal }) => client.topics.lags({ connectionId: id }, { signal }),
       refetchInterval: ({ state }) =>
-        (state.data?.lags.length ?? 0) < SLOW_REFRESH_THRESHOLD ? LIST_INTERVAL_MS : SLOW_REFRESH_INTERVAL_MS,
+        (state.data?.lags.length ?? 0) < SLOW_REFRESH_THRESHOLD
+          ? LIST_REFRESH_INTERVAL_MS
+          : SLOW_REFRESH_INTERVAL_MS,
     }),
   get: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
       queryKey: [...topicQueries.all(id), 'get', name],
       queryFn: ({ signal }) => client.topics.get({ connectionId: id, name }, { signal }),
-      refetchInterval: DETAIL_INTERVAL_MS,
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
   /** The statistics of one topic. They need six Kafka requests, so use this query only for values that rarely change. */
-  slowStats: (client: AppClient, id: ConnectionId, name: string) =>
+  summaryStats: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
-      queryKey: [...topicQueries.all(id), 'slow-stats', name],
+      queryKey: [...topicQueries.all(id), 'summary-stats', name],
       queryFn: ({ signal }) => client.topics.stats({ connectionId: id, names: [name] }, { signal }),
       refetchInterval: SLOW_REFRESH_INTERVAL_MS,
     }),
@@ -82,7 +84,7 @@ export const topicQueries = {
     queryOptions({
       queryKey: [...topicQueries.all(id), 'consumers', name],
       queryFn: ({ signal }) => client.topics.consumers({ connectionId: id, name }, { signal }),
-      refetchInterval: DETAIL_INTERVAL_MS,
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
 }
 
@@ -92,14 +94,14 @@ export const groupQueries = {
     queryOptions({
       queryKey: [...groupQueries.all(id), 'list'],
       queryFn: ({ signal }) => client.groups.list({ connectionId: id }, { signal }),
-      refetchInterval: LIST_INTERVAL_MS,
+      refetchInterval: LIST_REFRESH_INTERVAL_MS,
     }),
   summaries: (client: AppClient, id: ConnectionId, groupIds: readonly string[]) =>
     queryOptions({
       queryKey: [...groupQueries.all(id), 'summaries', groupIds],
       queryFn: ({ signal }) =>
         client.groups.summaries({ connectionId: id, groupIds: [...groupIds] }, { signal }),
-      refetchInterval: DETAIL_INTERVAL_MS,
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
       enabled: groupIds.length > 0,
     }),
 }
@@ -112,14 +114,16 @@ export const schemaQueries = {
       queryKey: [...schemaQueries.all(id), 'list', withDeleted],
       queryFn: ({ signal }) => client.schemas.list({ connectionId: id, withDeleted }, { signal }),
       refetchInterval: ({ state }) =>
-        state.error instanceof AppError && state.error.code === 'unsupported' ? false : LIST_INTERVAL_MS,
+        state.error instanceof AppError && state.error.code === 'unsupported'
+          ? false
+          : LIST_REFRESH_INTERVAL_MS,
     }),
   /** All versions of a subject, newest first. */
   versions: (client: AppClient, id: ConnectionId, subject: string) =>
     queryOptions({
       queryKey: [...schemaQueries.all(id), 'versions', subject],
       queryFn: ({ signal }) => client.schemas.versions({ connectionId: id, subject }, { signal }),
-      refetchInterval: LIST_INTERVAL_MS,
+      refetchInterval: LIST_REFRESH_INTERVAL_MS,
     }),
 }
 

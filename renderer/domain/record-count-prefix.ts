@@ -25,6 +25,6 @@ export function recordCountPrefix({
   if (isRecordCountExact) return { symbol: '', reason: undefined }
   return {
     symbol: '≈',
-    reason: 'At most this many: compaction removes records, and transaction markers use offsets',
+    reason: 'At most this many: compaction removes records, and transaction markers occupy offsets',
   }
 }

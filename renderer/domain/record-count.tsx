@@ -2,12 +2,12 @@ import type { ReactNode } from 'react'
 import type { TopicStats } from '#contract/topics'
 import { formatInteger } from '../lib/format-number.ts'
 import { recordCountPrefix } from './record-count-prefix.ts'
-import { Missing } from './values.tsx'
+import { MissingValue } from './values.tsx'
 
 /** Shows the record count of a topic, prefixed with ≈ or ≥ if the count is not exact. */
 export function RecordCount({ stats }: { readonly stats: TopicStats }) {
   const { recordCount } = stats
-  if (recordCount === null) return <Missing reason="no partition could be read" />
+  if (recordCount === null) return <MissingValue reason="no partition could be read" />
   const { symbol, reason } = recordCountPrefix(stats)
   return (
     <span className={recordCount === 0 && symbol === '' ? 'muted nowrap' : 'nowrap'} title={reason}>

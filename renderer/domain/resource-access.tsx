@@ -2,10 +2,10 @@ import { useQuery } from '@tanstack/react-query'
 import {
   ACL_WILDCARD,
   aclText,
-  type Grant,
   listPrincipals,
   MAX_MATRIX_CELLS,
   type MatrixRow,
+  type OperationDecision,
   toKafkaCliName,
 } from '#contract/acls'
 import { useClient } from '../bridge/client-context.tsx'
@@ -20,7 +20,7 @@ import { EmptyState } from '../ui/empty-state.tsx'
 import { aclQueries } from './acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from './acl-states.tsx'
 import { useConnectionId } from './connection-context.tsx'
-import { Failure } from './describe-error.tsx'
+import { LoadFailure } from './describe-error.tsx'
 
 /** The Access tab: each principal's permissions on a topic or group, and the ACLs that allow or deny them. */
 export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP'; readonly name: string }) {
@@ -45,7 +45,7 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
   if (aclListQuery.data?.state === 'no-authorizer') return <NoAuthorizerNotice />
   const failedQuery = [aclListQuery, matrixQuery].find(({ data, isError }) => isError && data === undefined)
   if (failedQuery !== undefined)
-    return <Failure what="ACLs" error={failedQuery.error} onRetry={() => void failedQuery.refetch()} />
+    return <LoadFailure what="ACLs" error={failedQuery.error} onRetry={() => void failedQuery.refetch()} />
   return (
     <>
       {principals.length > MAX_MATRIX_CELLS && (
@@ -81,7 +81,7 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
 }
 
 /** Describes the ACL that allows or denies an operation, for example `Allow Read on topics orders*, from any host`. */
-export function grantReason({ acl }: Grant): string {
+export function grantReason({ acl }: OperationDecision): string {
   return acl === null
     ? 'The resource has no ACLs, so all users have access'
     : `${toKafkaCliName(acl.permission)} ${aclText(acl)}${acl.principal === 'User:*' ? ', for all users' : ''}`
@@ -93,7 +93,7 @@ const formatOperations = ({ cells }: MatrixRow, isAllowed: boolean) =>
     .filter((grant) => grant.isAllowed === isAllowed)
     .map(({ operation }) => toKafkaCliName(operation))
     .join(', ')
-const textCell = (text: string) => (
+const renderTextCell = (text: string) => (
   <span className="truncate" title={text}>
     {text}
   </span>
@@ -104,7 +104,7 @@ const COLUMNS: readonly Column<MatrixRow>[] = [
     id: 'principal',
     header: 'Principal',
     width: 200,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ principal }) => principal,
     cell: ({ principal }) => <span className="mono truncate">{principal}</span>,
   },
@@ -112,7 +112,7 @@ const COLUMNS: readonly Column<MatrixRow>[] = [
     id: 'allowed',
     header: 'Allowed',
     width: 220,
-    cell: (row) => textCell(row.isSuperUser ? 'Everything' : formatOperations(row, true)),
+    cell: (row) => renderTextCell(row.isSuperUser ? 'Everything' : formatOperations(row, true)),
   },
   {
     id: 'denied',
@@ -127,6 +127,6 @@ const COLUMNS: readonly Column<MatrixRow>[] = [
     width: 400,
     isFlexible: true,
     cell: ({ isSuperUser, cells }) =>
-      textCell(isSuperUser ? 'Super user' : [...new Set(cells.flat().map(grantReason))].join('; ')),
+      renderTextCell(isSuperUser ? 'Super user' : [...new Set(cells.flat().map(grantReason))].join('; ')),
   },
 ]

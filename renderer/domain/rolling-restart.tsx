@@ -55,9 +55,9 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
       >
         <p className="secondary">
           Each broker transfers the leadership of its partitions to other brokers, shuts down and starts
-          again. The next broker restarts when all replicas are in sync. Partitions with several replicas stay
-          available. Partitions with a single replica are unavailable while their broker restarts. If you
-          cancel the rolling restart, the current broker still completes its restart.
+          again. The next broker restarts only after all replicas are in sync again. Partitions with several
+          replicas stay available. Partitions with a single replica are unavailable while their broker
+          restarts. If you cancel the rolling restart, the current broker still completes its restart.
         </p>
       </ConfirmDialog>
     ),

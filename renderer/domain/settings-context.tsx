@@ -33,7 +33,7 @@ export function SettingsProvider({ children }: { readonly children: ReactNode })
       try {
         await client.settings.update(change)
       } finally {
-        setUnsavedChanges((current) => withoutKeys(current, change))
+        setUnsavedChanges((current) => omitSavedChanges(current, change))
       }
     },
     [client],
@@ -53,6 +53,6 @@ export function useSettings(): SettingsControl {
   return useContext(SettingsContext)
 }
 
-function withoutKeys(current: Partial<Settings>, savedChanges: Partial<Settings>): Partial<Settings> {
+function omitSavedChanges(current: Partial<Settings>, savedChanges: Partial<Settings>): Partial<Settings> {
   return Object.fromEntries(Object.entries(current).filter(([key]) => !(key in savedChanges)))
 }

@@ -2,7 +2,7 @@ import { useMutation } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
 import { Button } from '../ui/button.tsx'
 import { errorMessage } from './describe-error.tsx'
-import { usePlan } from './plan-context.tsx'
+import { useStagedChanges } from './staged-changes-context.tsx'
 
 export interface StageButtonProps {
   readonly changes: readonly ClusterChange[]
@@ -12,7 +12,7 @@ export interface StageButtonProps {
 
 /** Adds the changes of a dialog to the staged changes. The cluster does not change yet. */
 export function StageButton({ changes, disabledReason, onStaged }: StageButtonProps) {
-  const { stage } = usePlan()
+  const { stage } = useStagedChanges()
   const stageMutation = useMutation({ mutationFn: () => stage(changes), onSuccess: onStaged })
   return (
     <span className="row">

@@ -1,6 +1,6 @@
 import { PageLink } from '../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../navigation/routes.ts'
-import { MiddleText } from '../ui/middle-text.tsx'
+import { MiddleTruncatedText } from '../ui/middle-truncated-text.tsx'
 import { useConnectionId } from './connection-context.tsx'
 import './domain.css'
 
@@ -15,7 +15,7 @@ export function TopicLink({ name, tab }: { readonly name: string; readonly tab?:
       to={routes.topic(connectionId, name, tab === undefined ? {} : { tab })}
       keepsTabState
     >
-      <MiddleText text={name} />
+      <MiddleTruncatedText text={name} />
     </PageLink>
   )
 }
@@ -30,7 +30,7 @@ export function GroupLink({ groupId }: { readonly groupId: string }) {
       {...(groupId === '' ? {} : { 'aria-label': groupId })}
       to={routes.group(connectionId, groupId)}
     >
-      {groupId === '' ? '(empty id)' : <MiddleText text={groupId} />}
+      {groupId === '' ? '(empty id)' : <MiddleTruncatedText text={groupId} />}
     </PageLink>
   )
 }
@@ -51,7 +51,7 @@ export function SubjectLink({ subject, version }: SubjectLinkProps) {
       aria-label={subject}
       to={routes.schema(connectionId, subject, version === undefined ? {} : { version })}
     >
-      <MiddleText text={subject} />
+      <MiddleTruncatedText text={subject} />
     </PageLink>
   )
 }

@@ -21,7 +21,7 @@ export function UnavailabilityBanner({ map }: { readonly map: ClusterMap }) {
             The cluster did not respond; retrying.{' '}
             {hasData && (
               <>
-                The data is from <Timestamp ms={atMs} />.{' '}
+                The data was last updated at <Timestamp ms={atMs} />.{' '}
               </>
             )}
             {error}

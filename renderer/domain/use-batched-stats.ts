@@ -1,7 +1,7 @@
 /**
  * Loads the statistics of topics or groups, such as size and lag, in batches. Statistics of visible rows are loaded
- * first. Statistics of other rows are loaded only if a sort order or a filter needs them. Pages share the statistics in
- * the query cache.
+ * first. Statistics of other rows are loaded only if a sort order or a filter needs them. The statistics are stored in
+ * the query cache, so all pages share them.
  */
 import { type QueryKey, replaceEqualDeep, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
@@ -9,7 +9,7 @@ import { nowMs } from '../lib/now.ts'
 
 /** Refresh interval for off-screen rows, when sorting or filtering needs their statistics. */
 const OFF_SCREEN_MAX_AGE_MS = 60_000
-const IDLE_PAUSE_MS = 500
+const IDLE_POLL_INTERVAL_MS = 500
 const SLOW_AFTER_MS = 4_000
 const RETRY_BACKOFF_MS = 5_000
 
@@ -39,7 +39,7 @@ export interface StatsRequest {
 }
 
 export interface StatsView<T> {
-  readonly byName: LoadedStatsByName<T>
+  readonly statsByName: LoadedStatsByName<T>
   /** The error of the last batch, or null. */
   readonly error: unknown
   /** True if the current batch takes longer than `SLOW_AFTER_MS`. */
@@ -74,7 +74,7 @@ export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest
     })
     return () => controller.abort()
   }, [source, queryClient, visibleNames, allNames, needsAllRows])
-  return { byName: data, error, isSlow }
+  return { statsByName: data, error, isSlow }
 }
 
 /**
@@ -112,7 +112,7 @@ function addBatch<T>(
   return updatedStats
 }
 
-interface StatsLoader<T> {
+interface StatsLoopOptions<T> {
   readonly source: StatsSource<T>
   readonly signal: AbortSignal
   readonly getNextBatch: () => string[]
@@ -121,12 +121,12 @@ interface StatsLoader<T> {
   readonly onSlowChange: (isSlow: boolean) => void
 }
 
-async function loadRepeatedly<T>(loader: StatsLoader<T>): Promise<void> {
-  const { source, signal, getNextBatch, onBatchLoaded, onError, onSlowChange } = loader
+async function loadRepeatedly<T>(options: StatsLoopOptions<T>): Promise<void> {
+  const { source, signal, getNextBatch, onBatchLoaded, onError, onSlowChange } = options
   while (!signal.aborted) {
     const names = document.hidden ? [] : getNextBatch()
     if (names.length === 0) {
-      await wait(IDLE_PAUSE_MS, signal)
+      await wait(IDLE_POLL_INTERVAL_MS, signal)
       continue
     }
     const timer = setTimeout(() => onSlowChange(true), SLOW_AFTER_MS)

@@ -7,36 +7,36 @@ import { useClient } from '../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from './connection-context.tsx'
 import { useLocalCluster } from './local-cluster-context.tsx'
 import { downControllersIfQuorumLost, isServing, nodesByRole } from './node-name.ts'
-import { brokerQueries, DETAIL_INTERVAL_MS } from './queries.ts'
+import { brokerQueries, DETAIL_REFRESH_INTERVAL_MS } from './queries.ts'
 import { useLocalNodes } from './use-local-nodes.ts'
 
 /** Refresh interval while a broker is down and the controller has not fenced it yet. */
-const UNFENCED_INTERVAL_MS = 300
+const FAST_REFRESH_INTERVAL_MS = 300
 
 /**
- * Returns the brokers of the current connection and refreshes them periodically. In the local cluster, the process
- * supervisor detects immediately that a broker is down. The controller fences the broker only after the session
- * timeout. Until then, this hook marks the broker as fenced.
+ * Returns the cluster summary of the current connection and refreshes it periodically. In the local cluster, the
+ * process supervisor detects immediately that a broker is down, but the controller fences the broker only after the
+ * session timeout. This hook reports such a broker as fenced immediately.
  */
 export function useClusterSummary() {
   const client = useClient()
   const connectionId = useConnectionId()
   const nodes = useLocalNodes()
   const options = brokerQueries.summary(client, connectionId)
-  const query = useQuery({
+  const summaryQuery = useQuery({
     ...options,
     // Refresh more often until the controller has fenced the broker.
     refetchInterval: ({ state: { data } }) =>
       data !== undefined && markDownBrokers(data, nodes).unfencedDownBrokerIds.length > 0
-        ? UNFENCED_INTERVAL_MS
-        : DETAIL_INTERVAL_MS,
+        ? FAST_REFRESH_INTERVAL_MS
+        : DETAIL_REFRESH_INTERVAL_MS,
   })
   const summaryWithDownBrokers = useMemo(
-    () => (query.data === undefined ? undefined : markDownBrokers(query.data, nodes)),
-    [query.data, nodes],
+    () => (summaryQuery.data === undefined ? undefined : markDownBrokers(summaryQuery.data, nodes)),
+    [summaryQuery.data, nodes],
   )
   return {
-    query,
+    summaryQuery,
     summary: summaryWithDownBrokers?.summary,
     unfencedDownBrokers: summaryWithDownBrokers?.unfencedDownBrokerIds ?? [],
     lostControllers: downControllersIfQuorumLost(nodes),

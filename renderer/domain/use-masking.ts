@@ -8,7 +8,7 @@ export const MASKING_SHORTCUT = 'mod+shift+h'
  * Set this as the `meta` option of a query whose results contain Kafka records. The cached results are then cleared
  * when the masking settings change.
  */
-export const HAS_RECORDS = { hasRecords: true } as const
+export const HAS_RECORDS_META = { hasRecords: true } as const
 
 /** A cache key that changes with the masking settings. Records cached under a different key must not be shown. */
 export function useMaskingKey(): string {
@@ -17,8 +17,8 @@ export function useMaskingKey(): string {
 }
 
 /**
- * Toggles masking. `isMasking` changes only after the back end has saved the setting, so records that are reloaded
- * afterwards already use the new setting.
+ * Returns the masking state and a function that toggles it. `isMasking` changes only after the back end has saved the
+ * setting, so records that are reloaded afterwards already use the new setting.
  */
 export function useMasking(): { readonly isMasking: boolean; readonly toggle: () => void } {
   const client = useClient()

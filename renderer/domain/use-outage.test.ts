@@ -10,6 +10,6 @@ it.each([
   ['a cluster whose brokers were all killed', 'degraded', [broker('stopped'), broker('stopped')], true],
   ['a cluster with one running broker', 'degraded', [broker('stopped'), broker('running')], false],
   ['a starting cluster', 'starting', [broker('stopped')], false],
-] as const)('isStopped reports whether all brokers are down for %s', (_name, state, nodes, expected) => {
+] as const)('`isStopped` returns the expected result for %s', (_name, state, nodes, expected) => {
   expect(isStopped({ state, nodes: [...nodes] })).toBe(expected)
 })

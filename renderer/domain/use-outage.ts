@@ -11,19 +11,20 @@ export interface Outage {
   readonly sinceMs: number | null
   readonly reason: string | null
   /** The time of the next connection attempt; null if the cluster is stopped. */
-  readonly nextCheckMs: number | null
+  readonly nextRetryAtMs: number | null
 }
 
 /** Returns true if no broker is running: the cluster was stopped, failed to start, or all its brokers stopped. */
 export function isStopped({ state, nodes }: Pick<LocalClusterStatus, 'state' | 'nodes'>): boolean {
   const brokers = nodes.filter(({ role }) => role !== 'controller')
-  const haveAllStopped =
+  const areAllBrokersStopped =
     brokers.length > 0 && brokers.every((broker) => ['stopped', 'failed'].includes(broker.state))
-  return state === 'stopped' || state === 'failed' || (state !== 'starting' && haveAllStopped)
+  return state === 'stopped' || state === 'failed' || (state !== 'starting' && areAllBrokersStopped)
 }
 
 /**
- * Returns the outage of the current cluster. Returns null while the cluster responds, or while Loupe connects to it.
+ * Returns the outage of the current cluster. Returns null while the cluster responds, or while Loupe is still
+ * connecting.
  */
 export function useOutage(): Outage | null {
   const { id, state } = useConnection()
@@ -34,7 +35,7 @@ export function useOutage(): Outage | null {
       isStopped: true,
       sinceMs: nodeStopTimesMs.length === 0 ? null : Math.max(...nodeStopTimesMs),
       reason: localCluster.error,
-      nextCheckMs: null,
+      nextRetryAtMs: null,
     }
   }
   if (state?.state !== 'failed') return null
@@ -42,6 +43,6 @@ export function useOutage(): Outage | null {
     isStopped: false,
     sinceMs: state.failingSinceMs,
     reason: state.error,
-    nextCheckMs: state.nextCheckMs,
+    nextRetryAtMs: state.nextCheckMs,
   }
 }

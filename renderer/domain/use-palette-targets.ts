@@ -21,7 +21,7 @@ export interface PaletteTargetSource<T> {
  * Returns the topics, groups or brokers of all connected clusters for the command palette, starting with the current
  * cluster. Does not connect to disconnected clusters. Pass the same `source` object on every render.
  */
-export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly PaletteTarget[] {
+export function useResourcePaletteTargets<T>(source: PaletteTargetSource<T>): readonly PaletteTarget[] {
   const client = useClient()
   const { currentId, profiles, states } = useConnections()
   const otherConnections = profiles.filter(
@@ -33,7 +33,7 @@ export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly
   ])
   const combine = useCallback(
     (results: readonly UseQueryResult<T>[]): readonly PaletteTarget[] => {
-      const connections = JSON.parse(connectionsKey) as readonly [ConnectionId, string | null][] // the type of `connectionsKey` before JSON.stringify
+      const connections = JSON.parse(connectionsKey) as readonly [ConnectionId, string | null][] // safe, because `connectionsKey` is the JSON text of a value of this type
       return results.flatMap(({ data }, index) => {
         const [connectionId, connectionName] = connections[index] ?? []
         if (data === undefined || connectionId === undefined) return []
@@ -50,7 +50,7 @@ export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly
       ...(source.queryOptionsFor(client, id) as {
         readonly queryKey: readonly unknown[]
         readonly queryFn: () => Promise<T>
-      }), // the source returns query options for T
+      }), // safe, because the source returns query options for `T`
       refetchInterval: false as const,
       staleTime: id === currentId ? 0 : OTHER_CONNECTIONS_STALE_MS,
     })),

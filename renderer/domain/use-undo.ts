@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { type ClusterChange, confirmationNameOf, objectNameOf } from '#contract/changes'
+import { type ClusterChange, getChangedObjectName, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { useClient } from '../bridge/client-context.tsx'
 import { useConnection } from './connection-context.tsx'
@@ -7,8 +7,8 @@ import { useGuardedAction } from './guarded-action.tsx'
 import { connectionKey } from './queries.ts'
 
 /**
- * Returns a mutation that applies a change to restore a previous value. The mutation asks for a confirmation if the
- * connection’s protection mode requires one, and resolves to false if the user cancels.
+ * Returns a mutation that restores a previous value by applying the given change. The mutation asks for a confirmation
+ * if the connection’s protection mode requires one, and resolves to false if the user cancels.
  */
 export function useUndo() {
   const client = useClient()
@@ -19,9 +19,9 @@ export function useUndo() {
     mutationFn: async (change: ClusterChange): Promise<boolean> => {
       const answer = await confirm({
         title: 'Undo change',
-        description: `Restores the previous value for ${objectNameOf(change) ?? 'the schema registry'}. Deleted records are not restored.`,
+        description: `Restores the previous value for ${getChangedObjectName(change) ?? 'the schema registry'}. Deleted records are not restored.`,
         confirmLabel: 'Undo',
-        objectName: confirmationNameOf([change], name),
+        objectName: getConfirmationText([change], name),
       })
       if (answer === null) return false
       const [result] = await client.changes.apply({ connectionId: id, changes: [{ change }], ...answer })

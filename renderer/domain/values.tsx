@@ -5,12 +5,12 @@ import { formatAgo, formatDuration } from '../lib/format-duration.ts'
 import { formatCompact, formatInteger, plural } from '../lib/format-number.ts'
 import { formatDate, formatDateTime, formatIso, formatTimeOfDay } from '../lib/format-time.ts'
 import { nowMs } from '../lib/now.ts'
-import { type ProbableTime, probableTimeOf, type RecordTime } from '../lib/record-time.ts'
+import { guessTimeUnit, type ProbableTime, type RecordTime } from '../lib/record-time.ts'
 import { useSettings } from './settings-context.tsx'
 import './domain.css'
 
 /** A dash for a missing value. The tooltip explains why it is missing. */
-export function Missing({ reason = 'not known' }: { readonly reason?: string }) {
+export function MissingValue({ reason = 'unknown' }: { readonly reason?: string }) {
   return (
     <span className="muted" title={reason}>
       <span aria-hidden="true">–</span>
@@ -20,12 +20,12 @@ export function Missing({ reason = 'not known' }: { readonly reason?: string }) 
 }
 
 export function Count({ value }: { readonly value: number | null }) {
-  return value === null ? <Missing /> : <span className="figure">{formatInteger(value)}</span>
+  return value === null ? <MissingValue /> : <span className="figure">{formatInteger(value)}</span>
 }
 
 /** Shows an offset without rounding. The tooltip shows it without thousands separators. */
 export function OffsetText({ value }: { readonly value: number | string | null }) {
-  if (value === null || Number(value) < 0) return <Missing />
+  if (value === null || Number(value) < 0) return <MissingValue />
   return (
     <span className="mono figure" title={String(value)}>
       {formatInteger(value)}
@@ -34,7 +34,7 @@ export function OffsetText({ value }: { readonly value: number | string | null }
 }
 
 export function Bytes({ value }: { readonly value: number | null }) {
-  if (value === null || value < 0) return <Missing />
+  if (value === null || value < 0) return <MissingValue />
   return (
     <span className={value === 0 ? 'muted figure' : 'figure'} title={`${formatInteger(value)} B`}>
       {formatBytes(value)}
@@ -43,12 +43,12 @@ export function Bytes({ value }: { readonly value: number | null }) {
 }
 
 export function Rate({ value, unit = 'rec' }: { readonly value: number | null; readonly unit?: string }) {
-  if (value === null) return <Missing reason="available after the second measurement" />
+  if (value === null) return <MissingValue reason="available after the second measurement" />
   return <span className={value === 0 ? 'muted figure' : 'figure'}>{formatRate(value, unit)}</span>
 }
 
 export function Duration({ ms }: { readonly ms: number | null }) {
-  if (ms === null) return <Missing />
+  if (ms === null) return <MissingValue />
   return (
     <span className="figure" title={`${formatInteger(Math.round(ms))} ms`}>
       {formatDuration(ms)}
@@ -70,8 +70,8 @@ export interface TimestampProps {
  */
 export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
   const { timeZone } = useSettings().settings
-  if (time === null || Number(time) < 0) return <Missing reason="no timestamp" />
-  const probableTime = probableTimeOf(time)
+  if (time === null || Number(time) < 0) return <MissingValue reason="no timestamp" />
+  const probableTime = guessTimeUnit(time)
   if (probableTime !== null) return <TooLargeTimestamp time={time} probableTime={probableTime} form={form} />
   const ms = Number(time)
   const now = nowMs()
@@ -106,8 +106,8 @@ function TooLargeTimestamp({
   readonly form: NonNullable<TimestampProps['form']>
 }) {
   const { timeZone } = useSettings().settings
-  const probableDate = `Probably ${probableTime.unit}: ${formatDateTime(probableTime.timestampMs, timeZone)}`
-  const reason = `Too large for milliseconds. ${probableDate}`
+  const probableDateText = `Probably ${probableTime.unit}: ${formatDateTime(probableTime.timestampMs, timeZone)}`
+  const reason = `Too large for milliseconds. ${probableDateText}`
   if (form === 'ago') {
     return (
       <span className="muted nowrap" title={`${time}: ${reason}`}>
@@ -120,7 +120,7 @@ function TooLargeTimestamp({
       <span className="mono figure" title={reason}>
         {time}
       </span>
-      {form === 'full' && <span className="secondary"> {probableDate}</span>}
+      {form === 'full' && <span className="secondary"> {probableDateText}</span>}
     </>
   )
 }
@@ -134,7 +134,7 @@ export interface LagBadgeProps {
 /** Shows consumer lag as a number of records. */
 export function LagBadge({ value, isPartial = false }: LagBadgeProps) {
   if (value === null)
-    return <Missing reason={isPartial ? 'the end offsets could not be read' : 'no committed offset'} />
+    return <MissingValue reason={isPartial ? 'the end offsets could not be read' : 'no committed offset'} />
   return (
     <span
       className={value === 0 ? 'lag lag--none' : value < HIGH_LAG_THRESHOLD ? 'lag' : 'lag lag--high'}

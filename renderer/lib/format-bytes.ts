@@ -11,8 +11,8 @@ export function formatBytes(bytes: number): string {
     scaledValue /= 1024
     exponent += 1
   }
-  const digits = exponent === 0 || scaledValue >= 99.95 ? 0 : 1
-  return `${bytes < 0 ? '\u2212' : ''}${scaledValue.toFixed(digits)} ${UNITS[exponent]}`
+  const decimalPlaces = exponent === 0 || scaledValue >= 99.95 ? 0 : 1
+  return `${bytes < 0 ? '\u2212' : ''}${scaledValue.toFixed(decimalPlaces)} ${UNITS[exponent]}`
 }
 
 /** Formats `312.4` as `312 rec/s`. Rates below ten have one decimal place, so that a low rate is not shown as 0. */

@@ -1,27 +1,29 @@
-const SECOND = 1_000
-const MINUTE = 60 * SECOND
-const HOUR = 60 * MINUTE
-const DAY = 24 * HOUR
+const SECOND_MS = 1_000
+const MINUTE_MS = 60 * SECOND_MS
+const HOUR_MS = 60 * MINUTE_MS
+const DAY_MS = 24 * HOUR_MS
 
 /** Formats `252000` as `4 m 12 s`. Shows the two largest units. Durations below a second are in `ms`. */
 export function formatDuration(ms: number): string {
   if (ms < 0) return `\u2212${formatDuration(-ms)}`
   if (ms < 1) return '0 ms'
-  if (ms < SECOND) return `${Math.round(ms)} ms`
-  if (ms < 10 * SECOND && ms % SECOND !== 0) return `${(ms / SECOND).toFixed(1)} s`
-  if (ms < MINUTE) return `${Math.floor(ms / SECOND)} s`
-  if (ms < HOUR) return formatTwoUnits(ms, { unitMs: MINUTE, name: 'm', minorUnitMs: SECOND, minorName: 's' })
-  if (ms < DAY) return formatTwoUnits(ms, { unitMs: HOUR, name: 'h', minorUnitMs: MINUTE, minorName: 'm' })
-  return formatTwoUnits(ms, { unitMs: DAY, name: 'd', minorUnitMs: HOUR, minorName: 'h' })
+  if (ms < SECOND_MS) return `${Math.round(ms)} ms`
+  if (ms < 10 * SECOND_MS && ms % SECOND_MS !== 0) return `${(ms / SECOND_MS).toFixed(1)} s`
+  if (ms < MINUTE_MS) return `${Math.floor(ms / SECOND_MS)} s`
+  if (ms < HOUR_MS)
+    return formatTwoUnits(ms, { unitMs: MINUTE_MS, name: 'm', minorUnitMs: SECOND_MS, minorName: 's' })
+  if (ms < DAY_MS)
+    return formatTwoUnits(ms, { unitMs: HOUR_MS, name: 'h', minorUnitMs: MINUTE_MS, minorName: 'm' })
+  return formatTwoUnits(ms, { unitMs: DAY_MS, name: 'd', minorUnitMs: HOUR_MS, minorName: 'h' })
 }
 
 /** Formats an age in one unit: `4 s ago`, `12 m ago`, `3 d ago`. */
 export function formatAgo(ageMs: number): string {
   if (ageMs < 1_500) return 'just now'
-  if (ageMs < MINUTE) return `${Math.floor(ageMs / SECOND)} s ago`
-  if (ageMs < HOUR) return `${Math.floor(ageMs / MINUTE)} m ago`
-  if (ageMs < DAY) return `${Math.floor(ageMs / HOUR)} h ago`
-  return `${Math.floor(ageMs / DAY)} d ago`
+  if (ageMs < MINUTE_MS) return `${Math.floor(ageMs / SECOND_MS)} s ago`
+  if (ageMs < HOUR_MS) return `${Math.floor(ageMs / MINUTE_MS)} m ago`
+  if (ageMs < DAY_MS) return `${Math.floor(ageMs / HOUR_MS)} h ago`
+  return `${Math.floor(ageMs / DAY_MS)} d ago`
 }
 
 interface UnitPair {
@@ -37,7 +39,7 @@ function formatTwoUnits(ms: number, { unitMs, name, minorUnitMs, minorName }: Un
   return minor === 0 ? `${major} ${name}` : `${major} ${name} ${minor} ${minorName}`
 }
 
-const WEEK = 7 * DAY
+const WEEK_MS = 7 * DAY_MS
 
 /**
  * For each time unit: a regular expression that matches its spellings, and its duration in milliseconds. `m` means
@@ -45,21 +47,21 @@ const WEEK = 7 * DAY
  */
 const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
   ['ms|milliseconds?', 1],
-  ['s|secs?|seconds?', SECOND],
-  ['m|mins?|minutes?', MINUTE],
-  ['h|hrs?|hours?', HOUR],
-  ['d|days?', DAY],
-  ['w|weeks?', WEEK],
+  ['s|secs?|seconds?', SECOND_MS],
+  ['m|mins?|minutes?', MINUTE_MS],
+  ['h|hrs?|hours?', HOUR_MS],
+  ['d|days?', DAY_MS],
+  ['w|weeks?', WEEK_MS],
 ]
 
-const AMOUNT = String.raw`(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
-const DURATION = new RegExp(String.raw`^(?:${AMOUNT}\s*)+$`, 'i')
+const AMOUNT_WITH_UNIT_PATTERN = String.raw`(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
+const DURATION_PATTERN = new RegExp(String.raw`^(?:${AMOUNT_WITH_UNIT_PATTERN}\s*)+$`, 'i')
 
 /** Parses a duration such as `90 minutes` or `1 h 30 m`. Returns milliseconds, or null if the text is invalid. */
 export function parseDuration(text: string): number | null {
   const trimmedText = text.trim()
-  if (!DURATION.test(trimmedText)) return null
-  const amounts = [...trimmedText.matchAll(new RegExp(AMOUNT, 'gi'))]
+  if (!DURATION_PATTERN.test(trimmedText)) return null
+  const amounts = [...trimmedText.matchAll(new RegExp(AMOUNT_WITH_UNIT_PATTERN, 'gi'))]
   return Math.round(amounts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * unitToMs(unit), 0))
 }
 

@@ -8,7 +8,7 @@ export function formatInteger(value: number | string): string {
   return Number(value) < 0 ? `\u2212${groupedDigits}` : groupedDigits
 }
 
-/** Formats `12 400 000` as `12.4M`. Callers should show the exact number in a tooltip. */
+/** Formats `12400000` as `12.4M`. Callers should show the exact number in a tooltip. */
 export function formatCompact(value: number): string {
   const magnitude = Math.abs(value)
   if (magnitude < 10_000) return formatInteger(value)

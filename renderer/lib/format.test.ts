@@ -55,7 +55,7 @@ describe('formatBytes', () => {
 })
 
 describe('formatRate', () => {
-  it('never shows a low rate as 0', () => {
+  it('never rounds a low, non-zero rate to 0', () => {
     expect(formatRate(0)).toBe('0 rec/s')
     expect(formatRate(0.02)).toBe('<0.1 rec/s')
     expect(formatRate(2.34)).toBe('2.3 rec/s')

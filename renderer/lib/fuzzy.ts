@@ -18,16 +18,19 @@ export function fuzzyMatch(query: string, text: string): FuzzyMatch | null {
   return matchLowercased(needle, text, text.toLowerCase())
 }
 
-export interface Ranked<T> {
+export interface RankedItem<T> {
   readonly item: T
   readonly match: FuzzyMatch
 }
 
-/** Returns the `limit` items that match the query best, best first. Items with the same score keep their order. */
+/**
+ * Returns the best matches for the query, at most `limit`, in descending order of score. Items with the same score keep
+ * their order.
+ */
 export function fuzzyRank<T>(
   items: readonly T[],
   options: { readonly query: string; readonly limit: number; readonly textOf: (item: T) => string },
-): readonly Ranked<T>[] {
+): readonly RankedItem<T>[] {
   const needle = options.query.toLowerCase().replaceAll(' ', '')
   const scoredItems: { readonly item: T; readonly score: number }[] = []
   for (const item of items) {
@@ -51,7 +54,9 @@ function matchLowercased(needle: string, text: string, lowerText: string): Fuzzy
   return { score: substringScore(needle, text, substringIndex), positions }
 }
 
-/** Returns the same score as `matchLowercased`, but skips building the positions for substring matches, the common case. */
+/**
+ * Like `matchLowercased`, but returns only the score. Substring matches, the most common kind, use a fast path.
+ */
 function scoreLowercased(needle: string, text: string, lowerText: string): number | null {
   const substringIndex = needle.length === 0 ? -1 : findBestSubstringIndex(needle, lowerText, text)
   if (substringIndex >= 0) return substringScore(needle, text, substringIndex)
@@ -75,11 +80,11 @@ function isSubsequence(needle: string, lowerText: string): boolean {
 }
 
 function findBestSubstringIndex(needle: string, lowerText: string, text: string): number {
-  const first = lowerText.indexOf(needle)
-  for (let position = first; position >= 0; position = lowerText.indexOf(needle, position + 1)) {
+  const firstIndex = lowerText.indexOf(needle)
+  for (let position = firstIndex; position >= 0; position = lowerText.indexOf(needle, position + 1)) {
     if (isWordStart(text, position)) return position
   }
-  return first
+  return firstIndex
 }
 
 function matchSubsequence(needle: string, lowerText: string, text: string): FuzzyMatch {

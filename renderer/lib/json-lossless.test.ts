@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { formatJson, MAX_JSON_DEPTH, parseJson, tokenizeJson } from './json-lossless.ts'
 
 const roundTrip = (text: string) => {
-  const result = parseJson(text)
-  return result.isOk ? formatJson(result.root, 0) : result.problem.message
+  const parseResult = parseJson(text)
+  return parseResult.isOk ? formatJson(parseResult.root, 0) : parseResult.problem.message
 }
 
 describe('parseJson', () => {
@@ -22,8 +22,8 @@ describe('parseJson', () => {
   })
 
   it('decodes escape sequences in strings and keys', () => {
-    const result = parseJson('"a\\n\\u0041"')
-    expect(result.isOk && result.root.type === 'string' && result.root.value).toBe('a\nA')
+    const parseResult = parseJson('"a\\n\\u0041"')
+    expect(parseResult.isOk && parseResult.root.type === 'string' && parseResult.root.value).toBe('a\nA')
   })
 
   it.each([
@@ -43,8 +43,8 @@ describe('parseJson', () => {
   })
 
   it('reports the line and the column of a problem', () => {
-    const result = parseJson('{\n  "a": 1,\n  "b": x\n}')
-    expect(result.isOk ? null : [result.problem.line, result.problem.column]).toEqual([3, 8])
+    const parseResult = parseJson('{\n  "a": 1,\n  "b": x\n}')
+    expect(parseResult.isOk ? null : [parseResult.problem.line, parseResult.problem.column]).toEqual([3, 8])
   })
 
   it('rejects deeply nested documents', () => {
@@ -55,8 +55,10 @@ describe('parseJson', () => {
 
 describe('formatJson', () => {
   it('indents the document and writes empty objects and arrays on one line', () => {
-    const result = parseJson('{"a":[1,{}],"b":[]}')
-    expect(result.isOk && formatJson(result.root)).toBe('{\n  "a": [\n    1,\n    {}\n  ],\n  "b": []\n}')
+    const parseResult = parseJson('{"a":[1,{}],"b":[]}')
+    expect(parseResult.isOk && formatJson(parseResult.root)).toBe(
+      '{\n  "a": [\n    1,\n    {}\n  ],\n  "b": []\n}',
+    )
   })
 })
 

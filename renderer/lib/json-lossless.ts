@@ -43,12 +43,12 @@ export interface JsonToken extends Span {
 /** Maximum nesting depth; deeper documents would exhaust the stack. */
 export const MAX_JSON_DEPTH = 500
 
-const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
+const NUMBER_PATTERN = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 // JSON strings must not contain unescaped control characters, so the pattern excludes them.
 // oxlint-disable-next-line no-control-regex
-const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
-const SPACE = /[ \t\n\r]+/y
-const LITERAL = /true|false|null/y
+const STRING_PATTERN = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
+const WHITESPACE_PATTERN = /[ \t\n\r]+/y
+const LITERAL_PATTERN = /true|false|null/y
 
 /** Parses one JSON document; only white space may follow it. */
 export function parseJson(text: string): JsonResult {
@@ -56,7 +56,7 @@ export function parseJson(text: string): JsonResult {
   try {
     return { isOk: true, root: parser.parseDocument() }
   } catch (error) {
-    if (error instanceof JsonSyntaxError) return { isOk: false, problem: problemAt(text, error) }
+    if (error instanceof JsonSyntaxError) return { isOk: false, problem: toJsonProblem(text, error) }
     throw error
   }
 }
@@ -67,7 +67,7 @@ export function parseJson(text: string): JsonResult {
  */
 export function formatJson(node: JsonNode, indent = 2): string {
   const parts: string[] = []
-  write(node, { parts, indent, depth: 0 })
+  writeNode(node, { parts, indent, depth: 0 })
   return parts.join('')
 }
 
@@ -161,7 +161,7 @@ class Parser {
 
   #parseString(type: 'key' | 'string'): Extract<JsonNode, { type: 'string' }> {
     const start = this.#position
-    const source = this.#match(STRING)
+    const source = this.#match(STRING_PATTERN)
     if (source === null)
       this.#fail('A string is not closed, or contains a control character or an invalid escape sequence')
     this.tokens.push({ type, start, end: this.#position })
@@ -172,7 +172,7 @@ class Parser {
 
   #parseNumber(): JsonNode {
     const start = this.#position
-    const source = this.#match(NUMBER)
+    const source = this.#match(NUMBER_PATTERN)
     if (source === null) this.#fail('Not a number')
     if (/[\d.eE+-]/.test(this.#text.charAt(this.#position))) this.#fail('Not a number')
     this.tokens.push({ type: 'number', start, end: this.#position })
@@ -181,7 +181,7 @@ class Parser {
 
   #parseLiteral(): JsonNode {
     const start = this.#position
-    const word = this.#match(LITERAL)
+    const word = this.#match(LITERAL_PATTERN)
     const span = { start, end: this.#position }
     if (word === null) {
       this.#fail(start >= this.#text.length ? 'The document ends too early' : 'Expected a value')
@@ -202,7 +202,8 @@ class Parser {
 
   #skipWhitespace(): void {
     const start = this.#position
-    if (this.#match(SPACE) !== null) this.tokens.push({ type: 'space', start, end: this.#position })
+    if (this.#match(WHITESPACE_PATTERN) !== null)
+      this.tokens.push({ type: 'space', start, end: this.#position })
   }
 
   #match(pattern: RegExp): string | null {
@@ -224,7 +225,7 @@ interface Writer {
   readonly depth: number
 }
 
-function write(node: JsonNode, writer: Writer): void {
+function writeNode(node: JsonNode, writer: Writer): void {
   switch (node.type) {
     case 'object':
       return writeList(writer, {
@@ -233,11 +234,11 @@ function write(node: JsonNode, writer: Writer): void {
         items: node.entries,
         writeItem: (entry, innerWriter) => {
           innerWriter.parts.push(entry.keySource, writer.indent === 0 ? ':' : ': ')
-          write(entry.value, innerWriter)
+          writeNode(entry.value, innerWriter)
         },
       })
     case 'array':
-      return writeList(writer, { open: '[', close: ']', items: node.items, writeItem: write })
+      return writeList(writer, { open: '[', close: ']', items: node.items, writeItem: writeNode })
     case 'string':
     case 'number':
       writer.parts.push(node.source)
@@ -274,7 +275,7 @@ function writeList<T>(writer: Writer, { open, close, items, writeItem }: ListSha
   parts.push(close)
 }
 
-function problemAt(text: string, error: JsonSyntaxError): JsonProblem {
+function toJsonProblem(text: string, error: JsonSyntaxError): JsonProblem {
   const textBeforeError = text.slice(0, error.offset)
   const lineStart = textBeforeError.lastIndexOf('\n') + 1
   return {

@@ -6,11 +6,11 @@
 /** The first change is sent to the back end immediately. Further changes within this interval are sent as one batch. */
 const SAVE_INTERVAL_MS = 300
 
-/** The back end's limit for key length. A key that contains a long subject name can exceed it. */
+/** The back end's limit for key length. A key that contains a long schema subject name can exceed this limit. */
 const MAX_KEY_CHARACTERS = 1_024
 
 /** The `sessionStorage` key for changes that the back end had not acknowledged when the window closed. */
-const UNSAVED_KEY = 'loupe.unsaved'
+const UNSAVED_CHANGES_KEY = 'loupe.unsaved'
 
 /** Maps each key to its value as JSON text. Null means that the key is removed. */
 export type StoredTexts = Readonly<Record<string, string | null>>
@@ -21,7 +21,7 @@ type SaveTexts = (texts: StoredTexts) => Promise<boolean>
 const texts = new Map<string, string>()
 const unsavedChanges = new Map<string, string | null>()
 let save: SaveTexts | null = null
-let timer: ReturnType<typeof setTimeout> | null = null
+let saveTimer: ReturnType<typeof setTimeout> | null = null
 let isSaving = false
 let isPageClosing = false
 
@@ -43,7 +43,7 @@ export function writeStored(key: string, value: unknown): void {
   setText(key, text)
   unsavedChanges.set(key, text)
   if (isPageClosing) saveBeforeClose()
-  else timer ??= setTimeout(savePeriodically)
+  else saveTimer ??= setTimeout(savePeriodically)
 }
 
 /** Applies values from the back end. Ignores a value if the UI has an unsaved change for the same key. */
@@ -54,7 +54,7 @@ export function receiveStored(receivedTexts: StoredTexts): void {
 /** Sets the function that saves changes, and saves all unsaved changes. */
 export function connectStorage(saveTexts: SaveTexts): void {
   save = saveTexts
-  restoreUnsaved()
+  restoreUnsavedChanges()
   if (unsavedChanges.size > 0) void saveChanges()
 }
 
@@ -65,7 +65,7 @@ function setText(key: string, text: string | null): void {
 
 function savePeriodically(): void {
   const canSave = unsavedChanges.size > 0 && save !== null
-  timer = canSave ? setTimeout(savePeriodically, SAVE_INTERVAL_MS) : null
+  saveTimer = canSave ? setTimeout(savePeriodically, SAVE_INTERVAL_MS) : null
   if (canSave && !isSaving) void saveChanges()
 }
 
@@ -87,17 +87,17 @@ async function saveChanges(): Promise<void> {
 function saveBeforeClose(): void {
   if (unsavedChanges.size === 0) return
   try {
-    sessionStorage.setItem(UNSAVED_KEY, JSON.stringify([...unsavedChanges]))
+    sessionStorage.setItem(UNSAVED_CHANGES_KEY, JSON.stringify([...unsavedChanges]))
   } catch {
     // The session storage is full or blocked. The changes are still sent to the back end.
   }
   void saveChanges()
 }
 
-function restoreUnsaved(): void {
+function restoreUnsavedChanges(): void {
   try {
-    const storedChanges: unknown = JSON.parse(sessionStorage.getItem(UNSAVED_KEY) ?? '[]')
-    sessionStorage.removeItem(UNSAVED_KEY)
+    const storedChanges: unknown = JSON.parse(sessionStorage.getItem(UNSAVED_CHANGES_KEY) ?? '[]')
+    sessionStorage.removeItem(UNSAVED_CHANGES_KEY)
     for (const [key, text] of storedChanges as [string, string | null][]) {
       // The cast is safe, because only `saveBeforeClose` writes this entry.
       if (unsavedChanges.has(key)) continue

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { probableTimeOf, timestampAsText } from './record-time.ts'
+import { guessTimeUnit, timestampAsText } from './record-time.ts'
 
 const AT_MS = Date.parse('2023-11-14T22:13:20.123Z')
 
@@ -16,8 +16,8 @@ describe('record timestamps', () => {
       '9223372036854775807',
       { unit: 'nanoseconds', timestampMs: Date.parse('2262-04-11T23:47:16.854Z') },
     ],
-  ])('probableTimeOf guesses the unit, or returns null, for %s', (_what, time, expected) => {
-    expect(probableTimeOf(time)).toEqual(expected)
+  ])('`guessTimeUnit` returns the expected unit, or null, for %s', (_what, time, expected) => {
+    expect(guessTimeUnit(time)).toEqual(expected)
   })
 
   it('timestampAsText returns an ISO date for milliseconds, and the raw number otherwise', () => {

@@ -13,8 +13,11 @@ export interface ProbableTime {
   readonly timestampMs: number
 }
 
-/** Returns the probable unit and date of a timestamp that is too large for milliseconds; null for other timestamps. */
-export function probableTimeOf(time: RecordTime): ProbableTime | null {
+/**
+ * Returns the probable unit and date of a timestamp that is too large to be in milliseconds. Returns null for any other
+ * timestamp.
+ */
+export function guessTimeUnit(time: RecordTime): ProbableTime | null {
   const approximateValue = Number(time)
   if (approximateValue <= LAST_PLAUSIBLE_MS) return null
   const isMicroseconds = approximateValue <= LAST_PLAUSIBLE_MS * 1_000
@@ -29,7 +32,7 @@ export function probableTimeOf(time: RecordTime): ProbableTime | null {
  * milliseconds.
  */
 export function timestampAsText(time: RecordTime): string {
-  return Number(time) < 0 || probableTimeOf(time) !== null
+  return Number(time) < 0 || guessTimeUnit(time) !== null
     ? String(time)
     : new Date(Number(time)).toISOString()
 }

@@ -72,8 +72,8 @@ export function useOpenPage(): OpenPage {
 }
 
 /**
- * Like `useOpenPage`, but a page that is already open in a tab keeps its search parameters, unless the target has its
- * own.
+ * Like `useOpenPage`, but if the page is already open in a tab, the tab keeps its search parameters. A target that has
+ * search parameters overrides them.
  */
 export function useSwitchToPage(): (target: Target) => void {
   const navigate = useNavigate()
@@ -127,8 +127,8 @@ export interface PageLinkProps extends Omit<ComponentPropsWithRef<'a'>, 'href'> 
 }
 
 /**
- * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. Inside a table, the Tab
- * key skips the link.
+ * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. If the link is inside a
+ * table, the Tab key does not focus it.
  */
 export function PageLink({ to, keepsTabState = false, onClick, ...rest }: PageLinkProps) {
   const router = useRouter()

@@ -49,7 +49,7 @@ export function readPageState<T>(
     const storedValue =
       parse === undefined
         ? null
-        : readStored(storageKeyOf(path), (storedValues) => parse(Reflect.get(Object(storedValues), name)))
+        : readStored(getStorageKey(path), (storedValues) => parse(Reflect.get(Object(storedValues), name)))
     values.set(name, storedValue ?? initial)
   }
   return values.get(name) as T // callers always use the same type for a name
@@ -63,17 +63,17 @@ export function writePageState(
   const values = getOrCreateTabState(path)
   if (Object.is(values.get(name), value)) return
   values.set(name, value)
-  if (isStored) storePageState(path, name, value)
+  if (isStored) persistPageState(path, name, value)
   for (const listener of listeners) listener()
 }
 
 /** Persists a value, so that the tab starts with it after a reload. Does not change the value in memory. */
-export function storePageState(path: string, name: string, value: unknown): void {
-  const storedValues = readStored(storageKeyOf(path), asObject) ?? {}
-  writeStored(storageKeyOf(path), { ...storedValues, [name]: value })
+export function persistPageState(path: string, name: string, value: unknown): void {
+  const storedValues = readStored(getStorageKey(path), asObject) ?? {}
+  writeStored(getStorageKey(path), { ...storedValues, [name]: value })
 }
 
-/** Calls `listener` when a tab closes, before the state of the tab is removed. */
+/** Registers a listener that is called when a tab closes, before the state of the tab is removed. */
 export function beforePageStateRemoved(listener: (path: string) => void): void {
   removalListeners.add(listener)
 }
@@ -81,7 +81,7 @@ export function beforePageStateRemoved(listener: (path: string) => void): void {
 onTabClosed((path) => {
   for (const listener of removalListeners) listener(path)
   statesByPath.delete(path)
-  writeStored(storageKeyOf(path), undefined)
+  writeStored(getStorageKey(path), undefined)
 })
 
 function subscribe(listener: () => void): () => void {
@@ -95,7 +95,7 @@ function getOrCreateTabState(path: string): Map<string, unknown> {
   return values
 }
 
-function storageKeyOf(path: string): string {
+function getStorageKey(path: string): string {
   return `page.${path}`
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { closeTab, keepTab, MAX_TABS, type OpenTab, parseTabs, visitTab } from './tab-model.ts'
+import { closeTab, MAX_TABS, makeTabPermanent, type OpenTab, parseTabs, visitTab } from './tab-model.ts'
 
 const tab = (path: string, isPreview = false): OpenTab => ({
   path,
@@ -12,7 +12,7 @@ const paths = (tabs: readonly OpenTab[]) => tabs.map(({ path }) => path)
 const isPage = (name: string) => name === 'topic'
 
 describe('visitTab', () => {
-  it('adds a new tab after the tab of the previous page', () => {
+  it('inserts a new tab after the tab that was active before', () => {
     expect(paths(visitTab([tab('a'), tab('b')], tab('c'), 'a'))).toEqual(['a', 'c', 'b'])
   })
 
@@ -26,7 +26,7 @@ describe('visitTab', () => {
   })
 
   it('does not replace a preview tab after the user chose “Keep open”', () => {
-    const tabs = keepTab([tab('t1', true)], 't1')
+    const tabs = makeTabPermanent([tab('t1', true)], 't1')
     expect(paths(visitTab(tabs, tab('t2', true), 't1'))).toEqual(['t1', 't2'])
   })
 

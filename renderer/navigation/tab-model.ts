@@ -38,7 +38,7 @@ export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null):
 }
 
 /** Turns a preview tab into a permanent tab. */
-export function keepTab(tabs: TabList, path: string): TabList {
+export function makeTabPermanent(tabs: TabList, path: string): TabList {
   return tabs.map((tab) => (tab.path === path && tab.isPreview ? { ...tab, isPreview: false } : tab))
 }
 
@@ -58,7 +58,7 @@ export function closeTab(tabs: TabList, path: string): CloseTabResult {
 }
 
 /** Parses the stored tabs. Ignores invalid values. */
-export function parseTabs(value: unknown, isPage: (name: string) => boolean): TabList {
+export function parseTabs(value: unknown, isKnownPage: (name: string) => boolean): TabList {
   if (!Array.isArray(value)) return []
   return value.slice(0, MAX_TABS).flatMap((entry: unknown) => {
     if (typeof entry !== 'object' || entry === null) return []
@@ -70,7 +70,7 @@ export function parseTabs(value: unknown, isPage: (name: string) => boolean): Ta
       typeof path !== 'string' ||
       typeof href !== 'string' ||
       typeof page !== 'string' ||
-      !isPage(page) ||
+      !isKnownPage(page) ||
       !isParams(params)
     )
       return []

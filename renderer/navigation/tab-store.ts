@@ -1,7 +1,7 @@
 import { createStore, type Store } from '../lib/create-store.ts'
 import { asText, readStored, writeStored } from '../lib/local-store.ts'
 import type { PageParams, Target } from './routes.ts'
-import { closeTab, keepTab, type OpenTab, parseTabs, type TabList, visitTab } from './tab-model.ts'
+import { closeTab, makeTabPermanent, type OpenTab, parseTabs, type TabList, visitTab } from './tab-model.ts'
 
 export interface TabState {
   readonly connectionId: string
@@ -30,9 +30,9 @@ export interface VisitedPage {
 }
 
 /** Restores the stored tabs of a connection. Ignores tabs of pages that no longer exist. */
-export function loadTabs(connectionId: string, isPage: (name: string) => boolean): void {
+export function loadTabs(connectionId: string, isKnownPage: (name: string) => boolean): void {
   if (tabStore.get().connectionId === connectionId) return
-  const tabs = readStored(`tabs.${connectionId}`, (value) => parseTabs(value, isPage)) ?? []
+  const tabs = readStored(`tabs.${connectionId}`, (value) => parseTabs(value, isKnownPage)) ?? []
   tabStore.set({ connectionId, tabs, activePath: null, closedTabs: [] })
 }
 
@@ -61,7 +61,7 @@ export function lastVisitedHref(): string | null {
 }
 
 export function visitPage(page: VisitedPage, isDetailPage: boolean): void {
-  const href = withoutDialog(page.href)
+  const href = removeDialogParam(page.href)
   writeStored(LAST_HREF_KEY, href)
   updateTabs((state) => ({
     ...state,
@@ -71,7 +71,7 @@ export function visitPage(page: VisitedPage, isDetailPage: boolean): void {
 }
 
 /** Removes the `dialog` parameter, so that the dialog does not reopen when the user returns to the tab. */
-function withoutDialog(href: string): string {
+function removeDialogParam(href: string): string {
   return href.replace(/([?&])dialog=[^&]*&?/, '$1').replace(/[?&]$/, '')
 }
 
@@ -88,7 +88,7 @@ export function openBackgroundTab(page: VisitedPage): void {
 }
 
 export function keepTabOpen(path: string): void {
-  updateTabs((state) => ({ ...state, tabs: keepTab(state.tabs, path) }))
+  updateTabs((state) => ({ ...state, tabs: makeTabPermanent(state.tabs, path) }))
 }
 
 /**
@@ -105,7 +105,7 @@ export function closeOpenTab(path: string): OpenTab | null | undefined {
 }
 
 /** Removes the most recently closed tab from `closedTabs` and returns it, so that the caller can navigate to it. */
-export function reopenTab(): OpenTab | null {
+export function popClosedTab(): OpenTab | null {
   const { closedTabs } = tabStore.get()
   const tab = closedTabs.at(-1) ?? null
   updateTabs((state) => ({ ...state, closedTabs: closedTabs.slice(0, -1) }))

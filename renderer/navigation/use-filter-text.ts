@@ -16,8 +16,8 @@ export function useFilterText(): readonly [text: string, setText: (text: string)
   const [{ q }, setSearch] = useSearchState(SearchParams)
   // Do not write to the URL during navigation, because the URL already belongs to the next page.
   const { isSettled } = useCurrentPage()
-  // Text that the user has typed and that is not in the URL yet. It is page state, so that it survives a switch to
-  // another tab.
+  // Text that the user has typed and that is not in the URL yet. It is stored as page state, so that it survives a
+  // switch to another tab.
   const [pendingText, setPendingText] = usePageState<string | null>('filter.typed', null)
   useEffect(() => {
     if (pendingText === null || !isSettled) return

@@ -3,7 +3,7 @@ import type { ActivityEntry } from '#contract/activity'
 import type { Job } from '#contract/jobs'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { nowMs } from '../lib/now.ts'
-import { pauseMs } from './fake-stream.ts'
+import { sleep } from './fake-stream.ts'
 
 type SampleEntry = readonly [
   minutesAgo: number,
@@ -56,7 +56,7 @@ export function fakeActivity(): AppClient['activity'] {
             (show === 'failed' ? entry.error !== null : entry.kind === (show === 'jobs' ? 'job' : 'change'))),
       )
       yield { entries: matchingEntries, matchCount: matchingEntries.length, failedCount: 1 }
-      await pauseMs(2_000_000_000, call?.signal)
+      await sleep(2_000_000_000, call?.signal)
     },
   }
 }
@@ -77,7 +77,7 @@ export function fakeJobs(): AppClient['jobs'] {
   return {
     watch: async function* (_, call) {
       yield [job]
-      await pauseMs(2_000_000_000, call?.signal)
+      await sleep(2_000_000_000, call?.signal)
     },
     cancel: async () => ({}),
     pause: async () => ({}),

@@ -6,7 +6,7 @@ import { nowMs } from '../lib/now.ts'
 import type { FakeCluster, FakePartition } from './fake-cluster.ts'
 import { fakeBrokerConfigs } from './fake-configs.ts'
 import type { FakeContext } from './fake-context.ts'
-import { pauseMs } from './fake-stream.ts'
+import { sleep } from './fake-stream.ts'
 
 export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext): AppClient['brokers'] {
   return {
@@ -19,9 +19,9 @@ export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext)
         controllerId,
         topicCount: cluster.topics.size,
         partitionCount: partitions.length,
-        leaderlessCount: partitions.filter((partition) => leaderOf(cluster, partition) === -1).length,
+        leaderlessCount: partitions.filter((partition) => getLeaderId(cluster, partition) === -1).length,
         underReplicatedCount: partitions.filter(
-          (partition) => inSyncReplicasOf(cluster, partition).length < partition.replicas.length,
+          (partition) => getInSyncReplicas(cluster, partition).length < partition.replicas.length,
         ).length,
         brokers: cluster.nodes.map((node) => {
           const hostedPartitions = partitions.filter(({ replicas }) => replicas.includes(node.id))
@@ -34,7 +34,7 @@ export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext)
             isController: node.id === controllerId,
             isFenced: !isUp,
             partitionCount: hostedPartitions.length,
-            leaderCount: hostedPartitions.filter((partition) => leaderOf(cluster, partition) === node.id)
+            leaderCount: hostedPartitions.filter((partition) => getLeaderId(cluster, partition) === node.id)
               .length,
             outOfSyncCount: isUp ? 0 : hostedPartitions.length,
             sizeBytes: isUp ? hostedPartitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) : null,
@@ -47,7 +47,7 @@ export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext)
     },
     map: async function* (_, options) {
       await simulateRequest(options?.signal)
-      yield* notifier.watch(() => clusterMapOf(cluster), 60_000, options?.signal)
+      yield* notifier.watch(() => createClusterMap(cluster), 60_000, options?.signal)
     },
     events: async function* (_, options) {
       await simulateRequest(options?.signal)
@@ -56,11 +56,11 @@ export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext)
         timeMs: nowMs() - (EVENTS.length - index) * EVENT_SPACING_MS,
         what,
       }))
-      await pauseMs(2_000_000_000, options?.signal)
+      await sleep(2_000_000_000, options?.signal)
     },
     quorum: async (_, options) => {
       await simulateRequest(options?.signal)
-      return quorumOf(cluster)
+      return createQuorum(cluster)
     },
     electPreferred: async (_, options) => {
       await simulateRequest(options?.signal)
@@ -79,20 +79,20 @@ export function isUp(cluster: FakeCluster, id: number): boolean {
   return cluster.nodes.find((node) => node.id === id)?.state === 'running'
 }
 
-export function inSyncReplicasOf(cluster: FakeCluster, partition: FakePartition): number[] {
+export function getInSyncReplicas(cluster: FakeCluster, partition: FakePartition): number[] {
   return partition.replicas.filter((id) => isUp(cluster, id))
 }
 
 /**
  * Returns the id of the partition leader, which is the first replica whose broker is running, or -1 if there is none.
  */
-export function leaderOf(cluster: FakeCluster, partition: FakePartition): number {
+export function getLeaderId(cluster: FakeCluster, partition: FakePartition): number {
   return partition.replicas.find((id) => isUp(cluster, id)) ?? -1
 }
 
-function quorumOf(cluster: FakeCluster): Quorum {
+function createQuorum(cluster: FakeCluster): Quorum {
   const leaderId = cluster.controller.id
-  const replica = (nodeId: number, role: QuorumReplica['role'], lagRecords: number): QuorumReplica => ({
+  const createReplica = (nodeId: number, role: QuorumReplica['role'], lagRecords: number): QuorumReplica => ({
     nodeId,
     role,
     logEndOffset: METADATA_END_OFFSET - lagRecords,
@@ -105,8 +105,8 @@ function quorumOf(cluster: FakeCluster): Quorum {
     leaderEpoch: 7,
     highWatermark: METADATA_END_OFFSET,
     replicas: [
-      replica(leaderId, 'leader', 0),
-      ...cluster.nodes.map(({ id, state }) => replica(id, 'observer', state === 'running' ? 0 : 12)),
+      createReplica(leaderId, 'leader', 0),
+      ...cluster.nodes.map(({ id, state }) => createReplica(id, 'observer', state === 'running' ? 0 : 12)),
     ],
     features: [
       { name: 'eligible.leader.replicas.version', level: 1, minLevel: 0, maxLevel: 1 },
@@ -133,7 +133,7 @@ const EVENTS: readonly ClusterEventDetail[] = [
   { kind: 'inSync', topic: 'shop.orders', partition: 1, from: [1, 3], to: [1, 2, 3] },
 ]
 
-function clusterMapOf(cluster: FakeCluster): ClusterMap {
+function createClusterMap(cluster: FakeCluster): ClusterMap {
   return {
     atMs: nowMs(),
     brokers: cluster.nodes.map(({ id, state }) => ({ id, rack: null, isDown: state !== 'running' })),
@@ -142,10 +142,10 @@ function clusterMapOf(cluster: FakeCluster): ClusterMap {
       isInternal: topic.isInternal,
       partitions: topic.partitions.map((partition) => ({
         partition: partition.partition,
-        leaderId: leaderOf(cluster, partition),
+        leaderId: getLeaderId(cluster, partition),
         leaderEpoch: 4,
         replicas: [...partition.replicas],
-        inSync: inSyncReplicasOf(cluster, partition),
+        inSync: getInSyncReplicas(cluster, partition),
       })),
     })),
     unavailability: null,

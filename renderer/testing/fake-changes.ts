@@ -1,11 +1,11 @@
 import type { AppClient } from '#contract'
 import { aclKey } from '#contract/acls'
-import { type ChangePreview, type ClusterChange, objectNameOf } from '#contract/changes'
+import { type ChangePreview, type ClusterChange, getChangedObjectName } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { describeAclChange } from './fake-acls.ts'
 import type { FakeContext } from './fake-context.ts'
-import { pauseMs } from './fake-stream.ts'
-import { topicOf } from './fake-topics.ts'
+import { sleep } from './fake-stream.ts'
+import { requireTopic } from './fake-topics.ts'
 
 const retentionChange = {
   type: 'topicConfig',
@@ -15,8 +15,8 @@ const retentionChange = {
 } satisfies ClusterChange
 
 /**
- * A fake service for staged changes. The plan starts with three valid changes (a topic config, more partitions and a
- * topic deletion) and one invalid change.
+ * A fake service for staged changes. The list of staged changes starts with three valid changes (a topic config, more
+ * partitions and a topic deletion) and one invalid change.
  */
 export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClient['changes'] {
   let plan: ClusterChange[] = cluster.topics.has(retentionChange.topic)
@@ -30,14 +30,14 @@ export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClien
   const listeners = new Set<() => void>()
   const setPlan = (nextPlan: ClusterChange[]) => {
     plan = nextPlan
-    for (const wake of listeners) wake()
+    for (const wakeUp of listeners) wakeUp()
     return {}
   }
-  const apply = (change: ClusterChange): string | null => {
+  const applyChange = (change: ClusterChange): string | null => {
     const { problem } = previewChange(change)
     if (problem !== null) return problem
     if (!('topic' in change)) return null
-    const topic = topicOf(cluster, change.topic)
+    const topic = requireTopic(cluster, change.topic)
     if (change.type === 'deleteTopic') cluster.topics.delete(change.topic)
     else if (change.type === 'topicConfig' && change.value === null) topic.overrides.delete(change.config)
     else if (change.type === 'topicConfig') topic.overrides.set(change.config, change.value ?? '')
@@ -47,12 +47,12 @@ export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClien
     return null
   }
   const previewChange = (change: ClusterChange): ChangePreview => {
-    if ('acl' in change) return { target: targetOf(change), ...describeAclChange(change) }
+    if ('acl' in change) return { target: getTargetKey(change), ...describeAclChange(change) }
     if ('user' in change || 'entity' in change)
       throw new AppError('unsupported', 'The fake client cannot change users or quotas.')
     if (!('topic' in change)) return describeSchemaChange(change)
     const topic = cluster.topics.get(change.topic)
-    const commonFields = { target: targetOf(change), objectName: change.topic, problem: null }
+    const commonFields = { target: getTargetKey(change), objectName: change.topic, problem: null }
     switch (change.type) {
       case 'topicConfig':
         return {
@@ -95,18 +95,18 @@ export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClien
       while (call?.signal?.aborted !== true) {
         yield plan
         const wakeController = new AbortController()
-        const wake = () => wakeController.abort()
-        listeners.add(wake)
-        call?.signal?.addEventListener('abort', wake)
-        await pauseMs(2_000_000_000, wakeController.signal)
-        listeners.delete(wake)
+        const wakeUp = () => wakeController.abort()
+        listeners.add(wakeUp)
+        call?.signal?.addEventListener('abort', wakeUp)
+        await sleep(2_000_000_000, wakeController.signal)
+        listeners.delete(wakeUp)
       }
     },
     stage: async ({ changes }) => {
-      const targets = new Set(changes.map(targetOf))
-      return setPlan([...plan.filter((change) => !targets.has(targetOf(change))), ...changes])
+      const targets = new Set(changes.map(getTargetKey))
+      return setPlan([...plan.filter((change) => !targets.has(getTargetKey(change))), ...changes])
     },
-    unstage: async ({ targets }) => setPlan(plan.filter((change) => !targets.includes(targetOf(change)))),
+    unstage: async ({ targets }) => setPlan(plan.filter((change) => !targets.includes(getTargetKey(change)))),
     preview: async ({ changes }) => {
       await simulateRequest()
       return changes.map(previewChange)
@@ -116,28 +116,28 @@ export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClien
       const results = changes.map(({ change }) => {
         const undo: ClusterChange | null =
           change.type === 'topicConfig' ? { ...change, value: previewChange(change).before } : null
-        const error = apply(change)
+        const error = applyChange(change)
         const state = error === null ? ('done' as const) : ('failed' as const)
-        return { target: targetOf(change), state, error, undo: error === null ? undo : null }
+        return { target: getTargetKey(change), state, error, undo: error === null ? undo : null }
       })
       const appliedTargets = new Set(
         results.filter(({ error }) => error === null).map(({ target }) => target),
       )
-      setPlan(plan.filter((change) => !appliedTargets.has(targetOf(change))))
+      setPlan(plan.filter((change) => !appliedTargets.has(getTargetKey(change))))
       return results
     },
   }
 }
 
-function targetOf(change: ClusterChange): string {
+function getTargetKey(change: ClusterChange): string {
   if ('acl' in change) return `acl/${aclKey(change.acl)}`
   const property = change.type === 'topicConfig' ? `/${change.config}` : ''
-  return `${change.type}/${objectNameOf(change) ?? ''}${property}`
+  return `${change.type}/${getChangedObjectName(change) ?? ''}${property}`
 }
 
 function describeSchemaChange(change: Extract<ClusterChange, { subject: unknown }>): ChangePreview {
   const commonFields = {
-    target: targetOf(change),
+    target: getTargetKey(change),
     objectName: change.subject ?? 'schema registry',
     isPermanent: false,
     command: `curl http://127.0.0.1:8081/subjects/${change.subject ?? ''}`,
@@ -179,7 +179,7 @@ function describeSchemaChange(change: Extract<ClusterChange, { subject: unknown 
         property: 'versions',
         before: change.type === 'deleteSchema' ? '1, 2' : 'deleted',
         after: change.type === 'deleteSchema' ? null : change.versions.join(', '),
-        consequence: 'Producers can no longer use the schema. Consumers still can.',
+        consequence: 'Producers can no longer use the schema. Consumers can still decode records with it.',
       }
   }
 }

@@ -30,7 +30,7 @@ import { fakeOffsets } from './fake-offsets.ts'
 import { fakeProducing } from './fake-producing.ts'
 import { fakeSchemas } from './fake-schemas.ts'
 import { fakeSql } from './fake-sql.ts'
-import { createChangeNotifier, pauseMs } from './fake-stream.ts'
+import { createChangeNotifier, sleep } from './fake-stream.ts'
 import { fakeTopics } from './fake-topics.ts'
 import { fakeTransactions } from './fake-transactions.ts'
 import { fakeUsers } from './fake-users.ts'
@@ -59,8 +59,8 @@ export function createFakeClient(options: FakeClientOptions = {}): AppClient {
     notifier: createChangeNotifier(),
     simulateRequest: async (signal) => {
       if (options.isLoading === true) await new Promise(() => {})
-      await pauseMs(options.latencyMs ?? 40, signal)
-      if (options.isFailing === true) throw notReachableError()
+      await sleep(options.latencyMs ?? 40, signal)
+      if (options.isFailing === true) throw createUnreachableError()
     },
   }
   return {
@@ -91,7 +91,7 @@ export function createFakeClient(options: FakeClientOptions = {}): AppClient {
   }
 }
 
-function notReachableError(): AppError {
+function createUnreachableError(): AppError {
   return new AppError(
     'not-connected',
     'No broker of this connection responds: 127.0.0.1:9092, :9093 and :9094 refused the connection. Start the cluster, or check the addresses.',
@@ -146,7 +146,7 @@ const PROFILES: readonly (Omit<ConnectionProfile, 'id' | 'security' | 'savedSecr
 ]
 
 function fakeConnections(context: FakeContext, options: FakeClientOptions): AppClient['connections'] {
-  const connectionStateOf = (id: string): ConnectionState => {
+  const getConnectionState = (id: string): ConnectionState => {
     const isUp = options.isFailing !== true && id !== 'audit'
     return {
       id: ConnectionId.parse(id),
@@ -228,7 +228,7 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
         { step: 'clock', target, outcome: 'ok', durationMs: 4, detail: 'At most 40 ms apart' },
       ]
       for (const step of steps) {
-        await pauseMs(240, call?.signal)
+        await sleep(240, call?.signal)
         const isFailed = step.outcome === 'failed'
         yield {
           ...step,
@@ -240,10 +240,10 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
     diagnose: async function* () {
       yield []
     },
-    retry: async ({ connectionId }) => connectionStateOf(connectionId),
+    retry: async ({ connectionId }) => getConnectionState(connectionId),
     watch: async function* (_, call) {
-      for (const id of profiles.keys()) yield connectionStateOf(id)
-      await pauseMs(2_000_000_000, call?.signal)
+      for (const id of profiles.keys()) yield getConnectionState(id)
+      await sleep(2_000_000_000, call?.signal)
     },
   }
 }
@@ -297,7 +297,7 @@ function fakeWorkspace(): AppClient['workspace'] {
   return {
     watch: async function* (_, call) {
       yield {}
-      await pauseMs(2_000_000_000, call?.signal)
+      await sleep(2_000_000_000, call?.signal)
     },
     write: async () => ({}),
   }

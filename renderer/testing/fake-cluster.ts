@@ -40,7 +40,7 @@ export interface FakeGroup {
   readonly kind: 'classic' | 'consumer' | 'share'
   readonly topics: readonly string[]
   readonly memberCount: number
-  /** The lag of the group, as a fraction of the number of records in each partition. */
+  /** The lag of the group on each partition, as a fraction of the partition's record count. */
   readonly lagRatio: number
 }
 
@@ -392,8 +392,8 @@ export function addTopic(cluster: FakeCluster, spec: TopicSpec, nowMs: number): 
     const startOffset = isCompacted ? 0 : Math.round(recordCount * random.next() * 2)
     return {
       partition,
-      replicas: Array.from({ length: replicationFactor }, (__, replica) => {
-        const index = (firstNodeIndex + partition + replica) % cluster.nodes.length
+      replicas: Array.from({ length: replicationFactor }, (__, replicaIndex) => {
+        const index = (firstNodeIndex + partition + replicaIndex) % cluster.nodes.length
         return cluster.nodes[index]?.id ?? 1
       }),
       startOffset,

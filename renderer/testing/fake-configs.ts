@@ -33,7 +33,7 @@ const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
     'min.cleanable.dirty.ratio',
     'DOUBLE',
     '0.5',
-    'The minimum ratio of uncompacted data that starts a compaction.',
+    'The minimum ratio of uncompacted data at which a log is compacted.',
   ],
   ['min.compaction.lag.ms', 'LONG', '0', 'The minimum time until a record is compacted.'],
   [

@@ -2,7 +2,7 @@ import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { GroupDetail } from '#contract/groups'
 import { nowMs } from '../lib/now.ts'
-import { leaderOf } from './fake-brokers.ts'
+import { getLeaderId } from './fake-brokers.ts'
 import type { FakeCluster, FakeGroup } from './fake-cluster.ts'
 import type { FakeContext } from './fake-context.ts'
 
@@ -23,8 +23,8 @@ export function fakeGroups({ cluster, simulateRequest, notifier }: FakeContext):
     summaries: async ({ groupIds }, options) => {
       await simulateRequest(options?.signal)
       return groupIds.map((groupId) => {
-        const group = groupOf(cluster, groupId)
-        const lags = group.topics.map((topic) => lagOf(cluster, group, topic) ?? 0)
+        const group = requireGroup(cluster, groupId)
+        const lags = group.topics.map((topic) => getTopicLag(cluster, group, topic) ?? 0)
         const isLagPartial = group.topics.some((topic) => hasLeaderlessPartition(cluster, topic))
         return {
           groupId,
@@ -39,11 +39,15 @@ export function fakeGroups({ cluster, simulateRequest, notifier }: FakeContext):
     },
     get: async ({ groupId }, options) => {
       await simulateRequest(options?.signal)
-      return detailOf(cluster, groupOf(cluster, groupId))
+      return createGroupDetail(cluster, requireGroup(cluster, groupId))
     },
     watch: async function* ({ groupId, intervalMs }, options) {
       await simulateRequest(options?.signal)
-      yield* notifier.watch(() => detailOf(cluster, groupOf(cluster, groupId)), intervalMs, options?.signal)
+      yield* notifier.watch(
+        () => createGroupDetail(cluster, requireGroup(cluster, groupId)),
+        intervalMs,
+        options?.signal,
+      )
     },
     delete: async ({ groupId }) => {
       await simulateRequest()
@@ -60,7 +64,7 @@ export function fakeGroups({ cluster, simulateRequest, notifier }: FakeContext):
 }
 
 /** Returns the total lag of a group on a topic, or null if the topic does not exist. */
-export function lagOf(cluster: FakeCluster, group: FakeGroup, topicName: string): number | null {
+export function getTopicLag(cluster: FakeCluster, group: FakeGroup, topicName: string): number | null {
   const topic = cluster.topics.get(topicName)
   if (topic === undefined) return null
   return topic.partitions.reduce((sum, partition) => sum + partitionLag(group, partition), 0)
@@ -69,7 +73,7 @@ export function lagOf(cluster: FakeCluster, group: FakeGroup, topicName: string)
 /** Returns true if any partition of the topic has no leader. */
 export function hasLeaderlessPartition(cluster: FakeCluster, topicName: string): boolean {
   return (cluster.topics.get(topicName)?.partitions ?? []).some(
-    (partition) => leaderOf(cluster, partition) === -1,
+    (partition) => getLeaderId(cluster, partition) === -1,
   )
 }
 
@@ -87,14 +91,14 @@ function partitionLag(
 /** The group epoch that all fake consumer-protocol groups and share groups report. */
 const GROUP_EPOCH = 7
 
-export function groupOf(cluster: FakeCluster, groupId: string): FakeGroup {
+export function requireGroup(cluster: FakeCluster, groupId: string): FakeGroup {
   const group = cluster.groups.find((candidate) => candidate.groupId === groupId)
   if (group === undefined)
     throw new AppError('not-found', `Group ${groupId} does not exist. It may have expired or been deleted.`)
   return group
 }
 
-export function detailOf(cluster: FakeCluster, group: FakeGroup): GroupDetail {
+export function createGroupDetail(cluster: FakeCluster, group: FakeGroup): GroupDetail {
   const isShareGroup = group.kind === 'share'
   const hasGroupEpoch = group.kind === 'consumer' || isShareGroup
   const members = Array.from({ length: group.memberCount }, (_, index) => {

@@ -2,7 +2,7 @@ import type { AppClient } from '#contract'
 import type { GroupStats } from '#contract/history'
 import { nowMs } from '../lib/now.ts'
 import type { FakeContext } from './fake-context.ts'
-import { detailOf, groupOf } from './fake-groups.ts'
+import { createGroupDetail, requireGroup } from './fake-groups.ts'
 
 /**
  * The period in which the fake consumer group has no members. Its start and end are fractions of the requested time
@@ -12,14 +12,14 @@ const EMPTY_GROUP_PERIOD = { from: 0.85, to: 0.92 } as const
 
 const HOUR_MS = 3_600_000
 
-interface Range {
+interface SampledRange {
   readonly fromMs: number
   readonly toMs: number
   readonly pointCount: number
 }
 
 /** Returns evenly spaced timestamps in a time range, each with its relative position (0 to 1) in the range. */
-function sampleTimes({ fromMs, toMs, pointCount }: Range) {
+function sampleTimes({ fromMs, toMs, pointCount }: SampledRange) {
   return Array.from({ length: pointCount }, (_, index) => {
     const position = (index + 1) / pointCount
     return { timeMs: Math.round(fromMs + (toMs - fromMs) * position), position }
@@ -27,11 +27,11 @@ function sampleTimes({ fromMs, toMs, pointCount }: Range) {
 }
 
 export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClient['history'] {
-  const rateOf = (topic: string) => cluster.topics.get(topic)?.recordsPerSec ?? 0
-  const statsOf = (groupId: string): GroupStats => {
-    const group = groupOf(cluster, groupId)
-    const { lagRecords, members } = detailOf(cluster, group)
-    const writtenPerSecond = group.topics.reduce((sum, topic) => sum + rateOf(topic), 0)
+  const getProduceRate = (topic: string) => cluster.topics.get(topic)?.recordsPerSec ?? 0
+  const getGroupStats = (groupId: string): GroupStats => {
+    const group = requireGroup(cluster, groupId)
+    const { lagRecords, members } = createGroupDetail(cluster, group)
+    const writtenPerSecond = group.topics.reduce((sum, topic) => sum + getProduceRate(topic), 0)
     const readPerSecond = members.length === 0 ? 0 : writtenPerSecond * (lagRecords === 0 ? 1 : 1.6)
     const catchUpRate = readPerSecond - writtenPerSecond
     return {
@@ -39,13 +39,13 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
       memberCount: members.length,
       topics: [...group.topics],
       lagRecords,
-      behind:
+      lagAge:
         lagRecords === null || writtenPerSecond === 0
           ? null
-          : { seconds: lagRecords / writtenPerSecond, isMinimum: false },
+          : { seconds: lagRecords / writtenPerSecond, isLowerBound: false },
       readPerSecond,
       writtenPerSecond,
-      zeroInSeconds: lagRecords === null || catchUpRate <= 0 ? null : lagRecords / catchUpRate,
+      secondsUntilCaughtUp: lagRecords === null || catchUpRate <= 0 ? null : lagRecords / catchUpRate,
       sampledAtMs: nowMs(),
     }
   }
@@ -54,13 +54,13 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
     groups: async (_input, options) => {
       await simulateRequest(options?.signal)
       return cluster.groups
-        .map(({ groupId }) => statsOf(groupId))
+        .map(({ groupId }) => getGroupStats(groupId))
         .toSorted((a, b) => (b.lagRecords ?? -1) - (a.lagRecords ?? -1))
     },
     group: async ({ groupId, partition, ...range }, options) => {
       await simulateRequest(options?.signal)
-      const stats = statsOf(groupId)
-      const { partitions } = detailOf(cluster, groupOf(cluster, groupId))
+      const stats = getGroupStats(groupId)
+      const { partitions } = createGroupDetail(cluster, requireGroup(cluster, groupId))
       const lag =
         (partition === null
           ? stats.lagRecords
@@ -97,7 +97,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
             writtenPerSecond: writeRate,
           }
         }),
-        behind: partitions.flatMap((groupPartition) =>
+        lagAges: partitions.flatMap((groupPartition) =>
           groupPartition.lagRecords === null || writeRate === 0
             ? []
             : [
@@ -105,7 +105,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
                   topic: groupPartition.topic,
                   partition: groupPartition.partition,
                   seconds: (groupPartition.lagRecords * partitions.length) / writeRate,
-                  isMinimum: false,
+                  isLowerBound: false,
                 },
               ],
         ),
@@ -114,10 +114,12 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
     },
     members: async ({ groupId, fromMs, toMs }, options) => {
       await simulateRequest(options?.signal)
-      const clients = detailOf(cluster, groupOf(cluster, groupId)).members.map(({ clientId, host }) => ({
-        clientId,
-        host,
-      }))
+      const clients = createGroupDetail(cluster, requireGroup(cluster, groupId)).members.map(
+        ({ clientId, host }) => ({
+          clientId,
+          host,
+        }),
+      )
       const leftAtMs = toMs - (1 - EMPTY_GROUP_PERIOD.from) * HOUR_MS
       const rejoinedAtMs = toMs - (1 - EMPTY_GROUP_PERIOD.to) * HOUR_MS
       return clients.length === 0
@@ -152,7 +154,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
       await simulateRequest(options?.signal)
       return topics.map((topic) =>
         sampleTimes(range).map(
-          ({ position }) => rateOf(topic) * (1 + Math.sin(position * 60 + topic.length) * 0.2),
+          ({ position }) => getProduceRate(topic) * (1 + Math.sin(position * 60 + topic.length) * 0.2),
         ),
       )
     },

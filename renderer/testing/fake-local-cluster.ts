@@ -2,12 +2,12 @@ import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, LogLine } from '#contract/local-cluster'
 import { nowMs } from '../lib/now.ts'
-import { leaderOf } from './fake-brokers.ts'
+import { getLeaderId } from './fake-brokers.ts'
 import type { FakeCluster, FakeNode } from './fake-cluster.ts'
 import type { FakeContext } from './fake-context.ts'
-import { pauseMs } from './fake-stream.ts'
+import { sleep } from './fake-stream.ts'
 
-const STEP_MS = 500
+const STEP_DELAY_MS = 500
 
 type LocalClusterApi = AppClient['localCluster']
 
@@ -23,8 +23,8 @@ function clusterMethods(
 > {
   const { cluster, notifier } = context
   return {
-    status: async () => statusOf(context),
-    watch: (_, call) => notifier.watch(() => statusOf(context), 1_000, call?.signal),
+    status: async () => createStatus(context),
+    watch: (_, call) => notifier.watch(() => createStatus(context), 1_000, call?.signal),
     start: async () => {
       const stoppedNodeIds = allNodes(cluster)
         .filter(({ state }) => state === 'stopped')
@@ -33,7 +33,7 @@ function clusterMethods(
         intermediateState: 'starting',
         targetState: 'running',
       })
-      return statusOf(context)
+      return createStatus(context)
     },
     stop: async () => {
       await changeNodeStates(
@@ -41,7 +41,7 @@ function clusterMethods(
         allNodes(cluster).map(({ id }) => id),
         { intermediateState: 'stopping', targetState: 'stopped' },
       )
-      return statusOf(context)
+      return createStatus(context)
     },
     reset: async ({ confirmation }) => {
       if (confirmation !== cluster.clusterId)
@@ -58,7 +58,7 @@ function clusterMethods(
         allNodes(cluster).map(({ id }) => id),
         { intermediateState: 'starting', targetState: 'running' },
       )
-      return statusOf(context)
+      return createStatus(context)
     },
     secure: () =>
       Promise.reject(new AppError('cluster-error', 'The fake cluster does not support security.')),
@@ -67,7 +67,7 @@ function clusterMethods(
     demo: async ({ isEnabled }) => {
       cluster.isDemoEnabled = isEnabled
       notifier.notify()
-      return statusOf(context)
+      return createStatus(context)
     },
     traffic: async ({ fromMs, toMs }) => {
       const stepMs = 300
@@ -76,7 +76,7 @@ function clusterMethods(
       )
       return { stepMs, recordCounts, demo: null }
     },
-    logs: (input, call) => logLines(context, input.nodeId, call?.signal),
+    logs: (input, call) => streamLogLines(context, input.nodeId, call?.signal),
   }
 }
 
@@ -97,7 +97,7 @@ function nodeMethods(
         await changeNodeStates(context, [nodeId], { intermediateState: null, targetState: 'running' })
       if (action === 'start' || action === 'restart')
         await changeNodeStates(context, [nodeId], { intermediateState: 'starting', targetState: 'running' })
-      return statusOf(context)
+      return createStatus(context)
     },
     freeze: async ({ nodeId, seconds }) => {
       const node = allNodes(cluster).find(({ id }) => id === nodeId)
@@ -105,10 +105,10 @@ function nodeMethods(
       node.state = 'frozen'
       node.stateChangedAtMs = nowMs()
       notifier.notify()
-      void pauseMs(seconds * 1_000, undefined).then(() =>
+      void sleep(seconds * 1_000, undefined).then(() =>
         changeNodeStates(context, [nodeId], { intermediateState: null, targetState: 'running' }),
       )
-      return statusOf(context)
+      return createStatus(context)
     },
     rollingRestart: async () => {
       void (async () => {
@@ -117,22 +117,22 @@ function nodeMethods(
           await changeNodeStates(context, [id], { intermediateState: 'starting', targetState: 'running' })
         }
       })()
-      return statusOf(context)
+      return createStatus(context)
     },
-    cancelRollingRestart: async () => statusOf(context),
+    cancelRollingRestart: async () => createStatus(context),
     cutOff: async ({ groups }) => {
       for (const node of allNodes(cluster)) {
         const isInGroup = groups.some((group) => group.includes(node.id))
         node.disconnectedNodeIds = isInGroup ? groups.filter((group) => !group.includes(node.id)).flat() : []
       }
       notifier.notify()
-      return statusOf(context)
+      return createStatus(context)
     },
     slowDisk: async ({ nodeId, latencyMs }) => {
       const node = allNodes(cluster).find(({ id }) => id === nodeId)
       if (node !== undefined) node.diskLatencyMs = latencyMs
       notifier.notify()
-      return statusOf(context)
+      return createStatus(context)
     },
   }
 }
@@ -153,7 +153,7 @@ function scalingMethods(
       }
       cluster.nodes.push({ id, port, state: 'stopped', ...healthyNode })
       await changeNodeStates(context, [id], { intermediateState: 'starting', targetState: 'running' })
-      return statusOf(context)
+      return createStatus(context)
     },
     removeBroker: async ({ nodeId }) => {
       const replicaCount = 40
@@ -163,7 +163,7 @@ function scalingMethods(
           if (cluster.removal?.state === 'cancelled') return
           cluster.removal = { ...removal, state: 'moving', movedCount, endedAtMs: null }
           notifier.notify()
-          await pauseMs(STEP_MS, undefined)
+          await sleep(STEP_DELAY_MS, undefined)
         }
         cluster.nodes.splice(
           cluster.nodes.findIndex(({ id }) => id === nodeId),
@@ -172,13 +172,13 @@ function scalingMethods(
         cluster.removal = { ...removal, state: 'done', movedCount: replicaCount, endedAtMs: nowMs() }
         notifier.notify()
       })()
-      return statusOf(context)
+      return createStatus(context)
     },
     cancelBrokerRemoval: async () => {
       if (cluster.removal !== null)
         cluster.removal = { ...cluster.removal, state: 'cancelled', endedAtMs: nowMs() }
       notifier.notify()
-      return statusOf(context)
+      return createStatus(context)
     },
   }
 }
@@ -202,7 +202,7 @@ async function changeNodeStates(
       node.stateChangedAtMs = nowMs()
     }
     notifier.notify()
-    if (state !== targetState) await pauseMs(STEP_MS, undefined)
+    if (state !== targetState) await sleep(STEP_DELAY_MS, undefined)
   }
 }
 
@@ -210,12 +210,12 @@ function allNodes(cluster: FakeCluster): readonly FakeNode[] {
   return [cluster.controller, ...cluster.nodes]
 }
 
-function statusOf({ cluster }: FakeContext): LocalClusterStatus {
+function createStatus({ cluster }: FakeContext): LocalClusterStatus {
   const nodes = allNodes(cluster)
   const partitions = [...cluster.topics.values()].flatMap((topic) => topic.partitions)
   const runningCount = nodes.filter(({ state }) => state === 'running').length
-  const transition = nodes.find(({ state }) => state === 'starting' || state === 'stopping')?.state
-  const wave = Math.sin(nowMs() / 4_000)
+  const transitionalState = nodes.find(({ state }) => state === 'starting' || state === 'stopping')?.state
+  const oscillation = Math.sin(nowMs() / 4_000)
   return {
     state:
       runningCount === nodes.length
@@ -224,9 +224,9 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
           : 'running'
         : runningCount > 0
           ? 'degraded'
-          : transition === 'starting'
+          : transitionalState === 'starting'
             ? 'starting'
-            : transition === 'stopping'
+            : transitionalState === 'stopping'
               ? 'stopping'
               : 'stopped',
     clusterId: cluster.clusterId,
@@ -243,11 +243,11 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
     error: null,
     rollingRestart: null,
     removal: cluster.removal,
-    isolatedNodeGroups: isolatedGroupsOf(nodes),
+    isolatedNodeGroups: getIsolatedNodeGroups(nodes),
     demo: {
       isEnabled: cluster.isDemoEnabled,
       isRunning: cluster.isDemoEnabled && runningCount > 0,
-      recordsPerSec: cluster.isDemoEnabled && runningCount > 0 ? 412 + wave * 20 : 0,
+      recordsPerSec: cluster.isDemoEnabled && runningCount > 0 ? 412 + oscillation * 20 : 0,
       error: null,
     },
     nodes: nodes.map((node) => {
@@ -268,12 +268,12 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
         diskBytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
         heapBytes: isUp ? 48_200_000 + node.id * 2_100_000 : 0,
         partitionCount: replicas.length,
-        leaderCount: replicas.filter((partition) => leaderOf(cluster, partition) === node.id).length,
+        leaderCount: replicas.filter((partition) => getLeaderId(cluster, partition) === node.id).length,
         connectionCount: isUp ? 9 + node.id : 0,
-        bytesInPerSec: isUp ? 61_000 + wave * 9_000 + node.id * 4_000 : 0,
-        bytesOutPerSec: isUp ? 118_000 + wave * 14_000 : 0,
-        recordsInPerSec: isUp ? 137 + wave * 8 + node.id : 0,
-        busyRatio: isUp ? 0.06 + wave * 0.02 : 0,
+        bytesInPerSec: isUp ? 61_000 + oscillation * 9_000 + node.id * 4_000 : 0,
+        bytesOutPerSec: isUp ? 118_000 + oscillation * 14_000 : 0,
+        recordsInPerSec: isUp ? 137 + oscillation * 8 + node.id : 0,
+        busyRatio: isUp ? 0.06 + oscillation * 0.02 : 0,
         cutFrom: [...node.disconnectedNodeIds],
         diskLatencyMs: node.diskLatencyMs,
       }
@@ -286,7 +286,7 @@ function isFenced({ controller }: FakeCluster, { state, disconnectedNodeIds }: F
   return state === 'running' && disconnectedNodeIds.includes(controller.id)
 }
 
-function isolatedGroupsOf(nodes: readonly FakeNode[]): number[][] {
+function getIsolatedNodeGroups(nodes: readonly FakeNode[]): number[][] {
   const disconnectedNodes = nodes.filter(({ disconnectedNodeIds }) => disconnectedNodeIds.length > 0)
   const [mostIsolatedNode] = [...disconnectedNodes].sort(
     (a, b) => b.disconnectedNodeIds.length - a.disconnectedNodeIds.length,
@@ -311,7 +311,7 @@ const LOG_TEXTS: readonly (readonly [LogLine['level'], string, string])[] = [
   ],
 ]
 
-async function* logLines(
+async function* streamLogLines(
   { cluster }: FakeContext,
   nodeId: number | undefined,
   signal: AbortSignal | undefined,
@@ -332,7 +332,7 @@ async function* logLines(
   for (let sequence = 0; sequence < 240; sequence++)
     yield createLogLine(sequence, startMs - (240 - sequence) * 1_310)
   for (let sequence = 240; signal?.aborted !== true; sequence++) {
-    await pauseMs(900, signal)
+    await sleep(900, signal)
     yield createLogLine(sequence, nowMs())
   }
 }

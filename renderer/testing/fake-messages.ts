@@ -1,11 +1,11 @@
 import type { AppClient } from '#contract'
-import { findJsonValue, jsonScalarText } from '#contract/json-outline'
+import { findJsonValue, readJsonScalar } from '#contract/json-outline'
 import type { Payload, RecordFilter, RecordPreview, ScanEvent } from '#contract/messages'
 import { nowMs } from '../lib/now.ts'
 import type { FakeCluster, FakeTopic } from './fake-cluster.ts'
 import type { FakeContext } from './fake-context.ts'
-import { pauseMs } from './fake-stream.ts'
-import { topicOf } from './fake-topics.ts'
+import { sleep } from './fake-stream.ts'
+import { requireTopic } from './fake-topics.ts'
 
 const BATCH_SIZE = 50
 const WEEK_MS = 7 * 86_400_000
@@ -14,12 +14,12 @@ export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClie
   return {
     scan: async function* (input, options) {
       await simulateRequest(options?.signal)
-      if (input.from.type === 'live') yield* liveRecords(cluster, input, options?.signal)
-      else yield* storedRecords(cluster, input, options?.signal)
+      if (input.from.type === 'live') yield* streamLiveRecords(cluster, input, options?.signal)
+      else yield* streamStoredRecords(cluster, input, options?.signal)
     },
     histogram: async ({ topic, partitions, bucketCount }) => {
       await simulateRequest()
-      const scannedPartitions = topicOf(cluster, topic).partitions.filter(
+      const scannedPartitions = requireTopic(cluster, topic).partitions.filter(
         ({ partition }) => partitions.length === 0 || partitions.includes(partition),
       )
       const recordCount = scannedPartitions.reduce(
@@ -28,7 +28,7 @@ export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClie
       )
       const weights = Array.from(
         { length: bucketCount },
-        (_, bar) => 1.3 + Math.sin((bar / bucketCount) * 44),
+        (_, bucketIndex) => 1.3 + Math.sin((bucketIndex / bucketCount) * 44),
       )
       const totalWeight = weights.reduce((sum, weight) => sum + weight, 0)
       return {
@@ -42,12 +42,12 @@ export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClie
     export: async () => ({ jobId: 'export', filePath: '/home/user/Downloads/orders.ndjson' }),
     partitionOfKey: async () => ({ partition: null, partitioner: null }),
     readValue: async function* ({ topic, partition, offset }) {
-      const { value } = recordAt(topic, partition, offset, nowMs())
-      yield { ...payloadOf(value.kind, value.text), base64: btoa(value.text) }
+      const { value } = createRecordPreview(topic, partition, offset, nowMs())
+      yield { ...createPayload(value.kind, value.text), base64: btoa(value.text) }
     },
     get: async ({ topic, partition, offset }) => {
       await simulateRequest()
-      const preview = recordAt(topic, partition, offset, nowMs() - 60_000)
+      const preview = createRecordPreview(topic, partition, offset, nowMs() - 60_000)
       return {
         topic,
         topicId: preview.topicId,
@@ -60,16 +60,16 @@ export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClie
         producerId: 4_001,
         isTransactional: false,
         sizeBytes: preview.sizeBytes,
-        key: payloadOf(preview.key.kind, preview.key.text),
-        value: payloadOf(preview.value.kind, preview.value.text),
+        key: createPayload(preview.key.kind, preview.key.text),
+        value: createPayload(preview.value.kind, preview.value.text),
         headers: [
           {
             key: 'traceparent',
-            value: payloadOf('text', '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01'),
+            value: createPayload('text', '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01'),
           },
-          { key: 'source', value: payloadOf('text', 'web') },
-          { key: 'retry', value: payloadOf('null', '') },
-          { key: 'note', value: payloadOf('empty', '') },
+          { key: 'source', value: createPayload('text', 'web') },
+          { key: 'retry', value: createPayload('null', '') },
+          { key: 'note', value: createPayload('empty', '') },
           {
             key: 'digest',
             value: {
@@ -90,7 +90,7 @@ type ScanInput = Parameters<AppClient['messages']['scan']>[0]
 type FakePartition = FakeTopic['partitions'][number]
 
 function partitionsToScan(cluster: FakeCluster, input: ScanInput): readonly FakePartition[] {
-  return topicOf(cluster, input.topic)
+  return requireTopic(cluster, input.topic)
     .partitions.filter(
       ({ partition }) => input.partitions.length === 0 || input.partitions.includes(partition),
     )
@@ -101,22 +101,22 @@ function partitionsToScan(cluster: FakeCluster, input: ScanInput): readonly Fake
     })
 }
 
-async function* liveRecords(
+async function* streamLiveRecords(
   cluster: FakeCluster,
   input: ScanInput,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<ScanEvent> {
   const scannedPartitions = partitionsToScan(cluster, input)
   while (signal?.aborted !== true) {
-    await pauseMs(180, signal)
+    await sleep(180, signal)
     const partition = scannedPartitions[cluster.random.between(0, scannedPartitions.length - 1)]
     if (partition === undefined) continue
-    const record = recordAt(input.topic, partition.partition, partition.endOffset++, nowMs())
+    const record = createRecordPreview(input.topic, partition.partition, partition.endOffset++, nowMs())
     yield { type: 'records', records: [record] }
   }
 }
 
-async function* storedRecords(
+async function* streamStoredRecords(
   cluster: FakeCluster,
   input: ScanInput,
   signal: AbortSignal | undefined,
@@ -125,7 +125,7 @@ async function* storedRecords(
   const startMs = nowMs()
   const records = matchingRecords(scannedPartitions, input, startMs)
   for (let batchStart = 0; batchStart < records.length; batchStart += BATCH_SIZE) {
-    await pauseMs(20, signal)
+    await sleep(20, signal)
     yield { type: 'records', records: records.slice(batchStart, batchStart + BATCH_SIZE) }
     yield {
       type: 'progress',
@@ -161,7 +161,7 @@ function matchingRecords(
       const count = Math.min(limitPerPartition, endOffset - startOffset)
       const firstOffset = input.order === 'oldest' ? startOffset : endOffset - count
       return Array.from({ length: count }, (_, index) =>
-        recordAt(
+        createRecordPreview(
           input.topic,
           partition,
           firstOffset + index,
@@ -189,7 +189,7 @@ function matchesFilter(
   if (target.type !== 'field')
     return `${key.text} ${value.text}`.toLowerCase().includes(expectedValue.toLowerCase())
   const span = findJsonValue(value.text, target.path)
-  return span !== null && jsonScalarText(value.text, span) === expectedValue
+  return span !== null && readJsonScalar(value.text, span) === expectedValue
 }
 
 /** Returns the offset ranges that the scan has not read. */
@@ -214,7 +214,7 @@ function unreadRanges(
   })
 }
 
-export function recordAt(
+export function createRecordPreview(
   topic: string,
   partition: number,
   offset: number,
@@ -239,7 +239,7 @@ export function recordAt(
   }
 }
 
-function payloadOf(kind: Payload['kind'], text: string): Payload {
+function createPayload(kind: Payload['kind'], text: string): Payload {
   if (kind === 'null') return { kind, sizeBytes: 0, text: null, base64: null, undecodedReason: null }
   return { kind, sizeBytes: text.length, text, base64: btoa(text), undecodedReason: null }
 }

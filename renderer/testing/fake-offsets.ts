@@ -4,13 +4,13 @@ import type { OffsetSnapshot, OffsetsResult, PlannedOffset, ResetStrategy } from
 import { nowMs } from '../lib/now.ts'
 import type { FakeCluster, FakePartition } from './fake-cluster.ts'
 import type { FakeContext } from './fake-context.ts'
-import { detailOf, groupOf } from './fake-groups.ts'
-import { recordAt } from './fake-messages.ts'
+import { createGroupDetail, requireGroup } from './fake-groups.ts'
+import { createRecordPreview } from './fake-messages.ts'
 
 /** The timestamps of each partition's records are spread evenly over this period, which ends at the current time. */
 const LOG_DURATION_MS = 6 * 3_600_000
 
-type Position = ReturnType<typeof detailOf>['partitions'][number]
+type GroupPartition = ReturnType<typeof createGroupDetail>['partitions'][number]
 type AppliedOffsets = { readonly partitions: OffsetsResult['partitions'] }
 
 export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext): AppClient['offsets'] {
@@ -20,7 +20,7 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
     snapshots.unshift(snapshot)
     return snapshot
   }
-  const resultOf = ({ partitions }: AppliedOffsets, reason: string): OffsetsResult => ({
+  const createOffsetsResult = ({ partitions }: AppliedOffsets, reason: string): OffsetsResult => ({
     appliedAtMs: nowMs(),
     partitions,
     snapshotId: saveSnapshot(`Before: ${reason}`, partitions.length).id,
@@ -28,39 +28,45 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
   return {
     plan: async ({ groupId, strategy, topics, selected, moved }, options) => {
       await simulateRequest(options?.signal)
-      const { partitions: committedPositions, members } = detailOf(cluster, groupOf(cluster, groupId))
+      const { partitions: committedPartitions, members } = createGroupDetail(
+        cluster,
+        requireGroup(cluster, groupId),
+      )
       const partitions = [
-        ...committedPositions,
+        ...committedPartitions,
         ...topics
-          .filter((topic) => committedPositions.every((position) => position.topic !== topic))
-          .flatMap((topic) => uncommittedPositions(cluster, topic)),
+          .filter((topic) => committedPartitions.every((groupPartition) => groupPartition.topic !== topic))
+          .flatMap((topic) => createUncommittedPartitions(cluster, topic)),
       ]
-      const isSelected = ({ topic, partition }: Position) =>
+      const isSelected = ({ topic, partition }: GroupPartition) =>
         selected === null ||
         selected.some((candidate) => candidate.topic === topic && candidate.partition === partition)
       return {
-        partitions: partitions.map((position) => {
+        partitions: partitions.map((groupPartition) => {
           const manualOffset = moved.find(
-            (candidate) => candidate.topic === position.topic && candidate.partition === position.partition,
+            (candidate) =>
+              candidate.topic === groupPartition.topic && candidate.partition === groupPartition.partition,
           )
           const targetOffset =
-            manualOffset === undefined ? targetOffsetOf(strategy, position) : Number(manualOffset.offset)
-          return plannedOffsetOf(position, isSelected(position) ? targetOffset : null)
+            manualOffset === undefined
+              ? resolveTargetOffset(strategy, groupPartition)
+              : Number(manualOffset.offset)
+          return toPlannedOffset(groupPartition, isSelected(groupPartition) ? targetOffset : null)
         }),
         members: members.map(({ clientId, host }) => ({ clientId, host })),
         command: `kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:9092 --group ${groupId} --reset-offsets --to-earliest --execute`,
         file: null,
       }
     },
-    lanes: async ({ partitions, fromMs, toMs, bucketCount }, options) => {
+    timelines: async ({ partitions, fromMs, toMs, bucketCount }, options) => {
       await simulateRequest(options?.signal)
       const rangeStartMs = fromMs ?? nowMs() - LOG_DURATION_MS
       const rangeEndMs = toMs ?? nowMs()
       return {
         fromMs: rangeStartMs,
         toMs: rangeEndMs,
-        lanes: partitions.map(({ topic, partition }) => {
-          const log = logOf(cluster, topic, partition)
+        timelines: partitions.map(({ topic, partition }) => {
+          const log = requirePartition(cluster, topic, partition)
           const times = Array.from(
             { length: bucketCount + 1 },
             (_, index) => rangeStartMs + ((rangeEndMs - rangeStartMs) * index) / bucketCount,
@@ -82,13 +88,15 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
     firstRecords: async ({ positions }, options) => {
       await simulateRequest(options?.signal)
       return positions.map(({ topic, partition, offset }) => {
-        const log = logOf(cluster, topic, partition)
-        return offset >= log.endOffset ? null : recordAt(topic, partition, offset, timeAt(log, offset))
+        const log = requirePartition(cluster, topic, partition)
+        return offset >= log.endOffset
+          ? null
+          : createRecordPreview(topic, partition, offset, timeAt(log, offset))
       })
     },
     apply: async ({ groupId, offsets, reason }) => {
       await simulateRequest()
-      const { memberCount } = groupOf(cluster, groupId)
+      const { memberCount } = requireGroup(cluster, groupId)
       if (memberCount > 0) throw new AppError('broker-error', `Group ${groupId} has ${memberCount} members.`)
       const partitions = offsets.map(({ topic, partition, expectedOffset, offset }) => ({
         topic,
@@ -97,7 +105,7 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
         committedOffset: offset,
         error: null,
       }))
-      return resultOf({ partitions }, reason)
+      return createOffsetsResult({ partitions }, reason)
     },
     applyWhenEmpty: async () => ({}),
     waiting: (_input, options) =>
@@ -109,15 +117,16 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
     stopWaiting: async () => ({}),
     snapshots: async () => [...snapshots],
     saveSnapshot: async ({ groupId, reason }) =>
-      saveSnapshot(reason, detailOf(cluster, groupOf(cluster, groupId)).partitions.length),
-    restore: async () => resultOf({ partitions: [] }, 'Restore snapshot'),
-    deleteTopicOffsets: async ({ topic }) => resultOf({ partitions: [] }, `Delete offsets of ${topic}`),
+      saveSnapshot(reason, createGroupDetail(cluster, requireGroup(cluster, groupId)).partitions.length),
+    restore: async () => createOffsetsResult({ partitions: [] }, 'Restore snapshot'),
+    deleteTopicOffsets: async ({ topic }) =>
+      createOffsetsResult({ partitions: [] }, `Delete offsets of ${topic}`),
     removeMember: async () => ({}),
   }
 }
 
-/** Returns a position without a committed offset for each partition of the topic. */
-function uncommittedPositions(cluster: FakeCluster, topic: string): readonly Position[] {
+/** Returns all partitions of the topic, each without a committed offset. */
+function createUncommittedPartitions(cluster: FakeCluster, topic: string): readonly GroupPartition[] {
   return (cluster.topics.get(topic)?.partitions ?? []).map(({ partition, startOffset, endOffset }) => ({
     topic,
     partition,
@@ -131,7 +140,7 @@ function uncommittedPositions(cluster: FakeCluster, topic: string): readonly Pos
   }))
 }
 
-function logOf(cluster: FakeCluster, topic: string, partition: number): FakePartition {
+function requirePartition(cluster: FakeCluster, topic: string, partition: number): FakePartition {
   const log = cluster.topics.get(topic)?.partitions[partition]
   if (log === undefined) throw new AppError('not-found', `${topic} has no partition ${partition}.`)
   return log
@@ -154,9 +163,10 @@ function timeAt({ startOffset, endOffset }: FakePartition, offset: number): numb
 /**
  * Returns the offset that a reset strategy selects for a partition, or null if the committed offset does not change.
  */
-function targetOffsetOf(strategy: ResetStrategy, position: Position): number | null {
-  const currentOffset = position.committedOffset === null ? null : Number(position.committedOffset)
-  const log = { startOffset: position.startOffset ?? 0, endOffset: position.endOffset ?? 0 }
+function resolveTargetOffset(strategy: ResetStrategy, groupPartition: GroupPartition): number | null {
+  const currentOffset =
+    groupPartition.committedOffset === null ? null : Number(groupPartition.committedOffset)
+  const log = { startOffset: groupPartition.startOffset ?? 0, endOffset: groupPartition.endOffset ?? 0 }
   switch (strategy.type) {
     case 'earliest':
       return log.startOffset
@@ -178,10 +188,10 @@ function targetOffsetOf(strategy: ResetStrategy, position: Position): number | n
   }
 }
 
-function plannedOffsetOf(position: Position, targetOffset: number | null): PlannedOffset {
-  const { topic, partition, committedOffset, error } = position
-  const startOffset = position.startOffset ?? 0
-  const endOffset = position.endOffset ?? 0
+function toPlannedOffset(groupPartition: GroupPartition, targetOffset: number | null): PlannedOffset {
+  const { topic, partition, committedOffset, error } = groupPartition
+  const startOffset = groupPartition.startOffset ?? 0
+  const endOffset = groupPartition.endOffset ?? 0
   const newOffset = targetOffset === null ? null : Math.min(endOffset, Math.max(startOffset, targetOffset))
   const currentOffset = committedOffset === null ? newOffset : Number(committedOffset)
   return {

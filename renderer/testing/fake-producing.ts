@@ -3,15 +3,15 @@ import { AppError } from '#contract/errors'
 import { RunInput, type RunStatus } from '#contract/producing'
 import { nowMs } from '../lib/now.ts'
 import type { FakeContext } from './fake-context.ts'
-import { pauseMs } from './fake-stream.ts'
-import { topicOf } from './fake-topics.ts'
+import { sleep } from './fake-stream.ts'
+import { requireTopic } from './fake-topics.ts'
 
 export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppClient['producing'] {
   let runStatus: RunStatus | null = null
   return {
     send: async ({ topic, partition }) => {
       await simulateRequest()
-      const targetPartition = topicOf(cluster, topic).partitions[partition ?? 0]
+      const targetPartition = requireTopic(cluster, topic).partitions[partition ?? 0]
       if (targetPartition === undefined)
         throw new AppError('not-found', `${topic} has no partition ${partition}.`)
       const offset = targetPartition.endOffset++
@@ -25,7 +25,7 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
     },
     partitionsOf: async ({ topic, keys }) => {
       await simulateRequest()
-      const { partitions } = topicOf(cluster, topic)
+      const { partitions } = requireTopic(cluster, topic)
       return keys.map((key) => (key.type === 'text' ? key.text.length % partitions.length : null))
     },
     describeSchema: async () => {
@@ -33,7 +33,7 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
       return {
         messages: [],
         textSchema: JSON.stringify(PAYMENT_SCHEMA),
-        sample: JSON.stringify(SAMPLE, null, 2),
+        sample: JSON.stringify(SAMPLE_PAYMENT, null, 2),
       }
     },
     checkText: async ({ text }) => {
@@ -48,7 +48,7 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
     },
     startRun: async (input) => {
       await simulateRequest()
-      runStatus = { ...fakeRun(RunInput.parse(input), 0), state: 'running' }
+      runStatus = { ...createRunStatus(RunInput.parse(input), 0), state: 'running' }
       return { id: runStatus.id, jobId: runStatus.jobId }
     },
     changeRun: async ({ isPaused }) => {
@@ -58,15 +58,18 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
     watchRun: async function* (_input, options) {
       while (options?.signal?.aborted !== true) {
         if (runStatus?.state === 'running')
-          runStatus = fakeRun(runStatus.input, runStatus.storedCount + runStatus.input.ratePerSecond / 2)
+          runStatus = createRunStatus(
+            runStatus.input,
+            runStatus.storedCount + runStatus.input.ratePerSecond / 2,
+          )
         yield runStatus
-        await pauseMs(500, options?.signal)
+        await sleep(500, options?.signal)
       }
     },
   }
 }
 
-const SAMPLE = { orderId: 0, method: 'card', amount: 0 }
+const SAMPLE_PAYMENT = { orderId: 0, method: 'card', amount: 0 }
 
 const PAYMENT_SCHEMA = {
   type: 'object',
@@ -79,7 +82,7 @@ const PAYMENT_SCHEMA = {
 }
 
 /** Returns the status of a bulk produce run in which the brokers have acknowledged `storedCount` records. */
-function fakeRun(input: Omit<RunInput, 'confirmation'>, storedCount: number): RunStatus {
+function createRunStatus(input: Omit<RunInput, 'confirmation'>, storedCount: number): RunStatus {
   const sampleCount = Math.floor(storedCount / input.ratePerSecond)
   const now = nowMs()
   return {

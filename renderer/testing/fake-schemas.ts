@@ -8,7 +8,7 @@ import {
   type SubjectDetails,
 } from '#contract/schemas'
 import type { FakeContext } from './fake-context.ts'
-import { pauseMs } from './fake-stream.ts'
+import { sleep } from './fake-stream.ts'
 
 type SubjectFixture = readonly [
   subject: string,
@@ -41,31 +41,31 @@ const SUBJECT_FIXTURES: readonly SubjectFixture[] = [
   ['vouchers-value', 'JSON', 2, null, 33],
 ]
 
-const decimal = { type: 'bytes', logicalType: 'decimal', precision: 12, scale: 2 }
-const method = { type: 'enum', name: 'Method', symbols: ['CARD', 'PAYPAL', 'INVOICE'] }
+const decimalType = { type: 'bytes', logicalType: 'decimal', precision: 12, scale: 2 }
+const methodType = { type: 'enum', name: 'Method', symbols: ['CARD', 'PAYPAL', 'INVOICE'] }
 
 /** The fields of both versions of `payments-value`. */
 const PAYMENT_FIELDS: readonly (readonly object[])[] = [
   [
     { name: 'paymentId', type: 'long' },
     { name: 'orderId', type: 'long' },
-    { name: 'amount', type: decimal },
+    { name: 'amount', type: decimalType },
     { name: 'currency', type: 'string' },
-    { name: 'method', type: method },
+    { name: 'method', type: methodType },
     { name: 'paidAt', type: 'int' },
   ],
   [
     { name: 'paymentId', type: 'long' },
     { name: 'orderId', type: 'long' },
-    { name: 'amount', type: decimal },
+    { name: 'amount', type: decimalType },
     { name: 'currency', type: 'string' },
-    { name: 'method', type: method },
+    { name: 'method', type: methodType },
     { name: 'cardLast4', type: ['null', 'string'], default: null },
     { name: 'paidAt', type: { type: 'long', logicalType: 'timestamp-millis' } },
   ],
 ]
 
-function schemaTextOf(type: SubjectDetails['type'], version: number): string {
+function createSchemaText(type: SubjectDetails['type'], version: number): string {
   if (type === 'PROTOBUF')
     return `syntax = "proto3";\npackage shop;\n\nmessage Parcel {\n  int64 parcel_id = 1;\n  string carrier = 2;\n}\n`
   if (type === 'JSON')
@@ -74,7 +74,13 @@ function schemaTextOf(type: SubjectDetails['type'], version: number): string {
   return JSON.stringify({ type: 'record', name: 'Payment', namespace: 'shop.payments', fields }, null, 2)
 }
 
-const detailsOf = ([subject, type, versionCount, level, latestId]: SubjectFixture): SubjectDetails => ({
+const toSubjectDetails = ([
+  subject,
+  type,
+  versionCount,
+  level,
+  latestId,
+]: SubjectFixture): SubjectDetails => ({
   subject,
   type,
   latestVersion: versionCount,
@@ -90,29 +96,29 @@ const detailsOf = ([subject, type, versionCount, level, latestId]: SubjectFixtur
 
 /** The schemas of the demo shop. This fake does not compare schemas; it returns hard-coded compatibility problems. */
 export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClient['schemas'] {
-  const rows = cluster.topics.size === 0 ? [] : SUBJECT_FIXTURES
+  const fixtures = cluster.topics.size === 0 ? [] : SUBJECT_FIXTURES
   const findSubject = (subject: string): SubjectFixture => {
-    const row = rows.find(([name]) => name === subject)
-    if (row === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
-    return row
+    const fixture = fixtures.find(([name]) => name === subject)
+    if (fixture === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
+    return fixture
   }
   return {
     list: async (_, call) => {
       await simulateRequest(call?.signal)
       return {
-        subjects: rows.map(([subject]) => subject),
+        subjects: fixtures.map(([subject]) => subject),
         compatibility: 'BACKWARD',
         url: 'http://127.0.0.1:8081',
       }
     },
     details: async ({ subjects }, call) => {
       await simulateRequest(call?.signal)
-      return subjects.map((subject) => detailsOf(findSubject(subject)))
+      return subjects.map((subject) => toSubjectDetails(findSubject(subject)))
     },
     search: async ({ text }, call) => {
       await simulateRequest(call?.signal)
-      const matchingRows = rows.filter(([, type, , , id]) => String(id) === text || type === 'AVRO')
-      return matchingRows.map(([subject, , , , id]) => ({
+      const matchingFixtures = fixtures.filter(([, type, , , id]) => String(id) === text || type === 'AVRO')
+      return matchingFixtures.map(([subject, , , , id]) => ({
         subject,
         match: String(id) === text ? `id ${id}` : 'paymentId',
       }))
@@ -123,12 +129,12 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
       return Array.from({ length: versionCount }, (_, index): SchemaVersion => {
         const version = versionCount - index
         const id = index === 0 ? latestId : Math.max(1, latestId - 17 * index)
-        return { version, id, type, text: schemaTextOf(type, version), references: [], isDeleted: false }
+        return { version, id, type, text: createSchemaText(type, version), references: [], isDeleted: false }
       })
     },
     compare: async ({ from }, call) => {
       await simulateRequest(call?.signal)
-      const field = (path: string, type: string, defaultValue: string | null = null) => ({
+      const createField = (path: string, type: string, defaultValue: string | null = null) => ({
         path,
         type,
         doc: null,
@@ -136,13 +142,13 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
       })
       return {
         fields: [
-          field('paymentId', 'long'),
-          field('orderId', 'long'),
-          field('amount', 'decimal(12, 2)'),
-          field('currency', 'string'),
-          field('method', 'enum of 3'),
-          field('cardLast4', 'string or null', 'null'),
-          field('paidAt', 'timestamp-millis'),
+          createField('paymentId', 'long'),
+          createField('orderId', 'long'),
+          createField('amount', 'decimal(12, 2)'),
+          createField('currency', 'string'),
+          createField('method', 'enum of 3'),
+          createField('cardLast4', 'string or null', 'null'),
+          createField('paidAt', 'timestamp-millis'),
         ],
         changes:
           from === null
@@ -155,9 +161,9 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
     },
     usage: async ({ subject }, call) => {
       await simulateRequest(call?.signal)
-      const { topics } = detailsOf(findSubject(subject))
+      const { topics } = toSubjectDetails(findSubject(subject))
       const [topic = ''] = topics
-      const group = (groupId: string, version1Records: number, version2Records: number) => ({
+      const createLaggingGroup = (groupId: string, version1Records: number, version2Records: number) => ({
         groupId,
         topic,
         lagRecords: version1Records + version2Records,
@@ -174,10 +180,10 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
           topics.length === 0
             ? []
             : [
-                group('data-lake', 2_110, 84_310),
-                group('accounting-export', 0, 48_210),
-                group('fraud-check', 0, 1_204),
-                group('billing', 0, 37),
+                createLaggingGroup('data-lake', 2_110, 84_310),
+                createLaggingGroup('accounting-export', 0, 48_210),
+                createLaggingGroup('fraud-check', 0, 1_204),
+                createLaggingGroup('billing', 0, 37),
               ],
       }
     },
@@ -186,9 +192,9 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
       return checkDraft(draft.text)
     },
     impact: async function* ({ subject, recordCount }, call) {
-      const { topics } = detailsOf(findSubject(subject))
+      const { topics } = toSubjectDetails(findSubject(subject))
       for (const fraction of [0.4, 1]) {
-        await pauseMs(200, call?.signal)
+        await sleep(200, call?.signal)
         const readCount = Math.round(recordCount * fraction)
         yield {
           topics,
@@ -209,7 +215,7 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
     },
     inferSchema: async ({ type }, call) => {
       await simulateRequest(call?.signal)
-      return { type, text: schemaTextOf(type, 2), references: [] }
+      return { type, text: createSchemaText(type, 2), references: [] }
     },
   }
 }
@@ -227,13 +233,13 @@ function checkDraft(text: string): DraftCheck {
   )
   const line = lines[lineIndex] ?? ''
   const end = { line: lineIndex + 1, column: line.lastIndexOf('}') }
-  const problemOf = (version: number): CompatibilityProblem => ({
+  const createProblem = (version: number): CompatibilityProblem => ({
     version,
     direction: 'backward',
     kind: 'READER_FIELD_MISSING_DEFAULT_VALUE',
     path: '/fields/2',
     position: { line: lineIndex + 1, column: line.indexOf('"customerId"') + 1 },
-    message: 'The field customerId has no default, and the data does not contain it.',
+    message: 'The field customerId has no default value, and it is missing from the writer schema.',
     fix: { label: 'Add a default to customerId', edit: { start: end, end, text: ', "default": ""' } },
   })
   return {
@@ -242,7 +248,7 @@ function checkDraft(text: string): DraftCheck {
     levels: CompatibilityLevel.options.map((level) => {
       const isViolated = lineIndex >= 0 && /^(BACKWARD|FULL)/.test(level)
       const versions = level.endsWith('TRANSITIVE') ? [2, 1] : [2]
-      const problems = isViolated ? versions.map(problemOf) : []
+      const problems = isViolated ? versions.map(createProblem) : []
       return { level, problemCount: problems.length, problems }
     }),
     changes: text.includes('customerId')

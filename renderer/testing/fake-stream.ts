@@ -1,5 +1,5 @@
 /** Waits for `ms` milliseconds, or until the signal aborts. */
-export function pauseMs(ms: number, signal: AbortSignal | undefined): Promise<void> {
+export function sleep(ms: number, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, ms)
     signal?.addEventListener('abort', () => {
@@ -22,7 +22,7 @@ export function createChangeNotifier(): ChangeNotifier {
   const listeners = new Set<() => void>()
   return {
     notify: () => {
-      for (const wake of listeners) wake()
+      for (const listener of listeners) listener()
     },
     watch: async function* (read, intervalMs, signal) {
       while (signal?.aborted !== true) {

@@ -3,11 +3,11 @@ import { AppError } from '#contract/errors'
 import { RATE_POINTS } from '#contract/topics'
 import { plural } from '../lib/format-number.ts'
 import { nowMs } from '../lib/now.ts'
-import { inSyncReplicasOf, isUp, leaderOf } from './fake-brokers.ts'
+import { getInSyncReplicas, getLeaderId, isUp } from './fake-brokers.ts'
 import { addTopic, type FakeCluster, type FakeTopic } from './fake-cluster.ts'
 import { fakeTopicConfigs } from './fake-configs.ts'
 import type { FakeContext } from './fake-context.ts'
-import { hasLeaderlessPartition, lagOf } from './fake-groups.ts'
+import { getTopicLag, hasLeaderlessPartition } from './fake-groups.ts'
 
 export function fakeTopics(context: FakeContext): AppClient['topics'] {
   return { ...topicReadMethods(context), ...topicWriteMethods(context) }
@@ -30,15 +30,16 @@ function topicReadMethods({
           isInternal: topic.isInternal,
           partitionCount: topic.partitions.length,
           replicationFactor: topic.replicationFactor,
-          leaderlessCount: topic.partitions.filter((partition) => leaderOf(cluster, partition) === -1).length,
+          leaderlessCount: topic.partitions.filter((partition) => getLeaderId(cluster, partition) === -1)
+            .length,
           underReplicatedCount: topic.partitions.filter(
-            (partition) => inSyncReplicasOf(cluster, partition).length < partition.replicas.length,
+            (partition) => getInSyncReplicas(cluster, partition).length < partition.replicas.length,
           ).length,
         }))
     },
     stats: async ({ names }, options) => {
       await simulateRequest(options?.signal)
-      return names.map((name) => statsOf(cluster, name))
+      return names.map((name) => createTopicStats(cluster, name))
     },
     lags: async (_, options) => {
       await simulateRequest(options?.signal)
@@ -46,7 +47,7 @@ function topicReadMethods({
         group.topics.map((topic) => ({
           topic,
           groupId: group.groupId,
-          lagRecords: lagOf(cluster, group, topic),
+          lagRecords: getTopicLag(cluster, group, topic),
         })),
       )
       const highestLags = [...Map.groupBy(lags, ({ topic }) => topic).values()].flatMap((topicLags) => {
@@ -60,7 +61,7 @@ function topicReadMethods({
     rates: async ({ names }, options) => {
       await simulateRequest(options?.signal)
       return names.map((name) => {
-        const { recordsPerSec } = topicOf(cluster, name)
+        const { recordsPerSec } = requireTopic(cluster, name)
         const wave = (point: number) => 1 + 0.2 * Math.sin(point * 1.7 + name.length)
         return {
           name,
@@ -70,7 +71,7 @@ function topicReadMethods({
     },
     get: async ({ name }, options) => {
       await simulateRequest(options?.signal)
-      const topic = topicOf(cluster, name)
+      const topic = requireTopic(cluster, name)
       return {
         name,
         topicId: topic.topicId,
@@ -82,7 +83,7 @@ function topicReadMethods({
     },
     configs: async ({ name }, options) => {
       await simulateRequest(options?.signal)
-      return fakeTopicConfigs(topicOf(cluster, name).overrides)
+      return fakeTopicConfigs(requireTopic(cluster, name).overrides)
     },
     consumers: async ({ name }, options) => {
       await simulateRequest(options?.signal)
@@ -91,7 +92,7 @@ function topicReadMethods({
         .map((group) => ({
           groupId: group.groupId,
           state: group.state,
-          lagRecords: lagOf(cluster, group, name),
+          lagRecords: getTopicLag(cluster, group, name),
           isLagPartial: hasLeaderlessPartition(cluster, name),
           memberCount: group.memberCount,
         }))
@@ -104,14 +105,14 @@ function describePartition(
   cluster: FakeCluster,
   partition: FakeTopic['partitions'][number],
 ): Awaited<ReturnType<TopicsApi['get']>>['partitions'][number] {
-  const leaderId = leaderOf(cluster, partition)
+  const leaderId = getLeaderId(cluster, partition)
   const hasLeader = leaderId !== -1
   return {
     partition: partition.partition,
     leaderId,
     leaderEpoch: 4,
     replicas: [...partition.replicas],
-    inSyncReplicas: inSyncReplicasOf(cluster, partition),
+    inSyncReplicas: getInSyncReplicas(cluster, partition),
     offlineReplicas: partition.replicas.filter((id) => !isUp(cluster, id)),
     startOffset: hasLeader ? partition.startOffset : null,
     endOffset: hasLeader ? partition.endOffset : null,
@@ -144,7 +145,7 @@ function topicWriteMethods({
     },
     deleteRecords: async ({ name, partitions }) => {
       await simulateRequest()
-      const topic = topicOf(cluster, name)
+      const topic = requireTopic(cluster, name)
       return partitions.map(({ partition }) => {
         const targetPartition = topic.partitions[partition]
         if (targetPartition === undefined)
@@ -157,16 +158,19 @@ function topicWriteMethods({
   }
 }
 
-export function topicOf(cluster: FakeCluster, name: string): FakeTopic {
+export function requireTopic(cluster: FakeCluster, name: string): FakeTopic {
   const topic = cluster.topics.get(name)
   if (topic === undefined)
     throw new AppError('not-found', `The topic ${name} does not exist. It may have been deleted.`)
   return topic
 }
 
-function statsOf(cluster: FakeCluster, name: string): Awaited<ReturnType<TopicsApi['stats']>>[number] {
-  const topic = topicOf(cluster, name)
-  const partitionsWithLeader = topic.partitions.filter((partition) => leaderOf(cluster, partition) !== -1)
+function createTopicStats(
+  cluster: FakeCluster,
+  name: string,
+): Awaited<ReturnType<TopicsApi['stats']>>[number] {
+  const topic = requireTopic(cluster, name)
+  const partitionsWithLeader = topic.partitions.filter((partition) => getLeaderId(cluster, partition) !== -1)
   const sum = (valueOf: (partition: FakeTopic['partitions'][number]) => number) =>
     partitionsWithLeader.reduce((total, partition) => total + valueOf(partition), 0)
   const cleanupPolicy = topic.overrides.get('cleanup.policy') ?? 'delete'

@@ -18,12 +18,12 @@ const scenarios: Readonly<Record<string, FakeClientOptions>> = {
   large: { topicCount: LARGE_TOPIC_COUNT },
 }
 
-const query = new URLSearchParams(window.location.search)
-const chosenTheme = query.get('theme')
+const searchParams = new URLSearchParams(window.location.search)
+const chosenTheme = searchParams.get('theme')
 const theme = chosenTheme === 'light' || chosenTheme === 'dark' ? chosenTheme : 'system'
 const client = createFakeClient({
-  ...scenarios[query.get('scenario') ?? 'data'],
-  settings: { theme, timeZone: 'utc', hasSeenWelcome: query.get('welcome') === null },
+  ...scenarios[searchParams.get('scenario') ?? 'data'],
+  settings: { theme, timeZone: 'utc', hasSeenWelcome: searchParams.get('welcome') === null },
 })
 const root = document.getElementById('root')
 if (root !== null) createRoot(root).render(<App connection={createFixedBackendConnection(client)} />)

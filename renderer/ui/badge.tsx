@@ -26,7 +26,7 @@ export type StateTone = 'good' | 'notice' | 'bad' | 'unknown' | 'busy'
 
 export interface StateDotProps {
   readonly tone: StateTone
-  /** The state as text. Always available to screen readers; visible unless `isLabelHidden`. */
+  /** The state as text. Screen readers always get this text. It is visible unless `isLabelHidden` is true. */
   readonly label: string
   readonly isLabelHidden?: boolean
 }

@@ -4,7 +4,9 @@ import { copyText } from '../lib/clipboard.ts'
 import { IconButton } from './button.tsx'
 
 export interface CopyButtonProps {
-  /** The text to copy. Pass a function to load it only on click, for example for secrets. */
+  /**
+   * The text to copy. Pass a function to load the text only when the user clicks, for example if the text is a secret.
+   */
   readonly text: string | (() => Promise<string>)
   /** The text after `Copy` in the label, for example `bootstrap servers`. */
   readonly what: string

@@ -17,8 +17,8 @@ export interface FilterBoxProps {
 }
 
 /**
- * The filter input of a table. Pressing `/` focuses the input, Escape clears it, and the down arrow moves the focus to
- * the table rows.
+ * The filter input of a table. Pressing `/` focuses the input, `Escape` clears it, and the down arrow key moves the
+ * focus to the table rows.
  */
 export function FilterBox(props: FilterBoxProps) {
   const { value, onChange, label, placeholder, width = 320, onFocusRows, problem } = props

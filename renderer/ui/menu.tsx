@@ -8,7 +8,7 @@ export interface MenuAction {
   readonly icon?: ReactNode
   readonly shortcut?: string
   readonly isDanger?: boolean
-  /** If defined, the entry is a check box. The menu stays open after a click. */
+  /** If defined, the entry is a check box. A menu that has check boxes stays open after a click. */
   readonly isChecked?: boolean
   /** If set, the entry is disabled and shows this reason. */
   readonly disabledReason?: string | null | undefined
@@ -92,11 +92,11 @@ function MenuEntries({ entries }: { readonly entries: readonly MenuEntry[] }) {
     // Dividers have no id, so the React key is their index.
     if (entry === 'divider') return <MantineMenu.Divider key={`divider-${index}`} />
     if (!isAction(entry)) return <MantineMenu.Label key={entry.caption}>{entry.caption}</MantineMenu.Label>
-    return <Entry key={entry.id} action={entry} />
+    return <MenuActionItem key={entry.id} action={entry} />
   })
 }
 
-function Entry({ action }: { readonly action: MenuAction }) {
+function MenuActionItem({ action }: { readonly action: MenuAction }) {
   const { label, icon, shortcut, isDanger, isChecked, disabledReason, onSelect } = action
   const isDisabled = disabledReason !== null && disabledReason !== undefined
   return (

@@ -12,9 +12,9 @@ const MAX_FILE_BYTES = 4 * 1024 * 1024
  */
 export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
   const [status, setStatus] = useState('')
-  const reset = useRef<() => void>(null)
+  const resetInput = useRef<() => void>(null)
   const readFile = (file: File | null) => {
-    reset.current?.() // reset, so that choosing the same file again fires a change event
+    resetInput.current?.() // reset, so that choosing the same file again fires a change event
     if (file === null) return
     const isTooLarge = file.size > MAX_FILE_BYTES
     setStatus(isTooLarge ? `${file.name} is larger than ${formatBytes(MAX_FILE_BYTES)}.` : file.name)
@@ -22,7 +22,7 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
   }
   return (
     <div className="row">
-      <FileButton resetRef={reset} onChange={readFile}>
+      <FileButton resetRef={resetInput} onChange={readFile}>
         {(props) => (
           <Button {...props} icon={<FolderOpen size={13} />}>
             Open file

@@ -21,8 +21,8 @@ export interface PageProps {
   /** Filters or tabs, below the header. */
   readonly toolbar?: ReactNode
   /**
-   * Time of the last successful request for the data, or 0 before the first one. If the data is too old, the page shows
-   * its status indicators and numbers as stale.
+   * Time of the last successful request for the data, or 0 if no request has succeeded yet. If the data is too old, the
+   * page shows its status indicators and numbers as stale.
    */
   readonly readAtMs?: number
   readonly children: ReactNode

@@ -47,7 +47,7 @@ interface SaveOptions {
   readonly save: (scrollTop: number) => void
 }
 
-const USER_EVENTS = ['wheel', 'pointerdown', 'keydown'] as const
+const USER_INPUT_EVENTS = ['wheel', 'pointerdown', 'keydown'] as const
 
 /**
  * Saves the position after scrolling stops, and before the window closes or reloads. Returns a function that stops
@@ -71,12 +71,12 @@ function trackScrollPosition(
     timer = setTimeout(flush, SAVE_DELAY_MS)
   }
   scroller.addEventListener('scroll', onScroll, { passive: true })
-  for (const type of USER_EVENTS) scroller.addEventListener(type, onUserInput, { passive: true })
+  for (const type of USER_INPUT_EVENTS) scroller.addEventListener(type, onUserInput, { passive: true })
   window.addEventListener('pagehide', flush)
   return () => {
     flush()
     scroller.removeEventListener('scroll', onScroll)
-    for (const type of USER_EVENTS) scroller.removeEventListener(type, onUserInput)
+    for (const type of USER_INPUT_EVENTS) scroller.removeEventListener(type, onUserInput)
     window.removeEventListener('pagehide', flush)
   }
 }

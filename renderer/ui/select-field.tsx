@@ -2,7 +2,7 @@ import { Select } from '@mantine/core'
 import { type ReactNode, useContext } from 'react'
 import { PopoverContext } from './popover-context.ts'
 
-/** A searchable field shows only the first matches, because thousands of options would block the UI. */
+/** Maximum number of matches that a searchable field shows. Rendering thousands of options would block the UI. */
 const MAX_SHOWN_OPTIONS = 200
 
 export interface SelectOption<T extends string> {

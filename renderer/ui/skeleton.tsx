@@ -5,7 +5,7 @@ import './skeleton.css'
 const SKELETON_DELAY_MS = 150
 
 /** Returns true after `isOn` has been true for 150 ms. */
-export function useDelayed(isOn: boolean): boolean {
+export function useDelayedFlag(isOn: boolean): boolean {
   const [hasDelayElapsed, setHasDelayElapsed] = useState(false)
   useEffect(() => {
     if (!isOn) return

@@ -13,7 +13,7 @@ const statusElement = createStore<HTMLElement | null>(null)
 const mountedInspectorCount = createStore(0)
 const isInspectorOpenStore = createStore(readStored('inspector.open', asBoolean) ?? false)
 
-/** Renders content into the inspector. Visible only while the inspector is open. */
+/** Renders content into the inspector. The content is visible only while the inspector is open. */
 export function Inspector({ title, children }: { readonly title: ReactNode; readonly children: ReactNode }) {
   const element = useStore(inspectorElement)
   useEffect(() => {

@@ -22,7 +22,7 @@ export interface TabsProps<T extends string> {
 export function Tabs<T extends string>({ label, value, options, onChange, id }: TabsProps<T>) {
   const list = useRef<HTMLDivElement>(null)
   const onKeyDown = (event: KeyboardEvent) => {
-    const nextIndex = tabIndexForKey(
+    const nextIndex = getNextTabPosition(
       event.key,
       options.findIndex((option) => option.value === value),
       options.length,
@@ -73,7 +73,7 @@ export function TabPanel(props: {
 }
 
 /** Returns the index of the tab that a key press selects, or null for other keys. */
-function tabIndexForKey(key: string, index: number, count: number): number | null {
+function getNextTabPosition(key: string, index: number, count: number): number | null {
   if (key === 'ArrowRight') return (index + 1) % count
   if (key === 'ArrowLeft') return (index - 1 + count) % count
   if (key === 'Home') return 0

@@ -41,7 +41,7 @@ export function TextField(props: TextFieldProps) {
   const { onChange, isData, isReadOnly, inputRef, ...rest } = props
   return (
     <TextInput
-      {...fieldProps(props)}
+      {...toMantineProps(props)}
       {...(inputRef === undefined ? {} : { ref: inputRef })}
       value={rest.value}
       placeholder={rest.placeholder ?? ''}
@@ -71,7 +71,7 @@ export interface TextAreaProps extends FieldProps {
 export function TextArea(props: TextAreaProps) {
   return (
     <Textarea
-      {...fieldProps(props)}
+      {...toMantineProps(props)}
       value={props.value}
       placeholder={props.placeholder ?? ''}
       rows={props.rows ?? 3}
@@ -94,7 +94,7 @@ export interface NumberFieldProps extends FieldProps {
 export function NumberField(props: NumberFieldProps) {
   return (
     <NumberInput
-      {...fieldProps(props)}
+      {...toMantineProps(props)}
       value={props.value ?? ''}
       {...(props.min === undefined ? {} : { min: props.min })}
       {...(props.max === undefined ? {} : { max: props.max })}
@@ -143,7 +143,7 @@ export function Switch(props: Omit<CheckboxProps, 'isIndeterminate'>) {
   )
 }
 
-function fieldProps({ label, ariaLabel, help, error, autoFocus, className }: FieldProps) {
+function toMantineProps({ label, ariaLabel, help, error, autoFocus, className }: FieldProps) {
   return {
     label,
     'aria-label': ariaLabel,

@@ -4,7 +4,7 @@ export interface VirtualListProps<T> {
   readonly label: string
   readonly items: readonly T[]
   readonly rowHeight: number
-  readonly keyOf: (item: T) => string | number
+  readonly getKey: (item: T) => string | number
   readonly render: (item: T, index: number) => ReactNode
   /** If true, the list scrolls to the end when items are added. */
   readonly isFollowing?: boolean
@@ -21,7 +21,7 @@ const OVERSCAN_ROWS = 10
  * tables.
  */
 export function VirtualList<T>(props: VirtualListProps<T>) {
-  const { label, items, rowHeight, keyOf, render, isFollowing = false, onFollowChange, className } = props
+  const { label, items, rowHeight, getKey, render, isFollowing = false, onFollowChange, className } = props
   const scroller = useRef<HTMLDivElement>(null)
   const { top, height } = useScrollPosition(scroller)
   const firstIndex = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS)
@@ -55,7 +55,7 @@ export function VirtualList<T>(props: VirtualListProps<T>) {
           const index = firstIndex + position
           return (
             <div
-              key={keyOf(item)}
+              key={getKey(item)}
               style={{
                 position: 'absolute',
                 top: 0,

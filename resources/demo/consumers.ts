@@ -17,33 +17,30 @@ export async function runConsumers(client: KafkaClient, signal: AbortSignal): Pr
   await Promise.all([
     consume(createConsumer('order-fulfilment'), ['orders', 'payments'], {
       signal,
-      pauseMsAfterPoll: () => 0,
+      getPauseMs: () => 0,
     }),
     consume(createConsumer('click-analytics'), ['clicks'], {
       signal,
-      pauseMsAfterPoll: createSlowConsumerPause(),
+      getPauseMs: createSlowPauseCalculator(),
     }),
   ])
 }
 
 /** Returns how many milliseconds a consumer should pause after it has polled `count` records. */
-type PauseAfterRecords = (count: number) => number
+type PauseCalculator = (count: number) => number
 
-function createSlowConsumerPause(): PauseAfterRecords {
+function createSlowPauseCalculator(): PauseCalculator {
   const startMs = systemRuntime.clock.monotonicMs()
   return (count) => {
-    const phaseMs = (systemRuntime.clock.monotonicMs() - startMs) % (SLOW_PHASE_MS + CATCH_UP_PHASE_MS)
-    return phaseMs < SLOW_PHASE_MS ? (count * 1_000) / SLOW_RECORDS_PER_SEC : 0
+    const cycleElapsedMs = (systemRuntime.clock.monotonicMs() - startMs) % (SLOW_PHASE_MS + CATCH_UP_PHASE_MS)
+    return cycleElapsedMs < SLOW_PHASE_MS ? (count * 1_000) / SLOW_RECORDS_PER_SEC : 0
   }
 }
 
 async function consume(
   consumer: Consumer,
   topics: readonly string[],
-  {
-    signal,
-    pauseMsAfterPoll,
-  }: { readonly signal: AbortSignal; readonly pauseMsAfterPoll: PauseAfterRecords },
+  { signal, getPauseMs }: { readonly signal: AbortSignal; readonly getPauseMs: PauseCalculator },
 ): Promise<void> {
   const { clock } = systemRuntime
   try {
@@ -58,7 +55,7 @@ async function consume(
         committedAtMs = clock.monotonicMs()
         hasUncommittedOffsets = false
       }
-      const pauseMs = pauseMsAfterPoll(records.length)
+      const pauseMs = getPauseMs(records.length)
       if (pauseMs > 0) await delay(clock, pauseMs, signal)
     }
   } catch (error) {

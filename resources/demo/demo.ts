@@ -12,8 +12,8 @@ import { runConsumers } from './consumers.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
 
-/** Number of events per second. One purchase produces several records. */
-const RATES = { clicks: 250, purchases: 5, customers: 0.5 } as const
+/** One purchase event produces several records. */
+const EVENTS_PER_SECOND = { clicks: 250, purchases: 5, customers: 0.5 } as const
 
 const TICK_MS = 100
 const TICKS_PER_SECOND = 1_000 / TICK_MS
@@ -85,7 +85,7 @@ export function startDemo(options: {
 }): Demo {
   const stopController = new AbortController()
   const status = {
-    sentInWindow: 0,
+    ackedThisSecond: 0,
     recordsPerSec: 0,
     error: null as string | null,
     delayedCount: 0,
@@ -94,8 +94,8 @@ export function startDemo(options: {
   }
   const { clock } = systemRuntime
   const stopRateTimer = clock.every(1_000, () => {
-    status.recordsPerSec = status.sentInWindow
-    status.sentInWindow = 0
+    status.recordsPerSec = status.ackedThisSecond
+    status.ackedThisSecond = 0
   })
   const runWithRetries = async () => {
     while (!stopController.signal.aborted) {
@@ -117,7 +117,7 @@ export function startDemo(options: {
       const { delayedCount, lostCount, sentAtMsByRecord } = status
       const nowMs = clock.monotonicMs()
       const waitingCount = [...sentAtMsByRecord.values()].filter(
-        (sinceMs) => nowMs - sinceMs > DELAY_THRESHOLD_MS,
+        (sentAtMs) => nowMs - sentAtMs > DELAY_THRESHOLD_MS,
       ).length
       return { delayedCount, waitingCount, lostCount }
     },
@@ -130,7 +130,7 @@ export function startDemo(options: {
 }
 
 interface DemoStatus {
-  sentInWindow: number
+  ackedThisSecond: number
   error: string | null
   delayedCount: number
   lostCount: number
@@ -174,7 +174,10 @@ async function runUntilError(
   }
 }
 
-/** Creates the missing topics. If all topics exist, the demo can start without the controller. */
+/**
+ * Creates the missing topics. If all topics exist, it sends no CreateTopics request, so the demo can start while the
+ * controller is down.
+ */
 async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<void> {
   const { topics, brokers } = await client.metadata({ fresh: true, signal })
   const missingTopics = TOPICS.filter(({ name }) => topics.get(name) === undefined)
@@ -219,7 +222,7 @@ async function produceShopRecords(
     sendRecord(producer, record, { encode, nowMs: clock.nowMs() })
       .then(
         () => {
-          status.sentInWindow += 1
+          status.ackedThisSecond += 1
           if (clock.monotonicMs() - sentAtMs > DELAY_THRESHOLD_MS) status.delayedCount += 1
         },
         (error: unknown) => {
@@ -230,29 +233,29 @@ async function produceShopRecords(
       .finally(() => status.sentAtMsByRecord.delete(record))
   }
   try {
-    for (let index = 0; index < CUSTOMER_COUNT; index += 1) send(shop.customer(index, clock.nowMs()))
-    const recordsDue = { clicks: 0, purchases: 0, customers: 0 }
+    for (let index = 0; index < CUSTOMER_COUNT; index += 1) send(shop.nextCustomer(index, clock.nowMs()))
+    const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
       const nowMs = clock.nowMs()
       for (
-        recordsDue.clicks += RATES.clicks / TICKS_PER_SECOND;
-        recordsDue.clicks >= 1;
-        recordsDue.clicks -= 1
+        dueEventCounts.clicks += EVENTS_PER_SECOND.clicks / TICKS_PER_SECOND;
+        dueEventCounts.clicks >= 1;
+        dueEventCounts.clicks -= 1
       )
-        send(shop.click(nowMs))
+        send(shop.nextClick(nowMs))
       for (
-        recordsDue.purchases += RATES.purchases / TICKS_PER_SECOND;
-        recordsDue.purchases >= 1;
-        recordsDue.purchases -= 1
+        dueEventCounts.purchases += EVENTS_PER_SECOND.purchases / TICKS_PER_SECOND;
+        dueEventCounts.purchases >= 1;
+        dueEventCounts.purchases -= 1
       ) {
-        for (const record of shop.purchase(nowMs)) send(record)
+        for (const record of shop.nextPurchase(nowMs)) send(record)
       }
       for (
-        recordsDue.customers += RATES.customers / TICKS_PER_SECOND;
-        recordsDue.customers >= 1;
-        recordsDue.customers -= 1
+        dueEventCounts.customers += EVENTS_PER_SECOND.customers / TICKS_PER_SECOND;
+        dueEventCounts.customers >= 1;
+        dueEventCounts.customers -= 1
       ) {
-        send(shop.customer(random.below(CUSTOMER_COUNT), nowMs))
+        send(shop.nextCustomer(random.below(CUSTOMER_COUNT), nowMs))
       }
       await delay(clock, TICK_MS, signal).catch(() => {}) // Rejects only on abort, which ends the loop.
       if (failure !== null) throw (failure as { readonly error: unknown }).error // TypeScript cannot see that a callback sets `failure`.

@@ -77,10 +77,10 @@ export const SHOP_SCHEMAS = {
   shipment: { subject: 'shipments-value', type: 'PROTOBUF', text: SHIPMENT, references: [] },
 } as const satisfies Readonly<Record<string, SchemaText & { readonly subject: string }>>
 
-export type ShopSchema = keyof typeof SHOP_SCHEMAS
+export type ShopSchemaName = keyof typeof SHOP_SCHEMAS
 
 /** Serializes the JSON text of a record value with the given schema. */
-export type ShopEncoder = (text: string, schema: ShopSchema) => Buffer
+export type ShopEncoder = (text: string, schema: ShopSchemaName) => Buffer
 
 /**
  * Registers the schemas and returns an encoder for them. Without a registry, the encoder writes plain JSON. Throws if
@@ -94,16 +94,16 @@ export async function openShopEncoder(
   const http = new HttpClient(systemRuntime, registry)
   const encoders = new Map<string, (text: string) => Buffer>()
   for (const [name, schema] of Object.entries(SHOP_SCHEMAS)) {
-    const id = await register(http, schema, signal)
+    const id = await registerSchema(http, schema, signal)
     const codec = openSchemaCodec(schema)
     encoders.set(name, (text) => withSchemaFrame(id, codec.encode(text)))
   }
   return (text, schema) => encoders.get(schema)?.(text) ?? Buffer.from(text)
 }
 
-async function register(
+async function registerSchema(
   http: HttpClient,
-  { subject, type, text }: (typeof SHOP_SCHEMAS)[ShopSchema],
+  { subject, type, text }: (typeof SHOP_SCHEMAS)[ShopSchemaName],
   signal: AbortSignal,
 ): Promise<number> {
   const response = await http.send({

@@ -11,7 +11,7 @@ function generateOrders(
   count: number,
 ): readonly { readonly id: bigint; readonly textWithoutId: string }[] {
   return Array.from({ length: count }, () => {
-    const text = shop.purchase(NOW_MS).find(({ topic }) => topic === 'orders')?.value ?? ''
+    const text = shop.nextPurchase(NOW_MS).find(({ topic }) => topic === 'orders')?.value ?? ''
     const id = /"orderId":(\d+)/.exec(text)?.[1] ?? ''
     return { id: BigInt(id), textWithoutId: text.replace(id, '') }
   })
@@ -34,7 +34,7 @@ describe('Shop', () => {
 
   it('creates payments and shipments that match their schemas', () => {
     const shop = new Shop(new SeededRandom(1), NOW_MS)
-    const records = Array.from({ length: 100 }, () => shop.purchase(NOW_MS + 123)).flat()
+    const records = Array.from({ length: 100 }, () => shop.nextPurchase(NOW_MS + 123)).flat()
     const usedSchemas = new Set<string>()
     for (const { schema, value } of records) {
       if (schema === undefined || value === null) continue

@@ -3,7 +3,7 @@
  * same records.
  */
 import type { Random } from '#broker/base/random'
-import type { ShopSchema } from './shop-schemas.ts'
+import type { ShopSchemaName } from './shop-schemas.ts'
 
 /** A record before it is produced. */
 export interface ShopRecord {
@@ -13,7 +13,7 @@ export interface ShopRecord {
   readonly value: string | null
   readonly headers: Readonly<Record<string, string>>
   /** The value schema. If omitted, the value is plain JSON. */
-  readonly schema?: ShopSchema
+  readonly schema?: ShopSchemaName
 }
 
 const FIRST_NAMES = [
@@ -87,7 +87,7 @@ export class Shop {
   }
 
   /** Returns a customer record with the customer id as its key. Some records are tombstones. */
-  customer(index: number, nowMs: number): ShopRecord {
+  nextCustomer(index: number, nowMs: number): ShopRecord {
     const id = customerId(index)
     if (this.#random.below(200) === 0) return jsonRecord('customers', id, null)
     return jsonRecord('customers', id, {
@@ -100,12 +100,12 @@ export class Shop {
     })
   }
 
-  click(nowMs: number): ShopRecord {
+  nextClick(nowMs: number): ShopRecord {
     const session = `s-${this.#random.below(1_500).toString(36).padStart(3, '0')}`
-    const isProduct = this.#random.below(3) === 0
+    const isProductPage = this.#random.below(3) === 0
     return jsonRecord('clicks', session, {
       session,
-      page: isProduct ? `/p/${this.#pick(PRODUCTS)[0]}` : this.#pick(PAGES),
+      page: isProductPage ? `/p/${this.#pick(PRODUCTS)[0]}` : this.#pick(PAGES),
       at: nowMs,
       customer: this.#random.below(4) === 0 ? customerId(this.#random.below(CUSTOMER_COUNT)) : null,
       ms: 20 + this.#random.below(480),
@@ -116,7 +116,7 @@ export class Shop {
    * Returns an order, its payment and, if the payment was approved, its shipment. For about one in forty orders, it
    * also returns a record for the dead-letter topic.
    */
-  purchase(nowMs: number): ShopRecord[] {
+  nextPurchase(nowMs: number): ShopRecord[] {
     const orderId = this.#nextOrderId++
     const customer = customerId(this.#random.below(CUSTOMER_COUNT))
     const lines = Array.from({ length: 1 + this.#random.below(3) }, () => {
@@ -190,11 +190,11 @@ export class Shop {
   }
 }
 
-function deadLetterRecord(key: string, order: string, headers: ShopRecord['headers']): ShopRecord {
+function deadLetterRecord(key: string, orderText: string, headers: ShopRecord['headers']): ShopRecord {
   return {
     topic: 'orders.dead-letters',
     key,
-    value: order.slice(0, Math.floor(order.length * 0.6)),
+    value: orderText.slice(0, Math.floor(orderText.length * 0.6)),
     headers: {
       ...headers,
       'error.class': 'SyntaxError',

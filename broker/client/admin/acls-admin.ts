@@ -6,7 +6,7 @@ import { describeAcls as describeAclsApi } from '../../wire/generated/describe-a
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 
 /** Filter value that matches every resource type, operation and permission. */
@@ -63,7 +63,7 @@ export function createAcls(
         }),
         { broker: 'any', scope },
       )
-      return acls.map((_, index) => errorOfResult(results[index]))
+      return acls.map((_, index) => toItemError(results[index]))
     },
   })
 }
@@ -96,16 +96,16 @@ export function deleteAcls(
       )
       return acls.map((_, index) => {
         const result = filterResults[index]
-        return errorOfResult(result?.matchingAcls.find(({ errorCode }) => errorCode !== 0) ?? result)
+        return toItemError(result?.matchingAcls.find(({ errorCode }) => errorCode !== 0) ?? result)
       })
     },
   })
 }
 
-function errorOfResult(
+function toItemError(
   result: { readonly errorCode: number; readonly errorMessage: string | null } | undefined,
 ): KafkaError | null {
   return result === undefined
     ? new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this item")
-    : errorOf(result.errorCode, result.errorMessage, 'Alter')
+    : errorFromCode(result.errorCode, result.errorMessage, 'Alter')
 }

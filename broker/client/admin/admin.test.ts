@@ -14,9 +14,9 @@ import { unregisterBroker } from '../../wire/generated/unregister-broker.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import { createTestClient, KAFKA_2_1, serveMetadata } from '../testing/client-fixture.ts'
 
-const topicToCreate = (name: string) => ({ name, partitionCount: 1, replicationFactor: 1 })
+const newTopicSpec = (name: string) => ({ name, partitionCount: 1, replicationFactor: 1 })
 
-/** Two brokers that report the same controller. */
+/** Creates two brokers whose Metadata responses name `controllerId()` as the controller. */
 function twoBrokersWithController(controllerId: () => number): FakeBroker[] {
   const brokers = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })]
   serveMetadata(brokers, {})
@@ -42,9 +42,9 @@ describe('creating and deleting topics', () => {
       })
     }
     const { client, runWithClock } = createTestClient(brokers)
-    const [result] = await runWithClock(client.admin.createTopics([topicToCreate('t')]))
+    const [result] = await runWithClock(client.admin.createTopics([newTopicSpec('t')]))
     expect(result?.error).toBeNull()
-    expect(brokers.map((broker) => broker.requestsOf(createTopics).length)).toEqual([1, 1])
+    expect(brokers.map((broker) => broker.requestsForApi(createTopics).length)).toEqual([1, 1])
     await client.close()
   })
 
@@ -53,14 +53,14 @@ describe('creating and deleting topics', () => {
     serveMetadata([broker], {})
     broker.on(createTopics, () => CLOSE_CONNECTION)
     const { client, runWithClock } = createTestClient([broker])
-    await expect(runWithClock(client.admin.createTopics([topicToCreate('t')]))).rejects.toMatchObject({
+    await expect(runWithClock(client.admin.createTopics([newTopicSpec('t')]))).rejects.toMatchObject({
       errorName: 'NETWORK_EXCEPTION',
     })
-    expect(broker.requestsOf(createTopics)).toHaveLength(1)
+    expect(broker.requestsForApi(createTopics)).toHaveLength(1)
     await client.close()
   })
 
-  it('requires a partition count and deletes topics by name if the broker is older than Kafka 2.4', async () => {
+  it('rejects the default partition count (-1) and deletes topics by name if the broker is older than Kafka 2.4', async () => {
     const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
     serveMetadata([broker], {})
     broker.on(deleteTopics, (request) => ({
@@ -87,7 +87,7 @@ describe('unregistering a broker', () => {
     brokers[0]?.goDown()
     controllerId = 2
     await runWithClock(client.admin.unregisterBroker(1))
-    expect(brokers.map((broker) => broker.requestsOf(unregisterBroker).length)).toEqual([1, 1])
+    expect(brokers.map((broker) => broker.requestsForApi(unregisterBroker).length)).toEqual([1, 1])
     await client.close()
   })
 })
@@ -147,7 +147,7 @@ describe('changing configs', () => {
         { name: 'max.message.bytes', operation: 'set', value: '77' },
       ]),
     )
-    expect(broker.requestsOf(alterConfigs)[0]?.request.resources[0]?.configs).toEqual([
+    expect(broker.requestsForApi(alterConfigs)[0]?.request.resources[0]?.configs).toEqual([
       { name: 'retention.ms', value: '5' },
       { name: 'cleanup.policy', value: 'delete,compact' },
       { name: 'max.message.bytes', value: '77' },
@@ -175,7 +175,7 @@ describe('changing configs', () => {
       )
     await expect(setConfigs('num.io.threads')).rejects.toThrow('would delete ssl.key.password')
     await setConfigs('num.io.threads', 'ssl.key.password')
-    expect(broker.requestsOf(alterConfigs).map(({ request }) => request.resources[0]?.configs)).toEqual([
+    expect(broker.requestsForApi(alterConfigs).map(({ request }) => request.resources[0]?.configs)).toEqual([
       [
         { name: 'num.io.threads', value: '8' },
         { name: 'ssl.key.password', value: '8' },
@@ -248,8 +248,8 @@ describe('listing and describing groups', () => {
       ['b', 5],
       ['c', 5],
     ])
-    expect(broker.requestsOf(offsetFetch)).toHaveLength(requestCount)
-    expect(broker.requestsOf(findCoordinator)).toHaveLength(requestCount)
+    expect(broker.requestsForApi(offsetFetch)).toHaveLength(requestCount)
+    expect(broker.requestsForApi(findCoordinator)).toHaveLength(requestCount)
     await client.close()
   })
 })

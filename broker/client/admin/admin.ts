@@ -1,8 +1,8 @@
 /**
- * Administration of a cluster. Every method accepts `CallOptions`. Requests are sent to the current leader,
- * coordinator or controller. If the operation fails for a single topic, partition or group, the result for that item
- * has an `error`. A method rejects with KafkaError if the whole request fails, or if it has no per-item results and its
- * operation fails.
+ * The admin client's interface and its result types. Every method accepts `CallOptions`. Requests are sent to the
+ * current leader, coordinator or controller. If the operation fails for a single topic, partition or group, the result
+ * for that item has an `error`. If the whole request fails, the method rejects with a `KafkaError`. A method without
+ * per-item results rejects on any error.
  */
 import type { Int64 } from '../../base/int64.ts'
 import type { Acl } from '../../security/acl.ts'
@@ -21,8 +21,9 @@ import type {
 export interface Admin {
   describeCluster(options?: CallOptions): Promise<ClusterDescription>
   /**
-   * Asks `broker` for the metadata of all topics and all brokers, including fenced brokers. Does not retry, and
-   * bypasses the metadata cache. Use it for frequent health checks, which must fail fast if the broker is down.
+   * Requests the metadata of all topics and all brokers, including fenced brokers, from `broker`. Does not retry, and
+   * bypasses the metadata cache. Use this method for frequent health checks, which must fail fast if the broker is
+   * down.
    */
   describePlacement(options: CallOptions & { readonly broker: number | 'any' }): Promise<ClusterPlacement>
   /**
@@ -44,8 +45,8 @@ export interface Admin {
   ): Promise<readonly PartitionOutcome[]>
   listReassignments(options?: CallOptions): Promise<readonly OngoingReassignment[]>
   /**
-   * Returns the node id of the active controller, or null if there is none. In KRaft, this is the leader of
-   * the metadata quorum, which is not necessarily a broker. With ZooKeeper, it is a broker.
+   * Returns the node id of the active controller, or null if there is none. In KRaft mode, the active controller is the
+   * leader of the metadata quorum, and is not necessarily a broker. In ZooKeeper mode, it is always a broker.
    */
   findController(options?: CallOptions): Promise<number | null>
   /** Describes the metadata quorum and the feature levels. Rejects with UNSUPPORTED_VERSION before Kafka 3.0. */
@@ -81,12 +82,14 @@ export interface Admin {
   alterQuota(change: QuotaChange, options?: CallOptions): Promise<void>
   /** Returns the users with SCRAM credentials. Rejects with UNSUPPORTED_VERSION before Kafka 2.7. */
   listScramUsers(options?: CallOptions): Promise<readonly ScramUser[]>
-  /** Sets a password for one mechanism. Creates the user if it does not exist. */
+  /** Sets a user's password for one SCRAM mechanism. Creates the user if it does not exist. */
   setScramPassword(
     credential: { readonly user: string; readonly mechanism: ScramName; readonly password: string },
     options?: CallOptions,
   ): Promise<void>
-  /** Deletes the user's password for one mechanism. Rejects with RESOURCE_NOT_FOUND if there is none. */
+  /**
+   * Deletes the user's password for one mechanism. Rejects with RESOURCE_NOT_FOUND if the user has no such password.
+   */
   deleteScramCredential(
     credential: { readonly user: string; readonly mechanism: ScramName },
     options?: CallOptions,
@@ -98,7 +101,10 @@ export interface Admin {
   deleteTopics(names: readonly string[], options?: CallOptions): Promise<readonly NamedOutcome[]>
   /** Increases the partition count of a topic to `totalCount`. */
   createPartitions(name: string, totalCount: number, options?: CallOptions): Promise<void>
-  /** Deletes the records before `offset`; -1 deletes all records up to the high watermark. */
+  /**
+   * Deletes the records before `offset` in each partition. An offset of -1 deletes all records up to the high
+   * watermark.
+   */
   deleteRecords(
     topic: string,
     before: readonly { readonly partition: number; readonly offset: number }[],
@@ -118,7 +124,7 @@ export interface Admin {
     changes: readonly ConfigChange[],
     options?: CallOptions & { readonly validateOnly?: boolean },
   ): Promise<void>
-  /** Returns the results in the order of the request. */
+  /** Looks up offsets by timestamp. Returns one result per query, in the same order. */
   listOffsets(
     queries: readonly OffsetQuery[],
     options?: CallOptions & { readonly isolation?: Isolation },
@@ -193,7 +199,7 @@ export interface ScramUser {
 /** The cluster and its brokers. */
 export interface ClusterDescription {
   readonly clusterId: string | null
-  /** `isFenced` is always false before Kafka 4.0, where brokers do not report fencing. */
+  /** `isFenced` is always false before Kafka 4.0, because older brokers do not report fencing. */
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   /** Finalized feature levels; empty before Kafka 2.7. */
   readonly features: ReadonlyMap<string, number>
@@ -272,7 +278,7 @@ export interface TransactionDescription {
   readonly partitions: readonly TopicPartition[]
 }
 
-/** The transactions of all brokers that responded, and the brokers that failed. */
+/** The transactions from all brokers that responded. `failedBrokers` lists the brokers whose request failed. */
 export interface TransactionListing {
   readonly transactions: readonly TransactionDescription[]
   readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
@@ -387,8 +393,8 @@ export interface ConfigChange {
 }
 
 /**
- * A search for the first record at or after a timestamp in ms. -1 finds the end of the partition, -2 the
- * start, and -3 the record with the highest timestamp.
+ * A search for the first record at or after a timestamp in ms. Three timestamps are special: -1 finds the latest
+ * offset, -2 the earliest offset, and -3 the record with the highest timestamp.
  */
 export interface OffsetQuery extends TopicPartition {
   readonly timestampMs: Int64
@@ -403,8 +409,8 @@ export interface OffsetResult extends TopicPartition {
 }
 
 /**
- * The disk usage of one broker, in bytes. `totalBytes` and `usableBytes` describe the disk. They are -1 if the broker
- * does not report them (before Kafka 3.3).
+ * The disk usage of one broker, in bytes. `totalBytes` and `usableBytes` are the size and the free space of the disk.
+ * They are -1 if the broker does not report them (before Kafka 3.3).
  */
 export interface BrokerLogDirs {
   readonly brokerId: number
@@ -414,7 +420,7 @@ export interface BrokerLogDirs {
   readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number; readonly offsetLag: number })[]
 }
 
-/** The groups of all brokers that responded, and the brokers that failed. */
+/** The groups from all brokers that responded. `failedBrokers` lists the brokers whose request failed. */
 export interface GroupListing {
   readonly groups: readonly ListedGroup[]
   readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
@@ -433,7 +439,7 @@ export interface ListedGroup {
 export interface GroupDescription {
   readonly groupId: string
   readonly error: KafkaError | null
-  /** The type of the group. 'classic' if the group could not be described. */
+  /** The type of the group. Defaults to `classic` if the group could not be described. */
   readonly kind: 'classic' | 'consumer' | 'share'
   readonly state: string
   readonly protocolType: string
@@ -479,8 +485,8 @@ export interface ModernMemberDescription {
   /** The assignment that the member is converging to. In share groups, it equals the current `assignment`. */
   readonly targetAssignment: GroupAssignment
   /**
-   * True if the member uses the classic protocol. Always false before Kafka 4.0, where brokers do not report the
-   * protocol.
+   * True if the member uses the classic protocol. Always false before Kafka 4.0, because older brokers do not report
+   * the protocol.
    */
   readonly isClassic: boolean
   readonly subscribedTopics: readonly string[]
@@ -513,7 +519,8 @@ export interface ShareGroupOffsets {
 /** The progress of a share group in a partition. */
 export interface ShareOffset extends TopicPartition {
   /**
-   * The offset of the first record that is neither acknowledged nor archived. Null before the first fetch.
+   * The offset of the first record that is neither acknowledged nor archived. Null until the group first fetches from
+   * the partition.
    */
   readonly startOffset: number | null
   readonly leaderEpoch: number

@@ -8,7 +8,7 @@ import { incrementalAlterConfigs } from '../../wire/generated/incremental-alter-
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import { sendItems } from '../send-items.ts'
 import type {
@@ -46,9 +46,9 @@ export async function describeConfigs(
 ): Promise<ResourceConfigs[]> {
   const outcomes = await sendItems<ConfigQuery, ConfigDescription[]>(core, scope, {
     items: resources,
-    work: {
+    handlers: {
       route: (items) => Promise.resolve(new Map(items.map((item) => [item, brokerIdForResource(item)]))),
-      call: async (brokerId, items) => {
+      sendRequest: async (brokerId, items) => {
         const needsDetails = items.some(({ omitsDetails }) => omitsDetails !== true)
         const response = await core.request(
           describeConfigsApi,
@@ -79,7 +79,7 @@ export async function describeConfigs(
  * Returns the dynamic configs: the overrides of the resource itself and, for a broker, the cluster-wide dynamic
  * defaults.
  */
-export function dynamicConfigsOf({ type, configs }: ResourceConfigs): ConfigDescription[] {
+export function getDynamicConfigs({ type, configs }: ResourceConfigs): ConfigDescription[] {
   return configs.filter(({ sourceId }) => RESOURCE_SOURCE_IDS[type].includes(sourceId))
 }
 
@@ -133,8 +133,8 @@ async function alterIncrementally(
 }
 
 /**
- * AlterConfigs replaces all configs, so the request also contains the configs that do not change. Brokers do not return
- * the values of sensitive configs, so these cannot be sent again.
+ * Applies the changes with AlterConfigs. That API replaces all configs of the resource, so the request must include the
+ * unchanged configs. The client cannot include unchanged sensitive configs, because brokers do not return their values.
  * @throws KafkaError INVALID_CONFIG if the resource has a sensitive config that `changes` does not set or delete.
  */
 async function alterWithExistingConfigs(
@@ -146,8 +146,9 @@ async function alterWithExistingConfigs(
   if (description === undefined || description.error !== null) {
     throw description?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
   }
-  // The description of one broker also lists the cluster-wide defaults. They must not become overrides of that broker.
-  const overrides = dynamicConfigsOf(description).filter(
+  // The description of one broker also lists the cluster-wide defaults. These defaults must not become overrides of
+  // that broker.
+  const overrides = getDynamicConfigs(description).filter(
     ({ sourceId }) => resource.name === '' || sourceId !== DEFAULT_BROKER_SOURCE_ID,
   )
   const lostConfig = overrides.find(
@@ -242,7 +243,7 @@ function configsByQuery(
     }))
     outcomes.set(
       item,
-      errorOf(resourceResult.errorCode, resourceResult.errorMessage, 'DescribeConfigs') ?? configs,
+      errorFromCode(resourceResult.errorCode, resourceResult.errorMessage, 'DescribeConfigs') ?? configs,
     )
   }
   return outcomes

@@ -33,7 +33,7 @@ describe('administration of consumer groups', () => {
     await cluster.stop()
   })
 
-  const heartbeat = (memberId: string, memberEpoch: number, ownedPartitions: readonly number[] = []) =>
+  const sendHeartbeat = (memberId: string, memberEpoch: number, ownedPartitions: readonly number[] = []) =>
     cluster.call(
       consumerGroupHeartbeat,
       {
@@ -48,9 +48,9 @@ describe('administration of consumer groups', () => {
     )
 
   it('lists consumer groups and classic groups, and describes current and target assignments', async () => {
-    await heartbeat('a', 0)
-    await heartbeat('b', 0)
-    await heartbeat('a', 1, [0, 1, 2, 3])
+    await sendHeartbeat('a', 0)
+    await sendHeartbeat('b', 0)
+    await sendHeartbeat('a', 1, [0, 1, 2, 3])
     const { groups } = await client.admin.listGroups()
     expect(groups.map(({ groupId, groupType, state }) => [groupId, groupType, state])).toEqual(
       expect.arrayContaining([
@@ -97,8 +97,8 @@ describe('administration of consumer groups', () => {
     const offsets = [{ topic: 'orders', partition: 1, offset: 0 }]
     const [rejectedChange] = await client.admin.alterGroupOffsets('shop', offsets)
     expect(rejectedChange?.error?.errorName).toBe('UNKNOWN_MEMBER_ID')
-    await heartbeat('a', -1)
-    await heartbeat('b', -1)
+    await sendHeartbeat('a', -1)
+    await sendHeartbeat('b', -1)
     const [acceptedChange] = await client.admin.alterGroupOffsets('shop', offsets)
     expect(acceptedChange?.error).toBeNull()
     const [{ partitions } = { partitions: [] }] = await client.admin.listGroupOffsets(['shop'])

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
-import { checkDrain, drainBroker, planMoves, replicaCountOf } from './drain-broker.ts'
+import { checkDrain, countReplicas, drainBroker, planMoves } from './drain-broker.ts'
 
 function createPlacement(
   brokers: readonly (readonly [id: number, rack?: string | null, isFenced?: boolean])[],
@@ -50,7 +50,7 @@ describe('planning the reassignments that drain a broker', () => {
       ],
       other: [[3, 1]],
     })
-    expect(replicaCountOf(cluster, 2)).toBe(3)
+    expect(countReplicas(cluster, 2)).toBe(3)
     expect(planMoves(cluster, 2)).toEqual([
       { topic: 'orders', partition: 0, replicas: [1, 4] },
       { topic: 'orders', partition: 1, replicas: [4, 3] },
@@ -58,7 +58,7 @@ describe('planning the reassignments that drain a broker', () => {
     ])
   })
 
-  it('prefers a rack without a replica of the partition', () => {
+  it('prefers a rack that has no replica of the partition', () => {
     const cluster = createPlacement(
       [
         [1, 'a'],
@@ -78,7 +78,7 @@ describe('planning the reassignments that drain a broker', () => {
     )
   })
 
-  it('skips partitions that are being reassigned', () => {
+  it('skips partitions that are already being reassigned', () => {
     const cluster = createPlacement([[1], [2], [3]], {
       orders: [
         [1, 2, 3],
@@ -130,13 +130,13 @@ function fakeAdmin(placements: readonly (ClusterPlacement | KafkaError)[]) {
 describe('draining a broker', () => {
   const drain = async (
     placements: readonly (ClusterPlacement | KafkaError)[],
-    abortAfterReportCount = Infinity,
+    progressReportsBeforeAbort = Infinity,
   ) => {
     const { admin, requestedMoves } = fakeAdmin(placements)
     const clock = new ManualClock()
     const abortController = new AbortController()
     const progress: string[] = []
-    let hasEnded = false
+    let isSettled = false
     const drainPromise = drainBroker(admin, {
       nodeId: 2,
       clock,
@@ -147,10 +147,10 @@ describe('draining a broker', () => {
         () => 'drained',
         (error: unknown) => (error instanceof KafkaError ? error.errorName : 'aborted'),
       )
-      .finally(() => (hasEnded = true))
-    for (let step = 0; !hasEnded && step < 500; step += 1) {
+      .finally(() => (isSettled = true))
+    for (let step = 0; !isSettled && step < 500; step += 1) {
       await new Promise<void>((resolve) => setImmediate(resolve))
-      if (progress.length >= abortAfterReportCount) abortController.abort()
+      if (progress.length >= progressReportsBeforeAbort) abortController.abort()
       clock.advance(250)
     }
     return { outcome: await drainPromise, progress, requestedMoves }
@@ -206,7 +206,7 @@ describe('draining a broker', () => {
     expect(requestedMoves.at(-1)).toEqual({ topic: 'orders', partition: 0, replicas: null })
   })
 
-  it('rejects a broker that is down and has the only in-sync replica of a partition', async () => {
+  it('refuses to drain a broker that is down and hosts the only in-sync replica of a partition', async () => {
     const { admin } = fakeAdmin([createPlacement([[1], [2, null, true]], { orders: [[2]] })])
     await expect(checkDrain(admin, { nodeId: 2, isRunning: false })).rejects.toThrow(
       'the only in-sync replica of topic orders',

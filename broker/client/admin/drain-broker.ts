@@ -16,7 +16,7 @@ const CHECK_TIMEOUT_MS = 5 * SECOND_MS
 /** Maximum number of reassignments in one request. */
 const MOVES_PER_REQUEST = 500
 
-/** Maximum number of consecutive failed checks. Checks can fail during a controller election. */
+/** Maximum number of consecutive progress checks that may fail. A check can fail during a controller election. */
 const MAX_FAILED_CHECKS = 120
 
 /** The total number of replicas to move off the broker, and how many of them have moved. */
@@ -41,7 +41,7 @@ export async function drainBroker(
   admin: Admin,
   { nodeId, clock, signal, onProgress }: DrainOptions,
 ): Promise<void> {
-  const requestedMoves = new Set<string>()
+  const reassigningPartitions = new Set<string>()
   let movedCount = 0
   let previousRemainingCount = 0
   let failedCheckCount = 0
@@ -57,15 +57,15 @@ export async function drainBroker(
         })
       if (placement !== null) {
         failedCheckCount = 0
-        const remainingCount = replicaCountOf(placement, nodeId)
+        const remainingCount = countReplicas(placement, nodeId)
         movedCount += Math.max(0, previousRemainingCount - remainingCount)
         previousRemainingCount = remainingCount
         onProgress({ replicaCount: movedCount + remainingCount, movedCount })
         if (remainingCount === 0) return
-        // Plan again at every check, to include new topics.
-        const moves = planMoves(placement, nodeId, requestedMoves)
+        // Plan the moves again after every progress check, to include new topics.
+        const moves = planMoves(placement, nodeId, reassigningPartitions)
         await startReassignments(admin, moves, signal)
-        for (const move of moves) requestedMoves.add(topicPartitionKey(move))
+        for (const move of moves) reassigningPartitions.add(topicPartitionKey(move))
       }
       await delay(clock, CHECK_INTERVAL_MS, signal)
     }
@@ -96,7 +96,7 @@ export async function checkDrain(
     if (!hasOnlyInSyncReplica) continue
     throw new KafkaError(
       'NOT_ENOUGH_REPLICAS',
-      `Broker ${nodeId} is down and has the only in-sync replica of topic ${name}. Start it first.`,
+      `Broker ${nodeId} is down and has the only in-sync replica of topic ${name}. Start the broker first.`,
     )
   }
 }
@@ -131,7 +131,7 @@ async function cancelMoves(admin: Admin, nodeId: number): Promise<void> {
   if (cancellations.length > 0) await admin.alterReassignments(cancellations).catch(() => [])
 }
 
-/** A unique key of a partition. */
+/** Returns a string that identifies the partition in a set or map. */
 function topicPartitionKey({
   topic,
   partition,
@@ -142,8 +142,8 @@ function topicPartitionKey({
   return `${topic}-${partition}`
 }
 
-/** The number of replicas on a broker. */
-export function replicaCountOf({ topics }: ClusterPlacement, nodeId: number): number {
+/** Returns the number of replicas on a broker. */
+export function countReplicas({ topics }: ClusterPlacement, nodeId: number): number {
   let count = 0
   for (const { partitions } of topics.values()) {
     for (const { replicas } of partitions) if (replicas.includes(nodeId)) count += 1
@@ -179,25 +179,27 @@ export function planMoves(
     const otherReplicaRacks = new Set(
       replicas.filter((id) => id !== nodeId).map((id) => rackByBroker.get(id) ?? null),
     )
-    const [target] = candidates
+    const [targetBroker] = candidates
       .filter(({ brokerId }) => !replicas.includes(brokerId))
       .map(({ brokerId, rack }) => ({
         brokerId,
         rackPenalty: rack !== null && otherReplicaRacks.has(rack) ? 1 : 0,
-        load: replicaCountByBroker.get(brokerId) ?? 0,
+        replicaCount: replicaCountByBroker.get(brokerId) ?? 0,
       }))
-      .sort((a, b) => a.rackPenalty - b.rackPenalty || a.load - b.load || a.brokerId - b.brokerId)
-    if (target === undefined) {
+      .sort(
+        (a, b) => a.rackPenalty - b.rackPenalty || a.replicaCount - b.replicaCount || a.brokerId - b.brokerId,
+      )
+    if (targetBroker === undefined) {
       throw new KafkaError(
         'INVALID_REPLICATION_FACTOR',
         `Broker ${nodeId} cannot be removed: topic ${topic} has ${replicas.length} replicas, and only ${candidates.length} other ${candidates.length === 1 ? 'broker is running' : 'brokers are running'}. Add a broker first, or lower the topic's replication factor.`,
       )
     }
-    replicaCountByBroker.set(target.brokerId, target.load + 1)
+    replicaCountByBroker.set(targetBroker.brokerId, targetBroker.replicaCount + 1)
     moves.push({
       topic,
       partition,
-      replicas: replicas.map((replica) => (replica === nodeId ? target.brokerId : replica)),
+      replicas: replicas.map((replica) => (replica === nodeId ? targetBroker.brokerId : replica)),
     })
   }
   return moves

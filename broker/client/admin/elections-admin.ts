@@ -3,14 +3,14 @@ import { electLeaders as electLeadersApi } from '../../wire/generated/elect-lead
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
 import type { ElectionOutcome } from './admin.ts'
 
 const PREFERRED_ELECTION_TYPE = 0
 
-/** Returns one result per partition, in the order of the controller's response. */
+/** Elects the preferred leaders. Returns one result per partition, in the order of the controller's response. */
 export function electPreferredLeaders(
   core: ClientCore,
   partitions: readonly TopicPartition[] | null,
@@ -36,7 +36,7 @@ export function electPreferredLeaders(
       throwIfError(response.errorCode, null, 'Alter')
       return response.replicaElectionResults.flatMap(({ topic, partitionResult }) =>
         partitionResult.map(({ partitionId, errorCode, errorMessage }): ElectionOutcome => {
-          const error = errorOf(errorCode, errorMessage, 'Alter')
+          const error = errorFromCode(errorCode, errorMessage, 'Alter')
           const isNotNeeded = error?.errorName === 'ELECTION_NOT_NEEDED'
           return {
             topic,

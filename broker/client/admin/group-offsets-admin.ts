@@ -7,7 +7,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { commitOffsets } from '../consumer/commit-offsets.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { coordinatorHandlers, groupByTopic, partitionKey, sendItems } from '../send-items.ts'
 import type { CommittedOffset, GroupOffsets, OffsetToCommit, PartitionOutcome } from './admin.ts'
 
@@ -36,7 +36,7 @@ export async function listGroupOffsets(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<GroupOffsets[]> {
-  const work = coordinatorHandlers<CommittedOffset[]>(core, scope, async (broker, items) => {
+  const handlers = coordinatorHandlers<CommittedOffset[]>(core, scope, async (broker, items) => {
     const outcomes = new Map<string, CommittedOffset[] | KafkaError>()
     let remainingGroupIds = items
     while (remainingGroupIds.length > 0) {
@@ -56,14 +56,14 @@ export async function listGroupOffsets(
       for (const group of groups) {
         outcomes.set(
           group.groupId,
-          errorOf(group.errorCode, null, 'Describe') ?? toCommittedOffsets(group.topics),
+          errorFromCode(group.errorCode, null, 'Describe') ?? toCommittedOffsets(group.topics),
         )
       }
       remainingGroupIds = remainingGroupIds.slice(requestedGroupIds.length)
     }
     return outcomes
   })
-  const outcomes = await sendItems(core, scope, { items: groupIds, work })
+  const outcomes = await sendItems(core, scope, { items: groupIds, handlers })
   return [...outcomes].map(([groupId, outcome]) =>
     outcome instanceof KafkaError
       ? { groupId, error: outcome, partitions: [] }
@@ -71,7 +71,7 @@ export async function listGroupOffsets(
   )
 }
 
-/** Returns one result per partition. Rejects if the coordinator cannot be reached. */
+/** Commits offsets for a group. Returns one result per partition. Rejects if the coordinator cannot be reached. */
 export function alterGroupOffsets(
   core: ClientCore,
   change: { readonly groupId: string; readonly offsets: readonly OffsetToCommit[] },
@@ -80,7 +80,7 @@ export function alterGroupOffsets(
   return commitOffsets(core, { ...change, member: null }, scope)
 }
 
-/** Returns one result per partition. Rejects if the whole request fails. */
+/** Deletes committed offsets of a group. Returns one result per partition. Rejects if the whole request fails. */
 export function deleteGroupOffsets(
   core: ClientCore,
   change: { readonly groupId: string; readonly partitions: readonly TopicPartition[] },
@@ -100,13 +100,13 @@ export function deleteGroupOffsets(
       { broker, scope },
     )
     throwIfError(response.errorCode, null, 'Delete')
-    const errorByKey = new Map(
+    const errorByPartition = new Map(
       response.topics.flatMap(({ name, partitions: partitionResults }) =>
         partitionResults.map(
           (partitionResult) =>
             [
               partitionKey({ topic: name, partition: partitionResult.partitionIndex }),
-              errorOf(partitionResult.errorCode, null, 'Read'),
+              errorFromCode(partitionResult.errorCode, null, 'Read'),
             ] as const,
         ),
       ),
@@ -114,7 +114,7 @@ export function deleteGroupOffsets(
     return partitions.map(({ topic, partition }) => ({
       topic,
       partition,
-      error: errorByKey.get(partitionKey({ topic, partition })) ?? null,
+      error: errorByPartition.get(partitionKey({ topic, partition })) ?? null,
     }))
   })
 }
@@ -129,7 +129,7 @@ function toCommittedOffsets(topics: readonly TopicOffsets[]): CommittedOffset[] 
         offset: partitionResult.committedOffset,
         leaderEpoch: partitionResult.committedLeaderEpoch,
         metadata: partitionResult.metadata ?? '',
-        error: errorOf(partitionResult.errorCode, null, 'Describe'),
+        error: errorFromCode(partitionResult.errorCode, null, 'Describe'),
       })),
   )
 }

@@ -15,7 +15,7 @@ import { listGroups as listGroupsApi } from '../../wire/generated/list-groups.ts
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import { coordinatorHandlers, sendItems } from '../send-items.ts'
 import type { GroupAssignment, GroupDescription, GroupListing, GroupMemberDescription } from './admin.ts'
@@ -24,7 +24,7 @@ import { describeShareGroups } from './share-groups-admin.ts'
 const CONSUMER_PROTOCOL = 'consumer'
 
 /** State of a group that does not exist. */
-const DEAD = 'Dead'
+const DEAD_STATE = 'Dead'
 
 /** First LeaveGroup version with a list of members (KIP-345). */
 const FIRST_VERSION_WITH_MEMBER_LIST = 3
@@ -49,7 +49,7 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
               },
             )
             // Treat COORDINATOR_NOT_AVAILABLE as an empty list.
-            if (errorOf(response.errorCode)?.errorName !== 'COORDINATOR_NOT_AVAILABLE')
+            if (errorFromCode(response.errorCode)?.errorName !== 'COORDINATOR_NOT_AVAILABLE')
               throwIfError(response.errorCode)
             return response
           },
@@ -84,7 +84,7 @@ export async function describeGroups(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<GroupDescription[]> {
-  const work = coordinatorHandlers<GroupDescription>(core, scope, async (broker, batchGroupIds) => {
+  const handlers = coordinatorHandlers<GroupDescription>(core, scope, async (broker, batchGroupIds) => {
     const response = await core.request(describeGroupsApi, () => ({ groups: batchGroupIds }), {
       broker,
       scope,
@@ -92,7 +92,8 @@ export async function describeGroups(
     let outcomeById: ReadonlyMap<string, GroupDescription | KafkaError> = new Map(
       response.groups.map((group) => [
         group.groupId,
-        errorOf(group.errorCode, group.errorMessage, 'Describe') ?? toClassicGroupDescription(group, broker),
+        errorFromCode(group.errorCode, group.errorMessage, 'Describe') ??
+          toClassicGroupDescription(group, broker),
       ]),
     )
     for (const describeGroupType of [
@@ -111,7 +112,7 @@ export async function describeGroups(
     }
     return outcomeById
   })
-  const outcomes = await sendItems(core, scope, { items: groupIds, work })
+  const outcomes = await sendItems(core, scope, { items: groupIds, handlers })
   return [...outcomes].map(([groupId, outcome]) =>
     outcome instanceof KafkaError
       ? {
@@ -129,11 +130,14 @@ export async function describeGroups(
   )
 }
 
-/** For a group that is not classic, DescribeGroups returns GROUP_ID_NOT_FOUND. Before v6, it returns the state Dead. */
+/**
+ * For a group that is not classic, DescribeGroups v6 and later return GROUP_ID_NOT_FOUND. Older versions return the
+ * state `Dead`.
+ */
 function mightNotBeClassic(outcome: GroupDescription | KafkaError): boolean {
   return outcome instanceof KafkaError
     ? outcome.errorName === 'GROUP_ID_NOT_FOUND'
-    : outcome.state === DEAD && outcome.members.length === 0
+    : outcome.state === DEAD_STATE && outcome.members.length === 0
 }
 
 /** Returns the result of `request`, or an empty map if the broker does not support the API. */
@@ -152,32 +156,36 @@ async function emptyIfUnsupported(
 async function describeConsumerGroups(
   core: ClientCore,
   groupIds: readonly string[],
-  target: { readonly broker: number; readonly scope: CallScope },
+  requestOptions: { readonly broker: number; readonly scope: CallScope },
 ): Promise<ReadonlyMap<string, GroupDescription | KafkaError>> {
   const { groups } = await core.request(
     consumerGroupDescribe,
     () => ({ groupIds, includeAuthorizedOperations: false }),
-    target,
+    requestOptions,
   )
   const outcomeById = new Map<string, GroupDescription | KafkaError>()
   for (const group of groups) {
-    const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
+    const error = errorFromCode(group.errorCode, group.errorMessage, 'Describe')
     if (error?.errorName === 'GROUP_ID_NOT_FOUND') continue
-    outcomeById.set(group.groupId, error ?? toConsumerGroupDescription(group, target.broker))
+    outcomeById.set(group.groupId, error ?? toConsumerGroupDescription(group, requestOptions.broker))
   }
   return outcomeById
 }
 
 /**
- * Returns an UNSUPPORTED_VERSION error for each of `groupIds` that ListGroups reports as a non-classic group. Pass only
- * the groups that no describe request found.
+ * Returns an UNSUPPORTED_VERSION error for each of `groupIds` that ListGroups reports as a non-classic group. The
+ * caller must pass only groups that none of the describe APIs found.
  */
 async function errorsForUnsupportedGroups(
   core: ClientCore,
   groupIds: readonly string[],
-  target: { readonly broker: number; readonly scope: CallScope },
+  requestOptions: { readonly broker: number; readonly scope: CallScope },
 ): Promise<ReadonlyMap<string, KafkaError>> {
-  const { groups } = await core.request(listGroupsApi, () => ({ statesFilter: [], typesFilter: [] }), target)
+  const { groups } = await core.request(
+    listGroupsApi,
+    () => ({ statesFilter: [], typesFilter: [] }),
+    requestOptions,
+  )
   const requestedGroupIds = new Set(groupIds)
   return new Map(
     groups
@@ -199,20 +207,20 @@ function unsupportedGroupMessage(kind: string): string {
     : `Groups of the type "${kind}" can be listed but not described`
 }
 
-/** Returns one result per group, in the requested order. */
+/** Deletes groups. Returns one result per group, in the requested order. */
 export async function deleteGroups(
   core: ClientCore,
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<{ readonly groupId: string; readonly error: KafkaError | null }[]> {
-  const work = coordinatorHandlers<null>(core, scope, async (broker, batchGroupIds) => {
+  const handlers = coordinatorHandlers<null>(core, scope, async (broker, batchGroupIds) => {
     const response = await core.request(deleteGroupsApi, () => ({ groupsNames: batchGroupIds }), {
       broker,
       scope,
     })
-    return new Map(response.results.map((row) => [row.groupId, errorOf(row.errorCode, null, 'Delete')]))
+    return new Map(response.results.map((row) => [row.groupId, errorFromCode(row.errorCode, null, 'Delete')]))
   })
-  const outcomes = await sendItems(core, scope, { items: groupIds, work })
+  const outcomes = await sendItems(core, scope, { items: groupIds, handlers })
   return [...outcomes].map(([groupId, error]) => ({ groupId, error }))
 }
 

@@ -6,7 +6,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { errorOf } from '../failures.ts'
+import { errorFromCode } from '../failures.ts'
 import { groupByTopic, sendItems } from '../send-items.ts'
 import type { BrokerLogDirs } from './admin.ts'
 
@@ -30,9 +30,9 @@ export async function describeLogDirs(
         }))
   const outcomes = await sendItems<number, BrokerLogDirs>(core, scope, {
     items: brokerIds,
-    work: {
+    handlers: {
       route: (items) => Promise.resolve(new Map(items.map((brokerId) => [brokerId, brokerId]))),
-      call: async (brokerId) => {
+      sendRequest: async (brokerId) => {
         const response = await core.request(describeLogDirsApi, () => ({ topics }), {
           broker: brokerId,
           scope,
@@ -40,7 +40,10 @@ export async function describeLogDirs(
           ...(topics === null ? { connectionName: 'log-dirs' } : {}),
         })
         return new Map([
-          [brokerId, errorOf(response.errorCode, null, 'Describe') ?? combineLogDirs(brokerId, response)],
+          [
+            brokerId,
+            errorFromCode(response.errorCode, null, 'Describe') ?? combineLogDirs(brokerId, response),
+          ],
         ])
       },
       onFailure: () => core.invalidateMetadata(),
@@ -59,7 +62,7 @@ export async function describeLogDirs(
  */
 function combineLogDirs(brokerId: number, response: DescribeLogDirsResponse): BrokerLogDirs {
   const directoriesWithSizes = response.results.filter(({ totalBytes }) => totalBytes >= 0)
-  const failure = response.results.find(({ errorCode }) => errorCode !== 0)
+  const failedDirectory = response.results.find(({ errorCode }) => errorCode !== 0)
   let totalBytes = directoriesWithSizes.length === 0 ? -1 : 0
   let usableBytes = directoriesWithSizes.length === 0 ? -1 : 0
   for (const directory of directoriesWithSizes) {
@@ -68,7 +71,7 @@ function combineLogDirs(brokerId: number, response: DescribeLogDirsResponse): Br
   }
   return {
     brokerId,
-    error: failure === undefined ? null : errorOf(failure.errorCode),
+    error: failedDirectory === undefined ? null : errorFromCode(failedDirectory.errorCode),
     totalBytes,
     usableBytes,
     replicas: response.results.flatMap((directory) =>

@@ -4,7 +4,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
-import { errorOf } from '../failures.ts'
+import { errorFromCode } from '../failures.ts'
 import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type { OffsetQuery, OffsetResult } from './admin.ts'
 
@@ -34,7 +34,7 @@ export async function listOffsets(
   options: { readonly scope: CallScope; readonly isolation: Isolation },
 ): Promise<OffsetResult[]> {
   const { scope } = options
-  const work = leaderHandlers<OffsetQuery, FoundOffset>(core, scope, async (broker, items) => {
+  const handlers = leaderHandlers<OffsetQuery, FoundOffset>(core, scope, async (broker, items) => {
     const response = await core.request(
       listOffsetsApi,
       (version) => {
@@ -82,14 +82,15 @@ export async function listOffsets(
         timestampMs: partitionResponse.timestamp,
         leaderEpoch: partitionResponse.leaderEpoch,
       }
-      outcomes.set(query, errorOf(partitionResponse.errorCode, null, 'Describe') ?? foundOffset)
+      outcomes.set(query, errorFromCode(partitionResponse.errorCode, null, 'Describe') ?? foundOffset)
     }
     return outcomes
   })
-  // One request cannot contain a partition twice, so repeated partitions need several requests.
+  // One request cannot contain a partition twice, so several queries for the same partition need separate requests.
   const outcomes = new Map<OffsetQuery, FoundOffset | KafkaError>()
   for (const items of splitIntoRounds(queries)) {
-    for (const [query, outcome] of await sendItems(core, scope, { items, work })) outcomes.set(query, outcome)
+    for (const [query, outcome] of await sendItems(core, scope, { items, handlers }))
+      outcomes.set(query, outcome)
   }
   return queries.map((query) => {
     const outcome = outcomes.get(query) ?? new KafkaError('UNKNOWN_SERVER_ERROR')

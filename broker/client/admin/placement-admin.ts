@@ -1,4 +1,4 @@
-/** Asks one broker for the list of brokers and the replica assignments of all topics. */
+/** Requests the list of brokers and the replica assignments of all topics from one broker. */
 import { describeCluster as describeClusterApi } from '../../wire/generated/describe-cluster.ts'
 import { metadata as metadataApi } from '../../wire/generated/metadata.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'

@@ -22,7 +22,7 @@ const METADATA_TOPIC = '__cluster_metadata'
 export function describeQuorum(core: ClientCore, scope: CallScope): Promise<QuorumDescription> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      const partition = await requestQuorum(core, scope)
+      const partition = await describeMetadataPartition(core, scope)
       const toQuorumReplica = (replica: (typeof partition.currentVoters)[number]): QuorumReplica => ({
         nodeId: replica.replicaId,
         logEndOffset: replica.logEndOffset,
@@ -42,13 +42,13 @@ export function describeQuorum(core: ClientCore, scope: CallScope): Promise<Quor
 }
 
 /**
- * Returns the node id of the active controller, or null. Tries DescribeQuorum before Metadata, because in a KRaft
- * cluster the controller id in a Metadata response is a random broker.
+ * Returns the node id of the active controller, or null if there is none. Tries DescribeQuorum first, because a KRaft
+ * cluster reports a random broker as the controller in its Metadata responses.
  */
 export function findController(core: ClientCore, scope: CallScope): Promise<number | null> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      const quorumLeaderId = await requestQuorum(core, scope).then(
+      const quorumLeaderId = await describeMetadataPartition(core, scope).then(
         ({ leaderId }) => leaderId,
         (error: unknown) => {
           if (!(error instanceof KafkaError) || error.errorName !== 'UNSUPPORTED_VERSION') throw error
@@ -62,7 +62,7 @@ export function findController(core: ClientCore, scope: CallScope): Promise<numb
   })
 }
 
-async function requestQuorum(core: ClientCore, scope: CallScope) {
+async function describeMetadataPartition(core: ClientCore, scope: CallScope) {
   const response = await core.request(
     describeApi,
     () => ({ topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }] }),
@@ -76,8 +76,8 @@ async function requestQuorum(core: ClientCore, scope: CallScope) {
 }
 
 /**
- * Sends a new ApiVersions request, because the feature levels might have changed since the
- * connection was opened.
+ * Returns the current feature levels. Sends a new ApiVersions request, because the feature levels might have changed
+ * since the connection was opened.
  */
 async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<FeatureDescription[]> {
   const response = await core.request(

@@ -3,12 +3,12 @@ import { alterPartitionReassignments as alterApi } from '../../wire/generated/al
 import { listPartitionReassignments as listApi } from '../../wire/generated/list-partition-reassignments.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
 import type { OngoingReassignment, PartitionOutcome, Reassignment } from './admin.ts'
 
-/** Returns one result per partition, in the order of the controller's response. */
+/** Starts or cancels reassignments. Returns one result per partition, in the order of the controller's response. */
 export function alterReassignments(
   core: ClientCore,
   reassignments: readonly Reassignment[],
@@ -35,7 +35,7 @@ export function alterReassignments(
         partitions.map(({ partitionIndex, errorCode, errorMessage }) => ({
           topic: name,
           partition: partitionIndex,
-          error: errorOf(errorCode, errorMessage, 'Alter'),
+          error: errorFromCode(errorCode, errorMessage, 'Alter'),
         })),
       )
     },

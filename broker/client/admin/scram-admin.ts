@@ -1,5 +1,5 @@
 /** Lists users with SCRAM credentials, and sets and removes their passwords. */
-import { SCRAM_MECHANISMS, type ScramName, saltPassword, scramNameOf } from '../../security/sasl/scram.ts'
+import { SCRAM_MECHANISMS, type ScramName, saltPassword, scramNameById } from '../../security/sasl/scram.ts'
 import {
   type AlterUserScramCredentialsRequestInput,
   alterUserScramCredentials,
@@ -25,7 +25,7 @@ export function listScramUsers(core: ClientCore, scope: CallScope): Promise<Scra
       throwIfError(response.errorCode, response.errorMessage, 'Describe')
       return response.results.map(({ user, credentialInfos }) => ({
         name: user,
-        mechanisms: credentialInfos.flatMap(({ mechanism }) => scramNameOf(mechanism) ?? []),
+        mechanisms: credentialInfos.flatMap(({ mechanism }) => scramNameById(mechanism) ?? []),
       }))
     },
     onFailure: () => core.invalidateMetadata(),

@@ -1,6 +1,6 @@
 /**
- * Describes the members and the offsets of share groups (KIP-932). Members of a share group do not commit offsets. They
- * send acknowledgements to the partition leaders instead.
+ * Describes share groups (KIP-932), and reads, changes and deletes their offsets. Members of a share group do not
+ * commit offsets. They send acknowledgements to the partition leaders instead.
  */
 import { alterShareGroupOffsets as alterShareGroupOffsetsApi } from '../../wire/generated/alter-share-group-offsets.ts'
 import { deleteShareGroupOffsets as deleteShareGroupOffsetsApi } from '../../wire/generated/delete-share-group-offsets.ts'
@@ -13,7 +13,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { coordinatorHandlers, groupByTopic, partitionKey, sendItems } from '../send-items.ts'
 import type {
   GroupDescription,
@@ -32,19 +32,19 @@ const SHARE_PROTOCOL = 'share'
 export async function describeShareGroups(
   core: ClientCore,
   groupIds: readonly string[],
-  target: { readonly broker: number; readonly scope: CallScope },
+  requestOptions: { readonly broker: number; readonly scope: CallScope },
 ): Promise<ReadonlyMap<string, GroupDescription | KafkaError>> {
   const { groups } = await core.request(
     shareGroupDescribe,
     () => ({ groupIds, includeAuthorizedOperations: false }),
-    target,
+    requestOptions,
   )
   const outcomeById = new Map<string, GroupDescription | KafkaError>()
   for (const group of groups) {
-    const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
+    const error = errorFromCode(group.errorCode, group.errorMessage, 'Describe')
     // If the share group feature is disabled, treat the group as not found.
     if (error?.errorName === 'GROUP_ID_NOT_FOUND' || error?.errorName === 'UNSUPPORTED_VERSION') continue
-    outcomeById.set(group.groupId, error ?? toShareGroupDescription(group, target.broker))
+    outcomeById.set(group.groupId, error ?? toShareGroupDescription(group, requestOptions.broker))
   }
   return outcomeById
 }
@@ -55,7 +55,7 @@ export async function listShareGroupOffsets(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<ShareGroupOffsets[]> {
-  const work = coordinatorHandlers<ShareOffset[]>(core, scope, async (broker, items) => {
+  const handlers = coordinatorHandlers<ShareOffset[]>(core, scope, async (broker, items) => {
     const response = await core.request(
       describeShareGroupOffsets,
       () => ({ groups: items.map((groupId) => ({ groupId, topics: null })) }),
@@ -64,11 +64,11 @@ export async function listShareGroupOffsets(
     return new Map(
       response.groups.map(({ groupId, errorCode, errorMessage, topics }) => [
         groupId,
-        errorOf(errorCode, errorMessage, 'Describe') ?? toShareOffsets(topics),
+        errorFromCode(errorCode, errorMessage, 'Describe') ?? toShareOffsets(topics),
       ]),
     )
   })
-  const outcomes = await sendItems(core, scope, { items: groupIds, work })
+  const outcomes = await sendItems(core, scope, { items: groupIds, handlers })
   return [...outcomes].map(([groupId, outcome]) =>
     outcome instanceof KafkaError
       ? { groupId, error: outcome, partitions: [] }
@@ -107,9 +107,9 @@ export function alterShareGroupOffsets(
     throwIfError(errorCode, errorMessage, 'Read')
     const errorByPartition = new Map(
       responses.flatMap(({ topicName, partitions }) =>
-        partitions.map((row) => [
-          partitionKey({ topic: topicName, partition: row.partitionIndex }),
-          errorOf(row.errorCode, row.errorMessage, 'Read'),
+        partitions.map((partitionResult) => [
+          partitionKey({ topic: topicName, partition: partitionResult.partitionIndex }),
+          errorFromCode(partitionResult.errorCode, partitionResult.errorMessage, 'Read'),
         ]),
       ),
     )
@@ -138,9 +138,9 @@ export function deleteShareGroupOffsets(
       { broker, scope },
     )
     throwIfError(errorCode, errorMessage, 'Delete')
-    return responses.map((row) => ({
-      name: row.topicName,
-      error: errorOf(row.errorCode, row.errorMessage, 'Read'),
+    return responses.map((topicResult) => ({
+      name: topicResult.topicName,
+      error: errorFromCode(topicResult.errorCode, topicResult.errorMessage, 'Read'),
     }))
   })
 }
@@ -159,13 +159,13 @@ interface TopicShareOffsets {
 
 function toShareOffsets(topics: readonly TopicShareOffsets[]): ShareOffset[] {
   return topics.flatMap(({ topicName, partitions }) =>
-    partitions.map((row) => ({
+    partitions.map((partitionResult) => ({
       topic: topicName,
-      partition: row.partitionIndex,
-      startOffset: row.startOffset < 0 ? null : row.startOffset,
-      leaderEpoch: row.leaderEpoch,
-      lagRecords: row.lag < 0 ? null : row.lag,
-      error: errorOf(row.errorCode, row.errorMessage, 'Describe'),
+      partition: partitionResult.partitionIndex,
+      startOffset: partitionResult.startOffset < 0 ? null : partitionResult.startOffset,
+      leaderEpoch: partitionResult.leaderEpoch,
+      lagRecords: partitionResult.lag < 0 ? null : partitionResult.lag,
+      error: errorFromCode(partitionResult.errorCode, partitionResult.errorMessage, 'Describe'),
     })),
   )
 }

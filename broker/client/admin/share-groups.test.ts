@@ -1,6 +1,6 @@
 /**
- * Tests the admin client with share groups, against a real broker with an in-memory network and disk, and against a
- * fake broker of an older Kafka version.
+ * Tests how the admin client handles share groups. The tests use a real broker with an in-memory network and disk, and
+ * a fake broker that imitates an older Kafka version.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
@@ -65,17 +65,20 @@ describe('administration of share groups', () => {
     await cluster.until(async () => {
       epochs.a = (await sendHeartbeat('a', epochs.a)).memberEpoch
       epochs.b = (await sendHeartbeat('b', epochs.b)).memberEpoch
-      const [workers] = await client.admin.describeGroups(['workers'])
-      return workers?.members.length === 2 && workers.members.every(({ assignment }) => assignment.length > 0)
+      const [shareGroup] = await client.admin.describeGroups(['workers'])
+      return (
+        shareGroup?.members.length === 2 &&
+        shareGroup.members.every(({ assignment }) => assignment.length > 0)
+      )
     })
-    const [classicGroup, workers, unknownGroup] = await client.admin.describeGroups([
+    const [classicGroup, shareGroup, unknownGroup] = await client.admin.describeGroups([
       'first',
       'workers',
       'gone',
     ])
     expect(classicGroup).toMatchObject({ error: null, kind: 'classic', state: 'Empty' })
     expect(unknownGroup?.error?.errorName ?? unknownGroup?.state).toMatch(/GROUP_ID_NOT_FOUND|Dead/)
-    expect(workers).toMatchObject({
+    expect(shareGroup).toMatchObject({
       error: null,
       kind: 'share',
       state: 'Stable',
@@ -84,7 +87,7 @@ describe('administration of share groups', () => {
       coordinatorId: 1,
       members: [expectedMember('a', epochs.a), expectedMember('b', epochs.b)],
     })
-    expect(workers?.epochs?.groupEpoch).toBe(workers?.epochs?.assignmentEpoch)
+    expect(shareGroup?.epochs?.groupEpoch).toBe(shareGroup?.epochs?.assignmentEpoch)
   })
 
   it('returns a null start offset before the first fetch, and deletes only empty groups', async () => {
@@ -114,7 +117,7 @@ describe('administration of share groups', () => {
 })
 
 describe('the admin client with a broker that cannot describe share groups', () => {
-  const NOT_FOUND = errorCode('GROUP_ID_NOT_FOUND')
+  const GROUP_ID_NOT_FOUND = errorCode('GROUP_ID_NOT_FOUND')
   const createOlderBroker = () => {
     const broker = new FakeBroker({
       brokerId: 1,
@@ -131,7 +134,7 @@ describe('the admin client with a broker that cannot describe share groups', () 
     serveMetadata([broker], {})
     const groupNotFoundEntry = (groupId: string) => ({
       groupId,
-      errorCode: NOT_FOUND,
+      errorCode: GROUP_ID_NOT_FOUND,
       groupState: '',
       members: [],
     })
@@ -175,8 +178,8 @@ describe('the admin client with a broker that cannot describe share groups', () 
 
   it('returns UNSUPPORTED_VERSION for the offsets of share groups', async () => {
     const { client, runWithClock } = createTestClient([createOlderBroker()])
-    const [workers] = await runWithClock(client.admin.listShareGroupOffsets(['workers']))
-    expect(workers?.error?.errorName).toBe('UNSUPPORTED_VERSION')
+    const [shareGroup] = await runWithClock(client.admin.listShareGroupOffsets(['workers']))
+    expect(shareGroup?.error?.errorName).toBe('UNSUPPORTED_VERSION')
     await client.close()
   })
 })

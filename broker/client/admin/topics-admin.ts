@@ -7,8 +7,8 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import { ZERO_UUID } from '../../wire/reader.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { errorOf, UnreachableError } from '../failures.ts'
-import { attemptLimitOf, pauseBeforeRetry } from '../retry.ts'
+import { errorFromCode, UnreachableError } from '../failures.ts'
+import { maxAttemptsForError, waitBeforeRetry } from '../retry.ts'
 import { leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type { CreatedTopic, DeletedRecords, NamedOutcome, TopicToCreate } from './admin.ts'
 
@@ -47,7 +47,7 @@ export async function createTopics(
     return new Map(
       response.topics.map((topicResult) => [
         topicResult.name,
-        errorOf(topicResult.errorCode, topicResult.errorMessage, 'Create'),
+        errorFromCode(topicResult.errorCode, topicResult.errorMessage, 'Create'),
       ]),
     )
   })
@@ -82,7 +82,7 @@ export async function deleteTopics(
       return new Map(
         response.responses.map((topicResult) => [
           topicResult.name ?? '',
-          errorOf(topicResult.errorCode, topicResult.errorMessage, 'Delete'),
+          errorFromCode(topicResult.errorCode, topicResult.errorMessage, 'Delete'),
         ]),
       )
     },
@@ -109,7 +109,7 @@ export async function createPartitions(
     return new Map(
       response.results.map((topicResult) => [
         topicResult.name,
-        errorOf(topicResult.errorCode, topicResult.errorMessage, 'Alter'),
+        errorFromCode(topicResult.errorCode, topicResult.errorMessage, 'Alter'),
       ]),
     )
   })
@@ -126,47 +126,52 @@ export async function deleteRecords(
     readonly scope: CallScope
   },
 ): Promise<DeletedRecords[]> {
-  const { offsets: before, scope } = options
-  const items = before.map(({ partition, offset }) => ({ topic, partition, offset }))
-  const work = leaderHandlers<(typeof items)[number], number>(core, scope, async (broker, brokerItems) => {
-    const response = await core.request(
-      deleteRecordsApi,
-      () => ({
-        topics: [
-          {
-            name: topic,
-            partitions: brokerItems.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
-          },
-        ],
-        timeoutMs: brokerTimeoutMs(core, scope),
-      }),
-      { broker, scope },
-    )
-    const responseEntries = response.topics.flatMap(({ name, partitions }) =>
-      partitions.map(
-        (partitionResponse) =>
-          [
-            partitionKey({ topic: name, partition: partitionResponse.partitionIndex }),
-            partitionResponse,
-          ] as const,
-      ),
-    )
-    const responseByPartition = new Map(responseEntries)
-    return new Map(
-      brokerItems.flatMap((item) => {
-        const partitionResponse = responseByPartition.get(partitionKey(item))
-        return partitionResponse === undefined
-          ? []
-          : [
-              [
-                item,
-                errorOf(partitionResponse.errorCode, null, 'Delete') ?? partitionResponse.lowWatermark,
-              ] as const,
-            ]
-      }),
-    )
-  })
-  const outcomes = await sendItems(core, scope, { items, work })
+  const { offsets, scope } = options
+  const items = offsets.map(({ partition, offset }) => ({ topic, partition, offset }))
+  const handlers = leaderHandlers<(typeof items)[number], number>(
+    core,
+    scope,
+    async (broker, brokerItems) => {
+      const response = await core.request(
+        deleteRecordsApi,
+        () => ({
+          topics: [
+            {
+              name: topic,
+              partitions: brokerItems.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
+            },
+          ],
+          timeoutMs: brokerTimeoutMs(core, scope),
+        }),
+        { broker, scope },
+      )
+      const responseEntries = response.topics.flatMap(({ name, partitions }) =>
+        partitions.map(
+          (partitionResponse) =>
+            [
+              partitionKey({ topic: name, partition: partitionResponse.partitionIndex }),
+              partitionResponse,
+            ] as const,
+        ),
+      )
+      const responseByPartition = new Map(responseEntries)
+      return new Map(
+        brokerItems.flatMap((item) => {
+          const partitionResponse = responseByPartition.get(partitionKey(item))
+          return partitionResponse === undefined
+            ? []
+            : [
+                [
+                  item,
+                  errorFromCode(partitionResponse.errorCode, null, 'Delete') ??
+                    partitionResponse.lowWatermark,
+                ] as const,
+              ]
+        }),
+      )
+    },
+  )
+  const outcomes = await sendItems(core, scope, { items, handlers })
   return [...outcomes].map(([{ partition }, outcome]) =>
     outcome instanceof KafkaError
       ? { partition, lowWatermark: -1, error: outcome }
@@ -180,9 +185,9 @@ function brokerTimeoutMs(core: ClientCore, scope: CallScope): number {
 }
 
 /**
- * Sends `items` to the controller. Retries the items that fail with NOT_CONTROLLER, and retries if the controller is
- * unreachable. Does not retry after a lost response: the controller might have completed the request, so a retry could
- * fail, for example with TOPIC_ALREADY_EXISTS.
+ * Sends `items` to the controller. Retries the items that fail with NOT_CONTROLLER. If the controller is unreachable,
+ * retries all remaining items. Does not retry after a lost response: the controller might have completed the request,
+ * so a retry could fail, for example with TOPIC_ALREADY_EXISTS.
  */
 async function sendToController<Item extends { readonly name: string }>(
   core: ClientCore,
@@ -206,8 +211,8 @@ async function sendToController<Item extends { readonly name: string }>(
       }
       if (failure === null) break
       core.invalidateMetadata()
-      if (attempt + 1 >= attemptLimitOf(failure)) break
-      if (!(await pauseBeforeRetry(core.runtime, scope, { error: failure, attempt }))) break
+      if (attempt + 1 >= maxAttemptsForError(failure)) break
+      if (!(await waitBeforeRetry(core.runtime, scope, { error: failure, attempt }))) break
     }
   } finally {
     core.invalidateMetadata()

@@ -7,7 +7,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type {
   HangingTransaction,
@@ -55,7 +55,7 @@ async function fetchTransactions(
   if (transactionalIds.length === 0) return []
   const descriptions = await core.request(describeTransactionsApi, () => ({ transactionalIds }), options)
   return descriptions.transactionStates
-    .filter(({ errorCode }) => errorCode === 0) // skips transactions that expired after ListTransactions
+    .filter(({ errorCode }) => errorCode === 0) // skips transactions that expired between the two requests
     .map((state) => ({
       transactionalId: state.transactionalId,
       state: state.transactionState,
@@ -70,13 +70,13 @@ async function fetchTransactions(
     }))
 }
 
-/** Returns one result per partition, in the requested order. */
+/** Describes the active producers of partitions. Returns one result per partition, in the requested order. */
 export async function describeProducers(
   core: ClientCore,
   partitions: readonly TopicPartition[],
   scope: CallScope,
 ): Promise<PartitionProducers[]> {
-  const work = leaderHandlers<TopicPartition, PartitionProducers>(core, scope, async (broker, items) => {
+  const handlers = leaderHandlers<TopicPartition, PartitionProducers>(core, scope, async (broker, items) => {
     const response = await core.request(
       describeProducersApi,
       () => ({
@@ -106,7 +106,7 @@ export async function describeProducers(
       items.map((item) => {
         const partitionResponse = responseByPartition.get(partitionKey(item))
         if (partitionResponse === undefined) return [item, missingResultError]
-        const error = errorOf(partitionResponse.errorCode, partitionResponse.errorMessage, 'Read')
+        const error = errorFromCode(partitionResponse.errorCode, partitionResponse.errorMessage, 'Read')
         if (error !== null) return [item, error]
         const producers = partitionResponse.activeProducers.map((producer) => ({
           producerId: producer.producerId,
@@ -120,7 +120,7 @@ export async function describeProducers(
       }),
     )
   })
-  const outcomes = await sendItems(core, scope, { items: partitions, work })
+  const outcomes = await sendItems(core, scope, { items: partitions, handlers })
   return [...outcomes].map(([{ topic, partition }, outcome]) =>
     outcome instanceof KafkaError ? { topic, partition, error: outcome, producers: [] } : outcome,
   )
@@ -136,29 +136,33 @@ export async function abortTransaction(
   scope: CallScope,
 ): Promise<void> {
   const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = transaction
-  const work = leaderHandlers<HangingTransaction, PartitionOutcome>(core, scope, async (broker, items) => {
-    const response = await core.request(
-      writeTxnMarkersApi,
-      () => ({
-        markers: [
-          {
-            producerId,
-            producerEpoch,
-            transactionResult: false,
-            coordinatorEpoch: Math.max(0, coordinatorEpoch),
-            topics: [{ name: topic, partitionIndexes: [partition] }],
-          },
-        ],
-      }),
-      { broker, scope },
-    )
-    const errorCode = response.markers[0]?.topics[0]?.partitions[0]?.errorCode
-    const error =
-      errorCode === undefined
-        ? new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this item")
-        : errorOf(errorCode, null, 'Alter')
-    return new Map(items.map((item) => [item, error ?? { topic, partition, error: null }]))
-  })
-  const [outcome] = (await sendItems(core, scope, { items: [transaction], work })).values()
+  const handlers = leaderHandlers<HangingTransaction, PartitionOutcome>(
+    core,
+    scope,
+    async (broker, items) => {
+      const response = await core.request(
+        writeTxnMarkersApi,
+        () => ({
+          markers: [
+            {
+              producerId,
+              producerEpoch,
+              transactionResult: false,
+              coordinatorEpoch: Math.max(0, coordinatorEpoch),
+              topics: [{ name: topic, partitionIndexes: [partition] }],
+            },
+          ],
+        }),
+        { broker, scope },
+      )
+      const errorCode = response.markers[0]?.topics[0]?.partitions[0]?.errorCode
+      const error =
+        errorCode === undefined
+          ? new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this item")
+          : errorFromCode(errorCode, null, 'Alter')
+      return new Map(items.map((item) => [item, error ?? { topic, partition, error: null }]))
+    },
+  )
+  const [outcome] = (await sendItems(core, scope, { items: [transaction], handlers })).values()
   if (outcome instanceof KafkaError) throw outcome
 }

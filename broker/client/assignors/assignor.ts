@@ -1,4 +1,7 @@
-/** Assignors of classic groups. They are eager: members revoke all partitions before a rebalance. */
+/**
+ * Assignors of classic groups. These assignors use the eager rebalance protocol: members revoke all partitions before a
+ * rebalance.
+ */
 
 /** A group member and its subscription. */
 export interface GroupMember {

@@ -4,7 +4,7 @@ import type { Assignor, GroupMember } from './assignor.ts'
 import { rangeAssignor } from './range.ts'
 import { roundRobinAssignor } from './round-robin.ts'
 
-const member = (
+const createMember = (
   memberId: string,
   topics: readonly string[],
   groupInstanceId: string | null = null,
@@ -28,7 +28,7 @@ const assignAsPlainObject = (
 
 describe('range', () => {
   it('assigns the extra partitions to the first members if the partitions do not divide evenly', () => {
-    const members = [member('b', ['t', 'u']), member('a', ['t', 'u'])]
+    const members = [createMember('b', ['t', 'u']), createMember('a', ['t', 'u'])]
     expect(assignAsPlainObject(rangeAssignor, members, { t: 3, u: 3 })).toEqual({
       a: { t: [0, 1], u: [0, 1] },
       b: { t: [2], u: [2] },
@@ -36,7 +36,7 @@ describe('range', () => {
   })
 
   it('sorts static members by instance id, and dynamic members after them', () => {
-    const members = [member('a', ['t']), member('z', ['t'], 'i2'), member('y', ['t'], 'i1')]
+    const members = [createMember('a', ['t']), createMember('z', ['t'], 'i2'), createMember('y', ['t'], 'i1')]
     expect(assignAsPlainObject(rangeAssignor, members, { t: 3 })).toEqual({
       y: { t: [0] },
       z: { t: [1] },
@@ -45,7 +45,9 @@ describe('range', () => {
   })
 
   it('leaves some members without partitions if there are more members than partitions', () => {
-    expect(assignAsPlainObject(rangeAssignor, [member('a', ['t']), member('b', ['t'])], { t: 1 })).toEqual({
+    expect(
+      assignAsPlainObject(rangeAssignor, [createMember('a', ['t']), createMember('b', ['t'])], { t: 1 }),
+    ).toEqual({
       a: { t: [0] },
       b: {},
     })
@@ -54,7 +56,7 @@ describe('range', () => {
 
 describe('round robin', () => {
   it('assigns partitions of all topics in turn', () => {
-    const members = [member('a', ['t', 'u']), member('b', ['t', 'u'])]
+    const members = [createMember('a', ['t', 'u']), createMember('b', ['t', 'u'])]
     expect(assignAsPlainObject(roundRobinAssignor, members, { u: 3, t: 3 })).toEqual({
       a: { t: [0, 2], u: [1] },
       b: { t: [1], u: [0, 2] },
@@ -62,7 +64,7 @@ describe('round robin', () => {
   })
 
   it('skips members that do not subscribe to the topic', () => {
-    const members = [member('a', ['t']), member('b', ['t', 'u']), member('c', ['t', 'u'])]
+    const members = [createMember('a', ['t']), createMember('b', ['t', 'u']), createMember('c', ['t', 'u'])]
     expect(assignAsPlainObject(roundRobinAssignor, members, { t: 1, u: 2 })).toEqual({
       a: { t: [0] },
       b: { u: [0] },
@@ -77,7 +79,7 @@ describe.each([rangeAssignor, roundRobinAssignor])('$name', (assignor) => {
       const random = new SeededRandom(seed)
       const topics = ['t', 'u', 'v']
       const members = Array.from({ length: 1 + random.below(6) }, (_, index) =>
-        member(
+        createMember(
           `m${index}`,
           topics.filter(() => random.below(2) === 1),
         ),

@@ -16,7 +16,10 @@ export const rangeAssignor: Assignor = {
       let nextPartition = 0
       for (const [index, { memberId }] of subscribers.entries()) {
         const count = partitionsPerMember + (index < extraPartitionCount ? 1 : 0)
-        const partitions = Array.from({ length: count }, (_, step) => nextPartition + step)
+        const partitions = Array.from(
+          { length: count },
+          (_, positionInRange) => nextPartition + positionInRange,
+        )
         nextPartition += count
         if (count > 0) assignments.get(memberId)?.set(topic, partitions)
       }

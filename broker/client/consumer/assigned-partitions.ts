@@ -16,7 +16,7 @@ export interface AssignedPartition extends TopicPartition {
   /** The requested start position. It is only used while `reader` is null. */
   start: StartPosition
   /** Leader epoch of the last returned record; -1 before the first record. */
-  lastEpoch: number
+  lastLeaderEpoch: number
   isPaused: boolean
   /**
    * Incremented by every `seek`, so that the consumer can ignore offset lookups that started before the latest seek.
@@ -27,23 +27,23 @@ export interface AssignedPartition extends TopicPartition {
 /** The partitions that a consumer reads. */
 export class AssignedPartitions {
   readonly #recordReader: RecordReader
-  #byKey = new Map<string, AssignedPartition>()
+  #partitionsByKey = new Map<string, AssignedPartition>()
 
   constructor(reader: RecordReader) {
     this.#recordReader = reader
   }
 
-  get all(): readonly AssignedPartition[] {
-    return [...this.#byKey.values()]
+  get assignedPartitions(): readonly AssignedPartition[] {
+    return [...this.#partitionsByKey.values()]
   }
 
   get(partition: TopicPartition): AssignedPartition | undefined {
-    return this.#byKey.get(partitionKey(partition))
+    return this.#partitionsByKey.get(partitionKey(partition))
   }
 
   /** Returns true if this partition object belongs to the current assignment. */
   isAssigned(partition: AssignedPartition): boolean {
-    return this.#byKey.get(partitionKey(partition)) === partition
+    return this.#partitionsByKey.get(partitionKey(partition)) === partition
   }
 
   /** Replaces the assignment. */
@@ -55,16 +55,19 @@ export class AssignedPartitions {
         partition,
         start,
         reader: null,
-        lastEpoch: -1,
+        lastLeaderEpoch: -1,
         isPaused: false,
         seekCount: 0,
       }
-      this.#byKey.set(partitionKey(assignedPartition), assignedPartition)
+      this.#partitionsByKey.set(partitionKey(assignedPartition), assignedPartition)
       this.seek(assignedPartition, start)
     }
   }
 
-  /** Seeks to an offset, or to a symbolic position such as 'earliest' that is resolved later. */
+  /**
+   * Seeks to an offset or to a symbolic position such as `earliest`. A symbolic position is resolved to an offset
+   * later.
+   */
   seek(partition: AssignedPartition, start: StartPosition): void {
     partition.start = start
     partition.seekCount += 1
@@ -84,7 +87,8 @@ export class AssignedPartitions {
   }
 
   clear(): void {
-    for (const { reader } of this.#byKey.values()) if (reader !== null) this.#recordReader.remove(reader)
-    this.#byKey = new Map()
+    for (const { reader } of this.#partitionsByKey.values())
+      if (reader !== null) this.#recordReader.remove(reader)
+    this.#partitionsByKey = new Map()
   }
 }

@@ -3,7 +3,7 @@ import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { OffsetToCommit, PartitionOutcome } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
-import { COORDINATOR_ERRORS, errorOf } from '../failures.ts'
+import { COORDINATOR_ERRORS, errorFromCode } from '../failures.ts'
 import { groupByTopic, partitionKey } from '../send-items.ts'
 
 /**
@@ -57,9 +57,9 @@ export function commitOffsets(
     const errorByPartition = new Map<string, KafkaError | null>()
     for (const { name, partitions } of response.topics) {
       for (const partitionResult of partitions) {
-        const error = errorOf(partitionResult.errorCode, null, 'Read')
-        // A broker that is not the coordinator returns the same error for every partition. Throw it, so that the whole
-        // commit is retried.
+        const error = errorFromCode(partitionResult.errorCode, null, 'Read')
+        // A broker that is not the coordinator returns the same error for every partition. Throw that error, so that
+        // the whole commit is retried.
         if (error !== null && (COORDINATOR_ERRORS.has(error.errorName) || isCoordinatorLoading(error)))
           throw error
         errorByPartition.set(partitionKey({ topic: name, partition: partitionResult.partitionIndex }), error)

@@ -22,7 +22,7 @@ export class ConsumerReader {
   readonly #recordReader: RecordReader
   readonly #logger: Logger
   readonly #autoOffsetReset: 'earliest' | 'latest' | 'none'
-  #failure: Error | null = null
+  #pendingError: Error | null = null
   #firstPartitionIndex = 0
 
   constructor(
@@ -62,16 +62,16 @@ export class ConsumerReader {
   /** Returns at most `limit` fetched records. If there are no records, throws the stored read error, if any. */
   takeRecords(limit: number): ConsumerRecord[] {
     const records: ConsumerRecord[] = []
-    const { all } = this.partitions
+    const { assignedPartitions } = this.partitions
     // Each call starts with a different partition, so that a busy partition does not starve the others.
     this.#firstPartitionIndex += 1
-    for (let index = 0; index < all.length && records.length < limit; index += 1) {
-      const partition = all[(this.#firstPartitionIndex + index) % all.length]
+    for (let index = 0; index < assignedPartitions.length && records.length < limit; index += 1) {
+      const partition = assignedPartitions[(this.#firstPartitionIndex + index) % assignedPartitions.length]
       if (partition !== undefined && !partition.isPaused) this.#takeFromPartition(partition, limit, records)
     }
-    if (records.length === 0 && this.#failure !== null) {
-      const failure = this.#failure
-      this.#failure = null
+    if (records.length === 0 && this.#pendingError !== null) {
+      const failure = this.#pendingError
+      this.#pendingError = null
       throw failure
     }
     return records
@@ -82,7 +82,7 @@ export class ConsumerReader {
     if (reader === null) return
     try {
       reader.read((view, batch) => {
-        assignedPartition.lastEpoch = batch.partitionLeaderEpoch
+        assignedPartition.lastLeaderEpoch = batch.partitionLeaderEpoch
         const { offset, timestampMs, key, value, headers } = view.toRecord()
         const leaderEpoch = batch.partitionLeaderEpoch
         records.push({ offset, timestampMs, key, value, headers, topic, partition, leaderEpoch })
@@ -112,10 +112,10 @@ export class ConsumerReader {
     } else if (isPermanent) this.#storeFailure(partitionReader, error)
   }
 
-  /** Stores an error. `poll` reports it after it has returned the buffered records. */
+  /** Stores an error. `poll` first returns the buffered records, and then throws the error. */
   #storeFailure({ topic, partition, offset }: PartitionReader, error: unknown): void {
     if (!(error instanceof KafkaError)) throw error
     const location = `${topic}-${partition} at offset ${offset}`
-    this.#failure = new KafkaError(error.errorName, `${location}: ${error.message}`, { cause: error })
+    this.#pendingError = new KafkaError(error.errorName, `${location}: ${error.message}`, { cause: error })
   }
 }

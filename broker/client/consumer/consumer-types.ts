@@ -26,8 +26,9 @@ export interface ConsumerOptions {
   /** Maximum number of records per `poll`; default 500. */
   readonly maxPollRecords?: number
   /**
-   * Interval at which the consumer commits the offsets of the records that `poll` has returned. It also commits before
-   * it revokes partitions or leaves the group. Null (the default) disables automatic commits.
+   * Interval at which the consumer commits the offsets of the records that `poll` has returned. With automatic commits,
+   * the consumer also commits before it revokes partitions or leaves the group. Null (the default) disables automatic
+   * commits.
    */
   readonly autoCommitIntervalMs?: number | null
   /** Default 'readUncommitted'. */
@@ -37,8 +38,8 @@ export interface ConsumerOptions {
 }
 
 /**
- * A record with its partition. Key, value and header values are slices of the fetch response. Copy them before you
- * store them, because a slice keeps the whole response in memory.
+ * A record with its partition. Key, value and header values are slices of the fetch response. Copy these bytes if you
+ * keep the record, because a slice keeps the whole response in memory.
  */
 export interface ConsumerRecord extends KafkaRecord, TopicPartition {
   /** -1 if unknown. */
@@ -47,7 +48,7 @@ export interface ConsumerRecord extends KafkaRecord, TopicPartition {
 
 /**
  * Reads records from the given partitions (`assign`), or from the partitions that the group assigns
- * (`subscribe`). Call `poll` repeatedly, one call at a time. Heartbeats run automatically.
+ * (`subscribe`). Call `poll` repeatedly, one call at a time. The consumer sends heartbeats in the background.
  */
 export interface Consumer {
   /**
@@ -77,10 +78,10 @@ export interface Consumer {
   resume(partitions: readonly TopicPartition[]): void
   assignment(): readonly TopicPartition[]
   /**
-   * This consumer's group membership. A transactional producer needs it to commit offsets in a transaction. Null if the
-   * consumer is not a member.
+   * Returns this consumer's member id and generation. A transactional producer needs them to commit offsets in a
+   * transaction. Null if the consumer is not a member.
    */
   member(): CommittingMember | null
-  /** Commits if automatic commits are enabled, leaves the group and closes the consumer. */
+  /** Leaves the group and closes the consumer. If automatic commits are enabled, commits the offsets first. */
   close(): Promise<void>
 }

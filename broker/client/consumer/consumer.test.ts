@@ -12,19 +12,19 @@ import {
   KAFKA_2_1,
   runPendingWork,
   serveMetadata,
-  topicIdOf,
+  topicIdFromName,
 } from '../testing/client-fixture.ts'
-import { serveGroup, serveLog } from '../testing/scripted-log.ts'
+import { serveGroup, serveLog } from '../testing/fake-log-and-group.ts'
 import type { Consumer, ConsumerRecord } from './consumer-types.ts'
 
-async function pollUntil(consumer: Consumer, count: number): Promise<ConsumerRecord[]> {
+async function pollRecords(consumer: Consumer, minRecordCount: number): Promise<ConsumerRecord[]> {
   const records: ConsumerRecord[] = []
-  for (let polls = 0; polls < 100 && records.length < count; polls += 1)
+  for (let polls = 0; polls < 100 && records.length < minRecordCount; polls += 1)
     records.push(...(await consumer.poll()))
   return records
 }
 
-const offsetsOf = (records: readonly ConsumerRecord[]) => records.map(({ offset }) => offset)
+const recordOffsets = (records: readonly ConsumerRecord[]) => records.map(({ offset }) => offset)
 
 describe('a consumer with manually assigned partitions', () => {
   it('reads from `earliest`, from `latest`, or from a given offset', async () => {
@@ -36,15 +36,15 @@ describe('a consumer with manually assigned partitions', () => {
     const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 'earliest' }])
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 3)))).toEqual([3, 4, 5])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 3)))).toEqual([3, 4, 5])
     expect(consumer.position('t', 0)).toBe(6)
     consumer.seek('t', 0, 4)
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 2)))).toEqual([4, 5])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 2)))).toEqual([4, 5])
     const tailConsumer = client.consumer({})
     tailConsumer.assign([{ topic: 't', partition: 0, offset: 'latest' }])
     expect(await runWithClock(tailConsumer.poll())).toEqual([])
     log.end = 7
-    expect(offsetsOf(await runWithClock(pollUntil(tailConsumer, 1)))).toEqual([6])
+    expect(recordOffsets(await runWithClock(pollRecords(tailConsumer, 1)))).toEqual([6])
     await client.close()
   })
 
@@ -60,10 +60,12 @@ describe('a consumer with manually assigned partitions', () => {
       const { client, runWithClock } = createTestClient([broker], {}, clock)
       const consumer = client.consumer({ isolation: 'readCommitted' })
       consumer.assign([{ topic: 't', partition: 0, offset: 'earliest' }])
-      expect(offsetsOf(await runWithClock(pollUntil(consumer, 2)))).toEqual([0, 1])
-      const [firstFetch] = broker.requestsOf(fetch)
+      expect(recordOffsets(await runWithClock(pollRecords(consumer, 2)))).toEqual([0, 1])
+      const [firstFetch] = broker.requestsForApi(fetch)
       expect(firstFetch?.version).toBe(versionRanges === undefined ? fetch.maxVersion : 10)
-      expect(firstFetch?.request.topics[0]?.topicId === topicIdOf('t')).toBe(versionRanges === undefined)
+      expect(firstFetch?.request.topics[0]?.topicId === topicIdFromName('t')).toBe(
+        versionRanges === undefined,
+      )
       await client.close()
     }
   })
@@ -76,10 +78,10 @@ describe('a consumer with manually assigned partitions', () => {
     const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({ autoOffsetReset: 'earliest' })
     consumer.assign([{ topic: 't', partition: 0, offset: 1 }])
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 3)))).toEqual([5, 6, 7])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 3)))).toEqual([5, 6, 7])
     const consumerWithoutReset = client.consumer({ autoOffsetReset: 'none' })
     consumerWithoutReset.assign([{ topic: 't', partition: 0, offset: 1 }])
-    await expect(runWithClock(pollUntil(consumerWithoutReset, 1))).rejects.toThrow('t-0 at offset 1')
+    await expect(runWithClock(pollRecords(consumerWithoutReset, 1))).rejects.toThrow('t-0 at offset 1')
     await client.close()
   })
 
@@ -87,13 +89,13 @@ describe('a consumer with manually assigned partitions', () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
-    serveLog(broker, { start: 0, end: 2, undecodableAt: 1 }, clock)
+    serveLog(broker, { start: 0, end: 2, undecodableOffset: 1 }, clock)
     const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 'earliest' }])
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([0])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 1)))).toEqual([0])
     for (let attempt = 0; attempt < 3; attempt += 1) {
-      const failure = await runWithClock(pollUntil(consumer, 1)).catch((error: unknown) => error)
+      const failure = await runWithClock(pollRecords(consumer, 1)).catch((error: unknown) => error)
       expect(failure).toBeInstanceOf(KafkaError)
       expect(failure).toMatchObject({
         errorName: 'CORRUPT_MESSAGE',
@@ -101,7 +103,7 @@ describe('a consumer with manually assigned partitions', () => {
       })
     }
     expect(consumer.position('t', 0)).toBe(1)
-    expect(broker.requestsOf(fetch).length).toBeLessThan(8)
+    expect(broker.requestsForApi(fetch).length).toBeLessThan(8)
     consumer.seek('t', 0, 2)
     expect(await runWithClock(consumer.poll())).toEqual([])
     await client.close()
@@ -117,10 +119,12 @@ describe('a consumer with manually assigned partitions', () => {
     consumer.assign([0, 1].map((partition) => ({ topic: 't', partition, offset: 0 })))
     expect(await runWithClock(consumer.poll())).toHaveLength(2)
     consumer.pause([{ topic: 't', partition: 0 }])
-    const recordsWhilePaused = await runWithClock(pollUntil(consumer, 5))
+    const recordsWhilePaused = await runWithClock(pollRecords(consumer, 5))
     expect(new Set(recordsWhilePaused.map(({ partition }) => partition))).toEqual(new Set([1]))
     consumer.resume([{ topic: 't', partition: 0 }])
-    expect((await runWithClock(pollUntil(consumer, 3))).every(({ partition }) => partition === 0)).toBe(true)
+    expect((await runWithClock(pollRecords(consumer, 3))).every(({ partition }) => partition === 0)).toBe(
+      true,
+    )
     await client.close()
   })
 
@@ -132,9 +136,9 @@ describe('a consumer with manually assigned partitions', () => {
     const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({ maxPollRecords: 1 })
     consumer.assign([{ topic: 't', partition: 0, offset: 0 }])
-    expect(offsetsOf(await runWithClock(consumer.poll()))).toEqual([0])
+    expect(recordOffsets(await runWithClock(consumer.poll()))).toEqual([0])
     consumer.seek('t', 0, 7)
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([7])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 1)))).toEqual([7])
     expect(() => consumer.seek('t', 5, 0)).toThrow(KafkaError)
     await client.close()
   })
@@ -161,7 +165,7 @@ describe('a consumer with manually assigned partitions', () => {
     expect(clock.pendingCount).toBe(0)
   })
 
-  it('resumes when the broker is available again', async () => {
+  it('resumes fetching when the broker is available again', async () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
@@ -170,12 +174,12 @@ describe('a consumer with manually assigned partitions', () => {
     const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 0 }])
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([0])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 1)))).toEqual([0])
     broker.goDown()
     expect(await runWithClock(consumer.poll({ maxWaitMs: 5_000 }))).toEqual([])
     broker.isDown = false
     log.end = 2
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([1])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 1)))).toEqual([1])
     await client.close()
   })
 })
@@ -195,32 +199,32 @@ describe('a consumer in a group', () => {
   it('joins with the member id from the coordinator, reads, commits and leaves', async () => {
     const { broker, group, consumer, client, runWithClock } = setUp()
     await consumer.subscribe(['t'])
-    expect(await runWithClock(pollUntil(consumer, 6))).toHaveLength(6)
-    expect(broker.requestsOf(joinGroup).map(({ request }) => request.memberId)).toEqual(['', 'member-1'])
+    expect(await runWithClock(pollRecords(consumer, 6))).toHaveLength(6)
+    expect(broker.requestsForApi(joinGroup).map(({ request }) => request.memberId)).toEqual(['', 'member-1'])
     expect(consumer.assignment()).toHaveLength(2)
     await runWithClock(consumer.commit())
     expect([...group.committed]).toEqual([
       [0, 3],
       [1, 3],
     ])
-    expect(broker.requestsOf(offsetCommit)[0]?.request).toMatchObject({
+    expect(broker.requestsForApi(offsetCommit)[0]?.request).toMatchObject({
       memberId: 'member-1',
       generationIdOrMemberEpoch: 1,
     })
     await runWithClock(consumer.close())
-    expect(broker.requestsOf(leaveGroup)[0]?.request.members).toMatchObject([{ memberId: 'member-1' }])
+    expect(broker.requestsForApi(leaveGroup)[0]?.request.members).toMatchObject([{ memberId: 'member-1' }])
     await client.close()
   })
 
   it('joins, reads, commits and leaves on a Kafka 2.1 broker', async () => {
     const { broker, group, consumer, client, runWithClock } = setUp({ versionRanges: KAFKA_2_1 })
     await consumer.subscribe(['t'])
-    expect(await runWithClock(pollUntil(consumer, 6))).toHaveLength(6)
+    expect(await runWithClock(pollRecords(consumer, 6))).toHaveLength(6)
     await runWithClock(consumer.commit())
     expect(group.committed.get(1)).toBe(3)
     await runWithClock(consumer.close())
-    expect(broker.requestsOf(joinGroup).map(({ version }) => version)).toEqual([3])
-    expect(broker.requestsOf(leaveGroup)[0]?.request.memberId).toBe('member-1')
+    expect(broker.requestsForApi(joinGroup).map(({ version }) => version)).toEqual([3])
+    expect(broker.requestsForApi(leaveGroup)[0]?.request.memberId).toBe('member-1')
     await client.close()
   })
 
@@ -228,7 +232,7 @@ describe('a consumer in a group', () => {
     const { group, consumer, client, runWithClock } = setUp()
     group.committed.set(0, 2).set(1, 3)
     await consumer.subscribe(['t'])
-    expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([2])
+    expect(recordOffsets(await runWithClock(pollRecords(consumer, 1)))).toEqual([2])
     await client.close()
   })
 
@@ -237,7 +241,7 @@ describe('a consumer in a group', () => {
     async (errorName) => {
       const { group, consumer, client, clock, runWithClock } = setUp()
       await consumer.subscribe(['t'])
-      await runWithClock(pollUntil(consumer, 6))
+      await runWithClock(pollRecords(consumer, 6))
       group.nextErrors.set('Heartbeat', errorName)
       clock.advance(3_000)
       await runPendingWork()
@@ -254,10 +258,10 @@ describe('a consumer in a group', () => {
       const { broker, group, consumer, client, runWithClock } = setUp()
       group.nextErrors.set(api, 'NOT_COORDINATOR')
       await consumer.subscribe(['t'])
-      expect(await runWithClock(pollUntil(consumer, 6))).toHaveLength(6)
+      expect(await runWithClock(pollRecords(consumer, 6))).toHaveLength(6)
       await runWithClock(consumer.commit())
       expect(group.committed.size).toBe(2)
-      expect(broker.requestsOf(findCoordinator).length).toBeGreaterThan(1)
+      expect(broker.requestsForApi(findCoordinator).length).toBeGreaterThan(1)
       await client.close()
     },
   )
@@ -265,7 +269,7 @@ describe('a consumer in a group', () => {
   it('rejoins the group after the coordinator restarts', async () => {
     const { broker, group, consumer, client, clock, runWithClock } = setUp()
     await consumer.subscribe(['t'])
-    await runWithClock(pollUntil(consumer, 6))
+    await runWithClock(pollRecords(consumer, 6))
     broker.goDown()
     await runWithClock(consumer.poll({ maxWaitMs: 10_000 }))
     broker.isDown = false
@@ -278,14 +282,14 @@ describe('a consumer in a group', () => {
     await client.close()
   })
 
-  it('rejects `poll` after a non-retriable error', async () => {
+  it('rejects one `poll` call after a non-retriable error, and recovers in the next call', async () => {
     const { group, consumer, client, runWithClock } = setUp()
     group.nextErrors.set('JoinGroup', 'GROUP_AUTHORIZATION_FAILED')
     await consumer.subscribe(['t'])
-    await expect(runWithClock(pollUntil(consumer, 1))).rejects.toMatchObject({
+    await expect(runWithClock(pollRecords(consumer, 1))).rejects.toMatchObject({
       errorName: 'GROUP_AUTHORIZATION_FAILED',
     })
-    expect(await runWithClock(pollUntil(consumer, 6))).toHaveLength(6)
+    expect(await runWithClock(pollRecords(consumer, 6))).toHaveLength(6)
     await client.close()
   })
 
@@ -297,11 +301,11 @@ describe('a consumer in a group', () => {
       autoCommitIntervalMs: 60_000,
     })
     await consumer.subscribe(['t'])
-    await runWithClock(pollUntil(consumer, 6))
+    await runWithClock(pollRecords(consumer, 6))
     expect(group.committed.size).toBe(0)
     await runWithClock(consumer.close())
     expect([...group.committed.values()]).toEqual([3, 3])
-    expect(broker.requestsOf(leaveGroup)).toHaveLength(1)
+    expect(broker.requestsForApi(leaveGroup)).toHaveLength(1)
     await client.close()
   })
 
@@ -327,7 +331,7 @@ describe('a consumer in a group', () => {
   it('rejects `commit` if the coordinator rejects the offsets', async () => {
     const { broker, group, consumer, client, runWithClock } = setUp()
     await consumer.subscribe(['t'])
-    await runWithClock(pollUntil(consumer, 6))
+    await runWithClock(pollRecords(consumer, 6))
     group.nextErrors.set('OffsetCommit', 'ILLEGAL_GENERATION')
     await expect(runWithClock(consumer.commit())).rejects.toMatchObject({ errorName: 'ILLEGAL_GENERATION' })
     broker.on(offsetCommit, () => CLOSE_CONNECTION)

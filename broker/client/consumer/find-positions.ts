@@ -9,7 +9,7 @@ import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, listOffsets } from '../admin/offs
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation, TopicPartition } from '../client-types.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { groupByTopic, partitionKey } from '../send-items.ts'
 import type { AssignedPartition, AssignedPartitions } from './assigned-partitions.ts'
 
@@ -40,12 +40,12 @@ export async function findPositions(
   options: PositionOptions & { readonly scope: CallScope },
 ): Promise<void> {
   const { scope } = options
-  const partitionsWithoutPosition = partitions.all.filter(({ reader }) => reader === null)
+  const partitionsWithoutPosition = partitions.assignedPartitions.filter(({ reader }) => reader === null)
   if (partitionsWithoutPosition.length === 0) return
   await core.metadata({ topics: [...new Set(partitionsWithoutPosition.map(({ topic }) => topic))] }, scope)
-  const startingFromCommitted = partitionsWithoutPosition.filter(({ start }) => start === 'committed')
-  if (startingFromCommitted.length > 0)
-    await seekToCommittedOffsets(core, { partitions, targets: startingFromCommitted }, options)
+  const partitionsStartingAtCommit = partitionsWithoutPosition.filter(({ start }) => start === 'committed')
+  if (partitionsStartingAtCommit.length > 0)
+    await seekToCommittedOffsets(core, { partitions, partitionsToSeek: partitionsStartingAtCommit }, options)
   const partitionsToReset = partitionsWithoutPosition.filter(
     (partition) =>
       partition.reader === null && partitions.isAssigned(partition) && typeof partition.start === 'string',
@@ -60,31 +60,34 @@ export async function findPositions(
     })),
     { scope, isolation: options.isolation },
   )
-  let failure: KafkaError | null = null
+  let firstError: KafkaError | null = null
   for (const [index, { offset, error }] of results.entries()) {
     const partition = partitionsToReset[index]
     if (partition === undefined || seekCountsBefore.get(partition) !== partition.seekCount) continue
     if (!partitions.isAssigned(partition)) continue
     if (error === null) partitions.seek(partition, offset)
-    else failure ??= error
+    else firstError ??= error
   }
-  if (failure !== null) throw failure
+  if (firstError !== null) throw firstError
 }
 
 /** Seeks to the committed offsets. Uses `autoOffsetReset` for partitions that have no committed offset. */
 async function seekToCommittedOffsets(
   core: ClientCore,
-  work: { readonly partitions: AssignedPartitions; readonly targets: readonly AssignedPartition[] },
+  selection: {
+    readonly partitions: AssignedPartitions
+    readonly partitionsToSeek: readonly AssignedPartition[]
+  },
   options: PositionOptions & { readonly scope: CallScope },
 ): Promise<void> {
   const { groupId, autoOffsetReset, scope } = options
-  const { partitions, targets } = work
-  const seekCountsBefore = new Map(targets.map((partition) => [partition, partition.seekCount]))
+  const { partitions, partitionsToSeek } = selection
+  const seekCountsBefore = new Map(partitionsToSeek.map((partition) => [partition, partition.seekCount]))
   const offsets =
     groupId === null
       ? new Map<string, number>()
-      : await fetchCommittedOffsets(core, { groupId, partitions: targets }, scope)
-  for (const partition of targets) {
+      : await fetchCommittedOffsets(core, { groupId, partitions: partitionsToSeek }, scope)
+  for (const partition of partitionsToSeek) {
     if (seekCountsBefore.get(partition) !== partition.seekCount || !partitions.isAssigned(partition)) continue
     const offset = offsets.get(partitionKey(partition)) ?? -1
     if (offset >= 0) partitions.seek(partition, offset)
@@ -128,7 +131,7 @@ function fetchCommittedOffsets(
     const offsets = new Map<string, number>()
     for (const { name, partitions: partitionResults } of group.topics) {
       for (const partitionResult of partitionResults) {
-        const error = errorOf(partitionResult.errorCode)
+        const error = errorFromCode(partitionResult.errorCode)
         if (error !== null) throw error
         offsets.set(
           partitionKey({ topic: name, partition: partitionResult.partitionIndex }),

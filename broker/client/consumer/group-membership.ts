@@ -29,7 +29,7 @@ export interface MembershipOptions {
   readonly rebalanceTimeoutMs: number
   readonly heartbeatIntervalMs: number
   readonly assignors: readonly AssignorName[]
-  /** Called when the membership has changed. */
+  /** Called when the member needs to rejoin the group. */
   readonly onChange: () => void
 }
 
@@ -54,7 +54,7 @@ export class GroupMembership {
   #currentMember: CommittingMember | null = null
   #needsRejoin = true
   #isJoining = false
-  #failure: KafkaError | null = null
+  #fatalError: KafkaError | null = null
   #cancelHeartbeat: CancelTimer = () => {}
   /**
    * The partition counts that this member used when it computed the assignment as group leader. Null if this member is
@@ -89,21 +89,24 @@ export class GroupMembership {
     this.#options.onChange()
   }
 
-  /** Handles an error that a commit returned. */
+  /**
+   * Handles an OffsetCommit error. Requests a rejoin if the group is rebalancing or no longer recognizes this member.
+   */
   handleCommitError(error: KafkaError): void {
     if (error.errorName === 'REBALANCE_IN_PROGRESS') this.requestRejoin()
     else if (isKafkaError(error, MEMBERSHIP_LOST_ERRORS)) this.#onMembershipLost(error)
   }
 
   /** Returns and clears the fatal membership error (FENCED_INSTANCE_ID), if there is one. */
-  takeFailure(): KafkaError | null {
-    const failure = this.#failure
-    this.#failure = null
+  takeFatalError(): KafkaError | null {
+    const failure = this.#fatalError
+    this.#fatalError = null
     return failure
   }
 
   /**
-   * Joins the group, and retries without a time limit. Rejects after a non-retriable error, or when `stop` is called.
+   * Joins the group and returns this member's assignment. Retries without a time limit. Rejects after a non-retriable
+   * error, or when `stop` is called.
    */
   async join(): Promise<Assignment> {
     this.#cancelHeartbeat()
@@ -178,7 +181,7 @@ export class GroupMembership {
 
   async #joinOnce(): Promise<Assignment> {
     const { groupId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, assignors } = this.#options
-    const metadata = encodeConsumerSubscription({ topics: this.#topics }, SUBSCRIPTION_VERSION)
+    const subscriptionBytes = encodeConsumerSubscription({ topics: this.#topics }, SUBSCRIPTION_VERSION)
     const scope = this.#core.scope(
       { signal: this.#stopController.signal },
       rebalanceTimeoutMs + 2 * this.#core.requestTimeoutMs,
@@ -194,7 +197,7 @@ export class GroupMembership {
         memberId: this.#memberId,
         groupInstanceId,
         protocolType: PROTOCOL_TYPE,
-        protocols: assignors.map((name) => ({ name, metadata })),
+        protocols: assignors.map((name) => ({ name, metadata: subscriptionBytes })),
       }),
       { broker, scope, connectionName: this.#connectionName, waitMs: rebalanceTimeoutMs },
     )
@@ -290,7 +293,7 @@ export class GroupMembership {
     this.#currentMember = null
     this.#partitionCountsAtAssignment = null
     if (error.errorName === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
-    if (error.errorName === 'FENCED_INSTANCE_ID') this.#failure = error
+    if (error.errorName === 'FENCED_INSTANCE_ID') this.#fatalError = error
     this.requestRejoin()
   }
 }

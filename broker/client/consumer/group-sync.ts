@@ -44,7 +44,7 @@ export async function syncMember(
 }> {
   const { joinResponse, member, scope } = input
   const isLeader = joinResponse.leader === member.memberId && !joinResponse.skipAssignment
-  const memberAssignments = isLeader ? await createAssignments(core, joinResponse, scope) : null
+  const groupAssignment = isLeader ? await createAssignments(core, joinResponse, scope) : null
   const response = await core.request(
     syncGroup,
     () => ({
@@ -52,14 +52,14 @@ export async function syncMember(
       ...member,
       protocolType: joinResponse.protocolType,
       protocolName: joinResponse.protocolName,
-      assignments: memberAssignments?.assignments ?? [],
+      assignments: groupAssignment?.assignments ?? [],
     }),
     { broker: input.broker, scope, connectionName: input.connectionName, waitMs: input.waitMs },
   )
   throwIfError(response.errorCode)
   return {
     assignment: decodeAssignment(response.assignment),
-    partitionCounts: memberAssignments?.counts ?? null,
+    partitionCounts: groupAssignment?.partitionCounts ?? null,
   }
 }
 
@@ -69,7 +69,7 @@ async function createAssignments(
   scope: CallScope,
 ): Promise<{
   readonly assignments: readonly { readonly memberId: string; readonly assignment: Buffer }[]
-  readonly counts: ReadonlyMap<string, number>
+  readonly partitionCounts: ReadonlyMap<string, number>
 }> {
   const assignor = Object.values(ASSIGNORS).find(({ name }) => name === response.protocolName)
   if (assignor === undefined) {
@@ -85,10 +85,12 @@ async function createAssignments(
   }))
   const topics = [...new Set(members.flatMap((member) => member.topics))]
   const metadata = await core.metadata({ topics, fresh: true }, scope)
-  const counts = new Map(topics.map((name) => [name, metadata.topics.get(name)?.partitions.length ?? 0]))
-  const assignments = assignor.assign(members, counts)
+  const partitionCounts = new Map(
+    topics.map((name) => [name, metadata.topics.get(name)?.partitions.length ?? 0]),
+  )
+  const assignments = assignor.assign(members, partitionCounts)
   return {
-    counts,
+    partitionCounts,
     assignments: members.map(({ memberId }) => ({
       memberId,
       assignment: encodeConsumerAssignment(

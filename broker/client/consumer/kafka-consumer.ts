@@ -1,6 +1,7 @@
 /**
- * Implements the consumer. `poll` starts background work to join the group, find positions and fetch records. That work
- * wakes the waiting `poll` call. Apart from fetches, at most one background task runs at a time.
+ * Implements the consumer. `poll` starts background work to join the group, find positions and fetch records. When a
+ * background task or a fetch completes, it wakes the waiting `poll` call. Apart from fetches, at most one background
+ * task runs at a time.
  */
 import { ChangeNotifier } from '../../base/change-notifier.ts'
 import { describeError } from '../../base/logger.ts'
@@ -37,11 +38,11 @@ export class KafkaConsumer implements Consumer {
   /** The background task that joins the group or finds positions. Null if no task is running. */
   #backgroundTask: Promise<void> | null = null
   #taskBackoffEndMs = 0
-  #taskAttempt = 0
-  #failure: Error | null = null
+  #failedTaskCount = 0
+  #pendingError: Error | null = null
   #pendingAutoCommit: Promise<void> | null = null
-  #nextAutoCommitMs: number
-  #nextPartitionCountCheckMs: number
+  #nextAutoCommitAtMs: number
+  #nextPartitionCountCheckAtMs: number
   #isPolling = false
   /** Wakes the waiting `poll` call. */
   readonly #changeNotifier = new ChangeNotifier()
@@ -49,11 +50,11 @@ export class KafkaConsumer implements Consumer {
   constructor(
     core: ClientCore,
     options: ConsumerOptions,
-    dependencies: { readonly source: RecordSource; readonly onEnd: () => void },
+    dependencies: { readonly source: RecordSource; readonly onClose: () => void },
   ) {
     this.#core = core
     this.#options = options
-    this.#onClose = dependencies.onEnd
+    this.#onClose = dependencies.onClose
     this.#positionOptions = {
       groupId: options.groupId ?? null,
       isolation: options.isolation ?? 'readUncommitted',
@@ -64,8 +65,8 @@ export class KafkaConsumer implements Consumer {
       onChange: () => this.#changeNotifier.notify(),
     })
     const nowMs = core.runtime.clock.monotonicMs()
-    this.#nextAutoCommitMs = nowMs + (options.autoCommitIntervalMs ?? 0)
-    this.#nextPartitionCountCheckMs = nowMs + METADATA_MAX_AGE_MS
+    this.#nextAutoCommitAtMs = nowMs + (options.autoCommitIntervalMs ?? 0)
+    this.#nextPartitionCountCheckAtMs = nowMs + METADATA_MAX_AGE_MS
   }
 
   async subscribe(topics: readonly string[]): Promise<void> {
@@ -176,7 +177,7 @@ export class KafkaConsumer implements Consumer {
   }
 
   assignment(): readonly TopicPartition[] {
-    return this.#partitions.all.map(({ topic, partition }) => ({ topic, partition }))
+    return this.#partitions.assignedPartitions.map(({ topic, partition }) => ({ topic, partition }))
   }
 
   member(): CommittingMember | null {
@@ -215,15 +216,15 @@ export class KafkaConsumer implements Consumer {
 
   /**
    * Starts a rejoin, a position lookup and fetches, as needed. Returns the time at which the backoff of a failed
-   * background task ends, or `Infinity`.
+   * background task ends, or `Infinity` if there is no backoff.
    */
   #startDueWork(): number {
     const nowMs = this.#core.runtime.clock.monotonicMs()
-    const membershipFailure = this.#membership?.takeFailure() ?? null
-    if (membershipFailure !== null) this.#failure = membershipFailure
+    const membershipFailure = this.#membership?.takeFatalError() ?? null
+    if (membershipFailure !== null) this.#pendingError = membershipFailure
     if (this.#backgroundTask === null && nowMs >= this.#taskBackoffEndMs) {
       if (this.#membership?.needsRejoin) this.#runBackgroundTask(() => this.#rejoin())
-      else if (this.#partitions.all.some(({ reader }) => reader === null))
+      else if (this.#partitions.assignedPartitions.some(({ reader }) => reader === null))
         this.#runBackgroundTask(() => this.#findPositions())
     }
     const backoffEndMs =
@@ -242,16 +243,16 @@ export class KafkaConsumer implements Consumer {
     const { clock, random } = this.#core.runtime
     this.#backgroundTask = task()
       .then(() => {
-        this.#taskAttempt = 0
+        this.#failedTaskCount = 0
       })
       .catch((error: unknown) => {
         if (this.#stopController.signal.aborted) return
         const isTemporary =
           error instanceof KafkaError && (error.isRetriable || error.errorName === 'BROKER_NOT_AVAILABLE')
         if (isTemporary) this.#core.logger.warn('retrying after a temporary error', { reason: error.message })
-        else this.#failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
-        this.#taskBackoffEndMs = clock.monotonicMs() + backoffMs(this.#taskAttempt, random)
-        this.#taskAttempt += 1
+        else this.#pendingError = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
+        this.#taskBackoffEndMs = clock.monotonicMs() + backoffMs(this.#failedTaskCount, random)
+        this.#failedTaskCount += 1
       })
       .finally(() => {
         this.#backgroundTask = null
@@ -280,8 +281,8 @@ export class KafkaConsumer implements Consumer {
   }
 
   #positions(): (TopicPartition & { readonly offset: number; readonly leaderEpoch: number })[] {
-    return this.#partitions.all.flatMap(({ topic, partition, reader, lastEpoch }) =>
-      reader === null ? [] : [{ topic, partition, offset: reader.offset, leaderEpoch: lastEpoch }],
+    return this.#partitions.assignedPartitions.flatMap(({ topic, partition, reader, lastLeaderEpoch }) =>
+      reader === null ? [] : [{ topic, partition, offset: reader.offset, leaderEpoch: lastLeaderEpoch }],
     )
   }
 
@@ -300,10 +301,10 @@ export class KafkaConsumer implements Consumer {
       )
     }
     const outcomes = await commitOffsets(this.#core, { groupId, member, offsets }, scope)
-    const failure = outcomes.find(({ error }) => error !== null)?.error ?? null
-    if (failure === null) return
-    this.#membership?.handleCommitError(failure)
-    throw failure
+    const firstError = outcomes.find(({ error }) => error !== null)?.error ?? null
+    if (firstError === null) return
+    this.#membership?.handleCommitError(firstError)
+    throw firstError
   }
 
   async #commitIgnoringErrors(): Promise<void> {
@@ -319,10 +320,10 @@ export class KafkaConsumer implements Consumer {
   #autoCommitIfDue(): void {
     const { autoCommitIntervalMs = null } = this.#options
     const nowMs = this.#core.runtime.clock.monotonicMs()
-    if (autoCommitIntervalMs === null || this.#pendingAutoCommit !== null || nowMs < this.#nextAutoCommitMs)
+    if (autoCommitIntervalMs === null || this.#pendingAutoCommit !== null || nowMs < this.#nextAutoCommitAtMs)
       return
     if (this.#backgroundTask !== null || this.#positions().length === 0) return
-    this.#nextAutoCommitMs = nowMs + autoCommitIntervalMs
+    this.#nextAutoCommitAtMs = nowMs + autoCommitIntervalMs
     const scope = this.#core.scope({ signal: this.#stopController.signal })
     this.#pendingAutoCommit = this.#commit(this.#positions(), scope)
       .catch((error: unknown) => {
@@ -336,8 +337,8 @@ export class KafkaConsumer implements Consumer {
 
   #checkPartitionCountsIfDue(): void {
     const nowMs = this.#core.runtime.clock.monotonicMs()
-    if (this.#membership === null || nowMs < this.#nextPartitionCountCheckMs) return
-    this.#nextPartitionCountCheckMs = nowMs + METADATA_MAX_AGE_MS
+    if (this.#membership === null || nowMs < this.#nextPartitionCountCheckAtMs) return
+    this.#nextPartitionCountCheckAtMs = nowMs + METADATA_MAX_AGE_MS
     this.#membership.checkPartitionCounts().catch((error: unknown) => {
       if (this.#stopController.signal.aborted) return
       this.#core.logger.debug('could not check partition counts', { reason: describeError(error) })
@@ -353,8 +354,8 @@ export class KafkaConsumer implements Consumer {
   }
 
   #throwIfFailed(): void {
-    const failure = this.#failure
-    this.#failure = null
+    const failure = this.#pendingError
+    this.#pendingError = null
     if (failure !== null) throw failure
   }
 

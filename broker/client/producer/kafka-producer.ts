@@ -1,7 +1,7 @@
 /**
  * The producer: accepts records, selects a partition for each record, and collects the records in batches for
- * the sender. It buffers at most `maxBufferedBytes` of records. When the buffer is full, `send` waits. Every
- * accepted record completes or fails exactly once, at the latest when the producer is closed.
+ * the sender. It buffers at most `maxBufferedBytes` of records. When the buffer is full, `send` waits. Every accepted
+ * record succeeds or fails exactly once, at the latest when the producer is closed.
  */
 
 import { assert } from '../../base/assert.ts'
@@ -12,14 +12,14 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { RecordInput } from '../../wire/record.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'
-import { partitionOfKey } from '../partitioner.ts'
+import { partitionForKey } from '../partitioner.ts'
 import { partitionKey } from '../send-items.ts'
 import { PartitionQueue } from './partition-queue.ts'
 import { type PendingRecord, ProducerBatch, recordSizeBytes } from './producer-batch.ts'
-import { ProducerId, type ProducerIdSource } from './producer-id.ts'
+import { IdempotentProducerIdSource, type ProducerIdSource } from './producer-id.ts'
 import type { Producer, ProducerOptions, ProducerRecord, SendOptions, SentRecord } from './producer-types.ts'
 import { Sender } from './sender.ts'
-import { TopicLookups } from './topic-lookups.ts'
+import { TopicMetadataLoader } from './topic-metadata-loader.ts'
 
 /** Default time that `send` may wait for buffer space and metadata (like `max.block.ms`). */
 const DEFAULT_SEND_TIMEOUT_MS = 60_000
@@ -43,19 +43,19 @@ export class KafkaProducer implements Producer {
   readonly #core: ClientCore
   readonly #queues = new Map<string, PartitionQueue>()
   readonly #sender: Sender
-  readonly #topicLookups: TopicLookups
+  readonly #topicMetadataLoader: TopicMetadataLoader
   readonly #onClose: () => void
   readonly #batchBytes: number
   readonly #maxBufferedBytes: number
   readonly #stickyPartitionByTopic = new Map<string, number>()
   /**
    * Records that are waiting for buffer space, oldest first. Cancelled and timed-out records stay here until
-   * `#addWaitingRecords` drops them.
+   * `#admitWaitingRecords` drops them.
    */
   #recordsWaitingForBuffer: PendingRecord[] = []
   readonly #unfinishedRecords = new Set<PendingRecord>()
   #bufferedBytes = 0
-  #nextOrdinal = 0
+  #lastBatchOrdinal = 0
   #currentFlushGroup = newFlushGroup()
   /** Resolves when all earlier `flush` calls have completed. */
   #flushPromise: Promise<unknown> = Promise.resolve()
@@ -80,14 +80,14 @@ export class KafkaProducer implements Producer {
     this.#onClose = onClose
     this.#batchBytes = options.batchBytes ?? DEFAULT_BATCH_BYTES
     this.#maxBufferedBytes = options.maxBufferedBytes ?? DEFAULT_MAX_BUFFERED_BYTES
-    this.#topicLookups = new TopicLookups(core)
+    this.#topicMetadataLoader = new TopicMetadataLoader(core)
     this.#sender = new Sender(core, {
       acks,
       compression: options.compression ?? 'none',
       lingerMs: options.lingerMs ?? DEFAULT_LINGER_MS,
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? DEFAULT_DELIVERY_TIMEOUT_MS,
       queues: this.#queues,
-      identity: options.identity ?? (isIdempotent ? new ProducerId(core) : null),
+      producerIdSource: options.identity ?? (isIdempotent ? new IdempotentProducerIdSource(core) : null),
       isFlushing: () => this.#activeFlushCount > 0,
     })
   }
@@ -97,7 +97,7 @@ export class KafkaProducer implements Producer {
       const input = {
         key: record.key,
         value: record.value,
-        timestampMs: normalizedTimestamp(record.timestampMs) ?? Math.floor(this.#core.runtime.clock.nowMs()),
+        timestampMs: normalizeTimestamp(record.timestampMs) ?? Math.floor(this.#core.runtime.clock.nowMs()),
         ...(record.headers === undefined ? {} : { headers: record.headers }),
       }
       const rejection = this.#findRejectionReason(input, options)
@@ -139,16 +139,16 @@ export class KafkaProducer implements Producer {
     this.abort(closeReason)
   }
 
-  /** Wakes the sender. Call it when the producer id or the transaction state has changed. */
+  /** Wakes the sender. Call this method when the producer id or the transaction state has changed. */
   sendDueBatches(): void {
     this.#sender.wake()
   }
 
-  /** Restarts the sequence numbers of every partition. Call it only when no batch is in flight. */
+  /** Restarts the sequence numbers of every partition. Call this method only when no batch is in flight. */
   restartSequences(): void {
     for (const queue of this.#queues.values()) {
       const batchesWithUnknownOutcome = queue.restartSequence()
-      assert(batchesWithUnknownOutcome.length === 0, 'all earlier batches have completed or failed')
+      assert(batchesWithUnknownOutcome.length === 0, 'all earlier batches have succeeded or failed')
     }
   }
 
@@ -196,7 +196,7 @@ export class KafkaProducer implements Producer {
     signal?.addEventListener('abort', onAbort, { once: true })
     flushGroup.unfinishedCount += 1
     this.#unfinishedRecords.add(record)
-    if (this.#isBufferFull(record) || this.#topicLookups.cachedTopic(record) === null) {
+    if (this.#isBufferFull(record) || this.#topicMetadataLoader.cachedTopic(record) === null) {
       const timeoutMessage = `The record could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic was not available`
       cancelTimeout = this.#core.runtime.clock.after(timeoutMs, () =>
         record.complete(new KafkaError('REQUEST_TIMED_OUT', timeoutMessage)),
@@ -243,12 +243,12 @@ export class KafkaProducer implements Producer {
   #reserveAndAppend(record: PendingRecord): void {
     this.#bufferedBytes += record.sizeBytes
     record.isBufferReserved = true
-    const topic = this.#topicLookups.cachedTopic(record)
+    const topic = this.#topicMetadataLoader.cachedTopic(record)
     if (topic !== null) {
       this.#append(record, topic)
       return
     }
-    this.#topicLookups.lookUp(record, (topicOrError) => {
+    this.#topicMetadataLoader.lookUp(record, (topicOrError) => {
       if (!this.#unfinishedRecords.has(record)) return
       if (topicOrError instanceof Error) record.complete(topicOrError)
       else this.#append(record, topicOrError)
@@ -265,9 +265,9 @@ export class KafkaProducer implements Producer {
     }
     const wasQueueEmpty = queue.waitingBatches.length === 0
     const isNewBatch = queue.append(record, this.#batchBytes, () => {
-      this.#nextOrdinal += 1
+      this.#lastBatchOrdinal += 1
       const createdAtMs = this.#core.runtime.clock.monotonicMs()
-      return new ProducerBatch({ topic: topic.name, partition, createdAtMs, ordinal: this.#nextOrdinal })
+      return new ProducerBatch({ topic: topic.name, partition, createdAtMs, ordinal: this.#lastBatchOrdinal })
     })
     record.cancelSendTimeout()
     // The previous batch is full, so select a new sticky partition for the next record without a key.
@@ -277,7 +277,7 @@ export class KafkaProducer implements Producer {
 
   #choosePartition(record: PendingRecord, topic: TopicMetadata): number {
     const { key } = record.input
-    if (key !== null) return partitionOfKey(key, topic.partitions.length)
+    if (key !== null) return partitionForKey(key, topic.partitions.length)
     const stickyPartition = this.#stickyPartitionByTopic.get(topic.name)
     if (stickyPartition !== undefined && stickyPartition < topic.partitions.length) {
       const lastBatch = this.#queues
@@ -299,10 +299,10 @@ export class KafkaProducer implements Producer {
     if (record.isBufferReserved) this.#bufferedBytes -= record.sizeBytes
     flushGroup.unfinishedCount -= 1
     if (flushGroup.isSealed && flushGroup.unfinishedCount === 0) flushGroup.whenDone.resolve()
-    this.#addWaitingRecords()
+    this.#admitWaitingRecords()
   }
 
-  #addWaitingRecords(): void {
+  #admitWaitingRecords(): void {
     let dequeuedCount = 0
     for (const waitingRecord of this.#recordsWaitingForBuffer) {
       if (this.#unfinishedRecords.has(waitingRecord)) {
@@ -320,6 +320,6 @@ function newFlushGroup(): FlushGroup {
 }
 
 /** Converts a bigint timestamp to a number if no precision is lost. */
-function normalizedTimestamp(timestampMs: Int64 | undefined): Int64 | undefined {
+function normalizeTimestamp(timestampMs: Int64 | undefined): Int64 | undefined {
   return typeof timestampMs === 'bigint' ? toInt64(timestampMs) : timestampMs
 }

@@ -43,8 +43,8 @@ export class PartitionQueue {
   }
 
   /**
-   * Adds a record to the last batch, or to a new batch that `createBatch` returns. Returns true if it created a
-   * batch.
+   * Adds a record to the last batch, or to a new batch that `createBatch` returns. Returns true if a new batch was
+   * created.
    */
   append(record: PendingRecord, maxBatchBytes: number, createBatch: () => ProducerBatch): boolean {
     let batch = this.waitingBatches.at(-1)
@@ -74,18 +74,20 @@ export class PartitionQueue {
     return batch
   }
 
-  /** Returns true if earlier batches are unacknowledged or are waiting for a retry. */
+  /** Returns true if a batch that is older than `batch` is in flight or is waiting for a retry. */
   hasEarlierBatches(batch: ProducerBatch): boolean {
     return [...this.batchesInFlight, ...this.#retryBatches].some(({ ordinal }) => ordinal < batch.ordinal)
   }
 
-  /** Stops tracking an in-flight batch that has completed or failed. */
+  /** Stops tracking an in-flight batch that has succeeded or failed. */
   finishBatch(batch: ProducerBatch): void {
     this.#removeInFlight(batch)
     this.#requeueRetriesIfIdle()
   }
 
-  /** Puts an in-flight batch back into the queue for a retry. If the batch was split, `parts` are its halves. */
+  /**
+   * Puts an in-flight batch back into the queue for a retry. If the batch was split, pass its two halves as `parts`.
+   */
   requeueForRetry(batch: ProducerBatch, parts: readonly ProducerBatch[] = [batch]): void {
     this.#removeInFlight(batch)
     this.#retryBatches.push(...parts)

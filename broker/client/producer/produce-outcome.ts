@@ -10,9 +10,9 @@ export type NextStep = {
   /** True if the broker may have appended the batch. */
   readonly isOutcomeUnknown: boolean
   /**
-   * True if the failure left a gap in the sequence numbers, so the producer needs a new producer id.
+   * True if the producer needs a new producer id, for example because the failure left a gap in the sequence numbers.
    */
-  readonly needsProducerId: boolean
+  readonly needsNewProducerId: boolean
 } & (
   | { readonly action: 'resend' | 'split' | 'succeed' }
   | { readonly action: 'fail'; readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> }
@@ -55,18 +55,23 @@ export function decideNextStep(batch: ProducerBatch, error: Error, state: Attemp
       return {
         action: 'fail',
         isOutcomeUnknown,
-        needsProducerId: batch.sequence !== null,
+        needsNewProducerId: batch.sequence !== null,
         ...errorsForRecords(batch, error),
       }
     case 'identityLost':
       if (batch.isOutcomeUnknown || state.isExpired) {
-        return { action: 'fail', isOutcomeUnknown, needsProducerId: true, ...errorsForRecords(batch, error) }
+        return {
+          action: 'fail',
+          isOutcomeUnknown,
+          needsNewProducerId: true,
+          ...errorsForRecords(batch, error),
+        }
       }
-      return { action: 'resend', isOutcomeUnknown: false, needsProducerId: true }
+      return { action: 'resend', isOutcomeUnknown: false, needsNewProducerId: true }
     case 'resend':
     case 'split':
     case 'succeed':
-      return { action: failureKind, isOutcomeUnknown, needsProducerId: false }
+      return { action: failureKind, isOutcomeUnknown, needsNewProducerId: false }
     default:
       return assertNever(failureKind)
   }
@@ -81,8 +86,8 @@ function classifyFailure(
   if (!(error instanceof KafkaError)) return 'fail'
   if (state.isIdempotent && name === 'DUPLICATE_SEQUENCE_NUMBER') return 'succeed'
   if (state.isIdempotent && PRODUCER_STATE_LOST_ERRORS.has(name)) {
-    // If an earlier batch has failed, the gap in the sequence numbers causes OUT_OF_ORDER_SEQUENCE_NUMBER, although the
-    // broker still has the producer state.
+    // OUT_OF_ORDER_SEQUENCE_NUMBER does not always mean that the broker has lost the producer state. An earlier batch
+    // that failed also causes this error, because it leaves a gap in the sequence numbers.
     const isCausedByEarlierBatch = name === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && state.hasEarlierBatches
     return isCausedByEarlierBatch && !state.isExpired ? 'resend' : 'identityLost'
   }

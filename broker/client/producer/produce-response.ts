@@ -1,7 +1,7 @@
 import type { Int64 } from '../../base/int64.ts'
 import type { ProduceResponse, ProduceResponsePartition } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { errorOf } from '../failures.ts'
+import { errorFromCode } from '../failures.ts'
 import { partitionKey } from '../send-items.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 
@@ -12,7 +12,7 @@ export interface ProduceOutcome {
   readonly logAppendTimeMs: Int64
 }
 
-/** The broker has rejected individual records of a batch. */
+/** Reports that the broker has rejected individual records of a batch. */
 export class RejectedRecordsError extends KafkaError {
   /** The error message for each rejected record, by the record's index in the batch. */
   readonly messageByIndex: ReadonlyMap<number, string>
@@ -23,13 +23,13 @@ export class RejectedRecordsError extends KafkaError {
   }
 }
 
-/** The result for each batch of a request. */
+/** Returns the offset or the error that a Produce response reports for each batch. */
 export function outcomesByBatch(
   response: ProduceResponse,
   batches: readonly ProducerBatch[],
-  topicIds: ReadonlyMap<string, string | null>,
+  topicIdByName: ReadonlyMap<string, string | null>,
 ): Map<ProducerBatch, ProduceOutcome | Error> {
-  const nameById = new Map([...topicIds].map(([name, id]) => [id, name]))
+  const nameById = new Map([...topicIdByName].map(([name, id]) => [id, name]))
   const responseByPartition = new Map(
     response.responses.flatMap(({ name, topicId, partitionResponses }) =>
       partitionResponses.map(
@@ -50,7 +50,7 @@ export function outcomesByBatch(
     if (partitionResponse === undefined) continue
     outcomes.set(
       batch,
-      partitionErrorOf(partitionResponse) ?? {
+      toPartitionError(partitionResponse) ?? {
         baseOffset: partitionResponse.baseOffset,
         logAppendTimeMs: partitionResponse.logAppendTimeMs,
       },
@@ -59,8 +59,8 @@ export function outcomesByBatch(
   return outcomes
 }
 
-function partitionErrorOf(partitionResponse: ProduceResponsePartition): KafkaError | null {
-  const error = errorOf(partitionResponse.errorCode, partitionResponse.errorMessage, 'Write')
+function toPartitionError(partitionResponse: ProduceResponsePartition): KafkaError | null {
+  const error = errorFromCode(partitionResponse.errorCode, partitionResponse.errorMessage, 'Write')
   if (error === null || partitionResponse.recordErrors.length === 0) return error
   return new RejectedRecordsError(
     error.message,

@@ -15,7 +15,7 @@ export interface PendingRecord {
   readonly partition: number | null
   readonly input: RecordInput
   readonly sizeBytes: number
-  /** True if the size of this record is included in the buffered bytes. */
+  /** True if this record counts towards the producer's buffer limit. */
   isBufferReserved: boolean
   /** Cancels the timeout of `send`. Called after the record is added to a batch. */
   readonly cancelSendTimeout: () => void
@@ -87,7 +87,9 @@ export class ProducerBatch {
     return this.records.every((record) => record.isSettled())
   }
 
-  /** Removes cancelled records. The batch must not have a sequence number yet. */
+  /**
+   * Removes the records whose `send` call was cancelled or timed out. The batch must not have a sequence number yet.
+   */
   removeSettledRecords(): void {
     assert(this.#sequence === null, 'the batch has no sequence number yet')
     const unsettledRecords = this.records.filter((record) => !record.isSettled())

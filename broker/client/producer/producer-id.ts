@@ -2,11 +2,11 @@ import { initProducerId } from '../../wire/generated/init-producer-id.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { errorOf, throwIfError } from '../failures.ts'
+import { errorFromCode, throwIfError } from '../failures.ts'
 import { backoffMs } from '../retry.ts'
 import type { ProducerIdentity } from './partition-queue.ts'
 
-/** InitProducerId requires this timeout, but it has no effect without transactions. */
+/** InitProducerId requires a transaction timeout. The value has no effect on a non-transactional producer. */
 const UNUSED_TRANSACTION_TIMEOUT_MS = 60_000
 
 /** Provides the producer id and epoch that the sender writes into batches. */
@@ -18,8 +18,8 @@ export interface ProducerIdSource {
   /** Highest Produce version for batches of this producer, or undefined if there is no limit. */
   readonly maxProduceVersion: number | undefined
   /**
-   * Returns true if batches of the partition can be sent. Otherwise, returns false and later calls `onChange` once. The
-   * caller must then check again.
+   * Returns true if batches of the partition can be sent. After it returns false, it calls `onChange` once, when the
+   * caller should check again.
    */
   canSendTo(partition: TopicPartition, onChange: () => void): boolean
   /** Discards the current producer id. Called after a failed batch has left a gap in the sequence numbers. */
@@ -29,19 +29,19 @@ export interface ProducerIdSource {
    * the time of the next attempt; otherwise returns `Infinity`.
    */
   requestProducerId(listener: {
-    readonly onReady: () => void
+    readonly onRequestFinished: () => void
     readonly onFatal: (error: Error) => void
   }): number
 }
 
-/** The producer id of an idempotent producer. It is requested on first use, and again after `reset`. */
-export class ProducerId implements ProducerIdSource {
+/** Provides the producer id of an idempotent producer. Requests an id on first use, and again after `reset`. */
+export class IdempotentProducerIdSource implements ProducerIdSource {
   readonly transactionalId = null
   readonly maxProduceVersion = undefined
   readonly #core: ClientCore
   #current: ProducerIdentity | null = null
   #isRequestPending = false
-  #attempt = 0
+  #failedAttemptCount = 0
   #backoffEndMs = 0
 
   constructor(core: ClientCore) {
@@ -61,7 +61,7 @@ export class ProducerId implements ProducerIdSource {
   }
 
   requestProducerId(listener: {
-    readonly onReady: () => void
+    readonly onRequestFinished: () => void
     readonly onFatal: (error: Error) => void
   }): number {
     const { clock, random } = this.#core.runtime
@@ -72,18 +72,18 @@ export class ProducerId implements ProducerIdSource {
       .then(
         (identity) => {
           this.#current = identity
-          this.#attempt = 0
+          this.#failedAttemptCount = 0
         },
         (error: unknown) => {
           const failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
           if (!isTemporary(failure)) listener.onFatal(failure)
-          this.#backoffEndMs = clock.monotonicMs() + backoffMs(this.#attempt, random)
-          this.#attempt += 1
+          this.#backoffEndMs = clock.monotonicMs() + backoffMs(this.#failedAttemptCount, random)
+          this.#failedAttemptCount += 1
         },
       )
       .finally(() => {
         this.#isRequestPending = false
-        listener.onReady()
+        listener.onRequestFinished()
       })
     return Number.POSITIVE_INFINITY
   }
@@ -96,7 +96,7 @@ export class ProducerId implements ProducerIdSource {
     )
     // Write permission on any topic is enough to get a producer id (KIP-679), so the error message names this
     // permission as an alternative to IdempotentWrite.
-    if (errorOf(response.errorCode)?.errorName === 'CLUSTER_AUTHORIZATION_FAILED')
+    if (errorFromCode(response.errorCode)?.errorName === 'CLUSTER_AUTHORIZATION_FAILED')
       throw new KafkaError(
         'CLUSTER_AUTHORIZATION_FAILED',
         'The user of this connection needs the operation Write on the topic, or IdempotentWrite on the cluster.',

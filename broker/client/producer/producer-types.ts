@@ -76,7 +76,7 @@ export interface Producer {
   close(): Promise<void>
 }
 
-/** Options of a transactional producer. It is idempotent and uses acks -1. */
+/** Options of a transactional producer. Such a producer is always idempotent and uses acks -1. */
 export interface TransactionalProducerOptions extends Omit<ProducerOptions, 'acks' | 'isIdempotent'> {
   /** Identifies the producer across restarts. A new producer with the same id fences the previous one. */
   readonly transactionalId: string
@@ -104,7 +104,10 @@ export interface TransactionalProducer {
   init(options?: CallOptions): Promise<void>
   /** Begins a transaction. On failure, rejects with KafkaError. */
   begin(options?: CallOptions): Promise<void>
-  /** Like `Producer.send`. Consumers with `read_committed` see the record after `commit` has resolved. */
+  /**
+   * Sends a record in the current transaction, like `Producer.send`. Consumers with `read_committed` see the record
+   * after `commit` has resolved.
+   */
   send(record: ProducerRecord, options?: CallOptions): Promise<SentRecord>
   /** Commits the offsets of a group as part of the transaction. */
   sendOffsets(

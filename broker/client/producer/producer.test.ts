@@ -7,14 +7,14 @@ import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import { isCrcValid, splitBatches } from '../../wire/record-batch.ts'
 import { decodeRecords } from '../../wire/record-batch-records.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
-import { partitionOfKey } from '../partitioner.ts'
+import { partitionForKey } from '../partitioner.ts'
 import {
   createTestClient,
   KAFKA_2_1,
-  type Leaders,
+  type LeaderIdsByTopic,
   runPendingWork,
   serveMetadata,
-  topicIdOf,
+  topicIdFromName,
 } from '../testing/client-fixture.ts'
 import type { ProducerOptions } from './producer-types.ts'
 
@@ -45,12 +45,12 @@ function decodeBatches(request: ProduceRequest): ReceivedBatch[] {
 }
 
 /**
- * Creates a fake partition leader with an in-memory log. For each batch, `errorFor` returns the error to inject (an
+ * Creates a fake partition leader with an in-memory log. For each batch, `chooseError` returns the error to inject (an
  * error name, `CLOSE_CONNECTION` or `NO_RESPONSE`), or null to append the batch.
  */
 function createFakeLeader(
-  errorFor: (batch: ReceivedBatch, attempt: number) => ErrorName | symbol | null = () => null,
-  options: { leaders?: Leaders; broker?: FakeBroker } = {},
+  chooseError: (batch: ReceivedBatch, attempt: number) => ErrorName | symbol | null = () => null,
+  options: { leaders?: LeaderIdsByTopic; broker?: FakeBroker } = {},
 ) {
   const broker = options.broker ?? new FakeBroker({ brokerId: 1 })
   const log = new Map<number, string[]>()
@@ -62,17 +62,17 @@ function createFakeLeader(
     const partitionResponses = []
     for (const batch of decodeBatches(request)) {
       receivedBatches.push(batch)
-      const failure = errorFor(batch, receivedBatches.length)
+      const failure = chooseError(batch, receivedBatches.length)
       if (typeof failure === 'symbol') return failure
-      const records = log.get(batch.partition) ?? []
+      const storedValues = log.get(batch.partition) ?? []
       partitionResponses.push({
         index: batch.partition,
         errorCode: failure === null ? 0 : errorCode(failure),
-        baseOffset: failure === null ? records.length : -1,
+        baseOffset: failure === null ? storedValues.length : -1,
       })
-      if (failure === null) log.set(batch.partition, [...records, ...batch.values])
+      if (failure === null) log.set(batch.partition, [...storedValues, ...batch.values])
     }
-    const topicIdentifier = version >= 13 ? { topicId: topicIdOf('t') } : { name: 't' }
+    const topicIdentifier = version >= 13 ? { topicId: topicIdFromName('t') } : { name: 't' }
     return { responses: [{ ...topicIdentifier, partitionResponses }] }
   })
   return { broker, log, receivedBatches }
@@ -83,14 +83,14 @@ const createProducerFixture = (leader: { broker: FakeBroker }, options: Producer
   return { ...fixture, producer: fixture.client.producer(options) }
 }
 
-const record = (value: string, partition: number | null = 0) => ({
+const createRecord = (value: string, partition: number | null = 0) => ({
   topic: 't',
   partition,
   key: null,
   value: Buffer.from(value),
 })
 
-const outcomeNameOf = (outcome: PromiseSettledResult<unknown>) => {
+const describeOutcome = (outcome: PromiseSettledResult<unknown>) => {
   if (outcome.status === 'fulfilled') return 'sent'
   return outcome.reason instanceof KafkaError ? outcome.reason.errorName : String(outcome.reason)
 }
@@ -100,7 +100,7 @@ describe('a producer', () => {
     const leader = createFakeLeader()
     const { producer, client, runWithClock } = createProducerFixture(leader)
     const results = await runWithClock(
-      Promise.all(['a', 'b', 'c'].map((value) => producer.send(record(value)))),
+      Promise.all(['a', 'b', 'c'].map((value) => producer.send(createRecord(value)))),
     )
     expect(results.map(({ offset }) => offset)).toEqual([0, 1, 2])
     expect(leader.receivedBatches).toEqual([
@@ -112,9 +112,9 @@ describe('a producer', () => {
   it('waits `lingerMs` for more records, but sends immediately on `flush`', async () => {
     const leader = createFakeLeader()
     const { producer, client, clock, runWithClock } = createProducerFixture(leader, { lingerMs: 1_000 })
-    await runWithClock(producer.send(record('first')))
+    await runWithClock(producer.send(createRecord('first')))
     const startMs = clock.monotonicMs()
-    const sendPromise = producer.send(record('a'))
+    const sendPromise = producer.send(createRecord('a'))
     await runPendingWork()
     expect(leader.receivedBatches).toHaveLength(1)
     await producer.flush()
@@ -124,19 +124,21 @@ describe('a producer', () => {
     await client.close()
   })
 
-  it('selects the partition of a key like the Java client, and distributes records without a key', async () => {
+  it('partitions keyed records like the Java client, and spreads keyless records over the partitions', async () => {
     const leader = createFakeLeader(() => null, { leaders: { t: [1, 1, 1, 1] } })
     const { producer, client, runWithClock } = createProducerFixture(leader, { batchBytes: 200 })
     const keyedResults = await runWithClock(
       Promise.all(
-        ['a', 'b', 'c', 'd'].map((key) => producer.send({ ...record('v', null), key: Buffer.from(key) })),
+        ['a', 'b', 'c', 'd'].map((key) =>
+          producer.send({ ...createRecord('v', null), key: Buffer.from(key) }),
+        ),
       ),
     )
     expect(keyedResults.map(({ partition }) => partition)).toEqual(
-      ['a', 'b', 'c', 'd'].map((key) => partitionOfKey(Buffer.from(key), 4)),
+      ['a', 'b', 'c', 'd'].map((key) => partitionForKey(Buffer.from(key), 4)),
     )
     const keylessResults = await runWithClock(
-      Promise.all(Array.from({ length: 40 }, () => producer.send(record('x'.repeat(60), null)))),
+      Promise.all(Array.from({ length: 40 }, () => producer.send(createRecord('x'.repeat(60), null)))),
     )
     expect(new Set(keylessResults.map(({ partition }) => partition)).size).toBeGreaterThan(2)
     await client.close()
@@ -145,7 +147,7 @@ describe('a producer', () => {
   it('preserves the record order after retries with several batches in flight', async () => {
     let failureCount = 0
     const nextSequenceByProducer = new Map<Int64, number>()
-    // A leader that checks sequence numbers like a broker, and fails the third batch twice.
+    // This leader checks sequence numbers like a real broker, and rejects the third and eighth batch that it receives.
     const leader = createFakeLeader((batch, attempt) => {
       if (attempt === 3 || attempt === 8) {
         failureCount += 1
@@ -158,7 +160,7 @@ describe('a producer', () => {
     })
     const { producer, client, runWithClock } = createProducerFixture(leader, { batchBytes: 100 })
     const values = Array.from({ length: 60 }, (_, index) => `value-${index}`)
-    const results = await runWithClock(Promise.all(values.map((value) => producer.send(record(value)))))
+    const results = await runWithClock(Promise.all(values.map((value) => producer.send(createRecord(value)))))
     expect(failureCount).toBe(2)
     expect(leader.log.get(0)).toEqual(values)
     expect(results.map(({ offset }) => offset)).toEqual(values.map((_, index) => index))
@@ -168,7 +170,7 @@ describe('a producer', () => {
   it('retries a batch with the same sequence number after a connection error', async () => {
     const leader = createFakeLeader((_batch, attempt) => (attempt === 1 ? CLOSE_CONNECTION : null))
     const { producer, client, runWithClock } = createProducerFixture(leader)
-    await runWithClock(producer.send(record('a')))
+    await runWithClock(producer.send(createRecord('a')))
     expect(leader.receivedBatches.map(({ producerId, baseSequence }) => [producerId, baseSequence])).toEqual([
       [100, 0],
       [100, 0],
@@ -189,7 +191,7 @@ describe('a producer', () => {
     const newLeader = createFakeLeader(() => null, { broker: brokers[1] })
     serveMetadata(brokers, leaders)
     const { client, runWithClock } = createTestClient(brokers)
-    await runWithClock(client.producer().send(record('a')))
+    await runWithClock(client.producer().send(createRecord('a')))
     expect([oldLeader.log.size, newLeader.log.get(0)]).toEqual([0, ['a']])
     await client.close()
   })
@@ -199,36 +201,36 @@ describe('a producer', () => {
       batch.producerId === 100 && batch.baseSequence > 0 ? 'UNKNOWN_PRODUCER_ID' : null,
     )
     const { producer, client, runWithClock } = createProducerFixture(leader)
-    await runWithClock(producer.send(record('a')))
-    await runWithClock(producer.send(record('b')))
+    await runWithClock(producer.send(createRecord('a')))
+    await runWithClock(producer.send(createRecord('b')))
     expect(leader.log.get(0)).toEqual(['a', 'b'])
     expect(leader.receivedBatches.at(-1)).toMatchObject({ producerId: 101, baseSequence: 0 })
     await client.close()
   })
 
-  it('does not resend a batch with an unknown outcome under a new producer id', async () => {
+  it('does not resend a batch under a new producer id if the batch may already have been written', async () => {
     const leader = createFakeLeader((_batch, attempt) => {
       if (attempt === 2) return CLOSE_CONNECTION
       return attempt === 3 ? 'UNKNOWN_PRODUCER_ID' : null
     })
     const { producer, client, runWithClock } = createProducerFixture(leader)
-    await runWithClock(producer.send(record('a')))
-    const outcomes = await runWithClock(Promise.allSettled([producer.send(record('b'))]))
-    expect(outcomes.map(outcomeNameOf)).toEqual(['UNKNOWN_PRODUCER_ID'])
-    await runWithClock(producer.send(record('c')))
+    await runWithClock(producer.send(createRecord('a')))
+    const outcomes = await runWithClock(Promise.allSettled([producer.send(createRecord('b'))]))
+    expect(outcomes.map(describeOutcome)).toEqual(['UNKNOWN_PRODUCER_ID'])
+    await runWithClock(producer.send(createRecord('c')))
     expect(leader.log.get(0)).toEqual(['a', 'c'])
     await client.close()
   })
 
-  it('fails the records of a rejected batch and sends the next batches', async () => {
+  it('fails all records of a rejected batch, and still sends later batches', async () => {
     const leader = createFakeLeader((batch) => (batch.values.includes('bad') ? 'INVALID_RECORD' : null))
     const { producer, client, runWithClock } = createProducerFixture(leader)
-    await runWithClock(producer.send(record('a')))
+    await runWithClock(producer.send(createRecord('a')))
     const outcomes = await runWithClock(
-      Promise.allSettled([producer.send(record('bad')), producer.send(record('b'))]),
+      Promise.allSettled([producer.send(createRecord('bad')), producer.send(createRecord('b'))]),
     )
-    expect(outcomes.map(outcomeNameOf)).toEqual(['INVALID_RECORD', 'INVALID_RECORD'])
-    await runWithClock(producer.send(record('c')))
+    expect(outcomes.map(describeOutcome)).toEqual(['INVALID_RECORD', 'INVALID_RECORD'])
+    await runWithClock(producer.send(createRecord('c')))
     expect(leader.log.get(0)).toEqual(['a', 'c'])
     await client.close()
   })
@@ -237,20 +239,20 @@ describe('a producer', () => {
     const leader = createFakeLeader((batch) => (batch.values.length > 3 ? 'MESSAGE_TOO_LARGE' : null))
     const { producer, client, runWithClock } = createProducerFixture(leader)
     const values = Array.from({ length: 11 }, (_, index) => `${index}`)
-    await runWithClock(Promise.all(values.map((value) => producer.send(record(value)))))
+    await runWithClock(Promise.all(values.map((value) => producer.send(createRecord(value)))))
     expect(leader.log.get(0)).toEqual(values)
     expect(leader.receivedBatches.every(({ producerId }) => producerId === 100)).toBe(true)
     await client.close()
   })
 
-  it('rejects records with the last error when the delivery timeout expires', async () => {
+  it('reports the most recent broker error when the delivery timeout of a record expires', async () => {
     const leader = createFakeLeader(() => 'NOT_ENOUGH_REPLICAS')
     const { producer, client, clock, runWithClock } = createProducerFixture(leader, {
       deliveryTimeoutMs: 5_000,
     })
     const startMs = clock.monotonicMs()
-    const outcomes = await runWithClock(Promise.allSettled([producer.send(record('a'))]))
-    expect(outcomes.map(outcomeNameOf)).toEqual(['NOT_ENOUGH_REPLICAS'])
+    const outcomes = await runWithClock(Promise.allSettled([producer.send(createRecord('a'))]))
+    expect(outcomes.map(describeOutcome)).toEqual(['NOT_ENOUGH_REPLICAS'])
     expect(clock.monotonicMs() - startMs).toBeLessThan(7_000)
     await client.close()
   })
@@ -258,14 +260,14 @@ describe('a producer', () => {
   it('blocks `send` while the buffer is full, and rejects after `timeoutMs`', async () => {
     const leader = createFakeLeader(() => NO_RESPONSE)
     const { producer, client, clock } = createProducerFixture(leader, { maxBufferedBytes: 1_000 })
-    const firstSend = producer.send(record('a'.repeat(900)))
+    const firstSend = producer.send(createRecord('a'.repeat(900)))
     firstSend.catch(() => {})
     await runPendingWork()
-    const results = Promise.allSettled([producer.send(record('b'.repeat(200)), { timeoutMs: 300 })])
+    const results = Promise.allSettled([producer.send(createRecord('b'.repeat(200)), { timeoutMs: 300 })])
     await runPendingWork()
     clock.advance(300)
-    expect((await results).map(outcomeNameOf)).toEqual(['REQUEST_TIMED_OUT'])
-    await expect(producer.send(record('c'.repeat(2_000)))).rejects.toThrow('larger than the buffer')
+    expect((await results).map(describeOutcome)).toEqual(['REQUEST_TIMED_OUT'])
+    await expect(producer.send(createRecord('c'.repeat(2_000)))).rejects.toThrow('larger than the buffer')
     await client.close()
     await expect(firstSend).rejects.toThrow('closed')
   })
@@ -274,7 +276,7 @@ describe('a producer', () => {
     const leader = createFakeLeader()
     const { producer, client, runWithClock } = createProducerFixture(leader, { maxBufferedBytes: 300 })
     const values = Array.from({ length: 50 }, (_, index) => `value-${index}`)
-    await runWithClock(Promise.all(values.map((value) => producer.send(record(value)))))
+    await runWithClock(Promise.all(values.map((value) => producer.send(createRecord(value)))))
     expect(leader.log.get(0)).toEqual(values)
     await client.close()
   })
@@ -283,7 +285,7 @@ describe('a producer', () => {
     const leader = createFakeLeader(() => NO_RESPONSE)
     const { producer, client } = createProducerFixture(leader)
     const abortController = new AbortController()
-    const sendPromise = producer.send(record('a'), { signal: abortController.signal })
+    const sendPromise = producer.send(createRecord('a'), { signal: abortController.signal })
     await runPendingWork()
     abortController.abort(new Error('enough'))
     await expect(sendPromise).rejects.toThrow('enough')
@@ -299,15 +301,15 @@ describe('a producer', () => {
       signal: abortController.signal,
       onWriteStateChange: (mayBeWritten: boolean) => writeStates.push(mayBeWritten),
     }
-    const cancelledSend = producer.send(record('cancelled', 1), options)
-    const uncancelledSend = producer.send(record('kept', 1))
-    const secondCancelledSend = producer.send(record('alone', 1), { signal: abortController.signal })
+    const cancelledSend = producer.send(createRecord('cancelled', 1), options)
+    const uncancelledSend = producer.send(createRecord('kept', 1))
+    const otherCancelledSend = producer.send(createRecord('alone', 1), { signal: abortController.signal })
     await runPendingWork()
     clock.advance(3_000)
     await runPendingWork()
     abortController.abort(new Error('enough'))
     await expect(cancelledSend).rejects.toThrow('enough')
-    await expect(secondCancelledSend).rejects.toThrow('enough')
+    await expect(otherCancelledSend).rejects.toThrow('enough')
     serveMetadata([leader.broker], { t: [1, 1] })
     await runWithClock(uncancelledSend)
     expect(leader.log.get(1)).toEqual(['kept'])
@@ -320,18 +322,18 @@ describe('a producer', () => {
     const leader = createFakeLeader((_batch, attempt) => (attempt === 1 ? 'NOT_ENOUGH_REPLICAS' : null))
     const { producer, client, runWithClock } = createProducerFixture(leader)
     const writeStates: boolean[] = []
-    const sendPromise = producer.send(record('cancelled'), {
+    const sendPromise = producer.send(createRecord('cancelled'), {
       signal: abortController.signal,
       onWriteStateChange: (mayBeWritten) => {
         writeStates.push(mayBeWritten)
         if (!mayBeWritten) abortController.abort(new Error('enough'))
       },
     })
-    expect((await runWithClock(Promise.allSettled([sendPromise]))).map(outcomeNameOf)).toEqual([
+    expect((await runWithClock(Promise.allSettled([sendPromise]))).map(describeOutcome)).toEqual([
       'Error: enough',
     ])
     expect(writeStates).toEqual([true, false])
-    await runWithClock(producer.send(record('next')))
+    await runWithClock(producer.send(createRecord('next')))
     expect(leader.log.get(0)).toEqual(['next'])
     await client.close()
   })
@@ -340,7 +342,7 @@ describe('a producer', () => {
     const leader = createFakeLeader(() => NO_RESPONSE)
     const { producer, client } = createProducerFixture(leader, { lingerMs: 0 })
     const writeStates: boolean[] = []
-    const sendPromise = producer.send(record('a'), {
+    const sendPromise = producer.send(createRecord('a'), {
       onWriteStateChange: (mayBeWritten) => writeStates.push(mayBeWritten),
     })
     sendPromise.catch(() => {})
@@ -353,9 +355,15 @@ describe('a producer', () => {
     const leader = createFakeLeader()
     const { producer, client, runWithClock } = createProducerFixture(leader)
     const outcomes = await runWithClock(
-      Promise.allSettled([producer.send({ ...record('a'), topic: 'gone' }), producer.send(record('a', 7))]),
+      Promise.allSettled([
+        producer.send({ ...createRecord('a'), topic: 'gone' }),
+        producer.send(createRecord('a', 7)),
+      ]),
     )
-    expect(outcomes.map(outcomeNameOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_OR_PARTITION'])
+    expect(outcomes.map(describeOutcome)).toEqual([
+      'UNKNOWN_TOPIC_OR_PARTITION',
+      'UNKNOWN_TOPIC_OR_PARTITION',
+    ])
     await client.close()
   })
 
@@ -364,8 +372,8 @@ describe('a producer', () => {
     leader.broker.goDown()
     const { producer, client, runWithClock, clock } = createProducerFixture(leader)
     const startMs = clock.monotonicMs()
-    const outcomes = await runWithClock(Promise.allSettled([producer.send(record('a'))]))
-    expect(outcomes.map(outcomeNameOf)).toEqual(['BROKER_NOT_AVAILABLE'])
+    const outcomes = await runWithClock(Promise.allSettled([producer.send(createRecord('a'))]))
+    expect(outcomes.map(describeOutcome)).toEqual(['BROKER_NOT_AVAILABLE'])
     expect(clock.monotonicMs()).toBe(startMs)
     await client.close()
   })
@@ -373,7 +381,7 @@ describe('a producer', () => {
   it('does not wait for a response with acks=0', async () => {
     const leader = createFakeLeader(() => NO_RESPONSE)
     const { producer, client, runWithClock } = createProducerFixture(leader, { acks: 0 })
-    expect(await runWithClock(producer.send(record('a')))).toMatchObject({ offset: -1 })
+    expect(await runWithClock(producer.send(createRecord('a')))).toMatchObject({ offset: -1 })
     await runPendingWork()
     expect(leader.receivedBatches).toMatchObject([{ producerId: -1, baseSequence: -1 }])
     expect(() => client.producer({ acks: 1, isIdempotent: true })).toThrow(KafkaError)
@@ -386,8 +394,8 @@ describe('a producer', () => {
       const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
       const leader = createFakeLeader(() => null, { broker })
       const { producer, client, runWithClock } = createProducerFixture(leader, { compression })
-      await runWithClock(producer.send(record('a')))
-      expect(broker.requestsOf(produce)[0]?.version).toBe(7)
+      await runWithClock(producer.send(createRecord('a')))
+      expect(broker.requestsForApi(produce)[0]?.version).toBe(7)
       await client.close()
     },
   )
@@ -395,10 +403,10 @@ describe('a producer', () => {
   it('delivers all buffered records on `close`, and rejects records that are sent afterwards', async () => {
     const leader = createFakeLeader()
     const { producer, client, clock, runWithClock } = createProducerFixture(leader, { lingerMs: 60_000 })
-    const sendPromise = producer.send(record('a'))
+    const sendPromise = producer.send(createRecord('a'))
     await runWithClock(producer.close())
     expect(await sendPromise).toMatchObject({ offset: 0 })
-    await expect(producer.send(record('b'))).rejects.toThrow('closed')
+    await expect(producer.send(createRecord('b'))).rejects.toThrow('closed')
     await client.close()
     await runPendingWork()
     expect(clock.pendingCount).toBe(0)

@@ -1,10 +1,10 @@
 /**
  * Sends the batches of a producer, with up to five requests in flight per broker. The batches of a partition are sent
  * in order. `wake` schedules `#runOnce`, which sends all batches that are ready and sets a timer for its next run.
- * Depending on the response, each batch is completed, retried or failed.
+ * Depending on the response, each batch succeeds, is retried or fails.
  *
- * The sequence cannot continue if a batch with a sequence number fails, or if a broker loses the producer state. The
- * sender then waits for all batches in flight and requests a new producer id.
+ * The sequence numbers must restart if a batch with a sequence number fails, or if a broker loses the producer state.
+ * The sender then waits for all batches in flight and requests a new producer id.
  */
 import type { CancelTimer } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
@@ -13,7 +13,7 @@ import type { CompressionName } from '../../wire/compression/codec.ts'
 import { produce } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClientCore } from '../client-core.ts'
-import { isKafkaError, LEADERSHIP_ERRORS } from '../failures.ts'
+import { isKafkaError, STALE_METADATA_ERRORS } from '../failures.ts'
 import { METADATA_MAX_AGE_MS } from '../metadata-cache.ts'
 import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
@@ -46,7 +46,7 @@ export interface SenderOptions {
   readonly deliveryTimeoutMs: number
   readonly queues: ReadonlyMap<string, PartitionQueue>
   /** Null for a producer that is not idempotent. */
-  readonly identity: ProducerIdSource | null
+  readonly producerIdSource: ProducerIdSource | null
   /** Returns true during a `flush`. Batches are then sent without waiting for `lingerMs`. */
   readonly isFlushing: () => boolean
 }
@@ -67,8 +67,8 @@ export class Sender {
   #hasCancelledRecords = false
   #cancelTimer: CancelTimer = () => {}
   #isRefreshingMetadata = false
-  #refreshAttempt = 0
-  #nextMetadataRefreshMs: number
+  #leaderlessRefreshCount = 0
+  #nextMetadataRefreshAtMs: number
   /** Earliest time of the next metadata request for partitions without a leader. */
   #refreshNotBeforeMs = 0
   readonly #onPartitionReady = () => this.wake()
@@ -77,7 +77,7 @@ export class Sender {
     this.#core = core
     this.#options = options
     this.#connectionName = core.newConnectionName('produce')
-    this.#nextMetadataRefreshMs = core.runtime.clock.monotonicMs() + METADATA_MAX_AGE_MS
+    this.#nextMetadataRefreshAtMs = core.runtime.clock.monotonicMs() + METADATA_MAX_AGE_MS
   }
 
   /** Schedules a check for batches that are ready to send. */
@@ -96,7 +96,7 @@ export class Sender {
     this.wake()
   }
 
-  /** Stops the sender. The producer must complete or fail the remaining batches. */
+  /** Stops the sender. The producer is responsible for failing the remaining records. */
   stop(): void {
     this.#isStopped = true
     this.#cancelTimer()
@@ -108,13 +108,15 @@ export class Sender {
     const nowMs = this.#core.runtime.clock.monotonicMs()
     if (this.#hasCancelledRecords) this.#removeCancelledRecords()
     this.#failExpiredBatches(nowMs)
-    let wakeAtMs = this.#options.identity === null ? Number.POSITIVE_INFINITY : this.#renewProducerId()
-    const canSend = this.#options.identity === null || this.#options.identity.current !== null
-    while (canSend) {
+    let wakeAtMs =
+      this.#options.producerIdSource === null ? Number.POSITIVE_INFINITY : this.#requestProducerIdIfNeeded()
+    const hasProducerId =
+      this.#options.producerIdSource === null || this.#options.producerIdSource.current !== null
+    while (hasProducerId) {
       const plan = this.#selectBatches(nowMs)
       wakeAtMs = Math.min(wakeAtMs, plan.wakeAtMs)
-      for (const [leader, batches] of plan.byLeader) this.#sendBatches(leader, batches)
-      if (plan.byLeader.size === 0) break
+      for (const [leader, batches] of plan.batchesByLeader) this.#sendBatches(leader, batches)
+      if (plan.batchesByLeader.size === 0) break
     }
     wakeAtMs = Math.min(wakeAtMs, this.#nextExpiryMs())
     if (wakeAtMs === Number.POSITIVE_INFINITY) return
@@ -122,43 +124,43 @@ export class Sender {
   }
 
   /** Selects the batches to send, and calculates when the sender must run again. */
-  #selectBatches(nowMs: number): { byLeader: Map<number, BatchToSend[]>; wakeAtMs: number } {
-    const byLeader = new Map<number, PartitionQueue[]>()
+  #selectBatches(nowMs: number): { batchesByLeader: Map<number, BatchToSend[]>; wakeAtMs: number } {
+    const queuesByLeader = new Map<number, PartitionQueue[]>()
     let wakeAtMs = Number.POSITIVE_INFINITY
     let needsMetadata = false
     for (const queue of this.#options.queues.values()) {
       if (!this.#canSend(queue)) continue
-      const dueMs = this.#dueMs(queue)
-      if (dueMs > nowMs) {
-        wakeAtMs = Math.min(wakeAtMs, dueMs)
+      const sendTimeMs = this.#nextSendTimeMs(queue)
+      if (sendTimeMs > nowMs) {
+        wakeAtMs = Math.min(wakeAtMs, sendTimeMs)
         continue
       }
       const leader = this.#core.peekTopic(queue.topic)?.partitions[queue.partition]?.leaderId ?? -1
-      const leaderQueues = byLeader.get(leader)
+      const leaderQueues = queuesByLeader.get(leader)
       if (leader < 0) needsMetadata = true
-      else if (leaderQueues === undefined) byLeader.set(leader, [queue])
+      else if (leaderQueues === undefined) queuesByLeader.set(leader, [queue])
       else leaderQueues.push(queue)
     }
     if (needsMetadata)
-      this.#nextMetadataRefreshMs = Math.min(this.#nextMetadataRefreshMs, this.#refreshNotBeforeMs)
-    wakeAtMs = Math.min(wakeAtMs, this.#refreshMetadata(nowMs))
+      this.#nextMetadataRefreshAtMs = Math.min(this.#nextMetadataRefreshAtMs, this.#refreshNotBeforeMs)
+    wakeAtMs = Math.min(wakeAtMs, this.#refreshMetadataIfDue(nowMs))
     const batchesByLeader = new Map<number, BatchToSend[]>()
-    for (const [leader, queues] of byLeader) {
+    for (const [leader, queues] of queuesByLeader) {
       if ((this.#inFlightCountByBroker.get(leader) ?? 0) < MAX_IN_FLIGHT_PER_BROKER)
         batchesByLeader.set(leader, this.#takeBatches(queues))
     }
-    return { byLeader: batchesByLeader, wakeAtMs }
+    return { batchesByLeader, wakeAtMs }
   }
 
   #canSend(queue: PartitionQueue): boolean {
     if (queue.waitingBatches.length === 0 || queue.hasPendingRetries) return false
-    const { identity } = this.#options
-    const allowsPipelining = identity !== null && queue.hasAcknowledgedBatch
+    const { producerIdSource } = this.#options
+    const allowsPipelining = producerIdSource !== null && queue.hasAcknowledgedBatch
     if (queue.batchesInFlight.length >= (allowsPipelining ? MAX_IN_FLIGHT_PER_BROKER : 1)) return false
-    return identity === null || identity.canSendTo(queue, this.#onPartitionReady)
+    return producerIdSource === null || producerIdSource.canSendTo(queue, this.#onPartitionReady)
   }
 
-  #dueMs(queue: PartitionQueue): number {
+  #nextSendTimeMs(queue: PartitionQueue): number {
     const [firstBatch] = queue.waitingBatches
     if (firstBatch === undefined) return Number.POSITIVE_INFINITY
     const skipsLinger = firstBatch.isSealed || queue.waitingBatches.length > 1 || this.#options.isFlushing()
@@ -167,13 +169,13 @@ export class Sender {
 
   /** Takes one batch from each queue until the request would exceed `MAX_REQUEST_BYTES`. */
   #takeBatches(queues: readonly PartitionQueue[]): BatchToSend[] {
-    const identity = this.#options.identity?.current ?? null
+    const producerIdentity = this.#options.producerIdSource?.current ?? null
     const batches: BatchToSend[] = []
     let sizeBytes = 0
     for (const queue of queues) {
       sizeBytes += queue.waitingBatches[0]?.sizeBytes ?? 0
       if (batches.length > 0 && sizeBytes > MAX_REQUEST_BYTES) break
-      const batch = queue.takeNextBatch(identity)
+      const batch = queue.takeNextBatch(producerIdentity)
       batch.notifyWriteState(true)
       batches.push({ queue, batch })
     }
@@ -213,10 +215,10 @@ export class Sender {
     const hasAllIds = [...topicIdByName.values()].every((id) => id !== null)
     const maxVersion = Math.min(
       hasAllIds ? produce.maxVersion : LAST_VERSION_BY_NAME,
-      this.#options.identity?.maxProduceVersion ?? produce.maxVersion,
+      this.#options.producerIdSource?.maxProduceVersion ?? produce.maxVersion,
     )
     const options = { broker: leader, scope, connectionName: this.#connectionName, maxVersion }
-    const transactionalId = this.#options.identity?.transactionalId ?? null
+    const transactionalId = this.#options.producerIdSource?.transactionalId ?? null
     const items = batches.map(({ batch }) => ({ topic: batch.topic, batch }))
     const createRequest = (version: number) => ({
       transactionalId,
@@ -232,7 +234,7 @@ export class Sender {
     })
     if (acks === 0) {
       const { connection, versions } = await this.#core.open(leader, this.#connectionName, scope)
-      const version = versions.pick(produce, maxVersion)
+      const version = versions.selectVersion(produce, maxVersion)
       connection.sendOneWay(produce, createRequest(version), version)
       return new Map(batches.map(({ batch }) => [batch, { baseOffset: -1, logAppendTimeMs: -1 }]))
     }
@@ -252,22 +254,22 @@ export class Sender {
       return
     }
     const { clock, random } = this.#core.runtime
-    if (isKafkaError(outcome, LEADERSHIP_ERRORS)) {
+    if (isKafkaError(outcome, STALE_METADATA_ERRORS)) {
       this.#core.invalidateMetadata()
-      this.#nextMetadataRefreshMs = clock.monotonicMs()
+      this.#nextMetadataRefreshAtMs = clock.monotonicMs()
     }
     const decision = decideNextStep(batch, outcome, {
       hasEarlierBatches: queue.hasEarlierBatches(batch),
-      isIdempotent: this.#options.identity !== null,
+      isIdempotent: this.#options.producerIdSource !== null,
       isExpired: clock.monotonicMs() - batch.createdAtMs >= this.#options.deliveryTimeoutMs,
     })
     batch.lastError = outcome
     if (decision.isOutcomeUnknown) batch.isOutcomeUnknown = true
-    if (decision.needsProducerId) this.#options.identity?.reset()
+    if (decision.needsNewProducerId) this.#options.producerIdSource?.reset()
     if (!batch.isOutcomeUnknown) batch.notifyWriteState(false)
     if (decision.action === 'resend' && batch.isAbandoned) {
       queue.finishBatch(batch)
-      if (batch.sequence !== null) this.#options.identity?.reset()
+      if (batch.sequence !== null) this.#options.producerIdSource?.reset()
       return
     }
     switch (decision.action) {
@@ -276,7 +278,7 @@ export class Sender {
           clock.monotonicMs() +
           Math.min(
             backoffMs(batch.attemptCount, random),
-            isKafkaError(outcome, LEADERSHIP_ERRORS) ? MAX_LEADER_BACKOFF_MS : Number.POSITIVE_INFINITY,
+            isKafkaError(outcome, STALE_METADATA_ERRORS) ? MAX_LEADER_BACKOFF_MS : Number.POSITIVE_INFINITY,
           )
         batch.attemptCount += 1
         queue.requeueForRetry(batch)
@@ -310,7 +312,7 @@ export class Sender {
       for (const batch of queue.waitingBatches.slice()) {
         if (batch.isAbandoned) {
           queue.remove(batch)
-          if (batch.sequence !== null) this.#options.identity?.reset()
+          if (batch.sequence !== null) this.#options.producerIdSource?.reset()
         } else if (batch.sequence === null) batch.removeSettledRecords()
       }
     }
@@ -323,7 +325,7 @@ export class Sender {
       if (queue.hasPendingRetries) continue
       for (const batch of queue.waitingBatches.filter(({ createdAtMs }) => createdAtMs <= createdBeforeMs)) {
         queue.remove(batch)
-        if (batch.sequence !== null) this.#options.identity?.reset()
+        if (batch.sequence !== null) this.#options.producerIdSource?.reset()
         batch.fail(
           batch.lastError ??
             new KafkaError(
@@ -349,11 +351,11 @@ export class Sender {
 
   /**
    * Requests a producer id if the producer has none, batches are waiting, and no batch is in flight. Returns the time
-   * of the next attempt.
+   * of the next attempt, or `Infinity` if no timer is needed.
    */
-  #renewProducerId(): number {
-    const { identity, queues } = this.#options
-    if (identity === null || identity.current !== null) return Number.POSITIVE_INFINITY
+  #requestProducerIdIfNeeded(): number {
+    const { producerIdSource, queues } = this.#options
+    if (producerIdSource === null || producerIdSource.current !== null) return Number.POSITIVE_INFINITY
     const allQueues = [...queues.values()]
     if (
       allQueues.every(({ isEmpty }) => isEmpty) ||
@@ -372,8 +374,8 @@ export class Sender {
         )
       }
     }
-    return identity.requestProducerId({
-      onReady: () => this.wake(),
+    return producerIdSource.requestProducerId({
+      onRequestFinished: () => this.wake(),
       onFatal: (error) => {
         for (const queue of allQueues) {
           for (const batch of queue.waitingBatches.slice()) {
@@ -385,14 +387,16 @@ export class Sender {
     })
   }
 
-  /** Requests metadata if a refresh is due. Returns the time of the next request. */
-  #refreshMetadata(nowMs: number): number {
+  /**
+   * Requests metadata if a refresh is due. Returns the time of the next refresh, or `Infinity` if no timer is needed.
+   */
+  #refreshMetadataIfDue(nowMs: number): number {
     const topics = [...this.#options.queues.values()]
       .filter(({ isEmpty }) => !isEmpty)
       .map(({ topic }) => topic)
     if (topics.length === 0) return Number.POSITIVE_INFINITY
     if (this.#isRefreshingMetadata) return Number.POSITIVE_INFINITY
-    if (this.#nextMetadataRefreshMs > nowMs) return this.#nextMetadataRefreshMs
+    if (this.#nextMetadataRefreshAtMs > nowMs) return this.#nextMetadataRefreshAtMs
     this.#isRefreshingMetadata = true
     const scope = this.#core.scope({}, this.#core.requestTimeoutMs)
     const { clock, random } = this.#core.runtime
@@ -403,16 +407,19 @@ export class Sender {
           const allPartitionsHaveLeaders = [...metadata.topics.values()].every(
             ({ error, partitions }) => error === null && partitions.every(({ leaderId }) => leaderId >= 0),
           )
-          this.#refreshAttempt = allPartitionsHaveLeaders ? 0 : this.#refreshAttempt + 1
-          const retryDelayMs = Math.min(MAX_LEADER_BACKOFF_MS, backoffMs(this.#refreshAttempt, random))
+          this.#leaderlessRefreshCount = allPartitionsHaveLeaders ? 0 : this.#leaderlessRefreshCount + 1
+          const retryDelayMs = Math.min(
+            MAX_LEADER_BACKOFF_MS,
+            backoffMs(this.#leaderlessRefreshCount, random),
+          )
           const nextRefreshDelayMs = allPartitionsHaveLeaders ? METADATA_MAX_AGE_MS : retryDelayMs
-          this.#nextMetadataRefreshMs = clock.monotonicMs() + nextRefreshDelayMs
-          this.#refreshNotBeforeMs = allPartitionsHaveLeaders ? 0 : this.#nextMetadataRefreshMs
+          this.#nextMetadataRefreshAtMs = clock.monotonicMs() + nextRefreshDelayMs
+          this.#refreshNotBeforeMs = allPartitionsHaveLeaders ? 0 : this.#nextMetadataRefreshAtMs
         },
         (error: unknown) => {
           this.#core.logger.warn('metadata is not available', { reason: describeError(error) })
-          this.#nextMetadataRefreshMs = clock.monotonicMs() + MAX_BACKOFF_MS
-          this.#refreshNotBeforeMs = this.#nextMetadataRefreshMs
+          this.#nextMetadataRefreshAtMs = clock.monotonicMs() + MAX_BACKOFF_MS
+          this.#refreshNotBeforeMs = this.#nextMetadataRefreshAtMs
         },
       )
       .finally(() => {

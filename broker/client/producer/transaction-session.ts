@@ -51,7 +51,7 @@ const FATAL_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
 export class TransactionSession implements ProducerIdSource {
   readonly transactionalId: string
   readonly #core: ClientCore
-  readonly #timeoutMs: number
+  readonly #transactionTimeoutMs: number
   #identity: ProducerIdentity | null = null
   #needsInit = true
   #usesTransactionV2 = false
@@ -67,7 +67,7 @@ export class TransactionSession implements ProducerIdSource {
   constructor(core: ClientCore, options: { readonly transactionalId: string; readonly timeoutMs: number }) {
     this.#core = core
     this.transactionalId = options.transactionalId
-    this.#timeoutMs = options.timeoutMs
+    this.#transactionTimeoutMs = options.timeoutMs
   }
 
   get current(): ProducerIdentity | null {
@@ -83,7 +83,7 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   /** An abortable error, or null. After such an error, the transaction can only be aborted. */
-  get failure(): KafkaError | null {
+  get abortableError(): KafkaError | null {
     return this.#abortableError
   }
 
@@ -115,7 +115,7 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   requestProducerId(listener: {
-    readonly onReady: () => void
+    readonly onRequestFinished: () => void
     readonly onFatal: (error: Error) => void
   }): number {
     listener.onFatal(this.#abortableError ?? new KafkaError('INVALID_TXN_STATE', 'No transaction is open'))
@@ -130,8 +130,8 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   /**
-   * Initializes the producer id if necessary. Returns true if the caller must restart the sequence numbers. On failure,
-   * rejects with KafkaError.
+   * Sends InitProducerId if necessary. Returns true if it sent the request; the caller must then restart the sequence
+   * numbers. On failure, rejects with KafkaError.
    */
   async init(scope: CallScope): Promise<boolean> {
     const needsInit = this.#needsInit
@@ -211,9 +211,9 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   /**
-   * Ends the transaction. Call it only when no batch is in flight. Returns true if the epoch has changed; the caller
-   * must then restart the sequence numbers. On failure, rejects with KafkaError. The caller can retry after a temporary
-   * error.
+   * Commits or aborts the transaction. Call this method only when no batch is in flight. Returns true if the epoch has
+   * changed; the caller must then restart the sequence numbers. On failure, rejects with KafkaError. The caller can
+   * retry after a temporary error.
    */
   async end(isCommit: boolean, scope: CallScope): Promise<boolean> {
     assert(this.#isOpen, 'a transaction is open')
@@ -270,7 +270,7 @@ export class TransactionSession implements ProducerIdSource {
           initProducerId,
           (version) => ({
             transactionalId: this.transactionalId,
-            transactionTimeoutMs: this.#timeoutMs,
+            transactionTimeoutMs: this.#transactionTimeoutMs,
             ...(version >= FIRST_INIT_VERSION_WITH_PRODUCER_ID && identity !== null
               ? { producerId: identity.producerId, producerEpoch: identity.producerEpoch }
               : {}),

@@ -31,7 +31,7 @@ async function createTopic(partitionCount = 2): Promise<string> {
   return name
 }
 
-const record = (topic: string, value: string, partition = 0) => ({
+const createRecord = (topic: string, value: string, partition = 0) => ({
   topic,
   partition,
   key: null,
@@ -48,7 +48,7 @@ const createProducer = (transactionalId: string, producerClient = client) =>
 async function readCommittedValues(topic: string, partitionCount = 2): Promise<string[]> {
   const producer = client.producer()
   for (let partition = 0; partition < partitionCount; partition += 1)
-    await producer.send(record(topic, 'end', partition))
+    await producer.send(createRecord(topic, 'end', partition))
   await producer.close()
   const consumer = client.consumer({ isolation: 'readCommitted' })
   consumer.assign(
@@ -65,28 +65,28 @@ async function readCommittedValues(topic: string, partitionCount = 2): Promise<s
   return records.map(({ value }) => String(value)).filter((value) => value !== 'end')
 }
 
-const rejectionNameOf = (task: Promise<unknown>) =>
+const getErrorName = (task: Promise<unknown>) =>
   task.then(
     () => 'none',
     (error: unknown) => (error instanceof KafkaError ? error.errorName : String(error)),
   )
 
 describe('a transactional producer', () => {
-  it('aborts the open transaction of an earlier producer with the same transactional id on `init`', async () => {
+  it('`init` aborts the open transaction of an earlier producer that has the same transactional id', async () => {
     const topic = await createTopic()
     const oldProducer = createProducer(`${topic}-id`)
     await oldProducer.begin()
-    await oldProducer.send(record(topic, 'left'))
+    await oldProducer.send(createRecord(topic, 'left'))
     const group = { groupId: `${topic}-group`, member: null }
     await oldProducer.sendOffsets([{ topic, partition: 0, offset: 7 }], group)
     const newProducer = createProducer(`${topic}-id`)
     await newProducer.init()
     await newProducer.init()
     expect(await readCommittedValues(topic)).toEqual([])
-    expect(await rejectionNameOf(oldProducer.commit())).toBe('PRODUCER_FENCED')
+    expect(await getErrorName(oldProducer.commit())).toBe('PRODUCER_FENCED')
     await newProducer.begin()
-    await newProducer.send(record(topic, 'kept'))
-    expect(await rejectionNameOf(newProducer.init())).toBe('none')
+    await newProducer.send(createRecord(topic, 'kept'))
+    expect(await getErrorName(newProducer.init())).toBe('none')
     await newProducer.commit()
     expect(await readCommittedValues(topic)).toEqual(['kept'])
     await oldProducer.close()
@@ -98,7 +98,7 @@ describe('a transactional producer', () => {
     const producer = createProducer(`${topic}-id`)
     for (const [index, isCommit] of [true, false, true, false, true].entries()) {
       await producer.begin()
-      await Promise.all([0, 1].map((partition) => producer.send(record(topic, `${index}`, partition))))
+      await Promise.all([0, 1].map((partition) => producer.send(createRecord(topic, `${index}`, partition))))
       await (isCommit ? producer.commit() : producer.abort())
     }
     await producer.close()
@@ -114,7 +114,7 @@ describe('a transactional producer', () => {
     await producer.begin()
     await producer.abort()
     await producer.begin()
-    await producer.send(record(topic, 'a'))
+    await producer.send(createRecord(topic, 'a'))
     await producer.commit()
     await producer.close()
     expect(await readCommittedValues(topic)).toEqual(['a'])
@@ -130,14 +130,14 @@ describe('a transactional producer', () => {
     const sendOffset = (offset: number) =>
       producer.sendOffsets([{ topic, partition: 0, offset }], { groupId: topic, member: null })
     await producer.begin()
-    await producer.send(record(topic, 'a', 1))
+    await producer.send(createRecord(topic, 'a', 1))
     await sendOffset(3)
     await producer.commit()
     await producer.begin()
     await sendOffset(9)
     await producer.abort()
-    await producer.begin() // waits until the previous transaction is aborted in all partitions
-    await producer.send(record(topic, 'b', 1))
+    await producer.begin() // Waits until the previous transaction is aborted in all partitions.
+    await producer.send(createRecord(topic, 'b', 1))
     await producer.commit()
     expect(await fetchCommittedOffset()).toBe(3)
     await producer.close()
@@ -147,12 +147,12 @@ describe('a transactional producer', () => {
     const topic = await createTopic()
     const [oldProducer, newProducer] = [createProducer(`${topic}-id`), createProducer(`${topic}-id`)]
     await oldProducer.begin()
-    await oldProducer.send(record(topic, 'of the first'))
+    await oldProducer.send(createRecord(topic, 'of the first'))
     await newProducer.begin()
-    await newProducer.send(record(topic, 'of the second'))
+    await newProducer.send(createRecord(topic, 'of the second'))
     await newProducer.commit()
-    expect(await rejectionNameOf(oldProducer.commit())).toBe('PRODUCER_FENCED')
-    expect(await rejectionNameOf(oldProducer.begin())).toBe('PRODUCER_FENCED')
+    expect(await getErrorName(oldProducer.commit())).toBe('PRODUCER_FENCED')
+    expect(await getErrorName(oldProducer.begin())).toBe('PRODUCER_FENCED')
     await Promise.all([oldProducer.close(), newProducer.close()])
     expect(await readCommittedValues(topic)).toEqual(['of the second'])
   })
@@ -161,14 +161,14 @@ describe('a transactional producer', () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
     await producer.begin()
-    await producer.send(record(topic, 'good'))
-    const largeRecord = { ...record(topic, ''), value: Buffer.alloc(2_000_000) }
-    expect(await rejectionNameOf(producer.send(largeRecord))).toBe('MESSAGE_TOO_LARGE')
-    expect(await rejectionNameOf(producer.send(record(topic, 'late')))).not.toBe('none')
-    expect(await rejectionNameOf(producer.commit())).not.toBe('none')
+    await producer.send(createRecord(topic, 'good'))
+    const largeRecord = { ...createRecord(topic, ''), value: Buffer.alloc(2_000_000) }
+    expect(await getErrorName(producer.send(largeRecord))).toBe('MESSAGE_TOO_LARGE')
+    expect(await getErrorName(producer.send(createRecord(topic, 'late')))).not.toBe('none')
+    expect(await getErrorName(producer.commit())).not.toBe('none')
     await producer.abort()
     await producer.begin()
-    await producer.send(record(topic, 'after'))
+    await producer.send(createRecord(topic, 'after'))
     await producer.commit()
     await producer.close()
     expect(await readCommittedValues(topic)).toEqual(['after'])
@@ -179,10 +179,10 @@ describe('a transactional producer', () => {
     const producer = createProducer(`${topic}-id`)
     await producer.begin()
     const abortController = new AbortController()
-    const sendPromise = producer.send(record(topic, 'cancelled'), { signal: abortController.signal })
+    const sendPromise = producer.send(createRecord(topic, 'cancelled'), { signal: abortController.signal })
     abortController.abort(new KafkaError('REQUEST_TIMED_OUT', 'enough'))
-    expect(await rejectionNameOf(sendPromise)).toBe('REQUEST_TIMED_OUT')
-    expect(await rejectionNameOf(producer.commit())).toBe('TRANSACTION_ABORTABLE')
+    expect(await getErrorName(sendPromise)).toBe('REQUEST_TIMED_OUT')
+    expect(await getErrorName(producer.commit())).toBe('TRANSACTION_ABORTABLE')
     await producer.abort()
     await producer.close()
     expect(await readCommittedValues(topic)).toEqual([])
@@ -192,7 +192,7 @@ describe('a transactional producer', () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
     await producer.begin()
-    await producer.send(record(topic, 'never committed'))
+    await producer.send(createRecord(topic, 'never committed'))
     await producer.close()
     expect(await readCommittedValues(topic)).toEqual([])
   })
@@ -200,11 +200,11 @@ describe('a transactional producer', () => {
   it('rejects calls that are not allowed in the current state', async () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
-    expect(await rejectionNameOf(producer.send(record(topic, 'x')))).toBe('INVALID_TXN_STATE')
-    expect(await rejectionNameOf(producer.commit())).toBe('INVALID_TXN_STATE')
-    expect(await rejectionNameOf(producer.abort())).toBe('INVALID_TXN_STATE')
+    expect(await getErrorName(producer.send(createRecord(topic, 'x')))).toBe('INVALID_TXN_STATE')
+    expect(await getErrorName(producer.commit())).toBe('INVALID_TXN_STATE')
+    expect(await getErrorName(producer.abort())).toBe('INVALID_TXN_STATE')
     await producer.begin()
-    expect(await rejectionNameOf(producer.begin())).toBe('INVALID_TXN_STATE')
+    expect(await getErrorName(producer.begin())).toBe('INVALID_TXN_STATE')
     await producer.close()
     expect(() => createProducer('')).toThrow(KafkaError)
   })

@@ -64,11 +64,11 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   send(record: ProducerRecord, options: CallOptions = {}): Promise<SentRecord> {
-    const stateError = this.#stateError()
+    const stateError = this.#findStateError()
     if (stateError !== null) return Promise.reject(stateError)
     const { signal, ...sendOptions } = options
     if (signal?.aborted) return Promise.reject(signal.reason)
-    // An accepted record is part of the transaction. If the caller cancels it, the whole transaction fails.
+    // An accepted record is part of the transaction. If the caller cancels the send, the whole transaction fails.
     const sendPromise = this.#producer.send(record, sendOptions).catch((error: unknown) => {
       this.#session.fail(asKafkaError(error))
       this.#producer.sendDueBatches()
@@ -92,7 +92,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     options: CallOptions = {},
   ): Promise<void> {
     return this.#runExclusively(async () => {
-      const stateError = this.#stateError()
+      const stateError = this.#findStateError()
       if (stateError !== null) throw stateError
       if (offsets.length > 0) await this.#session.sendOffsets(offsets, group, this.#core.scope(options))
     })
@@ -100,11 +100,11 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
 
   commit(options: CallOptions = {}): Promise<void> {
     return this.#runExclusively(async () => {
-      const stateError = this.#stateError('commit')
+      const stateError = this.#findStateError('commit')
       if (stateError !== null) throw stateError
       const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
       await scope.race(this.#producer.flush(), 'Sending the records of the transaction')
-      if (this.#session.failure !== null) throw this.#session.failure
+      if (this.#session.abortableError !== null) throw this.#session.abortableError
       await this.#endTransaction('commit', options)
     })
   }
@@ -120,7 +120,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
       if (!this.#session.isOpen) throw new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
       this.#session.fail(new KafkaError('TRANSACTION_ABORTABLE', 'The transaction was aborted'))
       this.#producer.sendDueBatches()
-      await this.#producer.flush() // waiting records fail; records in flight complete, fail or time out
+      await this.#producer.flush() // unsent records fail; records in flight succeed, fail or time out
       await this.#endTransaction('abort', options)
     })
   }
@@ -150,9 +150,9 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   /** Returns an error if the current state does not allow the call. Otherwise, returns null. */
-  #stateError(call?: 'commit'): KafkaError | null {
+  #findStateError(call?: 'commit'): KafkaError | null {
     if (this.#session.fatalError !== null) return this.#session.fatalError
-    if (this.#session.failure !== null) return this.#session.failure
+    if (this.#session.abortableError !== null) return this.#session.abortableError
     if (!this.#session.isOpen) return new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
     const isEnding = this.#pendingEnd !== null && this.#pendingEnd !== call
     return isEnding

@@ -5,7 +5,7 @@ import { type BatchInput, encodeBatch } from '../../wire/record-batch-records.ts
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 
-const batch = (baseOffset: number, values: readonly string[], options: Partial<BatchInput> = {}) =>
+const createBatch = (baseOffset: number, values: readonly string[], options: Partial<BatchInput> = {}) =>
   encodeBatch({
     baseOffset,
     partitionLeaderEpoch: 3,
@@ -14,7 +14,7 @@ const batch = (baseOffset: number, values: readonly string[], options: Partial<B
   })
 
 /** Encodes a transaction marker. Its key contains the version (0) and the marker type (0 for abort, 1 for commit). */
-const marker = (baseOffset: number, producerId: number, type: 0 | 1) =>
+const createMarker = (baseOffset: number, producerId: number, type: 0 | 1) =>
   encodeBatch({
     baseOffset,
     producerId,
@@ -24,7 +24,7 @@ const marker = (baseOffset: number, producerId: number, type: 0 | 1) =>
     records: [{ timestampMs: 1, key: Buffer.from([0, 0, 0, type]), value: Buffer.alloc(6) }],
   })
 
-const fetchedPartition = (
+const createFetchedPartition = (
   records: readonly Buffer[],
   abortedTransactions: FetchedPartition['abortedTransactions'] = [],
 ): FetchedPartition => ({
@@ -52,7 +52,7 @@ function readAll(batches: FetchedBatches, endOffset = Number.POSITIVE_INFINITY):
 describe('reading fetched batches', () => {
   it('starts at the requested offset, even in the middle of a batch', () => {
     const batches = new FetchedBatches(
-      fetchedPartition([batch(0, ['a', 'b', 'c']), batch(3, ['d'])]),
+      createFetchedPartition([createBatch(0, ['a', 'b', 'c']), createBatch(3, ['d'])]),
       startAt(2),
     )
     expect(batches.endOffset).toBe(4)
@@ -61,23 +61,26 @@ describe('reading fetched batches', () => {
   })
 
   it('stops before `endOffset`, even in the middle of a batch', () => {
-    const batches = new FetchedBatches(fetchedPartition([batch(0, ['a', 'b', 'c'])]), startAt(0))
+    const batches = new FetchedBatches(createFetchedPartition([createBatch(0, ['a', 'b', 'c'])]), startAt(0))
     expect(readAll(batches, 2)).toEqual(['0=a', '1=b'])
     expect(batches.nextOffset).toBe(2)
   })
 
   it('ignores an incomplete last batch', () => {
-    const truncatedBatch = batch(1, ['b']).subarray(0, 40)
-    const batches = new FetchedBatches(fetchedPartition([batch(0, ['a']), truncatedBatch]), startAt(0))
+    const truncatedBatch = createBatch(1, ['b']).subarray(0, 40)
+    const batches = new FetchedBatches(
+      createFetchedPartition([createBatch(0, ['a']), truncatedBatch]),
+      startAt(0),
+    )
     expect(readAll(batches)).toEqual(['0=a'])
     expect(batches.nextOffset).toBe(1)
-    const truncatedFetch = new FetchedBatches(fetchedPartition([truncatedBatch]), startAt(1))
+    const truncatedFetch = new FetchedBatches(createFetchedPartition([truncatedBatch]), startAt(1))
     expect([truncatedFetch.isIncomplete, readAll(truncatedFetch)]).toEqual([true, []])
   })
 
   it('stops when the visitor returns false, and resumes at the next record', () => {
     const batches = new FetchedBatches(
-      fetchedPartition([batch(0, ['a', 'b', 'c'], { compression: 'gzip' })]),
+      createFetchedPartition([createBatch(0, ['a', 'b', 'c'], { compression: 'gzip' })]),
       startAt(0),
     )
     const offsets: number[] = []
@@ -99,7 +102,7 @@ describe('reading fetched batches', () => {
 
   it('visits the same record again if the visitor returns `again`', () => {
     const batches = new FetchedBatches(
-      fetchedPartition([batch(0, ['a', 'b', 'c'], { compression: 'gzip' })]),
+      createFetchedPartition([createBatch(0, ['a', 'b', 'c'], { compression: 'gzip' })]),
       startAt(0),
     )
     const visitedValues: string[] = []
@@ -116,39 +119,42 @@ describe('reading fetched batches', () => {
   })
 
   it('advances past the last offset of a batch whose last records were removed by compaction', () => {
-    const compactedBatch = batch(0, ['a'])
+    const compactedBatch = createBatch(0, ['a'])
     compactedBatch.writeInt32BE(9, 23) // last offset delta
-    const batches = new FetchedBatches(fetchedPartition([withChecksum(compactedBatch)]), startAt(0))
+    const batches = new FetchedBatches(createFetchedPartition([withChecksum(compactedBatch)]), startAt(0))
     batches.read(Number.POSITIVE_INFINITY, () => false)
     expect(batches.nextOffset).toBe(10)
   })
 
   it('skips transaction markers and, with `readCommitted`, records of aborted transactions', () => {
-    const transaction = { isTransactional: true, producerEpoch: 0 }
+    const transactionalOptions = { isTransactional: true, producerEpoch: 0 }
     const encodedBatches = [
-      batch(0, ['plain']),
-      batch(1, ['aborted'], { ...transaction, producerId: 7 }),
-      batch(2, ['committed'], { ...transaction, producerId: 8 }),
-      marker(3, 7, 0),
-      batch(4, ['later'], { ...transaction, producerId: 7 }),
-      marker(5, 8, 1),
-      marker(6, 7, 1),
+      createBatch(0, ['plain']),
+      createBatch(1, ['aborted'], { ...transactionalOptions, producerId: 7 }),
+      createBatch(2, ['committed'], { ...transactionalOptions, producerId: 8 }),
+      createMarker(3, 7, 0),
+      createBatch(4, ['later'], { ...transactionalOptions, producerId: 7 }),
+      createMarker(5, 8, 1),
+      createMarker(6, 7, 1),
     ]
     const abortedTransactions = [{ producerId: 7, firstOffset: 1 }]
-    const committedBatches = new FetchedBatches(
-      fetchedPartition(encodedBatches, abortedTransactions),
+    const readCommittedBatches = new FetchedBatches(
+      createFetchedPartition(encodedBatches, abortedTransactions),
       startAt(0, 'readCommitted'),
     )
-    expect(readAll(committedBatches)).toEqual(['0=plain', '2=committed', '4=later'])
-    expect(committedBatches.nextOffset).toBe(7)
-    const readUncommittedBatches = new FetchedBatches(fetchedPartition(encodedBatches), startAt(0))
+    expect(readAll(readCommittedBatches)).toEqual(['0=plain', '2=committed', '4=later'])
+    expect(readCommittedBatches.nextOffset).toBe(7)
+    const readUncommittedBatches = new FetchedBatches(createFetchedPartition(encodedBatches), startAt(0))
     expect(readAll(readUncommittedBatches)).toEqual(['0=plain', '1=aborted', '2=committed', '4=later'])
   })
 
   it('throws for a batch with a wrong checksum until the caller skips the batch', () => {
-    const corruptBatch = batch(0, ['a', 'b'])
+    const corruptBatch = createBatch(0, ['a', 'b'])
     corruptBatch[corruptBatch.length - 1] = (corruptBatch.at(-1) ?? 0) ^ 1
-    const batches = new FetchedBatches(fetchedPartition([corruptBatch, batch(2, ['c'])]), startAt(0))
+    const batches = new FetchedBatches(
+      createFetchedPartition([corruptBatch, createBatch(2, ['c'])]),
+      startAt(0),
+    )
     expect(() => readAll(batches)).toThrow(KafkaError)
     expect(() => readAll(batches)).toThrow('checksum')
     expect(batches.skipBatch()).toEqual({ offset: 0, lastOffset: 1, isPartlyReadable: false })

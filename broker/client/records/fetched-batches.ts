@@ -7,7 +7,7 @@ import { AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { RecordView } from '../../wire/record.ts'
 import { type BatchHeader, isCrcValid, splitBatches } from '../../wire/record-batch.ts'
-import { BatchRecords } from '../../wire/record-batch-records.ts'
+import { BatchRecordReader } from '../../wire/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**
@@ -32,19 +32,19 @@ export interface UnreadableBatch {
 /** The batch that is being read. */
 interface OpenBatch {
   readonly batch: BatchHeader
-  readonly records: BatchRecords
+  readonly records: BatchRecordReader
   readonly isAborted: boolean
   /** The offset that follows the last decoded record. */
   decodedEndOffset: number
-  /** True if the visitor returned `'again'`, so the next `read` passes the current record to it again. */
-  repeatsRecord: boolean
+  /** True if the visitor returned `'again'`, so the next `read` must pass the same record to the visitor. */
+  shouldRepeatRecord: boolean
 }
 
 /** Reads the records of one partition in a fetch response, in offset order. */
 export class FetchedBatches {
   /** Compressed size of all batches. */
   readonly sizeBytes: number
-  readonly #records: Buffer
+  readonly #bytes: Buffer
   readonly #batches: readonly BatchHeader[]
   readonly #abortedTransactionFilter: AbortedTransactionFilter | null
   readonly #markAbortedRecords: boolean
@@ -62,7 +62,7 @@ export class FetchedBatches {
       readonly markAbortedRecords?: boolean
     },
   ) {
-    this.#records = partition.records
+    this.#bytes = partition.records
     this.#batches = splitBatches(partition.records, 'tolerant')
     this.#abortedTransactionFilter =
       options.isolation === 'readCommitted'
@@ -87,13 +87,14 @@ export class FetchedBatches {
 
   /** True if the response contained only an incomplete batch. */
   get isIncomplete(): boolean {
-    return this.#batches.length === 0 && this.#records.length > 0
+    return this.#batches.length === 0 && this.#bytes.length > 0
   }
 
   /**
-   * Passes records below `endOffset` to `visit` until it returns false. If `filter` rejects a batch, skips that batch
-   * and returns true. Returns false when all batches have been read. @throws KafkaError CORRUPT_MESSAGE for a batch
-   * that cannot be decoded. `nextOffset` is then the first unreadable offset; `skipBatch` continues after the batch.
+   * Passes records below `endOffset` to `visit`. Returns true if reading stopped early: `visit` asked to stop, `filter`
+   * rejected a batch (which is skipped), or `endOffset` was reached. Returns false when all batches have been read.
+   * @throws KafkaError CORRUPT_MESSAGE for a batch that cannot be decoded. `nextOffset` is then the first unreadable
+   * offset; `skipBatch` continues after the batch.
    */
   read(endOffset: number, visit: RecordVisitor, filter?: BatchFilter): boolean {
     while (this.#nextOffset < endOffset) {
@@ -109,9 +110,9 @@ export class FetchedBatches {
           return true
         }
       }
-      while (openBatch.repeatsRecord || records.next()) {
+      while (openBatch.shouldRepeatRecord || records.next()) {
         const { view } = records
-        openBatch.repeatsRecord = false
+        openBatch.shouldRepeatRecord = false
         if (view.offset < openBatch.decodedEndOffset || view.offset > batch.lastOffset) {
           throw new KafkaError('CORRUPT_MESSAGE', `a record has the invalid offset ${view.offset}`)
         }
@@ -124,7 +125,7 @@ export class FetchedBatches {
         this.#nextOffset = view.offset + 1
         const visitResult = visit(view, batch, isAborted)
         if (visitResult === 'again') {
-          openBatch.repeatsRecord = true
+          openBatch.shouldRepeatRecord = true
           openBatch.decodedEndOffset = view.offset
           this.#nextOffset = view.offset
           return true
@@ -148,23 +149,23 @@ export class FetchedBatches {
     return { offset, lastOffset: batch.lastOffset, isPartlyReadable: offset > batch.baseOffset }
   }
 
-  /** Opens the next batch that contains records for the reader. Returns null if no such batch is left. */
+  /** Opens the next batch that does not have to be skipped. Returns null if there is none. */
   #openNextBatch(): OpenBatch | null {
     for (;;) {
       const batch = this.#batches[this.#nextBatchIndex]
       if (batch === undefined) return null
-      if (!isCrcValid(this.#records, batch)) {
+      if (!isCrcValid(this.#bytes, batch)) {
         throw new KafkaError('CORRUPT_MESSAGE', 'the checksum of the batch does not match')
       }
-      const isAborted = this.#abortedTransactionFilter?.isAborted(this.#records, batch) ?? false
+      const isAborted = this.#abortedTransactionFilter?.isAborted(this.#bytes, batch) ?? false
       if (
         (!isAborted || this.#markAbortedRecords) &&
         !batch.isControl &&
         batch.lastOffset >= this.#nextOffset
       ) {
-        const records = new BatchRecords(this.#records, batch)
+        const records = new BatchRecordReader(this.#bytes, batch)
         this.#nextBatchIndex += 1
-        return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, repeatsRecord: false }
+        return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, shouldRepeatRecord: false }
       }
       this.#nextBatchIndex += 1
       this.#finishBatch(batch)

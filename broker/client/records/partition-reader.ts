@@ -35,7 +35,7 @@ export class PartitionReader implements TopicPartition {
   /** Increases with every `seek`, so that `RecordReader` can ignore the responses to earlier fetches. */
   seekCount = 0
   /** The latest high watermark, or last stable offset with `readCommitted`. Null before the first fetch. */
-  logEndOffset: number | null = null
+  readableEndOffset: number | null = null
   #offset: number
   #endOffset: number
   #bufferedResponses: FetchedBatches[] = []
@@ -85,12 +85,12 @@ export class PartitionReader implements TopicPartition {
   }
 
   /**
-   * Like `seek`, but also clears the topic id and the known end of the log. Use it after the topic was deleted and
+   * Like `seek`, but also clears the topic id and `readableEndOffset`. Use this method after the topic was deleted and
    * re-created with the same name.
    */
   seekInRecreatedTopic(position: ReadPosition): void {
     this.topicId = null
-    this.logEndOffset = null
+    this.readableEndOffset = null
     this.seek(position)
   }
 

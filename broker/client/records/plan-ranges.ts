@@ -65,17 +65,17 @@ export async function planRanges(
     .map(({ partition }) => ({ partition, reason: 'The partition currently has no leader.' }))
   const ranges: OffsetRange[] = []
   for (const [index, { partition }] of partitionsWithLeader.entries()) {
-    const results = [
+    const offsetResults = [
       logStartResults[index],
       logEndResults[index],
       ...[startsByTimestamp, endsByTimestamp].flatMap((timestampResults) => timestampResults?.[index] ?? []),
     ]
-    const failure = results.find((result) => result === undefined || result.error !== null)
+    const failedResult = offsetResults.find((result) => result === undefined || result.error !== null)
     const logBounds = { first: logStartResults[index]?.offset ?? -1, end: logEndResults[index]?.offset ?? -1 }
-    if (failure !== undefined || logBounds.first < 0 || logBounds.end < 0) {
+    if (failedResult !== undefined || logBounds.first < 0 || logBounds.end < 0) {
       unreadablePartitions.push({
         partition,
-        reason: failure?.error?.message ?? 'The leader did not respond.',
+        reason: failedResult?.error?.message ?? 'The leader did not respond.',
       })
       continue
     }
@@ -86,7 +86,10 @@ export async function planRanges(
   return { ranges, unreadable: unreadablePartitions }
 }
 
-/** @param foundOffset the offset found for a timestamp; -1 when all records are older. */
+/**
+ * Converts a position to an offset. For a timestamp position, `foundOffset` is the result of ListOffsets, or -1 if all
+ * records are older than the timestamp.
+ */
 function resolveOffset(
   position: RangeStart,
   logBounds: { readonly first: number; readonly end: number },

@@ -40,9 +40,9 @@ export async function readRecord(
 ): Promise<FoundRecord | null> {
   const { runtime, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = options
   const changeNotifier = new ChangeNotifier()
-  let failure: KafkaError | null = null
+  let permanentError: KafkaError | null = null
   let isBeyondEnd = false
-  const reader = new RecordReader(source, {
+  const recordReader = new RecordReader(source, {
     runtime,
     isolation: 'readUncommitted',
     maxWaitMs: FETCH_WAIT_MS,
@@ -52,25 +52,28 @@ export async function readRecord(
     onChange: () => changeNotifier.notify(),
     onFailure: (_partition, { error, failingForMs, isPermanent }) => {
       if (error.errorName === 'OFFSET_NOT_AVAILABLE') isBeyondEnd = failingForMs >= HIGH_WATERMARK_WAIT_MS
-      else if (isPermanent) failure = error
+      else if (isPermanent) permanentError = error
     },
   })
-  const partitionReader = reader.open(address, { offset: address.offset, endOffset: address.offset + 1 })
+  const partitionReader = recordReader.open(address, {
+    offset: address.offset,
+    endOffset: address.offset + 1,
+  })
   partitionReader.topicId = address.topicId
   let foundRecord: FoundRecord | null = null
   try {
     while (foundRecord === null && !partitionReader.isAtEnd) {
-      reader.sendFetches()
+      recordReader.sendFetches()
       partitionReader.read((record, batch) => {
         foundRecord = { record, batch, topicId: partitionReader.topicId }
         return false
       })
       if (foundRecord !== null || partitionReader.isAtEnd || isBeyondEnd) break
-      if (failure !== null) throw failure
+      if (permanentError !== null) throw permanentError
       await changeNotifier.wait(runtime.clock, timeoutMs, signal)
     }
     return foundRecord
   } finally {
-    reader.close()
+    recordReader.close()
   }
 }

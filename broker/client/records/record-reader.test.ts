@@ -29,7 +29,7 @@ class ScriptedCluster implements RecordSource {
   readonly clock = new ManualClock()
   readonly fetches: FetchQuery[] = []
   metadataRequestCount = 0
-  /** Number of initial fetches that are throttled and get an empty response. */
+  /** The number of fetches, counted from the first, that get an empty response, as if the broker throttled them. */
   throttledFetchCount = 0
 
   readonly admin: RecordSource['admin'] = {
@@ -69,7 +69,7 @@ class ScriptedCluster implements RecordSource {
     return query.partitions.map(({ topic, partition, topicId, fetchOffset }) => ({
       topic,
       partition,
-      error: this.#errorFor(query.broker, { partition, topicId, fetchOffset }),
+      error: this.#getFetchError(query.broker, { partition, topicId, fetchOffset }),
       highWatermark: this.endOffsets[partition] ?? 0,
       lastStableOffset: this.endOffsets[partition] ?? 0,
       logStartOffset: 0,
@@ -84,7 +84,7 @@ class ScriptedCluster implements RecordSource {
     }))
   }
 
-  #errorFor(
+  #getFetchError(
     broker: number,
     fetchPartition: { partition: number; topicId: string | null | undefined; fetchOffset: number },
   ): KafkaError | null {
@@ -108,7 +108,7 @@ function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOpt
     onFailure: (_partition, { error }) => failures.push(error),
     ...options,
   })
-  /** Reads until `count` values have arrived. */
+  /** Reads until `count` values have arrived, or for at most 200 attempts. */
   const readValues = async (partition: PartitionReader, count: number) => {
     const values: string[] = []
     for (let attempt = 0; attempt < 200 && values.length < count; attempt += 1) {
@@ -126,7 +126,7 @@ function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOpt
 }
 
 describe('a record reader', () => {
-  it('reads an offset range and does not fetch beyond its end', async () => {
+  it('reads an offset range and does not fetch beyond the end of the range', async () => {
     const cluster = new ScriptedCluster()
     const { reader, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 3, endOffset: 6 })
@@ -178,7 +178,7 @@ describe('a record reader', () => {
     expect(await readValues(partition, 2)).toEqual(['id-2:0', 'id-2:1'])
   })
 
-  it('continues at the log start offset if records were deleted', async () => {
+  it('skips to the log start offset if the requested records were deleted', async () => {
     const cluster = new ScriptedCluster()
     const { reader, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 0, endOffset: 9 })
@@ -217,9 +217,9 @@ describe('a record reader', () => {
   it('backs off between failed attempts and reports the time since the first failure', async () => {
     const cluster = new ScriptedCluster()
     cluster.leaders = [-1]
-    const failingForMs: number[] = []
+    const failureDurationsMs: number[] = []
     const { reader, clock } = createReader(cluster, {
-      onFailure: (_partition, failure) => failingForMs.push(failure.failingForMs),
+      onFailure: (_partition, failure) => failureDurationsMs.push(failure.failingForMs),
     })
     reader.open({ topic: 't', partition: 0 }, { offset: 0 })
     reader.sendFetches()
@@ -227,7 +227,7 @@ describe('a record reader', () => {
       await nextTurn()
       clock.advance(10)
     }
-    expect(failingForMs.at(-1)).toBeGreaterThan(3_000)
+    expect(failureDurationsMs.at(-1)).toBeGreaterThan(3_000)
     expect(cluster.metadataRequestCount).toBeLessThan(80)
     reader.close()
     expect(clock.pendingCount).toBe(0)

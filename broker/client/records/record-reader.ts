@@ -20,7 +20,7 @@ import type {
   TopicMetadata,
   TopicPartition,
 } from '../client-types.ts'
-import { isKafkaError, LEADERSHIP_ERRORS, MISSING_TOPIC_ERRORS } from '../failures.ts'
+import { isKafkaError, MISSING_TOPIC_ERRORS, STALE_METADATA_ERRORS } from '../failures.ts'
 import type { FetchQuery } from '../fetch-batches.ts'
 import { backoffMs } from '../retry.ts'
 import { partitionKey } from '../send-items.ts'
@@ -51,7 +51,8 @@ const OUT_OF_RANGE_PAUSE_MS = 20
 const THROTTLED_PAUSE_MS = 50
 
 /**
- * If a topic does not exist, the failure becomes permanent sooner: after `maxFailureMs / MISSING_TOPIC_DIVISOR`.
+ * If a topic does not exist, a fetch failure becomes permanent sooner than usual: after `maxFailureMs /
+ * MISSING_TOPIC_DIVISOR`.
  */
 const MISSING_TOPIC_DIVISOR = 4
 
@@ -102,8 +103,8 @@ export interface RecordReaderOptions {
    */
   readonly onChange: () => void
   /**
-   * Called when a fetch has failed. The reader retries after a pause. The callback can seek to another offset, pause
-   * the partition, or remove it.
+   * Called when a fetch has failed. The reader retries after a pause. The callback can seek to another offset, or pause
+   * or remove the partition.
    */
   readonly onFailure: (partition: PartitionReader, failure: ReadFailure) => void
   /**
@@ -166,8 +167,8 @@ export class RecordReader {
   }
 
   /**
-   * Discards the partition's buffered batches, and fetches them again after a backoff. Call it if a batch cannot be
-   * decoded.
+   * Discards the partition's buffered batches, and fetches them again after a backoff. Call this method if a batch
+   * cannot be decoded.
    */
   refetch(partition: PartitionReader): void {
     const { clock, random } = this.#options.runtime
@@ -195,7 +196,7 @@ export class RecordReader {
         nextRetryAtMs = Math.min(nextRetryAtMs, partition.notBeforeMs)
         continue
       }
-      const leader = this.#leaderOf(partition)
+      const leader = this.#findLeaderId(partition)
       if (leader === null) this.#needsMetadataRefresh = true
       else if (!this.#leadersWithFetchInFlight.has(leader)) {
         const leaderPartitions = partitionsByLeader.get(leader)
@@ -217,23 +218,24 @@ export class RecordReader {
    * partitions when a response reaches its size limit.
    */
   #selectPartitionsForFetch(partitions: readonly PartitionReader[]): readonly PartitionReader[] {
-    const start = (this.#rotationCount * MAX_PARTITIONS_PER_FETCH) % partitions.length
-    const rotatedPartitions = [...partitions.slice(start), ...partitions.slice(0, start)]
+    const startIndex = (this.#rotationCount * MAX_PARTITIONS_PER_FETCH) % partitions.length
+    const rotatedPartitions = [...partitions.slice(startIndex), ...partitions.slice(0, startIndex)]
     // A fetch has one isolation level for all partitions.
     return rotatedPartitions
       .filter(
-        (partition) => this.#isolationOf(partition) === this.#isolationOf(rotatedPartitions[0] ?? partition),
+        (partition) =>
+          this.#fetchIsolationFor(partition) === this.#fetchIsolationFor(rotatedPartitions[0] ?? partition),
       )
       .slice(0, MAX_PARTITIONS_PER_FETCH)
   }
 
-  #isolationOf({ isBeyondStableOffset }: PartitionReader): Isolation {
+  #fetchIsolationFor({ isBeyondStableOffset }: PartitionReader): Isolation {
     const { isolation, markAbortedRecords } = this.#options
     return markAbortedRecords === true && !isBeyondStableOffset ? 'readCommitted' : isolation
   }
 
   /** Returns the broker id of the partition's leader, or null if it is unknown. */
-  #leaderOf({ topic, partition }: PartitionReader): number | null {
+  #findLeaderId({ topic, partition }: PartitionReader): number | null {
     const leaderId = this.#topics.get(topic)?.partitions[partition]?.leaderId ?? -1
     return leaderId < 0 ? null : leaderId
   }
@@ -242,7 +244,7 @@ export class RecordReader {
     const { maxWaitMs, fetchTimeoutMs, runtime } = this.#options
     const [firstPartition] = partitions
     const isolation =
-      firstPartition === undefined ? this.#options.isolation : this.#isolationOf(firstPartition)
+      firstPartition === undefined ? this.#options.isolation : this.#fetchIsolationFor(firstPartition)
     const sentAtMs = runtime.clock.monotonicMs()
     const fetches = partitions.map(
       (partition): SentFetch => ({
@@ -251,15 +253,15 @@ export class RecordReader {
         seekCount: partition.seekCount,
       }),
     )
-    const equalShareBytes = Math.floor(MAX_FETCH_BYTES / partitions.length)
-    const partitionMaxBytes = Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, equalShareBytes))
+    const bytesPerPartition = Math.floor(MAX_FETCH_BYTES / partitions.length)
+    const partitionMaxBytes = Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, bytesPerPartition))
     this.#leadersWithFetchInFlight.add(leader)
     for (const partition of partitions) {
       partition.isFetching = true
       partition.topicId ??= this.#topics.get(partition.topic)?.topicId ?? null
     }
     try {
-      const responses = await this.#source.fetchBatches({
+      const partitionResponses = await this.#source.fetchBatches({
         broker: leader,
         maxWaitMs,
         minBytes: MIN_FETCH_BYTES,
@@ -277,7 +279,7 @@ export class RecordReader {
         timeoutMs: fetchTimeoutMs,
       })
       this.#failedFetchCount = 0
-      this.#handleResponse(fetches, responses, sentAtMs)
+      this.#handleResponse(fetches, partitionResponses, sentAtMs)
     } catch (error) {
       if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
@@ -293,14 +295,16 @@ export class RecordReader {
 
   #handleResponse(
     fetches: readonly SentFetch[],
-    responses: readonly FetchedPartition[],
+    partitionResponses: readonly FetchedPartition[],
     sentAtMs: number,
   ): void {
-    const responseByPartition = new Map(responses.map((response) => [partitionKey(response), response]))
+    const responseByPartition = new Map(
+      partitionResponses.map((response) => [partitionKey(response), response]),
+    )
     for (const fetch of fetches) {
       const response = responseByPartition.get(partitionKey(fetch.partition))
       if (!this.#partitions.has(fetch.partition) || fetch.partition.seekCount !== fetch.seekCount) continue
-      if (responses.length === 0) {
+      if (partitionResponses.length === 0) {
         // A throttled response contains no partitions (KIP-219).
         fetch.partition.failingSinceMs = null
         fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + THROTTLED_PAUSE_MS
@@ -311,12 +315,12 @@ export class RecordReader {
         )
         this.#failFetch(fetch, { error, sentAtMs })
       } else if (response.error !== null) {
-        if (isKafkaError(response.error, LEADERSHIP_ERRORS)) this.#needsMetadataRefresh = true
+        if (isKafkaError(response.error, STALE_METADATA_ERRORS)) this.#needsMetadataRefresh = true
         const isOutOfRange = response.error.errorName === 'OFFSET_OUT_OF_RANGE'
         if (isOutOfRange && this.#options.outOfRange === 'continue')
           void this.#seekToNearestOffset(fetch, sentAtMs)
         else this.#failFetch(fetch, { error: response.error, sentAtMs })
-      } else if (fetch === fetches[0] && this.#isLogShorterThanRange(fetch, response)) {
+      } else if (fetch === fetches[0] && this.#endsBeforeRequestedOffset(fetch, response)) {
         const message = `The partition ends before offset ${fetch.offset}`
         this.#failFetch(fetch, { error: new KafkaError('OFFSET_NOT_AVAILABLE', message), sentAtMs })
       } else this.#bufferResponse(fetch, response, sentAtMs)
@@ -325,10 +329,10 @@ export class RecordReader {
 
   /**
    * True if the log ends before the requested end offset, because it was truncated or the new leader has not caught up.
-   * Call it only for the first partition of a fetch: later partitions can be empty because the response reached its
-   * size limit.
+   * Call this method only for the first partition of a fetch: later partitions can be empty because the response
+   * reached its size limit.
    */
-  #isLogShorterThanRange({ partition, offset }: SentFetch, response: FetchedPartition): boolean {
+  #endsBeforeRequestedOffset({ partition, offset }: SentFetch, response: FetchedPartition): boolean {
     const isBounded = partition.endOffset !== Number.POSITIVE_INFINITY
     return isBounded && response.records.length === 0 && this.#readableEndOffset(response) <= offset
   }
@@ -357,9 +361,9 @@ export class RecordReader {
       const error = results.find((result) => result.error !== null)?.error ?? null
       if (error !== null) throw error
       if (fetch.partition.seekCount !== seekCount) return
-      const [start = 0, end = 0] = results.map(({ offset }) => offset)
+      const [earliestOffset = 0, latestOffset = 0] = results.map(({ offset }) => offset)
       const { endOffset } = fetch.partition
-      const offset = Math.min(endOffset, Math.max(start, Math.min(fetch.offset, end)))
+      const offset = Math.min(endOffset, Math.max(earliestOffset, Math.min(fetch.offset, latestOffset)))
       fetch.partition.seek({ offset, endOffset })
       fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + OUT_OF_RANGE_PAUSE_MS
       this.#options.onChange()
@@ -373,9 +377,9 @@ export class RecordReader {
 
   #bufferResponse(fetch: SentFetch, response: FetchedPartition, sentAtMs: number): void {
     const { partition, offset } = fetch
-    partition.logEndOffset = this.#readableEndOffset(response)
+    partition.readableEndOffset = this.#readableEndOffset(response)
     try {
-      const isolation = this.#isolationOf(partition)
+      const isolation = this.#fetchIsolationFor(partition)
       const { markAbortedRecords = false } = this.#options
       const batches = new FetchedBatches(response, { offset, isolation, markAbortedRecords })
       partition.failingSinceMs = null
@@ -431,8 +435,8 @@ export class RecordReader {
     this.#needsMetadataRefresh = false
     const topics = [...new Set([...this.#partitions].map(({ topic }) => topic))]
     const startedAtMs = this.#options.runtime.clock.monotonicMs()
-    // The first request can use the cache. Later requests bypass it, because they follow a failure or are periodic
-    // checks for changes.
+    // The first metadata request can use the cache. Later requests need fresh metadata, because they either follow a
+    // failure or check for changes.
     const bypassesCache = topics.every((topic) => this.#topics.has(topic))
     this.#source
       .metadata({
@@ -449,7 +453,7 @@ export class RecordReader {
           if (this.#closeController.signal.aborted) return
           if (!(error instanceof KafkaError)) throw error
           for (const partition of this.#partitions) {
-            if (this.#leaderOf(partition) === null)
+            if (this.#findLeaderId(partition) === null)
               this.#failPartition(partition, { error, sentAtMs: startedAtMs })
           }
         },
@@ -470,7 +474,7 @@ export class RecordReader {
       const currentTopicId = topic?.error === null ? topic.topicId : null
       if (topicId !== null && currentTopicId !== null && topicId !== currentTopicId) {
         this.#failPartition(partition, { error: new TopicReplacedError(name), sentAtMs })
-      } else if (this.#leaderOf(partition) === null) {
+      } else if (this.#findLeaderId(partition) === null) {
         const error = topic?.error ?? new KafkaError('LEADER_NOT_AVAILABLE', 'The partition has no leader')
         this.#failPartition(partition, { error, sentAtMs })
       }

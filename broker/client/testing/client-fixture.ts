@@ -40,7 +40,7 @@ export const KAFKA_2_1: ApiVersionRanges = {
 }
 
 /** The leader id of each partition, by topic name. -1 means that the partition has no leader. */
-export type Leaders = Record<string, number[]>
+export type LeaderIdsByTopic = Record<string, number[]>
 
 /** A client together with its manual clock and fake network. */
 export interface ClientFixture {
@@ -77,24 +77,24 @@ const MAX_CLOCK_ADVANCES = 2_000
 
 async function runWithClock<T>(clock: ManualClock, promise: Promise<T>): Promise<T> {
   let isSettled = false
-  const result = promise.finally(() => {
+  const trackedPromise = promise.finally(() => {
     isSettled = true
   })
-  result.catch(() => {})
+  trackedPromise.catch(() => {})
   for (let advanceCount = 0; advanceCount < MAX_CLOCK_ADVANCES; advanceCount += 1) {
     await runPendingWork()
     if (isSettled) break
     const dueMs = clock.nextDueMs
     if (dueMs !== null) clock.advance(dueMs - clock.monotonicMs())
   }
-  return result
+  return trackedPromise
 }
 
 /**
  * Makes `brokers` respond to Metadata and FindCoordinator requests. The first broker is the coordinator of all
  * groups.
  */
-export function serveMetadata(brokers: readonly FakeBroker[], leaders: Leaders): void {
+export function serveMetadata(brokers: readonly FakeBroker[], leaders: LeaderIdsByTopic): void {
   const brokerNodes = brokers.map(({ brokerId, host, port }) => ({ nodeId: brokerId, host, port }))
   for (const broker of brokers) {
     broker.on(metadata, (request, version) => {
@@ -106,7 +106,7 @@ export function serveMetadata(brokers: readonly FakeBroker[], leaders: Leaders):
         topics: names.map((name) => ({
           errorCode: name in leaders ? 0 : errorCode('UNKNOWN_TOPIC_OR_PARTITION'),
           name,
-          ...(version >= 10 && name in leaders ? { topicId: topicIdOf(name) } : {}),
+          ...(version >= 10 && name in leaders ? { topicId: topicIdFromName(name) } : {}),
           partitions: (leaders[name] ?? []).map((leaderId, partitionIndex) => ({
             errorCode: leaderId < 0 ? errorCode('LEADER_NOT_AVAILABLE') : 0,
             partitionIndex,
@@ -132,7 +132,7 @@ export function serveMetadata(brokers: readonly FakeBroker[], leaders: Leaders):
   }
 }
 
-/** A topic id derived from the name. */
-export function topicIdOf(name: string): string {
+/** Returns a topic id that is derived from the topic name. */
+export function topicIdFromName(name: string): string {
   return Buffer.from(name.padEnd(16, '.').slice(0, 16)).toString('base64url')
 }

@@ -15,7 +15,7 @@ import type { ShardState } from '../replay.ts'
 import type { ClassicContext } from './context.ts'
 import { JoinGroupHandler } from './join.ts'
 import { joinError, syncError } from './member.ts'
-import { Membership } from './membership.ts'
+import { MemberRequestHandler } from './member-request-handler.ts'
 import { Rebalancer } from './rebalance.ts'
 import { ClassicGroup, CONSUMER_PROTOCOL_TYPE } from './state-machine.ts'
 
@@ -24,7 +24,7 @@ export class ClassicGroups implements GroupsOfType {
   readonly type = 'classic'
   readonly context: ClassicContext
   readonly joins: JoinGroupHandler
-  readonly membership: Membership
+  readonly membership: MemberRequestHandler
   readonly #rebalancer: Rebalancer
   readonly #groupsContext: GroupsContext
   readonly #state: ShardState
@@ -38,12 +38,12 @@ export class ClassicGroups implements GroupsOfType {
       logger: groupsContext.logger,
       settings: groupsContext.settings,
       newMemberId: groupsContext.newMemberId,
-      store: (group, assignments) => this.#store(group, assignments),
-      onUnused: (group) => this.removeIfUnused(group),
+      persistGroup: (group, assignments) => this.#persistGroup(group, assignments),
+      onGroupEmpty: (group) => this.removeIfUnused(group),
     }
     this.#rebalancer = new Rebalancer(this.context)
     this.joins = new JoinGroupHandler(this.context, this.#rebalancer)
-    this.membership = new Membership(this.context, this.#rebalancer)
+    this.membership = new MemberRequestHandler(this.context, this.#rebalancer)
   }
 
   get count(): number {
@@ -80,7 +80,7 @@ export class ClassicGroups implements GroupsOfType {
     return group
   }
 
-  /** Removes an empty group that has no pending members and was never persisted. */
+  /** Removes the group if it is empty, has no pending members and is not stored in the log. */
   removeIfUnused(group: ClassicGroup): void {
     if (this.#groupsInMemory.get(group.groupId) !== group || group.state !== 'Empty') return
     if (group.pendingMembers.size > 0 || this.#state.groups.has(group.groupId)) return
@@ -100,7 +100,7 @@ export class ClassicGroups implements GroupsOfType {
   }
 
   /**
-   * Adds a group that was converted from another group type. Call this after the conversion is persisted. If
+   * Adds a group that was converted from another group type. Call this method after the conversion is persisted. If
    * `rebalanceReason` is not null, the group rebalances.
    */
   addConverted(group: ClassicGroup, rebalanceReason: string | null): void {
@@ -110,7 +110,7 @@ export class ClassicGroups implements GroupsOfType {
     if (rebalanceReason !== null) this.#rebalancer.prepare(group, rebalanceReason)
   }
 
-  /** Does nothing. The shard replays the records of classic groups together with the committed offsets. */
+  /** Does nothing, because the shard itself replays the records of classic groups and committed offsets. */
   replay(): boolean {
     return false
   }
@@ -207,7 +207,7 @@ export class ClassicGroups implements GroupsOfType {
     return group
   }
 
-  async #store(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): Promise<void> {
+  async #persistGroup(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): Promise<void> {
     let assignmentBytes = 0
     for (const assignment of assignments.values()) assignmentBytes += assignment.length
     if (assignmentBytes > MAX_GROUP_ASSIGNMENT_BYTES) {

@@ -11,10 +11,10 @@ export interface ClassicContext {
   /** Returns a new member id, which consists of the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string
   /**
-   * Appends a group metadata record with these assignments, and replays the record. Resolves when it is committed.
-   * On failure, rejects with a KafkaError that can be returned to the member.
+   * Appends a group metadata record with these assignments, and replays the record. Resolves when the record is
+   * committed. On failure, rejects with a KafkaError that can be returned to the member.
    */
-  readonly store: (group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>) => Promise<void>
+  readonly persistGroup: (group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>) => Promise<void>
   /** Called when a group has no members and no pending member ids. */
-  readonly onUnused: (group: ClassicGroup) => void
+  readonly onGroupEmpty: (group: ClassicGroup) => void
 }

@@ -1,4 +1,4 @@
-/** JoinGroup requests to classic groups. Source: Kafka's classicGroupJoin. */
+/** Handles JoinGroup requests for classic groups. Source: Kafka's classicGroupJoin. */
 import { assertNever } from '../../base/assert.ts'
 import type { JoinGroupRequest } from '../../wire/generated/join-group.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -16,7 +16,7 @@ import {
   type JoinResponse,
   joinError,
   type MemberConfig,
-  metadataBytesOf,
+  totalMetadataBytes,
   UNKNOWN_MEMBER_ID,
 } from './member.ts'
 import { PendingResponse } from './pending-response.ts'
@@ -68,12 +68,12 @@ export function checkJoin(request: JoinGroupRequest, context: ClassicContext): v
   if (request.protocols.length > MAX_MEMBER_PROTOCOLS) {
     throw new KafkaError('INVALID_REQUEST', `The request has more than ${MAX_MEMBER_PROTOCOLS} protocols`)
   }
-  if (metadataBytesOf(request.protocols) > MAX_MEMBER_METADATA_BYTES) {
+  if (totalMetadataBytes(request.protocols) > MAX_MEMBER_METADATA_BYTES) {
     throw new KafkaError('INVALID_REQUEST', `The member metadata exceeds ${MAX_MEMBER_METADATA_BYTES} bytes`)
   }
 }
 
-/** JoinGroup requests to the classic groups of one shard. */
+/** Handles the JoinGroup requests for the classic groups of one shard. */
 export class JoinGroupHandler {
   readonly #context: ClassicContext
   readonly #rebalancer: Rebalancer
@@ -138,8 +138,8 @@ export class JoinGroupHandler {
         if (member.hasSameProtocols(config.protocols)) return joinResponse(group, member)
         return this.#rejoin(join, member, 'a member rejoins with new metadata')
       case 'Stable':
-        // The leader rejoins to trigger a new assignment, for example after the metadata of the subscribed topics has
-        // changed.
+        // The group leader rejoins to trigger a new assignment, for example after the metadata of the subscribed topics
+        // has changed.
         if (group.isLeader(member.memberId)) return this.#rejoin(join, member, 'the leader rejoins')
         if (member.hasSameProtocols(config.protocols)) return joinResponse(group, member)
         return this.#rejoin(join, member, 'a member rejoins with new metadata')
@@ -166,7 +166,7 @@ export class JoinGroupHandler {
     group.add(member, request.protocolType)
     const response = this.#awaitRebalance(group, member, client)
     this.#rebalancer.renewSession(group, member)
-    this.#rebalancer.prepareOrComplete(group, 'a member joins')
+    this.#rebalancer.onMemberJoined(group, 'a member joins')
     return response
   }
 
@@ -177,7 +177,7 @@ export class JoinGroupHandler {
   ): Promise<JoinResponse> {
     group.updateConfig(member, config)
     const response = this.#awaitRebalance(group, member, client)
-    this.#rebalancer.prepareOrComplete(group, reason)
+    this.#rebalancer.onMemberJoined(group, reason)
     return response
   }
 
@@ -207,11 +207,14 @@ export class JoinGroupHandler {
       return this.#resumeGeneration(join, member, formerLeaderId)
     }
     const response = this.#awaitRebalance(group, member, client)
-    this.#rebalancer.prepareOrComplete(group, 'a static member was replaced')
+    this.#rebalancer.onMemberJoined(group, 'a static member was replaced')
     return response
   }
 
-  /** Continues the generation with the new member id, without a rebalance (KIP-345, KIP-814). */
+  /**
+   * Keeps the current generation after a static member has received a new member id, so that no rebalance is needed
+   * (KIP-345, KIP-814).
+   */
   async #resumeGeneration(
     join: JoinInProgress,
     member: ClassicMember,
@@ -220,11 +223,11 @@ export class JoinGroupHandler {
     const { group, client } = join
     const { generation } = group
     try {
-      await this.#context.store(group, group.currentAssignments())
+      await this.#context.persistGroup(group, group.currentAssignments())
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      // Storing the group failed. The new member id still remains in the group until the member rejoins or the session
-      // expires.
+      // The group could not be persisted. Even so, the new member id remains in the group until the member rejoins or
+      // the session expires.
       return joinError(error.errorName, UNKNOWN_MEMBER_ID)
     }
     if (group.state === 'Dead') return joinError('NOT_COORDINATOR')
@@ -245,7 +248,7 @@ export class JoinGroupHandler {
     member.completeJoin(joinError('REBALANCE_IN_PROGRESS', member.memberId))
     const pendingResponse = new PendingResponse<JoinResponse>({
       connectionClosed: client.connectionClosed,
-      responseIfClosed: joinError('UNKNOWN_MEMBER_ID', member.memberId),
+      responseIfDisconnected: joinError('UNKNOWN_MEMBER_ID', member.memberId),
       onDisconnected: () => {
         if (member.waitingJoin === pendingResponse) this.#rebalancer.renewSession(group, member)
       },
@@ -282,7 +285,7 @@ function fitsMetadataLimit(
   config: MemberConfig,
 ): boolean {
   const otherMembersBytes = group.metadataBytes - (member?.metadataBytes ?? 0)
-  return otherMembersBytes + metadataBytesOf(config.protocols) <= MAX_GROUP_METADATA_BYTES
+  return otherMembersBytes + totalMetadataBytes(config.protocols) <= MAX_GROUP_METADATA_BYTES
 }
 
 /**

@@ -15,10 +15,10 @@ export const UNKNOWN_MEMBER_ID = ''
 /** The generation id in error responses, and in requests from clients that are not group members. */
 export const NO_GENERATION = -1
 
-/** An empty assignment or metadata. */
+/** An empty buffer, for a missing assignment or missing metadata. */
 export const NO_BYTES: Buffer = Buffer.alloc(0)
 
-/** An assignment protocol that the member supports, with metadata for the leader. */
+/** An assignment protocol that the member supports, with metadata for the group leader. */
 export interface MemberProtocol {
   readonly name: string
   readonly metadata: Buffer
@@ -89,7 +89,7 @@ export class ClassicMember {
 
   /** Size of the metadata of all protocols, in bytes. */
   get metadataBytes(): number {
-    return metadataBytesOf(this.config.protocols)
+    return totalMetadataBytes(this.config.protocols)
   }
 
   /** The metadata for one protocol. */
@@ -124,7 +124,7 @@ export class ClassicMember {
 }
 
 /** Size of the metadata of all protocols in the list, in bytes. */
-export function metadataBytesOf(protocols: readonly MemberProtocol[]): number {
+export function totalMetadataBytes(protocols: readonly MemberProtocol[]): number {
   return protocols.reduce((sum, { metadata }) => sum + metadata.length, 0)
 }
 

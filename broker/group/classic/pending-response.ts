@@ -3,8 +3,8 @@ import { deferred } from '../../base/deferred.ts'
 
 /**
  * A response that the coordinator completes later. If the client disconnects first, the promise resolves with
- * `responseIfClosed`, so that the memory of the request can be released. As in Kafka, the member still counts as
- * waiting.
+ * `responseIfDisconnected`, so that the memory of the request can be released. As in Kafka, the coordinator still
+ * treats the disconnected member as waiting for the response.
  */
 export class PendingResponse<Response> {
   readonly promise: Promise<Response>
@@ -14,11 +14,12 @@ export class PendingResponse<Response> {
   #isDisconnected = false
 
   /**
-   * @param options.responseIfClosed The result of the promise when the client disconnects. This response is not sent.
+   * @param options.responseIfDisconnected The result of the promise when the client disconnects. This response is not
+   * sent.
    */
   constructor(options: {
     readonly connectionClosed: AbortSignal
-    readonly responseIfClosed: Response
+    readonly responseIfDisconnected: Response
     readonly onDisconnected: () => void
   }) {
     const { promise, resolve } = deferred<Response>()
@@ -27,14 +28,14 @@ export class PendingResponse<Response> {
     this.#connectionClosed = options.connectionClosed
     this.#onClosed = () => {
       this.#isDisconnected = true
-      resolve(options.responseIfClosed)
+      resolve(options.responseIfDisconnected)
       options.onDisconnected()
     }
     if (options.connectionClosed.aborted) queueMicrotask(this.#onClosed)
     else options.connectionClosed.addEventListener('abort', this.#onClosed, { once: true })
   }
 
-  /** True when the client disconnected while it waited. */
+  /** True if the client disconnected before the response was completed. */
   get isDisconnected(): boolean {
     return this.#isDisconnected
   }

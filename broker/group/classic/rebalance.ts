@@ -22,11 +22,11 @@ export class Rebalancer {
   }
 
   /**
-   * Starts a rebalance after a member has joined. If the group is already in the join phase, ends that phase if all
-   * members have joined.
+   * Starts a rebalance after a member has joined. If the group is already in the join phase and all members have
+   * joined, ends that phase instead.
    */
-  prepareOrComplete(group: ClassicGroup, reason: string): void {
-    if (group.canRebalance) this.prepare(group, reason)
+  onMemberJoined(group: ClassicGroup, reason: string): void {
+    if (group.canStartRebalance) this.prepare(group, reason)
     else this.completeIfAllJoined(group)
   }
 
@@ -53,7 +53,10 @@ export class Rebalancer {
     else this.#scheduleJoinTimeout(group, group.rebalanceTimeoutMs)
   }
 
-  /** Ends the join phase if all members have joined. The initial rebalance delay is never shortened. */
+  /**
+   * Ends the join phase if all members have joined. Does nothing during the first rebalance of an empty group, which
+   * always waits for the initial rebalance delay.
+   */
   completeIfAllJoined(group: ClassicGroup): void {
     if (group.state !== 'PreparingRebalance' || group.previousState === 'Empty') return
     if (group.hasAllMembersJoined) this.#completeJoinPhase(group)
@@ -77,15 +80,15 @@ export class Rebalancer {
     const cancel = this.#context.clock.after(timeoutMs, () => {
       group.removePendingMember(memberId)
       this.completeIfAllJoined(group)
-      this.#notifyIfUnused(group)
+      this.#notifyIfEmpty(group)
     })
     group.pendingMembers.set(memberId, cancel)
   }
 
-  /** Marks that a member has sent its SyncGroup request for this generation. */
+  /** Records that a member has sent its SyncGroup request for the current generation. */
   markSyncReceived(group: ClassicGroup, member: ClassicMember): void {
-    group.pendingSync.delete(member.memberId)
-    if (group.pendingSync.size === 0) group.cancelSyncTimer()
+    group.memberIdsPendingSync.delete(member.memberId)
+    if (group.memberIdsPendingSync.size === 0) group.cancelSyncTimer()
   }
 
   /** Sets the assignment of each member and completes the waiting SyncGroup requests. */
@@ -111,13 +114,13 @@ export class Rebalancer {
   }
 
   /**
-   * Starts a rebalance after members were removed. If a rebalance is already running, ends its join phase if all
-   * remaining members have joined.
+   * Starts a rebalance after members were removed. If the group is already in the join phase and all remaining members
+   * have joined, ends that phase instead.
    */
   onMembersRemoved(group: ClassicGroup, reason: string): void {
     if (group.state === 'Stable' || group.state === 'CompletingRebalance') this.prepare(group, reason)
     else this.completeIfAllJoined(group)
-    this.#notifyIfUnused(group)
+    this.#notifyIfEmpty(group)
   }
 
   #delayInitialRebalance(group: ClassicGroup, delayMs: number, remainingMs: number): void {
@@ -151,8 +154,8 @@ export class Rebalancer {
     }
     group.startGeneration(this.#context.clock.nowMs())
     if (group.members.size === 0) {
-      this.#storeInBackground(group)
-      this.#notifyIfUnused(group)
+      this.#persistInBackground(group)
+      this.#notifyIfEmpty(group)
       return
     }
     this.#sendJoinResponses(group)
@@ -168,7 +171,7 @@ export class Rebalancer {
       protocol: group.protocolName,
     })
     for (const member of group.members.values()) {
-      group.pendingSync.add(member.memberId)
+      group.memberIdsPendingSync.add(member.memberId)
       member.completeJoin(joinResponse(group, member))
       member.isNew = false
       this.renewSession(group, member)
@@ -179,11 +182,11 @@ export class Rebalancer {
     const { generation } = group
     group.cancelSyncTimer()
     group.cancelSyncTimer = this.#context.clock.after(group.rebalanceTimeoutMs, () => {
-      if (group.generation !== generation || group.pendingSync.size === 0) return
+      if (group.generation !== generation || group.memberIdsPendingSync.size === 0) return
       if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return
-      for (const memberId of group.pendingSync) {
+      for (const memberId of group.memberIdsPendingSync) {
         const member = group.members.get(memberId)
-        assert(member !== undefined, 'every id in pendingSync belongs to a member')
+        assert(member !== undefined, 'every id in memberIdsPendingSync belongs to a member')
         group.remove(member)
       }
       this.onMembersRemoved(group, 'members did not send SyncGroup in time')
@@ -204,8 +207,8 @@ export class Rebalancer {
    * Persists a group that has become empty, without waiting for the result. If the append fails, the log still contains
    * the old members. After a restart, the old members are loaded and their sessions expire again.
    */
-  #storeInBackground(group: ClassicGroup): void {
-    this.#context.store(group, NO_ASSIGNMENTS).catch((error: unknown) => {
+  #persistInBackground(group: ClassicGroup): void {
+    this.#context.persistGroup(group, NO_ASSIGNMENTS).catch((error: unknown) => {
       if (!(error instanceof KafkaError)) throw error
       this.#context.logger.warn('an empty group could not be stored', {
         group: group.groupId,
@@ -214,9 +217,9 @@ export class Rebalancer {
     })
   }
 
-  #notifyIfUnused(group: ClassicGroup): void {
+  #notifyIfEmpty(group: ClassicGroup): void {
     const isUnused = group.members.size === 0 && group.pendingMembers.size === 0
-    if (isUnused && group.state === 'Empty') this.#context.onUnused(group)
+    if (isUnused && group.state === 'Empty') this.#context.onGroupEmpty(group)
   }
 }
 

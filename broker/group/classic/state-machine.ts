@@ -13,7 +13,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { StoredGroup } from '../records.ts'
 import { ClassicMember, joinError, type MemberConfig, type MemberProtocol, syncError } from './member.ts'
 
-/** States of a classic group, as Kafka spells them. */
+/** The states of a classic group, with the same names as in Kafka. */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead'
 
 /** The protocol type of consumers. For this type, the coordinator can decode the members' subscriptions. */
@@ -39,7 +39,7 @@ export class ClassicGroup {
    */
   readonly pendingMembers = new Map<string, CancelTimer>()
   /** Members of this generation that have not sent a SyncGroup request. */
-  readonly pendingSync = new Set<string>()
+  readonly memberIdsPendingSync = new Set<string>()
   readonly #memberCountByProtocol = new Map<string, number>()
   #state: GroupState = 'Empty'
   #previousState: GroupState = 'Empty'
@@ -122,7 +122,7 @@ export class ClassicGroup {
     return this.#stateTimestampMs
   }
 
-  get canRebalance(): boolean {
+  get canStartRebalance(): boolean {
     return VALID_PREVIOUS_STATES.PreparingRebalance.includes(this.#state)
   }
 
@@ -168,7 +168,7 @@ export class ClassicGroup {
     this.#stateTimestampMs = nowMs
   }
 
-  /** The member that sent a request. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID. */
+  /** Returns the member that sent a request. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID. */
   requireMember(memberId: string, groupInstanceId: string | null): ClassicMember {
     if (groupInstanceId !== null) {
       const currentMemberId = this.staticMembers.get(groupInstanceId)
@@ -205,7 +205,7 @@ export class ClassicGroup {
   remove(member: ClassicMember): void {
     assert(this.members.get(member.memberId) === member, 'the removed member is in the group')
     this.members.delete(member.memberId)
-    this.pendingSync.delete(member.memberId)
+    this.memberIdsPendingSync.delete(member.memberId)
     if (member.groupInstanceId !== null) this.staticMembers.delete(member.groupInstanceId)
     this.#adjustProtocolCounts(member, -1)
     if (this.leaderId === member.memberId) this.leaderId = this.members.keys().next().value ?? null
@@ -232,7 +232,7 @@ export class ClassicGroup {
     oldMember.cancelSessionTimer()
     oldMember.completeJoin(joinError('FENCED_INSTANCE_ID', oldMember.memberId))
     oldMember.completeSync(syncError('FENCED_INSTANCE_ID'))
-    this.pendingSync.delete(oldMember.memberId)
+    this.memberIdsPendingSync.delete(oldMember.memberId)
     this.#adjustProtocolCounts(oldMember, -1)
     this.members.set(replacement.memberId, replacement)
     this.#adjustProtocolCounts(replacement, 1)
@@ -263,7 +263,7 @@ export class ClassicGroup {
    */
   startGeneration(nowMs: number): void {
     this.generation += 1
-    this.pendingSync.clear()
+    this.memberIdsPendingSync.clear()
     if (this.members.size === 0) {
       this.protocolName = null
       this.transitionTo('Empty', nowMs)
@@ -292,7 +292,7 @@ export class ClassicGroup {
     return winner[0]
   }
 
-  /** Returns the value of the group's metadata record in `__consumer_offsets`. */
+  /** Returns the value of the GroupMetadata record for this group in `__consumer_offsets`. */
   toStored(assignments: ReadonlyMap<string, Buffer>): StoredGroup {
     const protocol = this.protocolName
     return {
@@ -319,9 +319,9 @@ export class ClassicGroup {
     return new Map([...this.members.values()].map(({ memberId, assignment }) => [memberId, assignment]))
   }
 
-  #adjustProtocolCounts(member: ClassicMember, change: 1 | -1): void {
+  #adjustProtocolCounts(member: ClassicMember, delta: 1 | -1): void {
     for (const name of new Set(member.config.protocols.map((protocol) => protocol.name))) {
-      const count = (this.#memberCountByProtocol.get(name) ?? 0) + change
+      const count = (this.#memberCountByProtocol.get(name) ?? 0) + delta
       assert(count >= 0, 'each protocol is counted once per member')
       if (count === 0) this.#memberCountByProtocol.delete(name)
       else this.#memberCountByProtocol.set(name, count)

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { errorOf, GroupFixture } from '../../testing/group-fixture.ts'
+import { GroupFixture, responseErrorName } from '../../testing/group-fixture.ts'
 
 describe('static members', () => {
   async function createStaticGroup(fixture: GroupFixture) {
-    const first = fixture.join({ groupInstanceId: 'till-1' })
-    const second = fixture.join({ groupInstanceId: 'till-2' })
+    const firstJoin = fixture.join({ groupInstanceId: 'till-1' })
+    const secondJoin = fixture.join({ groupInstanceId: 'till-2' })
     await fixture.advance(10_000)
-    const [a, b] = [first.value?.memberId ?? '', second.value?.memberId ?? '']
+    const [a, b] = [firstJoin.value?.memberId ?? '', secondJoin.value?.memberId ?? '']
     const assignments = [
       { memberId: a, assignment: Buffer.from('p0') },
       { memberId: b, assignment: Buffer.from('p1') },
@@ -17,7 +17,7 @@ describe('static members', () => {
     return { a, b }
   }
 
-  it('rejoin with a new member id without a rebalance, and the old member id is fenced', async () => {
+  it('get a new member id without a rebalance when they rejoin, and their old member id is fenced', async () => {
     const fixture = new GroupFixture()
     const { a, b } = await createStaticGroup(fixture)
     const rejoin = fixture.join({ groupInstanceId: 'till-2' })
@@ -54,13 +54,13 @@ describe('static members', () => {
     expect(rejoin.value?.memberId).not.toBe(a)
   })
 
-  it('fence an older JoinGroup request with the same instance id', async () => {
+  it('fence a pending JoinGroup request that has the same instance id', async () => {
     const fixture = new GroupFixture()
     const first = fixture.join({ groupInstanceId: 'till-1' })
     await fixture.settle()
     const second = fixture.join({ groupInstanceId: 'till-1' })
     await fixture.advance(10_000)
-    expect(errorOf(first.value)).toBe('FENCED_INSTANCE_ID')
+    expect(responseErrorName(first.value)).toBe('FENCED_INSTANCE_ID')
     expect(second.value).toMatchObject({ errorCode: 0 })
   })
 
@@ -77,7 +77,7 @@ describe('static members', () => {
     expect(fixture.heartbeat(second.value?.memberId ?? '', 1, 'till-2')).toBe('FENCED_INSTANCE_ID')
   })
 
-  it('remain in the group if they miss a rebalance', async () => {
+  it('remain in the group if they do not rejoin during a rebalance', async () => {
     const fixture = new GroupFixture()
     const { a, b } = await createStaticGroup(fixture)
     const leaderJoin = fixture.join({ memberId: a, groupInstanceId: 'till-1' })

@@ -1,8 +1,8 @@
 /**
  * Handles members that use the classic protocol in a consumer group (KIP-848). Such members exist while a group
- * migrates between the two protocols. A member sends its subscription with JoinGroup, SyncGroup returns the assignment,
- * and Heartbeat returns REBALANCE_IN_PROGRESS when the member must join again. The group has no leader, and no request
- * waits for other members. Source: KIP-848, Kafka's classicGroupJoinToConsumerGroup and similar methods.
+ * migrates between the two protocols. A member sends its subscription in JoinGroup, and receives its assignment in the
+ * SyncGroup response. Heartbeat returns REBALANCE_IN_PROGRESS when the member must join again. The group has no leader,
+ * and no request waits for other members. Source: KIP-848, Kafka's classicGroupJoinToConsumerGroup and similar methods.
  */
 import { decodeConsumerSubscription } from '../../wire/consumer-protocol.ts'
 import type { HeartbeatRequest } from '../../wire/generated/heartbeat.ts'
@@ -12,7 +12,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import type { JoiningClient } from '../classic/join.ts'
 import { type JoinResponse, joinError, type SyncResponse, UNKNOWN_MEMBER_ID } from '../classic/member.ts'
-import type { LeavingMember } from '../classic/membership.ts'
+import type { LeavingMember } from '../classic/member-request-handler.ts'
 import { CONSUMER_PROTOCOL_TYPE } from '../classic/state-machine.ts'
 import { type Assignment, hasPartition } from '../modern/assignment.ts'
 import { checkGroupSize, unknownMemberError } from '../modern/membership.ts'
@@ -34,7 +34,7 @@ import {
   hasSameTopicNames,
   metadataRecord,
 } from './member.ts'
-import { canDowngrade, toAssignment, toClassicAssignment } from './migration.ts'
+import { canDowngrade, encodeClassicAssignment, toAssignment } from './migration.ts'
 import { decideRegexChange } from './regex-change.ts'
 
 /** A JoinGroup request with its client and member id. The coordinator generates a member id if the request has none. */
@@ -44,7 +44,7 @@ interface JoinInProgress {
   readonly memberId: string
 }
 
-/** Classic protocol requests to the consumer groups of one shard. */
+/** Handles classic protocol requests for the consumer groups of one shard. */
 export class ClassicMembers {
   readonly #groups: ConsumerGroups
 
@@ -52,7 +52,7 @@ export class ClassicMembers {
     this.#groups = groups
   }
 
-  /** Adds or updates a member. A KafkaError becomes an error response. */
+  /** Handles JoinGroup: adds or updates a member. Converts a KafkaError to an error response. */
   async join(group: ConsumerGroup, request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     try {
       return await this.#join(group, request, client)
@@ -79,7 +79,7 @@ export class ClassicMembers {
     return this.#addOrUpdate(group, { request, client, memberId })
   }
 
-  /** Returns the member's assignment. @throws KafkaError. */
+  /** Handles SyncGroup: returns the member's assignment. @throws KafkaError if the request is rejected. */
   sync(group: ConsumerGroup, request: SyncGroupRequest): SyncResponse {
     const { groupId } = group
     const member = this.#requireMember(group, request)
@@ -95,7 +95,7 @@ export class ClassicMembers {
     }
     this.#groups.timers.cancel({ groupId, memberId: member.memberId }, 'sync')
     this.#renewSession(groupId, member)
-    const assignment = toClassicAssignment(
+    const assignment = encodeClassicAssignment(
       member.assignedPartitions,
       protocol?.metadata,
       this.#groups.context.image,
@@ -103,7 +103,10 @@ export class ClassicMembers {
     return { errorCode: 0, protocolType, protocolName, assignment }
   }
 
-  /** @throws KafkaError REBALANCE_IN_PROGRESS when the member must join again, UNKNOWN_MEMBER_ID and others. */
+  /**
+   * Handles Heartbeat. @throws KafkaError REBALANCE_IN_PROGRESS if the member must join again, or another error such as
+   * UNKNOWN_MEMBER_ID if the request is invalid.
+   */
   heartbeat(group: ConsumerGroup, request: HeartbeatRequest): void {
     const member = this.#requireMember(group, request)
     this.#renewSession(group.groupId, member)
@@ -150,7 +153,7 @@ export class ClassicMembers {
     const regexChange = decideRegexChange(group, previousMember, updatedMember)
     records.push(...regexChange.records)
     const hasSubscriptionChanged = !hasSameTopicNames(previousMember, updatedMember) || regexChange.hasChanged
-    const ownedPartitions = this.#ownedPartitionsOf(request)
+    const ownedPartitions = this.#decodeOwnedPartitions(request)
     const change: MemberChange = {
       changedMember: updatedMember,
       increasesEpoch: hasSubscriptionChanged,
@@ -158,19 +161,20 @@ export class ClassicMembers {
       ownedPartitions,
     }
     const staticMember =
-      request.groupInstanceId === null ? undefined : group.staticMember(request.groupInstanceId)
+      request.groupInstanceId === null ? undefined : group.findStaticMember(request.groupInstanceId)
     if (staticMember !== undefined && this.#canDowngrade(group, staticMember)) {
       return this.#downgrade(group, { staticMember, updatedMember, hasSubscriptionChanged })
     }
-    const decision = decideChange(group, change, this.#groups.changeContext(groupId))
+    const decision = decideChange(group, change, this.#groups.createChangeContext(groupId))
     const metadataOffset = context.image.lastOffset
     const pendingCommit = context.write([...records, ...decision.records])
     if (this.#groups.find(groupId)?.members.has(memberId) === true) {
-      const owner = { groupId, memberId }
-      timers.cancel(owner, 'join')
+      const timerOwner = { groupId, memberId }
+      timers.cancel(timerOwner, 'join')
       this.#renewSession(groupId, updatedMember)
-      const task = () => this.#groups.fenceWithRetry(owner, 'the member did not send SyncGroup in time')
-      timers.set(owner, 'sync', { delayMs: updatedMember.rebalanceTimeoutMs, task })
+      const fenceMember = () =>
+        this.#groups.fenceWithRetry(timerOwner, 'the member did not send SyncGroup in time')
+      timers.set(timerOwner, 'sync', { delayMs: updatedMember.rebalanceTimeoutMs, task: fenceMember })
     }
     await pendingCommit
     this.#groups.markTopicsChecked(groupId, metadataOffset)
@@ -216,11 +220,14 @@ export class ClassicMembers {
     return joinResponse(updatedMember, generation)
   }
 
-  #ownedPartitionsOf(request: JoinGroupRequest): Assignment {
-    return toAssignment(subscriptionOf(request).ownedPartitions, this.#groups.context.image)
+  #decodeOwnedPartitions(request: JoinGroupRequest): Assignment {
+    return toAssignment(decodeSubscription(request).ownedPartitions, this.#groups.context.image)
   }
 
-  /** The member that sent a classic protocol request. @throws KafkaError. */
+  /**
+   * Returns the member that sent a classic protocol request. @throws KafkaError if the member is unknown or fenced, or
+   * if its generation is wrong.
+   */
   #requireMember(group: ConsumerGroup, request: SyncGroupRequest | HeartbeatRequest): ConsumerMember {
     const member = requireRequestedMember(group, request)
     if (member.classic === null) throw unknownMemberError(group.groupId, request.memberId)
@@ -234,10 +241,10 @@ export class ClassicMembers {
 
   /** Starts the timer that fences a member if it does not rejoin within its rebalance timeout. */
   #startJoinTimeout(groupId: string, { memberId, rebalanceTimeoutMs }: ConsumerMember): void {
-    const owner = { groupId, memberId }
-    if (this.#groups.timers.has(owner, 'join')) return
-    const task = () => this.#groups.fenceWithRetry(owner, 'the member did not join in time')
-    this.#groups.timers.set(owner, 'join', { delayMs: rebalanceTimeoutMs, task })
+    const timerOwner = { groupId, memberId }
+    if (this.#groups.timers.has(timerOwner, 'join')) return
+    const fenceMember = () => this.#groups.fenceWithRetry(timerOwner, 'the member did not join in time')
+    this.#groups.timers.set(timerOwner, 'join', { delayMs: rebalanceTimeoutMs, task: fenceMember })
   }
 }
 
@@ -248,7 +255,7 @@ export class ClassicMembers {
 function requireRequestedMember(group: ConsumerGroup, memberIdentity: LeavingMember): ConsumerMember {
   const { memberId, groupInstanceId: instanceId } = memberIdentity
   const hasOnlyInstanceId = memberId === UNKNOWN_MEMBER_ID && instanceId !== null
-  const staticMember = hasOnlyInstanceId ? group.staticMember(instanceId) : undefined
+  const staticMember = hasOnlyInstanceId ? group.findStaticMember(instanceId) : undefined
   return staticMember ?? requireLeavingMember(group, { memberId, instanceId })
 }
 
@@ -260,7 +267,7 @@ function findOrCreateMember(
   const { request, memberId } = join
   const { groupInstanceId } = request
   if (groupInstanceId === null) return group.members.get(memberId) ?? emptyMember(memberId)
-  const staticMember = group.staticMember(groupInstanceId)
+  const staticMember = group.findStaticMember(groupInstanceId)
   if (request.memberId === UNKNOWN_MEMBER_ID) {
     return staticMember === undefined
       ? emptyMember(memberId)
@@ -273,7 +280,7 @@ function findOrCreateMember(
 
 /** Applies a JoinGroup request to a member. */
 function applyJoinRequest(member: ConsumerMember, { request, client }: JoinInProgress): ConsumerMember {
-  const { topics, rackId } = subscriptionOf(request)
+  const { topics, rackId } = decodeSubscription(request)
   return {
     ...member,
     instanceId: request.groupInstanceId ?? member.instanceId,
@@ -299,7 +306,7 @@ function applyJoinRequest(member: ConsumerMember, { request, client }: JoinInPro
  * Decodes the subscription from the first protocol of the request. All protocols contain the same subscription. @throws
  * KafkaError INVALID_REQUEST.
  */
-function subscriptionOf({ protocols }: JoinGroupRequest) {
+function decodeSubscription({ protocols }: JoinGroupRequest) {
   return decodeConsumerSubscription(protocols[0]?.metadata ?? Buffer.alloc(0))
 }
 
@@ -325,7 +332,7 @@ function hasUnreleasedPartitions(group: ConsumerGroup, member: ConsumerMember): 
   return false
 }
 
-/** A JoinGroup response without a leader, because the coordinator assigns partitions. */
+/** Returns a JoinGroup response. It names no leader, because the coordinator assigns the partitions. */
 function joinResponse(member: ConsumerMember, generationId: number): JoinResponse {
   return {
     errorCode: 0,

@@ -7,7 +7,7 @@
  */
 import { assert, assertNever } from '../../base/assert.ts'
 import type { Uuid } from '../../wire/reader.ts'
-import { type Assignment, assignmentOf, NO_PARTITIONS } from '../modern/assignment.ts'
+import { type Assignment, assignmentFromList, NO_PARTITIONS } from '../modern/assignment.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import {
   type ConsumerMember,
@@ -20,7 +20,7 @@ import {
 /** States of a consumer group, as Kafka spells them. */
 export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable'
 
-/** The topics that match a regular expression. */
+/** The result of resolving a regular expression: the matching topics, and when they were found. */
 export interface ResolvedRegex {
   readonly topics: ReadonlySet<string>
   /** The metadata log offset at which the expression was resolved. */
@@ -61,12 +61,12 @@ export class ConsumerGroup {
     return this.#targetAssignments
   }
 
-  /** The matching topics by regular expression. */
+  /** The resolved regular expressions, keyed by pattern. */
   get regexes(): ReadonlyMap<string, ResolvedRegex> {
     return this.#regexes
   }
 
-  /** Increases with every change of members, subscriptions or topics. */
+  /** Increases whenever the members, their subscriptions or the metadata of the subscribed topics change. */
   get groupEpoch(): number {
     return this.#groupEpoch
   }
@@ -101,12 +101,12 @@ export class ConsumerGroup {
     return this.#subscriberCountsByTopic
   }
 
-  /** The member that owns a partition. A member owns a partition until it has revoked it. */
+  /** Returns the id of the member that owns a partition. A member owns a partition until it has revoked it. */
   ownerOf(topicId: Uuid, partition: number): string | undefined {
     return this.#partitionOwners.get(topicId)?.get(partition)
   }
 
-  staticMember(instanceId: string): ConsumerMember | undefined {
+  findStaticMember(instanceId: string): ConsumerMember | undefined {
     const memberId = this.#staticMembers.get(instanceId)
     return memberId === undefined ? undefined : this.#members.get(memberId)
   }
@@ -141,7 +141,8 @@ export class ConsumerGroup {
         return
       case 'consumerMemberTarget':
         if (record.value === null) this.#targetAssignments.delete(record.key.memberId)
-        else this.#targetAssignments.set(record.key.memberId, assignmentOf(record.value.topicPartitions))
+        else
+          this.#targetAssignments.set(record.key.memberId, assignmentFromList(record.value.topicPartitions))
         return
       case 'consumerMemberCurrent':
         this.#replayCurrentAssignment(record)
@@ -209,10 +210,10 @@ export class ConsumerGroup {
     }
   }
 
-  #adjustRegexSubscriberCount(member: ConsumerMember | undefined, change: 1 | -1): void {
+  #adjustRegexSubscriberCount(member: ConsumerMember | undefined, delta: 1 | -1): void {
     const regex = member?.subscribedTopicRegex ?? null
     if (regex === null) return
-    const count = (this.#subscriberCountsByRegex.get(regex) ?? 0) + change
+    const count = (this.#subscriberCountsByRegex.get(regex) ?? 0) + delta
     assert(count >= 0, 'the number of subscribers is not negative')
     if (count > 0) this.#subscriberCountsByRegex.set(regex, count)
     else this.#subscriberCountsByRegex.delete(regex)
@@ -231,7 +232,7 @@ export class ConsumerGroup {
   }
 }
 
-/** Topics of a member: the subscribed names, and the topics that match the regular expression. */
+/** Returns the topics that a member subscribes to, by name or by regular expression. */
 export function subscribedTopicsOf(
   member: ConsumerMember,
   regexes: ReadonlyMap<string, ResolvedRegex>,

@@ -38,7 +38,7 @@ interface TransientGroupState {
    * first check.
    */
   lastCheckedMetadataOffset: number
-  /** Cancels the running search for topics that match the group's regular expressions. Null if no search is running. */
+  /** Cancels the running lookup of topics that match the group's regular expressions. Null if no lookup is running. */
   cancelRegexLookup: CancelTimer | null
   lastRegexLookupMs: number
 }
@@ -79,7 +79,7 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   /** Returns the metadata image and the settings that `decideChange` needs. */
-  changeContext(groupId: string): ChangeContext {
+  createChangeContext(groupId: string): ChangeContext {
     const { image } = this.context
     const mustCheckTopics = this.#transientStates.get(groupId)?.lastCheckedMetadataOffset !== image.lastOffset
     return { image, mustCheckTopics, defaultAssignor: this.defaultAssignor }
@@ -211,7 +211,7 @@ export class ConsumerGroups implements GroupsOfType {
     const member = group?.members.get(owner.memberId)
     if (group === undefined || member === undefined) return
     this.context.logger.info('fencing member', { group: owner.groupId, member: owner.memberId, reason })
-    this.context.inBackground(this.fence(group, [member]))
+    this.context.runInBackground(this.fence(group, [member]))
     if (this.find(owner.groupId) !== group || !group.members.has(owner.memberId)) return
     const task = () => this.fenceWithRetry(owner, reason)
     this.timers.set(owner, 'session', { delayMs: FENCE_RETRY_BACKOFF_MS, task })
@@ -219,7 +219,7 @@ export class ConsumerGroups implements GroupsOfType {
 
   /**
    * Removes members. If only classic members remain and a downgrade is allowed, converts the group to a classic group.
-   * Rejects with KafkaError.
+   * Rejects with a KafkaError if the records cannot be written.
    */
   async fence(group: ConsumerGroup, leavingMembers: readonly ConsumerMember[]): Promise<void> {
     if (leavingMembers.length === 0) return
@@ -245,8 +245,8 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   /**
-   * Replaces a consumer group with a classic group. Rejects with KafkaError. If the append fails, the consumer group is
-   * unchanged.
+   * Replaces a consumer group with a classic group. If the append fails, the promise rejects with a KafkaError and the
+   * consumer group is unchanged.
    */
   async downgrade(
     group: ConsumerGroup,
@@ -268,7 +268,7 @@ export class ConsumerGroups implements GroupsOfType {
 
   /**
    * Finds the topics that match the group's regular expressions, if a refresh is due or `mustResolve` is true. Does
-   * nothing during a running search, or shortly after the last refresh.
+   * nothing while a lookup is running, or shortly after the last refresh.
    */
   refreshRegexes(group: ConsumerGroup, mustResolve: boolean): void {
     if (group.regexSubscriberCounts.size === 0) return
@@ -283,10 +283,10 @@ export class ConsumerGroups implements GroupsOfType {
       group.regexes.size > 0 && nowMs <= lastRefreshMs + REGEX_MIN_REFRESH_INTERVAL_MS
     if (wasRecentlyRefreshed || transientState.cancelRegexLookup !== null) return
     const hasUnresolvedRegex = expressions.some((regex) => !group.regexes.has(regex))
-    const mustStore = nowMs > lastStoredMs + settings().consumer.regexRefreshIntervalMs
+    const isStoredResultExpired = nowMs > lastStoredMs + settings().consumer.regexRefreshIntervalMs
     const version = image.lastOffset
     const hasOutdatedRegex = [...group.regexes.values()].some((regex) => regex.version !== version)
-    if (!mustResolve && !hasUnresolvedRegex && !mustStore && !hasOutdatedRegex) return
+    if (!mustResolve && !hasUnresolvedRegex && !isStoredResultExpired && !hasOutdatedRegex) return
     transientState.lastRegexLookupMs = nowMs
     transientState.cancelRegexLookup = lookUpRegexes({
       clock,
@@ -296,8 +296,13 @@ export class ConsumerGroups implements GroupsOfType {
       onFound: (topicsByRegex) => {
         transientState.cancelRegexLookup = null
         if (this.find(group.groupId) !== group) return
-        const records = decideRegexTopics(group, topicsByRegex, { image, version, nowMs, mustStore })
-        if (records.length > 0) this.context.inBackground(this.context.write(records))
+        const records = decideRegexTopics(group, topicsByRegex, {
+          image,
+          version,
+          nowMs,
+          mustStore: isStoredResultExpired,
+        })
+        if (records.length > 0) this.context.runInBackground(this.context.write(records))
       },
     })
   }

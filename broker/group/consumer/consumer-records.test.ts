@@ -94,7 +94,7 @@ describe('records of consumer groups', () => {
     expect(encodeKeysAsHex(RECORDS.slice(2, 3))).toEqual(['0005000473686f7000026d31'])
   })
 
-  it('encode `classicMemberMetadata` as an explicit null if the member does not use the classic protocol, because Kafka reads a missing field as an empty list', () => {
+  it('encode a null `classicMemberMetadata` explicitly, because Kafka reads a missing field as classic metadata with no protocols', () => {
     const value = {
       instanceId: null,
       rackId: null,

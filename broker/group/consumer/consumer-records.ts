@@ -121,12 +121,12 @@ export function isConsumerRecord(record: AnyGroupRecord): record is ConsumerReco
 }
 
 function copyBuffers(
-  classic: ConsumerGroupMemberMetadataValue['classicMemberMetadata'],
+  classicMetadata: ConsumerGroupMemberMetadataValue['classicMemberMetadata'],
 ): ConsumerGroupMemberMetadataValue['classicMemberMetadata'] {
-  if (classic === null) return null
-  const supportedProtocols = classic.supportedProtocols.map(({ name, metadata }) => ({
+  if (classicMetadata === null) return null
+  const supportedProtocols = classicMetadata.supportedProtocols.map(({ name, metadata }) => ({
     name,
     metadata: Buffer.from(metadata),
   }))
-  return { ...classic, supportedProtocols }
+  return { ...classicMetadata, supportedProtocols }
 }

@@ -1,4 +1,4 @@
-/** ConsumerGroupHeartbeat and ConsumerGroupDescribe requests. */
+/** Handles ConsumerGroupHeartbeat and ConsumerGroupDescribe requests. */
 import type { ConsumerGroupDescribeResponseGroupInput } from '../../wire/generated/consumer-group-describe.ts'
 import type {
   ConsumerGroupHeartbeatRequest,
@@ -19,8 +19,8 @@ import { STATIC_LEAVE_EPOCH } from './member.ts'
 import { checkUpgrade, upgradeRecords } from './migration.ts'
 
 /**
- * The group that a heartbeat is for. If the group is new or is being converted, it is not stored yet, and `records`
- * contains the records that create it.
+ * The group that a heartbeat is for. If the group is new or is being converted, it is not stored yet. `records` then
+ * contains the records for the conversion, if any.
  */
 interface GroupToJoin {
   readonly group: ConsumerGroup
@@ -29,8 +29,8 @@ interface GroupToJoin {
   readonly convertedGroup: ClassicGroup | null
 }
 
-/** Requests to the consumer groups of one shard. */
-export class ConsumerRequests {
+/** Handles the requests to the consumer groups of one shard. */
+export class ConsumerRequestHandler {
   readonly #groups: ConsumerGroups
   readonly #classicGroups: ClassicGroups
 
@@ -41,7 +41,7 @@ export class ConsumerRequests {
 
   /**
    * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller must first validate the
-   * request with `checkHeartbeat`. On failure, rejects with a KafkaError. The caller puts its error code in the
+   * request with `checkHeartbeat`. On failure, rejects with a KafkaError, whose error code the caller puts in the
    * response.
    */
   heartbeat(
@@ -74,7 +74,7 @@ export class ConsumerRequests {
     const decision = decideHeartbeat(
       group,
       { ...request, memberId },
-      { ...this.#groups.changeContext(groupId), client },
+      { ...this.#groups.createChangeContext(groupId), client },
     )
     const { member } = decision
     const metadataOffset = context.image.lastOffset

@@ -1,15 +1,15 @@
 /**
  * Simulates a group with random membership changes, topic changes, expired sessions and coordinator restarts. Checks
- * that no partition ever has two owners, and that every partition has an owner some time after the last change. These
- * checks correspond to properties in the formal models of KIP-848: NoDoubleClientAssignment, ValidMemberEpoch,
+ * that no partition ever has two owners, and that every partition has an owner some time after the last change. The
+ * checks correspond to these properties in the formal models of KIP-848: NoDoubleClientAssignment, ValidMemberEpoch,
  * EventuallyConverges.
  */
 
 import assert from 'node:assert/strict'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { testSeeds } from '../../testing/case-counts.ts'
 import { GroupFixture } from '../../testing/group-fixture.ts'
-import { testSeeds } from '../../testing/run-counts.ts'
 import {
   ClassicProtocolClient,
   ConsumerProtocolClient,
@@ -29,7 +29,7 @@ class Simulation {
   #lastSeenGroupEpoch = 0
 
   constructor(seed: number, protocolMix: 'consumer' | 'mixed') {
-    this.fixture = new GroupFixture({ seed, settings: { initialRebalanceDelayMs: 10 } })
+    this.fixture = new GroupFixture({ seed, coordinatorSettings: { initialRebalanceDelayMs: 10 } })
     this.#random = new SeededRandom(seed)
     this.#protocolMix = protocolMix
   }
@@ -38,15 +38,15 @@ class Simulation {
     const { clients } = this
     const random = this.#random
     const choice = random.below(20)
-    if (choice < 3 && clients.length < 7) clients.push(this.#newClient())
-    else if (choice === 3) this.#removeClient()?.leave(this.fixture)
+    if (choice < 3 && clients.length < 7) clients.push(this.#createClient())
+    else if (choice === 3) this.#removeRandomClient()?.leave(this.fixture)
     else if (choice === 4)
-      this.#removeClient() // Simulates a crash: the client disappears without leaving the group.
+      this.#removeRandomClient() // Simulates a crash: the client disappears without leaving the group.
     else if (choice < 8) this.#changeTopics()
     else if (choice === 8) this.fixture = await this.fixture.restart()
     else clients[random.below(Math.max(1, clients.length))]?.sendRequests(this.fixture)
     await this.settle()
-    // All clients send heartbeats well within the session timeout.
+    // Occasionally let all clients send a heartbeat, so that their sessions do not expire.
     if (random.below(4) === 0) await this.runRound(1 + random.below(8_000))
   }
 
@@ -64,11 +64,11 @@ class Simulation {
     await this.fixture.settle()
     for (const client of this.clients) client.handleResponses()
     await this.fixture.settle()
-    this.#checkSingleOwners()
+    this.#checkNoPartitionHasTwoOwners()
     await this.#checkGroup()
   }
 
-  #checkSingleOwners(): void {
+  #checkNoPartitionHasTwoOwners(): void {
     const owners = new Map<string, string>()
     for (const { name, ownedPartitions } of this.clients) {
       for (const partition of ownedPartitions) {
@@ -100,7 +100,7 @@ class Simulation {
     }
   }
 
-  #newClient(): SimulatedConsumer {
+  #createClient(): SimulatedConsumer {
     const random = this.#random
     this.#createdClientCount += 1
     const topics = TOPICS.filter(() => random.below(2) === 0)
@@ -112,7 +112,7 @@ class Simulation {
     return new ConsumerProtocolClient(name, { topics, regex }, random)
   }
 
-  #removeClient(): SimulatedConsumer | undefined {
+  #removeRandomClient(): SimulatedConsumer | undefined {
     return this.clients.splice(this.#random.below(Math.max(1, this.clients.length)), 1)[0]
   }
 

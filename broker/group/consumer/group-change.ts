@@ -9,7 +9,12 @@ import { hashOfTopics, topicIdsOf } from '../modern/topics.ts'
 import { type ConsumerGroup, countSubscribersByTopic, subscribedTopicsOf } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import { memberRemovalRecords } from './group-records.ts'
-import { type ConsumerMember, currentAssignmentRecord, hasSameAssignment, metadataRecord } from './member.ts'
+import {
+  type ConsumerMember,
+  currentAssignmentRecord,
+  hasSameCurrentAssignment,
+  metadataRecord,
+} from './member.ts'
 import { isReconciledTo, reconcile } from './reconcile.ts'
 import { decideTarget, preferredAssignor, targetRecord } from './target.ts'
 
@@ -40,8 +45,8 @@ export interface ChangeDecision {
 }
 
 /**
- * Calculates a new target assignment if the group epoch has increased. Then moves the member one step towards the
- * target assignment.
+ * Calculates a new target assignment if the group epoch has increased. Then runs one reconciliation step, which moves
+ * the member's current assignment towards the target.
  */
 export function decideChange(
   group: ConsumerGroup,
@@ -81,7 +86,8 @@ export function decideChange(
     targetEpoch = epochDecision.groupEpoch
   }
   const member = decideReconciliation(group, change, { target, targetEpoch, image: context.image })
-  if (!hasSameAssignment(member, changedMember)) records.push(currentAssignmentRecord(group.groupId, member))
+  if (!hasSameCurrentAssignment(member, changedMember))
+    records.push(currentAssignmentRecord(group.groupId, member))
   return { member, records }
 }
 
@@ -134,14 +140,15 @@ export function replacementRecords(
 function decideReconciliation(
   group: ConsumerGroup,
   { changedMember, hasSubscriptionChanged, ownedPartitions }: MemberChange,
-  newTarget: { readonly target: Assignment; readonly targetEpoch: number; readonly image: ClusterImage },
+  targetContext: { readonly target: Assignment; readonly targetEpoch: number; readonly image: ClusterImage },
 ): ConsumerMember {
-  if (!hasSubscriptionChanged && isReconciledTo(changedMember, newTarget.targetEpoch)) return changedMember
+  if (!hasSubscriptionChanged && isReconciledTo(changedMember, targetContext.targetEpoch))
+    return changedMember
   return reconcile(changedMember, {
-    target: newTarget.target,
-    targetEpoch: newTarget.targetEpoch,
+    target: targetContext.target,
+    targetEpoch: targetContext.targetEpoch,
     ownerOf: (topicId, partition) => group.ownerOf(topicId, partition),
-    subscribedTopicIds: topicIdsOf(subscribedTopicsOf(changedMember, group.regexes), newTarget.image),
+    subscribedTopicIds: topicIdsOf(subscribedTopicsOf(changedMember, group.regexes), targetContext.image),
     hasSubscriptionChanged,
     reportedPartitions: ownedPartitions,
   })

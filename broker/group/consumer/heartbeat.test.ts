@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { GroupFixture, type TrackedPromise, topicIdOf } from '../../testing/group-fixture.ts'
+import { GroupFixture, type TrackedPromise, testTopicId } from '../../testing/group-fixture.ts'
 import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponseInput,
@@ -21,7 +21,7 @@ interface HeartbeatResult {
 
 function toHeartbeatResult(response: TrackedPromise<ConsumerGroupHeartbeatResponseInput>): HeartbeatResult {
   const { assignment } = response.value ?? {}
-  const orders = assignment?.topicPartitions?.find(({ topicId }) => topicId === topicIdOf('orders'))
+  const orders = assignment?.topicPartitions?.find(({ topicId }) => topicId === testTopicId('orders'))
   return {
     error: response.error,
     epoch: response.value?.memberEpoch,
@@ -29,36 +29,43 @@ function toHeartbeatResult(response: TrackedPromise<ConsumerGroupHeartbeatRespon
   }
 }
 
-async function heartbeat(fixture: GroupFixture, request: HeartbeatFields): Promise<HeartbeatResult> {
+async function sendHeartbeat(fixture: GroupFixture, request: HeartbeatFields): Promise<HeartbeatResult> {
   const response = fixture.consumerHeartbeat(request)
   await fixture.settle()
   return toHeartbeatResult(response)
 }
 
-/** Returns the request field with which a client reports that it owns these partitions of `orders`. */
+/** Returns the `topicPartitions` field of a heartbeat from a member that owns the given partitions of `orders`. */
 function withOwnedPartitions(...partitions: readonly number[]) {
-  return { topicPartitions: [{ topicId: topicIdOf('orders'), partitions }] }
+  return { topicPartitions: [{ topicId: testTopicId('orders'), partitions }] }
 }
 
-async function errorOfHeartbeat(fixture: GroupFixture, request: HeartbeatFields): Promise<string | null> {
-  return (await heartbeat(fixture, request)).error
+async function sendHeartbeatAndGetError(
+  fixture: GroupFixture,
+  request: HeartbeatFields,
+): Promise<string | null> {
+  return (await sendHeartbeat(fixture, request)).error
 }
 
-/** Creates two members that share the three partitions of `orders`. */
+/** Creates a stable group with two members: `a` owns partitions 0 and 1 of `orders`, and `b` owns partition 2. */
 async function createStableGroupOfTwo(fixture: GroupFixture): Promise<void> {
-  await heartbeat(fixture, { memberId: 'a' })
-  await heartbeat(fixture, { memberId: 'b' })
-  await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
-  await heartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1) })
-  await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
+  await sendHeartbeat(fixture, { memberId: 'a' })
+  await sendHeartbeat(fixture, { memberId: 'b' })
+  await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
+  await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1) })
+  await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
   expect(fixture.state()).toBe('Stable')
 }
 
 describe('a consumer group', () => {
   it('assigns all partitions to the first member immediately', async () => {
     const fixture = new GroupFixture()
-    expect(await heartbeat(fixture, { memberId: 'a' })).toEqual({ error: null, epoch: 1, orders: [0, 1, 2] })
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toEqual({
+    expect(await sendHeartbeat(fixture, { memberId: 'a' })).toEqual({
+      error: null,
+      epoch: 1,
+      orders: [0, 1, 2],
+    })
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toEqual({
       error: null,
       epoch: 1,
       orders: null,
@@ -70,27 +77,27 @@ describe('a consumer group', () => {
 
   it('assigns a partition only after the previous owner has revoked it', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a' })
-    expect(await heartbeat(fixture, { memberId: 'b' })).toEqual({ error: null, epoch: 2, orders: [] })
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toEqual({
+    await sendHeartbeat(fixture, { memberId: 'a' })
+    expect(await sendHeartbeat(fixture, { memberId: 'b' })).toEqual({ error: null, epoch: 2, orders: [] })
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toEqual({
       error: null,
       epoch: 1,
       orders: [0, 1],
     })
-    expect(await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: null })
-    // If a member does not report its partitions, the coordinator assumes that it still owns all of them.
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({ epoch: 1 })
+    expect(await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: null })
+    // If a member does not report its partitions, the coordinator assumes that the member still owns all of them.
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({ epoch: 1 })
     expect(
-      await heartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1, 2) }),
+      await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1, 2) }),
     ).toMatchObject({
       epoch: 1,
     })
     expect(
-      await heartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1) }),
+      await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1) }),
     ).toMatchObject({
       epoch: 2,
     })
-    expect(await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: [2] })
+    expect(await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: [2] })
     expect(fixture.state()).toBe('Stable')
   })
 
@@ -98,37 +105,53 @@ describe('a consumer group', () => {
     const fixture = new GroupFixture()
     await createStableGroupOfTwo(fixture)
     expect(
-      await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1) }),
+      await sendHeartbeatAndGetError(fixture, {
+        memberId: 'a',
+        memberEpoch: 1,
+        ...withOwnedPartitions(0, 1),
+      }),
     ).toBeNull()
     expect(
-      await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(2) }),
+      await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(2) }),
     ).toBe('FENCED_MEMBER_EPOCH')
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toBe('FENCED_MEMBER_EPOCH')
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 3 })).toBe('FENCED_MEMBER_EPOCH')
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 1 })).toBe(
+      'FENCED_MEMBER_EPOCH',
+    )
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 3 })).toBe(
+      'FENCED_MEMBER_EPOCH',
+    )
   })
 
   it('rejects unknown members and unknown groups', async () => {
     const fixture = new GroupFixture()
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 3 })).toBe('GROUP_ID_NOT_FOUND')
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: -1 })).toBe('GROUP_ID_NOT_FOUND')
-    await heartbeat(fixture, { memberId: 'a' })
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b', memberEpoch: 1 })).toBe('UNKNOWN_MEMBER_ID')
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b', memberEpoch: -1 })).toBe('UNKNOWN_MEMBER_ID')
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 3 })).toBe(
+      'GROUP_ID_NOT_FOUND',
+    )
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: -1 })).toBe(
+      'GROUP_ID_NOT_FOUND',
+    )
+    await sendHeartbeat(fixture, { memberId: 'a' })
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'b', memberEpoch: 1 })).toBe(
+      'UNKNOWN_MEMBER_ID',
+    )
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'b', memberEpoch: -1 })).toBe(
+      'UNKNOWN_MEMBER_ID',
+    )
   })
 
   it('reassigns the partitions of a member that leaves', async () => {
     const fixture = new GroupFixture()
     await createStableGroupOfTwo(fixture)
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })).toMatchObject({
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: -1 })).toMatchObject({
       error: null,
       epoch: -1,
     })
     expect(fixture.state()).toBe('Assigning')
-    expect(await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
+    expect(await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
       epoch: 3,
       orders: [0, 1, 2],
     })
-    await heartbeat(fixture, { memberId: 'b', memberEpoch: -1 })
+    await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: -1 })
     expect(fixture.state()).toBe('Empty')
   })
 
@@ -136,31 +159,40 @@ describe('a consumer group', () => {
     const fixture = new GroupFixture()
     await createStableGroupOfTwo(fixture)
     await fixture.advance(30_000)
-    await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
+    await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
     await fixture.advance(20_000)
-    expect(await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: [0, 1, 2] })
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 2 })).toBe('UNKNOWN_MEMBER_ID')
+    expect(await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
+      orders: [0, 1, 2],
+    })
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 2 })).toBe(
+      'UNKNOWN_MEMBER_ID',
+    )
   })
 
   it('removes a member that does not revoke partitions within the rebalance timeout', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a', rebalanceTimeoutMs: 20_000 })
-    await heartbeat(fixture, { memberId: 'b' })
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
-    for (let second = 0; second < 25; second += 5) {
+    await sendHeartbeat(fixture, { memberId: 'a', rebalanceTimeoutMs: 20_000 })
+    await sendHeartbeat(fixture, { memberId: 'b' })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
+    for (let elapsedSeconds = 0; elapsedSeconds < 25; elapsedSeconds += 5) {
       await fixture.advance(5_000)
-      await heartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1, 2) })
-      await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
+      await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1, 2) })
+      await sendHeartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
     }
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toBe('UNKNOWN_MEMBER_ID')
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 1 })).toBe(
+      'UNKNOWN_MEMBER_ID',
+    )
   })
 
   it('rejects new members when the group is full, and accepts existing members', async () => {
     const fixture = new GroupFixture()
-    fixture.settings = { ...fixture.settings, consumer: { ...fixture.settings.consumer, maxSize: 1 } }
-    await heartbeat(fixture, { memberId: 'a' })
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b' })).toBe('GROUP_MAX_SIZE_REACHED')
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a' })).toBeNull()
+    fixture.coordinatorSettings = {
+      ...fixture.coordinatorSettings,
+      consumer: { ...fixture.coordinatorSettings.consumer, maxSize: 1 },
+    }
+    await sendHeartbeat(fixture, { memberId: 'a' })
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'b' })).toBe('GROUP_MAX_SIZE_REACHED')
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a' })).toBeNull()
   })
 
   it('rejects a new member if the total size of the member metadata would exceed the limit', async () => {
@@ -168,7 +200,7 @@ describe('a consumer group', () => {
     const subscribedTopicNames = Array.from({ length: 125 }, (_, index) => `${index}`.padEnd(8_000, 't'))
     const errors = []
     for (let index = 0; index < 18; index += 1) {
-      errors.push(await errorOfHeartbeat(fixture, { memberId: `m${index}`, subscribedTopicNames }))
+      errors.push(await sendHeartbeatAndGetError(fixture, { memberId: `m${index}`, subscribedTopicNames }))
     }
     expect(errors.filter((error) => error === null)).toHaveLength(16)
     expect(errors.at(-1)).toBe('GROUP_MAX_SIZE_REACHED')
@@ -183,15 +215,15 @@ describe('a consumer group', () => {
 
   it('uses the server assignor that the members request', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a', serverAssignor: 'range' })
+    await sendHeartbeat(fixture, { memberId: 'a', serverAssignor: 'range' })
     const description = await fixture.coordinator.describeConsumerGroup('shop')
     expect(description.assignorName).toBe('range')
   })
 
   it('uses the heartbeat interval and the session timeout from the group configs', async () => {
     const fixture = new GroupFixture()
-    fixture.groupSettings = {
-      ...fixture.groupSettings,
+    fixture.perGroupSettings = {
+      ...fixture.perGroupSettings,
       consumerSessionTimeoutMs: 6_000,
       consumerHeartbeatIntervalMs: 2_000,
     }
@@ -207,21 +239,21 @@ describe('topics of a consumer group', () => {
   it('are assigned when they are created or get new partitions, and revoked when they are deleted', async () => {
     const fixture = new GroupFixture()
     const subscription = { memberId: 'a', subscribedTopicNames: ['orders', 'late'] }
-    expect(await heartbeat(fixture, subscription)).toMatchObject({ epoch: 1 })
+    expect(await sendHeartbeat(fixture, subscription)).toMatchObject({ epoch: 1 })
     fixture.putTopic('late', 1)
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({
       epoch: 2,
       orders: [0, 1, 2],
     })
     fixture.putTopic('orders', 4)
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 2 })).toMatchObject({
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 2 })).toMatchObject({
       epoch: 3,
       orders: [0, 1, 2, 3],
     })
     fixture.removeTopic('late')
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: 3 })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 3 })
     expect(
-      await heartbeat(fixture, { memberId: 'a', memberEpoch: 3, ...withOwnedPartitions(0, 1, 2, 3) }),
+      await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 3, ...withOwnedPartitions(0, 1, 2, 3) }),
     ).toMatchObject({
       epoch: 4,
     })
@@ -229,8 +261,8 @@ describe('topics of a consumer group', () => {
 
   it('are replaced when the subscription changes, and the partitions of unsubscribed topics are revoked immediately', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a' })
-    const response = await heartbeat(fixture, {
+    await sendHeartbeat(fixture, { memberId: 'a' })
+    const response = await sendHeartbeat(fixture, {
       memberId: 'a',
       memberEpoch: 1,
       subscribedTopicNames: ['clicks'],
@@ -243,85 +275,93 @@ describe('topics of a consumer group', () => {
     })
     await fixture.settle()
     expect(revocationAckResponse.value?.assignment?.topicPartitions).toEqual([
-      { topicId: topicIdOf('clicks'), partitions: [0, 1] },
+      { topicId: testTopicId('clicks'), partitions: [0, 1] },
     ])
   })
 
   it('can be selected by a regular expression, which the coordinator periodically resolves again in the background', async () => {
     const fixture = new GroupFixture()
     const regexSubscription = { subscribedTopicNames: null, subscribedTopicRegex: 'or.*' }
-    expect(await heartbeat(fixture, { memberId: 'a', ...regexSubscription })).toMatchObject({
+    expect(await sendHeartbeat(fixture, { memberId: 'a', ...regexSubscription })).toMatchObject({
       epoch: 1,
       orders: [],
     })
     await fixture.advance(1)
-    expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({
+    expect(await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({
       epoch: 2,
       orders: [0, 1, 2],
     })
     fixture.putTopic('organs', 1)
     await fixture.advance(10_001)
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: 2 })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 2 })
     await fixture.advance(1)
     const response = fixture.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })
     await fixture.settle()
     expect(response.value?.assignment?.topicPartitions).toHaveLength(2)
     expect(
-      await errorOfHeartbeat(fixture, { memberId: 'b', ...regexSubscription, subscribedTopicRegex: '(' }),
+      await sendHeartbeatAndGetError(fixture, {
+        memberId: 'b',
+        ...regexSubscription,
+        subscribedTopicRegex: '(',
+      }),
     ).toBe('INVALID_REGULAR_EXPRESSION')
   })
 
   it('are no longer stored for a regular expression after its last subscriber has left', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a', subscribedTopicNames: null, subscribedTopicRegex: 'or.*' })
-    await heartbeat(fixture, { memberId: 'b' })
+    await sendHeartbeat(fixture, { memberId: 'a', subscribedTopicNames: null, subscribedTopicRegex: 'or.*' })
+    await sendHeartbeat(fixture, { memberId: 'b' })
     await fixture.advance(1)
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
     const regexRecords = fixture.storedRecords().filter(({ type }) => type === 'consumerRegex')
     expect(regexRecords.map(({ value }) => value !== null)).toEqual([true, false])
   })
 })
 
 describe('static members of a consumer group', () => {
-  it('keep their partitions after they leave temporarily', async () => {
+  it('keep their partitions when they leave temporarily with member epoch -2', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a', instanceId: 'till-1' })
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b', instanceId: 'till-1' })).toBe(
+    await sendHeartbeat(fixture, { memberId: 'a', instanceId: 'till-1' })
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'b', instanceId: 'till-1' })).toBe(
       'UNRELEASED_INSTANCE_ID',
     )
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b', instanceId: 'till-1', memberEpoch: 1 })).toBe(
-      'FENCED_INSTANCE_ID',
-    )
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b', instanceId: 'till-2', memberEpoch: 1 })).toBe(
-      'UNKNOWN_MEMBER_ID',
-    )
-    expect(await heartbeat(fixture, { memberId: 'a', instanceId: 'till-1', memberEpoch: -2 })).toMatchObject({
+    expect(
+      await sendHeartbeatAndGetError(fixture, { memberId: 'b', instanceId: 'till-1', memberEpoch: 1 }),
+    ).toBe('FENCED_INSTANCE_ID')
+    expect(
+      await sendHeartbeatAndGetError(fixture, { memberId: 'b', instanceId: 'till-2', memberEpoch: 1 }),
+    ).toBe('UNKNOWN_MEMBER_ID')
+    expect(
+      await sendHeartbeat(fixture, { memberId: 'a', instanceId: 'till-1', memberEpoch: -2 }),
+    ).toMatchObject({
       epoch: -2,
     })
-    expect(await heartbeat(fixture, { memberId: 'b', instanceId: 'till-1' })).toEqual({
+    expect(await sendHeartbeat(fixture, { memberId: 'b', instanceId: 'till-1' })).toEqual({
       error: null,
       epoch: 1,
       orders: [0, 1, 2],
     })
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toBe('UNKNOWN_MEMBER_ID')
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 1 })).toBe(
+      'UNKNOWN_MEMBER_ID',
+    )
   })
 
   it('lose their partitions when the session expires or when they leave permanently', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a', instanceId: 'till-1' })
-    await heartbeat(fixture, { memberId: 'a', instanceId: 'till-1', memberEpoch: -2 })
+    await sendHeartbeat(fixture, { memberId: 'a', instanceId: 'till-1' })
+    await sendHeartbeat(fixture, { memberId: 'a', instanceId: 'till-1', memberEpoch: -2 })
     await fixture.advance(45_001)
     expect(fixture.state()).toBe('Empty')
-    await heartbeat(fixture, { memberId: 'b', instanceId: 'till-1' })
-    await heartbeat(fixture, { memberId: 'b', instanceId: 'till-1', memberEpoch: -1 })
+    await sendHeartbeat(fixture, { memberId: 'b', instanceId: 'till-1' })
+    await sendHeartbeat(fixture, { memberId: 'b', instanceId: 'till-1', memberEpoch: -1 })
     expect(fixture.state()).toBe('Empty')
   })
 })
 
 describe('committed offsets of a consumer group', () => {
-  it('can be committed and fetched with the current member epoch only', async () => {
+  it('can be committed and fetched only with the current member epoch', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a' })
+    await sendHeartbeat(fixture, { memberId: 'a' })
     const commit = async (options: Parameters<GroupFixture['commit']>[0]) => {
       const response = fixture.commit({ supportsGroupErrorCodes: true, ...options })
       await fixture.settle()
@@ -334,22 +374,22 @@ describe('committed offsets of a consumer group', () => {
     expect(await commit({ memberId: 'a', generationId: 1, supportsGroupErrorCodes: false })).toBe(
       'UNSUPPORTED_VERSION',
     )
-    const fetch = (memberId: string, memberEpoch: number) =>
+    const fetchOffsets = (memberId: string, memberEpoch: number) =>
       fixture.coordinator.fetchOffsets('shop', null, {
         requireStable: false,
         fetcher: { memberId, memberEpoch },
       })
-    await expect(fetch('a', 1)).resolves.toHaveLength(1)
-    await expect(fetch('a', 0)).rejects.toMatchObject({ errorName: 'STALE_MEMBER_EPOCH' })
-    await expect(fetch('x', 1)).rejects.toMatchObject({ errorName: 'UNKNOWN_MEMBER_ID' })
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
+    await expect(fetchOffsets('a', 1)).resolves.toHaveLength(1)
+    await expect(fetchOffsets('a', 0)).rejects.toMatchObject({ errorName: 'STALE_MEMBER_EPOCH' })
+    await expect(fetchOffsets('x', 1)).rejects.toMatchObject({ errorName: 'UNKNOWN_MEMBER_ID' })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
     expect(await commit({ offset: 9 })).toBe('NONE')
     expect(await fixture.committedOffset()).toBe(9)
   })
 
   it('cannot be deleted for subscribed topics, and are deleted with the group', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a' })
+    await sendHeartbeat(fixture, { memberId: 'a' })
     fixture.commit({ memberId: 'a', generationId: 1, supportsGroupErrorCodes: true })
     await fixture.settle()
     const offsets = [{ topic: 'orders', partition: 0 }]
@@ -357,7 +397,7 @@ describe('committed offsets of a consumer group', () => {
     await expect(fixture.coordinator.deleteGroup('shop')).rejects.toMatchObject({
       errorName: 'NON_EMPTY_GROUP',
     })
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
     await fixture.coordinator.deleteGroup('shop')
     expect(fixture.coordinator.listGroups()).toEqual([])
     expect(await fixture.committedOffset()).toBe(-1)
@@ -366,27 +406,27 @@ describe('committed offsets of a consumer group', () => {
   })
 
   it('expire, and the empty group is deleted when its last offset expires', async () => {
-    const fixture = new GroupFixture({ settings: { offsetsRetentionMs: 3_600_000 } })
-    await heartbeat(fixture, { memberId: 'a' })
+    const fixture = new GroupFixture({ coordinatorSettings: { offsetsRetentionMs: 3_600_000 } })
+    await sendHeartbeat(fixture, { memberId: 'a' })
     fixture.commit({ memberId: 'a', generationId: 1, supportsGroupErrorCodes: true })
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
     await fixture.advance(2 * 3_600_000)
     expect(fixture.coordinator.listGroups()).toEqual([])
   })
 })
 
-describe('a new coordinator', () => {
-  it('restores the group and starts new sessions for the members', async () => {
+describe('a consumer group after a coordinator change', () => {
+  it('is restored, and its members get new sessions', async () => {
     const fixture = new GroupFixture()
     await createStableGroupOfTwo(fixture)
-    await heartbeat(fixture, { memberId: 'c', instanceId: 'till-1', subscribedTopicRegex: 'cl.*' })
+    await sendHeartbeat(fixture, { memberId: 'c', instanceId: 'till-1', subscribedTopicRegex: 'cl.*' })
     await fixture.advance(1)
     const previousDescription = await fixture.coordinator.describeConsumerGroup('shop')
     const restartedFixture = await fixture.restart()
     expect(await restartedFixture.coordinator.describeConsumerGroup('shop')).toEqual(previousDescription)
     await restartedFixture.advance(44_000)
     expect(
-      (await heartbeat(restartedFixture, { memberId: 'a', memberEpoch: 2, ...withOwnedPartitions(0, 1) }))
+      (await sendHeartbeat(restartedFixture, { memberId: 'a', memberEpoch: 2, ...withOwnedPartitions(0, 1) }))
         .error,
     ).toBeNull()
     await restartedFixture.advance(2_000)
@@ -396,27 +436,27 @@ describe('a new coordinator', () => {
 
   it('continues an ongoing rebalance and restarts the rebalance timeout', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a', rebalanceTimeoutMs: 10_000 })
-    await heartbeat(fixture, { memberId: 'b' })
-    await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
+    await sendHeartbeat(fixture, { memberId: 'a', rebalanceTimeoutMs: 10_000 })
+    await sendHeartbeat(fixture, { memberId: 'b' })
+    await sendHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
     const restartedFixture = await fixture.restart()
-    expect(await heartbeat(restartedFixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
+    expect(await sendHeartbeat(restartedFixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
       orders: null,
     })
     await restartedFixture.advance(10_001)
-    expect(await heartbeat(restartedFixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
+    expect(await sendHeartbeat(restartedFixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
       orders: [0, 1, 2],
     })
   })
 
   it('rejects heartbeats with NOT_COORDINATOR after another broker has become the leader of the offsets partition', async () => {
     const fixture = new GroupFixture()
-    await heartbeat(fixture, { memberId: 'a' })
+    await sendHeartbeat(fixture, { memberId: 'a' })
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toBe('NOT_COORDINATOR')
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 1 })).toBe('NOT_COORDINATOR')
     fixture.moveCoordinator({ leaderEpoch: 2, partitionEpoch: 2 })
     await fixture.advance(0)
-    expect(await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toBeNull()
+    expect(await sendHeartbeatAndGetError(fixture, { memberId: 'a', memberEpoch: 1 })).toBeNull()
     await fixture.stop()
     expect(fixture.clock.pendingCount).toBe(0)
   })
@@ -436,7 +476,7 @@ describe('a heartbeat', () => {
     topicPartitions: [],
   }
 
-  function validationErrorOf(request: Partial<ConsumerGroupHeartbeatRequest>, version = 1): string | null {
+  function getValidationError(request: Partial<ConsumerGroupHeartbeatRequest>, version = 1): string | null {
     try {
       checkHeartbeat({ ...joinRequest, ...request }, { version, assignors: ['uniform'] })
       return null
@@ -460,14 +500,14 @@ describe('a heartbeat', () => {
     [{ memberId: 'm'.repeat(8_001) }],
     [{ subscribedTopicNames: Array.from({ length: 200 }, () => 't'.repeat(8_000)) }],
   ])('is rejected if it contains %o', (request) => {
-    expect(validationErrorOf(request)).toBe('INVALID_REQUEST')
+    expect(getValidationError(request)).toBe('INVALID_REQUEST')
   })
 
   it('must name a known assignor, and can have an empty member id only in version 0', () => {
-    expect(validationErrorOf({ serverAssignor: 'none' })).toBe('UNSUPPORTED_ASSIGNOR')
-    expect(validationErrorOf({ serverAssignor: 'uniform' })).toBeNull()
-    expect(validationErrorOf({ memberId: '' })).toBe('INVALID_REQUEST')
-    expect(validationErrorOf({ memberId: '' }, 0)).toBeNull()
-    expect(validationErrorOf({ memberId: '', memberEpoch: -1 }, 0)).toBe('INVALID_REQUEST')
+    expect(getValidationError({ serverAssignor: 'none' })).toBe('UNSUPPORTED_ASSIGNOR')
+    expect(getValidationError({ serverAssignor: 'uniform' })).toBeNull()
+    expect(getValidationError({ memberId: '' })).toBe('INVALID_REQUEST')
+    expect(getValidationError({ memberId: '' }, 0)).toBeNull()
+    expect(getValidationError({ memberId: '', memberEpoch: -1 }, 0)).toBe('INVALID_REQUEST')
   })
 })

@@ -5,7 +5,7 @@
 import type { ConsumerGroupHeartbeatRequest } from '../../wire/generated/consumer-group-heartbeat.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { MAX_GROUP_METADATA_BYTES, MAX_MEMBER_METADATA_BYTES, MAX_NAME_LENGTH } from '../limits.ts'
-import { type Assignment, assignmentOf, isSameAssignment, isSubset } from '../modern/assignment.ts'
+import { type Assignment, assignmentFromList, isSameAssignment, isSubset } from '../modern/assignment.ts'
 import { type GroupClient, JOIN_EPOCH, LEAVE_EPOCH, unknownMemberError } from '../modern/membership.ts'
 import type { ConsumerGroup } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
@@ -60,7 +60,7 @@ export function checkHeartbeat(
   else if (memberEpoch === STATIC_LEAVE_EPOCH) {
     if (request.instanceId === null) throw invalidRequestError("InstanceId can't be null.")
   } else if (memberEpoch < LEAVE_EPOCH) throw invalidRequestError('MemberEpoch is invalid.')
-  checkSizes(request)
+  checkNameLengths(request)
   const { serverAssignor } = request
   if (serverAssignor !== null && !context.assignors.includes(serverAssignor)) {
     throw new KafkaError(
@@ -71,7 +71,7 @@ export function checkHeartbeat(
 }
 
 /** Checks the length of the request's ids and topic names, because the coordinator persists them. */
-function checkSizes(request: ConsumerGroupHeartbeatRequest): void {
+function checkNameLengths(request: ConsumerGroupHeartbeatRequest): void {
   const topicNames = request.subscribedTopicNames ?? []
   for (const name of [request.memberId, request.instanceId ?? '', request.rackId ?? '', ...topicNames]) {
     if (name.length > MAX_NAME_LENGTH)
@@ -119,7 +119,8 @@ export function decideHeartbeat(
   context: ChangeContext & { readonly client: GroupClient },
 ): HeartbeatDecision {
   const records: ConsumerRecord[] = []
-  const ownedPartitions = request.topicPartitions === null ? null : assignmentOf(request.topicPartitions)
+  const ownedPartitions =
+    request.topicPartitions === null ? null : assignmentFromList(request.topicPartitions)
   const previousMember =
     request.instanceId === null
       ? findOrCreateDynamicMember(group, request, ownedPartitions)
@@ -185,7 +186,7 @@ function findOrCreateStaticMember(
   records: ConsumerRecord[],
 ): ConsumerMember {
   const { memberId, memberEpoch } = request
-  const staticMember = group.staticMember(instanceId)
+  const staticMember = group.findStaticMember(instanceId)
   if (memberEpoch !== JOIN_EPOCH) {
     if (staticMember === undefined) throw unknownInstanceError(instanceId)
     checkInstanceOwner(staticMember, memberId, instanceId)
@@ -234,7 +235,7 @@ function checkEpoch(member: ConsumerMember, receivedEpoch: number, ownedPartitio
   )
 }
 
-/** @throws KafkaError FENCED_INSTANCE_ID when another member has the instance id. */
+/** @throws KafkaError FENCED_INSTANCE_ID if the instance id belongs to a member other than `memberId`. */
 export function checkInstanceOwner(staticMember: ConsumerMember, memberId: string, instanceId: string): void {
   if (staticMember.memberId === memberId) return
   throw new KafkaError(
@@ -283,8 +284,8 @@ function isFullRequest(request: ConsumerGroupHeartbeatRequest): boolean {
   )
 }
 
-function requireNotEmpty(value: string | null, name: string): void {
-  if (value !== null && value.trim() === '') throw invalidRequestError(`${name} can't be empty.`)
+function requireNotEmpty(value: string | null, fieldName: string): void {
+  if (value !== null && value.trim() === '') throw invalidRequestError(`${fieldName} can't be empty.`)
 }
 
 function invalidRequestError(message: string): KafkaError {

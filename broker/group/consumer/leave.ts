@@ -22,7 +22,7 @@ export function requireLeavingMember(
     if (member === undefined) throw unknownMemberError(group.groupId, memberId)
     return member
   }
-  const staticMember = group.staticMember(instanceId)
+  const staticMember = group.findStaticMember(instanceId)
   if (staticMember === undefined) throw unknownInstanceError(instanceId)
   checkInstanceOwner(staticMember, memberId, instanceId)
   return staticMember
@@ -39,7 +39,7 @@ export function decideStaticLeave(group: ConsumerGroup, member: ConsumerMember):
 
 /**
  * Returns the records that remove `leavingMembers`, which must not be empty. The next heartbeat of another member
- * triggers a new target assignment.
+ * triggers the computation of a new target assignment.
  */
 export function decideFence(
   group: ConsumerGroup,

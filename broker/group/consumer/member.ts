@@ -3,7 +3,7 @@ import type { ConsumerGroupCurrentMemberAssignmentValue } from '../../wire/gener
 import type { ConsumerGroupMemberMetadataValue } from '../../wire/generated/consumer-group-member-metadata-value.ts'
 import {
   type Assignment,
-  assignmentOf,
+  assignmentFromList,
   isSameAssignment,
   NO_PARTITIONS,
   toTopicPartitions,
@@ -115,8 +115,8 @@ export function withCurrentAssignment(
     memberEpoch: value.memberEpoch,
     previousMemberEpoch: value.previousMemberEpoch,
     state: memberStateFromId(value.state),
-    assignedPartitions: assignmentOf(value.assignedPartitions),
-    pendingRevocation: assignmentOf(value.partitionsPendingRevocation),
+    assignedPartitions: assignmentFromList(value.assignedPartitions),
+    pendingRevocation: assignmentFromList(value.partitionsPendingRevocation),
   }
 }
 
@@ -176,8 +176,8 @@ export function metadataBytesOf(member: ConsumerMember): number {
   return totalBytes
 }
 
-/** True if two members have the same epochs, state and partitions. */
-export function hasSameAssignment(left: ConsumerMember, right: ConsumerMember): boolean {
+/** True if two members have the same current assignment: the same epochs, state and partitions. */
+export function hasSameCurrentAssignment(left: ConsumerMember, right: ConsumerMember): boolean {
   return (
     left === right ||
     (left.memberEpoch === right.memberEpoch &&

@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { errorOf, GroupFixture, subscriptionOf, topicIdOf } from '../../testing/group-fixture.ts'
+import {
+  encodeSubscription,
+  GroupFixture,
+  responseErrorName,
+  testTopicId,
+} from '../../testing/group-fixture.ts'
 import { decodeConsumerAssignment, encodeConsumerAssignment } from '../../wire/consumer-protocol.ts'
 
-const ORDERS = { topic: 'orders', partitions: [0, 1, 2] }
+const ALL_ORDERS_PARTITIONS = { topic: 'orders', partitions: [0, 1, 2] }
 
 function encodeOrdersAssignment(userData: Buffer | null = null): Buffer {
-  return encodeConsumerAssignment({ assignedPartitions: [ORDERS], userData }, 1)
+  return encodeConsumerAssignment({ assignedPartitions: [ALL_ORDERS_PARTITIONS], userData }, 1)
 }
 
 /** Creates a classic group with one member that consumes `orders`, and returns the member id. */
@@ -22,7 +27,7 @@ async function createClassicGroup(
   return memberId
 }
 
-function groupTypeOf(fixture: GroupFixture): string | undefined {
+function getGroupType(fixture: GroupFixture): string | undefined {
   return fixture.coordinator.listGroups().find(({ groupId }) => groupId === 'shop')?.groupType
 }
 
@@ -30,11 +35,14 @@ function setMigrationPolicy(
   fixture: GroupFixture,
   migrationPolicy: 'upgrade' | 'downgrade' | 'disabled',
 ): void {
-  const { settings } = fixture
-  fixture.settings = { ...settings, consumer: { ...settings.consumer, migrationPolicy } }
+  const { coordinatorSettings } = fixture
+  fixture.coordinatorSettings = {
+    ...coordinatorSettings,
+    consumer: { ...coordinatorSettings.consumer, migrationPolicy },
+  }
 }
 
-async function consumerHeartbeatError(fixture: GroupFixture, memberId = 'n'): Promise<string | null> {
+async function sendHeartbeatAndGetError(fixture: GroupFixture, memberId = 'n'): Promise<string | null> {
   const response = fixture.consumerHeartbeat({ memberId })
   await fixture.settle()
   return response.error
@@ -53,7 +61,7 @@ describe('a classic group, when a consumer protocol member joins', () => {
     const response = fixture.consumerHeartbeat({ memberId: 'n' })
     await fixture.settle()
     expect(response.value).toMatchObject({ memberEpoch: 2, assignment: { topicPartitions: [] } })
-    expect(groupTypeOf(fixture)).toBe('consumer')
+    expect(getGroupType(fixture)).toBe('consumer')
     expect(fixture.heartbeat(classicMemberId, 1)).toBe('REBALANCE_IN_PROGRESS')
     const secondJoin = await rejoin(fixture, classicMemberId)
     expect(secondJoin).toMatchObject({
@@ -72,7 +80,7 @@ describe('a classic group, when a consumer protocol member joins', () => {
     const heartbeatResponse = fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: 2 })
     await fixture.settle()
     expect(heartbeatResponse.value?.assignment?.topicPartitions).toEqual([
-      { topicId: topicIdOf('orders'), partitions: [2] },
+      { topicId: testTopicId('orders'), partitions: [2] },
     ])
   })
 
@@ -80,8 +88,8 @@ describe('a classic group, when a consumer protocol member joins', () => {
     const fixture = new GroupFixture()
     const pendingJoin = fixture.join()
     await fixture.settle()
-    expect(await consumerHeartbeatError(fixture)).toBeNull()
-    expect(errorOf(pendingJoin.value)).toBe('REBALANCE_IN_PROGRESS')
+    expect(await sendHeartbeatAndGetError(fixture)).toBeNull()
+    expect(responseErrorName(pendingJoin.value)).toBe('REBALANCE_IN_PROGRESS')
     const secondJoin = await rejoin(fixture, pendingJoin.value?.memberId ?? '')
     expect(secondJoin).toMatchObject({ errorCode: 0, generationId: 1 })
   })
@@ -91,9 +99,9 @@ describe('a classic group, when a consumer protocol member joins', () => {
     const classicMemberId = await createClassicGroup(fixture)
     fixture.commit({ memberId: classicMemberId, generationId: 1, offset: 7 })
     await fixture.settle()
-    expect(await consumerHeartbeatError(fixture)).toBeNull()
+    expect(await sendHeartbeatAndGetError(fixture)).toBeNull()
     const restartedFixture = await fixture.restart()
-    expect(groupTypeOf(restartedFixture)).toBe('consumer')
+    expect(getGroupType(restartedFixture)).toBe('consumer')
     expect(await restartedFixture.committedOffset()).toBe(7)
     expect(await rejoin(restartedFixture, classicMemberId)).toMatchObject({ errorCode: 0 })
   })
@@ -103,19 +111,22 @@ describe('a classic group, when a consumer protocol member joins', () => {
       (fixture: GroupFixture) => setMigrationPolicy(fixture, 'disabled'),
       (fixture: GroupFixture) => setMigrationPolicy(fixture, 'downgrade'),
       (fixture: GroupFixture) => {
-        fixture.settings = { ...fixture.settings, consumer: { ...fixture.settings.consumer, maxSize: 0 } }
+        fixture.coordinatorSettings = {
+          ...fixture.coordinatorSettings,
+          consumer: { ...fixture.coordinatorSettings.consumer, maxSize: 0 },
+        }
       },
     ]) {
       const fixture = new GroupFixture()
       await createClassicGroup(fixture)
       preventUpgrade(fixture)
-      expect(await consumerHeartbeatError(fixture)).toBe('GROUP_ID_NOT_FOUND')
-      expect(groupTypeOf(fixture)).toBe('classic')
+      expect(await sendHeartbeatAndGetError(fixture)).toBe('GROUP_ID_NOT_FOUND')
+      expect(getGroupType(fixture)).toBe('classic')
     }
     for (const assignment of [encodeOrdersAssignment(Buffer.from('mine')), Buffer.from([0])]) {
       const fixture = new GroupFixture()
       await createClassicGroup(fixture, assignment)
-      expect(await consumerHeartbeatError(fixture)).toBe('GROUP_ID_NOT_FOUND')
+      expect(await sendHeartbeatAndGetError(fixture)).toBe('GROUP_ID_NOT_FOUND')
     }
     const connectFixture = new GroupFixture()
     connectFixture.join({
@@ -123,7 +134,7 @@ describe('a classic group, when a consumer protocol member joins', () => {
       protocols: [{ name: 'default', metadata: Buffer.alloc(0) }],
     })
     await connectFixture.advance(10_000)
-    expect(await consumerHeartbeatError(connectFixture)).toBe('GROUP_ID_NOT_FOUND')
+    expect(await sendHeartbeatAndGetError(connectFixture)).toBe('GROUP_ID_NOT_FOUND')
   })
 
   it('becomes a consumer group if it is empty, regardless of the migration policy', async () => {
@@ -132,9 +143,9 @@ describe('a classic group, when a consumer protocol member joins', () => {
     fixture.leave([{ memberId: classicMemberId }])
     await fixture.settle()
     setMigrationPolicy(fixture, 'disabled')
-    expect(await consumerHeartbeatError(fixture)).toBeNull()
-    expect(groupTypeOf(fixture)).toBe('consumer')
-    expect(groupTypeOf(await fixture.restart())).toBe('consumer')
+    expect(await sendHeartbeatAndGetError(fixture)).toBeNull()
+    expect(getGroupType(fixture)).toBe('consumer')
+    expect(getGroupType(await fixture.restart())).toBe('consumer')
   })
 })
 
@@ -148,13 +159,13 @@ describe('a consumer group, when classic members join', () => {
     await fixture.settle()
     const memberIdResponse = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
-    expect(errorOf(memberIdResponse.value)).toBe('MEMBER_ID_REQUIRED')
+    expect(responseErrorName(memberIdResponse.value)).toBe('MEMBER_ID_REQUIRED')
     const classicMemberId = memberIdResponse.value?.memberId ?? ''
     expect(await rejoin(fixture, classicMemberId)).toMatchObject({ errorCode: 0, generationId: 2 })
     return { fixture, classicMemberId }
   }
 
-  it('checks the generation and protocol of a classic member, and describes the type of each member', async () => {
+  it('validates the generation and protocol of a classic member, and reports the type of each member in ConsumerGroupDescribe', async () => {
     const { fixture, classicMemberId } = await createMixedGroup()
     expect(fixture.heartbeat(classicMemberId, 2)).toBe('NONE')
     expect(fixture.heartbeat(classicMemberId, 1)).toBe('ILLEGAL_GENERATION')
@@ -168,15 +179,17 @@ describe('a consumer group, when classic members join', () => {
 
   it('rejects a classic member whose protocols or protocol type are incompatible with the group', async () => {
     const { fixture } = await createMixedGroup()
-    const metadata = subscriptionOf(['orders'])
+    const metadata = encodeSubscription(['orders'])
     for (const request of [
       { protocols: [{ name: 'sticky', metadata }] },
       { protocolType: 'connect' },
       { protocols: [{ name: 'range', metadata: Buffer.alloc(0) }] },
     ]) {
-      const rejection = fixture.join({ memberId: 'k', ...request })
+      const rejectedJoin = fixture.join({ memberId: 'k', ...request })
       await fixture.settle()
-      expect(['INCONSISTENT_GROUP_PROTOCOL', 'INVALID_REQUEST']).toContain(errorOf(rejection.value))
+      expect(['INCONSISTENT_GROUP_PROTOCOL', 'INVALID_REQUEST']).toContain(
+        responseErrorName(rejectedJoin.value),
+      )
     }
   })
 
@@ -186,7 +199,7 @@ describe('a consumer group, when classic members join', () => {
     fixture.heartbeat(classicMemberId, 2)
     await fixture.advance(1_500)
     expect(fixture.heartbeat(classicMemberId, 2)).toBe('NONE')
-    for (let second = 0; second < 60; second += 5) {
+    for (let elapsedSeconds = 0; elapsedSeconds < 60; elapsedSeconds += 5) {
       fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: 1 })
       fixture.heartbeat(classicMemberId, 2)
       await fixture.advance(5_000)
@@ -207,7 +220,7 @@ describe('a consumer group, when classic members join', () => {
       leader: classicMemberId,
     })
     const restartedFixture = await fixture.restart()
-    expect(groupTypeOf(restartedFixture)).toBe('classic')
+    expect(getGroupType(restartedFixture)).toBe('classic')
     await expect(restartedFixture.coordinator.describeConsumerGroup('shop')).rejects.toMatchObject({
       errorName: 'GROUP_ID_NOT_FOUND',
       message: 'Group shop is not a consumer group.',
@@ -216,13 +229,13 @@ describe('a consumer group, when classic members join', () => {
 
   it('becomes a classic group when the session of the last consumer protocol member expires', async () => {
     const { fixture, classicMemberId } = await createMixedGroup()
-    for (let second = 0; second < 50; second += 5) {
+    for (let elapsedSeconds = 0; elapsedSeconds < 50; elapsedSeconds += 5) {
       const response = fixture.sync({ memberId: classicMemberId, generationId: 2 })
       await fixture.settle()
       void response
       await fixture.advance(5_000)
     }
-    expect(groupTypeOf(fixture)).toBe('classic')
+    expect(getGroupType(fixture)).toBe('classic')
   })
 
   it('remains a consumer group with classic members if the migration policy forbids the downgrade', async () => {
@@ -230,7 +243,7 @@ describe('a consumer group, when classic members join', () => {
     setMigrationPolicy(fixture, 'upgrade')
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
-    expect(groupTypeOf(fixture)).toBe('consumer')
+    expect(getGroupType(fixture)).toBe('consumer')
   })
 
   it('allows a static member to switch protocols in both directions', async () => {
@@ -246,11 +259,11 @@ describe('a consumer group, when classic members join', () => {
     await fixture.settle()
     expect(
       decodeConsumerAssignment(Buffer.from(syncResponse.value?.assignment ?? [])).assignedPartitions,
-    ).toEqual([ORDERS])
-    const heartbeat = fixture.consumerHeartbeat({ memberId: 'n2', instanceId: 'till-1' })
+    ).toEqual([ALL_ORDERS_PARTITIONS])
+    const heartbeatResponse = fixture.consumerHeartbeat({ memberId: 'n2', instanceId: 'till-1' })
     await fixture.settle()
-    expect(heartbeat.value?.assignment?.topicPartitions).toEqual([
-      { topicId: topicIdOf('orders'), partitions: [0, 1, 2] },
+    expect(heartbeatResponse.value?.assignment?.topicPartitions).toEqual([
+      { topicId: testTopicId('orders'), partitions: [0, 1, 2] },
     ])
     expect(fixture.heartbeat(memberId, 1, 'till-1')).toBe('FENCED_INSTANCE_ID')
   })
@@ -262,7 +275,7 @@ describe('a consumer group, when classic members join', () => {
       groupInstanceId: null,
     }))
     const outcomes = await fixture.coordinator.leaveGroup('shop', leavingMembers)
-    expect(outcomes.map(errorOf)).toEqual(['NONE', 'NONE', 'UNKNOWN_MEMBER_ID'])
+    expect(outcomes.map(responseErrorName)).toEqual(['NONE', 'NONE', 'UNKNOWN_MEMBER_ID'])
     expect(fixture.state()).toBe('Empty')
   })
 })
@@ -274,12 +287,12 @@ describe('an empty consumer group', () => {
     fixture.commit({ memberId: 'n', generationId: 1, supportsGroupErrorCodes: true, offset: 4 })
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
-    expect(errorOf(await rejoin(fixture, 'k'))).toBe('UNKNOWN_MEMBER_ID')
-    expect(groupTypeOf(fixture)).toBe('consumer')
+    expect(responseErrorName(await rejoin(fixture, 'k'))).toBe('UNKNOWN_MEMBER_ID')
+    expect(getGroupType(fixture)).toBe('consumer')
     await createClassicGroup(fixture)
-    expect(groupTypeOf(fixture)).toBe('classic')
+    expect(getGroupType(fixture)).toBe('classic')
     expect(await fixture.committedOffset()).toBe(4)
     const restartedFixture = await fixture.restart()
-    expect(groupTypeOf(restartedFixture)).toBe('classic')
+    expect(getGroupType(restartedFixture)).toBe('classic')
   })
 })

@@ -1,5 +1,5 @@
 /**
- * Converts a classic group with members to a consumer group, and back. The functions are pure. Source:
+ * Converts a non-empty classic group to a consumer group, and back. The functions are pure. Source:
  * KIP-848, Kafka's ConsumerGroup.fromClassicGroup, ClassicGroup.fromConsumerGroup.
  */
 import type { BrokerGroupSettings } from '../../config/broker-settings.ts'
@@ -129,7 +129,7 @@ export function toAssignment(
  * Encodes an assignment for a classic member. Uses the version of the member's encoded subscription (`metadata`), up to
  * `MAX_ASSIGNMENT_VERSION`.
  */
-export function toClassicAssignment(
+export function encodeClassicAssignment(
   assignment: Assignment,
   metadata: Buffer | undefined,
   image: ClusterImage,
@@ -157,18 +157,18 @@ export function canDowngrade(
 ): boolean {
   const { migrationPolicy } = change.settings.consumer
   if (migrationPolicy !== 'bidirectional' && migrationPolicy !== 'downgrade') return false
-  let remainingCount = change.joiningCount
+  let newMemberCount = change.joiningCount
   for (const { memberId, classic } of group.members.values()) {
     if (leavingIds.has(memberId)) continue
     if (classic === null) return false
-    remainingCount += 1
+    newMemberCount += 1
   }
-  return remainingCount > 0 && remainingCount <= change.settings.maxSize
+  return newMemberCount > 0 && newMemberCount <= change.settings.maxSize
 }
 
 /**
- * Converts a consumer group that has only classic members to a stable classic group. Each member gets its target
- * assignment.
+ * Converts a consumer group that has only classic members to a stable classic group. Each member's target assignment
+ * becomes its classic assignment.
  */
 export function toClassicGroup(
   group: ConsumerGroup,
@@ -200,7 +200,7 @@ export function toClassicGroup(
         },
       })
       const target = group.targetAssignmentOf(context.replacedIds.get(member.memberId) ?? member.memberId)
-      classicMember.assignment = toClassicAssignment(target, protocols[0]?.metadata, context.image)
+      classicMember.assignment = encodeClassicAssignment(target, protocols[0]?.metadata, context.image)
       return classicMember
     }),
   })

@@ -20,7 +20,7 @@ import type { ConsumerMember, MemberState } from './member.ts'
 export interface ReconcileInput {
   readonly target: Assignment
   readonly targetEpoch: number
-  /** The member that owns a partition. A member owns a partition until it has revoked it. */
+  /** Returns the id of the member that owns a partition. A member owns a partition until it has revoked it. */
   readonly ownerOf: (topicId: Uuid, partition: number) => string | undefined
   /** The ids of the topics that the member subscribes to. Topics that do not exist are not included. */
   readonly subscribedTopicIds: ReadonlySet<Uuid>
@@ -65,15 +65,15 @@ function computeNextAssignment(member: ConsumerMember, input: ReconcileInput): C
       pendingRevocation: revokedPartitions,
     })
   }
-  const missingPartitions = difference(target, keptPartitions)
+  const partitionsToAssign = difference(target, keptPartitions)
   // A partition that the member has just revoked can be assigned to it again.
-  const freePartitions = filterPartitions(missingPartitions, (topicId, partition) => {
+  const freePartitions = filterPartitions(partitionsToAssign, (topicId, partition) => {
     const owner = ownerOf(topicId, partition)
     return owner === undefined || hasPartition(member.pendingRevocation, topicId, partition)
   })
-  const areAllMissingFree = difference(missingPartitions, freePartitions).size === 0
+  const canAssignAll = difference(partitionsToAssign, freePartitions).size === 0
   return withNextState(member, {
-    state: areAllMissingFree ? 'stable' : 'unreleased',
+    state: canAssignAll ? 'stable' : 'unreleased',
     epoch: targetEpoch,
     assignedPartitions: union(keptPartitions, freePartitions),
     pendingRevocation: NO_PARTITIONS,

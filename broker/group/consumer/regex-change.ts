@@ -11,7 +11,7 @@ export interface RegexChange {
   readonly hasChanged: boolean
   /** True if the group epoch must increase immediately, because the matching topics are already known. */
   readonly increasesEpoch: boolean
-  /** True if the regular expression is new to the group. The coordinator must then search for the matching topics. */
+  /** True if the regular expression is new to the group. The coordinator must then look up the matching topics. */
   readonly mustResolveRegex: boolean
   readonly records: readonly ConsumerRecord[]
 }
@@ -23,7 +23,7 @@ const NO_CHANGE: RegexChange = {
   records: [],
 }
 
-/** Compares the old and the new subscription of a member. @throws KafkaError INVALID_REGULAR_EXPRESSION. */
+/** Compares the old and the new regular expression of a member. @throws KafkaError INVALID_REGULAR_EXPRESSION. */
 export function decideRegexChange(
   group: ConsumerGroup,
   previousMember: ConsumerMember,
@@ -58,7 +58,7 @@ export function decideRegexChange(
 export function decideRegexTopics(
   group: ConsumerGroup,
   topicsByRegex: ReadonlyMap<string, ReadonlySet<string>>,
-  source: {
+  lookup: {
     readonly image: ClusterImage
     readonly version: number
     readonly nowMs: number
@@ -73,17 +73,17 @@ export function decideRegexTopics(
     if (!group.regexSubscriberCounts.has(regularExpression)) continue
     const storedRegex = group.regexes.get(regularExpression)
     const hasSameTopics = storedRegex !== undefined && isSameSet(storedRegex.topics, topics)
-    if (hasSameTopics && !source.mustStore) continue
+    if (hasSameTopics && !lookup.mustStore) continue
     increasesEpoch ||= !hasSameTopics
-    regexes.set(regularExpression, { topics, version: source.version, timestampMs: source.nowMs })
+    regexes.set(regularExpression, { topics, version: lookup.version, timestampMs: lookup.nowMs })
     records.push({
       type: 'consumerRegex',
       key: { groupId, regularExpression },
-      value: { topics: [...topics].sort(), version: source.version, timestamp: source.nowMs },
+      value: { topics: [...topics].sort(), version: lookup.version, timestamp: lookup.nowMs },
     })
   }
   const subscribedTopics = () => countSubscribersByTopic(group.members.values(), regexes).keys()
-  const context = { image: source.image, mustCheckTopics: true, increasesEpoch }
+  const context = { image: lookup.image, mustCheckTopics: true, increasesEpoch }
   return [...records, ...decideEpoch(group, subscribedTopics, context).records]
 }
 

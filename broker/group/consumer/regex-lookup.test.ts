@@ -4,7 +4,7 @@ import { createLogger, type LogRecord } from '../../base/logger.ts'
 import { MAX_REGEX_MATCH_MS } from '../limits.ts'
 import { lookUpRegexes } from './regex-lookup.ts'
 
-/** A clock that advances by one millisecond with each of the first `slowCallCount` calls of `monotonicMs`. */
+/** A clock that advances by one millisecond on each of the first `slowCallCount` calls to `monotonicMs`. */
 class SlowClock extends ManualClock {
   #remainingSlowCalls: number
 
@@ -45,7 +45,7 @@ function startLookup(regexes: readonly string[], topics: readonly string[], slow
 
 const createTopicNames = (count: number) => Array.from({ length: count }, (_, index) => `topic-${index}`)
 
-describe('the lookup of regular expressions', () => {
+describe('the topic lookup for regex subscriptions', () => {
   it('asynchronously finds the topics that match each expression', () => {
     const { clock, result } = startLookup(['or.*', 'nothing', '('], ['orders', 'clicks'])
     expect(result.topicsByRegex).toBeNull()
@@ -79,7 +79,7 @@ describe('the lookup of regular expressions', () => {
     expect([...(result.topicsByRegex?.get('.*') ?? ['missing'])]).toEqual([])
     expect([...(result.topicsByRegex?.get('.*-7') ?? [])]).toEqual(['topic-7'])
     expect(logs.map(({ message }) => message)).toEqual([
-      'the topic search failed, so the regular expression is treated as matching no topics',
+      'the topic lookup failed, so the regular expression is treated as matching no topics',
     ])
   })
 })

@@ -10,7 +10,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import { MAX_REGEX_LOOKUP_MS, MAX_REGEX_MATCH_MS } from '../limits.ts'
 import { compileTopicRegex } from './topic-regex.ts'
 
-/** The expressions, the topics, and the callback for the result. */
+/** The input of a lookup: the regular expressions, the topic names to match, and the callback for the result. */
 export interface RegexLookup {
   readonly clock: Clock
   readonly logger: Logger
@@ -64,7 +64,7 @@ function* findTopics(
       // compile.
       if (!(error instanceof KafkaError)) throw error
       matchingTopics.clear()
-      logger.warn('the topic search failed, so the regular expression is treated as matching no topics', {
+      logger.warn('the topic lookup failed, so the regular expression is treated as matching no topics', {
         regex,
         error: describeError(error),
       })

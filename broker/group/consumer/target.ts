@@ -31,7 +31,7 @@ export interface TargetInput {
 /** A new target assignment by member id, and the records that store it. */
 export interface TargetDecision {
   readonly assignments: ReadonlyMap<string, Assignment>
-  /** Records of the changed assignments and of the new assignment epoch. */
+  /** One record for each changed assignment, and one for the new target epoch. */
   readonly records: readonly ConsumerRecord[]
 }
 
@@ -68,7 +68,7 @@ export function targetRecord(groupId: string, memberId: string, assignment: Assi
   }
 }
 
-/** The assignor that the members select most often, or null if no member selects one. */
+/** The assignor that the largest number of members selects, or null if no member selects one. */
 export function preferredAssignor(members: Iterable<ConsumerMember>): string | null {
   const votes = new Map<string, number>()
   for (const { serverAssignor } of members) {

@@ -7,8 +7,8 @@ function matches(pattern: string, text: string): boolean {
   return compileTopicRegex(pattern).matches(text)
 }
 
-/** Returns the error message, or null if the expression is valid. */
-function errorMessageFor(pattern: string): string | null {
+/** Compiles a regular expression and returns the error message, or null if the expression is valid. */
+function getCompileError(pattern: string): string | null {
   try {
     compileTopicRegex(pattern)
     return null
@@ -76,26 +76,26 @@ describe('a regular expression', () => {
     '\\p{Nope}',
     'a{3,2}',
   ])('is rejected if its syntax is invalid: %s', (pattern) => {
-    expect(errorMessageFor(pattern)).not.toBeNull()
+    expect(getCompileError(pattern)).not.toBeNull()
   })
 
   it('is rejected with the same error message as in Kafka', () => {
-    expect(errorMessageFor('(a')).toBe(
+    expect(getCompileError('(a')).toBe(
       'SubscribedTopicRegex `(a` is not a valid regular expression: missing closing ).',
     )
   })
 
   it('is rejected if it exceeds the limit for repeat count, size, length or nesting depth', () => {
-    expect(errorMessageFor('(a{500}){3}')).toContain('invalid repeat count')
-    expect(errorMessageFor('(((){1000}){1000}){1000}')).toContain('expression too large')
-    expect(errorMessageFor('(a?){900}'.repeat(3))).toContain('expression too large')
-    expect(errorMessageFor('a'.repeat(8_001))).toContain('expression too long')
-    expect(errorMessageFor(`${'('.repeat(1_100)}${')'.repeat(1_100)}`)).toContain(
+    expect(getCompileError('(a{500}){3}')).toContain('invalid repeat count')
+    expect(getCompileError('(((){1000}){1000}){1000}')).toContain('expression too large')
+    expect(getCompileError('(a?){900}'.repeat(3))).toContain('expression too large')
+    expect(getCompileError('a'.repeat(8_001))).toContain('expression too long')
+    expect(getCompileError(`${'('.repeat(1_100)}${')'.repeat(1_100)}`)).toContain(
       'expression nests too deeply',
     )
   })
 
-  it('throws no unexpected error for any combination of operators', () => {
+  it('either compiles or fails with INVALID_REGULAR_EXPRESSION for random combinations of operators', () => {
     const random = new SeededRandom(1)
     const patternFragments = [
       'a',
@@ -124,7 +124,7 @@ describe('a regular expression', () => {
         { length: 1 + random.below(6) },
         () => patternFragments[random.below(patternFragments.length)],
       ).join('')
-      if (errorMessageFor(pattern) === null) validCount += 1
+      if (getCompileError(pattern) === null) validCount += 1
     }
     expect(validCount).toBeGreaterThan(100)
   })

@@ -17,23 +17,23 @@ export interface TopicRegex {
 }
 
 /** @throws KafkaError INVALID_REGULAR_EXPRESSION if the expression is invalid or exceeds a limit. */
-export function compileTopicRegex(text: string): TopicRegex {
-  if (text.length > MAX_REGEX_LENGTH) throw invalidRegexError(text, 'expression too long')
-  const regex = compile(text)
-  if (regex.programSize() > MAX_REGEX_INSTRUCTIONS) throw invalidRegexError(text, 'expression too large')
+export function compileTopicRegex(pattern: string): TopicRegex {
+  if (pattern.length > MAX_REGEX_LENGTH) throw invalidRegexError(pattern, 'expression too long')
+  const regex = compile(pattern)
+  if (regex.programSize() > MAX_REGEX_INSTRUCTIONS) throw invalidRegexError(pattern, 'expression too large')
   return { matches: (topic) => regex.testExact(topic) }
 }
 
-function compile(text: string): RE2JS {
+function compile(pattern: string): RE2JS {
   try {
-    return RE2JS.compile(text)
+    return RE2JS.compile(pattern)
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error
-    throw invalidRegexError(text, error.getDescription(), error)
+    throw invalidRegexError(pattern, error.getDescription(), error)
   }
 }
 
-function invalidRegexError(text: string, problem: string, cause?: Error): KafkaError {
-  const message = `SubscribedTopicRegex \`${text}\` is not a valid regular expression: ${problem}.`
+function invalidRegexError(pattern: string, problem: string, cause?: Error): KafkaError {
+  const message = `SubscribedTopicRegex \`${pattern}\` is not a valid regular expression: ${problem}.`
   return new KafkaError('INVALID_REGULAR_EXPRESSION', message, { cause })
 }

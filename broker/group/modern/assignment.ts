@@ -16,7 +16,7 @@ export const NO_PARTITIONS: Assignment = new Map()
 const NO_PARTITION_IDS: ReadonlySet<number> = new Set()
 
 /** Creates an assignment from a list; merges duplicate topics. */
-export function assignmentOf(topics: readonly TopicPartitionList[]): Assignment {
+export function assignmentFromList(topics: readonly TopicPartitionList[]): Assignment {
   const assignment = new Map<Uuid, Set<number>>()
   for (const { topicId, partitions } of topics) {
     if (partitions.length === 0) continue

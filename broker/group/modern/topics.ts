@@ -18,14 +18,14 @@ export function topicIdsOf(names: Iterable<string>, image: ClusterImage): Set<Uu
 }
 
 /** Partitions of one topic, with its id and name. */
-export interface NamedPartitions {
+export interface NamedTopicPartitions {
   readonly topicId: Uuid
   readonly topicName: string
   readonly partitions: number[]
 }
 
 /** Converts an assignment to a list with topic names; omits deleted topics. */
-export function withTopicNames(assignment: Assignment, image: ClusterImage): NamedPartitions[] {
+export function withTopicNames(assignment: Assignment, image: ClusterImage): NamedTopicPartitions[] {
   return toTopicPartitions(assignment).flatMap(({ topicId, partitions }) => {
     const topicName = image.topics.getById(topicId)?.name
     return topicName === undefined ? [] : [{ topicId, topicName, partitions }]

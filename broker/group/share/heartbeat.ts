@@ -72,7 +72,8 @@ export function decideShareHeartbeat(
     !isSameList(member.subscribedTopicNames, updatedMember.subscribedTopicNames) ||
     metadataHash !== group.metadataHash ||
     hasUnassignedPartitions(draftGroup, image)
-  if (increasesEpoch) addRecord(groupRecord(group.groupId, { epoch: group.groupEpoch + 1, metadataHash }))
+  if (increasesEpoch)
+    addRecord(groupEpochRecord(group.groupId, { epoch: group.groupEpoch + 1, metadataHash }))
   if (draftGroup.groupEpoch > draftGroup.assignmentEpoch)
     for (const record of decideTargets(draftGroup, image)) addRecord(record)
   const { memberEpoch, assignedPartitions } = updatedMember
@@ -97,10 +98,14 @@ export function decideShareHeartbeat(
 }
 
 /**
- * Returns the records that remove a member that leaves or is fenced. The next heartbeat of another member triggers new
- * target assignments.
+ * Returns the records that remove a member that leaves or is fenced. New target assignments are computed on the next
+ * heartbeat of another member.
  */
-export function decideShareLeave(group: ShareGroup, memberId: string, image: ClusterImage): ShareRecord[] {
+export function decideShareMemberRemoval(
+  group: ShareGroup,
+  memberId: string,
+  image: ClusterImage,
+): ShareRecord[] {
   const { groupId } = group
   const draftGroup = group.copy()
   const tombstones: ShareRecord[] = [
@@ -110,19 +115,19 @@ export function decideShareLeave(group: ShareGroup, memberId: string, image: Clu
   ]
   for (const record of tombstones) draftGroup.replay(record)
   const metadataHash = hashOfTopics(draftGroup.subscribedTopicNames, image)
-  return [...tombstones, groupRecord(groupId, { epoch: group.groupEpoch + 1, metadataHash })]
+  return [...tombstones, groupEpochRecord(groupId, { epoch: group.groupEpoch + 1, metadataHash })]
 }
 
 /** Returns the record that stores the group epoch and the metadata hash. */
-export function groupRecord(
+export function groupEpochRecord(
   groupId: string,
   value: { readonly epoch: number; readonly metadataHash: number },
 ): ShareRecord {
   return { type: 'shareGroup', key: { groupId }, value }
 }
 
-/** The tombstones of a group. */
-export function shareRemovalRecords(group: ShareGroup): ShareRecord[] {
+/** The tombstones that delete a share group and all its members. */
+export function shareGroupRemovalRecords(group: ShareGroup): ShareRecord[] {
   const { groupId } = group
   const memberTombstones = [...new Set([...group.members.keys(), ...group.targetAssignments.keys()])].flatMap(
     (memberId): ShareRecord[] => [

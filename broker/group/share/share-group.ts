@@ -3,7 +3,7 @@
  * initialized. Only `replay` changes this state.
  */
 import type { Uuid } from '../../wire/reader.ts'
-import { type Assignment, assignmentOf, NO_PARTITIONS } from '../modern/assignment.ts'
+import { type Assignment, assignmentFromList, NO_PARTITIONS } from '../modern/assignment.ts'
 import { JOIN_EPOCH } from '../modern/membership.ts'
 import type { ShareRecord } from './share-records.ts'
 
@@ -23,7 +23,7 @@ export interface ShareMember {
   readonly assignedPartitions: Assignment
 }
 
-/** Partitions of one topic that have share state or are being initialized. */
+/** The partitions of one topic whose share state is initialized or is being initialized. */
 export interface TopicWithShareState {
   readonly topicId: Uuid
   readonly topicName: string
@@ -31,13 +31,13 @@ export interface TopicWithShareState {
 }
 
 /** The partitions for which the share coordinator stores state, grouped by the lifecycle phase of that state. */
-export interface StatePartitions {
+export interface ShareStatePartitions {
   readonly initializing: readonly TopicWithShareState[]
   readonly initialized: readonly TopicWithShareState[]
   readonly deleting: readonly { readonly topicId: Uuid; readonly topicName: string }[]
 }
 
-const NO_STATE_PARTITIONS: StatePartitions = { initializing: [], initialized: [], deleting: [] }
+const NO_STATE_PARTITIONS: ShareStatePartitions = { initializing: [], initialized: [], deleting: [] }
 
 /** One share group. */
 export class ShareGroup {
@@ -79,13 +79,13 @@ export class ShareGroup {
     return this.#members.size === 0 ? 'Empty' : 'Stable'
   }
 
-  get statePartitions(): StatePartitions {
+  get statePartitions(): ShareStatePartitions {
     return this.#statePartitions
   }
 
   /** The partitions whose share state is initialized. Only these partitions can be assigned. */
   get initialized(): Assignment {
-    this.#initializedPartitions ??= assignmentOf(this.#statePartitions.initialized)
+    this.#initializedPartitions ??= assignmentFromList(this.#statePartitions.initialized)
     return this.#initializedPartitions
   }
 
@@ -126,7 +126,7 @@ export class ShareGroup {
     return copy
   }
 
-  /** Applies one record. On a `shareGroup` tombstone, the caller (`ShareGroups`) removes the group. */
+  /** Applies one record. On a `shareGroup` tombstone, the caller (`ShareGroupComponents`) removes the group. */
   replay(record: ShareRecord): void {
     switch (record.type) {
       case 'shareGroup':
@@ -142,7 +142,7 @@ export class ShareGroup {
       case 'shareMemberTarget': {
         const { memberId } = record.key
         if (record.value === null) this.#targetAssignments.delete(memberId)
-        else this.#targetAssignments.set(memberId, assignmentOf(record.value.topicPartitions))
+        else this.#targetAssignments.set(memberId, assignmentFromList(record.value.topicPartitions))
         this.#targetPartitions = null
         return
       }
@@ -192,7 +192,7 @@ export class ShareGroup {
       ...member,
       memberEpoch: value?.memberEpoch ?? JOIN_EPOCH,
       previousMemberEpoch: value?.previousMemberEpoch ?? JOIN_EPOCH,
-      assignedPartitions: value === null ? NO_PARTITIONS : assignmentOf(value.assignedPartitions),
+      assignedPartitions: value === null ? NO_PARTITIONS : assignmentFromList(value.assignedPartitions),
     })
   }
 }

@@ -11,13 +11,19 @@ import type { ShareStateStore } from '../../share/state-store.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { GroupsContext, GroupsOfType, ListedGroup } from '../groups-of-type.ts'
 import { FENCE_RETRY_BACKOFF_MS } from '../limits.ts'
-import { type Assignment, assignmentOf, difference, toTopicPartitions, union } from '../modern/assignment.ts'
+import {
+  type Assignment,
+  assignmentFromList,
+  difference,
+  toTopicPartitions,
+  union,
+} from '../modern/assignment.ts'
 import { MemberTimers } from '../modern/member-timers.ts'
 import type { ConsumerOrShareRecord, CoordinatorRecord } from '../records.ts'
-import { decideShareLeave, shareRemovalRecords, subscribedPartitions } from './heartbeat.ts'
+import { decideShareMemberRemoval, shareGroupRemovalRecords, subscribedPartitions } from './heartbeat.ts'
 import { ShareGroup } from './share-group.ts'
 import { isShareRecord } from './share-records.ts'
-import { statesRecord } from './states-record.ts'
+import { buildStatePartitionMetadataRecord } from './state-partition-metadata-record.ts'
 
 /** The protocol type in a ListGroups response. */
 const PROTOCOL_TYPE = 'share'
@@ -127,7 +133,7 @@ export class ShareGroups implements GroupsOfType {
   }
 
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
-    return shareRemovalRecords(this.#requireGroup(groupId))
+    return shareGroupRemovalRecords(this.#requireGroup(groupId))
   }
 
   onRemoved(): void {}
@@ -157,33 +163,38 @@ export class ShareGroups implements GroupsOfType {
       clock.monotonicMs() - transientState.lastFailureMs < settings().share.initializeRetryMs
     if (transientState.isInitializing || isBackingOff) return
     transientState.isInitializing = true
-    this.context.inBackground(
+    this.context.runInBackground(
       this.#initialize(groupId, uninitializedPartitions).finally(() => {
         transientState.isInitializing = false
       }),
     )
   }
 
-  /** Deletes the share states of an empty group, before the group itself is deleted. Rejects with KafkaError. */
+  /**
+   * Deletes the share states of an empty group, before the group itself is deleted. On failure, rejects with a
+   * KafkaError.
+   */
   async removeShareStates(groupId: string): Promise<void> {
     const { initialized, initializing } = this.#requireGroup(groupId).statePartitions
-    const partitionsWithState = union(assignmentOf(initialized), assignmentOf(initializing))
+    const partitionsWithState = union(assignmentFromList(initialized), assignmentFromList(initializing))
     await Promise.all(
       toTopicPartitions(partitionsWithState).flatMap(({ topicId, partitions }) =>
         partitions.map((partition) => this.stateStore.remove({ groupId, topicId, partition })),
       ),
-    ) // There is at most one concurrent call for each partition with share state.
+    ) // Concurrency is bounded by the number of partitions with share state.
   }
 
   async #initialize(groupId: string, uninitializedPartitions: Assignment): Promise<void> {
     const { context } = this
-    const previousGroup = this.#requireGroup(groupId)
+    const groupAtStart = this.#requireGroup(groupId)
     const allInitializing = union(
-      assignmentOf(previousGroup.statePartitions.initializing),
+      assignmentFromList(groupAtStart.statePartitions.initializing),
       uninitializedPartitions,
     )
-    await context.write([statesRecord(previousGroup, context.image, { initializing: allInitializing })])
-    const stateEpoch = previousGroup.groupEpoch
+    await context.write([
+      buildStatePartitionMetadataRecord(groupAtStart, context.image, { initializing: allInitializing }),
+    ])
+    const stateEpoch = groupAtStart.groupEpoch
     const initializedTopics: { topicId: string; partitions: number[] }[] = []
     const failures: KafkaError[] = []
     await Promise.all(
@@ -212,11 +223,17 @@ export class ShareGroups implements GroupsOfType {
     }
     const group = this.find(groupId)
     if (group === undefined || initializedTopics.length === 0) return
-    const newlyInitialized = assignmentOf(initializedTopics)
-    const stillInitializing = difference(assignmentOf(group.statePartitions.initializing), newlyInitialized)
+    const newlyInitialized = assignmentFromList(initializedTopics)
+    const stillInitializing = difference(
+      assignmentFromList(group.statePartitions.initializing),
+      newlyInitialized,
+    )
     const allInitialized = union(group.initialized, newlyInitialized)
     await context.write([
-      statesRecord(group, context.image, { initializing: stillInitializing, initialized: allInitialized }),
+      buildStatePartitionMetadataRecord(group, context.image, {
+        initializing: stillInitializing,
+        initialized: allInitialized,
+      }),
     ])
   }
 
@@ -225,7 +242,9 @@ export class ShareGroups implements GroupsOfType {
     const group = this.find(owner.groupId)
     if (group?.members.has(owner.memberId) !== true) return
     this.context.logger.info('fencing member', { group: owner.groupId, member: owner.memberId })
-    this.context.inBackground(this.context.write(decideShareLeave(group, owner.memberId, this.context.image)))
+    this.context.runInBackground(
+      this.context.write(decideShareMemberRemoval(group, owner.memberId, this.context.image)),
+    )
     if (this.find(owner.groupId)?.members.has(owner.memberId) !== true) return
     this.#timers.set(owner, 'session', {
       delayMs: FENCE_RETRY_BACKOFF_MS,

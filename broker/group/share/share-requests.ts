@@ -1,6 +1,6 @@
 /**
- * Handles the heartbeat, describe and start offset requests of share groups. A method that changes a group resolves
- * when the change is committed.
+ * Handles ShareGroupHeartbeat and ShareGroupDescribe requests, and the requests that read or change start offsets. A
+ * method that changes a group resolves when the change is committed.
  */
 import type { ShareGroupDescribeResponseDescribedGroupInput } from '../../wire/generated/share-group-describe.ts'
 import type {
@@ -9,7 +9,13 @@ import type {
 } from '../../wire/generated/share-group-heartbeat.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { type Uuid, ZERO_UUID } from '../../wire/reader.ts'
-import { assignmentOf, difference, NO_PARTITIONS, toTopicPartitions, union } from '../modern/assignment.ts'
+import {
+  assignmentFromList,
+  difference,
+  NO_PARTITIONS,
+  toTopicPartitions,
+  union,
+} from '../modern/assignment.ts'
 import {
   checkGroupSize,
   type GroupClient,
@@ -18,10 +24,10 @@ import {
   unknownMemberError,
 } from '../modern/membership.ts'
 import { withTopicNames } from '../modern/topics.ts'
-import { decideShareHeartbeat, decideShareLeave, groupRecord } from './heartbeat.ts'
+import { decideShareHeartbeat, decideShareMemberRemoval, groupEpochRecord } from './heartbeat.ts'
 import { ShareGroup } from './share-group.ts'
 import type { ShareGroups } from './share-groups.ts'
-import { statesRecord } from './states-record.ts'
+import { buildStatePartitionMetadataRecord } from './state-partition-metadata-record.ts'
 
 /** The name of the only assignor for share groups. */
 const ASSIGNOR = 'simple'
@@ -43,7 +49,7 @@ export interface ShareOffsetOutcome {
 }
 
 /** A partition in a request for start offsets. */
-export interface NamedPartition {
+export interface NamedTopicPartition {
   readonly topicName: string
   readonly topicId: Uuid
   readonly partition: number
@@ -51,8 +57,8 @@ export interface NamedPartition {
 
 const WHOLE_TOPIC = -1
 
-/** Requests to the share groups of one shard. */
-export class ShareRequests {
+/** Handles the requests to the share groups of one shard. */
+export class ShareRequestHandler {
   readonly #groups: ShareGroups
 
   constructor(groups: ShareGroups) {
@@ -61,7 +67,7 @@ export class ShareRequests {
 
   /**
    * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller must validate the request
-   * first. Rejects with KafkaError.
+   * first. On failure, rejects with a KafkaError.
    */
   async heartbeat(
     request: ShareGroupHeartbeatRequest,
@@ -140,7 +146,7 @@ export class ShareRequests {
         }
       }),
     ) // Concurrency is bounded by the size of the request.
-    const newlyInitialized = assignmentOf(
+    const newlyInitialized = assignmentFromList(
       outcomes
         .filter(({ error }) => error === null)
         .map(({ topicId, partition }) => ({ topicId, partitions: [partition] })),
@@ -148,13 +154,13 @@ export class ShareRequests {
     const existingGroup = this.#groups.find(groupId)
     const currentGroup = existingGroup ?? group
     const stillInitializing = difference(
-      assignmentOf(currentGroup.statePartitions.initializing),
+      assignmentFromList(currentGroup.statePartitions.initializing),
       newlyInitialized,
     )
     const allInitialized = union(currentGroup.initialized, newlyInitialized)
     await context.write([
-      ...(existingGroup === undefined ? [groupRecord(groupId, { epoch: 0, metadataHash: 0 })] : []),
-      statesRecord(currentGroup, context.image, {
+      ...(existingGroup === undefined ? [groupEpochRecord(groupId, { epoch: 0, metadataHash: 0 })] : []),
+      buildStatePartitionMetadataRecord(currentGroup, context.image, {
         initializing: stillInitializing,
         initialized: allInitialized,
       }),
@@ -197,14 +203,14 @@ export class ShareRequests {
       outcomes.filter(({ error }) => error === null).map(({ topicId }) => topicId),
     )
     if (currentGroup === undefined || removedTopicIds.size === 0) return outcomes
-    const remainingPartitions = assignmentOf(
+    const remainingPartitions = assignmentFromList(
       currentGroup.statePartitions.initialized.filter(({ topicId }) => !removedTopicIds.has(topicId)),
     )
-    const stillInitializing = assignmentOf(
+    const stillInitializing = assignmentFromList(
       currentGroup.statePartitions.initializing.filter(({ topicId }) => !removedTopicIds.has(topicId)),
     )
     await context.write([
-      statesRecord(currentGroup, context.image, {
+      buildStatePartitionMetadataRecord(currentGroup, context.image, {
         initializing: stillInitializing,
         initialized: remainingPartitions,
       }),
@@ -218,7 +224,7 @@ export class ShareRequests {
   partitionsToDescribe(
     groupId: string,
     topics: readonly { readonly topicName: string; readonly partitions: readonly number[] }[] | null,
-  ): NamedPartition[] {
+  ): NamedTopicPartition[] {
     const { image } = this.#groups.context
     if (topics !== null) {
       return topics.flatMap(({ topicName, partitions }) =>
@@ -239,7 +245,7 @@ export class ShareRequests {
     const group = this.#requireGroup(groupId)
     const { context } = this.#groups
     if (!group.members.has(memberId)) throw unknownMemberError(groupId, memberId)
-    await context.write(decideShareLeave(group, memberId, context.image))
+    await context.write(decideShareMemberRemoval(group, memberId, context.image))
     return { errorCode: 0, memberId, memberEpoch: LEAVE_EPOCH, heartbeatIntervalMs: 0 }
   }
 

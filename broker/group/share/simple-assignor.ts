@@ -1,13 +1,13 @@
 /**
- * The assignor of share groups. Every partition gets at least one member. When there are more members than
- * partitions, members share partitions. Members keep their previous partitions as long as the assignment stays
- * balanced.
+ * The assignor of share groups. Every partition is assigned to at least one member. When there are more members than
+ * partitions, several members read the same partition. Members keep their previous partitions as long as the assignment
+ * stays balanced.
  *
  * Source: KIP-932, SimpleAssignor. Unlike Kafka, Loupe balances each topic separately if members subscribe to
  * different topics.
  */
 import type { Uuid } from '../../wire/reader.ts'
-import { type Assignment, assignmentOf, hasPartition, NO_PARTITIONS } from '../modern/assignment.ts'
+import { type Assignment, assignmentFromList, hasPartition, NO_PARTITIONS } from '../modern/assignment.ts'
 
 /** A member and its previous assignment. `topicIds` contains only subscribed topics that exist. */
 export interface AssignorMember {
@@ -52,7 +52,9 @@ export function assignSharePartitions(
       memberId,
       partitionList.length === 0
         ? NO_PARTITIONS
-        : assignmentOf(partitionList.map(({ topicId, partition }) => ({ topicId, partitions: [partition] }))),
+        : assignmentFromList(
+            partitionList.map(({ topicId, partition }) => ({ topicId, partitions: [partition] })),
+          ),
     ]),
   )
 }
@@ -67,20 +69,20 @@ function assignOneMemberPerPartition(
 ): ReadonlyMap<string, TopicPartition[]> {
   const minPartitionsPerMember = Math.floor(partitionList.length / members.length)
   let remainingExtraCount = partitionList.length % members.length
-  const freePartitions = new Set(partitionList)
+  const unassignedPartitions = new Set(partitionList)
   const assignments = new Map<string, TopicPartition[]>()
   for (const { memberId, previousAssignment } of members) {
     const keptPartitions: TopicPartition[] = []
-    for (const partition of freePartitions) {
+    for (const partition of unassignedPartitions) {
       if (!hasPartition(previousAssignment, partition.topicId, partition.partition)) continue
       if (keptPartitions.length >= minPartitionsPerMember + (remainingExtraCount > 0 ? 1 : 0)) break
       keptPartitions.push(partition)
     }
     if (keptPartitions.length > minPartitionsPerMember) remainingExtraCount -= 1
-    for (const partition of keptPartitions) freePartitions.delete(partition)
+    for (const partition of keptPartitions) unassignedPartitions.delete(partition)
     assignments.set(memberId, keptPartitions)
   }
-  const remainingPartitions = [...freePartitions]
+  const remainingPartitions = [...unassignedPartitions]
   for (const targetCount of [minPartitionsPerMember, minPartitionsPerMember + 1]) {
     for (const memberPartitions of assignments.values())
       while (memberPartitions.length < targetCount && remainingPartitions.length > 0)

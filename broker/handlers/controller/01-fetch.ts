@@ -11,7 +11,7 @@ import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import { controllerHandler } from './services.ts'
 
-/** A request sends this value as its leader epoch to skip the epoch check. */
+/** If the leader epoch in a request has this value, the epoch is not checked. */
 const ANY_EPOCH = -1
 
 /**
@@ -90,11 +90,11 @@ function leadershipErrorResponse(
   quorum: QuorumDriver,
   requestedPartition: FetchRequestPartition,
 ): FetchResponsePartitionInput | null {
-  const error = checkEpochAndLeadership(quorum, requestedPartition)
+  const error = findLeadershipError(quorum, requestedPartition)
   return error === null ? null : partitionResponse(quorum, { errorCode: errorCode(error) })
 }
 
-function checkEpochAndLeadership(
+function findLeadershipError(
   quorum: QuorumDriver,
   { currentLeaderEpoch }: FetchRequestPartition,
 ): ErrorName | null {
@@ -112,18 +112,20 @@ function invalidPositionResponse(
   quorum: QuorumDriver,
   requestedPartition: FetchRequestPartition,
 ): FetchResponsePartitionInput | null {
-  const check = quorum.checkFetchPosition(requestedPartition)
-  switch (check.type) {
+  const positionCheck = quorum.checkFetchPosition(requestedPartition)
+  switch (positionCheck.type) {
     case 'valid':
       return null
     case 'outOfRange':
       return partitionResponse(quorum, { errorCode: errorCode('OFFSET_OUT_OF_RANGE') })
     case 'diverging':
       return partitionResponse(quorum, {
-        divergingEpoch: { epoch: check.epoch, endOffset: check.endOffset },
+        divergingEpoch: { epoch: positionCheck.epoch, endOffset: positionCheck.endOffset },
       })
     case 'snapshot':
-      return partitionResponse(quorum, { snapshotId: { epoch: check.epoch, endOffset: check.endOffset } })
+      return partitionResponse(quorum, {
+        snapshotId: { epoch: positionCheck.epoch, endOffset: positionCheck.endOffset },
+      })
   }
 }
 

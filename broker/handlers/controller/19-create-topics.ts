@@ -8,7 +8,9 @@ export const controllerCreateTopicsHandler = controllerHandler({
   api: createTopics,
   versions: { min: 2, max: 7 },
   handle: async (request, { services }) => ({
-    topics: await services.controller.submit((image) => decide(image, request, services.createSettings)),
+    topics: await services.controller.submit((image) =>
+      decide(image, request, services.topicCreationSettings),
+    ),
   }),
   fail: failCreateTopics,
 })

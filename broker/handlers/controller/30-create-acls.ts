@@ -7,8 +7,8 @@ import { controllerHandler } from './services.ts'
 export const controllerCreateAclsHandler = controllerHandler({
   api: createAcls,
   versions: { min: 1, max: 3 },
-  handle: async (request, { services: { controller, createSettings } }) => ({
-    results: await controller.submit((image) => decide(image, request, createSettings.newTopicId)),
+  handle: async (request, { services: { controller, topicCreationSettings } }) => ({
+    results: await controller.submit((image) => decide(image, request, topicCreationSettings.newTopicId)),
   }),
   fail: failCreateAcls,
 })

@@ -8,7 +8,9 @@ export const controllerCreatePartitionsHandler = controllerHandler({
   api: createPartitions,
   versions: { min: 0, max: 3 },
   handle: async (request, { services }) => ({
-    results: await services.controller.submit((image) => decide(image, request, services.createSettings)),
+    results: await services.controller.submit((image) =>
+      decide(image, request, services.topicCreationSettings),
+    ),
   }),
   fail: failCreatePartitions,
 })

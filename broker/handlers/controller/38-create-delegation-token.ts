@@ -10,9 +10,9 @@ export const controllerCreateDelegationTokenHandler = controllerHandler({
   api: createDelegationToken,
   versions: { min: 1, max: 3 },
   async handle(request, context) {
-    const { controller, createSettings, tokenSettings } = context.services
+    const { controller, topicCreationSettings, tokenSettings } = context.services
     const token = await controller.submit(() =>
-      createToken(request, createSettings.newTopicId(), tokenContextOf(context)),
+      createToken(request, topicCreationSettings.newTopicId(), tokenContextOf(context)),
     )
     const requester = parsePrincipal(token.requester)
     return {

@@ -9,7 +9,7 @@ export const controllerElectLeadersHandler = controllerHandler({
   versions: { min: 0, max: 2 },
   handle: async (request, { services: { controller } }) => ({
     replicaElectionResults: await controller.submit((image) =>
-      decide(image, request, controller.electionPolicy()),
+      decide(image, request, controller.currentElectionPolicy()),
     ),
   }),
   fail: failElectLeaders,

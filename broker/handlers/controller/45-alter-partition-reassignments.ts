@@ -10,7 +10,7 @@ export const controllerAlterPartitionReassignmentsHandler = controllerHandler({
   handle: async (request, { services: { controller } }) => ({
     errorCode: 0,
     responses: await controller.submit((image) =>
-      alterReassignments(image, request, controller.electionPolicy()),
+      alterReassignments(image, request, controller.currentElectionPolicy()),
     ),
   }),
   fail: failAlterReassignments,

@@ -17,14 +17,21 @@ export const beginQuorumEpochHandler = controllerHandler({
       epoch: partition.leaderEpoch,
       leaderId: partition.leaderId,
     })
-    const error = isAccepted ? 0 : errorCode('FENCED_LEADER_EPOCH')
+    const partitionErrorCode = isAccepted ? 0 : errorCode('FENCED_LEADER_EPOCH')
     const { leaderId, epoch } = controller.quorum
     return {
       errorCode: 0,
       topics: [
         {
           topicName: METADATA_TOPIC,
-          partitions: [{ partitionIndex: 0, errorCode: error, leaderId: leaderId ?? -1, leaderEpoch: epoch }],
+          partitions: [
+            {
+              partitionIndex: 0,
+              errorCode: partitionErrorCode,
+              leaderId: leaderId ?? -1,
+              leaderEpoch: epoch,
+            },
+          ],
         },
       ],
     }

@@ -14,14 +14,21 @@ export const endQuorumEpochHandler = controllerHandler({
       throw new KafkaError('INVALID_REQUEST', 'The request does not contain the metadata partition')
     checkSenderIsVoter(controller, { clusterId: request.clusterId, voterId: partition.leaderId })
     controller.quorum.onEndQuorumEpoch(partition.leaderEpoch)
-    const error = 0
+    const partitionErrorCode = 0
     const { leaderId, epoch } = controller.quorum
     return {
       errorCode: 0,
       topics: [
         {
           topicName: METADATA_TOPIC,
-          partitions: [{ partitionIndex: 0, errorCode: error, leaderId: leaderId ?? -1, leaderEpoch: epoch }],
+          partitions: [
+            {
+              partitionIndex: 0,
+              errorCode: partitionErrorCode,
+              leaderId: leaderId ?? -1,
+              leaderEpoch: epoch,
+            },
+          ],
         },
       ],
     }

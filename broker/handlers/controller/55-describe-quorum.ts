@@ -8,7 +8,7 @@ const UNKNOWN = -1
 
 /**
  * DescribeQuorum (key 55) on the controller's listener, v0-v2: returns the leader, the voters and the
- * progress of each replica.
+ * replication progress of each voter and observer.
  */
 export const controllerDescribeQuorumHandler = controllerHandler({
   api: describeQuorum,
@@ -34,7 +34,7 @@ export const controllerDescribeQuorumHandler = controllerHandler({
               leaderEpoch: quorum.epoch,
               highWatermark: quorum.highWatermark,
               currentVoters: quorum.voters.map((replicaId) => {
-                const progress = quorum.progressOf(replicaId)
+                const progress = quorum.voterProgress(replicaId)
                 const isSelf = replicaId === quorum.nodeId
                 return {
                   replicaId,

@@ -10,7 +10,9 @@ export const alterPartitionHandler = controllerHandler({
   versions: { min: 2, max: 3 },
   handle: async (request, { services: { controller } }) => ({
     errorCode: 0,
-    topics: await controller.submit((image) => alterPartitions(image, request, controller.electionPolicy())),
+    topics: await controller.submit((image) =>
+      alterPartitions(image, request, controller.currentElectionPolicy()),
+    ),
   }),
   fail: (error) => ({ errorCode: error.code, topics: [] }),
 })

@@ -39,7 +39,7 @@ describe('FetchSnapshot on the controller’s listener', () => {
   })
   afterAll(() => cluster.stop())
 
-  const send = async (partitionOverrides: object = {}, requestOverrides: object = {}) => {
+  const sendFetchSnapshot = async (partitionOverrides: object = {}, requestOverrides: object = {}) => {
     const response = await cluster.call(
       fetchSnapshot,
       {
@@ -66,15 +66,15 @@ describe('FetchSnapshot on the controller’s listener', () => {
     let requestCount = 0
     const bytes = await downloadSnapshot(async (position) => {
       requestCount += 1
-      const { partition } = await send({ position })
+      const { partition } = await sendFetchSnapshot({ position })
       if (partition === undefined) throw new KafkaError('INVALID_REQUEST')
       return { sizeBytes: partition.size, position: partition.position, bytes: partition.unalignedRecords }
     })
     expect(requestCount).toBe(Math.ceil(bytes.length / 100))
-    const names = decodeSnapshot(bytes).flatMap((record) =>
+    const topicNames = decodeSnapshot(bytes).flatMap((record) =>
       record.type === 'TopicRecord' ? [record.name] : [],
     )
-    expect(names).toEqual(expect.arrayContaining(['a', 'b', 'c']))
+    expect(topicNames).toEqual(expect.arrayContaining(['a', 'b', 'c']))
   })
 
   it.each<readonly [string, object, object, string]>([
@@ -87,7 +87,7 @@ describe('FetchSnapshot on the controller’s listener', () => {
     ['a request without the metadata topic', {}, { topics: [] }, 'UNKNOWN_TOPIC_OR_PARTITION'],
     ['a different cluster id', {}, { clusterId: 'another' }, 'INCONSISTENT_CLUSTER_ID'],
   ])('rejects %s', async (_what, partitionOverrides, requestOverrides, error) => {
-    expect((await send(partitionOverrides, requestOverrides)).error).toBe(error)
+    expect((await sendFetchSnapshot(partitionOverrides, requestOverrides)).error).toBe(error)
   })
 
   it.each([

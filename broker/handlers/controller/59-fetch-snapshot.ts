@@ -49,8 +49,8 @@ function readChunk(
     position,
     unalignedRecords: bytes,
   })
-  const epochError = checkEpochAndLeadership(quorum, requestedPartition.currentLeaderEpoch)
-  if (epochError !== null) return buildResponse(epochError)
+  const leadershipError = findLeadershipError(quorum, requestedPartition.currentLeaderEpoch)
+  if (leadershipError !== null) return buildResponse(leadershipError)
   try {
     const { sizeBytes, bytes } = quorum.snapshotStore.read(snapshotId, { position, maxBytes })
     return buildResponse('NONE', sizeBytes, bytes)
@@ -60,7 +60,7 @@ function readChunk(
   }
 }
 
-function checkEpochAndLeadership(quorum: QuorumDriver, epoch: number): ErrorName | null {
+function findLeadershipError(quorum: QuorumDriver, epoch: number): ErrorName | null {
   if (epoch !== ANY_EPOCH && epoch < quorum.epoch) return 'FENCED_LEADER_EPOCH'
   if (epoch > quorum.epoch) return 'UNKNOWN_LEADER_EPOCH'
   return quorum.isLeader ? null : 'NOT_LEADER_OR_FOLLOWER'

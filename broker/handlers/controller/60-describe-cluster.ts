@@ -3,8 +3,8 @@ import { errorCode } from '../../wire/kafka-error.ts'
 import { OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts'
 import { controllerHandler } from './services.ts'
 
-const BROKER_ENDPOINTS = 1
-const CONTROLLER_ENDPOINTS = 2
+const BROKER_ENDPOINT_TYPE = 1
+const CONTROLLER_ENDPOINT_TYPE = 2
 const NO_LEADER = -1
 
 /**
@@ -16,8 +16,8 @@ export const controllerDescribeClusterHandler = controllerHandler({
   handle(request, { services }) {
     const { quorum, settings } = services.controller
     const { clusterId } = settings
-    if (request.endpointType !== CONTROLLER_ENDPOINTS) {
-      const isKnownType = request.endpointType === BROKER_ENDPOINTS
+    if (request.endpointType !== CONTROLLER_ENDPOINT_TYPE) {
+      const isKnownType = request.endpointType === BROKER_ENDPOINT_TYPE
       return {
         errorCode: errorCode(isKnownType ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
         errorMessage: 'This is a controller: use endpoint type 2',
@@ -28,7 +28,7 @@ export const controllerDescribeClusterHandler = controllerHandler({
     return {
       errorCode: 0,
       errorMessage: null,
-      endpointType: CONTROLLER_ENDPOINTS,
+      endpointType: CONTROLLER_ENDPOINT_TYPE,
       clusterId,
       controllerId: quorum.leaderId ?? NO_LEADER,
       brokers: services.voters().map(({ nodeId, host, port }) => ({

@@ -12,7 +12,7 @@ export const brokerRegistrationHandler = controllerHandler({
       registerBroker(image, request, {
         clusterId: controller.settings.clusterId,
         isPreviousIncarnationAlive: controller.sessions.isAlive(request.brokerId),
-        policy: controller.electionPolicy(),
+        policy: controller.currentElectionPolicy(),
       }),
     )
     controller.sessions.recordHeartbeat(request.brokerId, brokerEpoch, session.closed)

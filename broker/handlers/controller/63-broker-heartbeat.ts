@@ -9,7 +9,7 @@ export const brokerHeartbeatHandler = controllerHandler({
   async handle(request, { services, session }) {
     const { controller } = services
     const response = await controller.submit((image) =>
-      handleBrokerHeartbeat(image, request, controller.electionPolicy()),
+      handleBrokerHeartbeat(image, request, controller.currentElectionPolicy()),
     )
     controller.sessions.recordHeartbeat(request.brokerId, request.brokerEpoch, session.closed)
     return response

@@ -7,7 +7,7 @@ export const controllerUnregisterBrokerHandler = controllerHandler({
   api: unregisterBroker,
   versions: { min: 0, max: 0 },
   async handle({ brokerId }, { services: { controller } }) {
-    await controller.submit((image) => decide(image, brokerId, controller.electionPolicy()))
+    await controller.submit((image) => decide(image, brokerId, controller.currentElectionPolicy()))
     controller.sessions.remove(brokerId)
     return { errorCode: 0, errorMessage: null }
   },

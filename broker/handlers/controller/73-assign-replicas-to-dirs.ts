@@ -1,4 +1,4 @@
-import { assignReplicas } from '../../controller/directory-commands.ts'
+import { assignReplicasToDirectories } from '../../controller/directory-commands.ts'
 import { assignReplicasToDirs } from '../../wire/generated/assign-replicas-to-dirs.ts'
 import { controllerHandler } from './services.ts'
 
@@ -12,7 +12,7 @@ export const assignReplicasToDirsHandler = controllerHandler({
   handle: async (request, { services: { controller } }) => ({
     errorCode: 0,
     directories: await controller.submit((image) =>
-      assignReplicas(image, request, controller.electionPolicy()),
+      assignReplicasToDirectories(image, request, controller.currentElectionPolicy()),
     ),
   }),
   fail: (error) => ({ errorCode: error.code, directories: [] }),

@@ -17,7 +17,7 @@ describe("the controller's listener", () => {
   })
   afterAll(() => cluster.stop())
 
-  const metadataFetch = (fetchOffset: number, topic: object) =>
+  const sendFetch = (fetchOffset: number, topic: object) =>
     cluster.call(
       fetch,
       {
@@ -30,11 +30,11 @@ describe("the controller's listener", () => {
     )
 
   it('serves Fetch only for the metadata topic, and rejects an offset that is out of range', async () => {
-    const { responses } = await metadataFetch(0, { topicId: METADATA_TOPIC_ID })
+    const { responses } = await sendFetch(0, { topicId: METADATA_TOPIC_ID })
     expect(responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(61)
-    const unknownTopicResponse = await metadataFetch(0, { topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' })
+    const unknownTopicResponse = await sendFetch(0, { topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' })
     expect(errorNameOf(unknownTopicResponse.errorCode)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    const outOfRangeResponse = await metadataFetch(1_000_000, {
+    const outOfRangeResponse = await sendFetch(1_000_000, {
       topic: METADATA_TOPIC,
       topicId: METADATA_TOPIC_ID,
     })
@@ -87,7 +87,7 @@ describe("the controller's listener", () => {
   it('returns a storage error while its disk is full, and creates topics again when space is available', async () => {
     const disk = cluster.disks.get(CONTROLLER_ID)
     if (disk === undefined) throw new TypeError('expected the controller to have a disk')
-    const create = async (name: string) => {
+    const createTopic = async (name: string) => {
       const { topics } = await cluster.call(
         createTopics,
         {
@@ -99,8 +99,8 @@ describe("the controller's listener", () => {
       return topics.map(({ errorCode }) => errorNameOf(errorCode))
     }
     disk.freeBytes = 10
-    expect(await create('no-room')).toEqual(['KAFKA_STORAGE_ERROR'])
+    expect(await createTopic('no-room')).toEqual(['KAFKA_STORAGE_ERROR'])
     disk.freeBytes = Number.POSITIVE_INFINITY
-    expect(await create('no-room')).toEqual(['NONE'])
+    expect(await createTopic('no-room')).toEqual(['NONE'])
   })
 })

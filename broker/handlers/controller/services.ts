@@ -18,7 +18,7 @@ export interface ControllerServices {
   readonly clock: Clock
   /** Returns the addresses of the quorum's voters. */
   readonly voters: () => readonly VoterAddress[]
-  readonly createSettings: TopicCreationSettings
+  readonly topicCreationSettings: TopicCreationSettings
   readonly tokenSettings: DelegationTokenSettings
   /** The value of `delete.topic.enable`. */
   readonly isDeleteTopicEnabled: boolean
@@ -27,5 +27,5 @@ export interface ControllerServices {
   readonly handlers: () => HandlerTable<ControllerServices>
 }
 
-/** Declares a handler of the controller's listener. */
+/** Defines a request handler for the controller's listener. */
 export const controllerHandler = defineHandler<ControllerServices>()

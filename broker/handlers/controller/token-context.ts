@@ -4,8 +4,8 @@ import type { RequestContext } from '../handler.ts'
 import type { ControllerServices } from './services.ts'
 
 /**
- * Returns the time, requester and settings for a delegation token request. The request must have been forwarded in an
- * Envelope. @throws KafkaError INVALID_REQUEST.
+ * Returns the current time, the requesting principal and the token settings for a delegation token request. The request
+ * must have been forwarded in an Envelope. @throws KafkaError INVALID_REQUEST.
  */
 export function tokenContextOf({ services, forwardedFor }: RequestContext<ControllerServices>): TokenContext {
   if (forwardedFor === undefined)

@@ -9,16 +9,18 @@ import { splitBatches } from '../../wire/record-batch.ts'
 import { endpointOf } from '../03-metadata.ts'
 import type { BrokerServices } from '../services.ts'
 import type { Session } from '../session.ts'
-import type { FetchPlan, FetchTarget } from './sessions.ts'
+import type { FetchPartition, FetchPlan } from './sessions.ts'
 
-/** The limits of a fetch, and the client or follower that sent it. */
+/** The limits of a fetch request, and information about the consumer or follower that sent it. */
 export interface ReadOptions {
   /** Maximum size of all records in bytes. The first batch is returned even if it exceeds this limit. */
   readonly maxBytes: number
   readonly isolation: IsolationLevel
   /** The follower that sent the fetch, or null for a consumer. */
   readonly follower: Pick<FollowerFetch, 'brokerId' | 'brokerEpoch'> | null
-  /** True for the first read of a long poll. The leader tracks a follower's fetch offset only in this read. */
+  /**
+   * True for the first read of a long poll. The leader updates a follower's replication progress only during this read.
+   */
   readonly isFirstRead: boolean
   /** The consumer's rack, if the broker may redirect the consumer to a replica in that rack; otherwise null. */
   readonly rack: string | null
@@ -32,7 +34,7 @@ export interface ReadOptions {
 
 /** The result for one partition. */
 export interface PartitionReadResult {
-  readonly target: FetchTarget
+  readonly fetchPartition: FetchPartition
   readonly partition: Partition | null
   readonly partitionResponse: FetchResponsePartitionInput
   readonly sizeBytes: number
@@ -48,10 +50,10 @@ export function readPartitions(
 ): PartitionReadResult[] {
   let remainingBytes = options.maxBytes
   let hasRecords = false
-  return plan.targets.map((target) => {
-    const result = readPartition(target, services, {
+  return plan.fetchPartitions.map((fetchPartition) => {
+    const result = readPartition(fetchPartition, services, {
       ...options,
-      maxBytes: Math.max(0, Math.min(remainingBytes, target.request.partitionMaxBytes)),
+      maxBytes: Math.max(0, Math.min(remainingBytes, fetchPartition.request.partitionMaxBytes)),
       minOneMessage: !hasRecords,
     })
     remainingBytes -= result.sizeBytes
@@ -61,21 +63,21 @@ export function readPartitions(
 }
 
 function readPartition(
-  target: FetchTarget,
+  fetchPartition: FetchPartition,
   services: BrokerServices,
   options: ReadOptions & { readonly minOneMessage: boolean },
 ): PartitionReadResult {
-  const { request } = target
+  const { request } = fetchPartition
   try {
-    const topic = resolveTopicName(target, services)
-    requireReadable(topic, options)
+    const topic = resolveTopicName(fetchPartition, services)
+    requireReadPermission(topic, options)
     const partition = services.replicas.get(topic, request.partition)
     if (options.allowsFetchFromFollower) partition.checkEpoch(request.currentLeaderEpoch)
     else partition.checkLeadership(request.currentLeaderEpoch)
-    const divergingEpochFields = findDivergingEpoch(partition, target)
+    const divergingEpochFields = findDivergingEpoch(partition, fetchPartition)
     if (divergingEpochFields !== null)
       return {
-        target,
+        fetchPartition,
         partition,
         sizeBytes: 0,
         partitionResponse: { ...emptyResponse(partition), ...divergingEpochFields },
@@ -88,7 +90,7 @@ function readPartition(
       const preferredReplicaId = partition.preferredReplica(options.rack, request.fetchOffset)
       if (preferredReplicaId !== null) {
         const partitionResponse = { ...emptyResponse(partition), preferredReadReplica: preferredReplicaId }
-        return { target, partition, sizeBytes: 0, partitionResponse }
+        return { fetchPartition, partition, sizeBytes: 0, partitionResponse }
       }
     }
     const isThrottled =
@@ -106,19 +108,19 @@ function readPartition(
           allocate: options.allocate,
         }).records
       : NO_RECORDS
-    const isCommittedOnly = options.isolation === 'readCommitted'
-    const abortedTransactions = isCommittedOnly
+    const isReadCommitted = options.isolation === 'readCommitted'
+    const abortedTransactions = isReadCommitted
       ? abortedTransactionsIn(partition, request.fetchOffset, records)
       : null
     const partitionResponse = { ...emptyResponse(partition), records, abortedTransactions }
-    return { target, partition, sizeBytes: records.length, partitionResponse }
+    return { fetchPartition, partition, sizeBytes: records.length, partitionResponse }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return {
-      target,
+      fetchPartition,
       partition: null,
       sizeBytes: 0,
-      partitionResponse: errorResponse(target, error, services),
+      partitionResponse: errorResponse(fetchPartition, error, services),
     }
   }
 }
@@ -126,7 +128,7 @@ function readPartition(
 const NO_RECORDS = Buffer.alloc(0)
 
 /** @throws KafkaError TOPIC_AUTHORIZATION_FAILED. */
-function requireReadable(
+function requireReadPermission(
   topic: string,
   { session, follower }: Pick<ReadOptions, 'session' | 'follower'>,
 ): void {
@@ -149,9 +151,9 @@ function abortedTransactionsIn(partition: Partition, fetchOffset: number, record
  * Returns the topic name. From v13 onwards, the request contains only the topic id. @throws KafkaError
  * UNKNOWN_TOPIC_ID.
  */
-function resolveTopicName(target: FetchTarget, services: BrokerServices): string {
-  if (target.topic !== '') return target.topic
-  const name = services.replicas.topicName(target.topicId)
+function resolveTopicName(fetchPartition: FetchPartition, services: BrokerServices): string {
+  if (fetchPartition.topic !== '') return fetchPartition.topic
+  const name = services.replicas.topicName(fetchPartition.topicId)
   if (name === undefined) throw new KafkaError('UNKNOWN_TOPIC_ID')
   return name
 }
@@ -162,15 +164,15 @@ function resolveTopicName(target: FetchTarget, services: BrokerServices): string
  */
 function findDivergingEpoch(
   partition: Partition,
-  { request }: FetchTarget,
+  { request }: FetchPartition,
 ): Pick<FetchResponsePartitionInput, 'divergingEpoch'> | null {
   if (request.lastFetchedEpoch < 0) return null
-  const leaderEnd = partition.log.endOffsetForEpoch(request.lastFetchedEpoch)
-  if (leaderEnd.leaderEpoch < 0)
+  const epochEnd = partition.log.endOffsetForEpoch(request.lastFetchedEpoch)
+  if (epochEnd.leaderEpoch < 0)
     throw new KafkaError('OFFSET_OUT_OF_RANGE', 'The epoch is unknown to this broker')
-  if (leaderEnd.leaderEpoch === request.lastFetchedEpoch && leaderEnd.endOffset >= request.fetchOffset)
+  if (epochEnd.leaderEpoch === request.lastFetchedEpoch && epochEnd.endOffset >= request.fetchOffset)
     return null
-  return { divergingEpoch: { epoch: leaderEnd.leaderEpoch, endOffset: leaderEnd.endOffset } }
+  return { divergingEpoch: { epoch: epochEnd.leaderEpoch, endOffset: epochEnd.endOffset } }
 }
 
 /**
@@ -199,12 +201,12 @@ function emptyResponse(partition: Partition): FetchResponsePartitionInput {
 }
 
 function errorResponse(
-  target: FetchTarget,
+  fetchPartition: FetchPartition,
   error: KafkaError,
   services: BrokerServices,
 ): FetchResponsePartitionInput {
   const baseResponse: FetchResponsePartitionInput = {
-    partitionIndex: target.request.partition,
+    partitionIndex: fetchPartition.request.partition,
     errorCode: error.code,
     highWatermark: -1,
     lastStableOffset: -1,
@@ -214,8 +216,9 @@ function errorResponse(
   }
   if (error.errorName !== 'NOT_LEADER_OR_FOLLOWER' && error.errorName !== 'FENCED_LEADER_EPOCH')
     return baseResponse
-  const topic = services.image.topics.get(target.topic) ?? services.image.topics.getById(target.topicId)
-  const partitionImage = topic?.partitions[target.request.partition]
+  const topic =
+    services.image.topics.get(fetchPartition.topic) ?? services.image.topics.getById(fetchPartition.topicId)
+  const partitionImage = topic?.partitions[fetchPartition.request.partition]
   if (partitionImage === undefined) return baseResponse
   return {
     ...baseResponse,
@@ -236,13 +239,13 @@ export function buildTopicResponses(
     { topic: string; topicId: string; partitions: FetchResponsePartitionInput[] }
   >()
   for (const result of results) {
-    if (!hasChanged(plan, result)) continue
+    if (!mustIncludeInResponse(plan, result)) continue
     storeSentState(result)
-    if (result.sizeBytes > 0) plan.moveToEnd(result.target)
-    const key = `${result.target.topic}/${result.target.topicId}`
+    if (result.sizeBytes > 0) plan.moveToEnd(result.fetchPartition)
+    const key = `${result.fetchPartition.topic}/${result.fetchPartition.topicId}`
     const topicResponse = topics.get(key) ?? {
-      topic: result.target.topic,
-      topicId: result.target.topicId,
+      topic: result.fetchPartition.topic,
+      topicId: result.fetchPartition.topicId,
       partitions: [],
     }
     topicResponse.partitions.push(result.partitionResponse)
@@ -251,19 +254,22 @@ export function buildTopicResponses(
   return [...topics.values()]
 }
 
-function hasChanged(plan: FetchPlan, { target, partitionResponse, sizeBytes }: PartitionReadResult): boolean {
+function mustIncludeInResponse(
+  plan: FetchPlan,
+  { fetchPartition, partitionResponse, sizeBytes }: PartitionReadResult,
+): boolean {
   if (!plan.isIncremental || sizeBytes > 0 || partitionResponse.errorCode !== 0) return true
-  if (needsImmediateResponse(partitionResponse) || target.lastErrorCode !== 0) return true
+  if (needsImmediateResponse(partitionResponse) || fetchPartition.lastErrorCode !== 0) return true
   return (
-    target.lastHighWatermark !== partitionResponse.highWatermark ||
-    target.lastLogStartOffset !== partitionResponse.logStartOffset
+    fetchPartition.lastHighWatermark !== partitionResponse.highWatermark ||
+    fetchPartition.lastLogStartOffset !== partitionResponse.logStartOffset
   )
 }
 
-function storeSentState({ target, partitionResponse }: PartitionReadResult): void {
-  target.lastHighWatermark = partitionResponse.highWatermark
-  target.lastLogStartOffset = partitionResponse.logStartOffset ?? -1
-  target.lastErrorCode = partitionResponse.errorCode
+function storeSentState({ fetchPartition, partitionResponse }: PartitionReadResult): void {
+  fetchPartition.lastHighWatermark = partitionResponse.highWatermark
+  fetchPartition.lastLogStartOffset = partitionResponse.logStartOffset ?? -1
+  fetchPartition.lastErrorCode = partitionResponse.errorCode
 }
 
 /** Returns the endpoints of the current leaders that the partition errors refer to (KIP-951). */

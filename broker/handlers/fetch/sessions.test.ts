@@ -9,7 +9,7 @@ import { FetchSessionCache, MAX_SESSION_PARTITIONS, NO_SESSION_ID } from './sess
 const VERSION = 12
 
 /** Returns a decoded Fetch request for `count` consecutive partitions, starting at partition `from`. */
-function request(
+function createRequest(
   options: Pick<FetchRequestInput, 'sessionId' | 'sessionEpoch'> & { from: number; count: number },
 ) {
   const writer = new Writer()
@@ -29,16 +29,24 @@ function request(
 describe('the fetch session cache', () => {
   it('creates no session for a request with too many partitions', () => {
     const cache = new FetchSessionCache({ clock: new ManualClock(), random: new SeededRandom(1) }, 10)
-    const plan = cache.plan(request({ sessionEpoch: 0, from: 0, count: MAX_SESSION_PARTITIONS + 1 }), VERSION)
+    const plan = cache.plan(
+      createRequest({ sessionEpoch: 0, from: 0, count: MAX_SESSION_PARTITIONS + 1 }),
+      VERSION,
+    )
     expect([plan.sessionId, cache.count]).toEqual([NO_SESSION_ID, 0])
-    expect(plan.targets).toHaveLength(MAX_SESSION_PARTITIONS + 1)
+    expect(plan.fetchPartitions).toHaveLength(MAX_SESSION_PARTITIONS + 1)
   })
 
   it('removes a session when the client adds too many partitions', () => {
     const cache = new FetchSessionCache({ clock: new ManualClock(), random: new SeededRandom(1) }, 10)
-    const { sessionId } = cache.plan(request({ sessionEpoch: 0, from: 0, count: 1 }), VERSION)
+    const { sessionId } = cache.plan(createRequest({ sessionEpoch: 0, from: 0, count: 1 }), VERSION)
     expect(cache.count).toBe(1)
-    const oversizedRequest = request({ sessionId, sessionEpoch: 1, from: 1, count: MAX_SESSION_PARTITIONS })
+    const oversizedRequest = createRequest({
+      sessionId,
+      sessionEpoch: 1,
+      from: 1,
+      count: MAX_SESSION_PARTITIONS,
+    })
     expect(() => cache.plan(oversizedRequest, VERSION)).toThrow(/too many partitions/)
     expect(cache.count).toBe(0)
   })
@@ -46,7 +54,8 @@ describe('the fetch session cache', () => {
   it('creates a session in a full cache only if it can evict an idle session', () => {
     const clock = new ManualClock()
     const cache = new FetchSessionCache({ clock, random: new SeededRandom(1) }, 2)
-    const openSession = () => cache.plan(request({ sessionEpoch: 0, from: 0, count: 1 }), VERSION).sessionId
+    const openSession = () =>
+      cache.plan(createRequest({ sessionEpoch: 0, from: 0, count: 1 }), VERSION).sessionId
     expect([openSession(), openSession()]).not.toContain(NO_SESSION_ID)
     expect(openSession()).toBe(NO_SESSION_ID)
     clock.advance(180_000)
@@ -54,8 +63,10 @@ describe('the fetch session cache', () => {
     expect(cache.count).toBe(2)
   })
 
-  it('creates no session if it has no slots', () => {
+  it('creates no session if the cache size is 0', () => {
     const cache = new FetchSessionCache({ clock: new ManualClock(), random: new SeededRandom(1) }, 0)
-    expect(cache.plan(request({ sessionEpoch: 0, from: 0, count: 1 }), VERSION).sessionId).toBe(NO_SESSION_ID)
+    expect(cache.plan(createRequest({ sessionEpoch: 0, from: 0, count: 1 }), VERSION).sessionId).toBe(
+      NO_SESSION_ID,
+    )
   })
 })

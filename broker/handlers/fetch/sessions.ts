@@ -1,5 +1,5 @@
 /**
- * Fetch sessions (KIP-227). The broker remembers which partitions a client fetches, so that requests and
+ * Fetch sessions (KIP-227). The broker caches which partitions a client fetches, so that requests and
  * responses contain only changes. The number of sessions is limited. If the cache is full, a new session can evict the
  * least recently used session.
  */
@@ -28,7 +28,7 @@ const FIRST_VERSION_WITH_SESSIONS = 7
 const FIRST_VERSION_WITH_TOPIC_IDS = 13
 
 /** One partition of a fetch, with the offsets and the error code that the last response reported for it. */
-export interface FetchTarget {
+export interface FetchPartition {
   /** The topic name in the request. It is empty from v13 onwards. */
   readonly topic: string
   readonly topicId: Uuid
@@ -43,18 +43,18 @@ export interface FetchPlan {
   readonly sessionId: number
   /** True if the response contains only changed partitions. */
   readonly isIncremental: boolean
-  readonly targets: readonly FetchTarget[]
+  readonly fetchPartitions: readonly FetchPartition[]
   /**
    * Moves a partition to the end of the session's read order. If not all partitions fit in a response, the next
    * response starts with those that were left out.
    */
-  readonly moveToEnd: (target: FetchTarget) => void
+  readonly moveToEnd: (fetchPartition: FetchPartition) => void
 }
 
 class FetchSession {
   readonly id: number
   readonly usesTopicIds: boolean
-  readonly targets = new Map<string, FetchTarget>()
+  readonly fetchPartitions = new Map<string, FetchPartition>()
   nextEpoch = 1
   lastUsedMs: number
 
@@ -67,19 +67,19 @@ class FetchSession {
   /** Adds, changes and removes partitions as the request specifies. */
   update(request: FetchRequest): void {
     for (const topic of request.forgottenTopicsData) {
-      for (const partition of topic.partitions) this.targets.delete(partitionKey(topic, partition))
+      for (const partition of topic.partitions) this.fetchPartitions.delete(partitionKey(topic, partition))
     }
-    for (const target of requestedTargets(request)) {
-      const key = partitionKey(target, target.request.partition)
-      const existingTarget = this.targets.get(key)
-      if (existingTarget === undefined) this.targets.set(key, target)
-      else existingTarget.request = target.request
+    for (const fetchPartition of requestedPartitions(request)) {
+      const key = partitionKey(fetchPartition, fetchPartition.request.partition)
+      const existingPartition = this.fetchPartitions.get(key)
+      if (existingPartition === undefined) this.fetchPartitions.set(key, fetchPartition)
+      else existingPartition.request = fetchPartition.request
     }
   }
 
-  moveToEnd(target: FetchTarget): void {
-    const key = partitionKey(target, target.request.partition)
-    if (this.targets.delete(key)) this.targets.set(key, target)
+  moveToEnd(fetchPartition: FetchPartition): void {
+    const key = partitionKey(fetchPartition, fetchPartition.request.partition)
+    if (this.fetchPartitions.delete(key)) this.fetchPartitions.set(key, fetchPartition)
   }
 }
 
@@ -122,7 +122,7 @@ export class FetchSessionCache {
     if (request.topics.length === 0 || !this.#ensureFreeSlot()) return planWithoutSession(request)
     const session = new FetchSession(this.#newId(), usesTopicIds, this.#clock.monotonicMs())
     session.update(request)
-    if (session.targets.size > MAX_SESSION_PARTITIONS) return planWithoutSession(request)
+    if (session.fetchPartitions.size > MAX_SESSION_PARTITIONS) return planWithoutSession(request)
     this.#sessions.set(session.id, session)
     return planWithSession(session, false)
   }
@@ -135,9 +135,9 @@ export class FetchSessionCache {
     session.nextEpoch = session.nextEpoch === MAX_EPOCH ? 1 : session.nextEpoch + 1
     session.lastUsedMs = this.#clock.monotonicMs()
     this.#sessions.delete(session.id)
-    this.#sessions.set(session.id, session) // the map is sorted by last use
+    this.#sessions.set(session.id, session) // Re-inserting the session keeps the map in least-recently-used order.
     session.update(request)
-    if (session.targets.size > MAX_SESSION_PARTITIONS) {
+    if (session.fetchPartitions.size > MAX_SESSION_PARTITIONS) {
       this.#sessions.delete(session.id)
       throw new KafkaError('FETCH_SESSION_ID_NOT_FOUND', 'The session has too many partitions')
     }
@@ -168,7 +168,7 @@ function planWithoutSession(request: FetchRequest): FetchPlan {
   return {
     sessionId: NO_SESSION_ID,
     isIncremental: false,
-    targets: requestedTargets(request),
+    fetchPartitions: requestedPartitions(request),
     moveToEnd: () => {},
   }
 }
@@ -177,12 +177,12 @@ function planWithSession(session: FetchSession, isIncremental: boolean): FetchPl
   return {
     sessionId: session.id,
     isIncremental,
-    targets: [...session.targets.values()],
-    moveToEnd: (target) => session.moveToEnd(target),
+    fetchPartitions: [...session.fetchPartitions.values()],
+    moveToEnd: (fetchPartition) => session.moveToEnd(fetchPartition),
   }
 }
 
-function requestedTargets(request: FetchRequest): FetchTarget[] {
+function requestedPartitions(request: FetchRequest): FetchPartition[] {
   return request.topics.flatMap((topic) =>
     topic.partitions.map((partition) => ({
       topic: topic.topic,

@@ -28,6 +28,6 @@ export function countRejectedBatch(
   if (!EXPECTED_ERRORS.test(errorName)) metrics.meters.FailedProduceRequests.mark(topic)
   if (errorName !== 'INVALID_RECORD' && errorName !== 'CORRUPT_MESSAGE') return
   const message = recordErrorsOf(error)[0]?.batchIndexErrorMessage ?? error.message
-  const cause = METERS_BY_MESSAGE.find(([pattern]) => pattern.test(message))
-  if (cause !== undefined) metrics.meters[cause[1]].mark(topic)
+  const matchingEntry = METERS_BY_MESSAGE.find(([pattern]) => pattern.test(message))
+  if (matchingEntry !== undefined) metrics.meters[matchingEntry[1]].mark(topic)
 }

@@ -4,7 +4,7 @@ import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { BrokerServices } from '../services.ts'
 import { tryReadBatchHeader } from './verification.ts'
 
-/** Logs the producer of a rejected batch and the reason. */
+/** Logs why a batch was rejected, and which producer sent it. */
 export function logRejectedBatch(
   error: KafkaError,
   batch: { readonly topic: string | undefined; readonly index: number; readonly records: Buffer | null },

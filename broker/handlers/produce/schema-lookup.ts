@@ -1,4 +1,4 @@
-import type { SchemaKey } from '../../serde/schema-frame.ts'
+import type { SchemaIdOrGuid } from '../../serde/schema-frame.ts'
 
 /** Looks up schemas in the schema registry, for broker-side schema validation. */
 export interface SchemaLookup {
@@ -6,5 +6,5 @@ export interface SchemaLookup {
    * Resolves to true if the schema is registered under the expected subject. `subjectOf` derives this subject from the
    * schema's record name. Rejects with KafkaError if the schemas cannot be read.
    */
-  isRegistered(key: SchemaKey, subjectOf: (recordName: string) => string): Promise<boolean>
+  isRegistered(key: SchemaIdOrGuid, subjectOf: (recordName: string) => string): Promise<boolean>
 }

@@ -1,10 +1,10 @@
 /**
- * Rejects records without a registered schema, for topics with `confluent.key.schema.validation` or
- * `confluent.value.schema.validation`. The check reads only the schema id, not the payload.
+ * If a topic enables `confluent.key.schema.validation` or `confluent.value.schema.validation`, the broker rejects
+ * records that have no registered schema. The check reads only the schema id, not the payload.
  */
 import type { SubjectNameStrategy, TopicSettings } from '../../config/topic-settings.ts'
 import { InvalidRecordsError, type RecordError } from '../../log/batch-preparation.ts'
-import { readSchemaFrame, SCHEMA_HEADERS, type SchemaKey } from '../../serde/schema-frame.ts'
+import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '../../serde/schema-frame.ts'
 import type { ProduceRequest } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { RecordView } from '../../wire/record.ts'
@@ -55,19 +55,19 @@ export async function findRejectedBatches(
   for (const { name, settings, data } of topics)
     for (const { index, records } of data.partitionData) {
       if (records === null || services.replicas.find(name, index)?.isLeader !== true) continue
-      const error = await findError(records, { name, settings, schemas: services.schemas })
+      const error = await findValidationError(records, { name, settings, schemas: services.schemas })
       if (error !== null) errorByBatch.set(records, error)
     }
   return errorByBatch
 }
 
-interface CheckOptions {
+interface ValidationOptions {
   readonly name: string
   readonly settings: TopicSettings
   readonly schemas: SchemaLookup
 }
 
-async function findError(records: Buffer, options: CheckOptions): Promise<KafkaError | null> {
+async function findValidationError(records: Buffer, options: ValidationOptions): Promise<KafkaError | null> {
   const { keyValidationStrategy, valueValidationStrategy } = options.settings
   const errors: RecordError[] = []
   try {
@@ -85,18 +85,18 @@ async function findError(records: Buffer, options: CheckOptions): Promise<KafkaE
 async function validateKeysOrValues(
   records: Buffer,
   part: 'key' | 'value',
-  { name, settings, schemas }: CheckOptions,
+  { name, settings, schemas }: ValidationOptions,
 ): Promise<readonly RecordError[]> {
   const strategy =
     (part === 'key' ? settings.keyValidationStrategy : settings.valueValidationStrategy) ?? 'topic'
   const subjectOf = (recordName: string) => subjectName(strategy, { topic: name, part, recordName })
   const errors: RecordError[] = []
-  for (const [schemaKey, batchIndexes] of groupIndexesBySchema(records, part)) {
-    if (schemaKey !== null && (await schemas.isRegistered(schemaKey, subjectOf))) continue
+  for (const [schemaIdOrGuid, batchIndexes] of groupIndexesBySchema(records, part)) {
+    if (schemaIdOrGuid !== null && (await schemas.isRegistered(schemaIdOrGuid, subjectOf))) continue
     const message =
-      schemaKey === null
+      schemaIdOrGuid === null
         ? `The ${part} does not start with a schema id`
-        : `The schema ${schemaKey} of the ${part} is not registered for the topic ${name}`
+        : `The schema ${schemaIdOrGuid} of the ${part} is not registered for the topic ${name}`
     errors.push(...batchIndexes.map((batchIndex) => ({ batchIndex, message })))
   }
   return errors
@@ -106,25 +106,25 @@ async function validateKeysOrValues(
 function groupIndexesBySchema(
   records: Buffer,
   part: 'key' | 'value',
-): ReadonlyMap<SchemaKey | null, readonly number[]> {
-  const indexesBySchema = new Map<SchemaKey | null, number[]>()
+): ReadonlyMap<SchemaIdOrGuid | null, readonly number[]> {
+  const indexesBySchema = new Map<SchemaIdOrGuid | null, number[]>()
   const header = tryReadBatchHeader(records)
   if (header === null) return indexesBySchema // the log append will reject this invalid batch
   let index = 0
   forEachRecord(records, header, (view) => {
     const payload = part === 'key' ? view.key() : view.value()
     if (payload !== null) {
-      const key = schemaKeyOf(view, part, payload)
-      const indexes = indexesBySchema.get(key) ?? []
+      const schemaIdOrGuid = readSchemaIdOrGuid(view, part, payload)
+      const indexes = indexesBySchema.get(schemaIdOrGuid) ?? []
       indexes.push(index)
-      indexesBySchema.set(key, indexes)
+      indexesBySchema.set(schemaIdOrGuid, indexes)
     }
     index += 1
   })
   return indexesBySchema
 }
 
-function schemaKeyOf(view: RecordView, part: 'key' | 'value', payload: Buffer): SchemaKey | null {
+function readSchemaIdOrGuid(view: RecordView, part: 'key' | 'value', payload: Buffer): SchemaIdOrGuid | null {
   // A schema id in a record header takes precedence. The payload then has no schema id prefix, but its first bytes can
   // look like one.
   const headerValue = view.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value

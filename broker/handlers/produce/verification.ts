@@ -72,7 +72,7 @@ export function verifyTransaction(
   const batches = transactionalBatchesOf(request, context)
   const firstHeader = batches[0]?.header
   if (firstHeader === undefined) return NOTHING_VERIFIED
-  const resultsByPartition = (results: readonly VerificationResult[]): VerificationResults =>
+  const indexResultsByPartition = (results: readonly VerificationResult[]): VerificationResults =>
     new Map(
       batches.map((batch, index) => [
         batch.partition,
@@ -84,23 +84,23 @@ export function verifyTransaction(
       'INVALID_PRODUCER_ID_MAPPING',
       'All batches of a request must have the same producer',
     )
-    return resultsByPartition(batches.map(() => error))
+    return indexResultsByPartition(batches.map(() => error))
   }
   const results = services.verifier.verify({
     transactionalId,
     producer: { producerId: clampInt64(firstHeader.producerId), producerEpoch: firstHeader.producerEpoch },
     isVerifyOnly,
-    candidates: batches.map(({ partition, header }) => ({
+    partitionsToVerify: batches.map(({ partition, header }) => ({
       topic: partition.topic,
       partition: partition.partition,
-      begin: () =>
+      beginVerification: () =>
         partition.log.producers.beginVerification(header, {
           bumpsEpoch: !isVerifyOnly,
           nowMs: services.runtime.clock.nowMs(),
         }),
     })),
   })
-  return results instanceof Promise ? results.then(resultsByPartition) : resultsByPartition(results)
+  return results instanceof Promise ? results.then(indexResultsByPartition) : indexResultsByPartition(results)
 }
 
 /**
@@ -115,7 +115,7 @@ export function requireVerified(
   const verification = verificationResults.get(partition)
   if (verification === undefined) return
   partition.checkLeadership()
-  if (verification.result instanceof KafkaError) throw asProduceError(verification.result, version)
+  if (verification.result instanceof KafkaError) throw toProduceError(verification.result, version)
   partition.log.producers.checkVerified(verification.header, verification.result)
 }
 
@@ -124,7 +124,7 @@ export function requireVerified(
  * transaction.
  * @throws KafkaError.
  */
-export function rejectTransactional(records: Buffer): void {
+export function rejectTransactionalBatch(records: Buffer): void {
   if (records.length < BATCH_HEADER_BYTES || records[BATCH_FIELD_POSITIONS.magic] !== 2) return
   if ((records.readInt16BE(BATCH_FIELD_POSITIONS.attributes) & BATCH_ATTRIBUTES.transactional) === 0) return
   throw new KafkaError(
@@ -167,7 +167,7 @@ export function tryReadBatchHeader(records: Buffer): BatchHeader | null {
  * Converts a verification error to an error that clients of this request version support. Source: Kafka's
  * ReplicaManager and AddPartitionsToTxnManager.
  */
-function asProduceError(error: KafkaError, version: number): KafkaError {
+function toProduceError(error: KafkaError, version: number): KafkaError {
   const { errorName } = error
   if (errorName === 'PRODUCER_FENCED') return new KafkaError('INVALID_PRODUCER_EPOCH', error.message)
   if (errorName === 'TRANSACTION_ABORTABLE' && version < FIRST_VERSION_WITH_TRANSACTION_ABORTABLE) {

@@ -17,7 +17,7 @@ export function splitByReadAccess<PartitionEntry extends { readonly topicId: Uui
 ): readonly [readable: PartitionEntry[], denied: PartitionEntry[]] {
   return splitBy(partitions, ({ topicId }) => {
     const topic = services.image.topics.getById(topicId)
-    return topic === undefined || session.check('READ', 'TOPIC', topic.name)
+    return topic === undefined || session.authorizeAndLog('READ', 'TOPIC', topic.name)
   })
 }
 
@@ -25,7 +25,7 @@ export function splitByReadAccess<PartitionEntry extends { readonly topicId: Uui
  * Applies the acknowledgements for partitions that the client is authorized to read. The other partitions get
  * TOPIC_AUTHORIZATION_FAILED.
  */
-export async function acknowledgeReadable(
+export async function acknowledgeAuthorizedPartitions(
   context: RequestContext<BrokerServices>,
   request: {
     readonly member: SessionMember

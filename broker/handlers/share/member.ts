@@ -23,7 +23,7 @@ interface RequestTopic {
  * Returns the member that sent the request. @throws KafkaError INVALID_REQUEST if the group id or the member id is
  * missing, or if the member id is too long.
  */
-export function memberOf(request: {
+export function parseSessionMember(request: {
   readonly groupId: string | null
   readonly memberId: string | null
 }): SessionMember {
@@ -36,7 +36,7 @@ export function memberOf(request: {
 }
 
 /** Returns all partitions of a request with their acknowledgements. */
-export function partitionsOf(topics: readonly RequestTopic[]): PartitionAcknowledgements[] {
+export function parseRequestedPartitions(topics: readonly RequestTopic[]): PartitionAcknowledgements[] {
   return topics.flatMap(({ topicId, partitions }) =>
     partitions.map(({ partitionIndex, acknowledgementBatches }) => ({
       topicId,

@@ -14,8 +14,8 @@ export function errorFields(error: KafkaError | null): { errorCode: number; erro
 }
 
 /** Converts each outcome to a partition response with error fields, and groups these responses by topic. */
-export function partitionsByTopic(outcomes: readonly ShareOffsetOutcome[]) {
-  return byTopicName(
+export function toTopicResponses(outcomes: readonly ShareOffsetOutcome[]) {
+  return groupByTopicName(
     outcomes.map(({ topicName, topicId, partition, error }) => ({
       topicName,
       topicId,
@@ -25,7 +25,7 @@ export function partitionsByTopic(outcomes: readonly ShareOffsetOutcome[]) {
 }
 
 /** Groups partition responses by topic name, in the order of first occurrence. */
-export function byTopicName<PartitionResponse>(
+export function groupByTopicName<PartitionResponse>(
   entries: readonly {
     readonly topicName: string
     readonly topicId: Uuid

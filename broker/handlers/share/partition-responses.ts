@@ -11,7 +11,7 @@ interface TopicPartitionId {
 }
 
 /** Groups partition responses by topic id, in the order of first occurrence. */
-export function byTopicId<PartitionResponse>(
+export function groupByTopicId<PartitionResponse>(
   entries: readonly { readonly partition: TopicPartitionId; readonly partitionResponse: PartitionResponse }[],
 ): { topicId: Uuid; partitions: PartitionResponse[] }[] {
   const topics = new Map<Uuid, PartitionResponse[]>()
@@ -44,8 +44,8 @@ export function endpointsOfLeaders(
   leaders: readonly ({ readonly leaderId: number } | null)[],
   { services: { image }, session }: RequestContext<BrokerServices>,
 ) {
-  const ids = new Set(leaders.flatMap((leader) => leader?.leaderId ?? []))
-  return [...ids].flatMap((leaderId) => {
+  const leaderIds = new Set(leaders.flatMap((leader) => leader?.leaderId ?? []))
+  return [...leaderIds].flatMap((leaderId) => {
     const broker = image.brokers.get(leaderId)
     return broker === undefined ? [] : [endpointOf(broker, session.listener)]
   })

@@ -9,8 +9,8 @@ export interface ParsedSchema {
    */
   readonly text: string
   /**
-   * Schemas that differ only in white space have the same key. The registry assigns the same schema id to schemas
-   * with the same key.
+   * Identifies the schema's content. Schemas that differ only in white space have the same key. The registry assigns
+   * the same schema id to schemas with the same key.
    */
   readonly canonicalKey: string
   /** Like `canonicalKey`, but also ignores differences in ordering (`normalize=true`). */

@@ -1,16 +1,16 @@
-/** Finds the records and fields that can have tags in Avro and JSON schemas. */
-import { type JsonNode, memberOf, parseJsonNode } from '../../serde/json-node.ts'
-import { avroOutline } from '../formats/avro/avro-outline.ts'
-import { jsonTags, type TagTarget } from './tag-target.ts'
+/** Finds the tag targets in Avro and JSON schemas. A tag target is a record or field that can have tags. */
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../serde/json-node.ts'
+import { walkAvroNames } from '../formats/avro/avro-outline.ts'
+import { jsonTagAccessors, type TagTarget } from './tag-target.ts'
 
 /**
  * Returns the tag targets of an Avro schema. Their entity paths are full names, such as `shop.Order` and
  * `shop.Order.total`.
  */
 export function avroTargets(text: string): readonly TagTarget[] {
-  return [...avroOutline(parseJsonNode(text))].flatMap(({ role, fullName, node }): TagTarget[] =>
+  return [...walkAvroNames(parseJsonNode(text))].flatMap(({ role, fullName, node }): TagTarget[] =>
     node.kind === 'object' && (role === 'record' || role === 'field')
-      ? [{ entityPath: fullName, entityType: `sr_${role}`, ...jsonTags(node) }]
+      ? [{ entityPath: fullName, entityType: `sr_${role}`, ...jsonTagAccessors(node) }]
       : [],
   )
 }
@@ -20,23 +20,23 @@ export function avroTargets(text: string): readonly TagTarget[] {
  * `object.items.array.object.price`.
  */
 export function jsonSchemaTargets(text: string): readonly TagTarget[] {
-  return [...targetsIn(parseJsonNode(text), '')]
+  return [...findJsonSchemaTargets(parseJsonNode(text), '')]
 }
 
-function* targetsIn(node: JsonNode, prefix: string): Generator<TagTarget> {
+function* findJsonSchemaTargets(node: JsonNode, prefix: string): Generator<TagTarget> {
   if (node.kind !== 'object') return
-  const properties = memberOf(node, 'properties')
+  const properties = getJsonProperty(node, 'properties')
   if (properties?.kind === 'object') {
-    yield { entityPath: `${prefix}object`, entityType: 'sr_record', ...jsonTags(node) }
+    yield { entityPath: `${prefix}object`, entityType: 'sr_record', ...jsonTagAccessors(node) }
     for (const { key, value } of properties.entries) {
       const entityPath = `${prefix}object.${key}`
-      if (value.kind === 'object') yield { entityPath, entityType: 'sr_field', ...jsonTags(value) }
-      yield* targetsIn(value, `${entityPath}.`)
+      if (value.kind === 'object') yield { entityPath, entityType: 'sr_field', ...jsonTagAccessors(value) }
+      yield* findJsonSchemaTargets(value, `${entityPath}.`)
     }
   }
   for (const { key, value } of node.entries)
     for (const [pathSegment, schema] of subschemas(key, value))
-      yield* targetsIn(schema, `${prefix}${pathSegment}.`)
+      yield* findJsonSchemaTargets(schema, `${prefix}${pathSegment}.`)
 }
 
 function subschemas(keyword: string, node: JsonNode): readonly (readonly [string, JsonNode])[] {

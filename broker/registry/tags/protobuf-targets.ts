@@ -15,50 +15,50 @@ const META_FILE = 'confluent/meta.proto'
  * Returns the tag targets of a Protobuf schema. Their entity paths omit the package, for example `Order.Address.city`.
  */
 export function protobufTargets(text: string): readonly TagTarget[] {
-  return [...targetsIn(text, protoTokens(text), [])]
+  return [...findTargets(text, protoTokens(text), [])]
 }
 
-/** Adds an import of `confluent/meta.proto` if the file uses its options but does not import it. */
+/** Adds an import of `confluent/meta.proto` if the schema uses the Confluent meta options and the import is missing. */
 export function withMetaImport(text: string): string {
   const tokens = protoTokens(text)
   const usesMetaOptions = tokens.some((token) => token.text === MESSAGE_META || token.text === FIELD_META)
   if (!usesMetaOptions || tokens.some((token) => token.text.slice(1, -1) === META_FILE)) return text
-  const firstStatementAfterHeader = statementsOf(tokens).find(
+  const firstStatementAfterHeader = splitStatements(tokens).find(
     ([keyword]) => !['syntax', 'edition', 'package'].includes(keyword?.text ?? ''),
   )
-  const { start } = rangeOf(firstStatementAfterHeader ?? [])
+  const { start } = textRange(firstStatementAfterHeader ?? [])
   return `${text.slice(0, start)}import "${META_FILE}";\n${text.slice(start)}`
 }
 
-function* targetsIn(text: string, block: Tokens, path: readonly string[]): Generator<TagTarget> {
-  for (const statement of statementsOf(block)) {
+function* findTargets(text: string, block: Tokens, path: readonly string[]): Generator<TagTarget> {
+  for (const statement of splitStatements(block)) {
     const words = statement.map((token) => token.text)
     const [keyword, name = ''] = words
     const body = statement.slice(3, -1)
-    if (words[2] === '{' && keyword === 'oneof') yield* targetsIn(text, body, path)
+    if (words[2] === '{' && keyword === 'oneof') yield* findTargets(text, body, path)
     else if (words[2] === '{' && keyword === 'message') {
       yield messageTarget(text, statement, [...path, name])
-      yield* targetsIn(text, body, [...path, name])
+      yield* findTargets(text, body, [...path, name])
     } else if (path.length > 0 && keyword !== 'option' && words.at(-1) === ';' && words.includes('='))
       yield fieldTarget(text, statement, [...path, words[words.indexOf('=') - 1] ?? ''])
   }
 }
 
 function messageTarget(text: string, message: Tokens, path: readonly string[]): TagTarget {
-  const options = statementsOf(message.slice(3, -1)).filter(
+  const options = splitStatements(message.slice(3, -1)).filter(
     (statement) => statement[2]?.text === MESSAGE_META,
   )
   const meta = readMeta(
     text,
     options.map((option) => option.slice(1, -1)),
   )
-  const { end } = rangeOf(message.slice(0, 3))
+  const { end } = textRange(message.slice(0, 3))
   return {
     entityPath: path.join('.'),
     entityType: 'sr_record',
     tags: meta.tags,
     setTags: (tags) => [
-      ...options.map((option) => ({ ...rangeOf(option), text: '' })),
+      ...options.map((option) => ({ ...textRange(option), text: '' })),
       ...formatMetaOption(MESSAGE_META, { ...meta, tags }).map((option) => ({
         start: end,
         end,
@@ -70,8 +70,8 @@ function messageTarget(text: string, message: Tokens, path: readonly string[]): 
 
 function fieldTarget(text: string, field: Tokens, path: readonly string[]): TagTarget {
   const indexAfterFieldNumber = field.findIndex((token) => token.text === '=') + 2
-  const options = split(field.slice(indexAfterFieldNumber + 1, -2), (token) => token === ',').map((option) =>
-    option.at(-1)?.text === ',' ? option.slice(0, -1) : option,
+  const options = splitTokens(field.slice(indexAfterFieldNumber + 1, -2), (token) => token === ',').map(
+    (option) => (option.at(-1)?.text === ',' ? option.slice(0, -1) : option),
   )
   const meta = readMeta(
     text,
@@ -88,8 +88,8 @@ function fieldTarget(text: string, field: Tokens, path: readonly string[]): TagT
       const optionsText = [...otherOptions, ...formatMetaOption(FIELD_META, { ...meta, tags })].join(', ')
       return [
         {
-          start: rangeOf(field.slice(0, indexAfterFieldNumber)).end,
-          end: rangeOf(field).end,
+          start: textRange(field.slice(0, indexAfterFieldNumber)).end,
+          end: textRange(field).end,
           text: optionsText === '' ? ';' : ` [${optionsText}];`,
         },
       ]
@@ -107,7 +107,7 @@ interface Meta {
 function readMeta(text: string, options: readonly Tokens[]): Meta {
   const entries = options.flatMap((option) =>
     option[3]?.text === '='
-      ? split(option.slice(5, -1), (lastToken) => /^["',;\]}]/.test(lastToken)).filter(
+      ? splitTokens(option.slice(5, -1), (lastToken) => /^["',;\]}]/.test(lastToken)).filter(
           (entry) => entry.length > 1,
         )
       : [option.slice(3)],
@@ -136,15 +136,15 @@ function formatMetaOption(name: string, { tags, otherEntries }: Meta): readonly 
   return entries.length === 0 ? [] : [`(${name}) = { ${entries.join(', ')} }`]
 }
 
-function statementsOf(block: Tokens): readonly Tokens[] {
-  return split(
+function splitStatements(block: Tokens): readonly Tokens[] {
+  return splitTokens(
     block,
     (lastToken, firstToken) => lastToken === ';' || (lastToken === '}' && firstToken !== 'option'),
   )
 }
 
 /** Splits the list after each token for which `isEnd` returns true. Does not split inside brackets. */
-function split(
+function splitTokens(
   tokens: Tokens,
   isEnd: (lastToken: string, firstToken: string | undefined) => boolean,
 ): readonly Tokens[] {
@@ -161,7 +161,7 @@ function split(
   return parts
 }
 
-function rangeOf(tokens: Tokens): { readonly start: number; readonly end: number } {
+function textRange(tokens: Tokens): { readonly start: number; readonly end: number } {
   const lastToken = tokens.at(-1)
   return {
     start: tokens[0]?.offset ?? 0,
@@ -170,6 +170,6 @@ function rangeOf(tokens: Tokens): { readonly start: number; readonly end: number
 }
 
 function sourceText(text: string, tokens: Tokens): string {
-  const { start, end } = rangeOf(tokens)
+  const { start, end } = textRange(tokens)
   return text.slice(start, end)
 }

@@ -28,16 +28,16 @@ describe.each([
     entityTags('sr_record', recordPath, 'PRIVATE'),
     entityTags('sr_field', `${recordPath}.id`, 'PII', 'a "b"'),
   ]
-  const addTags = () => changeTags({ schemaType, schema: originalSchema }, { tagsToAdd: tags })
+  const schemaWithAddedTags = () => changeTags({ schemaType, schema: originalSchema }, { tagsToAdd: tags })
 
   it('are added and found, and the schema stays valid', () => {
-    const schema = schemaFormats[schemaType].parse(addTags(), []).text
+    const schema = schemaFormats[schemaType].parse(schemaWithAddedTags(), []).text
     expect(findTags({ schemaType, schema }, ['*'])).toEqual(tags)
     expect(findTags({ schemaType, schema }, ['PII'])).toEqual([tags[1]])
   })
 
   it('can be removed again, which restores the original schema', () => {
-    const schema = changeTags({ schemaType, schema: addTags() }, { tagsToRemove: tags })
+    const schema = changeTags({ schemaType, schema: schemaWithAddedTags() }, { tagsToRemove: tags })
     expect(schemaFormats[schemaType].parse(schema, []).canonicalKey).toBe(
       schemaFormats[schemaType].parse(originalSchema, []).canonicalKey,
     )
@@ -53,7 +53,7 @@ describe.each([
 it.each([
   '(confluent.field_meta).tags = "A", (confluent.field_meta).doc = "a, b"',
   '(confluent.field_meta) = { tags: ["A"], doc: "a, b" }',
-])('keeps the other option entries when a tag is added to %s', (options) => {
+])('keeps the other Protobuf field options when a tag is added to %s', (options) => {
   const schema = `message M { optional string id = 1 [${options}]; }`
   expect(
     changeTags({ schemaType: 'PROTOBUF', schema }, { tagsToAdd: [entityTags('sr_field', 'M.id', 'B')] }),

@@ -20,7 +20,7 @@ const EntityTags = z.object({
 })
 type EntityTags = z.infer<typeof EntityTags>
 
-/** The body of `POST …/tags`. */
+/** The request body of `POST …/tags`. */
 export const TagRequest = z.object({
   newVersion: z.number().int().nullish(),
   tagsToAdd: z.array(EntityTags).max(MAX_TAGGED_ENTITIES).nullish(),

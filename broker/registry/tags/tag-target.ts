@@ -1,5 +1,5 @@
 /** A tag target is a part of a schema that can have tags, such as `PII`. */
-import { type JsonNode, memberOf } from '../../serde/json-node.ts'
+import { getJsonProperty, type JsonNode } from '../../serde/json-node.ts'
 import type { TextEdit } from '../text-edit.ts'
 
 /** A record type or a field in a schema. The property names follow Confluent's REST API. */
@@ -14,12 +14,14 @@ export interface TagTarget {
 const TAGS_KEY = 'confluent:tags'
 
 /**
- * Reads and writes the tags of an object in an Avro or JSON schema. The schema text must not contain white space
+ * Returns the `tags` and `setTags` of an object in an Avro or JSON schema. The schema text must not contain white space
  * between tokens.
  */
-export function jsonTags(node: JsonNode & { readonly kind: 'object' }): Pick<TagTarget, 'tags' | 'setTags'> {
+export function jsonTagAccessors(
+  node: JsonNode & { readonly kind: 'object' },
+): Pick<TagTarget, 'tags' | 'setTags'> {
   const { entries, end } = node
-  const tagList = memberOf(node, TAGS_KEY)
+  const tagList = getJsonProperty(node, TAGS_KEY)
   return {
     tags:
       tagList?.kind === 'array'

@@ -28,7 +28,7 @@ export function expectCompatibilityLevels<Schema extends ParsedSchema>(
   pair: SchemaPair<Schema>,
 ): void {
   const { previous, next, isBackward, isForward } = pair
-  const resultsForHistory = (...schemas: readonly Schema[]) => {
+  const compatibilityByLevel = (...schemas: readonly Schema[]) => {
     const versions = schemas.map((schema, index) => ({ schema, version: index + 1 }))
     const accepts = (level: CompatibilityLevel) =>
       checkCompatibility<{ readonly schema: Schema }>(
@@ -45,13 +45,13 @@ export function expectCompatibilityLevels<Schema extends ParsedSchema>(
     FORWARD_TRANSITIVE: isForward,
     FULL_TRANSITIVE: isFull,
   }
-  expect(resultsForHistory(previous)).toEqual({
+  expect(compatibilityByLevel(previous)).toEqual({
     ...expectedForBothHistories,
     BACKWARD: isBackward,
     FORWARD: isForward,
     FULL: isFull,
   })
-  expect(resultsForHistory(previous, next)).toEqual({
+  expect(compatibilityByLevel(previous, next)).toEqual({
     ...expectedForBothHistories,
     BACKWARD: true,
     FORWARD: true,

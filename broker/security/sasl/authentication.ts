@@ -37,7 +37,7 @@ export class SaslAuthentication {
   /** IP address of the client. */
   readonly #clientAddress: string
   #identity: SaslIdentity | null = null
-  #mechanism: string | null = null
+  #mechanismName: string | null = null
   #exchange: SaslExchange | null = null
   #sessionExpiresAtMs = Number.POSITIVE_INFINITY
 
@@ -77,13 +77,13 @@ export class SaslAuthentication {
       throw new KafkaError('ILLEGAL_SASL_STATE', 'The client has already selected a SASL mechanism')
     }
     const mechanism = this.#settings.mechanisms.get(name)
-    if (mechanism === undefined || (!isFirstAuthentication && name !== this.#mechanism)) {
-      const allowedMechanisms = isFirstAuthentication ? this.mechanismNames.join(', ') : this.#mechanism
-      const message = `The client requested the SASL mechanism ${name}, but it can use only ${allowedMechanisms}`
+    if (mechanism === undefined || (!isFirstAuthentication && name !== this.#mechanismName)) {
+      const allowedMechanisms = isFirstAuthentication ? this.mechanismNames.join(', ') : this.#mechanismName
+      const message = `The client requested the SASL mechanism ${name}, but the broker accepts only ${allowedMechanisms}`
       this.#settings.logger.warn('authentication failed', { client: this.#clientAddress, error: message })
       throw new KafkaError('UNSUPPORTED_SASL_MECHANISM', message)
     }
-    this.#mechanism = name
+    this.#mechanismName = name
     this.#exchange = mechanism()
   }
 
@@ -97,7 +97,7 @@ export class SaslAuthentication {
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       const { logger, clock, failureDelayMs } = this.#settings
-      const mechanism = this.#mechanism ?? 'none'
+      const mechanism = this.#mechanismName ?? 'none'
       logger.warn('authentication failed', { client: this.#clientAddress, mechanism, error: error.message })
       if (failureDelayMs > 0) await delay(clock, failureDelayMs)
       throw error

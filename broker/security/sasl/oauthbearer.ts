@@ -28,14 +28,14 @@ const TOKEN_FIELD_PREFIX = 'auth=Bearer '
  */
 export type TokenKeys = { readonly url: string } | { readonly jwks: JSONWebKeySet } | null
 
-/** How the broker checks tokens. */
+/** The settings for token validation. */
 export interface TokenSettings {
   readonly keys: TokenKeys
   /** The accepted audiences. If the list is empty, the audience is not checked. */
   readonly audiences: readonly string[]
-  /** The expected issuer, or null. */
+  /** The expected issuer. If null, the issuer is not checked. */
   readonly issuer: string | null
-  /** The claim with the user name. */
+  /** The name of the claim that contains the user name. */
   readonly subjectClaim: string
 }
 
@@ -68,23 +68,25 @@ class OAuthBearerExchange implements SaslExchange {
     try {
       return { reply: EMPTY_REPLY, identity: await this.#verifyToken(token) }
     } catch (error) {
-      const { errors } = await jose()
-      const isInvalid =
+      const { errors } = await loadJose()
+      const isInvalidToken =
         error instanceof InvalidClaimError || error instanceof errors.JOSEError || error instanceof TypeError
-      if (!isInvalid && !(error instanceof JwksLoadError)) throw error
-      this.#failureReason = isInvalid ? `The OAuth token is invalid: ${error.message}` : describeError(error)
+      if (!isInvalidToken && !(error instanceof JwksLoadError)) throw error
+      this.#failureReason = isInvalidToken
+        ? `The OAuth token is invalid: ${error.message}`
+        : describeError(error)
       return { reply: Buffer.from('{"status":"invalid_token"}'), identity: null }
     }
   }
 }
 
 /** Loads jose on first use, so that nodes without OAUTHBEARER avoid the cost of importing it. */
-const jose = () => import('jose')
+const loadJose = () => import('jose')
 
-/** A required claim of the token is missing. */
+/** Thrown if a required claim of the token is missing. */
 class InvalidClaimError extends Error {}
 
-/** The identity provider's JWKS cannot be fetched or is invalid. */
+/** Thrown if the identity provider's JWKS cannot be fetched or is invalid. */
 class JwksLoadError extends Error {}
 
 function createVerifier({ keys, audiences, issuer }: TokenSettings): (token: string) => Promise<JWTPayload> {
@@ -94,9 +96,9 @@ function createVerifier({ keys, audiences, issuer }: TokenSettings): (token: str
     ...(audiences.length === 0 ? {} : { audience: [...audiences] }),
     ...(issuer === null ? {} : { issuer }),
   }
-  if (keys === null) return async (token) => (await jose()).UnsecuredJWT.decode(token, options).payload
+  if (keys === null) return async (token) => (await loadJose()).UnsecuredJWT.decode(token, options).payload
   const findKey = createKeyResolver(keys)
-  return async (token) => (await (await jose()).jwtVerify(token, findKey, options)).payload
+  return async (token) => (await (await loadJose()).jwtVerify(token, findKey, options)).payload
 }
 
 /**
@@ -106,7 +108,7 @@ function createVerifier({ keys, audiences, issuer }: TokenSettings): (token: str
 function createKeyResolver(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
   let keySet: JWTVerifyGetKey | null = null
   return async (header, token) => {
-    const { createLocalJWKSet, createRemoteJWKSet, errors } = await jose()
+    const { createLocalJWKSet, createRemoteJWKSet, errors } = await loadJose()
     try {
       keySet ??= 'url' in keys ? createRemoteJWKSet(new URL(keys.url)) : createLocalJWKSet(keys.jwks)
       return await keySet(header, token)

@@ -12,8 +12,8 @@ export function plainMechanism(users: ReadonlyMap<string, string>): SaslMechanis
       }
       if (username === '') throw authenticationError('Authentication failed: the user name is empty')
       if (password === '') throw authenticationError('Authentication failed: the password is empty')
-      const expected = users.get(username)
-      if (expected === undefined || !isSamePassword(expected, password)) {
+      const expectedPassword = users.get(username)
+      if (expectedPassword === undefined || !isSamePassword(expectedPassword, password)) {
         throw authenticationError('Authentication failed: Invalid username or password')
       }
       if (authorizationId !== '' && authorizationId !== username) {
@@ -27,7 +27,7 @@ export function plainMechanism(users: ReadonlyMap<string, string>): SaslMechanis
 }
 
 /** Compares two passwords in constant time. */
-function isSamePassword(expected: string, actual: string): boolean {
+function isSamePassword(expectedPassword: string, actualPassword: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest()
-  return timingSafeEqual(digest(expected), digest(actual))
+  return timingSafeEqual(digest(expectedPassword), digest(actualPassword))
 }

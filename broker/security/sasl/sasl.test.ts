@@ -25,7 +25,7 @@ function createAuthentication(mechanisms: SaslMechanisms, maxReauthMs = 0) {
 }
 
 /** Tries to log in with `password`. The correct password is `secret`. */
-async function loginWithScram(
+async function logInWithScram(
   mechanism: ScramName,
   password: string,
   tamperWithFinalMessage?: (finalMessage: string) => string,
@@ -42,8 +42,8 @@ async function loginWithScram(
 
 describe('SCRAM', () => {
   it.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('authenticates with %s', async (name) => {
-    await expect(loginWithScram(name, 'secret')).resolves.toBe(true)
-    await expect(loginWithScram(name, 'wrong')).rejects.toThrow('invalid credentials')
+    await expect(logInWithScram(name, 'secret')).resolves.toBe(true)
+    await expect(logInWithScram(name, 'wrong')).rejects.toThrow('invalid credentials')
   })
 
   it.each([
@@ -52,7 +52,7 @@ describe('SCRAM', () => {
     ['a short proof', (finalMessage: string) => finalMessage.replace(/p=.*/, 'p=AAAA')],
     ['no proof', (finalMessage: string) => finalMessage.replace(/,p=.*/, '')],
   ])('rejects a final message with %s', async (_title, tamperWithFinalMessage) => {
-    await expect(loginWithScram('SCRAM-SHA-256', 'secret', tamperWithFinalMessage)).rejects.toThrow()
+    await expect(logInWithScram('SCRAM-SHA-256', 'secret', tamperWithFinalMessage)).rejects.toThrow()
   })
 
   it('rejects an unknown user and an invalid first message', async () => {
@@ -71,7 +71,7 @@ describe('PLAIN', () => {
     ['bob\0alice\0secret', 'authorization id'],
     ['\0alice\0', 'the password is empty'],
     ['alice', 'expected 3 parts'],
-  ])('accepts or rejects the message %j as expected', async (message, error) => {
+  ])('validates the authentication message %j', async (message, error) => {
     const stepPromise = PLAIN().next(Buffer.from(message))
     if (error === null) await expect(stepPromise).resolves.toMatchObject({ identity: { username: 'alice' } })
     else await expect(stepPromise).rejects.toThrow(error)
@@ -108,11 +108,11 @@ describe('OAUTHBEARER with the keys of an identity provider', async () => {
   const publicKey = await exportJWK(providerKeyPair.publicKey)
   const jwks = { keys: [publicKey] }
   const claims = { user: 'alice', aud: 'kafka', iss: 'shop', exp: Math.floor(Date.now() / 1_000) + 600 }
-  const sign = (claimOverrides = {}, { privateKey } = providerKeyPair) =>
+  const signToken = (claimOverrides = {}, { privateKey } = providerKeyPair) =>
     new SignJWT({ ...claims, ...claimOverrides }).setProtectedHeader({ alg: 'ES256' }).sign(privateKey)
 
   /** Logs in with the token. Rejects with the broker's error if the token is invalid. */
-  async function logIn(keys: TokenKeys, token: string) {
+  async function logInWithToken(keys: TokenKeys, token: string) {
     const exchange = oauthBearerMechanism({
       keys,
       audiences: ['kafka'],
@@ -124,45 +124,53 @@ describe('OAUTHBEARER with the keys of an identity provider', async () => {
   }
 
   it('accepts a signed token', async () => {
-    expect(await logIn({ jwks }, await sign())).toMatchObject({ username: 'alice' })
+    expect(await logInWithToken({ jwks }, await signToken())).toMatchObject({ username: 'alice' })
   })
 
   it.each([claims.exp + 0.123_456, 1e300])(
     'converts the `exp` claim %d to an integer timestamp',
     async (exp) => {
-      expect(await logIn({ jwks }, await sign({ exp }))).toMatchObject({
+      expect(await logInWithToken({ jwks }, await signToken({ exp }))).toMatchObject({
         expiresAtMs: expect.toSatisfy(Number.isSafeInteger),
       })
     },
   )
 
   it.each([
-    ['a signature from an untrusted key', () => sign({}, untrustedKeyPair), 'signature verification failed'],
+    [
+      'a signature from an untrusted key',
+      () => signToken({}, untrustedKeyPair),
+      'signature verification failed',
+    ],
     ['no signature', async () => new UnsecuredJWT(claims).encode(), 'alg'],
-    ['a wrong audience', () => sign({ aud: 'mail' }), '"aud"'],
-    ['a wrong issuer', () => sign({ iss: 'other' }), '"iss"'],
+    ['a wrong audience', () => signToken({ aud: 'mail' }), '"aud"'],
+    ['a wrong issuer', () => signToken({ iss: 'other' }), '"iss"'],
   ])('rejects a token with %s', async (_title, token, reason) => {
-    await expect(logIn({ jwks }, await token())).rejects.toThrow(new RegExp(`token is invalid.*${reason}`))
+    await expect(logInWithToken({ jwks }, await token())).rejects.toThrow(
+      new RegExp(`token is invalid.*${reason}`),
+    )
   })
 
   it('reads the keys from a URL, and mentions `sasl.oauthbearer.jwks.endpoint.url` in the error if loading fails', async () => {
     const server = await openHttpServer({
       port: 0,
-      origins: 'none',
+      originPolicy: 'deny-all',
       logger: silentLogger,
       routes: [{ method: 'GET', path: '/keys', handle: () => ({ body: JSON.stringify(jwks) }) }],
     })
     onTestFinished(() => server.close())
     const url = `http://127.0.0.1:${server.port}/keys`
-    expect(await logIn({ url }, await sign())).toMatchObject({ username: 'alice' })
-    await expect(logIn({ url: `${url}/missing` }, await sign())).rejects.toThrow('jwks.endpoint.url')
+    expect(await logInWithToken({ url }, await signToken())).toMatchObject({ username: 'alice' })
+    await expect(logInWithToken({ url: `${url}/missing` }, await signToken())).rejects.toThrow(
+      'jwks.endpoint.url',
+    )
     await server.close()
-    await expect(logIn({ url }, await sign())).rejects.toThrow('jwks.endpoint.url')
+    await expect(logInWithToken({ url }, await signToken())).rejects.toThrow('jwks.endpoint.url')
   })
 
   it('rejects the client if a JWKS key is invalid, and does not stop the broker', async () => {
     await expect(
-      logIn({ jwks: { keys: [{ ...publicKey, x: 'AAAA' }] } }, await sign()),
+      logInWithToken({ jwks: { keys: [{ ...publicKey, x: 'AAAA' }] } }, await signToken()),
     ).rejects.toMatchObject({
       errorName: 'SASL_AUTHENTICATION_FAILED',
       message: expect.stringContaining('jwks.endpoint.url'),
@@ -183,7 +191,7 @@ describe('SaslAuthentication', () => {
 
   it('lists the enabled mechanisms if the client requests one that is not enabled', () => {
     const { sasl } = createAuthentication(new Map([['PLAIN', PLAIN]]))
-    expect(() => sasl.selectMechanism('GSSAPI')).toThrow('GSSAPI, but it can use only PLAIN')
+    expect(() => sasl.selectMechanism('GSSAPI')).toThrow('GSSAPI, but the broker accepts only PLAIN')
   })
 
   it('expires the session after `connections.max.reauth.ms` unless the same user authenticates again', async () => {
@@ -194,17 +202,17 @@ describe('SaslAuthentication', () => {
       ]),
     )
     const { sasl, clock } = createAuthentication(new Map([['PLAIN', twoUserMechanism]]), 1_000)
-    const login = async (message: string) => {
+    const logInWithPlain = async (message: string) => {
       sasl.selectMechanism('PLAIN')
       return sasl.authenticate(Buffer.from(message))
     }
-    expect(await login('\0alice\0secret')).toMatchObject({ sessionLifetimeMs: 1_000 })
+    expect(await logInWithPlain('\0alice\0secret')).toMatchObject({ sessionLifetimeMs: 1_000 })
     clock.advance(900)
-    await login('\0alice\0secret')
+    await logInWithPlain('\0alice\0secret')
     clock.advance(900)
     sasl.requireAuthenticated()
     clock.advance(100)
     expect(() => sasl.requireAuthenticated()).toThrow('expired')
-    await expect(login('\0bob\0other')).rejects.toThrow('Cannot change principals')
+    await expect(logInWithPlain('\0bob\0other')).rejects.toThrow('Cannot change principals')
   })
 })

@@ -45,7 +45,7 @@ export type FindScramUser = (
 ) => Promise<StoredScramUser | null>
 
 /** Returns the name of the mechanism with this id, or null. */
-export function scramNameOf(id: number): ScramName | null {
+export function scramNameById(id: number): ScramName | null {
   if (id === SCRAM_MECHANISMS['SCRAM-SHA-256'].id) return 'SCRAM-SHA-256'
   return id === SCRAM_MECHANISMS['SCRAM-SHA-512'].id ? 'SCRAM-SHA-512' : null
 }
@@ -163,14 +163,14 @@ class ScramExchange implements SaslExchange {
   ): Buffer {
     const match = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(text)
     if (match === null) throw authenticationError('Invalid SCRAM client final message format')
-    const [, withoutProof = '', binding, finalNonce, proofText = ''] = match
+    const [, clientFinalWithoutProof = '', binding, finalNonce, proofText = ''] = match
     // Older versions of librdkafka repeat the client nonce at the start, so compare only the end of the nonce, as Kafka
     // does.
     const isNonceValid = finalNonce?.endsWith(nonce) === true
     if (!isNonceValid || binding !== channelBinding) throw invalidCredentialsError(this.#mechanismName)
     const { hash } = SCRAM_MECHANISMS[this.#mechanismName]
     const { storedKey, serverKey } = storedUser.credential
-    const authMessage = `${clientFirst},${serverFirst},${withoutProof}`
+    const authMessage = `${clientFirst},${serverFirst},${clientFinalWithoutProof}`
     const signature = hmac(hash, storedKey, authMessage)
     const proof = Buffer.from(proofText, 'base64')
     if (proof.length !== signature.length) throw invalidCredentialsError(this.#mechanismName)

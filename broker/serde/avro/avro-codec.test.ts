@@ -4,14 +4,14 @@ import { describe, expect, it } from 'vitest'
 import { openAvroCodec } from './avro-codec.ts'
 
 const codecFor = (schema: unknown) => openAvroCodec({ text: JSON.stringify(schema), references: [] })
-const bytesOf = (hex: string) => Buffer.from(hex.replaceAll(' ', ''), 'hex')
-const record = (...types: readonly unknown[]) => ({
+const hexToBytes = (hex: string) => Buffer.from(hex.replaceAll(' ', ''), 'hex')
+const recordWithFieldTypes = (...types: readonly unknown[]) => ({
   type: 'record',
   name: 'R',
   fields: types.map((type, index) => ({ name: `f${index}`, type })),
 })
 
-describe('values survive decoding and encoding', () => {
+describe('a value is unchanged after decoding and encoding', () => {
   it.each<readonly [string, unknown, string, string]>([
     ['a `long` above 2^53', 'long', '82 80 80 80 80 80 80 20', '9007199254740993'],
     ['the smallest `long`', 'long', 'ff ff ff ff ff ff ff ff ff 01', '-9223372036854775808'],
@@ -60,7 +60,7 @@ describe('values survive decoding and encoding', () => {
     ],
   ])('%s', (_name, schema, hex, text) => {
     const codec = codecFor(schema)
-    expect(codec.decode(bytesOf(hex))).toBe(text)
+    expect(codec.decode(hexToBytes(hex))).toBe(text)
     expect(codec.encode(text).toString('hex')).toBe(hex.replaceAll(' ', ''))
   })
 
@@ -83,7 +83,7 @@ describe('values survive decoding and encoding', () => {
   })
 })
 
-describe('avsc, an independent implementation,', () => {
+describe('the independent Avro library `avsc`', () => {
   const schema = {
     type: 'record',
     name: 'Node',
@@ -129,7 +129,7 @@ describe('avsc, an independent implementation,', () => {
 })
 
 describe('invalid payloads', () => {
-  const codec = codecFor(record('string', { type: 'array', items: 'null' }, ['null', 'long']))
+  const codec = codecFor(recordWithFieldTypes('string', { type: 'array', items: 'null' }, ['null', 'long']))
   const validPayload = codec.encode('{"f0":"abc","f1":[null],"f2":5}')
 
   it('fails for every incomplete payload', () => {
@@ -140,10 +140,10 @@ describe('invalid payloads', () => {
   })
 
   it.each([
-    ['trailing bytes', Buffer.concat([validPayload, validPayload]), /more bytes follow/],
-    ['a negative length', bytesOf('01'), /a length is negative/],
-    ['an array with 2^40 items', bytesOf('00 80 80 80 80 80 80 01'), /more items than bytes/],
-    ['an unknown union branch', bytesOf('00 00 08'), /has the index 4, but the last index is 1/],
+    ['trailing bytes', Buffer.concat([validPayload, validPayload]), /extra bytes after the value/],
+    ['a negative length', hexToBytes('01'), /a length is negative/],
+    ['an array with 2^40 items', hexToBytes('00 80 80 80 80 80 80 01'), /too large for the payload size/],
+    ['an unknown union branch', hexToBytes('00 00 08'), /index 4, but the largest valid index is 1/],
   ])('fails immediately for %s', (_name, bytes, message) => {
     expect(() => codec.decode(bytes)).toThrow(message)
   })
@@ -172,7 +172,7 @@ describe('invalid payloads', () => {
 
 describe('invalid JSON text', () => {
   const codec = codecFor(
-    record('long', { type: 'array', items: { type: 'enum', name: 'E', symbols: ['A'] } }, [
+    recordWithFieldTypes('long', { type: 'array', items: { type: 'enum', name: 'E', symbols: ['A'] } }, [
       'null',
       { type: 'int', logicalType: 'date' },
     ]),
@@ -183,7 +183,7 @@ describe('invalid JSON text', () => {
     ['{"f0":1,"f1":["A","B"],"f2":null}', '"B"', /E must be one of A/],
     ['{"f0":1,"f1":[],"f2":"2026-02-30"}', '"2026-02-30"', /a date such as "2026-12-24"/],
     ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /R has no field g/],
-    ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R needs the field f2/],
+    ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R requires the field f2/],
     ['{"f0":1,}', '}', /key in double quotes/],
   ])('%s: the error includes the location', (text, invalidPart, message) => {
     expect(() => codec.encode(text)).toThrow(
@@ -214,7 +214,7 @@ it('distinguishes union branches with the same name in different namespaces', ()
     fields: [{ name: field, type: 'int' }],
   })
   const codec = codecFor([branch('first', 'a'), branch('second', 'b')])
-  expect(codec.decode(bytesOf('02 0a'))).toBe('{"second.R":{"b":5}}')
+  expect(codec.decode(hexToBytes('02 0a'))).toBe('{"second.R":{"b":5}}')
 })
 
 describe('reading one field', () => {
@@ -247,7 +247,9 @@ describe('reading one field', () => {
       expect(() => compileFieldReader('id')?.(payload.subarray(0, length))).toThrow(
         /^The payload is too short/,
       )
-    expect(() => compileFieldReader('id')?.(Buffer.concat([payload, payload]))).toThrow(/more bytes follow/)
+    expect(() => compileFieldReader('id')?.(Buffer.concat([payload, payload]))).toThrow(
+      /extra bytes after the value/,
+    )
     expect(() => compileFieldReader('none')?.(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
   })
 })
@@ -258,8 +260,8 @@ describe('decoding with a reader schema that differs from the writer schema', ()
     type,
     ...extraProperties,
   })
-  const recordOf = (...fields: readonly unknown[]) => ({ type: 'record', name: 'R', fields })
-  const decodeAs = (writer: unknown, reader: unknown, text: string) => {
+  const recordWithFields = (...fields: readonly unknown[]) => ({ type: 'record', name: 'R', fields })
+  const encodeThenDecode = (writer: unknown, reader: unknown, text: string) => {
     const [writerSchema, readerSchema] = [writer, reader].map((schema) => ({
       text: JSON.stringify(schema),
       references: [],
@@ -271,49 +273,49 @@ describe('decoding with a reader schema that differs from the writer schema', ()
   it.each<readonly [string, unknown, unknown, string, string]>([
     [
       'skips a field that the reader schema does not have',
-      recordOf(field('a', 'int'), field('b', 'int')),
-      recordOf(field('b', 'int')),
+      recordWithFields(field('a', 'int'), field('b', 'int')),
+      recordWithFields(field('b', 'int')),
       '{"a":1,"b":2}',
       '{"b":2}',
     ],
     [
       'uses the default of a field that the writer schema does not have',
-      recordOf(field('a', 'int')),
-      recordOf(field('a', 'int'), field('b', 'string', { default: 'x' })),
+      recordWithFields(field('a', 'int')),
+      recordWithFields(field('a', 'int'), field('b', 'string', { default: 'x' })),
       '{"a":1}',
       '{"a":1,"b":"x"}',
     ],
     [
-      'uses an alias',
-      recordOf(field('a', 'int')),
-      recordOf(field('b', 'int', { aliases: ['a'] })),
+      'matches a renamed field by its alias',
+      recordWithFields(field('a', 'int')),
+      recordWithFields(field('b', 'int', { aliases: ['a'] })),
       '{"a":1}',
       '{"b":1}',
     ],
     ['promotes `int` to `double`', 'int', ['null', 'double'], '5', '5'],
     ['promotes `bytes` to `string`', 'bytes', 'string', '"a"', '"a"'],
     [
-      'uses the default of an enum',
+      'uses the enum default for a symbol that the reader schema does not have',
       { type: 'enum', name: 'E', symbols: ['A', 'B'] },
       { type: 'enum', name: 'E', symbols: ['A'], default: 'A' },
       '"B"',
       '"A"',
     ],
   ])('%s', (_name, writer, reader, text, expected) => {
-    expect(decodeAs(writer, reader, text)).toBe(expected)
+    expect(encodeThenDecode(writer, reader, text)).toBe(expected)
   })
 
   it('fails with the field name if a new field has no default', () => {
-    const writer = recordOf(field('a', 'int'))
-    const reader = recordOf(field('a', 'int'), field('b', 'int'))
-    expect(() => decodeAs(writer, reader, '{"a":1}')).toThrow(
+    const writer = recordWithFields(field('a', 'int'))
+    const reader = recordWithFields(field('a', 'int'), field('b', 'int'))
+    expect(() => encodeThenDecode(writer, reader, '{"a":1}')).toThrow(
       'The payload has no field b, and the field has no default.',
     )
   })
 
   it('fails on an incompatible union branch only if the payload uses it', () => {
-    expect(decodeAs(['null', 'string'], 'null', 'null')).toBe('null')
-    expect(() => decodeAs(['null', 'string'], 'null', '"a"')).toThrow(
+    expect(encodeThenDecode(['null', 'string'], 'null', 'null')).toBe('null')
+    expect(() => encodeThenDecode(['null', 'string'], 'null', '"a"')).toThrow(
       /type string, which cannot be read as null/,
     )
   })

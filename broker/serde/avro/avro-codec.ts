@@ -15,12 +15,12 @@ import { type NamedTypes, parseAvroType } from './parse-avro.ts'
 type AvroText = Pick<SchemaText, 'text' | 'references'>
 
 /**
- * Creates a codec for the writer schema `schema`. Payloads are decoded with the reader schema `reader`, which defaults
+ * Creates a codec for the writer schema `schema`. Payloads are decoded with `readerSchema`, which defaults
  * to the writer schema. @throws InvalidSchemaError.
  */
-export function openAvroCodec(schema: AvroText, reader: AvroText = schema): SchemaCodec {
+export function openAvroCodec(schema: AvroText, readerSchema: AvroText = schema): SchemaCodec {
   const type = parseAvroSchema(schema)
-  const readValue = compileReader(type, reader === schema ? type : parseAvroSchema(reader))
+  const readValue = compileReader(type, readerSchema === schema ? type : parseAvroSchema(readerSchema))
   const compileFieldReader = (path: readonly string[]) => {
     const readField = compileField(type, path)
     return (bytes: Buffer) => readPayload(readField, bytes)
@@ -29,9 +29,9 @@ export function openAvroCodec(schema: AvroText, reader: AvroText = schema): Sche
     decode: (bytes) => readPayload(readValue, bytes),
     encode: (text) => encodeAvro(type, parseJsonNode(text)),
     describeText: () => avroTextSchema(type),
-    names: () => (reader === schema ? avroNames(type) : null), // unknown with a reader schema, because its defaults can add any text to a decoded value
-    messages: [],
-    ...(reader === schema ? { compileField: compileFieldReader } : {}),
+    possibleNames: () => (readerSchema === schema ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
+    messageNames: [],
+    ...(readerSchema === schema ? { compileField: compileFieldReader } : {}),
   }
 }
 
@@ -57,6 +57,6 @@ function readPayload<Result>(readValue: (cursor: AvroCursor) => Result, bytes: B
   const remainingBytes = bytes.length - cursor.position
   if (remainingBytes === 0) return result
   throw new PayloadError(
-    `The payload does not match the schema: ${remainingBytes} more bytes follow the value.`,
+    `The payload does not match the schema: there are ${remainingBytes} extra bytes after the value.`,
   )
 }

@@ -51,7 +51,7 @@ export class AvroCursor extends RecordCursor {
     const index = this.readVarlong()
     if (typeof index === 'number' && index >= 0 && index < count) return index
     throw new PayloadError(
-      `The payload does not match the schema: it has the index ${index}, but the last index is ${count - 1}.`,
+      `The payload does not match the schema: it has the enum or union index ${index}, but the largest valid index is ${count - 1}.`,
     )
   }
 
@@ -61,7 +61,9 @@ export class AvroCursor extends RecordCursor {
     if (count < 0) this.readVarlong() // a negative count is followed by the size of the block in bytes
     this.#itemCount += Math.abs(count)
     if (this.#itemCount > this.limit + MAX_EMPTY_ITEMS)
-      throw new PayloadError('The payload does not match the schema: an array has more items than bytes.')
+      throw new PayloadError(
+        'The payload does not match the schema: the item count of an array or map is too large for the payload size.',
+      )
     return Math.abs(count)
   }
 

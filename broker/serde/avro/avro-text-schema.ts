@@ -106,7 +106,7 @@ const TIME_FORMATS = {
 function describeTime(time: TimeType): TextSchema {
   const value =
     time.kind === 'date' ? EXAMPLE_EPOCH_SECONDS / 86_400 : time.kind === 'time' ? 0 : EXAMPLE_EPOCH_SECONDS
-  const example = formatTime(value * (time.kind === 'date' ? 1 : 10 ** time.digits), time)
+  const example = formatTime(value * (time.kind === 'date' ? 1 : 10 ** time.fractionDigits), time)
   return {
     type: ['string', 'integer'],
     format: TIME_FORMATS[time.kind],

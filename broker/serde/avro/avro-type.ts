@@ -16,7 +16,7 @@ export type LogicalType =
   | ({ readonly name: 'decimal' } & DecimalType)
   | ({ readonly name: 'time' } & TimeType)
   | { readonly name: 'uuid' }
-  /** 12 bytes: months, days and milliseconds. */
+  /** A duration has 12 bytes, which hold months, days and milliseconds. */
   | { readonly name: 'duration' }
 
 /** A primitive Avro type, with its logical type if it has one. */

@@ -6,6 +6,6 @@ it.each([
   [-2_147_483_648, true],
   [2_147_483_647, true],
   [2_147_483_648, false],
-])('checks the range of an `int` default: %s is valid = %s', (value, isValid) => {
+])('checks that the `int` default %s is in range (expected: %s)', (value, isValid) => {
   expect(findDefaultProblem({ kind: 'int' }, value) === null).toBe(isValid)
 })

@@ -69,7 +69,7 @@ export function findDefaultProblem(type: AvroType, value: JsonValue): string | n
   }
 }
 
-/** NaN and the infinities are strings in Avro's JSON encoding. */
+/** Also accepts NaN and the infinities, which are strings in Avro's JSON encoding. */
 function isNumber(value: JsonValue): boolean {
   return (
     typeof value === 'number' ||

@@ -17,7 +17,7 @@ import {
   type UnionType,
 } from './avro-type.ts'
 import { compileReader } from './compile-reader.ts'
-import { wrapperPrefixOf } from './union-text.ts'
+import { unionWrapperPrefix } from './union-text.ts'
 
 /** Consumes a whole value. Returns the JSON text at the path, or null if the path does not exist in the value. */
 export type AvroFieldReader = (cursor: AvroCursor) => string | null
@@ -52,7 +52,7 @@ class FieldCompiler {
       case 'map':
         return this.#compileMap(type, path)
       default:
-        return skipScalar(type)
+        return scalarSkipper(type)
     }
   }
 
@@ -60,7 +60,7 @@ class FieldCompiler {
     const branchReaders = union.branches.map((branch) =>
       this.compile(
         branch,
-        wrapperPrefixOf(union, branch) === null ? path : remainingPath(path, nameOfType(branch)),
+        unionWrapperPrefix(union, branch) === null ? path : remainingPath(path, nameOfType(branch)),
       ),
     )
     return (cursor) => {
@@ -128,8 +128,8 @@ function remainingPath(path: Path, name: string): Path {
   return path !== null && path[0] === name ? path.slice(1) : null
 }
 
-function skipScalar(type: PrimitiveType | FixedType | EnumType): AvroFieldReader {
-  if (type.kind === 'fixed') return skipBytes(type.sizeBytes)
+function scalarSkipper(type: PrimitiveType | FixedType | EnumType): AvroFieldReader {
+  if (type.kind === 'fixed') return fixedSizeSkipper(type.sizeBytes)
   if (type.kind !== 'enum') return PRIMITIVE_SKIPPERS[type.kind]
   const { length } = type.symbols
   return (cursor) => {
@@ -138,7 +138,7 @@ function skipScalar(type: PrimitiveType | FixedType | EnumType): AvroFieldReader
   }
 }
 
-function skipBytes(count: number): AvroFieldReader {
+function fixedSizeSkipper(count: number): AvroFieldReader {
   return (cursor) => {
     cursor.skip(count)
     return null
@@ -152,7 +152,7 @@ const skipLengthPrefixed: AvroFieldReader = (cursor) => {
 
 const PRIMITIVE_SKIPPERS: Readonly<Record<Primitive, AvroFieldReader>> = {
   null: () => null,
-  boolean: skipBytes(1),
+  boolean: fixedSizeSkipper(1),
   int: (cursor) => {
     cursor.readInt()
     return null
@@ -161,8 +161,8 @@ const PRIMITIVE_SKIPPERS: Readonly<Record<Primitive, AvroFieldReader>> = {
     cursor.readLong()
     return null
   },
-  float: skipBytes(4),
-  double: skipBytes(8),
+  float: fixedSizeSkipper(4),
+  double: fixedSizeSkipper(8),
   bytes: skipLengthPrefixed,
   string: skipLengthPrefixed,
 }

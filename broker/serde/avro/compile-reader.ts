@@ -19,7 +19,7 @@ import {
 } from './avro-type.ts'
 import { encodeDefault } from './encode-avro.ts'
 import { bytesJson, floatJson, integerJson } from './scalar-text.ts'
-import { wrapperPrefixOf } from './union-text.ts'
+import { unionWrapperPrefix } from './union-text.ts'
 
 /**
  * Reads one value and returns its JSON text. @throws PayloadError if the payload is invalid, or KafkaError if it is
@@ -27,9 +27,9 @@ import { wrapperPrefixOf } from './union-text.ts'
  */
 export type AvroReader = (cursor: AvroCursor) => string
 
-/** Compiles a decoder for payloads of the `writer` schema. The `reader` schema defaults to the writer schema. */
-export function compileReader(writer: AvroType, reader: AvroType = writer): AvroReader {
-  return new Compiler().compile(writer, reader)
+/** Compiles a read function for payloads that were written with `writerType`. `readerType` defaults to `writerType`. */
+export function compileReader(writerType: AvroType, readerType: AvroType = writerType): AvroReader {
+  return new Compiler().compile(writerType, readerType)
 }
 
 const NUMERIC_PROMOTION_ORDER = ['int', 'long', 'float', 'double']
@@ -38,46 +38,54 @@ class Compiler {
   /** Caches the read function for each pair of writer and reader types, because records can be recursive. */
   readonly #recordReaders = new Map<RecordType, Map<RecordType, AvroReader>>()
 
-  compile(writer: AvroType, reader: AvroType): AvroReader {
-    if (writer.kind === 'union') {
-      const branches = writer.branches.map((branch) => this.compile(branch, reader))
+  compile(writerType: AvroType, readerType: AvroType): AvroReader {
+    if (writerType.kind === 'union') {
+      const branchReaders = writerType.branches.map((branch) => this.compile(branch, readerType))
       return (cursor) => {
-        const readValue = branches[cursor.readIndex(branches.length)] as AvroReader // `readIndex` checks the bounds
+        const readValue = branchReaders[cursor.readIndex(branchReaders.length)] as AvroReader // `readIndex` checks the bounds
         return readValue(cursor)
       }
     }
-    if (reader.kind === 'union') return this.#compileForUnion(writer, reader)
-    if (!canRead(reader, writer)) return mismatchReader(writer, reader)
-    switch (writer.kind) {
+    if (readerType.kind === 'union') return this.#compileForReaderUnion(writerType, readerType)
+    if (!canRead(readerType, writerType)) return mismatchReader(writerType, readerType)
+    switch (writerType.kind) {
       case 'record':
-        return reader.kind === 'record' ? this.#compileRecord(writer, reader) : mismatchReader(writer, reader)
+        return readerType.kind === 'record'
+          ? this.#compileRecord(writerType, readerType)
+          : mismatchReader(writerType, readerType)
       case 'array':
-        return arrayReader(this.compile(writer.items, reader.kind === 'array' ? reader.items : writer.items))
+        return arrayReader(
+          this.compile(writerType.items, readerType.kind === 'array' ? readerType.items : writerType.items),
+        )
       case 'map':
-        return mapReader(this.compile(writer.values, reader.kind === 'map' ? reader.values : writer.values))
+        return mapReader(
+          this.compile(writerType.values, readerType.kind === 'map' ? readerType.values : writerType.values),
+        )
       case 'enum':
-        return enumReader(writer, reader.kind === 'enum' ? reader : writer)
+        return enumReader(writerType, readerType.kind === 'enum' ? readerType : writerType)
       default:
-        return scalarReader(writer, reader as PrimitiveType | FixedType) // `canRead` allows only these types
+        return scalarReader(writerType, readerType as PrimitiveType | FixedType) // `canRead` allows only these types
     }
   }
 
-  #compileForUnion(writer: AvroType, reader: UnionType): AvroReader {
+  #compileForReaderUnion(writerType: AvroType, readerType: UnionType): AvroReader {
     // Types in different namespaces can have the same short name, so prefer an exact match.
     const branch =
-      reader.branches.find((candidate) => candidate === writer) ??
-      reader.branches.find((candidate) => candidate.kind === writer.kind && canRead(candidate, writer)) ??
-      reader.branches.find((candidate) => canRead(candidate, writer))
-    if (branch === undefined) return mismatchReader(writer, reader)
-    const readValue = this.compile(writer, branch)
-    const wrapperPrefix = wrapperPrefixOf(reader, branch)
+      readerType.branches.find((candidate) => candidate === writerType) ??
+      readerType.branches.find(
+        (candidate) => candidate.kind === writerType.kind && canRead(candidate, writerType),
+      ) ??
+      readerType.branches.find((candidate) => canRead(candidate, writerType))
+    if (branch === undefined) return mismatchReader(writerType, readerType)
+    const readValue = this.compile(writerType, branch)
+    const wrapperPrefix = unionWrapperPrefix(readerType, branch)
     return wrapperPrefix === null ? readValue : (cursor) => `${wrapperPrefix}${readValue(cursor)}}`
   }
 
-  #compileRecord(writer: RecordType, reader: RecordType): AvroReader {
-    const cacheByReaderType = this.#recordReaders.get(writer) ?? new Map<RecordType, AvroReader>()
-    this.#recordReaders.set(writer, cacheByReaderType)
-    const cachedReader = cacheByReaderType.get(reader)
+  #compileRecord(writerType: RecordType, readerType: RecordType): AvroReader {
+    const cacheByReaderType = this.#recordReaders.get(writerType) ?? new Map<RecordType, AvroReader>()
+    this.#recordReaders.set(writerType, cacheByReaderType)
+    const cachedReader = cacheByReaderType.get(readerType)
     if (cachedReader !== undefined) return cachedReader
     const fields: { readonly prefix: string | null; readonly readValue: AvroReader }[] = []
     const readValue: AvroReader = (cursor) => {
@@ -90,10 +98,10 @@ class Compiler {
       cursor.leaveRecord()
       return `${text}}`
     }
-    cacheByReaderType.set(reader, readValue)
-    const fieldsMissingInWriter = new Set(reader.fields)
-    for (const { name, type } of writer.fields) {
-      const readerField = findReaderField(reader, name)
+    cacheByReaderType.set(readerType, readValue)
+    const fieldsMissingInWriter = new Set(readerType.fields)
+    for (const { name, type } of writerType.fields) {
+      const readerField = findReaderField(readerType, name)
       if (readerField !== undefined) fieldsMissingInWriter.delete(readerField)
       const prefix = readerField === undefined ? null : jsonKeyPrefix(readerField)
       fields.push({ prefix, readValue: this.compile(type, readerField?.type ?? type) })
@@ -132,42 +140,47 @@ export function defaultText({ name, type, defaultValue }: RecordField): string {
 }
 
 /**
- * Returns true if the `reader` type can read values of the `writer` type. Compares only kinds, names and sizes, not
+ * Returns true if `readerType` can read values of `writerType`. Compares only kinds, names and sizes, not
  * fields or items.
  */
-function canRead(reader: AvroType, writer: AvroType): boolean {
-  if (reader === writer) return true
-  if ('fullName' in reader && 'fullName' in writer) {
-    const hasSameName = reader.name === writer.name || reader.aliases.includes(writer.fullName)
+function canRead(readerType: AvroType, writerType: AvroType): boolean {
+  if (readerType === writerType) return true
+  if ('fullName' in readerType && 'fullName' in writerType) {
+    const hasSameName =
+      readerType.name === writerType.name || readerType.aliases.includes(writerType.fullName)
     const hasSameSize =
-      reader.kind !== 'fixed' || writer.kind !== 'fixed' || reader.sizeBytes === writer.sizeBytes
-    return reader.kind === writer.kind && hasSameName && hasSameSize
+      readerType.kind !== 'fixed' ||
+      writerType.kind !== 'fixed' ||
+      readerType.sizeBytes === writerType.sizeBytes
+    return readerType.kind === writerType.kind && hasSameName && hasSameSize
   }
-  if (reader.kind === writer.kind) return true
+  if (readerType.kind === writerType.kind) return true
   const isText = (kind: string) => kind === 'string' || kind === 'bytes'
-  if (isText(reader.kind) && isText(writer.kind)) return true
-  const writerRank = NUMERIC_PROMOTION_ORDER.indexOf(writer.kind)
-  return writerRank >= 0 && writerRank < NUMERIC_PROMOTION_ORDER.indexOf(reader.kind)
+  if (isText(readerType.kind) && isText(writerType.kind)) return true
+  const writerRank = NUMERIC_PROMOTION_ORDER.indexOf(writerType.kind)
+  return writerRank >= 0 && writerRank < NUMERIC_PROMOTION_ORDER.indexOf(readerType.kind)
 }
 
-function mismatchReader(writer: AvroType, reader: AvroType): AvroReader {
+function mismatchReader(writerType: AvroType, readerType: AvroType): AvroReader {
   return () => {
     throw new PayloadError(
-      `The payload has a value of type ${nameOfType(writer)}, which cannot be read as ${nameOfType(reader)}.`,
+      `The payload has a value of type ${nameOfType(writerType)}, which cannot be read as ${nameOfType(readerType)}.`,
     )
   }
 }
 
-function enumReader(writer: EnumType, reader: EnumType): AvroReader {
-  const symbolJsonByIndex = writer.symbols.map((symbol) => {
-    const readerSymbol = reader.symbols.includes(symbol) ? symbol : reader.defaultSymbol
+function enumReader(writerType: EnumType, readerType: EnumType): AvroReader {
+  const symbolJsonByIndex = writerType.symbols.map((symbol) => {
+    const readerSymbol = readerType.symbols.includes(symbol) ? symbol : readerType.defaultSymbol
     return readerSymbol === null ? null : JSON.stringify(readerSymbol)
   })
   return (cursor) => {
     const index = cursor.readIndex(symbolJsonByIndex.length)
     const text = symbolJsonByIndex[index]
     if (typeof text === 'string') return text
-    throw new PayloadError(`${reader.fullName} has no symbol ${writer.symbols[index]} and no default.`)
+    throw new PayloadError(
+      `${readerType.fullName} has no symbol ${writerType.symbols[index]} and no default.`,
+    )
   }
 }
 
@@ -206,8 +219,11 @@ function readString(cursor: AvroCursor): string {
     : JSON.stringify(bytes.toString('utf8', start, end))
 }
 
-function scalarReader(writer: PrimitiveType | FixedType, reader: PrimitiveType | FixedType): AvroReader {
-  switch (writer.kind) {
+function scalarReader(
+  writerType: PrimitiveType | FixedType,
+  readerType: PrimitiveType | FixedType,
+): AvroReader {
+  switch (writerType.kind) {
     case 'null':
       return () => 'null'
     case 'boolean':
@@ -215,10 +231,10 @@ function scalarReader(writer: PrimitiveType | FixedType, reader: PrimitiveType |
     case 'int':
     case 'long': {
       const readValue: (cursor: AvroCursor) => Int64 =
-        writer.kind === 'int' ? (cursor) => cursor.readInt() : (cursor) => cursor.readLong()
-      if (reader.kind === 'float' || reader.kind === 'double')
-        return (cursor) => floatJson(Number(readValue(cursor)), reader.kind === 'double')
-      const integerType = reader as PrimitiveType // `canRead` allows only int and long here
+        writerType.kind === 'int' ? (cursor) => cursor.readInt() : (cursor) => cursor.readLong()
+      if (readerType.kind === 'float' || readerType.kind === 'double')
+        return (cursor) => floatJson(Number(readValue(cursor)), readerType.kind === 'double')
+      const integerType = readerType as PrimitiveType // `canRead` allows only int and long here
       return integerType.logical === undefined
         ? (cursor) => String(readValue(cursor))
         : (cursor) => integerJson(readValue(cursor), integerType)
@@ -229,13 +245,13 @@ function scalarReader(writer: PrimitiveType | FixedType, reader: PrimitiveType |
       return (cursor) => floatJson(cursor.readDouble(), true)
     case 'string':
     case 'bytes':
-      if (reader.kind === 'string') return readString
+      if (readerType.kind === 'string') return readString
       return (cursor) =>
-        bytesJson(cursor.bytes.subarray(cursor.skipLengthPrefixed(), cursor.position), reader)
+        bytesJson(cursor.bytes.subarray(cursor.skipLengthPrefixed(), cursor.position), readerType)
     case 'fixed':
       return (cursor) => {
-        const start = cursor.skip(writer.sizeBytes)
-        return bytesJson(cursor.bytes.subarray(start, cursor.position), reader)
+        const start = cursor.skip(writerType.sizeBytes)
+        return bytesJson(cursor.bytes.subarray(start, cursor.position), readerType)
       }
   }
 }

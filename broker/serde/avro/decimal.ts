@@ -1,4 +1,6 @@
-/** Avro decimals: a big-endian two's complement integer, multiplied by `10 ** -scale`. */
+/**
+ * Formats and encodes Avro decimals. A decimal is a big-endian two's complement integer, multiplied by `10 ** -scale`.
+ */
 
 /** The parameters of the logical type `decimal`. */
 export interface DecimalType {
@@ -17,7 +19,7 @@ export function formatDecimal(bytes: Buffer, { scale }: DecimalType): string {
   return scale === 0 ? sign + digits : `${sign}${digits.slice(0, -scale)}.${digits.slice(-scale)}`
 }
 
-const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
+const JSON_NUMBER_PATTERN = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
 
 /** Limits the exponent, so that a short input such as `1e999999999` cannot expand to a huge number of digits. */
 const MAX_EXPONENT = 1_000
@@ -27,7 +29,7 @@ const MAX_EXPONENT = 1_000
  * the decimal type.
  */
 export function encodeDecimal(text: string, { precision, scale }: DecimalType): Buffer | string {
-  const [, sign = '', whole = '', fraction = '', exponentText = '0'] = NUMBER.exec(text) ?? []
+  const [, sign = '', whole = '', fraction = '', exponentText = '0'] = JSON_NUMBER_PATTERN.exec(text) ?? []
   const exponent = Number(exponentText)
   if (whole === '' || Math.abs(exponent) > MAX_EXPONENT) return 'A decimal number is expected here.'
   const shift = scale - fraction.length + exponent

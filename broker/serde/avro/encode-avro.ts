@@ -19,7 +19,7 @@ import {
 import { AvroWriter } from './avro-writer.ts'
 import { encodeDecimal } from './decimal.ts'
 import { parseTime } from './logical-time.ts'
-import { hasWrappers, jsonTypesOf } from './union-text.ts'
+import { hasWrappers, possibleJsonTypes } from './union-text.ts'
 
 const MAX_INT = 2_147_483_647n
 const MAX_LONG = 2n ** 63n - 1n
@@ -32,8 +32,8 @@ export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
 }
 
 /**
- * Encodes a default value, and returns a cursor at its start. Logical types are ignored, because a schema specifies a
- * default in the underlying type.
+ * Encodes a default value, and returns a cursor at its start. Logical types are ignored, because defaults in a schema
+ * are values of the underlying type.
  */
 export function encodeDefault(type: AvroType, value: JsonValue): AvroCursor {
   const encoder = new Encoder(false)
@@ -98,7 +98,7 @@ class Encoder extends AvroWriter {
       if (value !== undefined) this.write(field.type, value)
       else if (field.defaultValue !== undefined)
         this.writeFixed(encodeDefault(field.type, field.defaultValue).bytes)
-      else throw new PayloadError(`${type.fullName} needs the field ${field.name}.`, node)
+      else throw new PayloadError(`${type.fullName} requires the field ${field.name}.`, node)
     }
   }
 
@@ -220,9 +220,14 @@ function unwrapUnionValue(
   return entry === undefined || branch === undefined ? undefined : { branch, node: entry.value }
 }
 
-/** Selects the union branch for a JSON value. If there are several candidates, returns the first that fits. */
+/**
+ * Selects the union branch for a JSON value. If several branches have the value's JSON type, prefers the first branch
+ * that the value fits.
+ */
 function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
-  const candidates = union.branches.filter((branch) => (jsonTypesOf(branch) as string[]).includes(node.kind))
+  const candidates = union.branches.filter((branch) =>
+    (possibleJsonTypes(branch) as string[]).includes(node.kind),
+  )
   return candidates.length === 1
     ? candidates[0]
     : (candidates.find((branch) => mayFitType(branch, node)) ?? candidates[0])
@@ -234,7 +239,7 @@ function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
  */
 function mayFitType(type: AvroType, node: JsonNode): boolean {
   if (type.kind === 'array' || type.kind === 'map' || type.kind === 'union')
-    return (jsonTypesOf(type) as string[]).includes(node.kind)
+    return (possibleJsonTypes(type) as string[]).includes(node.kind)
   if (type.kind === 'record') {
     if (node.kind !== 'object') return false
     const keys = new Set(node.entries.map(({ key }) => key))

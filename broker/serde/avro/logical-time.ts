@@ -10,24 +10,24 @@ export interface TimeType {
   /**
    * Number of fractional second digits: 3 for milliseconds, 6 for microseconds, 9 for nanoseconds. Not used for dates.
    */
-  readonly digits: number
+  readonly fractionDigits: number
 }
 
 /** Formats a date, time or timestamp as ISO 8601 text. Returns null if the value is out of range. */
-export function formatTime(value: Int64, { kind, digits }: TimeType): string | null {
+export function formatTime(value: Int64, { kind, fractionDigits }: TimeType): string | null {
   if (kind === 'date') return formatEpochSeconds(Number(value) * DAY_SECONDS)?.slice(0, 10) ?? null
-  const { seconds, fraction } = splitIntoSecondsAndFraction(value, digits)
+  const { seconds, fraction } = splitIntoSecondsAndFraction(value, fractionDigits)
   const text = formatEpochSeconds(seconds)
   if (text === null || (kind === 'time' && (seconds < 0 || seconds >= DAY_SECONDS))) return null
-  const time = `${text}.${String(fraction).padStart(digits, '0')}`
+  const time = `${text}.${String(fraction).padStart(fractionDigits, '0')}`
   return kind === 'time' ? time.slice(11) : kind === 'timestamp' ? `${time}Z` : time
 }
 
 function splitIntoSecondsAndFraction(
   value: Int64,
-  digits: number,
+  fractionDigits: number,
 ): { readonly seconds: number; readonly fraction: number } {
-  const unitsPerSecond = 10 ** digits
+  const unitsPerSecond = 10 ** fractionDigits
   if (typeof value === 'number') {
     const seconds = Math.floor(value / unitsPerSecond)
     return { seconds, fraction: value - seconds * unitsPerSecond }
@@ -44,29 +44,29 @@ function formatEpochSeconds(seconds: number): string | null {
   return year >= 0 && year <= 9_999 ? date.toISOString().slice(0, 19) : null
 }
 
-const DATE = /^\d{4}-\d\d-\d\d$/
-const TIME = /^(\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/
-const TIMESTAMP = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?(Z|[+-]\d\d:\d\d)?$/
+const DATE_PATTERN = /^\d{4}-\d\d-\d\d$/
+const TIME_PATTERN = /^(\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/
+const TIMESTAMP_PATTERN = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?(Z|[+-]\d\d:\d\d)?$/
 
 /**
  * Parses ISO 8601 text. Returns null if the text is not a date or time of this type, or if it has too many fractional
  * second digits.
  */
-export function parseTime(text: string, { kind, digits }: TimeType): Int64 | null {
+export function parseTime(text: string, { kind, fractionDigits }: TimeType): Int64 | null {
   if (kind === 'date') {
-    const seconds = DATE.test(text) ? parseEpochSeconds(`${text}T00:00:00`) : null
+    const seconds = DATE_PATTERN.test(text) ? parseEpochSeconds(`${text}T00:00:00`) : null
     return seconds === null ? null : seconds / DAY_SECONDS
   }
   const [date, hourAndMinute, second = '00', fraction = '', zone = 'Z'] =
     kind === 'time'
-      ? ['1970-01-01', ...(TIME.exec(text)?.slice(1) ?? [])]
-      : (TIMESTAMP.exec(text)?.slice(1) ?? [])
+      ? ['1970-01-01', ...(TIME_PATTERN.exec(text)?.slice(1) ?? [])]
+      : (TIMESTAMP_PATTERN.exec(text)?.slice(1) ?? [])
   if (hourAndMinute === undefined || (kind === 'local' && zone !== 'Z')) return null
   const seconds = parseEpochSeconds(`${date}T${hourAndMinute}:${second}`)
-  const excessDigits = fraction.slice(digits)
+  const excessDigits = fraction.slice(fractionDigits)
   if (seconds === null || /[1-9]/.test(excessDigits)) return null
-  const fractionUnits = BigInt(fraction.slice(0, digits).padEnd(digits, '0'))
-  return toInt64(BigInt(seconds - zoneOffsetSeconds(zone)) * 10n ** BigInt(digits) + fractionUnits)
+  const fractionUnits = BigInt(fraction.slice(0, fractionDigits).padEnd(fractionDigits, '0'))
+  return toInt64(BigInt(seconds - zoneOffsetSeconds(zone)) * 10n ** BigInt(fractionDigits) + fractionUnits)
 }
 
 /** Parses a UTC date and time to epoch seconds. Returns null for a date that does not exist, such as February 30. */

@@ -11,15 +11,15 @@ import type { TimeType } from './logical-time.ts'
 
 /** The logical types for dates and times, with their underlying types. */
 const TIME_TYPES: Readonly<Record<string, TimeType & { readonly base: 'int' | 'long' }>> = {
-  date: { base: 'int', kind: 'date', digits: 0 },
-  'time-millis': { base: 'int', kind: 'time', digits: 3 },
-  'time-micros': { base: 'long', kind: 'time', digits: 6 },
-  'timestamp-millis': { base: 'long', kind: 'timestamp', digits: 3 },
-  'timestamp-micros': { base: 'long', kind: 'timestamp', digits: 6 },
-  'timestamp-nanos': { base: 'long', kind: 'timestamp', digits: 9 },
-  'local-timestamp-millis': { base: 'long', kind: 'local', digits: 3 },
-  'local-timestamp-micros': { base: 'long', kind: 'local', digits: 6 },
-  'local-timestamp-nanos': { base: 'long', kind: 'local', digits: 9 },
+  date: { base: 'int', kind: 'date', fractionDigits: 0 },
+  'time-millis': { base: 'int', kind: 'time', fractionDigits: 3 },
+  'time-micros': { base: 'long', kind: 'time', fractionDigits: 6 },
+  'timestamp-millis': { base: 'long', kind: 'timestamp', fractionDigits: 3 },
+  'timestamp-micros': { base: 'long', kind: 'timestamp', fractionDigits: 6 },
+  'timestamp-nanos': { base: 'long', kind: 'timestamp', fractionDigits: 9 },
+  'local-timestamp-millis': { base: 'long', kind: 'local', fractionDigits: 3 },
+  'local-timestamp-micros': { base: 'long', kind: 'local', fractionDigits: 6 },
+  'local-timestamp-nanos': { base: 'long', kind: 'local', fractionDigits: 9 },
 }
 
 const UUID_BYTES = 16
@@ -43,18 +43,20 @@ export function withLogicalType(type: AvroType, schema: JsonObject): AvroType {
 function readLogicalType(type: PrimitiveType | FixedType, schema: JsonObject): LogicalType | undefined {
   const { logicalType: name } = schema
   if (typeof name !== 'string') return undefined
-  const time = Object.hasOwn(TIME_TYPES, name) ? TIME_TYPES[name] : undefined
-  if (time !== undefined) {
-    return type.kind === time.base ? { name: 'time', kind: time.kind, digits: time.digits } : undefined
+  const timeType = Object.hasOwn(TIME_TYPES, name) ? TIME_TYPES[name] : undefined
+  if (timeType !== undefined) {
+    return type.kind === timeType.base
+      ? { name: 'time', kind: timeType.kind, fractionDigits: timeType.fractionDigits }
+      : undefined
   }
   const sizeBytes = type.kind === 'fixed' ? type.sizeBytes : null
   if (name === 'uuid') return type.kind === 'string' || sizeBytes === UUID_BYTES ? { name } : undefined
   if (name === 'duration') return sizeBytes === DURATION_BYTES ? { name } : undefined
   const isBinary = type.kind === 'bytes' || type.kind === 'fixed'
-  return name === 'decimal' && isBinary ? readDecimal(schema) : undefined
+  return name === 'decimal' && isBinary ? readDecimalType(schema) : undefined
 }
 
-function readDecimal({ precision, scale = 0 }: JsonObject): LogicalType | undefined {
+function readDecimalType({ precision, scale = 0 }: JsonObject): LogicalType | undefined {
   const isValid =
     Number.isInteger(precision) &&
     Number.isInteger(scale) &&

@@ -91,7 +91,7 @@ class Parser {
     const branches = schema.map((branch, index) => this.parse(branch, childScope(scope, String(index))))
     const names = branches.map((branch) => ('fullName' in branch ? branch.fullName : branch.kind))
     const duplicateName = names.find((name, index) => names.indexOf(name) !== index)
-    if (duplicateName !== undefined) fail(scope.path, `The union has ${duplicateName} twice.`)
+    if (duplicateName !== undefined) fail(scope.path, `The union contains the type ${duplicateName} twice.`)
     if (names.includes('union')) fail(scope.path, 'A union cannot contain a union.')
     return { kind: 'union', branches }
   }
@@ -106,7 +106,7 @@ class Parser {
     const names = this.#readNames(schema, scope)
     const fields: RecordField[] = []
     const type: AvroType = { kind: 'record', ...names, fields }
-    this.#define(type, names.fullName, scope)
+    this.#addNamedType(type, names.fullName, scope)
     const fieldSchemas = schema['fields']
     if (!Array.isArray(fieldSchemas)) fail(scope.path, `Record ${names.fullName} needs a list of fields.`)
     const recordScope = { ...scope, namespace: namespaceOf(names.fullName) }
@@ -143,10 +143,11 @@ class Parser {
   #parseEnum(schema: JsonObject, scope: Scope): AvroType {
     const names = this.#readNames(schema, scope)
     const symbols = readStrings(schema['symbols'], scope, 'symbols')
-    const invalidName = symbols.find((symbol) => !NAME_PATTERN.test(symbol))
-    if (invalidName !== undefined) fail(scope.path, `${JSON.stringify(invalidName)} is not a valid symbol.`)
+    const invalidSymbol = symbols.find((symbol) => !NAME_PATTERN.test(symbol))
+    if (invalidSymbol !== undefined)
+      fail(scope.path, `${JSON.stringify(invalidSymbol)} is not a valid symbol.`)
     if (new Set(symbols).size !== symbols.length)
-      fail(scope.path, `Enum ${names.fullName} has a symbol twice.`)
+      fail(scope.path, `Enum ${names.fullName} has a duplicate symbol.`)
     const defaultSymbol = schema['default'] ?? null
     if (defaultSymbol !== null && !(typeof defaultSymbol === 'string' && symbols.includes(defaultSymbol)))
       fail(scope.path, `The default ${JSON.stringify(defaultSymbol)} is not a symbol of ${names.fullName}.`)
@@ -156,7 +157,7 @@ class Parser {
       symbols,
       defaultSymbol,
     }
-    this.#define(type, names.fullName, scope)
+    this.#addNamedType(type, names.fullName, scope)
     return type
   }
 
@@ -166,11 +167,11 @@ class Parser {
     if (typeof sizeBytes !== 'number' || !Number.isSafeInteger(sizeBytes) || sizeBytes < 0)
       fail(scope.path, `Fixed ${names.fullName} needs a size in bytes.`)
     const type = withLogicalType({ kind: 'fixed', ...names, sizeBytes }, schema)
-    this.#define(type, names.fullName, scope)
+    this.#addNamedType(type, names.fullName, scope)
     return type
   }
 
-  #define(type: AvroType, fullName: string, { path }: Scope): void {
+  #addNamedType(type: AvroType, fullName: string, { path }: Scope): void {
     if (this.#namedTypes.has(fullName)) fail(path, `The type ${fullName} is defined twice.`)
     this.#namedTypes.set(fullName, type)
   }

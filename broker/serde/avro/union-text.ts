@@ -8,7 +8,7 @@ import { type AvroType, nameOfType, type UnionType } from './avro-type.ts'
 type JsonType = 'null' | 'boolean' | 'number' | 'string' | 'array' | 'object'
 
 /** Returns the possible JSON types of a decoded value of this Avro type. */
-export function jsonTypesOf(type: AvroType): readonly JsonType[] {
+export function possibleJsonTypes(type: AvroType): readonly JsonType[] {
   switch (type.kind) {
     case 'null':
     case 'boolean':
@@ -31,7 +31,7 @@ export function jsonTypesOf(type: AvroType): readonly JsonType[] {
     case 'record':
       return ['object']
     case 'union':
-      return type.branches.flatMap(jsonTypesOf)
+      return type.branches.flatMap(possibleJsonTypes)
   }
 }
 
@@ -41,13 +41,13 @@ const hasWrappersCache = new WeakMap<UnionType, boolean>()
 export function hasWrappers(union: UnionType): boolean {
   const cachedResult = hasWrappersCache.get(union)
   if (cachedResult !== undefined) return cachedResult
-  const jsonTypes = union.branches.flatMap(jsonTypesOf)
+  const jsonTypes = union.branches.flatMap(possibleJsonTypes)
   const isWrapped = new Set(jsonTypes).size !== jsonTypes.length
   hasWrappersCache.set(union, isWrapped)
   return isWrapped
 }
 
 /** Returns the opening part of the wrapper, such as `{"long":`, or null if the value needs no wrapper. */
-export function wrapperPrefixOf(union: UnionType, branch: AvroType): string | null {
+export function unionWrapperPrefix(union: UnionType, branch: AvroType): string | null {
   return branch.kind === 'null' || !hasWrappers(union) ? null : `{${JSON.stringify(nameOfType(branch))}:`
 }

@@ -30,8 +30,8 @@ describe('the JSON Schema codec', () => {
       fc.record({ sku: fc.string({ unit: fc.constantFrom('a', 'ü', '😀', '"', '\\', '\n', '\0') }) }),
     )
     fc.assert(
-      fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), itemsArbitrary, (id, list) => {
-        const text = `{"id":${id},"items":${JSON.stringify(list)}}`
+      fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), itemsArbitrary, (id, items) => {
+        const text = `{"id":${id},"items":${JSON.stringify(items)}}`
         expect(codec.decode(codec.encode(text))).toBe(text)
       }),
     )

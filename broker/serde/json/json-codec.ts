@@ -1,6 +1,6 @@
 /**
- * The codec for JSON Schema. Payloads are plain JSON text. The encoder validates the text against the schema and writes
- * it unchanged.
+ * The codec for JSON Schema. Payloads are plain JSON text. The encoder validates the text against the schema, and
+ * writes the text unchanged.
  */
 import { nodeAt, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
@@ -8,14 +8,14 @@ import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { isJson, readText } from '../text-decoder.ts'
 import type { TextSchema } from '../text-schema.ts'
-import { createValidator, describeValidationError, draftOf } from './schema-draft.ts'
+import { createPayloadAjv, describeValidationError, detectDraft } from './schema-draft.ts'
 
 /** Returns the validation error and its location, or null for a valid value. */
-type Validate = (value: unknown) => { readonly reason: string; readonly path: readonly string[] } | null
+type Validator = (value: unknown) => { readonly reason: string; readonly path: readonly string[] } | null
 
 /** Creates the codec for a JSON Schema. The schema is compiled when it is first needed. */
 export function openJsonCodec(schema: SchemaText): SchemaCodec {
-  let validate: Validate | null = null // compiled lazily, because compiling takes several milliseconds
+  let validate: Validator | null = null // compiled lazily, because compiling takes several milliseconds
   return {
     decode: (bytes) => {
       const text = readText(bytes)
@@ -31,17 +31,17 @@ export function openJsonCodec(schema: SchemaText): SchemaCodec {
       return Buffer.from(text)
     },
     describeText: () => JSON.parse(schema.text) as TextSchema, // the schema already is a JSON Schema
-    names: () => null, // JSON can escape any character, so a string may not appear literally in the payload
-    messages: [],
+    possibleNames: () => null, // JSON can escape any character, so a string may not appear literally in the payload
+    messageNames: [],
   }
 }
 
 /** Compiles a schema to a validation function. @throws InvalidSchemaError, for example for an unresolved reference. */
-function compileValidator({ text, references }: SchemaText): Validate {
+function compileValidator({ text, references }: SchemaText): Validator {
   const schema: unknown = JSON.parse(text)
   if (typeof schema === 'boolean')
-    return () => (schema ? null : { reason: 'The schema allows no value.', path: [] })
-  const validator = createValidator(draftOf(JSON.parse(text)))
+    return () => (schema ? null : { reason: 'The schema rejects every value.', path: [] })
+  const validator = createPayloadAjv(detectDraft(JSON.parse(text)))
   // A `$ref` is resolved against the schema's `$id`.
   const id: unknown = Reflect.get(Object(schema), '$id')
   const baseUrl = typeof id === 'string' ? id : undefined

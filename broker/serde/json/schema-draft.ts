@@ -31,7 +31,7 @@ const META_SCHEMA_URLS: Readonly<Record<SchemaDraft, string>> = {
  * Matches the URL of a meta-schema. Since draft 2019-09, meta-schemas consist of several documents, for example
  * `meta/core`.
  */
-const META_SCHEMA_URL =
+const META_SCHEMA_URL_PATTERN =
   /^https?:\/\/json-schema\.org\/(?:draft\/)?(draft-0[467]|2019-09|2020-12)\/(?:schema|meta\/[a-z-]+)#?$/
 
 /**
@@ -43,8 +43,8 @@ const AJV_OPTIONS = { strict: false, validateFormats: false, logger: false } as 
 /** Caches one Ajv instance per draft, because compiling a meta-schema takes tens of milliseconds. */
 const ajvByDraft = new Map<SchemaDraft, Ajv>()
 
-/** Returns the draft that `$schema` names, or `fallback`. */
-export function draftOf(schema: JsonValue, fallback: SchemaDraft = DEFAULT_DRAFT): SchemaDraft {
+/** Returns the draft that `$schema` specifies. Returns `fallback` if `$schema` is missing or unknown. */
+export function detectDraft(schema: JsonValue, fallback: SchemaDraft = DEFAULT_DRAFT): SchemaDraft {
   const url =
     typeof schema === 'object' && schema !== null && '$schema' in schema ? schema.$schema : undefined
   return (typeof url === 'string' && draftOfUrl(url)) || fallback
@@ -65,7 +65,7 @@ export function assertMatchesMetaSchema(schema: unknown, draft: SchemaDraft): vo
 }
 
 /** Returns the meta-schema with this URL, or undefined. Used to resolve a `$ref` to a meta-schema. */
-export function metaSchemaOf(url: string): AnySchemaObject | undefined {
+export function findMetaSchema(url: string): AnySchemaObject | undefined {
   const draft = draftOfUrl(url)
   if (draft === undefined) return undefined
   const { schema } = getMetaSchemaAjv(draft).getSchema(url) ?? compiledMetaSchema(draft)
@@ -81,7 +81,7 @@ export function describeValidationError({ message = 'is invalid', params }: Erro
 
 function draftOfUrl(url: string): SchemaDraft | undefined {
   // The cast is safe, because the capture group matches only draft names.
-  return META_SCHEMA_URL.exec(url)?.[1] as SchemaDraft | undefined
+  return META_SCHEMA_URL_PATTERN.exec(url)?.[1] as SchemaDraft | undefined
 }
 
 function compiledMetaSchema(draft: SchemaDraft): ValidateFunction {
@@ -99,7 +99,7 @@ function getMetaSchemaAjv(draft: SchemaDraft): Ajv {
 }
 
 /** Creates an Ajv instance that validates payloads. The instance does not check schemas against a meta-schema. */
-export function createValidator(draft: SchemaDraft): Ajv {
+export function createPayloadAjv(draft: SchemaDraft): Ajv {
   const AjvClass = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
   return new AjvClass({ ...AJV_OPTIONS, validateSchema: false, meta: false })
 }

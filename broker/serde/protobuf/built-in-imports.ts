@@ -10,7 +10,7 @@ const googleTypeFile = (types: string) => `syntax = "proto3"; package google.typ
 
 /** The text of each file, by its import path. */
 export const BUILT_IN_IMPORTS: ReadonlyMap<string, string> = new Map([
-  // The real file only defines options. It can be empty here, because the parser accepts options that have no
+  // Confluent's file only defines options. It can be empty here, because the parser accepts options that have no
   // definition.
   ['confluent/meta.proto', ''],
   // Schemas extend these messages to define options. The messages can be empty here, because their fields have no

@@ -29,9 +29,9 @@ export function parseProtoFile(text: string, references: readonly ReferencedSche
   const referenceNames = new Set(references.map(({ name }) => name))
   return withSchemaErrors('', () => {
     const imports = references.flatMap((reference) => parseInto(root, reference.text).imports ?? [])
-    const importedTypes = new Set(typesIn(root))
+    const importedTypes = new Set(topLevelTypes(root))
     const parseResult = parseInto(root, text)
-    const types = typesIn(root).filter((type) => !importedTypes.has(type))
+    const types = topLevelTypes(root).filter((type) => !importedTypes.has(type))
     const [missingImport] = addBuiltInImports(root, [...imports, ...(parseResult.imports ?? [])], (path) =>
       referenceNames.has(path),
     )
@@ -57,7 +57,7 @@ export function parseProtoFiles(files: readonly ReferencedSchema[]): ProtoFile['
   const imports = files.flatMap(({ name, text }) =>
     withSchemaErrors(`${name}: `, () => parseInto(root, text).imports ?? []),
   )
-  const types = typesIn(root)
+  const types = topLevelTypes(root)
   return withSchemaErrors('', () => {
     const [missingImport] = addBuiltInImports(root, imports, (path) =>
       files.some(({ name }) => name === path.split('/').at(-1)),
@@ -106,9 +106,9 @@ function parseInto(root: protobuf.Root, text: string): protobuf.IParserResult {
 }
 
 /** Returns the top-level messages and enums of all packages in `namespace`. */
-function typesIn(namespace: protobuf.NamespaceBase): (protobuf.Type | protobuf.Enum)[] {
+function topLevelTypes(namespace: protobuf.NamespaceBase): (protobuf.Type | protobuf.Enum)[] {
   return namespace.nestedArray.flatMap((item) => {
     if (item instanceof protobuf.Type || item instanceof protobuf.Enum) return [item]
-    return item instanceof protobuf.Namespace ? typesIn(item) : []
+    return item instanceof protobuf.Namespace ? topLevelTypes(item) : []
   })
 }

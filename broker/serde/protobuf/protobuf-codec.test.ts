@@ -45,20 +45,20 @@ const EMPTY_PARCEL = {
 }
 
 const codec = openProtobufCodec(SCHEMA, {})
-const decode = (hex: string) => JSON.parse(codec.decode(Buffer.from(hex, 'hex'))) as unknown
+const decodeHex = (hex: string) => JSON.parse(codec.decode(Buffer.from(hex, 'hex'))) as unknown
 
 describe('the Protobuf codec', () => {
   it('selects the message type by the message indexes, and writes the indexes when it encodes', () => {
-    expect(decode('00')).toEqual(EMPTY_PARCEL)
-    expect(decode('02 00'.replaceAll(' ', ''))).toEqual(EMPTY_PARCEL)
-    expect(decode('0402000805')).toEqual({ n: 5 })
+    expect(decodeHex('00')).toEqual(EMPTY_PARCEL)
+    expect(decodeHex('02 00'.replaceAll(' ', ''))).toEqual(EMPTY_PARCEL)
+    expect(decodeHex('0402000805')).toEqual({ n: 5 })
     expect(codec.messageNameOf?.(Buffer.from('0402000805', 'hex'))).toBe('shop.Event.Inner')
     const innerCodec = openProtobufCodec(SCHEMA, { message: 'shop.Event.Inner' })
     expect(innerCodec.encode('{"n":5}').toString('hex')).toBe('0402000805')
   })
 
   it('uses the first message type if the payload has no message indexes, like the payloads of kafkajs', () => {
-    expect(decode('0805')).toEqual({ ...EMPTY_PARCEL, id: '5' })
+    expect(decodeHex('0805')).toEqual({ ...EMPTY_PARCEL, id: '5' })
   })
 
   it('preserves all digits of 64-bit integers, and shows well-known types in readable form', () => {
@@ -112,7 +112,7 @@ describe('the Protobuf codec', () => {
     ['an incomplete field', '000a', /ends before the message is complete/],
     ['no bytes', '', /ends before the message is complete/],
   ])('throws a descriptive error for %s', (_name, hex, message) => {
-    expect(() => decode(hex)).toThrow(message)
+    expect(() => decodeHex(hex)).toThrow(message)
   })
 
   it.each([
@@ -149,7 +149,7 @@ describe('the Protobuf codec', () => {
     expect(() => codec.compileField?.(['id'])(invalidTimestampPayload)).toThrow(/Timestamp/)
   })
 
-  it('decodes a message with a different reader schema', () => {
+  it('decodes a message with a reader schema that differs from the writer schema', () => {
     const readerSchema = {
       type: 'PROTOBUF',
       text: 'package shop; message Parcel { optional int64 id = 1; }',

@@ -7,7 +7,7 @@ import { type JsonNode, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
 import type { ReferencedSchema } from '../schema-source.ts'
-import { completeMessage, isWellKnown } from './complete-message.ts'
+import { fillMessageDefaults, isWellKnown } from './fill-message-defaults.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
 import { isExtension, messagesUsedBy, protobufNames } from './protobuf-names.ts'
@@ -22,7 +22,7 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
   const { reader } = options
   const readerFile = reader && parseProtoFile(reader.text, reader.references)
   const compileFieldReader = (path: readonly string[]) => {
-    const readField = compileMessageField(path)
+    const readField = createPathReader(path)
     return (bytes: Buffer) =>
       withPayloadErrors(() => {
         const { type, end } = findPayloadType(file, bytes)
@@ -33,18 +33,19 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
     decode: (bytes) =>
       withPayloadErrors(() => {
         const { type, end } = findPayloadType(file, bytes)
-        const readerType = readerFile === undefined ? type : findMessage(readerFile, fullNameOf(type))
+        const readerType =
+          readerFile === undefined ? type : findMessageType(readerFile, messageFullName(type))
         return decodeToJsonText(readerType, bytes.subarray(end))
       }),
     ...(readerFile === undefined ? { compileField: compileFieldReader } : {}),
     encode: (json) => {
-      const type = findMessage(file, options.message)
+      const type = findMessageType(file, options.message)
       return Buffer.concat([encodeMessageIndexes(file, type), encodeMessage(type, parseJsonNode(json))])
     },
-    describeText: () => protobufTextSchema(findMessage(file, options.message)),
-    names: () => (readerFile === undefined ? protobufNames(allMessages(file.types)) : null),
-    messages: allMessages(file.types).map(fullNameOf),
-    messageNameOf: (bytes) => withPayloadErrors(() => fullNameOf(findPayloadType(file, bytes).type)),
+    describeText: () => protobufTextSchema(findMessageType(file, options.message)),
+    possibleNames: () => (readerFile === undefined ? protobufNames(allMessages(file.types)) : null),
+    messageNames: allMessages(file.types).map(messageFullName),
+    messageNameOf: (bytes) => withPayloadErrors(() => messageFullName(findPayloadType(file, bytes).type)),
   }
 }
 
@@ -58,13 +59,13 @@ export function openPlainProtobufCodec(
   messageName: string | null,
 ): SchemaCodec {
   const types = parseProtoFiles(files)
-  const type = findMessage({ types }, messageName ?? undefined)
+  const type = findMessageType({ types }, messageName ?? undefined)
   return {
     decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes)),
     encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),
     describeText: () => protobufTextSchema(type),
-    names: () => protobufNames([type]),
-    messages: allMessages(types).map(fullNameOf),
+    possibleNames: () => protobufNames([type]),
+    messageNames: allMessages(types).map(messageFullName),
   }
 }
 
@@ -77,7 +78,7 @@ function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof read
   try {
     return readMessageType(file, bytes)
   } catch (error) {
-    const type = findMessage(file, undefined)
+    const type = findMessageType(file, undefined)
     try {
       const { $unknowns } = type.decode(bytes)
       if (bytes.length > 0 && $unknowns === undefined) return { type, end: 0 }
@@ -89,22 +90,23 @@ function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof read
 }
 
 /** The full name without the leading dot that protobufjs adds. */
-function fullNameOf({ fullName }: protobuf.Type): string {
+function messageFullName({ fullName }: protobuf.Type): string {
   return fullName.replace(/^\./, '')
 }
 
 /** Returns the message type with this full name, or the first one if `name` is undefined. @throws PayloadError. */
-function findMessage(file: Pick<ProtoFile, 'types'>, name: string | undefined): protobuf.Type {
+function findMessageType(file: Pick<ProtoFile, 'types'>, name: string | undefined): protobuf.Type {
   const messages = allMessages(file.types)
-  const type = name === undefined ? messages[0] : messages.find((message) => fullNameOf(message) === name)
+  const type =
+    name === undefined ? messages[0] : messages.find((message) => messageFullName(message) === name)
   if (type !== undefined) return type
   throw new PayloadError(
-    name === undefined ? 'The schema has no message.' : `The schema has no message ${name}.`,
+    name === undefined ? 'The schema has no message.' : `The schema has no message type named ${name}.`,
   )
 }
 
 function decodeToJsonText(type: protobuf.Type, bytes: Buffer): string {
-  return JSON.stringify(completeMessage(type, protojson.toJson(type, type.decode(bytes))))
+  return JSON.stringify(fillMessageDefaults(type, protojson.toJson(type, type.decode(bytes))))
 }
 
 /**
@@ -112,7 +114,7 @@ function decodeToJsonText(type: protobuf.Type, bytes: Buffer): string {
  * only the fields that the path needs. The function also converts fields whose conversion can fail, such as timestamps,
  * so that it rejects the same payloads as `decode`.
  */
-function compileMessageField(path: readonly string[]): (type: protobuf.Type, bytes: Buffer) => string | null {
+function createPathReader(path: readonly string[]): (type: protobuf.Type, bytes: Buffer) => string | null {
   const fieldNamesByType = new WeakMap<protobuf.Type, readonly string[]>()
   return (type, bytes) => {
     const names =
@@ -125,7 +127,10 @@ function compileMessageField(path: readonly string[]): (type: protobuf.Type, byt
     const selectedFields = Object.fromEntries(
       names.filter((name) => Object.hasOwn(message, name)).map((name) => [name, message[name]]),
     )
-    let value = completeMessage(type, protojson.toJson(type, isWellKnown(type) ? message : selectedFields))
+    let value = fillMessageDefaults(
+      type,
+      protojson.toJson(type, isWellKnown(type) ? message : selectedFields),
+    )
     for (const name of path) {
       if (typeof value !== 'object' || value === null) return null
       if (!Object.prototype.propertyIsEnumerable.call(value, name)) return null // excludes the length of an array

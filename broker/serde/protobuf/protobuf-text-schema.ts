@@ -55,7 +55,8 @@ function describeMessage(type: protobuf.Type, definitions: Record<string, TextSc
 function describeField(field: protobuf.Field, definitions: Record<string, TextSchema>): TextSchema {
   const { comment, partOf } = field
   const valueSchema = describeType(field, definitions)
-  const oneofDescription = partOf === null || partOf.name.startsWith('_') ? null : `One of ${partOf.name}.`
+  const oneofDescription =
+    partOf === null || partOf.name.startsWith('_') ? null : `Part of the oneof ${partOf.name}.`
   const description = [comment, oneofDescription, valueSchema.description].filter((text) => text).join(' ')
   // Only one field of a `oneof` can have a value, so a generated sample message includes only the first field.
   const isOmittedFromSample = oneofDescription !== null && partOf?.fieldsArray[0] !== field

@@ -3,12 +3,12 @@ import { snappyCompress as rawSnappy } from '@platformatic/wasm-utils/bundled'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { KafkaError } from '../kafka-error.ts'
-import { COMPRESSION_NAMES, compress, compressionIdOf, compressionNameOf, decompress } from './codec.ts'
+import { COMPRESSION_NAMES, compress, compressionIdByName, compressionNameById, decompress } from './codec.ts'
 
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024
 const CODECS = ['gzip', 'snappy', 'lz4', 'zstd'] as const
 
-function errorNameFrom(action: () => unknown): string {
+function errorNameThrownBy(action: () => unknown): string {
   try {
     action()
   } catch (error) {
@@ -25,11 +25,11 @@ function randomCompressibleBytes(random: SeededRandom, length: number): Buffer {
   while (position < length) {
     const runLength = 1 + random.below(400)
     const end = Math.min(length, position + runLength)
-    const kind = random.below(3)
+    const runKind = random.below(3)
     const distance = 1 + random.below(Math.max(1, Math.min(position, 70_000)))
     for (; position < end; position += 1) {
-      if (kind === 0) bytes[position] = random.below(256)
-      else if (kind === 1) bytes[position] = 65
+      if (runKind === 0) bytes[position] = random.below(256)
+      else if (runKind === 1) bytes[position] = 65
       else bytes[position] = position >= distance ? (bytes[position - distance] ?? 0) : 0
     }
   }
@@ -38,9 +38,9 @@ function randomCompressibleBytes(random: SeededRandom, length: number): Buffer {
 
 describe('compression codecs', () => {
   it('converts compression ids to names and names to ids', () => {
-    expect(COMPRESSION_NAMES.map(compressionIdOf)).toEqual([0, 1, 2, 3, 4])
-    expect(compressionNameOf(3)).toBe('lz4')
-    expect(compressionNameOf(5)).toBeNull()
+    expect(COMPRESSION_NAMES.map(compressionIdByName)).toEqual([0, 1, 2, 3, 4])
+    expect(compressionNameById(3)).toBe('lz4')
+    expect(compressionNameById(5)).toBeNull()
   })
 
   for (const codec of CODECS) {
@@ -56,7 +56,7 @@ describe('compression codecs', () => {
 
       it('rejects data that decompresses to more than the limit', () => {
         const oversizedBlock = compress(codec, Buffer.alloc(5_000_000))
-        expect(errorNameFrom(() => decompress(codec, oversizedBlock, 1_000_000))).toBe('CORRUPT_MESSAGE')
+        expect(errorNameThrownBy(() => decompress(codec, oversizedBlock, 1_000_000))).toBe('CORRUPT_MESSAGE')
         expect(decompress(codec, oversizedBlock, 5_000_000).length).toBe(5_000_000)
       })
 
@@ -78,7 +78,7 @@ describe('compression codecs', () => {
       it('rejects incomplete input', () => {
         const compressedData = compress(codec, randomCompressibleBytes(new SeededRandom(3), 5_000))
         const incompleteData = compressedData.subarray(0, compressedData.length - 5)
-        expect(errorNameFrom(() => decompress(codec, incompleteData, MAX_OUTPUT_BYTES))).toBe(
+        expect(errorNameThrownBy(() => decompress(codec, incompleteData, MAX_OUTPUT_BYTES))).toBe(
           'CORRUPT_MESSAGE',
         )
       })
@@ -87,7 +87,7 @@ describe('compression codecs', () => {
 
   it('returns uncompressed bytes unchanged, and rejects them if they exceed the size limit', () => {
     expect(decompress('none', Buffer.from('abc'), 3).toString()).toBe('abc')
-    expect(errorNameFrom(() => decompress('none', Buffer.from('abcd'), 3))).toBe('CORRUPT_MESSAGE')
+    expect(errorNameThrownBy(() => decompress('none', Buffer.from('abcd'), 3))).toBe('CORRUPT_MESSAGE')
   })
 
   it('compresses with the requested gzip level', () => {
@@ -127,13 +127,13 @@ describe('snappy', () => {
 
   it('rejects a short block that declares an uncompressed length of several gigabytes, without allocating that memory', () => {
     const blockWithHugeLength = Buffer.from('ffffffff0f00', 'hex')
-    expect(errorNameFrom(() => decompress('snappy', blockWithHugeLength, Number.MAX_SAFE_INTEGER))).toBe(
+    expect(errorNameThrownBy(() => decompress('snappy', blockWithHugeLength, Number.MAX_SAFE_INTEGER))).toBe(
       'CORRUPT_MESSAGE',
     )
   })
 
   it('rejects a copy element that refers to bytes before the start of the block', () => {
-    expect(errorNameFrom(() => decompress('snappy', Buffer.from('060461620103', 'hex'), 100))).toBe(
+    expect(errorNameThrownBy(() => decompress('snappy', Buffer.from('060461620103', 'hex'), 100))).toBe(
       'CORRUPT_MESSAGE',
     )
   })
@@ -165,6 +165,6 @@ describe('lz4', () => {
   })
 
   it('rejects data that is not an lz4 frame', () => {
-    expect(errorNameFrom(() => decompress('lz4', Buffer.alloc(20), 100))).toBe('CORRUPT_MESSAGE')
+    expect(errorNameThrownBy(() => decompress('lz4', Buffer.alloc(20), 100))).toBe('CORRUPT_MESSAGE')
   })
 })

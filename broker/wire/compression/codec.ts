@@ -20,12 +20,12 @@ export type CompressionName = (typeof COMPRESSION_NAMES)[number]
 export const MAX_DECOMPRESSED_BATCH_BYTES = 128 * MIB
 
 /** Returns the name of a compression id, or null when it is unknown. */
-export function compressionNameOf(id: number): CompressionName | null {
+export function compressionNameById(id: number): CompressionName | null {
   return COMPRESSION_NAMES[id] ?? null
 }
 
 /** Returns the id of a compression type. */
-export function compressionIdOf(name: CompressionName): number {
+export function compressionIdByName(name: CompressionName): number {
   return COMPRESSION_NAMES.indexOf(name)
 }
 
@@ -58,10 +58,7 @@ export function decompress(codec: CompressionName, bytes: Buffer, maxOutputBytes
   switch (codec) {
     case 'none':
       if (bytes.length > maxOutputBytes) {
-        throw new KafkaError(
-          'CORRUPT_MESSAGE',
-          `The records have more than the allowed ${maxOutputBytes} bytes`,
-        )
+        throw new KafkaError('CORRUPT_MESSAGE', `The records exceed the limit of ${maxOutputBytes} bytes`)
       }
       return bytes
     case 'gzip':

@@ -2,12 +2,12 @@ import { lz4Compress as wasmCompress } from '@platformatic/wasm-utils/bundled'
 import { KIB } from '../../base/units.ts'
 import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
-import { MIN_NATIVE_INPUT_BYTES, nativeLz4 } from './native-blocks.ts'
+import { getNativeLz4Decoder, MIN_NATIVE_INPUT_BYTES } from './native-blocks.ts'
 
 /**
- * The LZ4 frame format. Compression uses WebAssembly and writes independent blocks, which Java clients
- * require. Decompression uses the native decoder of `native-blocks.ts` if it is available. The decoder in
- * this file also supports dependent blocks. `snappy.ts` explains why decompression does not use WebAssembly.
+ * The LZ4 frame format. Compression uses WebAssembly and writes independent blocks, because Java clients require them.
+ * Decompression uses the native decoder of `native-blocks.ts` if it is available. The decoder in this file also
+ * supports dependent blocks. `snappy.ts` explains why decompression does not use WebAssembly.
  *
  * Frame checksums are not verified, because the CRC-32C of the batch covers the same bytes.
  */
@@ -34,7 +34,7 @@ const MAX_BLOCK_BYTES_BY_ID: Readonly<Record<number, number>> = {
  * If a frame allows larger blocks than this, `decodeNatively` measures the output size of each block before it decodes
  * the block. Most clients write 64 KiB blocks.
  */
-const MAX_UNMEASURED_BYTES = 64 * KIB
+const MAX_UNMEASURED_BLOCK_BYTES = 64 * KIB
 
 /** Compresses to one LZ4 frame with independent blocks. */
 export function lz4Compress(bytes: Buffer): Buffer {
@@ -89,7 +89,8 @@ function readFrame(bytes: Buffer): Frame {
     position = end + checksumBytes
   }
   const trailerBytes = (flags & FLAG_CONTENT_CHECKSUM) === 0 ? 0 : 4
-  if (position + trailerBytes !== bytes.length) throw malformedDataError('lz4', 'bytes follow the frame')
+  if (position + trailerBytes !== bytes.length)
+    throw malformedDataError('lz4', 'there are extra bytes after the frame')
   return { blocks, maxBlockBytes, hasIndependentBlocks: (flags & FLAG_INDEPENDENT_BLOCKS) !== 0 }
 }
 
@@ -101,7 +102,7 @@ function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Bu
   const { blocks, maxBlockBytes, hasIndependentBlocks } = frame
   if (bytes.length < MIN_NATIVE_INPUT_BYTES || !hasIndependentBlocks) return null
   if (blocks.length * maxBlockBytes > maxOutputBytes) return null
-  const decode = nativeLz4()
+  const decode = getNativeLz4Decoder()
   if (decode === null) return null
   try {
     const decodedBlocks = blocks.map(({ start, end, isUncompressed }) => {
@@ -109,7 +110,7 @@ function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Bu
       if (isUncompressed) return block
       // The native decoder allocates the full requested size. If the maximum block size is large, request only the
       // exact output size.
-      const mustMeasure = maxBlockBytes > MAX_UNMEASURED_BYTES
+      const mustMeasure = maxBlockBytes > MAX_UNMEASURED_BLOCK_BYTES
       return decode(
         block,
         mustMeasure ? Math.min(maxBlockBytes, measureBlock(bytes, start, end)) : maxBlockBytes,

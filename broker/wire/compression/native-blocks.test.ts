@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { compress, decompress } from './codec.ts'
-import { nativeLz4, nativeSnappy } from './native-blocks.ts'
+import { getNativeLz4Decoder, getNativeSnappyDecoder } from './native-blocks.ts'
 
 const MAX_OUTPUT_BYTES = 8 * 1024 * 1024
 
 describe('the native decoders', () => {
   it('are available after npm install', () => {
-    expect(nativeLz4()).not.toBeNull()
-    expect(nativeSnappy()).not.toBeNull()
+    expect(getNativeLz4Decoder()).not.toBeNull()
+    expect(getNativeSnappyDecoder()).not.toBeNull()
   })
 
   it('decompress a block that lz4 1.9 wrote, and throw if the output exceeds the given size', () => {
     const block = Buffer.from('266162020060616261626162', 'hex')
-    expect(nativeLz4()?.(block, 18).toString()).toBe('ababababababababab')
-    expect(() => nativeLz4()?.(block, 17)).toThrow()
+    expect(getNativeLz4Decoder()?.(block, 18).toString()).toBe('ababababababababab')
+    expect(() => getNativeLz4Decoder()?.(block, 17)).toThrow()
   })
 })
 

@@ -4,33 +4,36 @@ import { KIB } from '../../base/units.ts'
 /**
  * Native decoders for single lz4 and snappy blocks, from optional packages. With records of 1 KiB, they are 2.8 times
  * (lz4) and 1.4 times (snappy) as fast as the decoders in `lz4.ts` and `snappy.ts`. Those TypeScript decoders are the
- * fallback if a package is missing. They also report why a block is malformed, because the native decoders
- * give no reason.
+ * fallback if a package is missing. The TypeScript decoders also report why a block is malformed, because the native
+ * decoders give no reason.
  */
 
-/** For shorter input, the call into native code takes longer than the decoding. */
+/**
+ * Minimum input size for the native decoders. For shorter input, the call into native code takes longer than the
+ * decoding.
+ */
 export const MIN_NATIVE_INPUT_BYTES = 1_024
 
 /** Decompresses `bytes` to at most `maxOutputBytes`. Throws for a malformed block. */
 type BlockDecoder = (bytes: Uint8Array, maxOutputBytes: number) => Buffer
 
 /** The native decoder for lz4 blocks; null when the package is not available. */
-export function nativeLz4(): BlockDecoder | null {
-  lz4 ??= { decoder: loadLz4() }
-  return lz4.decoder
+export function getNativeLz4Decoder(): BlockDecoder | null {
+  lz4Cache ??= { decoder: loadLz4() }
+  return lz4Cache.decoder
 }
 
 /**
  * Returns the native decoder for snappy blocks, or null if the package is not available. A snappy block begins with its
  * uncompressed size.
  */
-export function nativeSnappy(): BlockDecoder | null {
-  snappy ??= { decoder: loadSnappy() }
-  return snappy.decoder
+export function getNativeSnappyDecoder(): BlockDecoder | null {
+  snappyCache ??= { decoder: loadSnappy() }
+  return snappyCache.decoder
 }
 
-let lz4: { readonly decoder: BlockDecoder | null } | null = null
-let snappy: { readonly decoder: BlockDecoder | null } | null = null
+let lz4Cache: { readonly decoder: BlockDecoder | null } | null = null
+let snappyCache: { readonly decoder: BlockDecoder | null } | null = null
 
 function loadLz4(): BlockDecoder | null {
   const uncompress = loadUncompressSync('lz4-napi')
@@ -38,10 +41,10 @@ function loadLz4(): BlockDecoder | null {
   let input = Buffer.alloc(64 * KIB)
   const decoder: BlockDecoder = (bytes, maxOutputBytes) => {
     // `lz4-napi` expects the block to be prefixed with the output size.
-    const length = SIZE_BYTES + bytes.length
+    const length = SIZE_PREFIX_BYTES + bytes.length
     if (input.length < length) input = Buffer.allocUnsafeSlow(2 * length)
     input.writeUInt32LE(maxOutputBytes)
-    input.set(bytes, SIZE_BYTES)
+    input.set(bytes, SIZE_PREFIX_BYTES)
     return uncompress(input.subarray(0, length))
   }
   return isWorking(decoder, LZ4_SAMPLE) ? decoder : null
@@ -55,7 +58,7 @@ function loadSnappy(): BlockDecoder | null {
 }
 
 /** Size of the length prefix that `lz4-napi` expects. */
-const SIZE_BYTES = 4
+const SIZE_PREFIX_BYTES = 4
 
 /**
  * A sample for checking that a decoder works. Both formats encode it as the literal "ab" and a match that repeats it.

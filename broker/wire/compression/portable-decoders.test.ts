@@ -5,8 +5,8 @@ import { compress, decompress } from './codec.ts'
 
 vi.mock('./native-blocks.ts', () => ({
   MIN_NATIVE_INPUT_BYTES: 0,
-  nativeLz4: () => null,
-  nativeSnappy: () => null,
+  getNativeLz4Decoder: () => null,
+  getNativeSnappyDecoder: () => null,
 }))
 
 /** Generates compressible text: a repeated word with random numbers. */
@@ -24,7 +24,7 @@ describe.each(['lz4', 'snappy'] as const)('the %s decoder without the native pac
     }
   })
 
-  it('rejects output above the limit', () => {
+  it('rejects data that decompresses to more than the limit', () => {
     const compressedData = compress(codec, compressibleText(new SeededRandom(2), 100_000))
     expect(() => decompress(codec, compressedData, 99_999)).toThrow('more than 99999 bytes')
   })

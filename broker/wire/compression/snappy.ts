@@ -2,12 +2,12 @@ import { snappyCompress as wasmCompress } from '@platformatic/wasm-utils/bundled
 import { KIB } from '../../base/units.ts'
 import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
-import { MIN_NATIVE_INPUT_BYTES, nativeSnappy } from './native-blocks.ts'
+import { getNativeSnappyDecoder, MIN_NATIVE_INPUT_BYTES } from './native-blocks.ts'
 
 /**
  * Snappy in the two formats that Kafka clients use. The xerial snappy-java library writes a 16-byte header and
- * blocks with a length prefix. Other clients write one raw block. Compression always writes the xerial
- * format, because Java clients require it.
+ * blocks with a length prefix. Other clients write one raw block. Compression always writes the xerial format, because
+ * Java clients require that format.
  *
  * Compression uses WebAssembly. Decompression uses the native decoder of `native-blocks.ts` if it is
  * available, and the decoder in this file otherwise. Decompression does not use WebAssembly, because the WebAssembly
@@ -70,7 +70,7 @@ export function snappyDecompress(bytes: Buffer, maxOutputBytes: number): Buffer 
  */
 function decodeNatively(bytes: Buffer, block: Block, blockOutput: Uint8Array): boolean {
   if (block.end - block.start < MIN_NATIVE_INPUT_BYTES) return false
-  const decode = nativeSnappy()
+  const decode = getNativeSnappyDecoder()
   if (decode === null) return false
   try {
     blockOutput.set(decode(bytes.subarray(block.lengthStart, block.end), block.outputBytes))
@@ -167,7 +167,7 @@ function decodeBlock(input: Uint8Array, block: Block, output: Uint8Array): void 
         position += 4
     }
     if (distance === 0 || distance > outputPosition)
-      throw malformedDataError('snappy', 'a copy begins before the block')
+      throw malformedDataError('snappy', 'a copy refers to a position before the start of the block')
     if (outputPosition + length > output.length)
       throw malformedDataError('snappy', 'a block is larger than its declared size')
     copyMatch(output, outputPosition, distance, length)

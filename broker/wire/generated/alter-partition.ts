@@ -74,9 +74,9 @@ export interface AlterPartitionRequestPartition {
   readonly newIsr: readonly number[]
   /** The new in-sync replicas with their broker epochs. (v3+) */
   readonly newIsrWithEpochs: readonly AlterPartitionRequestBrokerState[]
-  /** Whether the leader is recovering from an unclean election: 0 no, 1 yes. (v1+) */
+  /** 1 if the leader is recovering from an unclean election, otherwise 0. (v1+) */
   readonly leaderRecoveryState: number
-  /** The partition epoch on which the leader bases this change. (v0+) */
+  /** The partition epoch that this change is based on. (v0+) */
   readonly partitionEpoch: number
 }
 

@@ -45,7 +45,7 @@ export interface ConsumerGroupHeartbeatRequest {
   readonly instanceId: string | null
   /** Rack of the member, or null if it has no rack or the rack has not changed. (v0+) */
   readonly rackId: string | null
-  /** Maximum time for the member to revoke partitions, in ms, or -1 if it has not changed. (v0+) */
+  /** Maximum time for the member to revoke partitions, in ms, or -1 if this timeout has not changed. (v0+) */
   readonly rebalanceTimeoutMs: number
   /** Names of the subscribed topics, or null if they have not changed. (v0+) */
   readonly subscribedTopicNames: readonly string[] | null

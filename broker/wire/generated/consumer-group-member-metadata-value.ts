@@ -58,7 +58,7 @@ export interface ConsumerGroupMemberMetadataValueInput {
 
 /** Data of a member that uses the classic protocol. Null for other members. */
 export interface ConsumerGroupMemberMetadataValueClassicMemberMetadata {
-  /** Session timeout, in ms. The coordinator removes a member that sends no heartbeat for this time. (v0+) */
+  /** Session timeout, in ms. The coordinator removes a member that sends no heartbeat within this time. (v0+) */
   readonly sessionTimeoutMs: number
   /** The protocols that the member sent in the JoinGroup request. (v0+) */
   readonly supportedProtocols: readonly ConsumerGroupMemberMetadataValueClassicProtocol[]

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the record that stores a group’s subscribed topics (KIP-848). Only brokers before Kafka 4.1 write it. */
+/** Key of the record that stores a group’s subscribed topics (KIP-848). Only brokers before Kafka 4.1 write this record. */
 export const consumerGroupPartitionMetadataKey: RecordCodec<ConsumerGroupPartitionMetadataKey, ConsumerGroupPartitionMetadataKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupPartitionMetadataKey',
@@ -21,7 +21,7 @@ export const consumerGroupPartitionMetadataKey: RecordCodec<ConsumerGroupPartiti
   },
 }
 
-/** Key of the record that stores a group’s subscribed topics (KIP-848). Only brokers before Kafka 4.1 write it. */
+/** Key of the record that stores a group’s subscribed topics (KIP-848). Only brokers before Kafka 4.1 write this record. */
 export interface ConsumerGroupPartitionMetadataKey {
   /** The group id. (v4) */
   readonly groupId: string

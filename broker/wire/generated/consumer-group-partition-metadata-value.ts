@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write it. */
+/** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write this record. */
 export const consumerGroupPartitionMetadataValue: RecordCodec<ConsumerGroupPartitionMetadataValue, ConsumerGroupPartitionMetadataValueInput> = {
   recordType: null,
   name: 'ConsumerGroupPartitionMetadataValue',
@@ -21,7 +21,7 @@ export const consumerGroupPartitionMetadataValue: RecordCodec<ConsumerGroupParti
   },
 }
 
-/** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write it. */
+/** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write this record. */
 export interface ConsumerGroupPartitionMetadataValue {
   /** The topics. (v0+) */
   readonly topics: readonly ConsumerGroupPartitionMetadataValueTopicMetadata[]

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** The topics that match a regular expression of a group (consumer protocol). */
+/** The topics that match a regex subscription of a consumer group (KIP-848). */
 export const consumerGroupRegularExpressionValue: RecordCodec<ConsumerGroupRegularExpressionValue, ConsumerGroupRegularExpressionValueInput> = {
   recordType: null,
   name: 'ConsumerGroupRegularExpressionValue',
@@ -21,7 +21,7 @@ export const consumerGroupRegularExpressionValue: RecordCodec<ConsumerGroupRegul
   },
 }
 
-/** The topics that match a regular expression of a group (consumer protocol). */
+/** The topics that match a regex subscription of a consumer group (KIP-848). */
 export interface ConsumerGroupRegularExpressionValue {
   /** The topics. (v0+) */
   readonly topics: readonly string[]

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** The assignment of a consumer, which the group leader creates. */
+/** The assignment that the group leader creates for a consumer. */
 export const consumerProtocolAssignment: RecordCodec<ConsumerProtocolAssignment, ConsumerProtocolAssignmentInput> = {
   recordType: null,
   name: 'ConsumerProtocolAssignment',
@@ -21,7 +21,7 @@ export const consumerProtocolAssignment: RecordCodec<ConsumerProtocolAssignment,
   },
 }
 
-/** The assignment of a consumer, which the group leader creates. */
+/** The assignment that the group leader creates for a consumer. */
 export interface ConsumerProtocolAssignment {
   /** The assigned partitions. (v0+) */
   readonly assignedPartitions: readonly ConsumerProtocolAssignmentAssignedPartition[]

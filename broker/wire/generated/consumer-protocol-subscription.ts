@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** The subscription of a consumer, which it sends to the group leader. */
+/** The subscription that a consumer sends to the group leader. */
 export const consumerProtocolSubscription: RecordCodec<ConsumerProtocolSubscription, ConsumerProtocolSubscriptionInput> = {
   recordType: null,
   name: 'ConsumerProtocolSubscription',
@@ -21,7 +21,7 @@ export const consumerProtocolSubscription: RecordCodec<ConsumerProtocolSubscript
   },
 }
 
-/** The subscription of a consumer, which it sends to the group leader. */
+/** The subscription that a consumer sends to the group leader. */
 export interface ConsumerProtocolSubscription {
   /** Names of the subscribed topics. (v0+) */
   readonly topics: readonly string[]

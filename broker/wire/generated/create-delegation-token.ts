@@ -122,13 +122,13 @@ function decodeCreateDelegationTokenRequest(reader: Reader, version: number): Cr
 export interface CreateDelegationTokenResponse {
   /** Error code for the request; 0 means success. (v0+) */
   readonly errorCode: number
-  /** Type of the owner. (v0+) */
+  /** Principal type of the owner. (v0+) */
   readonly principalType: string
-  /** Name of the owner. (v0+) */
+  /** Principal name of the owner. (v0+) */
   readonly principalName: string
-  /** Type of the requester. (v3+) */
+  /** Principal type of the requester. (v3+) */
   readonly tokenRequesterPrincipalType: string
-  /** Name of the requester. (v3+) */
+  /** Principal name of the requester. (v3+) */
   readonly tokenRequesterPrincipalName: string
   /** Creation time of the token, in ms since 1970. (v0+) */
   readonly issueTimestampMs: Int64

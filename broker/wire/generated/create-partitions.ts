@@ -69,7 +69,7 @@ export interface CreatePartitionsRequestTopicInput {
 
 /** Replicas of each new partition, or null to let the controller assign them. */
 export interface CreatePartitionsRequestAssignment {
-  /** Ids of the brokers with a replica. The first broker is the preferred leader. (v0+) */
+  /** Broker ids of the assigned replicas. The first broker is the preferred leader. (v0+) */
   readonly brokerIds: readonly number[]
 }
 

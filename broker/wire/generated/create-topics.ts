@@ -77,7 +77,7 @@ export interface CreateTopicsRequestTopicInput {
 export interface CreateTopicsRequestAssignment {
   /** The partition index. (v0+) */
   readonly partitionIndex: number
-  /** Ids of the brokers with a replica. The first broker is the preferred leader. (v0+) */
+  /** Broker ids of the assigned replicas. The first broker is the preferred leader. (v0+) */
   readonly brokerIds: readonly number[]
 }
 

@@ -54,7 +54,7 @@ export interface DeleteTopicsRequestInput {
 export interface DeleteTopicsRequestTopic {
   /** The topic name, or null to delete the topic by id. (v6+) */
   readonly name: string | null
-  /** The topic id, or the zero id to delete the topic by name. (v6+) */
+  /** The topic id, or the zero UUID to delete the topic by name. (v6+) */
   readonly topicId: Uuid
 }
 

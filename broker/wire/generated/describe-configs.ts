@@ -165,7 +165,7 @@ export interface DescribeConfigsResponseConfig {
   readonly name: string
   /** The config value, or null if it is sensitive or not set. (v0+) */
   readonly value: string | null
-  /** Whether the config cannot be changed while the broker is running. (v0+) */
+  /** Whether the config is read-only. A read-only config cannot be changed while the broker is running. (v0+) */
   readonly readOnly: boolean
   /** Source of the value: 1 topic, 2 broker, 3 default for all brokers, 4 server.properties, 5 default, 6 broker logger, 7 client metrics, 8 group. (v1+) */
   readonly configSource: number

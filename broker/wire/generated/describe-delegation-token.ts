@@ -47,9 +47,9 @@ export interface DescribeDelegationTokenRequestInput {
 
 /** Owners of the requested tokens, or null for all owners. */
 export interface DescribeDelegationTokenRequestOwner {
-  /** Type of the owner. (v0+) */
+  /** Principal type of the owner. (v0+) */
   readonly principalType: string
-  /** Name of the owner. (v0+) */
+  /** Principal name of the owner. (v0+) */
   readonly principalName: string
 }
 
@@ -115,13 +115,13 @@ export interface DescribeDelegationTokenResponseInput {
 
 /** The delegation tokens. */
 export interface DescribeDelegationTokenResponseToken {
-  /** Type of the owner. (v0+) */
+  /** Principal type of the owner. (v0+) */
   readonly principalType: string
-  /** Name of the owner. (v0+) */
+  /** Principal name of the owner. (v0+) */
   readonly principalName: string
-  /** Type of the requester. (v3+) */
+  /** Principal type of the requester. (v3+) */
   readonly tokenRequesterPrincipalType: string
-  /** Name of the requester. (v3+) */
+  /** Principal name of the requester. (v3+) */
   readonly tokenRequesterPrincipalName: string
   /** Creation time of the token, in ms since 1970. (v0+) */
   readonly issueTimestamp: Int64

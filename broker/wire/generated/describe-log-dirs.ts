@@ -167,7 +167,7 @@ export interface DescribeLogDirsResponsePartition {
   readonly partitionSize: number
   /** Lag of the replica, in records. For a future replica, this is how far it is behind the current replica. (v0+) */
   readonly offsetLag: number
-  /** Whether this is a future replica: a copy that replaces the current replica when it has caught up. (v0+) */
+  /** Whether this is a future replica: a copy that catches up with the current replica and then replaces it. (v0+) */
   readonly isFutureKey: boolean
 }
 

@@ -194,7 +194,7 @@ export interface DescribeShareGroupOffsetsResponsePartition {
   readonly startOffset: number
   /** Leader epoch of the partition. (v0+) */
   readonly leaderEpoch: number
-  /** Number of records whose delivery is not complete yet, or -1 if it is unknown. (v1+) */
+  /** Number of records that are not acknowledged or archived yet, or -1 if the number is unknown. (v1+) */
   readonly lag: number
   /** Error code for this item; 0 means success. (v0+) */
   readonly errorCode: number

@@ -181,7 +181,7 @@ export interface DescribeTopicPartitionsResponsePartition {
   readonly leaderId: number
   /** The leader epoch. (v0+) */
   readonly leaderEpoch: number
-  /** Ids of the brokers with a replica. The first broker is the preferred leader. (v0+) */
+  /** Broker ids of the assigned replicas. The first broker is the preferred leader. (v0+) */
   readonly replicaNodes: readonly number[]
   /** Broker ids of the in-sync replicas. (v0+) */
   readonly isrNodes: readonly number[]

@@ -91,7 +91,7 @@ export interface EndQuorumEpochRequestPartitionInput {
 export interface EndQuorumEpochRequestPreferredCandidate {
   /** Node id of the voter. (v1+) */
   readonly candidateId: number
-  /** Log directory id of the replica. (v1+) */
+  /** Log directory id of the voter. (v1+) */
   readonly candidateDirectoryId: Uuid
 }
 

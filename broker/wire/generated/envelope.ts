@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Forwards a request of a client to the controller, together with the principal of the client (KIP-590). */
+/** Forwards a client request to the controller, together with the principal of the client (KIP-590). */
 export const envelope: ApiCodec<EnvelopeRequest, EnvelopeRequestInput, EnvelopeResponse, EnvelopeResponseInput> = {
   key: 58,
   name: 'Envelope',
@@ -33,7 +33,7 @@ export const envelope: ApiCodec<EnvelopeRequest, EnvelopeRequestInput, EnvelopeR
   },
 }
 
-/** Forwards a request of a client to the controller, together with the principal of the client (KIP-590). */
+/** Forwards a client request to the controller, together with the principal of the client (KIP-590). */
 export interface EnvelopeRequest {
   /** The header and the body of the forwarded request. (v0+) */
   readonly requestData: Buffer

@@ -50,7 +50,7 @@ export interface FetchRequest {
   readonly sessionId: number
   /** The fetch session epoch, which counts the requests in the session. 0 opens a session; -1 fetches without a session. (v7+) */
   readonly sessionEpoch: number
-  /** The topics to fetch. In a fetch session, only the changes since the last request. (v0+) */
+  /** The topics to fetch. In a fetch session, the list contains only the changes since the last request. (v0+) */
   readonly topics: readonly FetchRequestTopic[]
   /** The topics to remove from the fetch session. (v7+) */
   readonly forgottenTopicsData: readonly FetchRequestForgottenTopic[]
@@ -78,7 +78,7 @@ export interface FetchRequestInput {
   readonly replicaState?: FetchRequestReplicaStateInput | undefined
 }
 
-/** The topics to fetch. In a fetch session, only the changes since the last request. */
+/** The topics to fetch. In a fetch session, the list contains only the changes since the last request. */
 export interface FetchRequestTopic {
   /** The topic name. (v0-12) */
   readonly topic: string
@@ -111,7 +111,7 @@ export interface FetchRequestPartition {
   readonly partitionMaxBytes: number
   /** Log directory id of the fetching replica. (v17+) */
   readonly replicaDirectoryId: Uuid
-  /** The high watermark of the follower, or -1 if it is unknown. The default, the maximum int64, means that the follower did not send this field. (v18+) */
+  /** The high watermark of the follower, or -1 if it is unknown. The default value (the maximum int64) means that the follower did not send this field. (v18+) */
   readonly highWatermark: number
 }
 
@@ -412,7 +412,7 @@ export interface FetchResponse {
   readonly errorCode: number
   /** The fetch session id, or 0 if there is no session. (v7+) */
   readonly sessionId: number
-  /** The records of each topic. In a fetch session, only topics with changes. (v0+) */
+  /** The records of each topic. In a fetch session, the list contains only topics with changes. (v0+) */
   readonly responses: readonly FetchResponseTopic[]
   /** Addresses of the leaders in this response. (v16+) */
   readonly nodeEndpoints: readonly FetchResponseNodeEndpoint[]
@@ -427,7 +427,7 @@ export interface FetchResponseInput {
   readonly nodeEndpoints?: readonly FetchResponseNodeEndpointInput[] | undefined
 }
 
-/** The records of each topic. In a fetch session, only topics with changes. */
+/** The records of each topic. In a fetch session, the list contains only topics with changes. */
 export interface FetchResponseTopic {
   /** The topic name. (v0-12) */
   readonly topic: string

@@ -35,7 +35,7 @@ export const getTelemetrySubscriptions: ApiCodec<GetTelemetrySubscriptionsReques
 
 /** Returns the metrics that a client should push to the broker. */
 export interface GetTelemetrySubscriptionsRequest {
-  /** The client instance id, or the zero id to request a new one. (v0+) */
+  /** The client instance id, or the zero UUID to request a new one. (v0+) */
   readonly clientInstanceId: Uuid
 }
 

@@ -59,7 +59,7 @@ export interface GroupMetadataValueMember {
   readonly clientHost: string
   /** Maximum time for members to rejoin during a rebalance, in ms. (v1+) */
   readonly rebalanceTimeout: number
-  /** Session timeout, in ms. The coordinator removes a member that sends no heartbeat for this time. (v0+) */
+  /** Session timeout, in ms. The coordinator removes a member that sends no heartbeat within this time. (v0+) */
   readonly sessionTimeout: number
   /** Metadata of the member, such as its subscription. (v0+) */
   readonly subscription: Buffer

@@ -37,7 +37,7 @@ export const initProducerId: ApiCodec<InitProducerIdRequest, InitProducerIdReque
 export interface InitProducerIdRequest {
   /** The transactional id, or null if the producer is not transactional. (v0+) */
   readonly transactionalId: string | null
-  /** Transaction timeout, in ms. The coordinator aborts transactions that are open for longer. (v0+) */
+  /** Transaction timeout, in ms. The coordinator aborts a transaction that stays open longer than this. (v0+) */
   readonly transactionTimeoutMs: number
   /** The current producer id, or -1 if there is none. (v3+) */
   readonly producerId: number

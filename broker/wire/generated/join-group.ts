@@ -37,7 +37,7 @@ export const joinGroup: ApiCodec<JoinGroupRequest, JoinGroupRequestInput, JoinGr
 export interface JoinGroupRequest {
   /** The group id. (v0+) */
   readonly groupId: string
-  /** Session timeout, in ms. The coordinator removes a member that sends no heartbeat for this time. (v0+) */
+  /** Session timeout, in ms. The coordinator removes a member that sends no heartbeat within this time. (v0+) */
   readonly sessionTimeoutMs: number
   /** Maximum time for members to rejoin during a rebalance, in ms, or -1 to use the session timeout. (v1+) */
   readonly rebalanceTimeoutMs: number

@@ -38,7 +38,7 @@ export const listOffsets: ApiCodec<ListOffsetsRequest, ListOffsetsRequestInput, 
 export interface ListOffsetsRequest {
   /** Broker id of the follower, or -1 for a client. (v0+) */
   readonly replicaId: number
-  /** Isolation level: with 0 (read_uncommitted), the latest offset is the high watermark; with 1 (read_committed), the last stable offset. (v2+) */
+  /** The isolation level. With 0 (read_uncommitted), the latest offset is the high watermark. With 1 (read_committed), it is the last stable offset. (v2+) */
   readonly isolationLevel: number
   /** The requested topics. (v0+) */
   readonly topics: readonly ListOffsetsRequestTopic[]

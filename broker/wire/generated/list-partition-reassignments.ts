@@ -143,7 +143,7 @@ export interface ListPartitionReassignmentsResponseTopicInput {
 export interface ListPartitionReassignmentsResponsePartition {
   /** The partition index. (v0+) */
   readonly partitionIndex: number
-  /** Ids of the brokers with a replica. (v0+) */
+  /** Broker ids of the assigned replicas. (v0+) */
   readonly replicas: readonly number[]
   /** Broker ids of the replicas that are being added. (v0+) */
   readonly addingReplicas: readonly number[]

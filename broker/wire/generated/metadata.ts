@@ -55,7 +55,7 @@ export interface MetadataRequestInput {
 
 /** The requested topics, or null for all topics. */
 export interface MetadataRequestTopic {
-  /** The topic id, or the zero id to request the topic by name. (v10+) */
+  /** The topic id, or the zero UUID to request the topic by name. (v10+) */
   readonly topicId: Uuid
   /** The topic name, or null to request the topic by id. (v0+) */
   readonly name: string | null
@@ -207,7 +207,7 @@ export interface MetadataResponsePartition {
   readonly leaderId: number
   /** The leader epoch. (v7+) */
   readonly leaderEpoch: number
-  /** Ids of the brokers with a replica. The first broker is the preferred leader. (v0+) */
+  /** Broker ids of the assigned replicas. The first broker is the preferred leader. (v0+) */
   readonly replicaNodes: readonly number[]
   /** Broker ids of the in-sync replicas. (v0+) */
   readonly isrNodes: readonly number[]

@@ -34,7 +34,7 @@ export interface OffsetCommitValue {
   readonly commitTimestamp: number
   /** Expiry time of the offset, in ms since 1970, or -1 for the broker's default. (v1) */
   readonly expireTimestamp: number
-  /** The topic id, or the zero id if it is unknown. (v4+) */
+  /** The topic id, or the zero UUID if it is unknown. (v4+) */
   readonly topicId: Uuid
 }
 

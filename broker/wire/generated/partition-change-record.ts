@@ -31,7 +31,7 @@ export interface PartitionChangeRecord {
   readonly isr: readonly number[] | null
   /** Broker id of the leader: -1 for no leader, -2 for no change. (v0+) */
   readonly leader: number
-  /** Ids of the brokers with a replica. (v0+) */
+  /** Broker ids of the assigned replicas. (v0+) */
   readonly replicas: readonly number[] | null
   /** Broker ids of the replicas that are being removed. (v0+) */
   readonly removingReplicas: readonly number[] | null

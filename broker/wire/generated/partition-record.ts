@@ -27,7 +27,7 @@ export interface PartitionRecord {
   readonly partitionId: number
   /** The topic id. (v0+) */
   readonly topicId: Uuid
-  /** Ids of the brokers with a replica. The first broker is the preferred leader. (v0+) */
+  /** Broker ids of the assigned replicas. The first broker is the preferred leader. (v0+) */
   readonly replicas: readonly number[]
   /** Broker ids of the in-sync replicas. (v0+) */
   readonly isr: readonly number[]
@@ -43,7 +43,7 @@ export interface PartitionRecord {
   readonly partitionEpoch: number
   /** Log directory id of each replica. (v1+) */
   readonly directories: readonly Uuid[]
-  /** Whether the leader is recovering from an unclean election: 0 no, 1 yes. (v0+) */
+  /** 1 if the leader is recovering from an unclean election, otherwise 0. (v0+) */
   readonly leaderRecoveryState: number
   /** The eligible leader replicas, which can become leaders without data loss. (v2+) */
   readonly eligibleLeaderReplicas: readonly number[] | null

@@ -51,7 +51,7 @@ export interface ShareFetchRequest {
   readonly maxRecords: number
   /** Preferred number of records in an acquired batch. (v1+) */
   readonly batchSize: number
-  /** Acquire mode: with 0 (batch_optimized), the broker acquires whole batches; with 1 (record_limit), it acquires at most maxRecords records. (v2+) */
+  /** The acquire mode. With 0 (batch_optimized), the broker acquires whole batches. With 1 (record_limit), it acquires at most maxRecords records. (v2+) */
   readonly shareAcquireMode: number
   /** Whether the request contains acknowledgements of type 4 (renew). (v2+) */
   readonly isRenewAck: boolean

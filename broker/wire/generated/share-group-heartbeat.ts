@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Joins or leaves a share group, and keeps the member in the group. */
+/** Joins or leaves a share group, or keeps a member of the group alive. */
 export const shareGroupHeartbeat: ApiCodec<ShareGroupHeartbeatRequest, ShareGroupHeartbeatRequestInput, ShareGroupHeartbeatResponse, ShareGroupHeartbeatResponseInput> = {
   key: 76,
   name: 'ShareGroupHeartbeat',
@@ -33,7 +33,7 @@ export const shareGroupHeartbeat: ApiCodec<ShareGroupHeartbeatRequest, ShareGrou
   },
 }
 
-/** Joins or leaves a share group, and keeps the member in the group. */
+/** Joins or leaves a share group, or keeps a member of the group alive. */
 export interface ShareGroupHeartbeatRequest {
   /** The group id. (v1+) */
   readonly groupId: string
@@ -43,7 +43,7 @@ export interface ShareGroupHeartbeatRequest {
   readonly memberEpoch: number
   /** Rack of the member, or null if it has no rack or the rack has not changed. (v1+) */
   readonly rackId: string | null
-  /** Names of the subscribed topics. (v1+) */
+  /** Names of the subscribed topics, or null if they have not changed. (v1+) */
   readonly subscribedTopicNames: readonly string[] | null
 }
 
@@ -101,7 +101,7 @@ export interface ShareGroupHeartbeatResponse {
   readonly memberEpoch: number
   /** Interval between heartbeats, in ms. (v1+) */
   readonly heartbeatIntervalMs: number
-  /** The assigned partitions. (v1+) */
+  /** The assigned partitions, or null if they have not changed. (v1+) */
   readonly assignment: ShareGroupHeartbeatResponseAssignment | null
 }
 
@@ -116,7 +116,7 @@ export interface ShareGroupHeartbeatResponseInput {
   readonly assignment?: ShareGroupHeartbeatResponseAssignmentInput | null | undefined
 }
 
-/** The assigned partitions. */
+/** The assigned partitions, or null if they have not changed. */
 export interface ShareGroupHeartbeatResponseAssignment {
   /** The partitions of each topic. (v1+) */
   readonly topicPartitions: readonly ShareGroupHeartbeatResponseTopicPartitions[]

@@ -23,11 +23,11 @@ export const shareUpdateValue: RecordCodec<ShareUpdateValue, ShareUpdateValueInp
 
 /** A state change of a share partition, relative to the last snapshot. */
 export interface ShareUpdateValue {
-  /** The snapshot epoch, which increases with every snapshot. (v0+) */
+  /** Epoch of the snapshot that this update applies to. (v0+) */
   readonly snapshotEpoch: number
   /** Leader epoch of the partition. (v0+) */
   readonly leaderEpoch: number
-  /** Start offset of the share partition, or -1 if there is none. (v0+) */
+  /** The new start offset of the share partition, or -1 if it has not changed. (v0+) */
   readonly startOffset: number
   /** The delivery state of each offset range. (v0+) */
   readonly stateBatches: readonly ShareUpdateValueStateBatch[]

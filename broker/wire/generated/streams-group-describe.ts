@@ -160,7 +160,7 @@ export interface StreamsGroupDescribeResponseSubtopologyInput {
 export interface StreamsGroupDescribeResponseTopicInfo {
   /** The topic name. (v0+) */
   readonly name: string
-  /** Number of partitions, or 0 if the coordinator determines it. (v0+) */
+  /** Number of partitions, or 0 if the coordinator chooses the number. (v0+) */
   readonly partitions: number
   /** Replication factor, or 0 for the broker's default. (v0+) */
   readonly replicationFactor: number

@@ -5,7 +5,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Joins or leaves a Streams group, and keeps the member in the group (KIP-1071). */
+/** Joins or leaves a Streams group, or keeps a member of the group alive (KIP-1071). */
 export const streamsGroupHeartbeat: ApiCodec<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatRequestInput, StreamsGroupHeartbeatResponse, StreamsGroupHeartbeatResponseInput> = {
   key: 88,
   name: 'StreamsGroupHeartbeat',
@@ -34,7 +34,7 @@ export const streamsGroupHeartbeat: ApiCodec<StreamsGroupHeartbeatRequest, Strea
   },
 }
 
-/** Joins or leaves a Streams group, and keeps the member in the group (KIP-1071). */
+/** Joins or leaves a Streams group, or keeps a member of the group alive (KIP-1071). */
 export interface StreamsGroupHeartbeatRequest {
   /** The group id. (v0+) */
   readonly groupId: string
@@ -48,9 +48,9 @@ export interface StreamsGroupHeartbeatRequest {
   readonly instanceId: string | null
   /** Rack of the member, or null if it has not changed. (v0+) */
   readonly rackId: string | null
-  /** Maximum time for the member to revoke tasks, in ms, or -1 if it has not changed. (v0+) */
+  /** Maximum time for the member to revoke tasks, in ms, or -1 if this timeout has not changed. (v0+) */
   readonly rebalanceTimeoutMs: number
-  /** The topology of the application, or null. Members send it when they join. (v0+) */
+  /** The topology of the application, or null. Members send the topology when they join. (v0+) */
   readonly topology: StreamsGroupHeartbeatRequestTopology | null
   /** The member's active tasks, or null if they have not changed. (v0+) */
   readonly activeTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null
@@ -58,7 +58,7 @@ export interface StreamsGroupHeartbeatRequest {
   readonly standbyTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null
   /** The member's warm-up tasks, or null if they have not changed. (v0+) */
   readonly warmupTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null
-  /** Id of the process, which can contain several members. Null if it has not changed. (v0+) */
+  /** Id of the process, or null if the id has not changed. One process can contain several members. (v0+) */
   readonly processId: string | null
   /** The member's address for interactive queries, or null if it has not changed. (v0+) */
   readonly userEndpoint: StreamsGroupHeartbeatRequestUserEndpoint | null
@@ -93,7 +93,7 @@ export interface StreamsGroupHeartbeatRequestInput {
   readonly shutdownApplication?: boolean | undefined
 }
 
-/** The topology of the application, or null. Members send it when they join. */
+/** The topology of the application, or null. Members send the topology when they join. */
 export interface StreamsGroupHeartbeatRequestTopology {
   /** The topology epoch. (v0+) */
   readonly epoch: number
@@ -140,7 +140,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInput {
 export interface StreamsGroupHeartbeatRequestTopicInfo {
   /** The topic name. (v0+) */
   readonly name: string
-  /** Number of partitions, or 0 if the coordinator determines it. (v0+) */
+  /** Number of partitions, or 0 if the coordinator chooses the number. (v0+) */
   readonly partitions: number
   /** Replication factor, or 0 for the broker's default. (v0+) */
   readonly replicationFactor: number

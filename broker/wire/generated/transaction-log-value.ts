@@ -27,7 +27,7 @@ export interface TransactionLogValue {
   readonly producerId: number
   /** The producer epoch. (v0+) */
   readonly producerEpoch: number
-  /** Transaction timeout, in ms. The coordinator aborts transactions that are open for longer. (v0+) */
+  /** Transaction timeout, in ms. The coordinator aborts a transaction that stays open longer than this. (v0+) */
   readonly transactionTimeoutMs: number
   /** Transaction state: 0 Empty, 1 Ongoing, 2 PrepareCommit, 3 PrepareAbort, 4 CompleteCommit, 5 CompleteAbort, 6 Dead. (v0+) */
   readonly transactionStatus: number

@@ -98,7 +98,7 @@ export const fetch = api({
             }),
             highWatermark: clampedInt64(
               '18+',
-              'The high watermark of the follower, or -1 if it is unknown. The default, the maximum int64, means that the follower did not send this field.',
+              'The high watermark of the follower, or -1 if it is unknown. The default value (the maximum int64) means that the follower did not send this field.',
               { tag: 1, default: 9007199254740991, ignorable: true },
             ),
           }),
@@ -107,7 +107,7 @@ export const fetch = api({
         ),
       }),
       '0+',
-      'The topics to fetch. In a fetch session, only the changes since the last request.',
+      'The topics to fetch. In a fetch session, the list contains only the changes since the last request.',
     ),
     forgottenTopicsData: array(
       struct({
@@ -221,7 +221,7 @@ export const fetch = api({
         ),
       }),
       '0+',
-      'The records of each topic. In a fetch session, only topics with changes.',
+      'The records of each topic. In a fetch session, the list contains only topics with changes.',
       { name: 'Topic' },
     ),
     nodeEndpoints: array(

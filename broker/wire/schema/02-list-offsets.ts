@@ -32,7 +32,7 @@ export const listOffsets = api({
     replicaId: int32('0+', 'Broker id of the follower, or -1 for a client.'),
     isolationLevel: int8(
       '2+',
-      'Isolation level: with 0 (read_uncommitted), the latest offset is the high watermark; with 1 (read_committed), the last stable offset.',
+      'The isolation level. With 0 (read_uncommitted), the latest offset is the high watermark. With 1 (read_committed), it is the last stable offset.',
     ),
     topics: array(
       struct({

@@ -35,7 +35,7 @@ export const metadata = api({
   request: {
     topics: array(
       struct({
-        topicId: uuid('10+', 'The topic id, or the zero id to request the topic by name.', {
+        topicId: uuid('10+', 'The topic id, or the zero UUID to request the topic by name.', {
           ignorable: true,
         }),
         name: string('0+', 'The topic name, or null to request the topic by id.', { nullable: '10+' }),
@@ -100,7 +100,7 @@ export const metadata = api({
             replicaNodes: array(
               int32(),
               '0+',
-              'Ids of the brokers with a replica. The first broker is the preferred leader.',
+              'Broker ids of the assigned replicas. The first broker is the preferred leader.',
             ),
             isrNodes: array(int32(), '0+', 'Broker ids of the in-sync replicas.'),
             offlineReplicas: array(int32(), '5+', 'Broker ids of the offline replicas.', { ignorable: true }),

@@ -12,7 +12,7 @@ export const joinGroup = api({
     1: 'Adds the rebalance timeout.',
     2: 'Adds the throttle time.',
     3: 'The response is sent before the client is throttled (KIP-219).',
-    4: 'The first request of a member returns MEMBER_ID_REQUIRED and a member id (KIP-394).',
+    4: 'The first response to a new member contains MEMBER_ID_REQUIRED and a member id (KIP-394).',
     5: 'Adds static members (KIP-345).',
     7: 'Adds the protocol type to the response (KIP-559).',
     8: 'Adds the reason for joining (KIP-800).',
@@ -36,7 +36,7 @@ export const joinGroup = api({
     groupId: string('0+', 'The group id.'),
     sessionTimeoutMs: int32(
       '0+',
-      'Session timeout, in ms. The coordinator removes a member that sends no heartbeat for this time.',
+      'Session timeout, in ms. The coordinator removes a member that sends no heartbeat within this time.',
     ),
     rebalanceTimeoutMs: int32(
       '1+',

@@ -49,7 +49,7 @@ export const createTopics = api({
             brokerIds: array(
               int32(),
               '0+',
-              'Ids of the brokers with a replica. The first broker is the preferred leader.',
+              'Broker ids of the assigned replicas. The first broker is the preferred leader.',
             ),
           }),
           '0+',

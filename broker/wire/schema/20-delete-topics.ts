@@ -32,7 +32,7 @@ export const deleteTopics = api({
           nullable: '6+',
           default: null,
         }),
-        topicId: uuid('6+', 'The topic id, or the zero id to delete the topic by name.', {
+        topicId: uuid('6+', 'The topic id, or the zero UUID to delete the topic by name.', {
           default: 'AAAAAAAAAAAAAAAAAAAAAA',
         }),
       }),

@@ -32,7 +32,7 @@ export const initProducerId = api({
     }),
     transactionTimeoutMs: int32(
       '0+',
-      'Transaction timeout, in ms. The coordinator aborts transactions that are open for longer.',
+      'Transaction timeout, in ms. The coordinator aborts a transaction that stays open longer than this.',
     ),
     producerId: clampedInt64('3+', 'The current producer id, or -1 if there is none.', { default: -1 }),
     producerEpoch: int16('3+', 'The current producer epoch, or -1 if there is none.', { default: -1 }),

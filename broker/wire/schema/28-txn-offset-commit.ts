@@ -13,7 +13,7 @@ export const txnOffsetCommit = api({
     2: 'Adds the leader epoch (KIP-320).',
     3: 'Adds the member id and the generation id of the consumer (KIP-447).',
     4: 'Adds the error TRANSACTION_ABORTABLE (KIP-890).',
-    5: 'The coordinator adds the offsets to the transaction automatically (KIP-890).',
+    5: 'The group coordinator adds the offsets to the transaction, so the client does not send AddOffsetsToTxn (KIP-890).',
   },
   errors: [
     'COORDINATOR_LOAD_IN_PROGRESS',

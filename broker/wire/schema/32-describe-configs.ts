@@ -59,7 +59,10 @@ export const describeConfigs = api({
             value: string('0+', 'The config value, or null if it is sensitive or not set.', {
               nullable: '0+',
             }),
-            readOnly: bool('0+', 'Whether the config cannot be changed while the broker is running.'),
+            readOnly: bool(
+              '0+',
+              'Whether the config is read-only. A read-only config cannot be changed while the broker is running.',
+            ),
             configSource: int8(
               '1+',
               'Source of the value: 1 topic, 2 broker, 3 default for all brokers, 4 server.properties, 5 default, 6 broker logger, 7 client metrics, 8 group.',

@@ -46,7 +46,7 @@ export const describeLogDirs = api({
                 ),
                 isFutureKey: bool(
                   '0+',
-                  'Whether this is a future replica: a copy that replaces the current replica when it has caught up.',
+                  'Whether this is a future replica: a copy that catches up with the current replica and then replaces it.',
                 ),
               }),
               '0+',

@@ -31,7 +31,7 @@ export const createPartitions = api({
             brokerIds: array(
               int32(),
               '0+',
-              'Ids of the brokers with a replica. The first broker is the preferred leader.',
+              'Broker ids of the assigned replicas. The first broker is the preferred leader.',
             ),
           }),
           '0+',

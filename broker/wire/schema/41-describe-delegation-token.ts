@@ -13,8 +13,8 @@ export const describeDelegationToken = api({
   request: {
     owners: array(
       struct({
-        principalType: string('0+', 'Type of the owner.'),
-        principalName: string('0+', 'Name of the owner.'),
+        principalType: string('0+', 'Principal type of the owner.'),
+        principalName: string('0+', 'Principal name of the owner.'),
       }),
       '0+',
       'Owners of the requested tokens, or null for all owners.',
@@ -25,10 +25,10 @@ export const describeDelegationToken = api({
     errorCode: errorCode('0+', 'the request'),
     tokens: array(
       struct({
-        principalType: string('0+', 'Type of the owner.'),
-        principalName: string('0+', 'Name of the owner.'),
-        tokenRequesterPrincipalType: string('3+', 'Type of the requester.', { ignorable: true }),
-        tokenRequesterPrincipalName: string('3+', 'Name of the requester.', { ignorable: true }),
+        principalType: string('0+', 'Principal type of the owner.'),
+        principalName: string('0+', 'Principal name of the owner.'),
+        tokenRequesterPrincipalType: string('3+', 'Principal type of the requester.', { ignorable: true }),
+        tokenRequesterPrincipalName: string('3+', 'Principal name of the requester.', { ignorable: true }),
         issueTimestamp: int64('0+', 'Creation time of the token, in ms since 1970.'),
         expiryTimestamp: int64('0+', 'Expiry time of the token, in ms since 1970.'),
         maxTimestamp: int64('0+', 'Time after which the token cannot be renewed, in ms since 1970.'),

@@ -31,7 +31,7 @@ export const listPartitionReassignments = api({
         partitions: array(
           struct({
             partitionIndex: int32('0+', 'The partition index.'),
-            replicas: array(int32(), '0+', 'Ids of the brokers with a replica.'),
+            replicas: array(int32(), '0+', 'Broker ids of the assigned replicas.'),
             addingReplicas: array(int32(), '0+', 'Broker ids of the replicas that are being added.'),
             removingReplicas: array(int32(), '0+', 'Broker ids of the replicas that are being removed.'),
           }),

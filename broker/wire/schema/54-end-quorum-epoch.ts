@@ -42,7 +42,7 @@ export const endQuorumEpoch = api({
             preferredCandidates: array(
               struct({
                 candidateId: int32('1+', 'Node id of the voter.'),
-                candidateDirectoryId: uuid('1+', 'Log directory id of the replica.'),
+                candidateDirectoryId: uuid('1+', 'Log directory id of the voter.'),
               }),
               '1+',
               'Voters that can replace the leader, in order of preference.',

@@ -47,12 +47,12 @@ export const alterPartition = api({
             ),
             leaderRecoveryState: int8(
               '1+',
-              'Whether the leader is recovering from an unclean election: 0 no, 1 yes.',
+              '1 if the leader is recovering from an unclean election, otherwise 0.',
               {
                 default: 0,
               },
             ),
-            partitionEpoch: int32('0+', 'The partition epoch on which the leader bases this change.'),
+            partitionEpoch: int32('0+', 'The partition epoch that this change is based on.'),
           }),
           '0+',
           'The partitions.',

@@ -1,11 +1,11 @@
 import { api, bytes } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Forwards a request of a client to the controller, together with the client's principal (KIP-590). */
+/** Forwards a client request to the controller, together with the principal of the client (KIP-590). */
 export const envelope = api({
   key: 58,
   name: 'Envelope',
-  doc: 'Forwards a request of a client to the controller, together with the principal of the client (KIP-590).',
+  doc: 'Forwards a client request to the controller, together with the principal of the client (KIP-590).',
   versions: '0',
   flexible: '0+',
   internal: true,

@@ -9,7 +9,7 @@ export const describeCluster = api({
   versions: '0-2',
   flexible: '0+',
   notes: {
-    1: 'Adds the endpoint type, with which clients can request controllers (KIP-919).',
+    1: 'Adds the endpoint type, so that clients can list the controllers (KIP-919).',
     2: 'Adds fenced brokers (KIP-1073).',
   },
   errors: ['CLUSTER_AUTHORIZATION_FAILED', 'MISMATCHED_ENDPOINT_TYPE', 'UNSUPPORTED_ENDPOINT_TYPE'],

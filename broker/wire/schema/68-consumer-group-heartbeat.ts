@@ -44,7 +44,7 @@ export const consumerGroupHeartbeat = api({
     }),
     rebalanceTimeoutMs: int32(
       '0+',
-      'Maximum time for the member to revoke partitions, in ms, or -1 if it has not changed.',
+      'Maximum time for the member to revoke partitions, in ms, or -1 if this timeout has not changed.',
       {
         default: -1,
       },

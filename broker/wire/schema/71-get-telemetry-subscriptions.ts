@@ -11,7 +11,7 @@ export const getTelemetrySubscriptions = api({
   notes: { 0: 'Adds client telemetry (KIP-714).' },
   errors: ['THROTTLING_QUOTA_EXCEEDED', 'INVALID_REQUEST'],
   request: {
-    clientInstanceId: uuid('0+', 'The client instance id, or the zero id to request a new one.'),
+    clientInstanceId: uuid('0+', 'The client instance id, or the zero UUID to request a new one.'),
   },
   response: {
     throttleTimeMs: throttleTimeMs('0+'),

@@ -48,7 +48,7 @@ export const describeTopicPartitions = api({
             replicaNodes: array(
               int32(),
               '0+',
-              'Ids of the brokers with a replica. The first broker is the preferred leader.',
+              'Broker ids of the assigned replicas. The first broker is the preferred leader.',
             ),
             isrNodes: array(int32(), '0+', 'Broker ids of the in-sync replicas.'),
             eligibleLeaderReplicas: array(

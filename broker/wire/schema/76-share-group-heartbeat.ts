@@ -1,11 +1,11 @@
 import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Joins or leaves a share group, and keeps the member in the group. */
+/** Joins or leaves a share group, or keeps a member of the group alive. */
 export const shareGroupHeartbeat = api({
   key: 76,
   name: 'ShareGroupHeartbeat',
-  doc: 'Joins or leaves a share group, and keeps the member in the group.',
+  doc: 'Joins or leaves a share group, or keeps a member of the group alive.',
   versions: '1',
   flexible: '0+',
   notes: { 1: 'Supports share groups (KIP-932).' },
@@ -30,10 +30,15 @@ export const shareGroupHeartbeat = api({
       nullable: '1+',
       default: null,
     }),
-    subscribedTopicNames: array(string(), '1+', 'Names of the subscribed topics.', {
-      nullable: '1+',
-      default: null,
-    }),
+    subscribedTopicNames: array(
+      string(),
+      '1+',
+      'Names of the subscribed topics, or null if they have not changed.',
+      {
+        nullable: '1+',
+        default: null,
+      },
+    ),
   },
   response: {
     throttleTimeMs: throttleTimeMs('1+'),
@@ -55,7 +60,7 @@ export const shareGroupHeartbeat = api({
         ),
       },
       '1+',
-      'The assigned partitions.',
+      'The assigned partitions, or null if they have not changed.',
       { nullable: '1+', default: null, name: 'Assignment' },
     ),
   },

@@ -51,7 +51,7 @@ export const shareFetch = api({
     batchSize: int32('1+', 'Preferred number of records in an acquired batch.'),
     shareAcquireMode: int8(
       '2+',
-      'Acquire mode: with 0 (batch_optimized), the broker acquires whole batches; with 1 (record_limit), it acquires at most maxRecords records.',
+      'The acquire mode. With 0 (batch_optimized), the broker acquires whole batches. With 1 (record_limit), it acquires at most maxRecords records.',
       { ignorable: true },
     ),
     isRenewAck: bool('2+', 'Whether the request contains acknowledgements of type 4 (renew).', {

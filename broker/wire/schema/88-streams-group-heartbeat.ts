@@ -19,11 +19,11 @@ const topicPartitions = array(
   { name: 'TopicPartition' },
 )
 
-/** Joins or leaves a Streams group, and keeps the member in the group (KIP-1071). */
+/** Joins or leaves a Streams group, or keeps a member of the group alive (KIP-1071). */
 export const streamsGroupHeartbeat = api({
   key: 88,
   name: 'StreamsGroupHeartbeat',
-  doc: 'Joins or leaves a Streams group, and keeps the member in the group (KIP-1071).',
+  doc: 'Joins or leaves a Streams group, or keeps a member of the group alive (KIP-1071).',
   versions: '0',
   flexible: '0+',
   errors: [
@@ -56,7 +56,7 @@ export const streamsGroupHeartbeat = api({
     rackId: string('0+', 'Rack of the member, or null if it has not changed.', NULL_BY_DEFAULT),
     rebalanceTimeoutMs: int32(
       '0+',
-      'Maximum time for the member to revoke tasks, in ms, or -1 if it has not changed.',
+      'Maximum time for the member to revoke tasks, in ms, or -1 if this timeout has not changed.',
       { default: -1 },
     ),
     topology: struct(
@@ -93,7 +93,7 @@ export const streamsGroupHeartbeat = api({
         ),
       },
       '0+',
-      'The topology of the application, or null. Members send it when they join.',
+      'The topology of the application, or null. Members send the topology when they join.',
       NULL_BY_DEFAULT,
     ),
     activeTasks: taskIds("The member's active tasks, or null if they have not changed.", NULL_BY_DEFAULT),
@@ -101,7 +101,7 @@ export const streamsGroupHeartbeat = api({
     warmupTasks: taskIds("The member's warm-up tasks, or null if they have not changed.", NULL_BY_DEFAULT),
     processId: string(
       '0+',
-      'Id of the process, which can contain several members. Null if it has not changed.',
+      'Id of the process, or null if the id has not changed. One process can contain several members.',
       NULL_BY_DEFAULT,
     ),
     userEndpoint: struct(

@@ -56,7 +56,7 @@ export const describeShareGroupOffsets = api({
                 leaderEpoch: int32('0+', 'Leader epoch of the partition.'),
                 lag: clampedInt64(
                   '1+',
-                  'Number of records whose delivery is not complete yet, or -1 if it is unknown.',
+                  'Number of records that are not acknowledged or archived yet, or -1 if the number is unknown.',
                   {
                     default: -1,
                     ignorable: true,

@@ -38,7 +38,7 @@ export const errors = {
   NOT_ENOUGH_REPLICAS: retriable(19, 'Fewer replicas are in sync than the topic requires.'),
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: retriable(
     20,
-    'The batch was appended, but to fewer in-sync replicas than the topic requires.',
+    'The batch was appended, but fewer replicas are in sync than the topic requires.',
   ),
   INVALID_REQUIRED_ACKS: notRetriable(21, 'The acks value is not -1, 0 or 1.'),
   ILLEGAL_GENERATION: notRetriable(22, 'The generation is not the current generation of the group.'),
@@ -96,7 +96,7 @@ export const errors = {
   KAFKA_STORAGE_ERROR: retriable(56, 'The disk that contains the partition has failed.'),
   LOG_DIR_NOT_FOUND: notRetriable(57, 'The broker has no such log directory.'),
   SASL_AUTHENTICATION_FAILED: notRetriable(58, 'The credentials were not accepted.'),
-  UNKNOWN_PRODUCER_ID: notRetriable(59, 'The broker does not know this producer id.'),
+  UNKNOWN_PRODUCER_ID: notRetriable(59, 'The broker has no state for this producer id.'),
   REASSIGNMENT_IN_PROGRESS: notRetriable(60, 'The partition is being reassigned.'),
   DELEGATION_TOKEN_AUTH_DISABLED: notRetriable(61, 'Delegation tokens are disabled.'),
   DELEGATION_TOKEN_NOT_FOUND: notRetriable(62, 'The delegation token does not exist.'),
@@ -115,7 +115,10 @@ export const errors = {
   GROUP_ID_NOT_FOUND: notRetriable(69, 'The group does not exist.'),
   FETCH_SESSION_ID_NOT_FOUND: retriable(70, 'The fetch session does not exist on this broker.'),
   INVALID_FETCH_SESSION_EPOCH: retriable(71, 'The epoch of the fetch session is not the expected epoch.'),
-  LISTENER_NOT_FOUND: retriable(72, 'The leader has no listener with the name that the client used.'),
+  LISTENER_NOT_FOUND: retriable(
+    72,
+    'The leader has no listener with the same name as the listener that the client connected to.',
+  ),
   TOPIC_DELETION_DISABLED: notRetriable(73, 'Topic deletion is disabled on this cluster.'),
   FENCED_LEADER_EPOCH: retriable(
     74,
@@ -165,7 +168,7 @@ export const errors = {
     'The partition was updated, and another broker has become its leader as a result.',
   ),
   OFFSET_MOVED_TO_TIERED_STORAGE: notRetriable(109, 'The offset has moved to remote storage.'),
-  FENCED_MEMBER_EPOCH: notRetriable(110, 'The coordinator fenced the member; it must rejoin.'),
+  FENCED_MEMBER_EPOCH: notRetriable(110, 'The coordinator fenced the member. The member must rejoin.'),
   UNRELEASED_INSTANCE_ID: notRetriable(111, 'Another live member still uses the instance id.'),
   UNSUPPORTED_ASSIGNOR: notRetriable(112, 'The group does not support the assignor.'),
   STALE_MEMBER_EPOCH: notRetriable(113, 'The member epoch is out of date; retry with the current epoch.'),

@@ -6,7 +6,7 @@ import type { ErrorName } from './errors.ts'
  *
  * Each file `NN-kebab-name.ts` exports `api({...})` with the request and response of one API key. Files in
  * `records/` export `message({...})` for messages inside records. Each field has a type, a version range
- * (`'0-3'`, `'4+'`, `'7'`) and a one-sentence description that states the unit. Fields are in wire order.
+ * (`'0-3'`, `'4+'`, `'7'`) and a short description that includes the unit, if there is one. Fields are in wire order.
  *
  *     throttleTimeMs: int32('1+', 'Delay of the client, ms.', { ignorable: true }),
  *     clusterId: string('8+', 'The cluster id.', { tag: 0, nullable: '8+', default: null }),
@@ -93,7 +93,7 @@ export interface ApiDefinition {
   readonly versions: string
   /** The flexible versions, for example `'3+'`, or `'none'`. */
   readonly flexible: string
-  /** Whether only brokers and controllers send this request. */
+  /** True if only brokers and controllers send this request. */
   readonly internal?: boolean
   /** What changes in each version. */
   readonly notes?: Readonly<Record<number, string>>
@@ -143,32 +143,32 @@ export function message(definition: MessageDefinition): MessageSchema {
 type DeclareScalar = (versions?: string, doc?: string, options?: FieldOptions) => ScalarField
 
 /** Signed 8-bit integer. */
-export const int8: DeclareScalar = scalar('int8')
+export const int8: DeclareScalar = createScalarDeclarer('int8')
 /** Signed 16-bit integer. */
-export const int16: DeclareScalar = scalar('int16')
+export const int16: DeclareScalar = createScalarDeclarer('int16')
 /** Signed 32-bit integer. */
-export const int32: DeclareScalar = scalar('int32')
+export const int32: DeclareScalar = createScalarDeclarer('int32')
 /** Signed 64-bit integer with full precision. Use it for values that can exceed 2^53, such as timestamps. */
-export const int64: DeclareScalar = scalar('int64')
+export const int64: DeclareScalar = createScalarDeclarer('int64')
 /**
- * Signed 64-bit integer, read as the nearest safe integer. Use it for values such as the fetch offset, which the broker
- * only compares with its own offsets, which are always safe integers.
+ * Signed 64-bit integer, read as the nearest safe integer. Use it for values that the broker only compares with its own
+ * offsets, such as the fetch offset. The broker's offsets are always safe integers.
  */
-export const clampedInt64: DeclareScalar = scalar('clampedInt64')
+export const clampedInt64: DeclareScalar = createScalarDeclarer('clampedInt64')
 /** Unsigned 16-bit integer, used for ports. */
-export const uint16: DeclareScalar = scalar('uint16')
+export const uint16: DeclareScalar = createScalarDeclarer('uint16')
 /** IEEE 754 double. */
-export const float64: DeclareScalar = scalar('float64')
+export const float64: DeclareScalar = createScalarDeclarer('float64')
 /** A boolean, encoded as one byte. */
-export const bool: DeclareScalar = scalar('bool')
+export const bool: DeclareScalar = createScalarDeclarer('bool')
 /** 16 bytes. In memory, a string of 22 characters (base64url). */
-export const uuid: DeclareScalar = scalar('uuid')
+export const uuid: DeclareScalar = createScalarDeclarer('uuid')
 /** A UTF-8 string. */
-export const string: DeclareScalar = scalar('string')
+export const string: DeclareScalar = createScalarDeclarer('string')
 /** A byte array. */
-export const bytes: DeclareScalar = scalar('bytes')
+export const bytes: DeclareScalar = createScalarDeclarer('bytes')
 /** Record batches as a byte array. */
-export const records: DeclareScalar = scalar('records')
+export const records: DeclareScalar = createScalarDeclarer('records')
 
 /** Declares an array of scalars or structs. */
 export function array(
@@ -202,6 +202,6 @@ export function parseVersionRange(text: string): VersionRange | null {
   return { min, max: match[3] === undefined ? min : Number(match[3]) }
 }
 
-function scalar(kind: ScalarKind): DeclareScalar {
+function createScalarDeclarer(kind: ScalarKind): DeclareScalar {
   return (versions = '0+', doc = '', options = {}) => ({ kind, versions, doc, options })
 }

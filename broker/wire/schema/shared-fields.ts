@@ -2,7 +2,7 @@ import { int16, int32, type ScalarField, string } from './schema-dsl.ts'
 
 /** Fields that most responses have, with the same meaning everywhere. */
 
-/** How long the client is throttled because of a quota. */
+/** Declares the field that reports how long the client is throttled because of a quota. */
 export function throttleTimeMs(versions: string): ScalarField {
   return int32(versions, 'Time for which the broker throttles the client because of a quota, in ms.', {
     ignorable: true,
@@ -15,7 +15,7 @@ export function errorCode(versions: string, subject = 'this item'): ScalarField 
   return int16(versions, `Error code for ${subject}; 0 means success.`, { ignorable: true })
 }
 
-/** The error message. */
+/** Declares an error message field. */
 export function errorMessage(versions: string): ScalarField {
   return string(versions, 'The error message, or null.', {
     nullable: versions,

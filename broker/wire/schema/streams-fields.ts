@@ -17,7 +17,7 @@ const keyValueFields = { key: string('0+', 'The key.'), value: string('0+', 'The
 
 const topicInfoFields = {
   name: string('0+', 'The topic name.'),
-  partitions: int32('0+', 'Number of partitions, or 0 if the coordinator determines it.'),
+  partitions: int32('0+', 'Number of partitions, or 0 if the coordinator chooses the number.'),
   replicationFactor: int16('0+', "Replication factor, or 0 for the broker's default."),
   topicConfigs: array(struct(keyValueFields), '0+', 'Configs of the topic.', { name: 'KeyValue' }),
 }
@@ -35,12 +35,12 @@ export function taskIds(doc: string, options: Nullability = {}) {
   return array(struct(taskIdsFields), '0+', doc, { name: 'TaskIds', ...options })
 }
 
-/** Offsets of tasks in their changelog topics. */
+/** Declares a list with the changelog offsets of tasks. */
 export function taskOffsets(doc: string, options: Nullability = {}) {
   return array(struct(taskOffsetFields), '0+', doc, { name: 'TaskOffset', ...options })
 }
 
-/** Tags of a client. */
+/** Declares a list of client tags. */
 export function clientTags(doc: string, options: Nullability = {}) {
   return array(struct(keyValueFields), '0+', doc, { name: 'KeyValue', ...options })
 }

@@ -19,19 +19,19 @@ export function messageArbitrary(fields: Fields, version: number): fc.Arbitrary<
   for (const [name, field] of Object.entries(fields)) {
     fieldArbitraries[name] = includesVersion(field.versions, version)
       ? fieldArbitrary(field, version)
-      : fc.constant(defaultOf(field))
+      : fc.constant(fieldDefault(field))
   }
   return fc.record(fieldArbitraries, { noNullPrototype: true })
 }
 
 /** Returns the default value of a field. Decoding yields this value in versions that lack the field. */
-export function defaultOf(field: Field): unknown {
+export function fieldDefault(field: Field): unknown {
   const defaultValue = field.options.default
   if (defaultValue === null) return null
   if (field.kind === 'array') return []
   if (field.kind === 'struct') {
     return Object.fromEntries(
-      Object.entries(field.fields).map(([name, nestedField]) => [name, defaultOf(nestedField)]),
+      Object.entries(field.fields).map(([name, nestedField]) => [name, fieldDefault(nestedField)]),
     )
   }
   return defaultValue ?? SCALAR_DEFAULTS[field.kind]
@@ -41,7 +41,9 @@ export function defaultOf(field: Field): unknown {
 export function nonDefaultValue(field: Field): unknown {
   if (field.kind === 'array')
     return [
-      field.elementType.kind === 'struct' ? defaultOf(field.elementType) : nonDefaultValue(field.elementType),
+      field.elementType.kind === 'struct'
+        ? fieldDefault(field.elementType)
+        : nonDefaultValue(field.elementType),
     ]
   if (field.kind === 'struct') {
     return Object.fromEntries(

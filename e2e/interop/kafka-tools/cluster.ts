@@ -1,42 +1,42 @@
 /** Tests of Kafka's command-line tools for groups, transactions and cluster administration. */
 import { expectEqual, expectText } from '../checks.ts'
 import type { Program } from '../program.ts'
-import { createTopicWithValues, numbers, toolProgram, withLoupeClient } from './tool.ts'
+import { createTopicWithValues, numberStrings, toolProgram, withLoupeClient } from './tool.ts'
 
 export const clusterTools: readonly Program[] = [
   toolProgram(
     'kafka-consumer-groups',
     'describes lag, resets and deletes offsets, deletes a group',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', values: numbers(10) })
+      await createTopicWithValues(run, { topic: 'orders', values: numberStrings(10) })
       await tool('kafka-console-consumer', '--topic orders --group readers --from-beginning --max-messages 6')
-      const describe = () => tool('kafka-consumer-groups', '--describe --group readers')
-      expectText(await describe(), /readers\s+orders\s+0\s+6\s+10\s+4\s/)
+      const describeGroup = () => tool('kafka-consumer-groups', '--describe --group readers')
+      expectText(await describeGroup(), /readers\s+orders\s+0\s+6\s+10\s+4\s/)
       expectText(await tool('kafka-consumer-groups', '--list --state'), /readers\s+Empty/)
-      const reset = '--reset-offsets --group readers --topic orders'
+      const resetArgs = '--reset-offsets --group readers --topic orders'
       expectText(
-        await tool('kafka-consumer-groups', `${reset} --to-earliest --dry-run`),
+        await tool('kafka-consumer-groups', `${resetArgs} --to-earliest --dry-run`),
         /readers\s+orders\s+0\s+0/,
       )
-      expectText(await describe(), /readers\s+orders\s+0\s+6\s/)
-      await tool('kafka-consumer-groups', `${reset} --to-earliest --execute`)
-      expectText(await describe(), /readers\s+orders\s+0\s+0\s+10\s+10\s/)
-      await tool('kafka-consumer-groups', `${reset} --shift-by 3 --execute`)
-      expectText(await describe(), /readers\s+orders\s+0\s+3\s+10\s+7\s/)
+      expectText(await describeGroup(), /readers\s+orders\s+0\s+6\s/)
+      await tool('kafka-consumer-groups', `${resetArgs} --to-earliest --execute`)
+      expectText(await describeGroup(), /readers\s+orders\s+0\s+0\s+10\s+10\s/)
+      await tool('kafka-consumer-groups', `${resetArgs} --shift-by 3 --execute`)
+      expectText(await describeGroup(), /readers\s+orders\s+0\s+3\s+10\s+7\s/)
       expectText(
         await tool('kafka-consumer-groups', '--delete-offsets --group readers --topic orders'),
         'Successful',
       )
-      await tool('kafka-consumer-groups', `${reset} --to-latest --execute`)
+      await tool('kafka-consumer-groups', `${resetArgs} --to-latest --execute`)
       expectText(await tool('kafka-consumer-groups', '--delete --group readers'), 'was successful')
       expectEqual('groups at the end', (await tool('kafka-consumer-groups', '--list')).trim(), '')
     },
   ),
   toolProgram('kafka-groups', 'lists groups of every type', async (run, tool) => {
-    await createTopicWithValues(run, { topic: 'orders', values: numbers(2) })
+    await createTopicWithValues(run, { topic: 'orders', values: numberStrings(2) })
     for (const protocol of ['classic', 'consumer']) {
-      const group = `--group ${protocol}-readers --command-property group.protocol=${protocol}`
-      await tool('kafka-console-consumer', `--topic orders --from-beginning --max-messages 2 ${group}`)
+      const groupArgs = `--group ${protocol}-readers --command-property group.protocol=${protocol}`
+      await tool('kafka-console-consumer', `--topic orders --from-beginning --max-messages 2 ${groupArgs}`)
     }
     const listing = await tool('kafka-groups', '--list')
     expectText(listing, /classic-readers\s+Classic\s+consumer/)
@@ -46,13 +46,13 @@ export const clusterTools: readonly Program[] = [
     'kafka-share-groups',
     'describes, resets and deletes a group after a console share consumer has read records',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', values: numbers(10) })
+      await createTopicWithValues(run, { topic: 'orders', values: numberStrings(10) })
       await tool('kafka-configs', '--alter --group workers --add-config share.auto.offset.reset=earliest')
       const output = await tool(
         'kafka-console-share-consumer',
         '--topic orders --group workers --max-messages 10',
       )
-      expectEqual('records', output.trim().split('\n'), numbers(10))
+      expectEqual('records', output.trim().split('\n'), numberStrings(10))
       expectText(await tool('kafka-share-groups', '--list'), 'workers')
       expectText(
         await tool('kafka-share-groups', '--describe --group workers'),
@@ -74,8 +74,8 @@ export const clusterTools: readonly Program[] = [
       await producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.from('x') })
       expectText(await tool('kafka-transactions', 'list'), /open\s+\d+\s+\d+\s+Ongoing/)
       expectText(await tool('kafka-transactions', 'describe --transactional-id open'), /Ongoing.*orders-0/)
-      const producers = 'describe-producers --topic orders --partition 0'
-      expectText(await tool('kafka-transactions', producers), /ProducerId[^\n]*\n\d+\s/)
+      const describeProducersArgs = 'describe-producers --topic orders --partition 0'
+      expectText(await tool('kafka-transactions', describeProducersArgs), /ProducerId[^\n]*\n\d+\s/)
       await tool('kafka-transactions', 'forceTerminateTransaction --transactionalId open')
       expectText(await tool('kafka-transactions', 'list'), /open\s+\d+\s+\d+\s+Empty/)
     })
@@ -98,7 +98,7 @@ export const clusterTools: readonly Program[] = [
   }),
   toolProgram(
     'kafka-broker-api-versions',
-    'every broker returns versions that Kafka supports',
+    'every broker returns API versions that the tool supports',
     async (run, tool) => {
       const output = await tool('kafka-broker-api-versions', '')
       expectEqual(

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expectEqual, expectText } from '../checks.ts'
 import type { Program, RunContext } from '../program.ts'
-import { createTopicWithValues, numbers, sendValues, toolCommand, toolProgram } from './tool.ts'
+import { createTopicWithValues, numberStrings, sendValues, toolCommand, toolProgram } from './tool.ts'
 
 const PRINT_ALL_FIELDS_ARGS = 'print.key=true print.headers=true print.partition=true print.offset=true'
   .split(' ')
@@ -47,7 +47,7 @@ export const recordTools: readonly Program[] = [
     'kafka-console-consumer',
     'consumes from a given offset, with both group protocols, and by topic pattern',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders-1', values: numbers(10) })
+      await createTopicWithValues(run, { topic: 'orders-1', values: numberStrings(10) })
       const consumeLines = async (text: string) =>
         (await tool('kafka-console-consumer', text)).trim().split('\n')
       expectEqual(
@@ -56,49 +56,56 @@ export const recordTools: readonly Program[] = [
         ['7', '8', '9'],
       )
       for (const protocol of ['classic', 'consumer']) {
-        const group = `--group ${protocol} --command-property group.protocol=${protocol} --from-beginning`
+        const groupArgs = `--group ${protocol} --command-property group.protocol=${protocol} --from-beginning`
         expectEqual(
           `first half, ${protocol}`,
-          await consumeLines(`--topic orders-1 ${group} --max-messages 5`),
-          numbers(5),
+          await consumeLines(`--topic orders-1 ${groupArgs} --max-messages 5`),
+          numberStrings(5),
         )
         expectEqual(
           `second half, ${protocol}`,
-          await consumeLines(`--topic orders-1 ${group} --max-messages 5`),
-          numbers(10).slice(5),
+          await consumeLines(`--topic orders-1 ${groupArgs} --max-messages 5`),
+          numberStrings(10).slice(5),
         )
       }
       expectEqual(
         'by pattern',
         await consumeLines('--include orders-.* --from-beginning --max-messages 10'),
-        numbers(10),
+        numberStrings(10),
       )
     },
   ),
   toolProgram('kafka-verifiable-producer', 'sends 1,000 values with acks=all', async (run, tool) => {
-    await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: [] })
+    await createTopicWithValues(run, { topic: 'orders', partitionCount: 3, values: [] })
     const output = await tool('kafka-verifiable-producer', '--topic orders --max-messages 1000 --acks -1')
-    expectEqual('acknowledged', eventsIn(output, 'producer_send_success').length, 1_000)
-  }),
-  toolProgram('kafka-verifiable-consumer', 'two members of a group share 1,000 records', async (run) => {
-    await createTopicWithValues(run, { topic: 'orders', partitions: 4, values: numbers(1_000) })
-    const command = toolCommand(run, 'kafka-verifiable-consumer', '--topic orders --group-id readers')
-    const members = [run.commands.start(command), run.commands.start(command)]
-    const consumedEvents = () => members.flatMap(({ stdout }) => eventsIn(stdout(), 'records_consumed'))
-    const count = () => consumedEvents().reduce((sum, event) => sum + Number(event['count']), 0)
-    await Promise.race(
-      members.map((member) => member.waitForOutput('all records were read', () => count() >= 1_000)),
-    )
-    expectEqual('records', count(), 1_000)
-    for (const member of members) member.signal('SIGTERM')
-    await Promise.all(members.map(({ whenExited }) => whenExited))
-    for (const { stdout } of members) expectText(stdout(), 'shutdown_complete')
+    expectEqual('acknowledged', parseEvents(output, 'producer_send_success').length, 1_000)
   }),
   toolProgram(
+    'kafka-verifiable-consumer',
+    'two members of a group together consume 1,000 records',
+    async (run) => {
+      await createTopicWithValues(run, { topic: 'orders', partitionCount: 4, values: numberStrings(1_000) })
+      const command = toolCommand(run, 'kafka-verifiable-consumer', '--topic orders --group-id readers')
+      const members = [run.commands.start(command), run.commands.start(command)]
+      const consumedEvents = () => members.flatMap(({ stdout }) => parseEvents(stdout(), 'records_consumed'))
+      const countConsumedRecords = () =>
+        consumedEvents().reduce((sum, event) => sum + Number(event['count']), 0)
+      await Promise.race(
+        members.map((member) =>
+          member.waitForOutput('all records were read', () => countConsumedRecords() >= 1_000),
+        ),
+      )
+      expectEqual('records', countConsumedRecords(), 1_000)
+      for (const member of members) member.signal('SIGTERM')
+      await Promise.all(members.map(({ whenExited }) => whenExited))
+      for (const { stdout } of members) expectText(stdout(), 'shutdown_complete')
+    },
+  ),
+  toolProgram(
     'kafka-producer-perf-test',
-    'sends 50,000 records without and with transactions',
+    'sends 50,000 records, first without and then with transactions',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: [] })
+      await createTopicWithValues(run, { topic: 'orders', partitionCount: 3, values: [] })
       const loadArgs = '--topic orders --num-records 50000 --record-size 100 --throughput -1'
       expectText(await tool('kafka-producer-perf-test', loadArgs), /^50000 records sent, /m)
       const transactionalArgs = `${loadArgs} --transactional-id load --transaction-duration-ms 100`
@@ -106,7 +113,7 @@ export const recordTools: readonly Program[] = [
     },
   ),
   toolProgram('kafka-consumer-perf-test', 'reads 50,000 records', async (run, tool) => {
-    await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: numbers(50_000) })
+    await createTopicWithValues(run, { topic: 'orders', partitionCount: 3, values: numberStrings(50_000) })
     const output = await tool('kafka-consumer-perf-test', '--topic orders --num-records 50000 --hide-header')
     expectEqual('records', output.trim().split('\n').at(-1)?.split(', ')[4], '50000')
   }),
@@ -114,9 +121,9 @@ export const recordTools: readonly Program[] = [
     'kafka-dump-log',
     'reads segments, indexes, __consumer_offsets and the metadata log',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', values: numbers(1_000) })
+      await createTopicWithValues(run, { topic: 'orders', values: numberStrings(1_000) })
       // The index gets its first entry only after index.interval.bytes, so write more records.
-      await sendValues(run, { topic: 'orders', values: numbers(1_000) })
+      await sendValues(run, { topic: 'orders', values: numberStrings(1_000) })
       await tool(
         'kafka-console-consumer',
         '--topic orders --group readers --from-beginning --max-messages 2000',
@@ -144,7 +151,7 @@ export const recordTools: readonly Program[] = [
 ]
 
 /** Parses the output of a verifiable producer or consumer, and returns the events with the given name. */
-function eventsIn(output: string, name: string): Record<string, unknown>[] {
+function parseEvents(output: string, name: string): Record<string, unknown>[] {
   return output
     .slice(0, output.lastIndexOf('\n') + 1)
     .split('\n')
@@ -155,10 +162,10 @@ function eventsIn(output: string, name: string): Record<string, unknown>[] {
 /** The files of the first segment of a partition. */
 function firstSegmentFiles(
   { cluster }: RunContext,
-  partition: string,
+  partitionDirectoryName: string,
   nodeId = 1,
 ): Record<'log' | 'index' | 'timeindex', string> {
-  const folder = path.join(cluster.supervisor.directory.nodeDirectory(nodeId), partition)
+  const folder = path.join(cluster.supervisor.directory.nodeDirectory(nodeId), partitionDirectoryName)
   const file = (extension: string) => path.join(folder, `00000000000000000000.${extension}`)
   return { log: file('log'), index: file('index'), timeindex: file('timeindex') }
 }

@@ -4,7 +4,7 @@ import type { Command } from '../commands.ts'
 import type { Program, RunContext } from '../program.ts'
 import { javaCommand } from '../toolchains.ts'
 
-const CLASSES = {
+const MAIN_CLASSES = {
   'kafka-acls': 'org.apache.kafka.tools.AclCommand',
   'kafka-broker-api-versions': 'org.apache.kafka.tools.BrokerApiVersionsCommand',
   'kafka-client-metrics': 'org.apache.kafka.tools.ClientMetricsCommand',
@@ -33,7 +33,7 @@ const CLASSES = {
   'kafka-verifiable-producer': 'org.apache.kafka.tools.VerifiableProducer',
 } as const
 
-export type ToolName = keyof typeof CLASSES
+export type ToolName = keyof typeof MAIN_CLASSES
 
 /**
  * Maximum time for all commands of one tool. Each command starts a Java process, which takes seconds on a busy machine.
@@ -41,10 +41,10 @@ export type ToolName = keyof typeof CLASSES
 const TOOL_TIMEOUT_MS = 300_000
 
 /**
- * Runs a tool. `text` contains the arguments, separated by spaces. `options` overrides fields of the command, such as
- * `input` or `exitCodes`.
+ * Runs a tool. `argsText` contains the arguments, separated by spaces. `options` overrides fields of the command, such
+ * as `input` or `exitCodes`.
  */
-export type RunTool = (name: ToolName, text: string, options?: Partial<Command>) => Promise<string>
+export type RunTool = (name: ToolName, argsText: string, options?: Partial<Command>) => Promise<string>
 
 /** Creates the interop test for one tool. */
 export function toolProgram(
@@ -64,23 +64,26 @@ export function toolProgram(
 }
 
 /** Builds the command line for a tool, including `--bootstrap-server`. */
-export function toolCommand({ bootstrap }: RunContext, name: ToolName, text: string): Command {
-  const args = text.split(' ').filter((arg) => arg !== '')
-  const address = ['--bootstrap-server', bootstrap]
+export function toolCommand({ bootstrap }: RunContext, name: ToolName, argsText: string): Command {
+  const args = argsText.split(' ').filter((arg) => arg !== '')
+  const bootstrapArgs = ['--bootstrap-server', bootstrap]
   // kafka-dump-log reads files, so it takes no `--bootstrap-server`. For kafka-cluster, the action must be the first
   // argument.
-  if (name === 'kafka-dump-log') return javaCommand(CLASSES[name], args)
-  return javaCommand(CLASSES[name], name === 'kafka-cluster' ? [...args, ...address] : [...address, ...args])
+  if (name === 'kafka-dump-log') return javaCommand(MAIN_CLASSES[name], args)
+  return javaCommand(
+    MAIN_CLASSES[name],
+    name === 'kafka-cluster' ? [...args, ...bootstrapArgs] : [...bootstrapArgs, ...args],
+  )
 }
 
 /** Runs a tool, waits for it to exit, and returns its output. */
 export function runTool(
   run: RunContext,
   name: ToolName,
-  text: string,
+  argsText: string,
   options: Partial<Command> = {},
 ): Promise<string> {
-  return run.commands.run({ ...toolCommand(run, name, text), ...options })
+  return run.commands.run({ ...toolCommand(run, name, argsText), ...options })
 }
 
 /** Calls `use` with Loupe's Kafka client, for example to create topics for a tool. */
@@ -102,8 +105,8 @@ export async function withLoupeClient(
 
 export interface TopicValues {
   readonly topic: string
-  /** Default: 1. */
-  readonly partitions?: number
+  /** Number of partitions of the topic. Default: 1. */
+  readonly partitionCount?: number
   /** The record values. The records have no keys and are distributed round-robin over the partitions. */
   readonly values: readonly string[]
 }
@@ -111,18 +114,21 @@ export interface TopicValues {
 /** Creates a topic with one replica per broker, and sends records to it. */
 export async function createTopicWithValues(run: RunContext, topicValues: TopicValues): Promise<void> {
   await withLoupeClient(run, async ({ admin }) => {
-    const { topic: name, partitions: partitionCount = 1 } = topicValues
+    const { topic: name, partitionCount = 1 } = topicValues
     await admin.createTopics([{ name, partitionCount, replicationFactor: run.brokerCount }])
   })
   await sendValues(run, topicValues)
 }
 
 /** Sends records to an existing topic. */
-export function sendValues(run: RunContext, { topic, partitions = 1, values }: TopicValues): Promise<void> {
+export function sendValues(
+  run: RunContext,
+  { topic, partitionCount = 1, values }: TopicValues,
+): Promise<void> {
   return withLoupeClient(run, async (client) => {
     const producer = client.producer()
     const sends = values.map((value, index) =>
-      producer.send({ topic, partition: index % partitions, key: null, value: Buffer.from(value) }),
+      producer.send({ topic, partition: index % partitionCount, key: null, value: Buffer.from(value) }),
     )
     await Promise.all(sends)
     await producer.close()
@@ -130,6 +136,6 @@ export function sendValues(run: RunContext, { topic, partitions = 1, values }: T
 }
 
 /** Returns `count` values: `0`, `1`, … */
-export function numbers(count: number): readonly string[] {
+export function numberStrings(count: number): readonly string[] {
   return Array.from({ length: count }, (_, value) => String(value))
 }

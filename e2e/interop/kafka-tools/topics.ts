@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expectEqual, expectText } from '../checks.ts'
 import type { Program, RunContext } from '../program.ts'
-import { createTopicWithValues, numbers, toolProgram } from './tool.ts'
+import { createTopicWithValues, numberStrings, toolProgram } from './tool.ts'
 
 export const topicTools: readonly Program[] = [
   toolProgram(
@@ -59,7 +59,7 @@ export const topicTools: readonly Program[] = [
     },
   ),
   toolProgram('kafka-delete-records', 'deletes the records before an offset', async (run, tool) => {
-    await createTopicWithValues(run, { topic: 'orders', values: numbers(10) })
+    await createTopicWithValues(run, { topic: 'orders', values: numberStrings(10) })
     const file = writeJson(run, { partitions: [{ topic: 'orders', partition: 0, offset: 4 }], version: 1 })
     expectText(
       await tool('kafka-delete-records', `--offset-json-file ${file}`),
@@ -75,37 +75,41 @@ export const topicTools: readonly Program[] = [
     'kafka-get-offsets',
     'returns the earliest and latest offset, and offsets by timestamp',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', partitions: 2, values: numbers(9) })
-      const offsets = async (time: string) =>
+      await createTopicWithValues(run, { topic: 'orders', partitionCount: 2, values: numberStrings(9) })
+      const getOffsets = async (time: string) =>
         (await tool('kafka-get-offsets', `--topic orders --time ${time}`)).trim()
-      expectEqual('earliest', await offsets('earliest'), 'orders:0:0\norders:1:0')
-      expectEqual('latest', await offsets('latest'), 'orders:0:5\norders:1:4')
-      expectEqual('after 1970', await offsets('1'), 'orders:0:0\norders:1:0')
-      expectText(await offsets('max-timestamp'), /^orders:0:[0-4]\norders:1:[0-3]$/)
+      expectEqual('earliest', await getOffsets('earliest'), 'orders:0:0\norders:1:0')
+      expectEqual('latest', await getOffsets('latest'), 'orders:0:5\norders:1:4')
+      expectEqual('after 1970', await getOffsets('1'), 'orders:0:0\norders:1:0')
+      expectText(await getOffsets('max-timestamp'), /^orders:0:[0-4]\norders:1:[0-3]$/)
     },
   ),
   toolProgram(
     'kafka-reassign-partitions',
     'generates, executes, verifies and lists reassignments, with a throttle',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: numbers(30) })
-      const topics = writeJson(run, { topics: [{ topic: 'orders' }], version: 1 })
+      await createTopicWithValues(run, { topic: 'orders', partitionCount: 3, values: numberStrings(30) })
+      const topicsFile = writeJson(run, { topics: [{ topic: 'orders' }], version: 1 })
       const brokers = run.brokerCount === 1 ? '1' : '2,3'
-      const generateArgs = `--generate --topics-to-move-json-file ${topics} --broker-list ${brokers}`
+      const generateArgs = `--generate --topics-to-move-json-file ${topicsFile} --broker-list ${brokers}`
       // `--generate` cannot place three replicas on two brokers. So test `--generate` only on the single-broker
       // cluster, and pass a hand-written plan to `--execute`.
       if (run.brokerCount === 1)
         expectText(await tool('kafka-reassign-partitions', generateArgs), '"replicas":[1]')
       const replicas = run.brokerCount === 1 ? [1] : [3, 2]
       const partitions = [0, 1, 2].map((partition) => ({ topic: 'orders', partition, replicas }))
-      const plan = writeJson(run, { partitions, version: 1 })
-      const executeArgs = `--execute --reassignment-json-file ${plan} --throttle 50000000`
+      const planFile = writeJson(run, { partitions, version: 1 })
+      const executeArgs = `--execute --reassignment-json-file ${planFile} --throttle 50000000`
       expectText(
         await tool('kafka-reassign-partitions', executeArgs),
         'Successfully started partition reassignments',
       )
       let verification = ''
-      do verification = await tool('kafka-reassign-partitions', `--verify --reassignment-json-file ${plan}`)
+      do
+        verification = await tool(
+          'kafka-reassign-partitions',
+          `--verify --reassignment-json-file ${planFile}`,
+        )
       while (verification.includes('still in progress'))
       expectText(verification, 'Reassignment of partition orders-2 is completed.')
       expectText(verification, 'Clearing topic-level throttles')
@@ -118,30 +122,30 @@ export const topicTools: readonly Program[] = [
     'kafka-leader-election',
     'elects preferred leaders after a broker was restarted',
     async (run, tool) => {
-      await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: numbers(3) })
+      await createTopicWithValues(run, { topic: 'orders', partitionCount: 3, values: numberStrings(3) })
       if (run.brokerCount > 1) {
         await run.cluster.supervisor.act(2, 'stop')
         await run.cluster.supervisor.act(2, 'start')
       }
-      const election = '--election-type PREFERRED --all-topic-partitions'
-      const electionOutput = await tool('kafka-leader-election', election)
+      const electionArgs = '--election-type PREFERRED --all-topic-partitions'
+      const electionOutput = await tool('kafka-leader-election', electionArgs)
       if (run.brokerCount > 1)
         expectText(electionOutput, /Successfully completed leader election \(PREFERRED\).*orders-/)
-      const invalidElection = '--election-type UNCLEAN --topic orders --partition 9'
-      expectText(await tool('kafka-leader-election', invalidElection, { exitCodes: [1] }), /orders-9/)
+      const invalidElectionArgs = '--election-type UNCLEAN --topic orders --partition 9'
+      expectText(await tool('kafka-leader-election', invalidElectionArgs, { exitCodes: [1] }), /orders-9/)
     },
   ),
   toolProgram('kafka-log-dirs', 'returns the size of the replicas on every broker', async (run, tool) => {
-    await createTopicWithValues(run, { topic: 'orders', values: numbers(10) })
+    await createTopicWithValues(run, { topic: 'orders', values: numberStrings(10) })
     const output = await tool('kafka-log-dirs', '--describe --topic-list orders')
     const json = output.split('\n').find((line) => line.startsWith('{')) ?? '{}'
     const { brokers } = JSON.parse(json) as {
       brokers: { logDirs: { partitions: { partition: string; size: number }[] }[] }[]
     }
-    const sizes = brokers.flatMap(({ logDirs }) => logDirs.flatMap(({ partitions }) => partitions))
+    const replicaInfos = brokers.flatMap(({ logDirs }) => logDirs.flatMap(({ partitions }) => partitions))
     expectEqual(
       'replicas',
-      sizes.map(({ partition, size }) => [partition, size > 0]),
+      replicaInfos.map(({ partition, size }) => [partition, size > 0]),
       Array(run.brokerCount).fill(['orders-0', true]),
     )
   }),

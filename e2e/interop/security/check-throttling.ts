@@ -31,8 +31,8 @@ export async function checkThrottling(brokerName: string, bootstrap: string): Pr
     const entity = [{ entityType: 'client-id', entityName: CLIENT_ID }] as const
     for (const key of ['producer_byte_rate', 'consumer_byte_rate'])
       await client.admin.alterQuota({ entity, key, value: RECORD_SIZE_BYTES })
-    // Create the topic after the quotas. Brokers apply metadata in order, so a broker that knows the topic also
-    // enforces the quotas.
+    // Create the topic after the quotas. Brokers apply metadata records in order, so when the topic exists on a broker,
+    // that broker also enforces the quotas.
     await client.admin.createTopics([{ name: TOPIC, partitionCount: 1, replicationFactor: 1 }])
     await client.producer().send({ topic: TOPIC, ...record })
     const topicData = [

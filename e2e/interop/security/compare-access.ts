@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createClientRuntime, KafkaClient, type SaslLogin, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { brokerTable } from '#broker/handlers/table'
+import { brokerHandlerTable } from '#broker/handlers/table'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
 import { ACCESS_CASES, type AccessCase, TOPIC, toAllowAcl } from '#broker/testing/access-table'
@@ -21,7 +21,7 @@ export const USER = { username: 'billing', password: 'billing-secret' } as const
 /** The listener addresses of a cluster. PLAINTEXT clients are super users; `USER` logs in on the SASL listener. */
 interface Listeners {
   readonly plaintextBootstrap: string
-  readonly sasl: string
+  readonly saslBootstrap: string
 }
 
 /** The CA certificate and the password of the user `admin`. Both clusters use the same values. */
@@ -100,23 +100,23 @@ const OTHER_REQUESTS: readonly ApiCase[] = [
   },
 ]
 
-const handshake = (mechanism: string): ApiCase => ({
+const saslHandshakeCase = (mechanism: string): ApiCase => ({
   key: 17,
   request: () => ({ mechanism }),
   requiredPermissions: [],
 })
-const authenticate = (text: string): ApiCase => ({
+const saslAuthenticateCase = (text: string): ApiCase => ({
   key: 36,
   request: () => ({ authBytes: Buffer.from(text) }),
   requiredPermissions: [],
 })
 
 /** Login scenarios. Each is a sequence of requests to send on a new, unauthenticated connection. */
-const loginScenarios = (password: string) => ({
-  'right password': [handshake('PLAIN'), authenticate(`\0admin\0${password}`)],
-  'wrong password': [handshake('PLAIN'), authenticate('\0admin\0wrong')],
-  'unknown user': [handshake('SCRAM-SHA-512'), authenticate('n,,n=unknown,r=nonce')],
-  'unknown mechanism': [handshake('UNKNOWN')],
+const createLoginScenarios = (password: string) => ({
+  'right password': [saslHandshakeCase('PLAIN'), saslAuthenticateCase(`\0admin\0${password}`)],
+  'wrong password': [saslHandshakeCase('PLAIN'), saslAuthenticateCase('\0admin\0wrong')],
+  'unknown user': [saslHandshakeCase('SCRAM-SHA-512'), saslAuthenticateCase('n,,n=unknown,r=nonce')],
+  'unknown mechanism': [saslHandshakeCase('UNKNOWN')],
 })
 
 /** Retriable errors that Kafka returns while a coordinator is loading or a transaction is completing. */
@@ -132,11 +132,14 @@ const RETRIABLE_ERRORS: ReadonlySet<string> = new Set(
 )
 const MAX_ATTEMPTS = 100
 
-/** DeleteTopics and DeleteGroups come last, because the other requests need the topic and the group. */
-const deletionOrder = ({ key }: ApiCase) => Number(key === 20 || key === 42)
-const REQUESTS = [...ACCESS_CASES, ...OTHER_REQUESTS, handshake('SCRAM-SHA-512'), authenticate('')].toSorted(
-  (a, b) => deletionOrder(a) - deletionOrder(b),
-)
+/** Sorts DeleteTopics and DeleteGroups to the end, because the other requests need the topic and the group. */
+const sortRank = ({ key }: ApiCase) => Number(key === 20 || key === 42)
+const REQUESTS = [
+  ...ACCESS_CASES,
+  ...OTHER_REQUESTS,
+  saslHandshakeCase('SCRAM-SHA-512'),
+  saslAuthenticateCase(''),
+].toSorted((a, b) => sortRank(a) - sortRank(b))
 
 const RESPONSE_TIMEOUT_MS = 15_000
 const POLL_INTERVAL_MS = 20
@@ -154,7 +157,7 @@ export async function compareAccess(
   const coveredApiKeys = new Set(REQUESTS.map(({ key }) => key))
   expectEqual(
     'APIs without a request',
-    [...brokerTable.keys()].filter((key) => !coveredApiKeys.has(key)),
+    [...brokerHandlerTable.keys()].filter((key) => !coveredApiKeys.has(key)),
     [],
   )
   const fields = [...new Set([...loupeFields.keys(), ...kafkaFields.keys()])]
@@ -176,7 +179,7 @@ export async function addUser({ admin }: KafkaClient): Promise<void> {
 }
 
 async function collectResponseFields(
-  { plaintextBootstrap, sasl }: Listeners,
+  { plaintextBootstrap, saslBootstrap }: Listeners,
   { authority: trustedCertificates, password }: AdminCredentials,
 ): Promise<ReadonlyMap<string, string>> {
   const client = new KafkaClient({
@@ -206,12 +209,12 @@ async function collectResponseFields(
       await client.send(findCoordinator, { keyType, coordinatorKeys: [key] }, { broker: 'any' })
     const connect = (login: SaslLogin | null) =>
       ClientConnection.open(createClientRuntime({ sasl: login, tls: { trustedCertificates } }), {
-        ...parseAddress(sasl),
+        ...parseAddress(saslBootstrap),
         clientId: 'interop',
         connectTimeoutMs: WAIT_TIMEOUT_MS,
       })
     const fields = new Map<string, string>()
-    for (const [scenario, steps] of Object.entries(loginScenarios(password))) {
+    for (const [scenario, steps] of Object.entries(createLoginScenarios(password))) {
       const connection = await connect(null)
       for (const { name, send } of steps.map((apiCase) => createCall(apiCase, connection, topicId)))
         for (const [field, value] of flattenResponse(await send(), `${name}, ${scenario}: `))
@@ -239,7 +242,7 @@ async function collectResponseFields(
 }
 
 function createCall(apiCase: ApiCase, connection: ClientConnection, topicId: string) {
-  const handler = brokerTable.get(apiCase.key)
+  const handler = brokerHandlerTable.get(apiCase.key)
   const version = apiCase.version ?? handler?.versions.max ?? -1
   return {
     name: `${handler?.api.name} v${version}`,

@@ -20,7 +20,7 @@ export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: strin
   [/configs\.max\.decompressed\.message\.bytes\./, 'Loupe does not have this topic config.'],
   [
     /min\.insync\.replicas\.configSource$/,
-    'Kafka stores the default value as a cluster-wide dynamic config. The value is the same.',
+    'Kafka stores the default value as a cluster-wide dynamic config, so only the config source differs.',
   ],
   [
     /^(Add|Remove)RaftVoter v\d, 1 ACLs: \.errorCode$/,

@@ -35,7 +35,7 @@ export const securedKafkaPrograms: readonly Program[] = [
     checksDescription:
       'allowed and denied requests have the same responses in Loupe and Apache Kafka, except for the known differences',
     run: withClusters(async (_, { loupe, kafka }) => {
-      const listeners = { plaintextBootstrap: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap }
+      const listeners = { plaintextBootstrap: loupe.listeners['OPEN'] ?? '', saslBootstrap: loupe.bootstrap }
       const differences = await compareAccess(
         listeners,
         kafka,
@@ -103,8 +103,8 @@ async function startSecuredKafka(
   run: RunContext,
   { folder, password }: { readonly folder: string; readonly password: string | undefined },
 ) {
-  const sasl = `127.0.0.1:${await findFreePort()}`
-  const ssl = `127.0.0.1:${await findFreePort()}`
+  const saslBootstrap = `127.0.0.1:${await findFreePort()}`
+  const sslBootstrap = `127.0.0.1:${await findFreePort()}`
   const kerberosJaasConfig = await startRealm(run)
   const jaasConfigs = {
     ...(kerberosJaasConfig === null ? {} : { GSSAPI: kerberosJaasConfig }),
@@ -116,14 +116,14 @@ async function startSecuredKafka(
   const plaintextBootstrap = await startApacheKafka({ ...run, brokerCount: 1 }, (config) => ({
     ...config,
     ...COMMON_BROKER_CONFIGS,
-    listeners: `${config['listeners']},SASL_SSL://${sasl},SSL://${ssl}`,
+    listeners: `${config['listeners']},SASL_SSL://${saslBootstrap},SSL://${sslBootstrap}`,
     'listener.security.protocol.map': `${config['listener.security.protocol.map']},SASL_SSL:SASL_SSL,SSL:SSL`,
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'sasl.enabled.mechanisms': Object.keys(jaasConfigs).join(),
     ...Object.fromEntries(
-      Object.entries(jaasConfigs).map(([name, login]) => [
+      Object.entries(jaasConfigs).map(([name, jaasConfig]) => [
         `listener.name.sasl_ssl.${name.toLowerCase()}.sasl.jaas.config`,
-        `${login};`,
+        `${jaasConfig};`,
       ]),
     ),
     'group.coordinator.rebalance.protocols': 'classic,consumer', // Loupe has no Streams groups
@@ -135,7 +135,7 @@ async function startSecuredKafka(
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.location': path.join(folder, 'ca.pem'),
   }))
-  return { plaintextBootstrap, sasl, ssl, hasKerberos: kerberosJaasConfig !== null }
+  return { plaintextBootstrap, saslBootstrap, sslBootstrap, hasKerberos: kerberosJaasConfig !== null }
 }
 
 async function testConnections(run: RunContext, { kafka, folder }: Clusters): Promise<void> {
@@ -158,7 +158,7 @@ async function testConnections(run: RunContext, { kafka, folder }: Clusters): Pr
   const truststoreProperty = `ssl.truststore.location=${path.join(folder, 'ca.pem')}`
   const saslProperties = (mechanism: string, ...lines: string[]) =>
     [
-      `bootstrap.servers=${kafka.sasl}`,
+      `bootstrap.servers=${kafka.saslBootstrap}`,
       'security.protocol=SASL_SSL',
       `sasl.mechanism=${mechanism}`,
       truststoreProperty,
@@ -166,7 +166,7 @@ async function testConnections(run: RunContext, { kafka, folder }: Clusters): Pr
     ].join('\n')
   const jaasProperty = (module: string) =>
     `sasl.jaas.config=${SECURITY_PACKAGE}.${module} required username="${USER.username}" password="${USER.password}";`
-  const properties = {
+  const propertiesByMechanism = {
     PLAIN: saslProperties('PLAIN', jaasProperty('plain.PlainLoginModule')),
     'SCRAM-SHA-256': saslProperties('SCRAM-SHA-256', jaasProperty('scram.ScramLoginModule')),
     'SCRAM-SHA-512': saslProperties('SCRAM-SHA-512', jaasProperty('scram.ScramLoginModule')),
@@ -176,7 +176,7 @@ async function testConnections(run: RunContext, { kafka, folder }: Clusters): Pr
       `sasl.jaas.config=${SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginModule required clientId="app" clientSecret="secret" extension_pool="one";`,
     ),
     'mutual TLS': [
-      `bootstrap.servers=${kafka.ssl}`,
+      `bootstrap.servers=${kafka.sslBootstrap}`,
       'security.protocol=SSL',
       truststoreProperty,
       `ssl.keystore.location=${path.join(folder, 'admin.pem')}`,
@@ -184,7 +184,7 @@ async function testConnections(run: RunContext, { kafka, folder }: Clusters): Pr
     ...(kafka.hasKerberos ? { Kerberos: saslProperties('GSSAPI') } : {}),
   }
   try {
-    await runUiTests(run, 'secured.spec', { LOUPE_KAFKA_PROPERTIES: JSON.stringify(properties) })
+    await runUiTests(run, 'secured.spec', { LOUPE_KAFKA_PROPERTIES: JSON.stringify(propertiesByMechanism) })
   } finally {
     tokenServer.close()
   }

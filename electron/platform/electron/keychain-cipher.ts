@@ -30,7 +30,7 @@ export function createKeychainCipher(dataDirectory: string): SecretCipher {
  * encrypt with a publicly known password.
  */
 async function hasKeychain(): Promise<boolean> {
-  // ELECTRON_OVERRIDE_DIST_PATH can select an older runtime without the asynchronous API.
+  // ELECTRON_OVERRIDE_DIST_PATH can select an older Electron version that lacks the asynchronous `safeStorage` API.
   if (typeof safeStorage.isAsyncEncryptionAvailable !== 'function') return false
   if (!(await safeStorage.isAsyncEncryptionAvailable())) return false
   return process.platform !== 'linux' || safeStorage.getSelectedStorageBackend() !== 'basic_text'

@@ -15,7 +15,7 @@ const TAG_BYTES = 16
 /** Returns a cipher that creates its key file on first use. */
 export function createFileCipher(dataDirectory: string): SecretCipher {
   const keyFile = path.join(dataDirectory, 'secrets.key')
-  const readKey = () => {
+  const readOrCreateKey = () => {
     if (!fs.existsSync(keyFile))
       fs.writeFileSync(keyFile, randomBytes(KEY_BYTES), { mode: 0o600, flag: 'wx' })
     return fs.readFileSync(keyFile)
@@ -23,13 +23,13 @@ export function createFileCipher(dataDirectory: string): SecretCipher {
   return {
     async encrypt(secret) {
       const nonce = randomBytes(NONCE_BYTES)
-      const cipher = createCipheriv(ALGORITHM, readKey(), nonce)
+      const cipher = createCipheriv(ALGORITHM, readOrCreateKey(), nonce)
       const ciphertext = Buffer.concat([cipher.update(secret, 'utf8'), cipher.final()])
       return Buffer.concat([nonce, cipher.getAuthTag(), ciphertext]).toString('base64')
     },
     async decrypt(text) {
       const bytes = Buffer.from(text, 'base64')
-      const decipher = createDecipheriv(ALGORITHM, readKey(), bytes.subarray(0, NONCE_BYTES))
+      const decipher = createDecipheriv(ALGORITHM, readOrCreateKey(), bytes.subarray(0, NONCE_BYTES))
       decipher.setAuthTag(bytes.subarray(NONCE_BYTES, NONCE_BYTES + TAG_BYTES))
       const ciphertext = bytes.subarray(NONCE_BYTES + TAG_BYTES)
       return Buffer.concat([decipher.update(ciphertext), decipher.final()]).toString('utf8')

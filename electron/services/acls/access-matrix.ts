@@ -2,11 +2,11 @@
 import { Authorizer } from '#broker/security/authorizer'
 import {
   ACL_WILDCARD,
-  type Grant,
   type ListedAcls,
   type MatrixRequest,
   type MatrixRow,
   OPERATIONS_BY_RESOURCE_TYPE,
+  type OperationDecision,
 } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 
@@ -18,7 +18,7 @@ const MAX_HOSTS = 20
 
 export function computeAccessMatrix(
   { acls, superUsers, allowsWithoutAcl }: ListedAcls,
-  { resourceType: type, names, principals, host }: MatrixRequest,
+  { resourceType, names, principals, host }: MatrixRequest,
 ): MatrixRow[] {
   const authorizer = new Authorizer(
     { superUsers: new Set(), allowEveryoneIfNoAclFound: allowsWithoutAcl ?? false },
@@ -27,7 +27,8 @@ export function computeAccessMatrix(
   const hostSpecificAcls =
     host === ACL_WILDCARD
       ? acls.filter(
-          (acl) => acl.resourceType === type && acl.host !== ACL_WILDCARD && acl.permission === 'ALLOW',
+          (acl) =>
+            acl.resourceType === resourceType && acl.host !== ACL_WILDCARD && acl.permission === 'ALLOW',
         )
       : []
   return principals.map((principal) => {
@@ -36,11 +37,11 @@ export function computeAccessMatrix(
       .filter((acl) => acl.principal === principal || acl.principal === 'User:*')
       .map((acl) => acl.host)
     const hosts = [...new Set([host, ...aclHosts])].slice(0, MAX_HOSTS)
-    const grantsForResource = (name: string) =>
-      OPERATIONS_BY_RESOURCE_TYPE[type].flatMap((operation): Grant[] => {
+    const decideOperations = (name: string) =>
+      OPERATIONS_BY_RESOURCE_TYPE[resourceType].flatMap((operation): OperationDecision[] => {
         for (const clientHost of hosts) {
           const { isAllowed, acl } = authorizer.decide({ principal, host: clientHost }, operation, {
-            type,
+            type: resourceType,
             name,
           })
           if (isAllowed || acl !== null) return [{ operation, isAllowed, acl: acl && fromKafkaAcl(acl) }]
@@ -50,7 +51,7 @@ export function computeAccessMatrix(
     return {
       principal,
       isSuperUser,
-      cells: names.map((name) => (isSuperUser ? [] : grantsForResource(name))),
+      cells: names.map((name) => (isSuperUser ? [] : decideOperations(name))),
     }
   })
 }

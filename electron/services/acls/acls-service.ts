@@ -4,7 +4,7 @@ import type { AppServices } from '#contract'
 import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/acls'
 import { AppError } from '#contract/errors'
 import { fromKafkaAcl } from '../acl-values.ts'
-import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../cluster-access.ts'
 import { computeAccessMatrix } from './access-matrix.ts'
 import { decideAccess } from './decide-access.ts'
 
@@ -14,7 +14,7 @@ const ALLOW_EVERYONE_IF_NO_ACL_CONFIG = 'allow.everyone.if.no.acl.found'
 export function createAclsService(access: ClusterAccess): AppServices['acls'] {
   return {
     list: ({ connectionId }, { signal }) =>
-      asAppErrors('Listing the ACLs', () => listAcls(access.client(connectionId), signal)),
+      withAppErrors('Listing the ACLs', () => listAcls(access.client(connectionId), signal)),
     checkAccess: async ({ connectionId, question }, { signal }) =>
       decideAccess(await requireAcls(access.client(connectionId), signal), question),
     matrix: async ({ connectionId, question }, { signal }) =>
@@ -24,7 +24,7 @@ export function createAclsService(access: ClusterAccess): AppServices['acls'] {
 
 /** @throws AppError with code `unsupported` if the ACLs cannot be listed. */
 async function requireAcls(client: KafkaClient, signal: AbortSignal): Promise<ListedAcls> {
-  const listing = await asAppErrors('Reading the ACLs', () => listAcls(client, signal))
+  const listing = await withAppErrors('Reading the ACLs', () => listAcls(client, signal))
   if (listing.state === 'listed') return listing
   throw new AppError(
     'unsupported',
@@ -64,8 +64,8 @@ function sortAcls(acls: readonly Acl[]): Acl[] {
 
 /**
  * Reads the configs of the authorizer from one broker. Apache Kafka reports whether these configs are set, but hides
- * their values. A returned value is null (unknown) if the broker hides it, or if the user lacks the DescribeConfigs
- * permission on the cluster.
+ * their values. A field of the result is null (unknown) if the broker hides the value, or if the user lacks the
+ * DescribeConfigs permission on the cluster.
  */
 async function readAuthorizerSettings(
   client: KafkaClient,

@@ -28,7 +28,7 @@ const decide = (acls: readonly Acl[], overrides: Partial<AccessCheckRequest> = {
   )
 
 describe('decideAccess', () => {
-  it('denies access because of a Deny ACL, and also reports the matching Allow ACL', () => {
+  it('denies access if both a Deny ACL and an Allow ACL match, and reports both ACLs', () => {
     expect(decide([prefixedAcl, denyAcl])).toMatchObject({
       isAllowed: false,
       decidedBy: 'deny',

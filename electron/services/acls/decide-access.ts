@@ -16,14 +16,14 @@ export function decideAccess(
       { superUsers: new Set(superUserNames), allowEveryoneIfNoAclFound: allowsWithoutAcl ?? false },
       aclsToApply.map(toKafkaAcl),
     ).decide(request, request.operation, { type: request.resourceType, name: request.resourceName })
-  const decideWithAclsOfType = (permission: Acl['permission']) =>
+  const decideWithPermissionType = (permission: Acl['permission']) =>
     decide(
       acls.filter((acl) => acl.permission === permission),
       [],
     )
   const decision = decide(acls, superUsers ?? [])
-  const denyAcl = decideWithAclsOfType('DENY').acl
-  const allowAcl = decideWithAclsOfType('ALLOW').acl
+  const denyAcl = decideWithPermissionType('DENY').acl
+  const allowAcl = decideWithPermissionType('ALLOW').acl
   return {
     isAllowed: decision.isAllowed,
     decidedBy:

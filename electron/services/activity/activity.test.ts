@@ -7,13 +7,13 @@ import { silentLogger } from '#broker/base/logger'
 import type { ActivityFilter } from '#contract/activity'
 import { ConnectionId } from '#contract/values'
 import { Database, type DatabaseOptions } from '../../store/database.ts'
-import type { ActivityRecord } from '../cluster-access.ts'
-import { ACTIVITY_SCHEMA, Activity } from './activity.ts'
+import type { NewActivityEntry } from '../cluster-access.ts'
+import { ACTIVITY_SCHEMA, ActivityLog } from './activity.ts'
 
 const MATCH_ALL: ActivityFilter = { connectionId: null, search: '', show: 'all', sinceMs: null }
 const stagingId = ConnectionId.parse('staging')
 
-const configChange: ActivityRecord = {
+const configChange: NewActivityEntry = {
   connectionId: stagingId,
   action: 'Change config',
   objectName: 'orders',
@@ -25,7 +25,7 @@ const configChange: ActivityRecord = {
 }
 
 let dataDirectory = ''
-const databases = new Map<Activity, Database>()
+const databases = new Map<ActivityLog, Database>()
 
 beforeEach(() => {
   dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-activity-'))
@@ -36,49 +36,52 @@ afterEach(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-function openActivityLog(clock = new ManualClock(), options: Partial<DatabaseOptions> = {}): Activity {
+function openActivityLog(clock = new ManualClock(), options: Partial<DatabaseOptions> = {}): ActivityLog {
   const logger = silentLogger
   const database = new Database({ dataDirectory, logger, schema: ACTIVITY_SCHEMA, ...options })
-  const activity = new Activity({ database, clock, logger })
-  databases.set(activity, database)
-  return activity
+  const activityLog = new ActivityLog({ database, clock, logger })
+  databases.set(activityLog, database)
+  return activityLog
 }
 
-async function closeActivityLog(activity: Activity): Promise<void> {
-  await activity.close()
-  await databases.get(activity)?.close()
+async function closeActivityLog(activityLog: ActivityLog): Promise<void> {
+  await activityLog.close()
+  await databases.get(activityLog)?.close()
 }
 
-async function readActivityLog(activity: Activity, filter: Partial<ActivityFilter> = {}) {
-  const stream = activity.service.watch({ ...MATCH_ALL, ...filter }, { signal: new AbortController().signal })
-  for await (const item of stream) return item
+async function readActivityLog(activityLog: ActivityLog, filter: Partial<ActivityFilter> = {}) {
+  const stream = activityLog.service.watch(
+    { ...MATCH_ALL, ...filter },
+    { signal: new AbortController().signal },
+  )
+  for await (const snapshot of stream) return snapshot
   return { entries: [], matchCount: 0, failedCount: 0 }
 }
 
 describe('the activity log', () => {
-  it('removes the undo action from the config changes of a topic when the topic is deleted', async () => {
-    const activity = openActivityLog()
-    activity.record(configChange)
-    activity.record({ ...configChange, connectionId: ConnectionId.parse('other') })
-    activity.record({ ...configChange, objectName: 'payments' })
-    activity.record({
+  it('clears the undo actions of a topic’s config changes when the topic is deleted', async () => {
+    const activityLog = openActivityLog()
+    activityLog.record(configChange)
+    activityLog.record({ ...configChange, connectionId: ConnectionId.parse('other') })
+    activityLog.record({ ...configChange, objectName: 'payments' })
+    activityLog.record({
       ...configChange,
       action: 'Delete topic',
       undo: null,
       change: { type: 'deleteTopic', topic: 'orders' },
     })
-    await activity.close()
-    const { entries } = await readActivityLog(activity)
+    await activityLog.close()
+    const { entries } = await readActivityLog(activityLog)
     expect(entries.map(({ undo }) => undo !== null)).toEqual([false, true, true, false])
   })
 
   it('returns all entries unchanged after a restart, newest first', async () => {
     const clock = new ManualClock(1_700_000_000_123)
-    const activity = openActivityLog(clock)
-    activity.record(configChange)
+    const activityLog = openActivityLog(clock)
+    activityLog.record(configChange)
     clock.advance(1_000)
-    activity.record({ ...configChange, action: 'Delete topic', undo: null, error: 'No permission.' })
-    await closeActivityLog(activity)
+    activityLog.record({ ...configChange, action: 'Delete topic', undo: null, error: 'No permission.' })
+    await closeActivityLog(activityLog)
     const { entries, failedCount } = await readActivityLog(openActivityLog())
     expect(entries.map(({ action }) => action)).toEqual(['Delete topic', 'Change config'])
     expect(entries[1]).toEqual({
@@ -91,17 +94,17 @@ describe('the activity log', () => {
     expect(failedCount).toBe(1)
   })
 
-  it('filters entries by search words, failure, kind and connection', async () => {
-    const activity = openActivityLog()
-    activity.record(configChange)
-    activity.record({ ...configChange, objectName: 'payments', error: 'Refused by a policy.' })
-    activity.record({
+  it('filters entries by search words, by outcome, by kind and by connection', async () => {
+    const activityLog = openActivityLog()
+    activityLog.record(configChange)
+    activityLog.record({ ...configChange, objectName: 'payments', error: 'Refused by a policy.' })
+    activityLog.record({
       ...configChange,
       connectionId: ConnectionId.parse('other'),
       kind: 'job',
       objectName: 'x',
     })
-    await closeActivityLog(activity)
+    await closeActivityLog(activityLog)
     const reopenedLog = openActivityLog()
     const findObjectNames = async (filter: Partial<ActivityFilter>) =>
       (await readActivityLog(reopenedLog, filter)).entries.map(({ objectName }) => objectName)
@@ -114,44 +117,45 @@ describe('the activity log', () => {
 
   it('marks an entry as undone, and clears the mark when the undo is itself undone', async () => {
     const clock = new ManualClock(1_000)
-    const activity = openActivityLog(clock)
+    const activityLog = openActivityLog(clock)
     const retentionChange = (value: string | null) =>
       ({ type: 'topicConfig', topic: 'orders', config: 'retention.ms', value }) as const
-    const readUndoneBy = async () => (await readActivityLog(activity)).entries.map((entry) => entry.undoneBy)
-    activity.record({ ...configChange, change: retentionChange('60000'), undo: retentionChange(null) })
+    const readUndoneBy = async () =>
+      (await readActivityLog(activityLog)).entries.map((entry) => entry.undoneBy)
+    activityLog.record({ ...configChange, change: retentionChange('60000'), undo: retentionChange(null) })
     clock.advance(1_000)
-    activity.record({ ...configChange, change: retentionChange(null), undo: retentionChange('60000') })
-    await activity.close()
+    activityLog.record({ ...configChange, change: retentionChange(null), undo: retentionChange('60000') })
+    await activityLog.close()
     await expect(readUndoneBy()).resolves.toEqual([null, { id: 2, timeMs: 2_000 }])
-    activity.record({ ...configChange, change: retentionChange('60000'), undo: retentionChange(null) })
-    await activity.close()
+    activityLog.record({ ...configChange, change: retentionChange('60000'), undo: retentionChange(null) })
+    await activityLog.close()
     await expect(readUndoneBy()).resolves.toEqual([null, { id: 3, timeMs: 2_000 }, null])
   })
 
   it('sends the updated list to a watcher after a new entry is recorded', async () => {
-    const activity = openActivityLog()
-    const stream = activity.service.watch(MATCH_ALL, { signal: new AbortController().signal })
-    const items = stream[Symbol.asyncIterator]()
-    await expect(items.next()).resolves.toMatchObject({ value: { matchCount: 0 } })
-    activity.record(configChange)
-    await expect(items.next()).resolves.toMatchObject({ value: { matchCount: 1 } })
+    const activityLog = openActivityLog()
+    const stream = activityLog.service.watch(MATCH_ALL, { signal: new AbortController().signal })
+    const snapshots = stream[Symbol.asyncIterator]()
+    await expect(snapshots.next()).resolves.toMatchObject({ value: { matchCount: 0 } })
+    activityLog.record(configChange)
+    await expect(snapshots.next()).resolves.toMatchObject({ value: { matchCount: 1 } })
   })
 
   it('starts with an empty log if the file is damaged, and does not delete the damaged file', async () => {
     fs.writeFileSync(path.join(dataDirectory, 'loupe.duckdb'), 'not a database'.repeat(1_000))
-    const activity = openActivityLog()
-    activity.record(configChange)
-    await closeActivityLog(activity)
+    const activityLog = openActivityLog()
+    activityLog.record(configChange)
+    await closeActivityLog(activityLog)
     expect((await readActivityLog(openActivityLog())).matchCount).toBe(1)
     expect(fs.readdirSync(dataDirectory).some((name) => name.includes('unreadable'))).toBe(true)
   })
 
   it('rejects reads if DuckDB is missing, but `record` does not throw', async () => {
-    const activity = openActivityLog(new ManualClock(), {
+    const activityLog = openActivityLog(new ManualClock(), {
       load: () => Promise.reject(new TypeError('no such module')),
     })
-    activity.record(configChange)
-    await expect(readActivityLog(activity)).rejects.toMatchObject({
+    activityLog.record(configChange)
+    await expect(readActivityLog(activityLog)).rejects.toMatchObject({
       code: 'unsupported',
       message: 'DuckDB cannot be used: no such module',
     })

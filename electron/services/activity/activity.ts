@@ -9,7 +9,7 @@ import { type ActivityEntry, type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#
 import { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
-import type { ActivityRecord } from '../cluster-access.ts'
+import type { NewActivityEntry } from '../cluster-access.ts'
 import { watchValue } from '../watch.ts'
 
 /** SQL that creates the activity table. */
@@ -22,22 +22,22 @@ export const ACTIVITY_SCHEMA = `
   ALTER TABLE activity ADD COLUMN IF NOT EXISTS undone_by BIGINT;`
 
 /** Maximum number of entries. The oldest entries are deleted first. */
-export const MAX_LOG_ENTRIES = 200_000
+export const MAX_STORED_ENTRIES = 200_000
 
-/** Number of inserts after which the table is trimmed to `MAX_LOG_ENTRIES` again. */
+/** Number of inserts after which the table is trimmed to `MAX_STORED_ENTRIES` again. */
 const INSERTS_PER_PRUNE = 1_000
 
 /** Maximum number of entries in the write queue. The oldest entries are dropped first. */
 const MAX_PENDING_ENTRIES = 10_000
 
-/** Maximum length of the values, the error and the command of an entry. Longer text is truncated. */
+/** Maximum length of the `before`, `after`, `error` and `command` fields of an entry. Longer text is truncated. */
 const MAX_VALUE_CHARACTERS = 10_000
 
-interface PendingEntry extends ActivityRecord {
+interface PendingEntry extends NewActivityEntry {
   readonly timeMs: number
 }
 
-export class Activity {
+export class ActivityLog {
   readonly #database: Database
   readonly #clock: Clock
   readonly #logger: Logger
@@ -57,7 +57,7 @@ export class Activity {
   }
 
   /** Adds an entry with the current time. */
-  record(entry: ActivityRecord): void {
+  record(entry: NewActivityEntry): void {
     this.#pendingEntries.push({ ...entry, timeMs: this.#clock.nowMs() })
     if (this.#pendingEntries.length > MAX_PENDING_ENTRIES)
       this.#pendingEntries = this.#pendingEntries.slice(-MAX_PENDING_ENTRIES)
@@ -90,7 +90,7 @@ export class Activity {
       try {
         await this.#write(entry)
       } catch (error) {
-        this.#logger.warn('an entry of the activity log was lost', { error: describeError(error) })
+        this.#logger.warn('could not write an entry to the activity log', { error: describeError(error) })
       }
     }
     for (const listener of this.#listeners) listener()
@@ -121,13 +121,13 @@ export class Activity {
     if (this.#insertsUntilPrune > 0) return
     this.#insertsUntilPrune = INSERTS_PER_PRUNE
     await this.#database.run('DELETE FROM activity WHERE id <= (SELECT max(id) FROM activity) - $1::BIGINT', [
-      MAX_LOG_ENTRIES,
+      MAX_STORED_ENTRIES,
     ])
   }
 
   /**
-   * If the change reverts an earlier entry, marks that entry as undone. If that entry was itself an undo, the original
-   * change applies again, so its mark is removed.
+   * If the change reverts an earlier entry, marks that entry as undone. If that entry had itself reverted an older
+   * change, the older change applies again, so it is no longer marked as undone.
    */
   async #markUndone({ connectionId, change }: PendingEntry, id: number): Promise<void> {
     const [undoneRow] = await this.#database.run(
@@ -199,19 +199,19 @@ function buildWhereClause({ connectionId, search, sinceMs }: ActivityFilter): {
 }
 
 function toActivityEntry(row: SqlRow): ActivityEntry {
-  const text = (name: string) => (typeof row[name] === 'string' ? row[name] : null)
+  const readTextColumn = (name: string) => (typeof row[name] === 'string' ? row[name] : null)
   return {
     id: Number(row['id']),
     timeMs: Number(row['timeMs']),
-    connectionId: ConnectionId.parse(text('connection')),
-    kind: text('kind') === 'job' ? 'job' : 'change',
-    action: text('action') ?? '',
-    objectName: text('object') ?? '',
-    before: text('before'),
-    after: text('after'),
-    error: text('error'),
-    command: text('command'),
-    undo: parseUndo(text('undo')),
+    connectionId: ConnectionId.parse(readTextColumn('connection')),
+    kind: readTextColumn('kind') === 'job' ? 'job' : 'change',
+    action: readTextColumn('action') ?? '',
+    objectName: readTextColumn('object') ?? '',
+    before: readTextColumn('before'),
+    after: readTextColumn('after'),
+    error: readTextColumn('error'),
+    command: readTextColumn('command'),
+    undo: parseUndo(readTextColumn('undo')),
     undoneBy:
       typeof row['undoneBy'] === 'number' && typeof row['undoneMs'] === 'number'
         ? { id: row['undoneBy'], timeMs: row['undoneMs'] }

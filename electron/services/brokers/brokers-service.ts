@@ -4,11 +4,11 @@ import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import { AppError } from '#contract/errors'
 import {
-  asAppErrors,
   type ClusterAccess,
   formatItemError,
   type LoggedChange,
-  makeChange,
+  runLoggedChange,
+  withAppErrors,
 } from '../cluster-access.ts'
 import { toConfigEntries } from '../config-entries.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
@@ -18,11 +18,11 @@ import { readPlacement } from './read-placement.ts'
 
 export function createBrokersService(access: ClusterAccess, watches: ClusterWatches): AppServices['brokers'] {
   return {
-    map: ({ connectionId }, { signal }) => watches.map(connectionId, signal),
-    events: ({ connectionId }, { signal }) => watches.events(connectionId, signal),
+    map: ({ connectionId }, { signal }) => watches.watchClusterMap(connectionId, signal),
+    events: ({ connectionId }, { signal }) => watches.watchClusterEvents(connectionId, signal),
     electPreferred: ({ connectionId, confirmation }, { signal }) =>
-      asAppErrors('Electing the preferred leaders', () =>
-        makeChange(access, toElectionChange({ connectionId, confirmation }), async () => {
+      withAppErrors('Electing the preferred leaders', () =>
+        runLoggedChange(access, toElectionChange({ connectionId, confirmation }), async () => {
           const outcomes = await access.client(connectionId).admin.electPreferredLeaders(null, { signal })
           return {
             electedCount: outcomes.filter(({ isElected }) => isElected).length,
@@ -34,9 +34,9 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
         }),
       ),
     summary: ({ connectionId }, { signal }) =>
-      asAppErrors('Reading the cluster', async () => {
+      withAppErrors('Reading the cluster', async () => {
         const { admin } = access.client(connectionId)
-        const nodes = watches.nodes(connectionId)
+        const nodes = watches.getNodes(connectionId)
         const cluster = await readPlacement(admin, { nodes, signal })
         const controllerIdPromise = readControllerId(admin, signal)
         const frozenIds = new Set(nodes.filter(({ state }) => state === 'frozen').map(({ id }) => id))
@@ -80,7 +80,7 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
         }
       }),
     quorum: ({ connectionId }, { signal }) =>
-      asAppErrors('Reading the metadata quorum', async () => {
+      withAppErrors('Reading the metadata quorum', async () => {
         try {
           const { admin } = access.client(connectionId)
           return toQuorum(await admin.describeQuorum({ timeoutMs: QUORUM_TIMEOUT_MS, signal }))
@@ -89,13 +89,13 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
         }
       }),
     configs: ({ connectionId, brokerId }, { signal }) =>
-      asAppErrors(`Reading the configuration of broker ${brokerId}`, async () => {
-        const [result] = await access
+      withAppErrors(`Reading the configuration of broker ${brokerId}`, async () => {
+        const [configResult] = await access
           .client(connectionId)
           .admin.describeConfigs([{ type: 'broker', name: String(brokerId) }], { signal })
-        if (result === undefined) throw new AppError('not-found', `Broker ${brokerId} does not exist.`)
-        if (result.error !== null) throw result.error
-        return toConfigEntries(result.configs)
+        if (configResult === undefined) throw new AppError('not-found', `Broker ${brokerId} does not exist.`)
+        if (configResult.error !== null) throw configResult.error
+        return toConfigEntries(configResult.configs)
       }),
   }
 }
@@ -116,7 +116,7 @@ const NO_REPLICAS = { partitionCount: 0, leaderCount: 0, outOfSyncCount: 0 }
 
 /**
  * Counts the replicas and leaders of each broker. A replica on a fenced broker counts as out of sync, even if it is
- * still in the ISR, because Kafka may keep the last replica there.
+ * still in the ISR. Kafka can keep the last ISR member in the ISR after its broker is fenced.
  */
 export function countReplicas(
   metadata: Pick<ClusterMetadata, 'topics'>,

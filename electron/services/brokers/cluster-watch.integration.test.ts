@@ -22,9 +22,9 @@ const EARLIER_EVENT: ClusterEvent = {
 let cluster: RunningCluster
 let client: KafkaClient
 let watches: ClusterWatches
-const changes: ClusterEventDetail[] = []
+const eventDetails: ClusterEventDetail[] = []
 const recordedEvents: ClusterEvent[] = []
-let map: ClusterMap | undefined
+let clusterMap: ClusterMap | undefined
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3, profile: 'fast', logLevel: 'error' })
@@ -46,17 +46,18 @@ beforeAll(async () => {
           role,
           state,
           isKilled: state === 'stopped',
-          isCutOff: supervisor.faults.unreachableNodesOf(nodeId).includes(CONTROLLER_ID),
+          isCutOff: supervisor.faults.getUnreachableNodeIds(nodeId).includes(CONTROLLER_ID),
         })),
       onChange: (listener) => supervisor.onChange(listener),
     },
   })
   const watchMap = async () => {
-    for await (const latestMap of watches.map(LOCAL_CONNECTION_ID, abortController.signal)) map = latestMap
+    for await (const latestMap of watches.watchClusterMap(LOCAL_CONNECTION_ID, abortController.signal))
+      clusterMap = latestMap
   }
   const collectEvents = async () => {
-    for await (const { what } of watches.events(LOCAL_CONNECTION_ID, abortController.signal))
-      changes.push(what)
+    for await (const { what } of watches.watchClusterEvents(LOCAL_CONNECTION_ID, abortController.signal))
+      eventDetails.push(what)
   }
   void watchMap()
   void collectEvents()
@@ -69,20 +70,20 @@ afterAll(async () => {
   await cluster.stop()
 })
 
-const partitions = () => map?.topics.find(({ name }) => name === TOPIC)?.partitions ?? []
+const partitions = () => clusterMap?.topics.find(({ name }) => name === TOPIC)?.partitions ?? []
 const areAllReplicasInSync = () => partitions().every(({ inSync }) => inSync.length === 3)
 
 describe('ClusterWatch', () => {
   it('reports a killed broker as down, and reports the new leaders after the election', async () => {
     await expect.poll(() => partitions().length).toBe(6)
     await cluster.supervisor.act(2, 'kill')
-    await expect.poll(() => map?.brokers.find(({ id }) => id === 2)?.isDown).toBe(true)
+    await expect.poll(() => clusterMap?.brokers.find(({ id }) => id === 2)?.isDown).toBe(true)
     await expect.poll(() => partitions().every(({ leaderId }) => leaderId !== 2)).toBe(true)
-    await expect.poll(() => map?.unavailability?.openCount).toBe(0)
-    expect(map?.unavailability?.longestMs).toBeGreaterThan(0)
-    expect(changes).toContainEqual({ kind: 'node', nodeId: 2, change: 'killed' })
-    expect(changes).toContainEqual({ kind: 'broker', brokerId: 2, change: 'fenced' })
-    const downtimesMs = changes.flatMap((change) =>
+    await expect.poll(() => clusterMap?.unavailability?.openCount).toBe(0)
+    expect(clusterMap?.unavailability?.longestMs).toBeGreaterThan(0)
+    expect(eventDetails).toContainEqual({ kind: 'node', nodeId: 2, change: 'killed' })
+    expect(eventDetails).toContainEqual({ kind: 'broker', brokerId: 2, change: 'fenced' })
+    const downtimesMs = eventDetails.flatMap((change) =>
       change.kind === 'leader' && change.from === 2 ? [change.afterMs] : [],
     )
     expect(downtimesMs.length).toBeGreaterThan(0)
@@ -99,23 +100,23 @@ describe('ClusterWatch', () => {
     await expect
       .poll(() => partitions().every(({ leaderId, replicas }) => leaderId === replicas[0]))
       .toBe(true)
-    expect(changes).toContainEqual({ kind: 'node', nodeId: 2, change: 'started' })
-    expect(changes).toContainEqual({ kind: 'broker', brokerId: 2, change: 'unfenced' })
+    expect(eventDetails).toContainEqual({ kind: 'node', nodeId: 2, change: 'started' })
+    expect(eventDetails).toContainEqual({ kind: 'broker', brokerId: 2, change: 'unfenced' })
   })
 
-  it('reads the metadata from another broker if one is frozen', async () => {
+  it('reads the metadata from another broker while a broker is frozen', async () => {
     cluster.supervisor.freeze(1, null)
     await expect.poll(() => partitions().every(({ leaderId }) => leaderId !== 1)).toBe(true)
-    expect(map?.error).toBeNull()
+    expect(clusterMap?.error).toBeNull()
     await cluster.supervisor.act(1, 'unfreeze')
     await expect.poll(areAllReplicasInSync).toBe(true)
-    expect(changes).toContainEqual({ kind: 'node', nodeId: 1, change: 'frozen' })
-    expect(changes).toContainEqual({ kind: 'node', nodeId: 1, change: 'unfrozen' })
+    expect(eventDetails).toContainEqual({ kind: 'node', nodeId: 1, change: 'frozen' })
+    expect(eventDetails).toContainEqual({ kind: 'node', nodeId: 1, change: 'unfrozen' })
   })
 
   it('ignores the metadata of a broker that is isolated by a network partition', async () => {
     cluster.supervisor.cutOff([[1], [2, 3, CONTROLLER_ID]])
-    await expect.poll(() => map?.brokers.find(({ id }) => id === 1)?.isDown).toBe(true)
+    await expect.poll(() => clusterMap?.brokers.find(({ id }) => id === 1)?.isDown).toBe(true)
     await expect.poll(() => partitions().every(({ leaderId }) => leaderId !== 1)).toBe(true)
     await expect.poll(() => cluster.supervisor.isFenced(1)).toBe(true)
     expect(cluster.supervisor.isFenced(2)).toBe(false)
@@ -124,9 +125,12 @@ describe('ClusterWatch', () => {
     await expect.poll(areAllReplicasInSync).toBe(true)
   })
 
-  it('sends the stored events from earlier app runs to a new subscriber before the events of this run', async () => {
+  it('replays stored events to a new subscriber before the current events', async () => {
     const sequences: number[] = []
-    for await (const { sequence } of watches.events(LOCAL_CONNECTION_ID, abortController.signal)) {
+    for await (const { sequence } of watches.watchClusterEvents(
+      LOCAL_CONNECTION_ID,
+      abortController.signal,
+    )) {
       sequences.push(sequence)
       if (sequence === 2) break
     }

@@ -15,9 +15,12 @@ import {
 import type { WatchedNode, WatchedNodes } from '../watched-nodes.ts'
 import { type ClusterSnapshot, compareSnapshots, toClusterSnapshot } from './compare-snapshots.ts'
 import { CoordinatorTracker } from './coordinator-tracker.ts'
-import { Outages } from './outages.ts'
+import { OutageTracker } from './outages.ts'
 
-/** Pause between two polls: this interval or ten times the duration of the last poll, whichever is longer. */
+/**
+ * Minimum pause between two polls. After a slow poll, the pause is longer: `POLL_PAUSE_FACTOR` times the duration of
+ * that poll.
+ */
 const POLL_INTERVAL_MS = 400
 const POLL_PAUSE_FACTOR = 10
 
@@ -40,7 +43,7 @@ const COORDINATOR_REFRESH_INTERVAL_MS = 5_000
 const POLL_TIMEOUT_MS = 1_500
 
 /**
- * Polling continues this long after the last subscriber leaves, so that no events are lost when the user switches
+ * How long polling continues after the last subscriber leaves, so that no events are lost when the user switches
  * pages.
  */
 const LINGER_MS = 60_000
@@ -56,7 +59,7 @@ export class ClusterWatch {
   readonly #options: ClusterWatchOptions
   readonly #mapListeners = new Set<() => void>()
   readonly #eventListeners = new Set<(event: ClusterEvent) => void>()
-  readonly #outages = new Outages()
+  readonly #outages = new OutageTracker()
   #events: ClusterEvent[] = []
   #nextSequence = 1
   /** The metadata from the last successful poll. */
@@ -70,8 +73,8 @@ export class ClusterWatch {
   #error: string | null = null
   #nodeStates = new Map<number, WatchedNode>()
   /**
-   * Killed, frozen and crashed nodes. Without a controlled shutdown, they could not transfer their partition
-   * leadership. A node is removed from this set when it is running again.
+   * Killed, frozen and crashed nodes. These nodes had no controlled shutdown, so the metadata can still list them as
+   * partition leaders. A node is removed from this set when it is running again.
    */
   readonly #unavailableNodeIds = new Set<number>()
   #pollingAbort: AbortController | null = null
@@ -82,12 +85,12 @@ export class ClusterWatch {
   #fastPollingUntilMs = 0
   #cancelLinger: () => void = () => {}
   #stoppedAtMs: number | null = null
-  /** The broker that responded to the last poll. */
-  #polledBroker: number | 'any' = 'any'
+  /** The broker that receives the next poll. */
+  #brokerToPoll: number | 'any' = 'any'
 
   /** Tracks coordinator moves. Null for a remote cluster, which can have too many groups to track. */
   readonly #coordinatorTracker: CoordinatorTracker | null
-  #nextCoordinatorRefreshMs = 0
+  #nextCoordinatorRefreshAtMs = 0
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options
@@ -115,7 +118,7 @@ export class ClusterWatch {
   }
 
   /** Calls `listener` whenever `map` changes. */
-  onMap(listener: () => void): () => void {
+  onMapChange(listener: () => void): () => void {
     this.#mapListeners.add(listener)
     this.#start()
     return () => {
@@ -187,7 +190,7 @@ export class ClusterWatch {
       const startMs = clock.monotonicMs()
       await this.#poll(signal)
       this.#refreshCoordinators(signal)
-      const pauseMs = this.#pauseMs(clock.monotonicMs() - startMs)
+      const pauseMs = this.#computePauseMs(clock.monotonicMs() - startMs)
       this.#pauseAbort = new AbortController()
       // Ignore the abort error. If only the pause was interrupted, the next poll starts. If `signal` was aborted, the
       // loop ends.
@@ -195,7 +198,7 @@ export class ClusterWatch {
     }
   }
 
-  #pauseMs(pollDurationMs: number): number {
+  #computePauseMs(pollDurationMs: number): number {
     if (this.#options.clock.monotonicMs() < this.#fastPollingUntilMs)
       return Math.max(FAST_POLL_INTERVAL_MS, pollDurationMs * FAST_POLL_PAUSE_FACTOR)
     if (!this.#isWatched) return Math.max(RECORDING_INTERVAL_MS, pollDurationMs * RECORDING_PAUSE_FACTOR)
@@ -209,7 +212,7 @@ export class ClusterWatch {
     try {
       const { admin } = this.#options.client()
       const placement = await admin.describePlacement({
-        broker: this.#polledBroker,
+        broker: this.#brokerToPoll,
         timeoutMs: POLL_TIMEOUT_MS,
         signal,
       })
@@ -218,12 +221,12 @@ export class ClusterWatch {
       this.#hasJustRecovered = this.#error !== null
       this.#error = null
       this.#update(snapshot)
-      const downBrokerIds = this.#downBrokerIds()
+      const downBrokerIds = this.#findDownBrokerIds()
       const availableBrokerIds = snapshot.brokers
         .filter(({ id, isDown }) => !isDown && !downBrokerIds.has(id))
         .map(({ id }) => id)
-      if (this.#polledBroker === 'any' || !availableBrokerIds.includes(this.#polledBroker))
-        this.#polledBroker = availableBrokerIds[0] ?? 'any'
+      if (this.#brokerToPoll === 'any' || !availableBrokerIds.includes(this.#brokerToPoll))
+        this.#brokerToPoll = availableBrokerIds[0] ?? 'any'
     } catch (error) {
       if (signal.aborted) return
       this.#selectNextBroker()
@@ -236,17 +239,17 @@ export class ClusterWatch {
 
   /** Switches polling to the next running broker. Called when the current broker is down or a poll fails. */
   #selectNextBroker(): void {
-    const downBrokerIds = this.#downBrokerIds()
+    const downBrokerIds = this.#findDownBrokerIds()
     const ids = (this.#snapshot?.brokers ?? [])
       .filter(({ id, isDown }) => !isDown && !downBrokerIds.has(id))
       .map(({ id }) => id)
-    const failedBroker = this.#polledBroker
-    this.#polledBroker =
+    const failedBroker = this.#brokerToPoll
+    this.#brokerToPoll =
       (failedBroker === 'any' ? ids[0] : (ids.find((id) => id > failedBroker) ?? ids[0])) ?? 'any'
   }
 
   /** Brokers that are not running or are isolated by a network partition, according to the supervisor. */
-  #downBrokerIds(): ReadonlySet<number> {
+  #findDownBrokerIds(): ReadonlySet<number> {
     const nodes = this.#options.nodes?.read() ?? []
     return new Set(
       nodes
@@ -271,11 +274,11 @@ export class ClusterWatch {
   #refreshCoordinators(signal: AbortSignal): void {
     const nowMs = this.#options.clock.monotonicMs()
     if (
-      nowMs < this.#nextCoordinatorRefreshMs ||
+      nowMs < this.#nextCoordinatorRefreshAtMs ||
       nowMs < this.#fastPollingUntilMs + COORDINATOR_REFRESH_INTERVAL_MS
     )
       return
-    this.#nextCoordinatorRefreshMs = nowMs + COORDINATOR_REFRESH_INTERVAL_MS
+    this.#nextCoordinatorRefreshAtMs = nowMs + COORDINATOR_REFRESH_INTERVAL_MS
     void this.#coordinatorTracker?.refresh(signal)
   }
 
@@ -290,7 +293,7 @@ export class ClusterWatch {
     }
     const recoveries = this.#outages.update(newSnapshot)
     for (const change of withDowntimes(changes, recoveries)) this.#emit(change, snapshot.atMs)
-    if (this.#polledBroker !== 'any' && this.#downBrokerIds().has(this.#polledBroker))
+    if (this.#brokerToPoll !== 'any' && this.#findDownBrokerIds().has(this.#brokerToPoll))
       this.#selectNextBroker()
     const text = JSON.stringify([newSnapshot.brokers, newSnapshot.topics])
     const isSame = text === this.#publishedText
@@ -314,7 +317,7 @@ export class ClusterWatch {
       isChanged ||= previousNode?.state !== node.state || previousNode.isCutOff !== node.isCutOff
       if (isNodeUnavailable(node)) this.#unavailableNodeIds.add(node.id)
       else if (node.state === 'running') this.#unavailableNodeIds.delete(node.id)
-      const change = previousNode === undefined ? null : nodeChange(previousNode, node)
+      const change = previousNode === undefined ? null : detectNodeChange(previousNode, node)
       if (change !== null) this.#emit({ kind: 'node', nodeId: node.id, change }, atMs)
     }
     this.#nodeStates = new Map(nodes.map((node) => [node.id, node]))
@@ -348,17 +351,17 @@ function withDowntimes(
   changes: readonly ClusterEventDetail[],
   recoveries: readonly Extract<ClusterEventDetail, { readonly kind: 'available' }>[],
 ): readonly ClusterEventDetail[] {
-  const downtimes = new Map(
+  const recoveriesByPartition = new Map(
     recoveries.map((recovery) => [`${recovery.topic}/${recovery.partition}`, recovery]),
   )
   const changesWithDowntime = changes.map((change) => {
     const key = change.kind === 'leader' ? `${change.topic}/${change.partition}` : ''
-    const downtime = downtimes.get(key)
-    if (change.kind !== 'leader' || downtime === undefined) return change
-    downtimes.delete(key)
-    return { ...change, afterMs: downtime.afterMs }
+    const recovery = recoveriesByPartition.get(key)
+    if (change.kind !== 'leader' || recovery === undefined) return change
+    recoveriesByPartition.delete(key)
+    return { ...change, afterMs: recovery.afterMs }
   })
-  return [...changesWithDowntime, ...downtimes.values()]
+  return [...changesWithDowntime, ...recoveriesByPartition.values()]
 }
 
 /**
@@ -371,7 +374,7 @@ const DOWN_STATES: ReadonlySet<WatchedNode['state']> = new Set(['stopped', 'star
  * Returns the kind of state change to report for a node, or null. A failed start causes no event, because the node had
  * not joined the cluster.
  */
-function nodeChange(
+function detectNodeChange(
   previousNode: WatchedNode,
   { state, isKilled }: WatchedNode,
 ): Extract<ClusterEventDetail, { readonly kind: 'node' }>['change'] | null {

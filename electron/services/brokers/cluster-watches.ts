@@ -35,22 +35,22 @@ export class ClusterWatches {
   }
 
   /** The node states that the supervisor reports; empty for a remote cluster. */
-  nodes(connectionId: ConnectionId): readonly WatchedNode[] {
+  getNodes(connectionId: ConnectionId): readonly WatchedNode[] {
     return connectionId === LOCAL_CONNECTION_ID ? (this.#options.localNodes?.read() ?? []) : []
   }
 
-  async *map(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterMap> {
-    const watch = this.#watchFor(connectionId)
+  async *watchClusterMap(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterMap> {
+    const watch = this.#getOrCreateWatch(connectionId)
     const maps = watchValue(
       () => watch.map,
-      (listener) => watch.onMap(listener),
+      (listener) => watch.onMapChange(listener),
       signal,
     )
-    for await (const map of maps) if (map !== undefined) yield map
+    for await (const clusterMap of maps) if (clusterMap !== undefined) yield clusterMap
   }
 
-  async *events(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterEvent> {
-    const watch = this.#watchFor(connectionId)
+  async *watchClusterEvents(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterEvent> {
+    const watch = this.#getOrCreateWatch(connectionId)
     if (connectionId === LOCAL_CONNECTION_ID) yield* await this.#earlierEvents
     const retainedEvents = [...watch.events]
     const newEvents = watchEvents<ClusterEvent>((listener) => watch.onEvent(listener), signal)
@@ -71,10 +71,10 @@ export class ClusterWatches {
     const { localNodes, eventStore } = this.#options
     if (eventStore === undefined || localNodes?.read().length === 0) return
     this.#unsubscribeFromNodes()
-    this.#watchFor(LOCAL_CONNECTION_ID).startRecording((event) => eventStore.add(event))
+    this.#getOrCreateWatch(LOCAL_CONNECTION_ID).startRecording((event) => eventStore.add(event))
   }
 
-  #watchFor(connectionId: ConnectionId): ClusterWatch {
+  #getOrCreateWatch(connectionId: ConnectionId): ClusterWatch {
     const existingWatch = this.#watches.get(connectionId)
     if (existingWatch !== undefined) return existingWatch
     const { access, clock, localNodes } = this.#options

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { MapPartition } from '#contract/cluster-map'
 import { type ClusterSnapshot, compareSnapshots } from './compare-snapshots.ts'
-import { Outages } from './outages.ts'
+import { OutageTracker } from './outages.ts'
 
 const broker = (id: number, isDown = false) => ({ id, rack: null, isDown })
 const partitionLedBy = (leaderId: number, inSyncReplicas: number[], leaderEpoch = 4): MapPartition => ({
@@ -13,10 +13,10 @@ const partitionLedBy = (leaderId: number, inSyncReplicas: number[], leaderEpoch 
 })
 const snapshot = (
   partition: MapPartition,
-  options: { atMs?: number; down?: number } = {},
+  options: { atMs?: number; downBrokerId?: number } = {},
 ): ClusterSnapshot => ({
   atMs: options.atMs ?? 0,
-  brokers: [1, 2, 3].map((id) => broker(id, id === options.down)),
+  brokers: [1, 2, 3].map((id) => broker(id, id === options.downBrokerId)),
   topics: [{ name: 'orders', isInternal: false, partitions: [partition] }],
 })
 
@@ -30,7 +30,7 @@ describe('compareSnapshots', () => {
   it('returns broker changes before partition changes', () => {
     const changes = compareSnapshots(
       snapshot(partitionLedBy(1, [1, 2, 3])),
-      snapshot(partitionLedBy(2, [2, 3], 5), { down: 1 }),
+      snapshot(partitionLedBy(2, [2, 3], 5), { downBrokerId: 1 }),
     )
     expect(changes).toEqual([
       { kind: 'broker', brokerId: 1, change: 'fenced' },
@@ -60,16 +60,16 @@ describe('compareSnapshots', () => {
 
 describe('a partition outage', () => {
   it('starts when the leader goes down, and ends when a new leader is elected', () => {
-    const outages = new Outages()
-    expect(outages.update(snapshot(partitionLedBy(1, [1, 2]), { atMs: 100 }))).toEqual([])
-    expect(outages.latestOutage).toBeNull()
-    outages.update(snapshot(partitionLedBy(1, [1, 2]), { atMs: 500, down: 1 }))
-    expect(outages.latestOutage).toMatchObject({ sinceMs: 500, untilMs: null, openCount: 1 })
-    outages.update(snapshot(partitionLedBy(-1, [1, 2]), { atMs: 900, down: 1 }))
-    expect(outages.update(snapshot(partitionLedBy(2, [2]), { atMs: 2_100, down: 1 }))).toEqual([
+    const outageTracker = new OutageTracker()
+    expect(outageTracker.update(snapshot(partitionLedBy(1, [1, 2]), { atMs: 100 }))).toEqual([])
+    expect(outageTracker.latestOutage).toBeNull()
+    outageTracker.update(snapshot(partitionLedBy(1, [1, 2]), { atMs: 500, downBrokerId: 1 }))
+    expect(outageTracker.latestOutage).toMatchObject({ sinceMs: 500, untilMs: null, openCount: 1 })
+    outageTracker.update(snapshot(partitionLedBy(-1, [1, 2]), { atMs: 900, downBrokerId: 1 }))
+    expect(outageTracker.update(snapshot(partitionLedBy(2, [2]), { atMs: 2_100, downBrokerId: 1 }))).toEqual([
       { kind: 'available', topic: 'orders', partition: 0, afterMs: 1_600 },
     ])
-    expect(outages.latestOutage).toEqual({
+    expect(outageTracker.latestOutage).toEqual({
       sinceMs: 500,
       untilMs: 2_100,
       partitionCount: 1,
@@ -79,9 +79,9 @@ describe('a partition outage', () => {
   })
 
   it('ends when the topic is deleted', () => {
-    const outages = new Outages()
-    outages.update(snapshot(partitionLedBy(-1, []), { atMs: 1 }))
-    outages.update({ ...snapshot(partitionLedBy(1, [1]), { atMs: 9 }), topics: [] })
-    expect(outages.latestOutage).toMatchObject({ openCount: 0, untilMs: 9 })
+    const outageTracker = new OutageTracker()
+    outageTracker.update(snapshot(partitionLedBy(-1, []), { atMs: 1 }))
+    outageTracker.update({ ...snapshot(partitionLedBy(1, [1]), { atMs: 9 }), topics: [] })
+    expect(outageTracker.latestOutage).toMatchObject({ openCount: 0, untilMs: 9 })
   })
 })

@@ -118,8 +118,9 @@ function comparePartition(
 }
 
 /**
- * Returns true if a new leader epoch with the same leader means an election. Some Kafka versions also increase the
- * epoch when the ISR shrinks, so the ISR must be unchanged.
+ * For a partition whose leader epoch has increased while its leader stayed the same, returns true if the cause was an
+ * election. Some Kafka versions also increase the epoch when the ISR shrinks, so only an unchanged ISR indicates an
+ * election.
  */
 function isElection(previousPartition: MapPartition, currentPartition: MapPartition): boolean {
   return haveSameIds(previousPartition.inSync, currentPartition.inSync)

@@ -20,16 +20,16 @@ afterAll(async () => {
   await cluster.stop()
 })
 
-it('reports a coordinator move once, when the new coordinator responds', async () => {
+it('reports a coordinator change only once, after the new coordinator has responded', async () => {
   const { signal } = new AbortController()
   const consumer = client.consumer({ groupId: GROUP, sessionTimeoutMs: 60_000 })
   await consumer.subscribe([TOPIC])
   const describeGroup = async () => (await client.admin.describeGroups([GROUP]))[0]
-  const joinGroup = async () => {
+  const pollAndGetGroupState = async () => {
     await consumer.poll({ maxWaitMs: 100 })
     return (await describeGroup())?.state
   }
-  await expect.poll(joinGroup).toBe('Stable')
+  await expect.poll(pollAndGetGroupState).toBe('Stable')
   const coordinatorMoves: ClusterEventDetail[] = []
   const tracker = new CoordinatorTracker({
     client: () => client,

@@ -29,7 +29,7 @@ export interface CoordinatorTrackerOptions {
 export class CoordinatorTracker {
   readonly #options: CoordinatorTrackerOptions
   /** The coordinator's broker id for each non-empty group. */
-  #coordinators = new Map<string, number>()
+  #coordinatorIdsByGroup = new Map<string, number>()
 
   constructor(options: CoordinatorTrackerOptions) {
     this.#options = options
@@ -37,12 +37,12 @@ export class CoordinatorTracker {
 
   /**
    * Reads the current coordinators. Keeps the cached coordinators if a broker does not respond. After a broker failure,
-   * wait for `awaitNewCoordinators` to finish before you call this method. An earlier call would cache the new
+   * wait for `awaitNewCoordinators` to finish before you call this method. Otherwise, this method would cache the new
    * coordinator, and the move would never be reported.
    */
   async refresh(signal: AbortSignal): Promise<void> {
     const requestOptions = { signal, timeoutMs: CHECK_TIMEOUT_MS }
-    const admin = this.#admin()
+    const admin = this.#getAdminOrNull()
     if (admin === null) return
     const listing = await admin.listGroups(requestOptions).catch(() => null) // null if no broker responds
     if (listing === null || listing.failedBrokers.length > 0) return
@@ -50,10 +50,12 @@ export class CoordinatorTracker {
     const groups = await admin.describeGroups(groupIds, requestOptions).catch(() => null) // the next refresh tries again
     if (groups === null || groups.some(({ error }) => error !== null)) return
     const activeGroups = groups.filter(({ members }) => members.length > 0)
-    this.#coordinators = new Map(activeGroups.map(({ groupId, coordinatorId }) => [groupId, coordinatorId]))
+    this.#coordinatorIdsByGroup = new Map(
+      activeGroups.map(({ groupId, coordinatorId }) => [groupId, coordinatorId]),
+    )
   }
 
-  #admin(): KafkaClient['admin'] | null {
+  #getAdminOrNull(): KafkaClient['admin'] | null {
     try {
       return this.#options.client().admin
     } catch {
@@ -74,11 +76,11 @@ export class CoordinatorTracker {
     const { clock, onMoved } = this.#options
     const deadlineMs = clock.monotonicMs() + NEW_COORDINATOR_TIMEOUT_MS
     const pendingGroups = new Map(
-      [...this.#coordinators].filter(([, brokerId]) => formerLeaderIds.has(brokerId)),
+      [...this.#coordinatorIdsByGroup].filter(([, brokerId]) => formerLeaderIds.has(brokerId)),
     )
     while (pendingGroups.size > 0 && !signal.aborted && clock.monotonicMs() < deadlineMs) {
       const requestOptions = { signal, timeoutMs: CHECK_TIMEOUT_MS }
-      const admin = this.#admin()
+      const admin = this.#getAdminOrNull()
       if (admin === null) return
       const groups = await admin.describeGroups([...pendingGroups.keys()], requestOptions).catch(() => []) // retry until the timeout
       for (const { groupId, error, coordinatorId: to } of groups) {
@@ -86,8 +88,8 @@ export class CoordinatorTracker {
         if (error !== null || oldCoordinatorId === undefined) continue
         pendingGroups.delete(groupId)
         // One broker failure can cause several calls of this method. Report each move only once.
-        if (oldCoordinatorId === to || this.#coordinators.get(groupId) !== oldCoordinatorId) continue
-        this.#coordinators.set(groupId, to)
+        if (oldCoordinatorId === to || this.#coordinatorIdsByGroup.get(groupId) !== oldCoordinatorId) continue
+        this.#coordinatorIdsByGroup.set(groupId, to)
         onMoved({ kind: 'coordinator', groupId, from: oldCoordinatorId, to })
       }
       await delay(clock, CHECK_INTERVAL_MS, signal).catch(() => {}) // rejects only if `signal` is aborted, which ends the loop

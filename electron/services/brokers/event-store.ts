@@ -33,8 +33,9 @@ export class EventStore {
   }
 
   /**
-   * Returns the latest stored events, oldest first. Their sequence numbers are shifted so that the last one is 0, which
-   * sorts them before the events of the current app run. Returns an empty list if the database query fails.
+   * Returns the latest stored events, oldest first. The events are renumbered so that the last one has the sequence
+   * number 0. They therefore sort before the events of the current app run. Returns an empty list if the database query
+   * fails.
    */
   async load(): Promise<readonly ClusterEvent[]> {
     try {
@@ -48,7 +49,7 @@ export class EventStore {
         })
         .toReversed()
     } catch (error) {
-      this.#logger.warn('the events of the local cluster were not loaded', { error: describeError(error) })
+      this.#logger.warn('could not load the events of the local cluster', { error: describeError(error) })
       return []
     }
   }
@@ -74,7 +75,7 @@ export class EventStore {
           [MAX_RETAINED_EVENTS],
         )
       } catch (error) {
-        this.#logger.warn('events of the local cluster were lost', { error: describeError(error) })
+        this.#logger.warn('could not write the events of the local cluster', { error: describeError(error) })
       }
     }
   }

@@ -7,7 +7,7 @@ import type { ClusterSnapshot } from './compare-snapshots.ts'
 
 type RecoveredPartition = Extract<ClusterEventDetail, { readonly kind: 'available' }>
 
-export class Outages {
+export class OutageTracker {
   readonly #leaderlessSinceMs = new Map<string, number>()
   #outageStartMs = 0
   #outageEndMs: number | null = null
@@ -41,9 +41,9 @@ export class Outages {
         const key = `${name}/${partition}`
         const sinceMs = this.#leaderlessSinceMs.get(key)
         partitionKeys.add(key)
-        if (!hasLeader && sinceMs === undefined) this.#addPartition(key, snapshot.atMs)
+        if (!hasLeader && sinceMs === undefined) this.#markLeaderless(key, snapshot.atMs)
         if (!hasLeader || sinceMs === undefined) continue
-        const afterMs = this.#removePartition(key, { sinceMs, atMs: snapshot.atMs })
+        const afterMs = this.#markRecovered(key, { sinceMs, atMs: snapshot.atMs })
         recoveredPartitions.push({ kind: 'available', topic: name, partition, afterMs })
       }
     }
@@ -54,7 +54,7 @@ export class Outages {
     return recoveredPartitions
   }
 
-  #addPartition(key: string, atMs: number): void {
+  #markLeaderless(key: string, atMs: number): void {
     if (this.#leaderlessSinceMs.size === 0) {
       this.#outageStartMs = atMs
       this.#outageEndMs = null
@@ -65,10 +65,10 @@ export class Outages {
     this.#affectedPartitionCount += 1
   }
 
-  #removePartition(key: string, times: { readonly sinceMs: number; readonly atMs: number }): number {
-    const afterMs = Math.max(0, times.atMs - times.sinceMs)
+  #markRecovered(key: string, times: { readonly sinceMs: number; readonly atMs: number }): number {
+    const downtimeMs = Math.max(0, times.atMs - times.sinceMs)
     this.#leaderlessSinceMs.delete(key)
-    this.#longestDowntimeMs = Math.max(this.#longestDowntimeMs, afterMs)
-    return afterMs
+    this.#longestDowntimeMs = Math.max(this.#longestDowntimeMs, downtimeMs)
+    return downtimeMs
   }
 }

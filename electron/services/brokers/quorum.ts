@@ -46,7 +46,8 @@ export function toQuorumError(error: unknown): unknown {
     )
   }
   if (!NO_CONTROLLER_ERRORS.has(error.errorName)) return error
-  // Not marked as retriable: the UI should show the message at once, and it polls the quorum anyway.
+  // The error is not marked as retriable, so that the UI shows the message immediately. The UI retries anyway, because
+  // it polls the quorum.
   return new AppError(
     'timeout',
     'The controller does not respond: the quorum has no leader, or the brokers cannot reach it.',
@@ -55,8 +56,8 @@ export function toQuorumError(error: unknown): unknown {
 }
 
 /**
- * A broker returns these errors if it cannot reach a controller. The client returns them if the broker does not
- * respond.
+ * The errors that mean that no controller responded. A broker returns them if it cannot reach a controller, and the
+ * client throws them if the broker itself does not respond.
  */
 const NO_CONTROLLER_ERRORS: ReadonlySet<string> = new Set([
   'REQUEST_TIMED_OUT',

@@ -2,8 +2,8 @@
 import { type KafkaClient, KafkaError } from '#broker'
 
 /**
- * Timeout for finding the controller. It is short, because the cluster summary waits for the whole timeout if the
- * quorum has no leader.
+ * Timeout for finding the controller. Keep it short: if the quorum has no leader, the cluster summary is delayed by the
+ * whole timeout.
  */
 const CONTROLLER_TIMEOUT_MS = 1_000
 

@@ -53,7 +53,7 @@ describe('readPlacement', () => {
     expect(admin.requestedBrokers).toEqual([1, 2])
   })
 
-  it('uses any broker of a remote cluster, and fails after the last attempt', async () => {
+  it('lets the client choose the broker for a remote cluster, and fails after three attempts', async () => {
     const admin = createFakeAdmin([], timeoutError)
     await expect(readPlacement(admin, { nodes: [], signal })).rejects.toBe(timeoutError)
     expect(admin.requestedBrokers).toEqual(['any', 'any', 'any'])

@@ -2,9 +2,9 @@
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
-import { kafkaCommand } from '../cluster-access.ts'
+import { formatKafkaCommand } from '../cluster-access.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
-import { readOrExplain } from './read-or-explain.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type AclChange = Extract<ClusterChange, { acl: Acl }>
 
@@ -42,7 +42,7 @@ async function describeAclChanges(
 
 /** Returns the keys of all ACLs, or the reason why they cannot be read. */
 async function readAclKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string> | string> {
-  const acls = await readOrExplain('Reading the ACLs', client.admin.describeAcls({ signal }), signal)
+  const acls = await resultOrErrorMessage('Reading the ACLs', client.admin.describeAcls({ signal }), signal)
   return typeof acls === 'string' ? acls : new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
 }
 
@@ -61,9 +61,9 @@ function describeAclChange(
     property: `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}${acl.host === ACL_WILDCARD ? '' : ` from ${acl.host}`}`,
     before: exists ? permission : null,
     after: isCreation ? permission : 'none', // not null: the UI hides `property` if `after` is null
-    consequence: consequenceOf(isCreation, acl),
+    consequence: describeConsequence(isCreation, acl),
     isPermanent: false,
-    command: kafkaCommand(address, aclCommand(isCreation ? '--add' : '--remove', acl)),
+    command: formatKafkaCommand(address, aclCommand(isCreation ? '--add' : '--remove', acl)),
     undo: { type: isCreation ? 'deleteAcl' : 'createAcl', acl },
     problem: typeof aclKeysOrError === 'string' ? aclKeysOrError : checkAclExistence(isCreation, exists),
   }
@@ -74,8 +74,8 @@ function checkAclExistence(isCreation: boolean, exists: boolean): string | null 
   return null
 }
 
-function consequenceOf(isCreation: boolean, { permission }: Acl): string {
+function describeConsequence(isCreation: boolean, { permission }: Acl): string {
   if (permission === 'DENY')
     return isCreation ? 'Takes precedence over every Allow ACL.' : 'Matching Allow ACLs take effect again.'
-  return isCreation ? 'Applies immediately.' : 'Clients that need this ACL fail immediately.'
+  return isCreation ? 'Applies immediately.' : 'Clients that depend on this ACL lose access immediately.'
 }

@@ -1,6 +1,6 @@
 /** Adds partitions to a topic. */
 import type { ClusterChange } from '#contract/changes'
-import { kafkaCommand } from '../cluster-access.ts'
+import { formatKafkaCommand } from '../cluster-access.ts'
 import { waitForLeaders } from '../wait-for-leaders.ts'
 import type { ChangeHandler } from './change-handler.ts'
 
@@ -21,7 +21,7 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
         consequence:
           'Existing record keys may map to different partitions afterwards. The partition count cannot be reduced.',
         isPermanent: true,
-        command: kafkaCommand(address, [
+        command: formatKafkaCommand(address, [
           'kafka-topics.sh',
           '--alter',
           '--topic',

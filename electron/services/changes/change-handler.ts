@@ -1,4 +1,4 @@
-/** The functions that describe and apply one type of change. Each type has a file in this folder. */
+/** A change handler describes and applies one type of change. The handlers are in the other files of this folder. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { ClusterChange } from '#contract/changes'

@@ -9,7 +9,7 @@ import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { createConnections, saveConnection } from '../../testing/connections-fixture.ts'
-import type { ActivityRecord } from '../cluster-access.ts'
+import type { NewActivityEntry } from '../cluster-access.ts'
 import { createChangesService } from './changes-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-changes-'))
@@ -17,22 +17,22 @@ const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
 let connections: ReturnType<typeof createConnections>
-let unprotectedId: ConnectionId
-const activityLog: ActivityRecord[] = []
+let unprotectedConnectionId: ConnectionId
+const activityEntries: NewActivityEntry[] = []
 
 const createService = () =>
   createChangesService(connections, {
     plans: new StagedChangesStore(dataDirectory, silentLogger),
-    nameOf: (id) => connections.nameOf(id),
+    getConnectionName: (id) => connections.getName(id),
     clock: systemRuntime.clock,
   })
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
-  connections = createConnections(dataDirectory, (entry) => activityLog.push(entry))
-  unprotectedId = await saveConnection(connections, cluster.bootstrap, 'open')
+  connections = createConnections(dataDirectory, (entry) => activityEntries.push(entry))
+  unprotectedConnectionId = await saveConnection(connections, cluster.bootstrap, 'open')
 })
-beforeEach(() => void activityLog.splice(0))
+beforeEach(() => void activityEntries.splice(0))
 afterAll(async () => {
   await connections.dispose()
   await cluster.stop()
@@ -41,12 +41,12 @@ afterAll(async () => {
 
 async function createTopic(name: string): Promise<string> {
   await connections
-    .client(unprotectedId)
+    .client(unprotectedConnectionId)
     .admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1 }])
   return name
 }
 
-const setRetention = (topic: string, value: string | null): ClusterChange => ({
+const retentionChangeFor = (topic: string, value: string | null): ClusterChange => ({
   type: 'topicConfig',
   topic,
   config: 'retention.ms',
@@ -60,8 +60,11 @@ async function readStagedChanges(connectionId: ConnectionId): Promise<readonly C
 
 describe('changes', () => {
   it('fail with an explanation if they set a config of a deleted topic', async () => {
-    const changes = [{ change: setRetention('deleted', null) }]
-    const [result] = await createService().apply({ connectionId: unprotectedId, changes }, context())
+    const changes = [{ change: retentionChangeFor('deleted', null) }]
+    const [result] = await createService().apply(
+      { connectionId: unprotectedConnectionId, changes },
+      context(),
+    )
     expect(result?.error).toBe(
       'Topic deleted does not exist, so its config cannot be changed. It may have been deleted.',
     )
@@ -70,13 +73,16 @@ describe('changes', () => {
   it('are previewed with the current value, the consequence and the CLI command', async () => {
     const topic = await createTopic('described')
     const changes: ClusterChange[] = [
-      setRetention(topic, '60000'),
+      retentionChangeFor(topic, '60000'),
       { type: 'addPartitions', topic, partitionCount: 3 },
       { type: 'deleteTopic', topic },
-      setRetention(topic, 'soon'),
+      retentionChangeFor(topic, 'soon'),
       { type: 'addPartitions', topic: 'missing', partitionCount: 3 },
     ]
-    const previews = await createService().preview({ connectionId: unprotectedId, changes }, context())
+    const previews = await createService().preview(
+      { connectionId: unprotectedConnectionId, changes },
+      context(),
+    )
     expect(previews).toMatchObject([
       { property: 'retention.ms', before: '604800000', after: '60000', isPermanent: true, problem: null },
       { before: '1', after: '3', problem: null },
@@ -93,39 +99,42 @@ describe('changes', () => {
     const topic = await createTopic('undone')
     const service = createService()
     const apply = (change: ClusterChange, expectedBefore?: string) =>
-      service.apply({ connectionId: unprotectedId, changes: [{ change, expectedBefore }] }, context())
-    const [result] = await apply(setRetention(topic, '60000'))
-    expect(result).toMatchObject({ state: 'done', error: null, undo: setRetention(topic, null) })
-    expect(activityLog).toMatchObject([
+      service.apply(
+        { connectionId: unprotectedConnectionId, changes: [{ change, expectedBefore }] },
+        context(),
+      )
+    const [result] = await apply(retentionChangeFor(topic, '60000'))
+    expect(result).toMatchObject({ state: 'done', error: null, undo: retentionChangeFor(topic, null) })
+    expect(activityEntries).toMatchObject([
       { action: 'Change config', before: 'retention.ms=604800000', after: 'retention.ms=60000', error: null },
     ])
     await expect
-      .poll(() => apply(setRetention(topic, '70000'), '604800000'))
+      .poll(() => apply(retentionChangeFor(topic, '70000'), '604800000'))
       .toMatchObject([
         { state: 'failed', error: expect.stringContaining('Changed by another user to 60000') },
       ])
-    const [undoResult] = await apply(setRetention(topic, null))
-    expect(undoResult).toMatchObject({ state: 'done', undo: setRetention(topic, '60000') })
+    const [undoResult] = await apply(retentionChangeFor(topic, null))
+    expect(undoResult).toMatchObject({ state: 'done', undo: retentionChangeFor(topic, '60000') })
   })
 
-  it('delete topics last, and only if all other changes succeeded', async () => {
+  it('that delete a topic run last, and only if all other changes have succeeded', async () => {
     const topicToDelete = await createTopic('kept')
     const service = createService()
     const changes = (value: string) => [
       { change: { type: 'deleteTopic', topic: topicToDelete } as const },
-      { change: setRetention('undone', value) },
+      { change: retentionChangeFor('undone', value) },
     ]
     const failedResults = await service.apply(
-      { connectionId: unprotectedId, changes: changes('soon') },
+      { connectionId: unprotectedConnectionId, changes: changes('soon') },
       context(),
     )
     expect(failedResults.map(({ state }) => state)).toEqual(['skipped', 'failed'])
     const successfulResults = await service.apply(
-      { connectionId: unprotectedId, changes: changes('80000') },
+      { connectionId: unprotectedConnectionId, changes: changes('80000') },
       context(),
     )
     expect(successfulResults.map(({ state }) => state)).toEqual(['done', 'done'])
-    expect(activityLog.map(({ action }) => action)).toEqual([
+    expect(activityEntries.map(({ action }) => action)).toEqual([
       'Change config',
       'Change config',
       'Delete topic',
@@ -136,30 +145,32 @@ describe('changes', () => {
 describe('the list of staged changes', () => {
   it('survives a restart, keeps one change per target, and drops changes once they are applied', async () => {
     const topic = await createTopic('staged')
-    const retentionChange = setRetention(topic, '60000')
-    const addPartitions: ClusterChange = { type: 'addPartitions', topic, partitionCount: 2 }
+    const retentionChange = retentionChangeFor(topic, '60000')
+    const addPartitionsChange: ClusterChange = { type: 'addPartitions', topic, partitionCount: 2 }
     await createService().stage(
-      { connectionId: unprotectedId, changes: [retentionChange, addPartitions] },
+      { connectionId: unprotectedConnectionId, changes: [retentionChange, addPartitionsChange] },
       context(),
     )
     await createService().stage(
-      { connectionId: unprotectedId, changes: [setRetention(topic, '70000')] },
+      { connectionId: unprotectedConnectionId, changes: [retentionChangeFor(topic, '70000')] },
       context(),
     )
-    await expect(readStagedChanges(unprotectedId)).resolves.toEqual([
-      setRetention(topic, '70000'),
-      addPartitions,
+    await expect(readStagedChanges(unprotectedConnectionId)).resolves.toEqual([
+      retentionChangeFor(topic, '70000'),
+      addPartitionsChange,
     ])
     await createService().apply(
-      { connectionId: unprotectedId, changes: [{ change: addPartitions }] },
+      { connectionId: unprotectedConnectionId, changes: [{ change: addPartitionsChange }] },
       context(),
     )
-    await expect(readStagedChanges(unprotectedId)).resolves.toEqual([setRetention(topic, '70000')])
+    await expect(readStagedChanges(unprotectedConnectionId)).resolves.toEqual([
+      retentionChangeFor(topic, '70000'),
+    ])
     await createService().unstage(
-      { connectionId: unprotectedId, targets: [`topicConfig/${topic}/retention.ms`] },
+      { connectionId: unprotectedConnectionId, targets: [`topicConfig/${topic}/retention.ms`] },
       context(),
     )
-    await expect(readStagedChanges(unprotectedId)).resolves.toEqual([])
+    await expect(readStagedChanges(unprotectedConnectionId)).resolves.toEqual([])
   })
 })
 
@@ -176,7 +187,7 @@ describe('write protection', () => {
       await expect(
         createService().apply({ connectionId, changes, confirmation }, context()),
       ).rejects.toMatchObject({ code })
-      expect(activityLog).toEqual([])
+      expect(activityEntries).toEqual([])
     },
   )
 
@@ -189,7 +200,7 @@ describe('write protection', () => {
         { connectionId, changes: changes.map((change) => ({ change })), confirmation },
         context(),
       )
-    const changesToTwoTopics = [setRetention(topic, '60000'), setRetention('staged', '60000')]
+    const changesToTwoTopics = [retentionChangeFor(topic, '60000'), retentionChangeFor('staged', '60000')]
     await expect(apply(changesToTwoTopics, topic)).rejects.toMatchObject({ code: 'confirmation-required' })
     await expect(apply(changesToTwoTopics, 'cluster typed')).resolves.toMatchObject([
       { state: 'done' },

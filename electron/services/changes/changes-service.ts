@@ -8,14 +8,14 @@ import {
   type ChangePreview,
   type ChangeResult,
   type ClusterChange,
-  confirmationNameOf,
+  getConfirmationText,
   isPermanentDeletion,
   MAX_CHANGES,
 } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import type { StagedChangesStore } from '../../store/staged-changes-store.ts'
-import { asAppErrors, type ClusterAccess, toAppError } from '../cluster-access.ts'
+import { type ClusterAccess, toAppError, withAppErrors } from '../cluster-access.ts'
 import { watchValue } from '../watch.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'
@@ -55,25 +55,25 @@ const HANDLERS: Handlers = {
  * Returns the handler for a change. The cast is safe, because `HANDLERS` maps each change type to the handler for that
  * type. TypeScript cannot infer this.
  */
-function handlerOf(change: ClusterChange): ChangeHandler<ClusterChange> {
+function getHandler(change: ClusterChange): ChangeHandler<ClusterChange> {
   return HANDLERS[change.type] as unknown as ChangeHandler<ClusterChange>
 }
 
-const targetOf = (change: ClusterChange) => handlerOf(change).targetOf(change)
+const targetOf = (change: ClusterChange) => getHandler(change).targetOf(change)
 
-type Changes = AppServices['changes']
-type ApplyInput = Parameters<Changes['apply']>[0]
+type ChangesService = AppServices['changes']
+type ApplyInput = Parameters<ChangesService['apply']>[0]
 
 export interface ChangesOptions {
   readonly plans: StagedChangesStore
-  readonly nameOf: (connectionId: ConnectionId) => string
+  readonly getConnectionName: (connectionId: ConnectionId) => string
   readonly clock: Clock
 }
 
 export function createChangesService(
   access: ClusterAccess,
-  { plans, nameOf, clock }: ChangesOptions,
-): Changes {
+  { plans, getConnectionName, clock }: ChangesOptions,
+): ChangesService {
   const passwords = new StagedPasswords()
   const createContext = (
     connectionId: ConnectionId,
@@ -82,7 +82,7 @@ export function createChangesService(
   ): ChangeContext => ({
     client: access.client(connectionId),
     address: access.address(connectionId),
-    changes: changes.map((change) => passwords.restore(connectionId, change)),
+    changes: changes.map((change) => passwords.withStoredPassword(connectionId, change)),
     clock,
     signal,
   })
@@ -100,11 +100,16 @@ export function createChangesService(
         signal,
       ),
     stage: async ({ connectionId, changes }) => {
-      const byTarget = new Map(plans.get(connectionId).map((change) => [targetOf(change), change]))
-      for (const change of changes) byTarget.set(targetOf(change), change)
-      if (byTarget.size > MAX_CHANGES)
-        throw new AppError('invalid-input', `At most ${MAX_CHANGES} changes can be staged. Apply some first.`)
-      const plan = [...byTarget.values()].map((change) => passwords.extractPassword(connectionId, change))
+      const changesByTarget = new Map(plans.get(connectionId).map((change) => [targetOf(change), change]))
+      for (const change of changes) changesByTarget.set(targetOf(change), change)
+      if (changesByTarget.size > MAX_CHANGES)
+        throw new AppError(
+          'invalid-input',
+          `At most ${MAX_CHANGES} changes can be staged. Apply some of the staged changes first.`,
+        )
+      const plan = [...changesByTarget.values()].map((change) =>
+        passwords.extractPassword(connectionId, change),
+      )
       plans.put(connectionId, plan)
       return {}
     },
@@ -113,16 +118,16 @@ export function createChangesService(
       return {}
     },
     preview: ({ connectionId, changes }, { signal }) =>
-      asAppErrors('Reading the current values', async () => {
-        const descriptions = await describeAll(createContext(connectionId, changes, signal))
+      withAppErrors('Reading the current values', async () => {
+        const descriptions = await describeChanges(createContext(connectionId, changes, signal))
         return changes.map((change, index) => toPreview(change, descriptions[index]))
       }),
     apply: (input, { signal }) =>
-      asAppErrors('Applying the changes', async () => {
+      withAppErrors('Applying the changes', async () => {
         const { connectionId } = input
         const changes = input.changes.map(({ change }) => change)
-        checkWriteProtection(access, input, nameOf(connectionId))
-        const results = await applyAll(access, input, createContext(connectionId, changes, signal))
+        checkWriteProtection(access, input, getConnectionName(connectionId))
+        const results = await applyChanges(access, input, createContext(connectionId, changes, signal))
         unstage(
           connectionId,
           new Set(results.filter(({ state }) => state === 'done').map(({ target }) => target)),
@@ -136,13 +141,13 @@ export function createChangesService(
 function checkWriteProtection(access: ClusterAccess, input: ApplyInput, connectionName: string): void {
   const { connectionId, confirmation } = input
   const changes = input.changes.map(({ change }) => change)
-  const objectName = confirmationNameOf(changes, connectionName)
+  const objectName = getConfirmationText(changes, connectionName)
   const action = changes.length === 1 ? 'make this change' : `make ${changes.length} changes`
-  access.guard({ connectionId, action, objectName, confirmation })
+  access.checkWriteProtection({ connectionId, action, objectName, confirmation })
 }
 
 /** Reads the current values and returns one description for each change, in the same order. */
-async function describeAll(context: ChangeContext): Promise<readonly (ChangeDescription | undefined)[]> {
+async function describeChanges(context: ChangeContext): Promise<readonly (ChangeDescription | undefined)[]> {
   const { changes } = context
   const descriptions = new Map<ClusterChange, ChangeDescription>()
   await Promise.all(
@@ -150,7 +155,7 @@ async function describeAll(context: ChangeContext): Promise<readonly (ChangeDesc
       const changesOfType = changes.filter((change) => change.type === type)
       const [first] = changesOfType
       if (first === undefined) return
-      const descriptionsOfType = await handlerOf(first).describe(changesOfType, context)
+      const descriptionsOfType = await getHandler(first).describe(changesOfType, context)
       for (const [index, description] of descriptionsOfType.entries()) {
         const change = changesOfType[index]
         if (change !== undefined) descriptions.set(change, description)
@@ -167,36 +172,38 @@ function toPreview(change: ClusterChange, description: ChangeDescription | undef
 }
 
 /** Applies all changes. Permanent deletions run last, and only if all other changes succeeded. */
-async function applyAll(
+async function applyChanges(
   access: ClusterAccess,
   { connectionId, changes }: ApplyInput,
   context: ChangeContext,
 ): Promise<ChangeResult[]> {
-  const descriptions = await describeAll(context)
+  const descriptions = await describeChanges(context)
   const results = new Map<number, ChangeResult>()
-  const isDeletionAt = (index: number) => {
+  const isPermanentDeletionAt = (index: number) => {
     const requestedChange = changes[index]
     return requestedChange !== undefined && isPermanentDeletion(requestedChange.change)
   }
-  const applyOrder = [...changes.keys()].sort((a, b) => Number(isDeletionAt(a)) - Number(isDeletionAt(b)))
-  const hasNonDeletions = applyOrder.some((index) => !isDeletionAt(index))
+  const applyOrder = [...changes.keys()].sort(
+    (a, b) => Number(isPermanentDeletionAt(a)) - Number(isPermanentDeletionAt(b)),
+  )
+  const hasNonDeletions = applyOrder.some((index) => !isPermanentDeletionAt(index))
   let haveNonDeletionsSucceeded = true
   for (const index of applyOrder) {
     const requestedChange = changes[index]
     const description = descriptions[index]
     if (requestedChange === undefined || description === undefined) continue
     const target = targetOf(requestedChange.change)
-    if (isDeletionAt(index) && hasNonDeletions && !haveNonDeletionsSucceeded) {
+    if (isPermanentDeletionAt(index) && hasNonDeletions && !haveNonDeletionsSucceeded) {
       const error = 'Not deleted, because another change failed.'
       results.set(index, { target, state: 'skipped', error, undo: null })
       continue
     }
-    const error = await applyOne(
+    const error = await applyChange(
       { ...requestedChange, change: context.changes[index] ?? requestedChange.change },
       description,
       context,
     )
-    if (!isDeletionAt(index) && error !== null) haveNonDeletionsSucceeded = false
+    if (!isPermanentDeletionAt(index) && error !== null) haveNonDeletionsSucceeded = false
     const undo = error === null ? await findUndoChange(requestedChange.change, description, context) : null
     access.recordActivity({
       connectionId,
@@ -220,7 +227,7 @@ async function applyAll(
 }
 
 /** Applies one change. Returns the error message, or null on success. */
-async function applyOne(
+async function applyChange(
   { change, expectedBefore }: ApplyInput['changes'][number],
   { before, problem }: ChangeDescription,
   context: ChangeContext,
@@ -230,7 +237,7 @@ async function applyOne(
   if (change.type !== 'deleteTopic' && expectedBefore !== undefined && expectedBefore !== before)
     return `Changed by another user to ${before ?? 'nothing'}. Check the change and apply it again.`
   try {
-    await handlerOf(change).apply(change, context)
+    await getHandler(change).apply(change, context)
     return null
   } catch (error) {
     if (context.signal.aborted) throw error
@@ -245,7 +252,7 @@ async function findUndoChange(
   { undo }: ChangeDescription,
   context: ChangeContext,
 ): Promise<ClusterChange | null> {
-  const { findUndo } = handlerOf(change)
+  const { findUndo } = getHandler(change)
   // The change has already succeeded, so ignore a failure of `findUndo`. The only effect is that the change cannot be
   // undone.
   return findUndo === undefined ? undo : findUndo(change, context).catch(() => null)

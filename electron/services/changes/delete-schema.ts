@@ -4,7 +4,7 @@ import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
 import { inParallel } from '../in-parallel.ts'
 import { type RegistryReader, subjectPath } from '../registry-reader.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
-import { createRegistryReader, curlCommand, describeEach } from './registry-change.ts'
+import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type DeleteSchema = Extract<ClusterChange, { type: 'deleteSchema' }>
 
@@ -14,8 +14,8 @@ const MAX_PARALLEL_REQUESTS = 8
 export const deleteSchema: ChangeHandler<DeleteSchema> = {
   targetOf: ({ subject, version }) => `deleteSchema/${subject}/${version ?? 'all'}`,
   describe: (changes, context) =>
-    describeEach(changes, context, {
-      textOf: (change) => ({
+    describeRegistryChanges(changes, context, {
+      createBaseDescription: (change) => ({
         action: change.isPermanent ? 'Delete schema permanently' : 'Delete schema',
         objectName: change.subject,
         property: 'versions',
@@ -23,13 +23,13 @@ export const deleteSchema: ChangeHandler<DeleteSchema> = {
         after: null,
         consequence: change.isPermanent
           ? 'Consumers can no longer decode records with this schema.'
-          : 'Producers can no longer use the schema. Consumers still can.',
+          : 'Producers can no longer use the schema. Consumers can still decode records with it.',
         isPermanent: change.isPermanent,
         command: curlCommand(context, buildDeleteRequest(change)),
         undo: null,
         problem: null,
       }),
-      read: (change, registry) => describeVersions(change, registry, context),
+      readCurrentValues: (change, registry) => describeVersions(change, registry, context),
     }),
   apply: async (change, context) => {
     await createRegistryReader(context).client.request(z.unknown(), {
@@ -103,7 +103,7 @@ function checkVersionState(
   if (!containsVersion(allVersions)) return `${name} does not exist.`
   if (isPermanent)
     return containsVersion(activeVersions)
-      ? `${name} is in use. Delete it first, then delete it permanently.`
+      ? `${name} is still active. Soft-delete it before you delete it permanently.`
       : null
   return containsVersion(activeVersions) ? null : `${name} is already deleted.`
 }

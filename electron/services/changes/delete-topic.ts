@@ -1,7 +1,7 @@
 /** Deletes a topic with its records. */
 import type { KafkaClient, TopicMetadata } from '#broker'
 import type { ClusterChange } from '#contract/changes'
-import { kafkaCommand } from '../cluster-access.ts'
+import { formatKafkaCommand } from '../cluster-access.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
 import type { ChangeHandler } from './change-handler.ts'
 
@@ -13,24 +13,24 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
     const recordCounts = await countRecords(client, existingTopics, signal)
     return changes.map(({ topic }) => {
-      const count = recordCounts.get(topic)
+      const recordCount = recordCounts.get(topic)
       return {
         action: 'Delete topic',
         objectName: topic,
         property: 'records',
-        before: count === undefined ? null : String(count),
+        before: recordCount === undefined ? null : String(recordCount),
         after: null,
         consequence: 'Deletes the topic, its records and its configuration.',
         isPermanent: true,
-        command: kafkaCommand(address, ['kafka-topics.sh', '--delete', '--topic', topic]),
+        command: formatKafkaCommand(address, ['kafka-topics.sh', '--delete', '--topic', topic]),
         undo: null,
         problem: existingTopics.some(({ name }) => name === topic) ? null : `Topic ${topic} does not exist.`,
       }
     })
   },
   apply: async ({ topic }, { client, signal }) => {
-    const [result] = await client.admin.deleteTopics([topic], { signal })
-    if (result?.error) throw result.error
+    const [deleteResult] = await client.admin.deleteTopics([topic], { signal })
+    if (deleteResult?.error) throw deleteResult.error
   },
 }
 
@@ -55,11 +55,11 @@ async function countRecords(
   const recordCounts = new Map<string, number>()
   for (const [index, end] of endOffsets.entries()) {
     const start = startOffsets[index]
-    const count =
+    const recordCount =
       start === undefined || start.error !== null || end.error !== null
         ? Number.NaN
         : end.offset - start.offset
-    recordCounts.set(end.topic, (recordCounts.get(end.topic) ?? 0) + count)
+    recordCounts.set(end.topic, (recordCounts.get(end.topic) ?? 0) + recordCount)
   }
-  return new Map([...recordCounts].filter(([, count]) => !Number.isNaN(count)))
+  return new Map([...recordCounts].filter(([, recordCount]) => !Number.isNaN(recordCount)))
 }

@@ -1,17 +1,17 @@
 /** Sets or removes one client quota. */
 import type { ClusterChange } from '#contract/changes'
-import { entityComponents, entityKey, entityText } from '#contract/quotas'
-import { kafkaCommand } from '../cluster-access.ts'
+import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
+import { formatKafkaCommand } from '../cluster-access.ts'
 import { readQuotas } from '../read-quotas.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { readOrExplain } from './read-or-explain.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type QuotaChange = Extract<ClusterChange, { type: 'quota' }>
 
 export const quota: ChangeHandler<QuotaChange> = {
   targetOf: (change) => `quota/${entityKey(change.entity)}/${change.quota}`,
   describe: async (changes, { client, address, signal }) => {
-    const quotasOrError = await readOrExplain('Reading the quotas', readQuotas(client, signal), signal)
+    const quotasOrError = await resultOrErrorMessage('Reading the quotas', readQuotas(client, signal), signal)
     const quotasByEntity = new Map(
       typeof quotasOrError === 'string'
         ? []
@@ -21,7 +21,7 @@ export const quota: ChangeHandler<QuotaChange> = {
       const before = quotasByEntity.get(entityKey(change.entity))?.[change.quota] ?? null
       return {
         action: change.value === null ? 'Remove quota' : 'Set quota',
-        objectName: entityText(change.entity),
+        objectName: formatQuotaEntity(change.entity),
         property: change.quota,
         before: before === null ? null : String(before),
         after: String(change.value ?? 'none'),
@@ -30,14 +30,14 @@ export const quota: ChangeHandler<QuotaChange> = {
             ? 'A less specific quota applies, if one exists.'
             : 'Each broker throttles clients above this limit.',
         isPermanent: false,
-        command: kafkaCommand(address, buildCliArguments(change)),
+        command: formatKafkaCommand(address, buildCliArguments(change)),
         undo: { ...change, value: before },
         problem: typeof quotasOrError === 'string' ? quotasOrError : null,
       }
     })
   },
   apply: ({ entity, quota: key, value }, { client, signal }) =>
-    client.admin.alterQuota({ entity: entityComponents(entity), key, value }, { signal }),
+    client.admin.alterQuota({ entity: getEntityComponents(entity), key, value }, { signal }),
 }
 
 const CLI_ENTITY_TYPES = { user: 'users', 'client-id': 'clients', ip: 'ips' } as const
@@ -46,7 +46,7 @@ function buildCliArguments({ entity, quota: name, value }: QuotaChange): readonl
   return [
     'kafka-configs.sh',
     '--alter',
-    ...entityComponents(entity).flatMap(({ entityType, entityName }) => [
+    ...getEntityComponents(entity).flatMap(({ entityType, entityName }) => [
       '--entity-type',
       CLI_ENTITY_TYPES[entityType],
       ...(entityName === null ? ['--entity-default'] : ['--entity-name', entityName]),

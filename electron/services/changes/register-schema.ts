@@ -3,7 +3,12 @@ import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { nullIfNotFound, type RegistryReader, subjectPath } from '../registry-reader.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
-import { createRegistryReader, curlCommand, describeEach, schemaBody } from './registry-change.ts'
+import {
+  createRegistryReader,
+  curlCommand,
+  describeRegistryChanges,
+  toSchemaRequestBody,
+} from './registry-change.ts'
 
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
 
@@ -16,8 +21,8 @@ const CompatibilityResponse = z.object({
 export const registerSchema: ChangeHandler<RegisterSchema> = {
   targetOf: ({ subject }) => `registerSchema/${subject}`,
   describe: (changes, context) =>
-    describeEach(changes, context, {
-      textOf: (change) => ({
+    describeRegistryChanges(changes, context, {
+      createBaseDescription: (change) => ({
         action: 'Register schema',
         objectName: change.subject,
         property: 'schema',
@@ -29,7 +34,7 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
         undo: null,
         problem: null,
       }),
-      read: (change, registry) => describeVersions(change, registry, context),
+      readCurrentValues: (change, registry) => describeVersions(change, registry, context),
     }),
   apply: async (change, context) => {
     await createRegistryReader(context).client.request(z.unknown(), {
@@ -42,7 +47,7 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
     const { version } = await createRegistryReader(context).client.request(VersionLookupResponse, {
       method: 'POST',
       path: subjectPath(subject),
-      body: schemaBody(schema),
+      body: toSchemaRequestBody(schema),
       signal: context.signal,
     })
     return { type: 'deleteSchema', subject, version, isPermanent: false }
@@ -50,7 +55,11 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
 }
 
 function buildRegisterRequest({ subject, schema }: RegisterSchema) {
-  return { method: 'POST', path: `${subjectPath(subject)}/versions`, body: schemaBody(schema) } as const
+  return {
+    method: 'POST',
+    path: `${subjectPath(subject)}/versions`,
+    body: toSchemaRequestBody(schema),
+  } as const
 }
 
 async function describeVersions(
@@ -81,7 +90,7 @@ async function validateRegistration(
   { changes, signal }: Pick<ChangeContext, 'changes' | 'signal'>,
 ): Promise<string | null> {
   const { subject, schema } = change
-  const request = { method: 'POST', body: schemaBody(schema), signal } as const
+  const request = { method: 'POST', body: toSchemaRequestBody(schema), signal } as const
   const identicalVersion = await nullIfNotFound(
     client.request(VersionLookupResponse, { ...request, path: subjectPath(subject) }),
   )
@@ -91,8 +100,8 @@ async function validateRegistration(
     .some(
       (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
     )
-  if (isLevelChanged) return null // skip the check: the registry would use the old level, which an earlier change replaces
-  // Some registries lack the compatibility endpoint. They check the schema only when the change is applied.
+  if (isLevelChanged) return null // skip the check, because the registry would use the current compatibility level, and an earlier change in this call replaces that level
+  // Some registries lack the compatibility endpoint. Such a registry checks the schema only when the change is applied.
   const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
   const compatibilityResponse = await nullIfNotFound(
     client.request(CompatibilityResponse, { ...request, path }),

@@ -1,7 +1,7 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'
-import { shellCommand } from '#contract/shell-command'
+import { formatShellCommand } from '#contract/shell-command'
 import { toAppError } from '../cluster-access.ts'
 import { inParallel } from '../in-parallel.ts'
 import { RegistryClient } from '../registry-client.ts'
@@ -22,24 +22,28 @@ export function createRegistryReader({ address, clock }: ChangeContext): Registr
 }
 
 /**
- * Describes each change. `textOf` returns a base description without contacting the registry, and `read` returns the
- * fields that depend on the registry's current values. If a registry request fails, only that change reports the error.
+ * Describes each change. `createBaseDescription` returns a description without contacting the registry, and
+ * `readCurrentValues` returns the fields that depend on the registry's current values. If a registry request fails,
+ * only that change reports the error.
  */
-export function describeEach<Change>(
+export function describeRegistryChanges<Change>(
   changes: readonly Change[],
   context: ChangeContext,
   {
-    textOf,
-    read,
+    createBaseDescription,
+    readCurrentValues,
   }: {
-    readonly textOf: (change: Change) => ChangeDescription
-    readonly read: (change: Change, registry: RegistryReader) => Promise<Partial<ChangeDescription>>
+    readonly createBaseDescription: (change: Change) => ChangeDescription
+    readonly readCurrentValues: (
+      change: Change,
+      registry: RegistryReader,
+    ) => Promise<Partial<ChangeDescription>>
   },
 ): Promise<readonly ChangeDescription[]> {
   return inParallel(changes, MAX_PARALLEL_CHANGES, async (change) => {
-    const description = textOf(change)
+    const description = createBaseDescription(change)
     try {
-      return { ...description, ...(await read(change, createRegistryReader(context))) }
+      return { ...description, ...(await readCurrentValues(change, createRegistryReader(context))) }
     } catch (error) {
       if (context.signal.aborted) throw error
       const appError = toAppError(error, 'The request')
@@ -49,7 +53,7 @@ export function describeEach<Change>(
 }
 
 /** Returns the body of a registry request that sends a schema. */
-export function schemaBody({
+export function toSchemaRequestBody({
   type,
   text,
   references,
@@ -67,14 +71,17 @@ export function curlCommand(
   const url = `${(address.schemaRegistry?.url ?? '').replace(/\/+$/, '')}/${path}`
   const bodyOptions =
     body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
-  return shellCommand(['curl', '-X', method, ...curlCredentials(address), ...bodyOptions, url])
+  return formatShellCommand(['curl', '-X', method, ...buildCurlSecurityOptions(address), ...bodyOptions, url])
 }
 
 /**
  * Returns the `curl` options for authentication and TLS. They contain no secrets: `curl` prompts for the password, and
  * the token is a placeholder.
  */
-function curlCredentials({ schemaRegistry, securityFolder = '.' }: ChangeContext['address']): string[] {
+function buildCurlSecurityOptions({
+  schemaRegistry,
+  securityFolder = '.',
+}: ChangeContext['address']): string[] {
   const [scheme, credentials = ''] = schemaRegistry?.authorization?.split(' ') ?? []
   const [username = ''] = Buffer.from(credentials, 'base64').toString().split(':')
   const { trustedCertificates, pem, pkcs12 } = schemaRegistry?.tls ?? {}

@@ -3,13 +3,18 @@ import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { subjectPath } from '../registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { createRegistryReader, curlCommand, describeEach, schemaBody } from './registry-change.ts'
+import {
+  createRegistryReader,
+  curlCommand,
+  describeRegistryChanges,
+  toSchemaRequestBody,
+} from './registry-change.ts'
 
 export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restoreSchema' }>> = {
   targetOf: ({ subject }) => `restoreSchema/${subject}`,
   describe: (changes, context) =>
-    describeEach(changes, context, {
-      textOf: ({ subject, versions }) => ({
+    describeRegistryChanges(changes, context, {
+      createBaseDescription: ({ subject, versions }) => ({
         action: 'Restore schema',
         objectName: subject,
         property: 'versions',
@@ -21,7 +26,7 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
         undo: null,
         problem: null,
       }),
-      read: async ({ subject, versions }, registry) => {
+      readCurrentValues: async ({ subject, versions }, registry) => {
         const { signal } = context
         const allVersions = await registry.versionNumbers(subject, { withDeleted: true, signal })
         const missingVersions = versions.filter((version) => !allVersions.includes(version))
@@ -32,7 +37,7 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
         const schemas = await registry.versions(subject, versions)
         const path = `${subjectPath(subject)}/versions`
         const commands = schemas.map((schema) =>
-          curlCommand(context, { method: 'POST', path, body: schemaBody(schema) }),
+          curlCommand(context, { method: 'POST', path, body: toSchemaRequestBody(schema) }),
         )
         return { command: commands.join('\n') }
       },
@@ -44,7 +49,7 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
       await registry.client.request(z.unknown(), {
         method: 'POST',
         path: `${subjectPath(subject)}/versions`,
-        body: schemaBody(schema),
+        body: toSchemaRequestBody(schema),
         signal,
       })
   },

@@ -14,7 +14,7 @@ import { silentLogger } from '#broker/base/logger'
 import type { ChangeResult, ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
-import { createConnections, PLAINTEXT, saveConnection } from '../../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../../testing/connections-fixture.ts'
 import { createChangesService } from './changes-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schema-changes-'))
@@ -22,7 +22,7 @@ const context = () => ({ signal: new AbortController().signal })
 const connections = createConnections(dataDirectory)
 const service = createChangesService(connections, {
   plans: new StagedChangesStore(dataDirectory, silentLogger),
-  nameOf: (id) => connections.nameOf(id),
+  getConnectionName: (id) => connections.getName(id),
   clock: systemRuntime.clock,
 })
 
@@ -40,7 +40,7 @@ beforeAll(async () => {
       color: 1,
       environment: 'development',
       guard: 'open',
-      ...PLAINTEXT,
+      ...PLAINTEXT_SETTINGS,
       schemaRegistry: registry.url,
     },
     context(),
@@ -54,7 +54,7 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-/** Returns a change that registers an Avro record schema with these `int` fields. */
+/** Returns a change that registers an Avro record schema with one `int` field for each name in `fields`. */
 const registerSchemaChange = (subject: string, fields: readonly string[]): ClusterChange => {
   const text = JSON.stringify({
     type: 'record',
@@ -91,12 +91,12 @@ describe('schema registry changes', () => {
       problem: 'Version 1 already has this schema.',
     })
     const [deletionResult] = await apply(deletion)
-    const restore: ClusterChange = { type: 'restoreSchema', subject, versions: [1] }
-    expect(deletionResult).toMatchObject({ state: 'done', undo: restore })
+    const restoration: ClusterChange = { type: 'restoreSchema', subject, versions: [1] }
+    expect(deletionResult).toMatchObject({ state: 'done', undo: restoration })
     await expect(preview(deletion)).resolves.toMatchObject({
       problem: `Version 1 of ${subject} is already deleted.`,
     })
-    await expect(apply(restore)).resolves.toMatchObject([{ state: 'done' }])
+    await expect(apply(restoration)).resolves.toMatchObject([{ state: 'done' }])
     await expect(fetchVersions(subject)).resolves.toEqual([2])
   })
 
@@ -159,7 +159,7 @@ describe('schema registry changes', () => {
     await expect(apply(permanentDeletion)).resolves.toMatchObject([
       {
         state: 'failed',
-        error: `Subject ${subject} is in use. Delete it first, then delete it permanently.`,
+        error: `Subject ${subject} is still active. Soft-delete it before you delete it permanently.`,
       },
     ])
     await apply({ ...permanentDeletion, isPermanent: false })
@@ -169,7 +169,7 @@ describe('schema registry changes', () => {
     })
   })
 
-  it('report a missing registry, and do not block other changes', async () => {
+  it('report that the connection has no schema registry, and do not block other kinds of changes', async () => {
     const connectionWithoutRegistry = await saveConnection(connections, cluster.bootstrap)
     await connections
       .client(connectionWithoutRegistry)

@@ -3,15 +3,15 @@ import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { nullIfNotFound } from '../registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { createRegistryReader, curlCommand, describeEach } from './registry-change.ts'
+import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaCompatibility = Extract<ClusterChange, { type: 'schemaCompatibility' }>
 
 export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
   targetOf: ({ subject }) => `schemaCompatibility/${subject ?? ''}`,
   describe: (changes, context) =>
-    describeEach(changes, context, {
-      textOf: (change) => ({
+    describeRegistryChanges(changes, context, {
+      createBaseDescription: (change) => ({
         action: 'Change compatibility',
         objectName: change.subject ?? 'schema registry',
         property: 'compatibility',
@@ -23,11 +23,11 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
         undo: null,
         problem: null,
       }),
-      read: async ({ subject, level, type }, registry) => {
+      readCurrentValues: async ({ subject, level, type }, registry) => {
         const { signal } = context
         const [ownLevel, defaultLevel] = await Promise.all([
-          registry.ownLevel(subject, signal),
-          registry.defaultLevel(signal),
+          registry.explicitLevel(subject, signal),
+          registry.globalLevel(signal),
         ])
         const formatLevel = (value: typeof ownLevel) =>
           value ?? (subject === null ? 'BACKWARD' : `default, ${defaultLevel}`)

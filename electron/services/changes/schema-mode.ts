@@ -4,7 +4,7 @@ import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
 import { nullIfNotFound, type RegistryReader } from '../registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { createRegistryReader, curlCommand, describeEach } from './registry-change.ts'
+import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaMode = Extract<ClusterChange, { type: 'schemaMode' }>
 
@@ -14,14 +14,14 @@ const CONSEQUENCES: Readonly<Record<RegistryMode, string>> = {
   READWRITE: 'Versions can be registered and deleted.',
   READONLY: 'Versions can no longer be registered or deleted.',
   IMPORT:
-    'Clients specify the schema id when they register a version. The registry does not check their compatibility.',
+    'Clients specify the schema id when they register a version. The registry does not check the compatibility of new versions.',
 }
 
 export const schemaMode: ChangeHandler<SchemaMode> = {
   targetOf: ({ subject }) => `schemaMode/${subject ?? ''}`,
   describe: (changes, context) =>
-    describeEach(changes, context, {
-      textOf: (change) => ({
+    describeRegistryChanges(changes, context, {
+      createBaseDescription: (change) => ({
         action: 'Change mode',
         objectName: change.subject ?? 'schema registry',
         property: 'mode',
@@ -33,7 +33,7 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
         undo: null,
         problem: null,
       }),
-      read: async ({ type, subject, mode }, registry) => {
+      readCurrentValues: async ({ type, subject, mode }, registry) => {
         const [ownMode, defaultMode] = await Promise.all([
           readMode(registry, subject, context.signal),
           readMode(registry, null, context.signal),
@@ -58,7 +58,7 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
   },
 }
 
-/** Returns null for a subject without a mode of its own. */
+/** Reads the mode of a subject, or of the registry if `subject` is null. Returns null if no mode is set there. */
 async function readMode(
   { client }: RegistryReader,
   subject: string | null,

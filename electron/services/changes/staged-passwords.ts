@@ -20,7 +20,7 @@ export class StagedPasswords {
   }
 
   /** Returns a copy of the change that includes its stored password. */
-  restore(connectionId: ConnectionId, change: ClusterChange): ClusterChange {
+  withStoredPassword(connectionId: ConnectionId, change: ClusterChange): ClusterChange {
     if (change.type !== 'setPassword') return change
     return {
       ...change,

@@ -2,7 +2,7 @@
 import type { KafkaError } from '#broker'
 import type { ConfigEntry } from '#contract/brokers'
 import type { ClusterChange } from '#contract/changes'
-import { formatItemError, kafkaCommand, toAppError } from '../cluster-access.ts'
+import { formatItemError, formatKafkaCommand, toAppError } from '../cluster-access.ts'
 import { toConfigEntries } from '../config-entries.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 
@@ -38,7 +38,7 @@ async function describeConfigChange(
     : currentEntry === undefined
       ? `This cluster has no topic config ${config}.`
       : await validateOnBroker(change, context)
-  const option =
+  const configArgs =
     value === null ? ['--delete-config', config] : ['--add-config', `${config}=${bracketIfList(value)}`]
   return {
     action: value === null ? 'Reset config' : 'Change config',
@@ -46,15 +46,15 @@ async function describeConfigChange(
     property: config,
     before: currentEntry?.value ?? null,
     after: value ?? currentEntry?.defaultValue ?? null,
-    ...consequenceOf(change, currentEntry?.value ?? null),
-    command: kafkaCommand(context.address, [
+    ...describeConsequence(change, currentEntry?.value ?? null),
+    command: formatKafkaCommand(context.address, [
       'kafka-configs.sh',
       '--alter',
       '--entity-type',
       'topics',
       '--entity-name',
       topic,
-      ...option,
+      ...configArgs,
     ]),
     undo:
       currentEntry === undefined || currentEntry.isSensitive
@@ -103,7 +103,7 @@ function bracketIfList(value: string): string {
 /** If the value of one of these configs decreases, Kafka deletes records. -1 means no limit. */
 const RETENTION_CONFIGS = new Set(['retention.ms', 'retention.bytes'])
 
-function consequenceOf(
+function describeConsequence(
   { config, value }: TopicConfigChange,
   currentValue: string | null,
 ): Pick<ChangeDescription, 'consequence' | 'isPermanent'> {

@@ -4,9 +4,9 @@
  */
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
-import { kafkaCommand } from '../cluster-access.ts'
+import { formatKafkaCommand } from '../cluster-access.ts'
 import type { ChangeContext, ChangeHandler } from './change-handler.ts'
-import { readOrExplain } from './read-or-explain.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 const NO_UNDO_WARNING = 'You cannot undo this.'
 
@@ -16,18 +16,18 @@ const LOST_PASSWORD_MESSAGE =
 export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassword' }>> = {
   targetOf: ({ user, mechanism }) => `password/${mechanism}/${user}`,
   describe: async (changes, context) => {
-    const { mechanismsOf, problem } = await readUsers(context)
+    const { getMechanisms, problem } = await readUsers(context)
     return changes.map(({ user, mechanism, password }) => {
-      const exists = mechanismsOf(user).length > 0
+      const exists = getMechanisms(user).length > 0
       return {
         action: exists ? 'Change password' : 'Add user',
         objectName: user,
         property: mechanism,
-        before: mechanismsOf(user).includes(mechanism) ? 'old' : null,
+        before: getMechanisms(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
         consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.`,
         isPermanent: exists,
-        command: userCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
+        command: buildUserConfigCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
         undo: exists ? null : { type: 'deleteUser', user },
         problem: password === undefined ? LOST_PASSWORD_MESSAGE : problem,
       }
@@ -42,9 +42,9 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
 export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUser' }>> = {
   targetOf: ({ user }) => `user/${user}`,
   describe: async (changes, context) => {
-    const { mechanismsOf, problem } = await readUsers(context)
+    const { getMechanisms, problem } = await readUsers(context)
     return changes.map(({ user }) => {
-      const mechanisms = mechanismsOf(user)
+      const mechanisms = getMechanisms(user)
       return {
         action: 'Delete user',
         objectName: user,
@@ -54,7 +54,7 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         consequence: `${NO_UNDO_WARNING} Clients can no longer connect as this user. The ACLs and quotas of the user remain.`,
         isPermanent: true,
         command: mechanisms
-          .map((mechanism) => userCommand(context, user, ['--delete-config', mechanism]))
+          .map((mechanism) => buildUserConfigCommand(context, user, ['--delete-config', mechanism]))
           .join(' && '),
         undo: null,
         problem: problem ?? (mechanisms.length === 0 ? `The user ${user} does not exist.` : null),
@@ -70,16 +70,24 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
 }
 
 async function readUsers({ client, signal }: ChangeContext) {
-  const users = await readOrExplain('Reading the users', client.admin.listScramUsers({ signal }), signal)
+  const users = await resultOrErrorMessage(
+    'Reading the users',
+    client.admin.listScramUsers({ signal }),
+    signal,
+  )
   return {
     problem: typeof users === 'string' ? users : null,
-    mechanismsOf: (user: string): readonly string[] =>
+    getMechanisms: (user: string): readonly string[] =>
       typeof users === 'string' ? [] : (users.find(({ name }) => name === user)?.mechanisms ?? []),
   }
 }
 
-function userCommand({ address }: ChangeContext, user: string, configOptions: readonly string[]): string {
-  return kafkaCommand(address, [
+function buildUserConfigCommand(
+  { address }: ChangeContext,
+  user: string,
+  configOptions: readonly string[],
+): string {
+  return formatKafkaCommand(address, [
     'kafka-configs.sh',
     '--alter',
     '--entity-type',

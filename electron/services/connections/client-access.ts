@@ -15,14 +15,14 @@ const MAX_STORE_BYTES = 16 * MIB
  * Returns null if the connection uses no TLS, SASL, proxy or address overrides. @throws AppError with code
  * `invalid-input` if a setting is missing or invalid.
  */
-export function clientAccessOf(
+export function buildClientAccess(
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
 ): ClientAccess | null {
   const { protocol, addresses: addressOverrides } = security
-  const sasl = protocol.startsWith('SASL') ? saslLoginOf(security, secrets) : null
+  const sasl = protocol.startsWith('SASL') ? buildSaslLogin(security, secrets) : null
   const tls = protocol.endsWith('SSL') ? loadTlsOptions(security, secrets) : null
-  const proxy = proxyOf(security, secrets)
+  const proxy = parseProxy(security, secrets)
   if (sasl === null && tls === null && proxy === null && Object.keys(addressOverrides).length === 0)
     return null
   return { sasl, tls, proxy, addressOverrides }
@@ -43,23 +43,23 @@ function hasRegistryTls(
  * Returns the registry's URL with its credentials, proxy and TLS settings. Reads the key store files. @throws AppError
  * with code `invalid-input` if a file or a setting is invalid.
  */
-export function registryAddressOf(
+export function buildRegistryEndpoint(
   url: string,
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
 ): HttpEndpoint {
-  const address = {
+  const endpoint = {
     url,
-    authorization: registryAuthorizationOf(security, secrets),
-    proxy: proxyOf(security, secrets) ?? undefined,
+    authorization: buildRegistryAuthorization(security, secrets),
+    proxy: parseProxy(security, secrets) ?? undefined,
   }
   return hasRegistryTls(url, security, secrets)
-    ? { ...address, tls: loadTlsOptions(security, secrets) }
-    : address
+    ? { ...endpoint, tls: loadTlsOptions(security, secrets) }
+    : endpoint
 }
 
 /** The value of the `Authorization` header for the schema registry; null without authentication. */
-function registryAuthorizationOf(
+function buildRegistryAuthorization(
   { registryUsername }: ConnectionSecurity,
   { registryPassword = '' }: ConnectionSecrets,
 ): string | null {
@@ -67,7 +67,7 @@ function registryAuthorizationOf(
   return registryPassword === '' ? null : `Bearer ${registryPassword}`
 }
 
-function saslLoginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
+function buildSaslLogin(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
   const { mechanism, username, tokenUrl, scope, region } = security
   const { password = '', sessionToken = '' } = secrets
   if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
@@ -156,7 +156,7 @@ function describeReadFailure(error: unknown): string {
   return code === 'EACCES' ? 'cannot be read by the app' : 'cannot be read'
 }
 
-function proxyOf(
+function parseProxy(
   { proxy }: ConnectionSecurity,
   { proxyPassword = '' }: ConnectionSecrets,
 ): ProxyServer | null {

@@ -52,7 +52,7 @@ function parse<File>(schema: z.ZodType<File>, text: string): File {
   try {
     return schema.parse(JSON.parse(text))
   } catch {
-    // Omit the cause, because its message can contain a password.
+    // Do not attach the parse error as the cause, because its message can contain a password.
     throw new AppError(
       'invalid-input',
       'The file was not exported from Loupe. To use the settings of another client, paste them in “Add connection”.',

@@ -50,7 +50,7 @@ export async function runStep(
  * to change.
  */
 const ADVICE: Readonly<Record<TestStep['step'], string>> = {
-  resolve: 'Check the spelling. The name may resolve only inside a VPN.',
+  resolve: 'Check the spelling. The name might resolve only inside a VPN.',
   connect: 'Check the port, and whether a firewall or VPN blocks the connection.',
   tls: '',
   sasl: '',

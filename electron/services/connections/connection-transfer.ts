@@ -6,7 +6,7 @@ import type { AppServices } from '#contract'
 import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import { exportFilePath } from '../export-file.ts'
+import { buildExportFilePath } from '../export-file.ts'
 import {
   decodeConnections,
   encodeConnections,
@@ -16,26 +16,26 @@ import {
 
 export function createConnectionTransfer({
   profiles,
-  secretsOf,
+  getSecrets,
   save,
 }: {
   readonly profiles: () => readonly ConnectionProfile[]
-  readonly secretsOf: (id: ConnectionId) => ConnectionSecrets
+  readonly getSecrets: (id: ConnectionId) => ConnectionSecrets
   readonly save: (connection: PortableConnection) => Promise<ConnectionProfile>
 }): Pick<AppServices['connections'], 'duplicate' | 'export' | 'import'> {
   const remoteProfiles = () => profiles().filter(({ kind }) => kind === 'remote')
   const profileNames = () => new Set(profiles().map(({ name }) => name))
   const toPortable = (profile: ConnectionProfile) =>
-    PortableConnection.parse({ ...profile, secrets: secretsOf(profile.id) })
+    PortableConnection.parse({ ...profile, secrets: getSecrets(profile.id) })
   return {
     duplicate: async ({ connectionId }) => {
       const profile = remoteProfiles().find(({ id }) => id === connectionId)
       if (profile === undefined)
         throw new AppError('not-found', `No remote connection has the id ${connectionId}.`)
-      return save({ ...toPortable(profile), name: uniqueName(profile.name, profileNames()) })
+      return save({ ...toPortable(profile), name: makeUniqueName(profile.name, profileNames()) })
     },
     export: async ({ folder, passphrase }) => {
-      const filePath = exportFilePath({
+      const filePath = buildExportFilePath({
         folder,
         name: 'loupe-connections',
         format: 'json',
@@ -66,9 +66,9 @@ export function createConnectionTransfer({
           results.push({ name: connection.name, bootstrapServers, outcome: 'skipped' })
           continue
         }
-        // Never overwrite a saved connection. It would keep its saved password, and Loupe would then send that password
-        // to the servers in the imported file.
-        const name = uniqueName(connection.name, usedNames)
+        // Never overwrite a saved connection. An overwritten connection would keep its saved password, and Loupe would
+        // then send that password to the servers in the imported file.
+        const name = makeUniqueName(connection.name, usedNames)
         usedNames.add(name)
         if (!isPreview) await save({ ...connection, name })
         results.push({ name, bootstrapServers, outcome: name === connection.name ? 'added' : 'renamed' })
@@ -89,12 +89,12 @@ function isSameConnection(
 }
 
 /**
- * Maximum length of a name before its numeric suffix. It keeps the whole connection name within the limit of 80
- * characters.
+ * Maximum length of a name before its numeric suffix. This length keeps the name and the suffix together within the
+ * limit of 80 characters.
  */
 const MAX_BASE_NAME_LENGTH = 72
 
-function uniqueName(requestedName: string, usedNames: ReadonlySet<string>): string {
+function makeUniqueName(requestedName: string, usedNames: ReadonlySet<string>): string {
   let name = requestedName
   for (let suffix = 2; usedNames.has(name); suffix += 1)
     name = `${requestedName.slice(0, MAX_BASE_NAME_LENGTH)} (${suffix})`

@@ -4,7 +4,13 @@
  * cluster over TCP, like any other client.
  */
 import { randomUUID } from 'node:crypto'
-import { type ClientAccess, KafkaClient, type KafkaClientOptions, KafkaError, securedNetwork } from '#broker'
+import {
+  type ClientAccess,
+  createSecuredNetwork,
+  KafkaClient,
+  type KafkaClientOptions,
+  KafkaError,
+} from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { HttpEndpoint } from '#broker/http/http-client'
@@ -13,21 +19,21 @@ import {
   type ConnectionInput,
   type ConnectionProfile,
   type ConnectionState,
+  getClientConfigFolder,
   NO_CONNECTION_SECURITY,
   SecretName,
-  securityFolderOf,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
-import { type SecretStore, withChanges } from '../../store/secret-store.ts'
+import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, GuardedChange, RecordActivity } from '../cluster-access.ts'
 import { watchEvents } from '../watch.ts'
-import { clientAccessOf, registryAddressOf } from './client-access.ts'
+import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
 import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
-import { kafkaVersionOf } from './kafka-version.ts'
+import { deriveKafkaVersion } from './kafka-version.ts'
 import { separateSecrets } from './separate-secrets.ts'
 import { testConnection } from './test-connection.ts'
 
@@ -56,7 +62,7 @@ interface OpenClient {
   registry?: HttpEndpoint
   /** The brokers that the last successful health check found. */
   brokers: readonly BrokerAddress[]
-  lastUsedMs: number
+  lastUsedAtMs: number
   /** The health check in progress. */
   pendingHealthCheck: Promise<void> | null
   /**
@@ -109,7 +115,7 @@ export class Connections implements ClusterAccess {
       save: (input) => this.#save(input),
       ...createConnectionTransfer({
         profiles: () => this.profiles(),
-        secretsOf: (id) => this.#options.secrets.get(id),
+        getSecrets: (id) => this.#options.secrets.get(id),
         save: (input) => this.#save(input),
       }),
       remove: async ({ connectionId }) => this.#remove(connectionId),
@@ -117,13 +123,13 @@ export class Connections implements ClusterAccess {
         const { id, secrets, ...settings } = separateSecrets(input)
         const savedSecrets = id === undefined ? {} : this.#options.secrets.get(id)
         const { runtime } = this.#options
-        return testConnection({ ...settings, secrets: withChanges(savedSecrets, secrets), runtime, signal })
+        return testConnection({ ...settings, secrets: mergeSecrets(savedSecrets, secrets), runtime, signal })
       },
       diagnose: ({ connectionId }, { signal }) => {
         const { access } = this.address(connectionId)
         return diagnoseBrokers(
           this.#addressesToDiagnose(connectionId),
-          { runtime: this.#runtimeWith(access), signal },
+          { runtime: this.#createRuntime(access), signal },
           access,
         )
       },
@@ -132,7 +138,7 @@ export class Connections implements ClusterAccess {
         if (openClient !== undefined) openClient.areCredentialsRejected = false
         this.client(connectionId)
         await this.#ensureHealthCheck(connectionId)
-        return this.#stateOf(connectionId)
+        return this.#getState(connectionId)
       },
       watch: (_input, { signal }) => this.#watch(signal),
     }
@@ -147,34 +153,34 @@ export class Connections implements ClusterAccess {
     }
     const openClient = this.#openClients.get(connectionId)
     if (openClient !== undefined && openClient.bootstrapServers === bootstrapServers) {
-      openClient.lastUsedMs = this.#options.runtime.clock.monotonicMs()
+      openClient.lastUsedAtMs = this.#options.runtime.clock.monotonicMs()
       if (!openClient.areCredentialsRejected) return openClient.client
       // Fail without contacting the cluster. The UI polls regularly, and each of its requests would send the rejected
       // credentials again.
       throw new AppError(
         'not-connected',
-        this.#stateOf(connectionId).error ?? `${name} rejects the credentials.`,
+        this.#getState(connectionId).error ?? `${name} rejects the credentials.`,
       )
     }
-    this.#close(connectionId)
-    const access = this.#accessOf(connectionId)
+    this.#closeClient(connectionId)
+    const access = this.#buildAccess(connectionId)
     const client = new KafkaClient({
       bootstrapServers: splitBootstrapServers({ bootstrapServers }),
       clientId: CLIENT_ID,
-      runtime: this.#runtimeWith(access),
+      runtime: this.#createRuntime(access),
       logger: this.#options.logger.child(connectionId),
     })
-    const lastUsedMs = this.#options.runtime.clock.monotonicMs()
+    const lastUsedAtMs = this.#options.runtime.clock.monotonicMs()
     this.#openClients.set(connectionId, {
       client,
       bootstrapServers,
       access,
       brokers: [],
-      lastUsedMs,
+      lastUsedAtMs,
       pendingHealthCheck: null,
       areCredentialsRejected: false,
     })
-    this.#setState({ ...this.#stateOf(connectionId), state: 'connecting', error: null })
+    this.#setState({ ...this.#getState(connectionId), state: 'connecting', error: null })
     void this.#ensureHealthCheck(connectionId)
     return client
   }
@@ -185,27 +191,27 @@ export class Connections implements ClusterAccess {
     return {
       bootstrapServers: splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
-      schemaRegistry: this.#registryOf(profile),
-      securityFolder: securityFolderOf(profile),
+      schemaRegistry: this.#getRegistryEndpoint(profile),
+      securityFolder: getClientConfigFolder(profile),
       masking: this.#options.masking(),
     }
   }
 
-  #registryOf({ id, schemaRegistry: url, security }: ConnectionProfile): HttpEndpoint | null {
+  #getRegistryEndpoint({ id, schemaRegistry: url, security }: ConnectionProfile): HttpEndpoint | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localSchemaRegistry()
     const openClient = this.#openClients.get(id)
     if (openClient === undefined || url === null) return null
-    openClient.registry ??= registryAddressOf(url, security, this.#options.secrets.get(id))
+    openClient.registry ??= buildRegistryEndpoint(url, security, this.#options.secrets.get(id))
     return openClient.registry
   }
 
-  guard(change: GuardedChange): void {
+  checkWriteProtection(change: GuardedChange): void {
     const { guard, name } = this.#requireProfile(change.connectionId)
     const { confirmation } = change
     if (guard === 'readOnly') {
       throw new AppError(
         'read-only',
-        `${name} is read-only. To ${change.action}, first change the mode of the connection.`,
+        `${name} is read-only. To ${change.action}, first edit the “Changes” setting of the connection.`,
       )
     }
     const isConfirmed =
@@ -220,7 +226,7 @@ export class Connections implements ClusterAccess {
   readonly recordActivity: RecordActivity = (entry) => this.#options.recordActivity(entry)
 
   /** Returns the name of a connection. @throws AppError with code `not-found`. */
-  nameOf(connectionId: ConnectionId): string {
+  getName(connectionId: ConnectionId): string {
     return this.#requireProfile(connectionId).name
   }
 
@@ -231,7 +237,7 @@ export class Connections implements ClusterAccess {
   connectedIds(): ConnectionId[] {
     return this.profiles()
       .filter(({ id, bootstrapServers }) =>
-        id === LOCAL_CONNECTION_ID ? bootstrapServers !== '' : this.#stateOf(id).state === 'connected',
+        id === LOCAL_CONNECTION_ID ? bootstrapServers !== '' : this.#getState(id).state === 'connected',
       )
       .map(({ id }) => id)
   }
@@ -248,13 +254,13 @@ export class Connections implements ClusterAccess {
   /** Call this when the local cluster has started, stopped or changed its ports. */
   handleLocalClusterChange(): void {
     const openClient = this.#openClients.get(LOCAL_CONNECTION_ID)
-    const address = this.#options.localBootstrapServers()
+    const bootstrapServers = this.#options.localBootstrapServers()
     // Keep the client if one of its bootstrap servers is still valid, because the client discovers the other brokers
     // from the metadata.
-    if (openClient !== undefined && !sharesAddress(openClient.bootstrapServers, address))
-      this.#close(LOCAL_CONNECTION_ID)
-    if (address === '') this.#setState(idleState(LOCAL_CONNECTION_ID))
-    else if (this.#stateOf(LOCAL_CONNECTION_ID).state !== 'connected')
+    if (openClient !== undefined && !haveCommonAddress(openClient.bootstrapServers, bootstrapServers))
+      this.#closeClient(LOCAL_CONNECTION_ID)
+    if (bootstrapServers === '') this.#setState(createIdleState(LOCAL_CONNECTION_ID))
+    else if (this.#getState(LOCAL_CONNECTION_ID).state !== 'connected')
       void this.#ensureHealthCheck(LOCAL_CONNECTION_ID)
   }
 
@@ -293,19 +299,19 @@ export class Connections implements ClusterAccess {
    * failed.
    * @throws AppError with code `invalid-input`.
    */
-  #accessOf(id: ConnectionId): ClientAccess | null {
+  #buildAccess(id: ConnectionId): ClientAccess | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
     try {
-      return clientAccessOf(this.#requireProfile(id).security, this.#options.secrets.get(id))
+      return buildClientAccess(this.#requireProfile(id).security, this.#options.secrets.get(id))
     } catch (error) {
-      this.#setState({ ...idleState(id), state: 'failed', error: describeError(error) })
+      this.#setState({ ...createIdleState(id), state: 'failed', error: describeError(error) })
       throw error
     }
   }
 
-  #runtimeWith(access: ClientAccess | null): ConnectionsOptions['runtime'] {
+  #createRuntime(access: ClientAccess | null): ConnectionsOptions['runtime'] {
     const { runtime } = this.#options
-    return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
+    return access === null ? runtime : { ...runtime, network: createSecuredNetwork(runtime, access) }
   }
 
   async #save(inputWithSecrets: ConnectionInput): Promise<ConnectionProfile> {
@@ -329,7 +335,7 @@ export class Connections implements ClusterAccess {
     const id = input.id ?? ConnectionId.parse(randomUUID())
     await this.#options.secrets.put(id, secrets)
     profiles.put({ ...input, id, kind: 'remote', savedSecrets: [] })
-    this.#close(id)
+    this.#closeClient(id)
     return this.profiles().find((profile) => profile.id === id) ?? this.#requireProfile(id)
   }
 
@@ -339,12 +345,12 @@ export class Connections implements ClusterAccess {
     this.#requireProfile(id)
     this.#options.profiles.remove(id)
     this.#options.secrets.remove(id)
-    this.#close(id)
+    this.#closeClient(id)
     this.#states.delete(id)
     return {}
   }
 
-  #close(id: ConnectionId): void {
+  #closeClient(id: ConnectionId): void {
     const openClient = this.#openClients.get(id)
     if (openClient === undefined) return
     this.#openClients.delete(id)
@@ -353,19 +359,19 @@ export class Connections implements ClusterAccess {
       .catch((error: unknown) =>
         this.#options.logger.warn('closing a client failed', { connection: id, error: describeError(error) }),
       )
-    this.#setState(idleState(id))
+    this.#setState(createIdleState(id))
   }
 
   async *#watch(signal: AbortSignal): AsyncGenerator<ConnectionState> {
-    for (const { id } of this.profiles()) yield this.#stateOf(id)
+    for (const { id } of this.profiles()) yield this.#getState(id)
     yield* watchEvents<ConnectionState>((listener) => {
       this.#listeners.add(listener)
       return () => void this.#listeners.delete(listener)
     }, signal)
   }
 
-  #stateOf(id: ConnectionId): ConnectionState {
-    return this.#states.get(id) ?? idleState(id)
+  #getState(id: ConnectionId): ConnectionState {
+    return this.#states.get(id) ?? createIdleState(id)
   }
 
   #setState(state: ConnectionState): void {
@@ -385,7 +391,7 @@ export class Connections implements ClusterAccess {
     return [...brokers, ...otherAddresses.map((address) => ({ brokerId: null, address }))]
   }
 
-  #nextCheckMs(): number {
+  #computeNextCheckTimeMs(): number {
     const nowMs = this.#options.runtime.clock.nowMs()
     const elapsedMs = nowMs - this.#lastHealthCheckAtMs
     return nowMs + HEALTH_CHECK_INTERVAL_MS - (elapsedMs % HEALTH_CHECK_INTERVAL_MS)
@@ -395,12 +401,12 @@ export class Connections implements ClusterAccess {
     this.#lastHealthCheckAtMs = this.#options.runtime.clock.nowMs()
     const nowMs = this.#options.runtime.clock.monotonicMs()
     for (const [id, openClient] of this.#openClients) {
-      if (nowMs - openClient.lastUsedMs > IDLE_CLOSE_MS) this.#close(id)
+      if (nowMs - openClient.lastUsedAtMs > IDLE_CLOSE_MS) this.#closeClient(id)
       else if (!openClient.areCredentialsRejected) void this.#ensureHealthCheck(id)
     }
   }
 
-  /** Checks whether the cluster responds. Concurrent calls share one health check. */
+  /** Starts a health check, unless one is already running. Resolves when the check has finished. */
   #ensureHealthCheck(id: ConnectionId): Promise<void> {
     const openClient = this.#openClients.get(id)
     if (openClient === undefined) return Promise.resolve()
@@ -425,7 +431,7 @@ export class Connections implements ClusterAccess {
         clusterId: cluster.clusterId,
         brokerCount: cluster.brokers.length,
         upBrokerCount: cluster.brokers.filter(({ isFenced }) => !isFenced).length,
-        kafkaVersion: kafkaVersionOf(cluster.features),
+        kafkaVersion: deriveKafkaVersion(cluster.features),
         error: null,
         failingSinceMs: null,
         nextCheckMs: null,
@@ -434,17 +440,17 @@ export class Connections implements ClusterAccess {
       if (this.#openClients.get(id) !== openClient) return
       openClient.areCredentialsRejected =
         error instanceof KafkaError && AUTHENTICATION_ERRORS.has(error.errorName)
-      const previousState = this.#stateOf(id)
+      const previousState = this.#getState(id)
       const failingSinceMs =
         previousState.state === 'connected'
           ? this.#options.runtime.clock.nowMs()
           : previousState.failingSinceMs
       this.#setState({
-        ...idleState(id),
+        ...createIdleState(id),
         state: 'failed',
         error: describeError(error),
         failingSinceMs,
-        nextCheckMs: openClient.areCredentialsRejected ? null : this.#nextCheckMs(),
+        nextCheckMs: openClient.areCredentialsRejected ? null : this.#computeNextCheckTimeMs(),
       })
     }
   }
@@ -454,7 +460,7 @@ function splitBootstrapServers({ bootstrapServers }: Pick<ConnectionProfile, 'bo
   return bootstrapServers.split(',').map((server) => server.trim())
 }
 
-function idleState(id: ConnectionId): ConnectionState {
+function createIdleState(id: ConnectionId): ConnectionState {
   return {
     id,
     state: 'idle',
@@ -468,7 +474,7 @@ function idleState(id: ConnectionId): ConnectionState {
   }
 }
 
-function sharesAddress(addresses: string, otherAddresses: string): boolean {
+function haveCommonAddress(addresses: string, otherAddresses: string): boolean {
   const otherSet = new Set(otherAddresses.split(','))
   return addresses.split(',').some((address) => address !== '' && otherSet.has(address))
 }

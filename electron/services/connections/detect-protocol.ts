@@ -1,5 +1,5 @@
 /** Detects whether a port requires TLS or SASL, without sending credentials. */
-import { type ClientAccess, securedNetwork } from '#broker'
+import { type ClientAccess, createSecuredNetwork } from '#broker'
 import { NetworkError } from '#broker/base/network'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
@@ -13,19 +13,19 @@ const TLS_ERROR_CODES = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
 /**
  * Returns advice for the user if the port's security protocol differs from the one in `access`. Otherwise returns null.
  */
-export async function detectProtocol(
+export async function findProtocolMismatch(
   { runtime, signal }: StepContext,
   server: string,
   access: ClientAccess | null,
 ): Promise<string | null> {
   const { tls = null, sasl = null } = access ?? {}
-  const withTls = (options: ClientAccess['tls']) => ({
+  const contextWithTls = (options: ClientAccess['tls']) => ({
     signal,
-    runtime: { ...runtime, network: securedNetwork(runtime, { ...access, sasl: null, tls: options }) },
+    runtime: { ...runtime, network: createSecuredNetwork(runtime, { ...access, sasl: null, tls: options }) },
   })
-  const mechanisms = await fetchSaslMechanisms(withTls(tls), server).catch(() => null) // the caller reports the original connection error
+  const mechanisms = await fetchSaslMechanisms(contextWithTls(tls), server).catch(() => null) // the caller reports the original connection error
   if (mechanisms === null) {
-    const needsTls = tls === null && (await usesTls(withTls({}), server))
+    const needsTls = tls === null && (await usesTls(contextWithTls({}), server))
     return needsTls
       ? `${server} uses TLS. Set “Security” to ${sasl === null ? 'SSL or ' : ''}SASL_SSL.`
       : null

@@ -4,7 +4,7 @@ import { systemRuntime } from '#broker'
 import type { BrokerDiagnosis } from '#contract/connections'
 import { diagnoseBrokers } from './diagnose-brokers.ts'
 
-/** A server that accepts connections and closes each one when the first request arrives. */
+/** A server that accepts connections and closes each connection when its first request arrives. */
 let server: Server
 let port = 0
 
@@ -31,10 +31,10 @@ it('returns the failed step of each broker, and ends when all brokers are checke
   for await (const diagnoses of diagnoseBrokers(brokers, { runtime: systemRuntime, signal }, null))
     updates.push(diagnoses)
   expect(updates[0]).toMatchObject(brokers.map((broker) => ({ ...broker, steps: [], isRunning: true })))
-  const results = updates
+  const stepOutcomes = updates
     .at(-1)
     ?.map(({ steps, isRunning }) => [isRunning, ...steps.map(({ step, outcome }) => `${step} ${outcome}`)])
-  expect(results).toEqual([
+  expect(stepOutcomes).toEqual([
     [false, 'resolve ok', 'connect ok', 'apiVersions failed'],
     [false, 'resolve ok', 'connect failed'],
     [false, 'resolve failed'],

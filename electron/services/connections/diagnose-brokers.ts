@@ -24,18 +24,18 @@ export async function* diagnoseBrokers(
     .slice(0, MAX_DIAGNOSED_BROKERS)
     .map((broker) => ({ ...broker, steps: [], isRunning: true }))
   const checks = diagnoses.map(({ address }) => checkBroker(address, context, access))
-  const runNextStep = async (index: number) => ({ index, result: await checks[index]?.next() })
+  const runNextStep = async (index: number) => ({ index, nextStep: await checks[index]?.next() })
   const pendingSteps = new Map(checks.map((_, index) => [index, runNextStep(index)]))
   yield [...diagnoses]
   while (pendingSteps.size > 0 && !context.signal.aborted) {
-    const { index, result } = await Promise.race(pendingSteps.values()) // each step has a timeout
+    const { index, nextStep } = await Promise.race(pendingSteps.values()) // each step has a timeout
     const diagnosis = diagnoses[index]
-    if (diagnosis === undefined || result === undefined) return
-    if (result.done === true) {
+    if (diagnosis === undefined || nextStep === undefined) return
+    if (nextStep.done === true) {
       pendingSteps.delete(index)
       diagnoses[index] = { ...diagnosis, isRunning: false }
     } else {
-      diagnoses[index] = { ...diagnosis, steps: [...diagnosis.steps, result.value] }
+      diagnoses[index] = { ...diagnosis, steps: [...diagnosis.steps, nextStep.value] }
       pendingSteps.set(index, runNextStep(index))
     }
     yield [...diagnoses]

@@ -27,11 +27,11 @@ const BROKER_RESOURCE = 4
  * its name, and the effect of a missing permission.
  */
 const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
-  [8, 'Describe', 'the quorum and log directories stay hidden'],
-  [10, 'DescribeConfigs', 'broker settings stay hidden'],
+  [8, 'Describe', 'the quorum and log directories cannot be shown'],
+  [10, 'DescribeConfigs', 'broker configs cannot be shown'],
   [5, 'Create', 'topics can be created only with permission for the topic'],
   [7, 'Alter', 'reassignments and ACLs cannot be changed'],
-  [11, 'AlterConfigs', 'broker settings cannot be changed'],
+  [11, 'AlterConfigs', 'broker configs cannot be changed'],
 ]
 
 /** Checks the user's permissions on the cluster. Returns a warning if any are missing. */
@@ -117,9 +117,9 @@ export async function findBrokerAddress(
         },
         { broker: 'any', timeoutMs: STEP_TIMEOUT_MS, signal },
       )
-      // An authorization error also confirms the id, because the broker validates the id first.
-      const error = errorNameOf(results[0]?.errorCode ?? -1)
-      if (error !== 'INVALID_REQUEST') return address
+      // An authorization error also confirms the id, because the broker validates the id before it checks permissions.
+      const errorName = errorNameOf(results[0]?.errorCode ?? -1)
+      if (errorName !== 'INVALID_REQUEST') return address
     } catch {
       // The request failed, so try the next address.
     } finally {

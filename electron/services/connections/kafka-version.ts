@@ -17,7 +17,7 @@ const RELEASES_BY_METADATA_VERSION: readonly (readonly [number, string])[] = [
  * Derives the Kafka release, for example `4.3`, from the feature levels of a cluster. Returns null for a cluster that
  * uses ZooKeeper.
  */
-export function kafkaVersionOf(features: ReadonlyMap<string, number>): string | null {
+export function deriveKafkaVersion(features: ReadonlyMap<string, number>): string | null {
   const level = features.get('metadata.version')
   if (level === undefined) return null
   return RELEASES_BY_METADATA_VERSION.find(([lowestLevel]) => level >= lowestLevel)?.[1] ?? null

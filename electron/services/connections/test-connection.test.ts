@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { NetworkError } from '#broker/base/network'
 import type { TestStep } from '#contract/connections'
-import { PLAINTEXT } from '../../testing/connections-fixture.ts'
+import { PLAINTEXT_SETTINGS } from '../../testing/connections-fixture.ts'
 import { testConnection } from './test-connection.ts'
 
 async function runConnectionTest(connectErrorMessage: string): Promise<readonly TestStep[]> {
@@ -13,7 +13,7 @@ async function runConnectionTest(connectErrorMessage: string): Promise<readonly 
   const steps: TestStep[] = []
   for await (const step of testConnection({
     bootstrapServers: '127.0.0.1:9',
-    ...PLAINTEXT,
+    ...PLAINTEXT_SETTINGS,
     runtime: { ...systemRuntime, network },
     signal: new AbortController().signal,
   }))

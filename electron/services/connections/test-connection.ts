@@ -4,7 +4,7 @@
  */
 
 import { z } from 'zod'
-import { type ClientAccess, KafkaClient, KafkaError, securedNetwork } from '#broker'
+import { type ClientAccess, createSecuredNetwork, KafkaClient, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
 import { DAY_MS } from '#broker/base/units'
@@ -17,7 +17,7 @@ import {
 } from '#contract/connections'
 import { RegistryClient } from '../registry-client.ts'
 import { asSentence } from '../sentence.ts'
-import { clientAccessOf, registryAddressOf } from './client-access.ts'
+import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
 import {
   openAndClose,
   resolveHost,
@@ -26,9 +26,9 @@ import {
   type StepContext,
   testConnect,
 } from './connection-steps.ts'
-import { detectProtocol } from './detect-protocol.ts'
+import { findProtocolMismatch } from './detect-protocol.ts'
 import { checkClock, checkPermissions, findBrokerAddress } from './inspect-cluster.ts'
-import { kafkaVersionOf } from './kafka-version.ts'
+import { deriveKafkaVersion } from './kafka-version.ts'
 
 /** Maximum number of advertised addresses to test. */
 const MAX_ADVERTISED_ADDRESSES = 20
@@ -56,7 +56,7 @@ interface TestContext extends StepContext {
  */
 export async function* testConnection(input: TestSettings & StepContext): AsyncGenerator<TestStep> {
   const { runtime, signal, ...settings } = input
-  const access = clientAccessOf(settings.security, settings.secrets)
+  const access = buildClientAccess(settings.security, settings.secrets)
   const servers = settings.bootstrapServers.split(',').map((server) => server.trim())
   const context: TestContext = { runtime, signal, settings, servers, access }
   const reachableServers = yield* testServers(context)
@@ -104,13 +104,13 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
 }
 
 /**
- * Replaces the error of a failed step with advice if the security protocol is wrong. In that case the broker just
- * closes the connection, so the original error is vague.
+ * If a step failed because the security protocol is wrong, replaces its error with advice. With a wrong protocol, the
+ * broker closes the connection without a response, so the original error is vague.
  */
 async function withProtocolAdvice(context: TestContext, step: TestStep): Promise<TestStep> {
   if (step.outcome !== 'failed' || context.signal.aborted) return step
   const [server = ''] = step.target.split(',')
-  const detail = await detectProtocol(context, server, context.access)
+  const detail = await findProtocolMismatch(context, server, context.access)
   return detail === null ? step : { ...step, target: server, detail }
 }
 
@@ -118,7 +118,10 @@ async function withProtocolAdvice(context: TestContext, step: TestStep): Promise
 function withAccessOverrides(context: TestContext, overrides: Partial<ClientAccess>): StepContext {
   const { runtime, signal, access } = context
   if (access === null) return context
-  return { signal, runtime: { ...runtime, network: securedNetwork(runtime, { ...access, ...overrides }) } }
+  return {
+    signal,
+    runtime: { ...runtime, network: createSecuredNetwork(runtime, { ...access, ...overrides }) },
+  }
 }
 
 async function testTls(context: StepContext, server: string) {
@@ -134,14 +137,14 @@ async function testSasl(context: StepContext, server: string, { mechanism, usern
     await openAndClose(context, server)
   } catch (error) {
     const cause = error instanceof NetworkError ? error.cause : null
-    const advice = cause instanceof KafkaError ? loginAdvice(cause, mechanism) : null
+    const advice = cause instanceof KafkaError ? getLoginAdvice(cause, mechanism) : null
     if (advice === null) throw error
     throw new NetworkError('SASL', `${asSentence(describeError(error))} ${advice}`, { cause })
   }
   return mechanism === 'GSSAPI' ? 'GSSAPI with your Kerberos ticket' : `${mechanism} as ${username}`
 }
 
-function loginAdvice({ errorName }: KafkaError, mechanism: SaslMechanism): string | null {
+function getLoginAdvice({ errorName }: KafkaError, mechanism: SaslMechanism): string | null {
   if (errorName === 'UNSUPPORTED_SASL_MECHANISM') return 'Change “SASL mechanism”.'
   if (errorName !== 'SASL_AUTHENTICATION_FAILED' || mechanism === 'GSSAPI') return null
   return `Check “${LOGIN_LABELS[mechanism].join('” and “')}”.`
@@ -161,7 +164,7 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
     const apiVersionsStep = await runStep(context, { step: 'apiVersions', target }, async () => {
       const cluster = await client.admin.describeCluster(requestOptions)
       brokers = cluster.brokers.toSorted((a, b) => a.brokerId - b.brokerId)
-      const version = kafkaVersionOf(cluster.features)
+      const version = deriveKafkaVersion(cluster.features)
       return `${version === null ? 'Compatible' : `Kafka ${version}`}, cluster ${cluster.clusterId ?? 'without an id'}`
     })
     yield await withProtocolAdvice(context, apiVersionsStep)
@@ -209,7 +212,7 @@ function testRegistry(context: TestContext): Promise<TestStep> {
   const { schemaRegistry, security, secrets } = context.settings
   const url = schemaRegistry ?? ''
   return runStep(context, { step: 'registry', target: url }, async () => {
-    const registry = new RegistryClient(registryAddressOf(url, security, secrets), {
+    const registry = new RegistryClient(buildRegistryEndpoint(url, security, secrets), {
       timeoutMs: STEP_TIMEOUT_MS,
     })
     const subjects = await registry.request(z.array(z.string()), {

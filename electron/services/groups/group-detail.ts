@@ -6,8 +6,8 @@ import { int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/groups'
 import { formatItemError } from '../cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
-import { partitionKey, readBounds } from '../read-offsets.ts'
+import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumLags } from '../group-offsets.ts'
+import { partitionKey, readStartAndEndOffsets } from '../read-offsets.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'
@@ -44,13 +44,14 @@ export async function readGroup(
       `Group ${groupId} does not exist. It may have been deleted, or its offsets may have expired.`,
     )
   }
-  const owners = membersByPartition(group.members)
+  const ownersByPartition = groupMembersByPartition(group.members)
   const offsetsByKey = new Map(offsets.map((groupOffset) => [partitionKey(groupOffset), groupOffset]))
-  const groupPartitions = [...new Set([...owners.keys(), ...offsetsByKey.keys()])].map((key) => {
-    const { topic, partition } = owners.get(key) ?? offsetsByKey.get(key) ?? { topic: '', partition: 0 }
+  const groupPartitions = [...new Set([...ownersByPartition.keys(), ...offsetsByKey.keys()])].map((key) => {
+    const { topic, partition } = ownersByPartition.get(key) ??
+      offsetsByKey.get(key) ?? { topic: '', partition: 0 }
     return { key, topic, partition }
   })
-  const offsetRanges = await readBounds(client, groupPartitions, signal)
+  const offsetRanges = await readStartAndEndOffsets(client, groupPartitions, signal)
   const partitions = groupPartitions
     .map(({ key, topic, partition }, index): GroupPartition => {
       const groupOffset = offsetsByKey.get(key)
@@ -65,7 +66,7 @@ export async function readGroup(
         endOffset,
         lagRecords: groupOffset === undefined ? null : computeLag(group, groupOffset, endOffset),
         metadata: groupOffset?.metadata ?? '',
-        memberIds: owners.get(key)?.memberIds ?? [],
+        memberIds: ownersByPartition.get(key)?.memberIds ?? [],
         error: formatItemError(groupOffset?.error ?? end?.error ?? null),
       }
     })
@@ -94,25 +95,25 @@ export async function readGroup(
             },
     })),
     partitions,
-    lagRecords: sumOfLags(partitions.map(({ lagRecords }) => lagRecords)).lagRecords,
+    lagRecords: sumLags(partitions.map(({ lagRecords }) => lagRecords)).lagRecords,
     sampledAtMs: context.clock.nowMs(),
   }
 }
 
 /** Returns the members that are assigned to each partition. A partition has several members only in a share group. */
-function membersByPartition(members: GroupDescription['members']) {
-  const owners = new Map<string, { topic: string; partition: number; memberIds: string[] }>()
+function groupMembersByPartition(members: GroupDescription['members']) {
+  const ownersByPartition = new Map<string, { topic: string; partition: number; memberIds: string[] }>()
   for (const { memberId, assignment } of members) {
     for (const { topic, partitions } of assignment) {
       for (const partition of partitions) {
         const key = partitionKey({ topic, partition })
-        const owner = owners.get(key) ?? { topic, partition, memberIds: [] }
-        owner.memberIds.push(memberId)
-        owners.set(key, owner)
+        const partitionOwners = ownersByPartition.get(key) ?? { topic, partition, memberIds: [] }
+        partitionOwners.memberIds.push(memberId)
+        ownersByPartition.set(key, partitionOwners)
       }
     }
   }
-  return owners
+  return ownersByPartition
 }
 
 function copyAssignment(

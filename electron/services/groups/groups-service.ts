@@ -6,13 +6,13 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { GroupSummary } from '#contract/groups'
 import {
-  asAppErrors,
   type ClusterAccess,
   formatItemError,
-  makeChange,
+  runLoggedChange,
   toAppError,
+  withAppErrors,
 } from '../cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
+import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumLags } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
@@ -20,7 +20,7 @@ import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinato
 export function createGroupsService(access: ClusterAccess, clock: Clock): AppServices['groups'] {
   return {
     list: ({ connectionId }, { signal }) =>
-      asAppErrors('Listing groups', async () => {
+      withAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)
         const [{ groups, failedBrokers }, offsetsTopicMetadata] = await Promise.all([
           client.admin.listGroups({ signal }),
@@ -44,11 +44,11 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
         }
       }),
     summaries: ({ connectionId, groupIds }, { signal }) =>
-      asAppErrors('Reading group statistics', () =>
+      withAppErrors('Reading group statistics', () =>
         readSummaries(access.client(connectionId), groupIds, signal),
       ),
     get: ({ connectionId, groupId }, { signal }) =>
-      asAppErrors(`Reading group ${groupId}`, () =>
+      withAppErrors(`Reading group ${groupId}`, () =>
         readGroup(access.client(connectionId), groupId, { clock, signal }),
       ),
     async *watch({ connectionId, groupId, intervalMs }, { signal }) {
@@ -62,7 +62,7 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
       }
     },
     delete: (input, { signal }) =>
-      asAppErrors(`Deleting group ${input.groupId}`, () => {
+      withAppErrors(`Deleting group ${input.groupId}`, () => {
         const change = {
           ...input,
           action: 'delete the group',
@@ -73,12 +73,13 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
             outcome: () => ({ after: null }),
           },
         }
-        return makeChange(access, change, async () => {
-          const [result] = await access
+        return runLoggedChange(access, change, async () => {
+          const [deleteResult] = await access
             .client(input.connectionId)
             .admin.deleteGroups([input.groupId], { signal })
-          if (result === undefined) throw new AppError('not-found', `Group ${input.groupId} does not exist.`)
-          if (result.error !== null) throw result.error
+          if (deleteResult === undefined)
+            throw new AppError('not-found', `Group ${input.groupId} does not exist.`)
+          if (deleteResult.error !== null) throw deleteResult.error
           return {}
         })
       }),
@@ -122,7 +123,7 @@ async function readSummaries(
         groupId,
         memberCount: group.error === null ? group.members.length : null,
         topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assignedTopics])].sort(),
-        ...sumOfLags(lags),
+        ...sumLags(lags),
         coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
         error: formatItemError(error),
       },

@@ -52,7 +52,7 @@ describe('findUnreachableCoordinators', () => {
     expect(findUnreachableCoordinators([], clusterMetadata)).toEqual([3])
   })
 
-  it('does not return an offline broker whose offsets partitions have new leaders', () => {
+  it('does not return an offline broker whose `__consumer_offsets` partitions have new leaders', () => {
     expect(findUnreachableCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [3, 1] }]))).toEqual([])
   })
 

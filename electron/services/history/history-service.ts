@@ -3,26 +3,29 @@ import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
-import { sumOfLags } from '../group-offsets.ts'
-import { type Bucket, type BucketRange, FULL_DETAIL_S, type HistoryStore } from './history-store.ts'
+import { sumLags } from '../group-offsets.ts'
+import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
 import type { GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from './sampler.ts'
 import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
 
-const HOUR_S = 3_600
+const HOUR_SECONDS = 3_600
 
 /** Current rates are averaged over this period. */
-const RATE_WINDOW_S = 60
+const RATE_WINDOW_SECONDS = 60
 
 /**
- * How far back Loupe searches the samples to find the age of a partition's oldest unread record. For an older record,
- * the reported age is only a lower bound.
+ * Maximum lag age that Loupe can measure. The lag age is the age of a partition's oldest unread record. Above this
+ * limit, the reported age is a lower bound.
  */
-const MAX_LAG_AGE_S = 6 * HOUR_S
+const MAX_LAG_AGE_SECONDS = 6 * HOUR_SECONDS
 
-/** Minimum width of a bucket, the time interval behind one chart point. A narrower bucket might be empty. */
-const MIN_BUCKET_S = (2 * SAMPLE_INTERVAL_MS) / 1_000
-const MIN_DOWNSAMPLED_BUCKET_S = 120
+/**
+ * Minimum width of a bucket. A bucket is the time interval that one chart point covers. A narrower bucket might be
+ * empty.
+ */
+const MIN_BUCKET_SECONDS = (2 * SAMPLE_INTERVAL_MS) / 1_000
+const MIN_DOWNSAMPLED_BUCKET_SECONDS = 120
 
 interface TimeRange {
   readonly fromMs: number
@@ -54,11 +57,11 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     },
     group: (input) => readGroupHistory(dependencies, input),
     members: async ({ connectionId, groupId, fromMs, toMs }) => {
-      const range = { fromS: Math.floor(fromMs / 1_000), toS: Math.ceil(toMs / 1_000) }
-      const spans = await store.spans(connectionId, groupId, range)
-      return spans.map(({ sinceS, untilS, members }) => ({
-        fromMs: sinceS * 1_000,
-        toMs: untilS * 1_000,
+      const range = { fromSeconds: Math.floor(fromMs / 1_000), toSeconds: Math.ceil(toMs / 1_000) }
+      const spans = await store.readMemberSpans(connectionId, groupId, range)
+      return spans.map(({ sinceSeconds, untilSeconds, members }) => ({
+        fromMs: sinceSeconds * 1_000,
+        toMs: untilSeconds * 1_000,
         members: [...members],
       }))
     },
@@ -77,7 +80,7 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     },
     topics: async ({ connectionId, topics, ...range }) => {
       const bucketRange = toBucketRange(range, clock)
-      const rates = await store.topicRates(connectionId, topics, bucketRange)
+      const rates = await store.readTopicRates(connectionId, topics, bucketRange)
       const clusterPoints = await readPoints(store, {
         connectionId,
         series: CLUSTER_SERIES,
@@ -119,7 +122,7 @@ async function readGroupHistory(
         writtenPerSecond: bucket?.producedPerSecond ?? null,
       }),
     ),
-    behind:
+    lagAges:
       snapshot === null || sample === undefined
         ? []
         : await readLagAges(store, { connectionId, sample, timeMs: snapshot.timeMs }),
@@ -128,15 +131,22 @@ async function readGroupHistory(
 }
 
 function toBucketRange(range: TimeRange, clock: Clock): BucketRange {
-  const requestedFromS = Math.floor(range.fromMs / 1_000)
-  const toS = Math.ceil(range.toMs / 1_000)
-  const minBucketS =
-    requestedFromS < Math.round(clock.nowMs() / 1_000) - FULL_DETAIL_S
-      ? MIN_DOWNSAMPLED_BUCKET_S
-      : MIN_BUCKET_S
-  const bucketS = Math.max(minBucketS, Math.ceil((toS - requestedFromS) / range.pointCount))
+  const requestedFromSeconds = Math.floor(range.fromMs / 1_000)
+  const toSeconds = Math.ceil(range.toMs / 1_000)
+  const minBucketSeconds =
+    requestedFromSeconds < Math.round(clock.nowMs() / 1_000) - FULL_DETAIL_SECONDS
+      ? MIN_DOWNSAMPLED_BUCKET_SECONDS
+      : MIN_BUCKET_SECONDS
+  const bucketSeconds = Math.max(
+    minBucketSeconds,
+    Math.ceil((toSeconds - requestedFromSeconds) / range.pointCount),
+  )
   // Align the start to a multiple of the bucket width, so that the buckets stay the same when the time range shifts.
-  return { fromS: Math.floor(requestedFromS / bucketS) * bucketS, toS, bucketS }
+  return {
+    fromSeconds: Math.floor(requestedFromSeconds / bucketSeconds) * bucketSeconds,
+    toSeconds: toSeconds,
+    bucketSeconds: bucketSeconds,
+  }
 }
 
 /**
@@ -151,12 +161,12 @@ async function readPoints(
     range,
   }: { readonly connectionId: ConnectionId; readonly series: SeriesName; readonly range: BucketRange },
 ) {
-  const storedBuckets = await store.buckets(connectionId, series, range)
-  const byIndex = new Map(storedBuckets.map((bucket) => [bucket.index, bucket]))
-  const count = Math.ceil((range.toS - range.fromS) / range.bucketS)
+  const storedBuckets = await store.readBuckets(connectionId, series, range)
+  const bucketsByIndex = new Map(storedBuckets.map((bucket) => [bucket.index, bucket]))
+  const count = Math.ceil((range.toSeconds - range.fromSeconds) / range.bucketSeconds)
   return Array.from({ length: count }, (_, index): { timeMs: number; bucket: Bucket | null } => ({
-    timeMs: Math.min(range.toS, range.fromS + (index + 1) * range.bucketS) * 1_000,
-    bucket: byIndex.get(index) ?? null,
+    timeMs: Math.min(range.toSeconds, range.fromSeconds + (index + 1) * range.bucketSeconds) * 1_000,
+    bucket: bucketsByIndex.get(index) ?? null,
   }))
 }
 
@@ -166,39 +176,39 @@ async function readGroupStats(
   { groups, timeMs }: Pick<OffsetsSnapshot, 'groups' | 'timeMs'>,
 ) {
   const groupTotalSeries = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
-  const snapshotTimeS = Math.round(timeMs / 1_000)
-  const largestLagSeries = groups.map(partitionWithLargestLag)
+  const snapshotTimeSeconds = Math.round(timeMs / 1_000)
+  const largestLagSeries = groups.map(findPartitionWithLargestLag)
   const ages = await store.estimateLagAges(connectionId, {
     names: largestLagSeries.flatMap((partition) => partition ?? []),
-    sinceS: snapshotTimeS - HOUR_S,
+    sinceSeconds: snapshotTimeSeconds - HOUR_SECONDS,
   })
   const rates = await store.rates(connectionId, {
     names: groupTotalSeries,
-    sinceS: snapshotTimeS - RATE_WINDOW_S,
+    sinceSeconds: snapshotTimeSeconds - RATE_WINDOW_SECONDS,
   })
   return groups.map((group, index): GroupStats => {
     const { consumedPerSecond = null, producedPerSecond = null } =
       rates.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? {}
-    const { lagRecords } = sumOfLags(group.partitions.map((partition) => partition.lagRecords))
+    const { lagRecords } = sumLags(group.partitions.map((partition) => partition.lagRecords))
     return {
       groupId: group.groupId,
       memberCount: group.members.length,
       topics: [...new Set(group.partitions.map(({ topic }) => topic))].sort(),
       lagRecords,
-      behind:
+      lagAge:
         lagRecords === 0
-          ? { seconds: 0, isMinimum: false }
+          ? { seconds: 0, isLowerBound: false }
           : (ages.get(largestLagSeries[index] ?? CLUSTER_SERIES) ?? null),
       readPerSecond: consumedPerSecond,
       writtenPerSecond: producedPerSecond,
-      zeroInSeconds: secondsUntilCaughtUp({ lagRecords, consumedPerSecond, producedPerSecond }),
+      secondsUntilCaughtUp: secondsUntilCaughtUp({ lagRecords, consumedPerSecond, producedPerSecond }),
       sampledAtMs: timeMs,
     }
   })
 }
 
 /** Returns the series name of the partition with the largest lag, or null if the group has no lag. */
-function partitionWithLargestLag({ groupId, partitions }: GroupSample): SeriesName | null {
+function findPartitionWithLargestLag({ groupId, partitions }: GroupSample): SeriesName | null {
   let largest: GroupSample['partitions'][number] | null = null
   for (const partition of partitions)
     if ((partition.lagRecords ?? 0) > (largest?.lagRecords ?? 0)) largest = partition
@@ -215,16 +225,19 @@ async function readLagAges(
 ) {
   const { groupId, partitions } = sample
   const partitionSeries = partitions.map(({ topic, partition }) => ({ groupId, topic, partition }))
-  const snapshotTimeS = Math.round(timeMs / 1_000)
+  const snapshotTimeSeconds = Math.round(timeMs / 1_000)
   const ages = new Map(
-    await store.estimateLagAges(connectionId, { names: partitionSeries, sinceS: snapshotTimeS - HOUR_S }),
+    await store.estimateLagAges(connectionId, {
+      names: partitionSeries,
+      sinceSeconds: snapshotTimeSeconds - HOUR_SECONDS,
+    }),
   )
-  // Most ages are below an hour, so the slower search over `MAX_LAG_AGE_S` runs only for partitions with older unread
-  // records.
-  const seriesWithOlderRecords = partitionSeries.filter((name) => ages.get(name)?.isMinimum === true)
+  // Most lag is less than an hour old. Searching further back is slower, so do it only for partitions whose lag is
+  // older.
+  const seriesLaggingOverAnHour = partitionSeries.filter((name) => ages.get(name)?.isLowerBound === true)
   for (const [name, age] of await store.estimateLagAges(connectionId, {
-    names: seriesWithOlderRecords,
-    sinceS: snapshotTimeS - MAX_LAG_AGE_S,
+    names: seriesLaggingOverAnHour,
+    sinceSeconds: snapshotTimeSeconds - MAX_LAG_AGE_SECONDS,
   }))
     ages.set(name, age)
   return partitionSeries.flatMap((name) => {

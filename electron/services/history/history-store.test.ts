@@ -9,7 +9,7 @@ import { Database } from '../../store/database.ts'
 import { createHistoryService } from './history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history-store.ts'
 import type { OffsetsSnapshot } from './read-snapshot.ts'
-import { samplesBetween } from './snapshot-samples.ts'
+import { computeSamples } from './snapshot-samples.ts'
 
 const CONNECTION_ID = ConnectionId.parse('shop')
 const START_MS = 1_700_000_000_000
@@ -59,7 +59,7 @@ async function storeSnapshots(lags: readonly number[]): Promise<OffsetsSnapshot>
     await store.add(CONNECTION_ID, {
       timeMs: snapshot.timeMs,
       seconds,
-      samples: samplesBetween(lastSnapshot, snapshot),
+      samples: computeSamples(lastSnapshot, snapshot),
     })
     lastSnapshot = snapshot
   }
@@ -80,24 +80,30 @@ describe('the history of a group', () => {
     // second.
     const lastSnapshot = await storeSnapshots([0, 0, 0, 500, 1_000, 1_500])
     const range = { fromMs: START_MS, toMs: START_MS + 60_000, pointCount: 3, partition: null }
-    const group = await createServiceFor(lastSnapshot).group(
+    const groupHistory = await createServiceFor(lastSnapshot).group(
       { connectionId: CONNECTION_ID, groupId: 'billing', ...range },
       context(),
     )
-    expect(group.points.at(-1)).toEqual({
+    expect(groupHistory.points.at(-1)).toEqual({
       timeMs: START_MS + 60_000,
       lagRecords: 1_500,
       readPerSecond: 50,
       writtenPerSecond: 100,
     })
-    expect(group.behind).toEqual([{ topic: 'orders', partition: 0, seconds: 15, isMinimum: false }])
-    expect(group.stats).toMatchObject({ lagRecords: 1_500, memberCount: 1, zeroInSeconds: null })
+    expect(groupHistory.lagAges).toEqual([
+      { topic: 'orders', partition: 0, seconds: 15, isLowerBound: false },
+    ])
+    expect(groupHistory.stats).toMatchObject({
+      lagRecords: 1_500,
+      memberCount: 1,
+      secondsUntilCaughtUp: null,
+    })
   })
 
   it('reports the age as a lower bound if the oldest unread record is older than the first sample', async () => {
     const lastSnapshot = await storeSnapshots([90_000, 90_000, 90_000])
     const [stats] = await createServiceFor(lastSnapshot).groups({ connectionId: CONNECTION_ID }, context())
-    expect(stats?.behind).toEqual({ seconds: 20, isMinimum: true })
+    expect(stats?.lagAge).toEqual({ seconds: 20, isLowerBound: true })
   })
 
   it('reports no age for the oldest unread record if there is only one sample', async () => {
@@ -105,10 +111,10 @@ describe('the history of a group', () => {
       { connectionId: CONNECTION_ID },
       context(),
     )
-    expect(stats?.behind).toBeNull()
+    expect(stats?.lagAge).toBeNull()
   })
 
-  it('shows times without samples as gaps', async () => {
+  it('has `null` points for time intervals without samples', async () => {
     const lastSnapshot = await storeSnapshots([0, 0])
     const range = { fromMs: START_MS, toMs: START_MS + 100_000, pointCount: 5, partition: null }
     const { points } = await createServiceFor(lastSnapshot).group(
@@ -121,7 +127,7 @@ describe('the history of a group', () => {
   it('does not count an offset reset of an empty group as consumed records', () => {
     const firstSnapshot = snapshotAt(0, 10_000, false)
     const secondSnapshot = snapshotAt(1, 0, false)
-    const groupTotal = samplesBetween(firstSnapshot, secondSnapshot).find(
+    const groupTotal = computeSamples(firstSnapshot, secondSnapshot).find(
       ({ groupId, partition }) => groupId !== '' && partition < 0,
     )
     expect(groupTotal).toMatchObject({ lagRecords: 0, consumedCount: 0, producedCount: 1_000 })
@@ -129,13 +135,13 @@ describe('the history of a group', () => {
 
   it('does not count the whole log as produced after a partition was unreadable', () => {
     const unreadableSnapshot = { ...snapshotAt(0, 0), endOffsets: new Map([['orders/0', null]]) }
-    const [clusterSample] = samplesBetween(unreadableSnapshot, snapshotAt(1, 0))
+    const [clusterSample] = computeSamples(unreadableSnapshot, snapshotAt(1, 0))
     expect(clusterSample?.producedCount).toBe(0)
   })
 })
 
 describe('membership spans', () => {
-  const startS = START_MS / 1_000
+  const startSeconds = START_MS / 1_000
   const otherMember = { ...BILLING_MEMBER, clientId: 'billing-2' }
   const updateMembersAt = (
     seconds: number,
@@ -147,7 +153,11 @@ describe('membership spans', () => {
       isAfterPause,
       changedGroups: new Map(members === undefined ? [] : [['billing', members]]),
     })
-  const readSpans = () => store.spans(CONNECTION_ID, 'billing', { fromS: startS, toS: startS + 1_000 })
+  const readSpans = () =>
+    store.readMemberSpans(CONNECTION_ID, 'billing', {
+      fromSeconds: startSeconds,
+      toSeconds: startSeconds + 1_000,
+    })
 
   it('are contiguous, and have no members while the group is empty', async () => {
     await updateMembersAt(0, [BILLING_MEMBER], true)
@@ -157,9 +167,9 @@ describe('membership spans', () => {
     await updateMembersAt(40, [otherMember])
     await updateMembersAt(50)
     expect(await readSpans()).toEqual([
-      { sinceS: startS, untilS: startS + 20, members: [BILLING_MEMBER] },
-      { sinceS: startS + 20, untilS: startS + 40, members: [] },
-      { sinceS: startS + 40, untilS: startS + 50, members: [otherMember] },
+      { sinceSeconds: startSeconds, untilSeconds: startSeconds + 20, members: [BILLING_MEMBER] },
+      { sinceSeconds: startSeconds + 20, untilSeconds: startSeconds + 40, members: [] },
+      { sinceSeconds: startSeconds + 40, untilSeconds: startSeconds + 50, members: [otherMember] },
     ])
   })
 
@@ -170,14 +180,14 @@ describe('membership spans', () => {
     await updateMembersAt(510, null)
     await updateMembersAt(520)
     expect(await readSpans()).toEqual([
-      { sinceS: startS, untilS: startS + 10, members: [BILLING_MEMBER] },
-      { sinceS: startS + 500, untilS: startS + 510, members: [BILLING_MEMBER] },
+      { sinceSeconds: startSeconds, untilSeconds: startSeconds + 10, members: [BILLING_MEMBER] },
+      { sinceSeconds: startSeconds + 500, untilSeconds: startSeconds + 510, members: [BILLING_MEMBER] },
     ])
   })
 })
 
 describe('old samples', () => {
-  it('are summarized by minute after a week, and deleted after 90 days', async () => {
+  it('are aggregated into one sample per minute after a week, and deleted after 90 days', async () => {
     const lastSnapshot = await storeSnapshots(Array.from({ length: 13 }, () => 7))
     const dayMs = 86_400_000
     await store.applyRetention(lastSnapshot.timeMs + 8 * dayMs)

@@ -1,4 +1,4 @@
-/** Stores the samples of groups and topics in DuckDB. Times are in seconds, to save space. */
+/** Stores the samples of groups and topics in DuckDB. Times are stored as seconds since the epoch, to save space. */
 import { describeError } from '#broker/base/logger'
 import { type LagAge, MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
@@ -6,14 +6,14 @@ import { type Database, isDiskFull, type SqlRow } from '../../store/database.ts'
 import type { SampledMember } from './read-snapshot.ts'
 import type { Sample, SeriesName } from './snapshot-samples.ts'
 
-const HOUR_S = 3_600
-const DAY_S = 24 * HOUR_S
+const HOUR_SECONDS = 3_600
+const DAY_SECONDS = 24 * HOUR_SECONDS
 
 /** Samples older than this are downsampled to one per minute. */
-export const FULL_DETAIL_S = 7 * DAY_S
+export const FULL_DETAIL_SECONDS = 7 * DAY_SECONDS
 
 /** Samples older than this are deleted. */
-const RETENTION_S = 90 * DAY_S
+const RETENTION_SECONDS = 90 * DAY_SECONDS
 
 /**
  * If the database exceeds this size, the oldest samples are deleted, one day at a time, until the database is within
@@ -64,15 +64,15 @@ export interface Bucket {
 }
 
 export interface BucketRange {
-  readonly fromS: number
-  readonly toS: number
-  readonly bucketS: number
+  readonly fromSeconds: number
+  readonly toSeconds: number
+  readonly bucketSeconds: number
 }
 
 /** A period in which the membership of a group did not change. */
-export interface StoredSpan {
-  readonly sinceS: number
-  readonly untilS: number
+export interface StoredMemberSpan {
+  readonly sinceSeconds: number
+  readonly untilSeconds: number
   readonly members: readonly SampledMember[]
 }
 
@@ -137,10 +137,10 @@ export class HistoryStore {
   }
 
   /** Returns the non-empty buckets of a series, oldest first. */
-  async buckets(
+  async readBuckets(
     connectionId: ConnectionId,
     series: SeriesName,
-    { fromS, toS, bucketS }: BucketRange,
+    { fromSeconds, toSeconds, bucketSeconds }: BucketRange,
   ): Promise<Bucket[]> {
     const id = (await this.#loadSeriesIds()).get(seriesKey(connectionId, series))
     if (id === undefined) return []
@@ -150,19 +150,19 @@ export class HistoryStore {
          (sum(seconds) FILTER (produced IS NOT NULL))::DOUBLE AS seconds
        FROM ${series.partition < 0 ? TOTALS_TABLE : PARTITIONS_TABLE}
        WHERE series = $3::INTEGER AND time >= $1::INTEGER AND time < $4::INTEGER GROUP BY 1 ORDER BY 1`,
-      [fromS, bucketS, id, toS],
+      [fromSeconds, bucketSeconds, id, toSeconds],
     )
     return rows.map((row) => {
       const seconds = readNumber(row, 'seconds') ?? 0
-      const rateOf = (name: string) => {
+      const readRate = (name: string) => {
         const count = readNumber(row, name)
         return count === null || seconds === 0 ? null : count / seconds
       }
       return {
         index: Number(row['bucket']),
         lag: readNumber(row, 'lag'),
-        consumedPerSecond: rateOf('consumed'),
-        producedPerSecond: rateOf('produced'),
+        consumedPerSecond: readRate('consumed'),
+        producedPerSecond: readRate('produced'),
       }
     })
   }
@@ -174,11 +174,12 @@ export class HistoryStore {
    */
   async estimateLagAges(
     connectionId: ConnectionId,
-    { names, sinceS }: { readonly names: readonly SeriesName[]; readonly sinceS: number },
+    { names, sinceSeconds }: { readonly names: readonly SeriesName[]; readonly sinceSeconds: number },
   ): Promise<ReadonlyMap<SeriesName, LagAge>> {
     const nameById = await this.#namesById(connectionId, names)
     if (nameById.size === 0) return new Map()
-    // `written` counts the records from the start of a sample's interval until the last sample.
+    // `written` is the number of records that were produced between the start of a sample's interval and the latest
+    // sample.
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, any_value(last_lag)::DOUBLE AS lag,
          (max(time) - min(time))::DOUBLE AS sampled,
@@ -189,30 +190,30 @@ export class HistoryStore {
          FROM ${PARTITIONS_TABLE} WHERE time >= $1::INTEGER AND ${seriesIdFilter('$2')}
          WINDOW newest AS (PARTITION BY series ORDER BY time DESC))
        GROUP BY series`,
-      [sinceS, [...nameById.keys()].join(',')],
+      [sinceSeconds, [...nameById.keys()].join(',')],
     )
     const ages = new Map<SeriesName, LagAge>()
     for (const row of rows) {
       const name = nameById.get(Number(row['series']))
       const lag = readNumber(row, 'lag')
       const age = readNumber(row, 'age')
-      const sampledS = readNumber(row, 'sampled') ?? 0
+      const sampledSeconds = readNumber(row, 'sampled') ?? 0
       if (name === undefined || lag === null) continue
-      if (lag === 0) ages.set(name, { seconds: 0, isMinimum: false })
+      if (lag === 0) ages.set(name, { seconds: 0, isLowerBound: false })
       else if (age !== null)
-        ages.set(name, { seconds: age + (readNumber(row, 'part') ?? 0), isMinimum: false })
-      else if (sampledS > 0) ages.set(name, { seconds: sampledS, isMinimum: true })
+        ages.set(name, { seconds: age + (readNumber(row, 'part') ?? 0), isLowerBound: false })
+      else if (sampledSeconds > 0) ages.set(name, { seconds: sampledSeconds, isLowerBound: true })
     }
     return ages
   }
 
   /**
-   * Returns the average number of records consumed and produced per second since `sinceS`. Series without samples are
-   * omitted.
+   * Returns the average number of records consumed and produced per second since the time `sinceSeconds`. Series
+   * without samples are omitted.
    */
   async rates(
     connectionId: ConnectionId,
-    { names, sinceS }: { readonly names: readonly SeriesName[]; readonly sinceS: number },
+    { names, sinceSeconds }: { readonly names: readonly SeriesName[]; readonly sinceSeconds: number },
   ): Promise<
     ReadonlyMap<
       SeriesName,
@@ -223,7 +224,7 @@ export class HistoryStore {
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, sum(consumed) / sum(seconds) AS consumed, sum(produced) / sum(seconds) AS produced
        FROM ${TOTALS_TABLE} WHERE time >= $1::INTEGER AND seconds > 0 GROUP BY series`,
-      [sinceS],
+      [sinceSeconds],
     )
     return new Map(
       rows.flatMap((row) => {
@@ -243,10 +244,10 @@ export class HistoryStore {
   }
 
   /** Records produced per second by topic and bucket. Buckets without records are omitted. */
-  async topicRates(
+  async readTopicRates(
     connectionId: ConnectionId,
     topics: readonly string[],
-    { fromS, toS, bucketS }: BucketRange,
+    { fromSeconds, toSeconds, bucketSeconds }: BucketRange,
   ): Promise<ReadonlyMap<string, ReadonlyMap<number, number>>> {
     const names = topics.map((topic) => ({ groupId: '', topic, partition: -1 }))
     const nameById = await this.#namesById(connectionId, names)
@@ -254,13 +255,13 @@ export class HistoryStore {
       `SELECT series::DOUBLE AS series, ((time - $1::INTEGER) // $2::INTEGER)::DOUBLE AS bucket,
          sum(produced)::DOUBLE AS produced
        FROM ${TOTALS_TABLE} WHERE time >= $1::INTEGER AND time < $3::INTEGER AND ${seriesIdFilter('$4')} GROUP BY 1, 2`,
-      [fromS, bucketS, toS, [...nameById.keys()].join(',')],
+      [fromSeconds, bucketSeconds, toSeconds, [...nameById.keys()].join(',')],
     )
     const rates = new Map<string, Map<number, number>>()
     for (const row of rows) {
       const topic = nameById.get(Number(row['series']))?.topic ?? ''
       const ratesByBucket = rates.get(topic) ?? new Map<number, number>()
-      ratesByBucket.set(Number(row['bucket']), (readNumber(row, 'produced') ?? 0) / bucketS)
+      ratesByBucket.set(Number(row['bucket']), (readNumber(row, 'produced') ?? 0) / bucketSeconds)
       rates.set(topic, ratesByBucket)
     }
     return rates
@@ -311,56 +312,57 @@ export class HistoryStore {
   }
 
   /** Returns the membership spans of a group in a time range, oldest first. */
-  async spans(
+  async readMemberSpans(
     connectionId: ConnectionId,
     groupId: string,
-    { fromS, toS }: Pick<BucketRange, 'fromS' | 'toS'>,
-  ): Promise<StoredSpan[]> {
+    { fromSeconds, toSeconds }: Pick<BucketRange, 'fromSeconds' | 'toSeconds'>,
+  ): Promise<StoredMemberSpan[]> {
     const rows = await this.#database.run(
       `SELECT since::DOUBLE AS since, until::DOUBLE AS until, members FROM history_members
        WHERE connection = $1 AND consumer_group = $2 AND until >= $3::INTEGER AND since <= $4::INTEGER
        ORDER BY since DESC LIMIT ${MAX_MEMBER_SPANS}`,
-      [connectionId, groupId, fromS, toS],
+      [connectionId, groupId, fromSeconds, toSeconds],
     )
     return rows.toReversed().map((row) => ({
-      sinceS: Number(row['since']),
-      untilS: Number(row['until']),
+      sinceSeconds: Number(row['since']),
+      untilSeconds: Number(row['until']),
       members: JSON.parse(String(row['members'])) as SampledMember[], // written by `updateSpans`
     }))
   }
 
   /** Downsamples old samples and deletes expired samples. Call it once an hour. */
   async applyRetention(nowMs: number): Promise<void> {
-    const nowS = Math.floor(nowMs / 1_000)
+    const nowSeconds = Math.floor(nowMs / 1_000)
     const [progress] = await this.#database.run('SELECT max(until)::DOUBLE AS until FROM history_summarized')
-    const startS = progress === undefined ? 0 : (readNumber(progress, 'until') ?? 0)
-    const endS = Math.floor((nowS - FULL_DETAIL_S) / HOUR_S) * HOUR_S
-    if (endS > startS) {
-      for (const table of [TOTALS_TABLE, PARTITIONS_TABLE]) await this.#downsample(table, startS, endS)
+    const startSeconds = progress === undefined ? 0 : (readNumber(progress, 'until') ?? 0)
+    const endSeconds = Math.floor((nowSeconds - FULL_DETAIL_SECONDS) / HOUR_SECONDS) * HOUR_SECONDS
+    if (endSeconds > startSeconds) {
+      for (const table of [TOTALS_TABLE, PARTITIONS_TABLE])
+        await this.#downsample(table, startSeconds, endSeconds)
       await this.#database.run('DELETE FROM history_summarized')
-      await this.#database.run('INSERT INTO history_summarized VALUES ($1)', [endS])
+      await this.#database.run('INSERT INTO history_summarized VALUES ($1)', [endSeconds])
     }
-    await this.#deleteBefore(nowS - RETENTION_S)
+    await this.#deleteBefore(nowSeconds - RETENTION_SECONDS)
     await this.#limitSize()
   }
 
-  async #downsample(table: string, startS: number, endS: number): Promise<void> {
-    const range = `time >= ${startS} AND time < ${endS}`
+  async #downsample(table: string, startSeconds: number, endSeconds: number): Promise<void> {
+    const timeCondition = `time >= ${startSeconds} AND time < ${endSeconds}`
     await this.#database.run(
       `CREATE OR REPLACE TEMP TABLE summary AS
        SELECT max(time)::INTEGER AS time, sum(seconds)::INTEGER AS seconds, series, arg_max(lag, time) AS lag,
          sum(consumed)::BIGINT AS consumed, sum(produced)::BIGINT AS produced
-       FROM ${table} WHERE ${range} GROUP BY series, time // 60 ORDER BY 1, 3`,
+       FROM ${table} WHERE ${timeCondition} GROUP BY series, time // 60 ORDER BY 1, 3`,
     )
-    await this.#database.run(`DELETE FROM ${table} WHERE ${range}`)
+    await this.#database.run(`DELETE FROM ${table} WHERE ${timeCondition}`)
     await this.#database.run(`INSERT INTO ${table} SELECT * FROM summary`)
     await this.#database.run('DROP TABLE summary')
   }
 
-  async #deleteBefore(timeS: number): Promise<void> {
+  async #deleteBefore(timeSeconds: number): Promise<void> {
     for (const table of [TOTALS_TABLE, PARTITIONS_TABLE])
-      await this.#database.run(`DELETE FROM ${table} WHERE time < $1::INTEGER`, [timeS])
-    await this.#database.run('DELETE FROM history_members WHERE until < $1::INTEGER', [timeS])
+      await this.#database.run(`DELETE FROM ${table} WHERE time < $1::INTEGER`, [timeSeconds])
+    await this.#database.run('DELETE FROM history_members WHERE until < $1::INTEGER', [timeSeconds])
   }
 
   async #limitSize(): Promise<void> {
@@ -375,7 +377,7 @@ export class HistoryStore {
       )
       const time = oldestRow === undefined ? null : readNumber(oldestRow, 'time')
       if (time === null) return
-      await this.#deleteBefore(time + DAY_S)
+      await this.#deleteBefore(time + DAY_SECONDS)
     }
   }
 

@@ -35,7 +35,7 @@ export interface GroupSample {
 /** The state of a cluster at one time. Groups that could not be read are omitted. */
 export interface OffsetsSnapshot {
   readonly timeMs: number
-  /** Keyed by `partitionKey`. The value is null if the partition could not be read. */
+  /** Keyed by `partitionKey`. The value is null if the end offset of the partition could not be read. */
   readonly endOffsets: ReadonlyMap<string, number | null>
   readonly groups: readonly GroupSample[]
 }

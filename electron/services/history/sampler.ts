@@ -5,12 +5,15 @@ import { describeError, type Logger } from '#broker/base/logger'
 import type { ConnectionId } from '#contract/values'
 import type { HistoryStore } from './history-store.ts'
 import { type OffsetsSnapshot, readOffsetsSnapshot, type SampledMember } from './read-snapshot.ts'
-import { type Sample, samplesBetween } from './snapshot-samples.ts'
+import { computeSamples, type Sample } from './snapshot-samples.ts'
 
 /** Minimum time between two samples of a cluster. */
 export const SAMPLE_INTERVAL_MS = 10_000
 
-/** Sampling takes at most this fraction of wall-clock time, so a large or slow cluster is sampled less often. */
+/**
+ * Maximum fraction of wall-clock time that is spent on sampling. Because of this limit, a large or slow cluster is
+ * sampled less often.
+ */
 const MAX_BUSY_FRACTION = 0.05
 
 /**
@@ -43,11 +46,11 @@ export interface SamplerOptions {
 interface SampledCluster {
   lastSnapshot: OffsetsSnapshot | null
   lastDurationMs: number
-  nextSampleMs: number
+  nextSampleAtMs: number
   isSampling: boolean
 }
 
-export class Sampler {
+export class HistorySampler {
   readonly #options: SamplerOptions
   readonly #clusters = new Map<ConnectionId, SampledCluster>()
   readonly #abortController = new AbortController()
@@ -78,11 +81,11 @@ export class Sampler {
       const cluster = this.#clusters.get(id) ?? {
         lastSnapshot: null,
         lastDurationMs: 0,
-        nextSampleMs: 0,
+        nextSampleAtMs: 0,
         isSampling: false,
       }
       this.#clusters.set(id, cluster)
-      if (cluster.isSampling || clock.monotonicMs() < cluster.nextSampleMs) continue
+      if (cluster.isSampling || clock.monotonicMs() < cluster.nextSampleAtMs) continue
       cluster.isSampling = true
       void this.#sample(id, cluster).finally(() => {
         cluster.isSampling = false
@@ -107,7 +110,7 @@ export class Sampler {
       // Back off only after two slow samples in a row. A single slow sample is common during a broker failure, which is
       // when the history is most useful.
       const durationMs = clock.monotonicMs() - startedAtMs
-      cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
+      cluster.nextSampleAtMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
       cluster.lastDurationMs = durationMs
       await this.#storeSnapshot(id, previousSnapshot, currentSnapshot)
     } catch (error) {
@@ -125,7 +128,7 @@ export class Sampler {
     const elapsedMs = previousSnapshot === null ? 0 : currentSnapshot.timeMs - previousSnapshot.timeMs
     const isContinuous = elapsedMs > 0 && elapsedMs <= MAX_GAP_MS
     const comparedSnapshot = isContinuous ? previousSnapshot : null
-    const samples = samplesBetween(comparedSnapshot, currentSnapshot)
+    const samples = computeSamples(comparedSnapshot, currentSnapshot)
     const changedGroups = findMembershipChanges(comparedSnapshot, currentSnapshot)
     this.#options.onSample?.(id, {
       ...currentSnapshot,
@@ -151,7 +154,7 @@ export class Sampler {
     const { store, clock, logger } = this.#options
     store
       .applyRetention(clock.nowMs())
-      .catch((error: unknown) => logger.warn('old samples were not deleted', { error: describeError(error) }))
+      .catch((error: unknown) => logger.warn('could not delete old samples', { error: describeError(error) }))
   }
 }
 

@@ -30,24 +30,24 @@ export interface Sample extends SeriesName {
  * Returns one sample for the cluster, one for each topic that has new records, one for each group, and one for each
  * partition that a group reads. `previous` is null for the first snapshot, and after a long pause.
  */
-export function samplesBetween(
+export function computeSamples(
   previous: OffsetsSnapshot | null,
   current: OffsetsSnapshot,
 ): readonly Sample[] {
   const producedByPartition = new Map<string, number>()
   const producedByTopic = new Map<string, number>()
   for (const [key, endOffset] of current.endOffsets) {
-    const previousOffset = previous?.endOffsets.get(key)
-    if (endOffset === null || previousOffset === null) continue
+    const previousEndOffset = previous?.endOffsets.get(key)
+    if (endOffset === null || previousEndOffset === null) continue
     // Count from 0 if the partition is new, or if its end offset has decreased because the topic was re-created.
     const producedCount =
       previous === null
         ? 0
         : Math.max(
             0,
-            previousOffset === undefined || endOffset < previousOffset
+            previousEndOffset === undefined || endOffset < previousEndOffset
               ? endOffset
-              : endOffset - previousOffset,
+              : endOffset - previousEndOffset,
           )
     producedByPartition.set(key, producedCount)
     const topic = key.slice(0, key.lastIndexOf('/'))
@@ -56,7 +56,7 @@ export function samplesBetween(
   const previousGroups = new Map(previous?.groups.map((group) => [group.groupId, group]))
   const isFirstSnapshot = previous === null
   const groupSamples = current.groups.map((group) =>
-    samplesOfGroup(group, {
+    computeGroupSamples(group, {
       previousGroup: previousGroups.get(group.groupId),
       producedByPartition,
       isFirstSnapshot,
@@ -85,7 +85,7 @@ export function samplesBetween(
   ]
 }
 
-function samplesOfGroup(
+function computeGroupSamples(
   { groupId, members, partitions }: GroupSample,
   context: {
     readonly previousGroup: GroupSample | undefined
@@ -105,7 +105,7 @@ function samplesOfGroup(
     const producedCount = producedByPartition.get(partitionKey(groupPartition)) ?? null
     const consumedCount = hasMembers
       ? countConsumed(groupPartition, {
-          lagBefore: previousLagByPartition.get(partitionKey(groupPartition)),
+          previousLag: previousLagByPartition.get(partitionKey(groupPartition)),
           producedCount,
         })
       : 0
@@ -133,13 +133,13 @@ function samplesOfGroup(
 function countConsumed(
   { lagRecords }: GroupPartitionSample,
   {
-    lagBefore,
+    previousLag,
     producedCount,
-  }: { readonly lagBefore: number | null | undefined; readonly producedCount: number | null },
+  }: { readonly previousLag: number | null | undefined; readonly producedCount: number | null },
 ): number | null {
-  if (lagRecords === null || producedCount === null || lagBefore === null || lagBefore === undefined)
+  if (lagRecords === null || producedCount === null || previousLag === null || previousLag === undefined)
     return null
-  return Math.max(0, lagBefore + producedCount - lagRecords)
+  return Math.max(0, previousLag + producedCount - lagRecords)
 }
 
 /** The sum of the known values; null if there is none. */

@@ -20,11 +20,11 @@ export const MAX_FINISHED_JOBS = 50
 const REPORT_INTERVAL_MS = 100
 
 interface RunningJob extends Pick<JobSpec, 'setPaused'> {
-  readonly abort: AbortController
+  readonly abortController: AbortController
   readonly whenEnded: Promise<void>
 }
 
-export class Jobs implements JobRunner {
+export class JobManager implements JobRunner {
   readonly #clock: Clock
   readonly #recordActivity: RecordActivity
   readonly #jobs = new Map<string, Job>()
@@ -55,7 +55,7 @@ export class Jobs implements JobRunner {
       },
       pause: async ({ id, isPaused }) => {
         const { canPause } = this.#requireJob(id)
-        if (!canPause) throw new AppError('unsupported', 'This job cannot pause.')
+        if (!canPause) throw new AppError('unsupported', 'This job cannot be paused.')
         this.#runningJobs.get(id)?.setPaused?.(isPaused)
         return {}
       },
@@ -72,9 +72,12 @@ export class Jobs implements JobRunner {
   /** Starts a job. @throws AppError with code `invalid-input` if too many jobs are running. */
   start(spec: JobSpec): { readonly id: string } {
     if (this.#runningJobs.size >= MAX_RUNNING_JOBS)
-      throw new AppError('invalid-input', `At most ${MAX_RUNNING_JOBS} jobs can run. Stop one first.`)
+      throw new AppError(
+        'invalid-input',
+        `At most ${MAX_RUNNING_JOBS} jobs can run at the same time. Stop a job first.`,
+      )
     const id = randomUUID()
-    const abort = new AbortController()
+    const abortController = new AbortController()
     const { connectionId, title, setPaused } = spec
     this.#jobs.set(id, {
       id,
@@ -89,8 +92,8 @@ export class Jobs implements JobRunner {
       result: null,
     })
     this.#runningJobs.set(id, {
-      abort,
-      whenEnded: this.#run(id, spec, abort.signal),
+      abortController,
+      whenEnded: this.#run(id, spec, abortController.signal),
       ...(setPaused === undefined ? {} : { setPaused }),
     })
     this.#notifyListeners()
@@ -99,15 +102,16 @@ export class Jobs implements JobRunner {
 
   /** Stops a job. Does nothing if the job has finished. */
   cancel(id: string): void {
-    this.#runningJobs.get(id)?.abort.abort(new AppError('cancelled', 'The job was stopped.'))
+    this.#runningJobs.get(id)?.abortController.abort(new AppError('cancelled', 'The job was stopped.'))
   }
 
   /** Stops all jobs and waits until they have finished. */
   async dispose(): Promise<void> {
     this.#cancelScheduledReport?.()
     const runningJobs = [...this.#runningJobs.values()]
-    for (const { abort } of runningJobs) abort.abort(new AppError('cancelled', 'Loupe is closing.'))
-    await Promise.all(runningJobs.map(({ whenEnded }) => whenEnded)) // at most MAX_RUNNING_JOBS
+    for (const { abortController } of runningJobs)
+      abortController.abort(new AppError('cancelled', 'Loupe is closing.'))
+    await Promise.all(runningJobs.map(({ whenEnded }) => whenEnded)) // waits for at most `MAX_RUNNING_JOBS` jobs
   }
 
   async #run(id: string, { run }: JobSpec, signal: AbortSignal): Promise<void> {

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { ClusterHost } from './cluster-host.ts'
-import { RollingRestarts } from './rolling-restart.ts'
+import { RollingRestartManager } from './rolling-restart.ts'
 
 const CONTROLLER_ID = 101
 
@@ -53,7 +53,7 @@ describe('the local cluster', () => {
     expect(host.status().readyMs).toBe(readyMs)
   })
 
-  it('distinguishes a killed node from a stopped one until it starts again', async () => {
+  it('sets `isKilled` only for a killed node, and clears it when the node starts again', async () => {
     await host.start()
     await host.act(1, 'kill')
     await host.act(2, 'stop')
@@ -94,13 +94,13 @@ describe('the local cluster', () => {
   it('restarts its brokers one by one, and waits until all partitions are in sync', async () => {
     await host.start()
     const outOfSyncCounts = [0, 0, 0, 5, 3, 0, 0]
-    const rollingRestarts = new RollingRestarts({
+    const rollingRestarts = new RollingRestartManager({
       clock: systemRuntime.clock,
       host,
       outOfSyncCount: async () => outOfSyncCounts.shift() ?? 0,
     })
     const readStartTimes = () => host.status().nodes.map(({ sinceMs }) => sinceMs)
-    const [controllerStartBefore, firstStartBefore, secondStartBefore] = readStartTimes()
+    const [controllerStartMsBefore, broker1StartMsBefore, broker2StartMsBefore] = readStartTimes()
     rollingRestarts.start()
     expect(() => rollingRestarts.start()).toThrow('already running')
     await expect.poll(() => rollingRestarts.latestRestart?.state).toBe('done')
@@ -110,15 +110,15 @@ describe('the local cluster', () => {
       outOfSyncCount: 0,
       error: null,
     })
-    const [controllerStartAfter, firstStartAfter = 0, secondStartAfter = 0] = readStartTimes()
-    expect(controllerStartAfter).toBe(controllerStartBefore)
-    expect(firstStartAfter).toBeGreaterThan(firstStartBefore ?? 0)
-    expect(secondStartAfter).toBeGreaterThan(Math.max(firstStartAfter, secondStartBefore ?? 0))
+    const [controllerStartMsAfter, broker1StartMsAfter = 0, broker2StartMsAfter = 0] = readStartTimes()
+    expect(controllerStartMsAfter).toBe(controllerStartMsBefore)
+    expect(broker1StartMsAfter).toBeGreaterThan(broker1StartMsBefore ?? 0)
+    expect(broker2StartMsAfter).toBeGreaterThan(Math.max(broker1StartMsAfter, broker2StartMsBefore ?? 0))
   })
 
   it('cancels a rolling restart that is waiting for replicas, and rejects a rolling restart while a broker is down', async () => {
     await host.start()
-    const rollingRestarts = new RollingRestarts({
+    const rollingRestarts = new RollingRestartManager({
       clock: systemRuntime.clock,
       host,
       outOfSyncCount: async () => 4,

@@ -7,13 +7,13 @@ import path from 'node:path'
 import {
   type ClientAccess,
   DataDirectoryError,
-  internalAccessTo,
+  internalAccessOf,
   KafkaError,
   type LocalCluster,
   NodeStartError,
   openLocalCluster,
   type PasswordStore,
-  type PortMove,
+  type PortChange,
   type RunningRegistry,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -23,7 +23,7 @@ import { basicAuthorization } from '#broker/http/http-client'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, NodeAction } from '#contract/local-cluster'
 import type { WatchedNode } from '../watched-nodes.ts'
-import { emptyStatus, toClusterStatus } from './cluster-status.ts'
+import { createEmptyStatus, toClusterStatus } from './cluster-status.ts'
 import { type DemoDelays, TrafficLog } from './traffic.ts'
 
 /** A handle to the running demo data generator (`resources/demo`). */
@@ -34,7 +34,7 @@ export interface RunningDemo {
   stop(): Promise<void>
 }
 
-type InternalAccess = ReturnType<typeof internalAccessTo>
+type InternalAccess = ReturnType<typeof internalAccessOf>
 
 export interface ClusterHostOptions {
   readonly clock: Clock
@@ -42,7 +42,7 @@ export interface ClusterHostOptions {
   readonly dataDirectory: string
   readonly isEphemeral: boolean
   readonly port: number
-  readonly onPortsMoved?: ((move: PortMove) => void) | undefined
+  readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
   readonly brokerCount: () => number
   readonly startDemo: (access: InternalAccess) => RunningDemo
   /** Starts the schema registry of the cluster. Default: no registry. */
@@ -52,7 +52,7 @@ export interface ClusterHostOptions {
   readonly isSecured?: boolean
   readonly passwordStore?: PasswordStore
   /** Called with the new value when `setSecured` runs, before the cluster restarts. */
-  readonly onSecured?: (isSecured: boolean) => void
+  readonly onSecurityChange?: (isSecured: boolean) => void
 }
 
 export class ClusterHost {
@@ -66,8 +66,8 @@ export class ClusterHost {
   #isDemoEnabled: boolean
   #isSecured: boolean
   #error: string | null = null
-  /** Duration of the last start of the whole cluster. Starting single nodes does not change it. */
-  #readyMs: number | null = null
+  /** Duration of the last start of the whole cluster. Starting an individual node does not change this value. */
+  #startDurationMs: number | null = null
   /** The last queued operation, such as a start, stop or reset. These operations run one after another. */
   #lastOperation: Promise<unknown> = Promise.resolve()
 
@@ -95,7 +95,7 @@ export class ClusterHost {
       role,
       state,
       isKilled,
-      isCutOff: isCutOff(cluster, nodeId),
+      isCutOff: isCutOffFromQuorum(cluster, nodeId),
     }))
   }
 
@@ -135,8 +135,8 @@ export class ClusterHost {
   }
 
   /**
-   * The credentials of the `admin` user; null if the cluster is not secured. They use SASL/PLAIN, so they still work
-   * after the SCRAM credentials of `admin` are changed or deleted.
+   * The credentials of the `admin` user; null if the cluster is not secured. These credentials use SASL/PLAIN, so they
+   * still work after the SCRAM credentials of `admin` are changed or deleted.
    */
   get adminAccess(): ClientAccess | null {
     const client = this.#cluster?.options.client ?? null
@@ -154,7 +154,7 @@ export class ClusterHost {
     }
     if (this.#cluster === null) {
       return {
-        ...emptyStatus(this.#options),
+        ...createEmptyStatus(this.#options),
         demo,
         error: this.#error,
         state: this.#error === null ? 'stopped' : 'failed',
@@ -163,7 +163,7 @@ export class ClusterHost {
     const { schemaRegistry } = this
     return {
       ...toClusterStatus(this.#cluster),
-      readyMs: this.#readyMs,
+      readyMs: this.#startDurationMs,
       demo,
       schemaRegistry,
       error: this.#error,
@@ -186,7 +186,7 @@ export class ClusterHost {
         existingCluster.state === 'stopped' &&
         existingCluster.options.brokerCount !== requestedCount
       )
-        await this.#close()
+        await this.#closeCluster()
       this.#cluster ??= this.#openCluster(requestedCount)
       await this.#startAll(this.#cluster)
       this.#startDemo()
@@ -208,10 +208,10 @@ export class ClusterHost {
   setSecured(isSecured: boolean): Promise<void> {
     return this.#enqueue(async () => {
       const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
-      this.#options.onSecured?.(isSecured)
+      this.#options.onSecurityChange?.(isSecured)
       this.#isSecured = isSecured
       this.#error = null
-      await this.#close()
+      await this.#closeCluster()
       this.#notify() // makes listeners close the clients that use the old credentials
       this.#cluster = this.#openCluster(brokerCount)
       await this.#startAll(this.#cluster)
@@ -235,7 +235,7 @@ export class ClusterHost {
   /** @throws AppError with code `cluster-error` or `not-found`. */
   async act(nodeId: number, action: NodeAction): Promise<void> {
     const cluster = this.#requireNode(nodeId)
-    await asClusterErrors(() => cluster.act(nodeId, action))
+    await withClusterErrors(() => cluster.act(nodeId, action))
     if (action === 'start' || action === 'restart') this.#startDemo()
     this.#notify()
   }
@@ -243,7 +243,7 @@ export class ClusterHost {
   /** @throws AppError with code `cluster-error` if the node is not running, or `not-found` if it does not exist. */
   freeze(nodeId: number, seconds: number): void {
     const cluster = this.#requireNode(nodeId)
-    if (stateOf(cluster, nodeId) !== 'running')
+    if (getNodeState(cluster, nodeId) !== 'running')
       throw new AppError('cluster-error', `Node ${nodeId} is not running. Only a running node can be frozen.`)
     cluster.freeze(nodeId, seconds * SECOND_MS)
     this.#notify()
@@ -286,7 +286,7 @@ export class ClusterHost {
   async #withCluster(act: (cluster: LocalCluster) => Promise<void> | void): Promise<void> {
     const cluster = this.#cluster
     if (cluster === null) throw new AppError('cluster-error', 'The local cluster has not been started.')
-    await asClusterErrors(async () => act(cluster))
+    await withClusterErrors(async () => act(cluster))
     this.#notify()
   }
 
@@ -307,7 +307,7 @@ export class ClusterHost {
   async dispose(): Promise<void> {
     this.#stopTimer()
     await this.#lastOperation.catch(() => {}) // the caller of the earlier operation handles the error
-    await this.#close()
+    await this.#closeCluster()
   }
 
   #openCluster(brokerCount: number): LocalCluster {
@@ -315,7 +315,7 @@ export class ClusterHost {
       brokers: brokerCount,
       port: this.#options.port,
       isPortStrict: false,
-      onPortsMoved: this.#options.onPortsMoved,
+      onPortsChanged: this.#options.onPortsChanged,
       dataDir: this.#options.dataDirectory,
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
@@ -329,7 +329,7 @@ export class ClusterHost {
   async #startAll(cluster: LocalCluster): Promise<void> {
     const isFullStart = cluster.state === 'stopped' || cluster.state === 'failed'
     await cluster.start()
-    if (isFullStart) this.#readyMs = cluster.readyMs
+    if (isFullStart) this.#startDurationMs = cluster.readyMs
     await this.#startRegistry(cluster)
   }
 
@@ -342,7 +342,7 @@ export class ClusterHost {
     try {
       this.#registry = await startRegistry(cluster)
     } catch (error) {
-      logger.error('the schema registry did not start', { error: describeError(error) })
+      logger.error('could not start the schema registry', { error: describeError(error) })
     }
   }
 
@@ -353,7 +353,7 @@ export class ClusterHost {
     await registry?.stop()
   }
 
-  async #close(): Promise<void> {
+  async #closeCluster(): Promise<void> {
     await this.#stopDemoAndRegistry()
     const cluster = this.#cluster
     this.#cluster = null
@@ -363,7 +363,7 @@ export class ClusterHost {
   #startDemo(): void {
     const cluster = this.#cluster
     if (!this.#isDemoEnabled || this.#demo !== null || cluster === null || cluster.state === 'stopped') return
-    this.#demo = this.#options.startDemo(internalAccessTo(cluster))
+    this.#demo = this.#options.startDemo(internalAccessOf(cluster))
   }
 
   async #stopDemo(): Promise<void> {
@@ -375,7 +375,7 @@ export class ClusterHost {
   #enqueue(task: () => Promise<void>): Promise<void> {
     const operation = this.#lastOperation
       .catch(() => {}) // the caller of the earlier operation handles the error
-      .then(() => asClusterErrors(task))
+      .then(() => withClusterErrors(task))
       .catch((error: unknown) => {
         this.#error = describeError(error)
         throw error
@@ -396,20 +396,20 @@ export class ClusterHost {
   }
 }
 
-function isCutOff({ controllers, faults }: LocalCluster, nodeId: number): boolean {
-  const unreachableNodeIds = faults.unreachableNodesOf(nodeId)
+function isCutOffFromQuorum({ controllers, faults }: LocalCluster, nodeId: number): boolean {
+  const unreachableNodeIds = faults.getUnreachableNodeIds(nodeId)
   const unreachableControllers = controllers.filter((controller) =>
     unreachableNodeIds.includes(controller.nodeId),
   )
   return unreachableControllers.length * 2 >= controllers.length
 }
 
-function stateOf(cluster: LocalCluster, nodeId: number): string | undefined {
+function getNodeState(cluster: LocalCluster, nodeId: number): string | undefined {
   return cluster.nodes.find((node) => node.nodeId === nodeId)?.state
 }
 
 /** Converts errors of the supervisor to `AppError`. Other errors are rethrown. */
-async function asClusterErrors(task: () => Promise<void>): Promise<void> {
+async function withClusterErrors(task: () => Promise<void>): Promise<void> {
   try {
     await task()
   } catch (error) {

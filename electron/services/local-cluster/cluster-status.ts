@@ -6,7 +6,7 @@ import type { LocalClusterStatus, LocalNode } from '#contract/local-cluster'
 const NO_DEMO = { isEnabled: false, isRunning: false, recordsPerSec: 0, error: null }
 
 /** The status before the data directory is opened. */
-export function emptyStatus(options: {
+export function createEmptyStatus(options: {
   readonly dataDirectory: string
   readonly isEphemeral: boolean
   readonly brokerCount: () => number
@@ -68,7 +68,7 @@ function toLocalNode(cluster: LocalCluster, node: LocalCluster['nodes'][number])
     host: cluster.options.host,
     port: node.port,
     dataDirectory: cluster.directory.nodeDirectory(node.nodeId),
-    sinceMs: node.sinceMs,
+    sinceMs: node.stateChangedAtMs,
     error: node.error,
     startDurationMs: node.startDurationMs,
     diskBytes: metrics?.diskBytes ?? -1,
@@ -80,7 +80,7 @@ function toLocalNode(cluster: LocalCluster, node: LocalCluster['nodes'][number])
     bytesOutPerSec: metrics?.bytesOutPerSec ?? 0,
     recordsInPerSec: metrics?.recordsInPerSec ?? 0,
     busyRatio: metrics?.busyRatio ?? 0,
-    cutFrom: [...cluster.faults.unreachableNodesOf(node.nodeId)],
-    diskLatencyMs: cluster.faults.diskLatencyMsOf(node.nodeId),
+    cutFrom: [...cluster.faults.getUnreachableNodeIds(node.nodeId)],
+    diskLatencyMs: cluster.faults.getDiskLatencyMs(node.nodeId),
   }
 }

@@ -6,7 +6,7 @@ import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { ClusterHost } from './cluster-host.ts'
 import { createLocalClusterService } from './local-cluster-service.ts'
-import { RollingRestarts } from './rolling-restart.ts'
+import { RollingRestartManager } from './rolling-restart.ts'
 
 let dataDirectory: string
 let host: ClusterHost
@@ -37,7 +37,7 @@ afterEach(async () => {
 })
 
 it('ends the log stream when the cluster is replaced, but not when the same cluster restarts', async () => {
-  const rollingRestarts = new RollingRestarts({ clock, host, outOfSyncCount: async () => 0 })
+  const rollingRestarts = new RollingRestartManager({ clock, host, outOfSyncCount: async () => 0 })
   const service = createLocalClusterService(host, rollingRestarts)
   const abortController = new AbortController()
   const messages: string[] = []

@@ -6,7 +6,7 @@ import { AppError } from '#contract/errors'
 import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/local-cluster'
 import { watchEvents, watchValue } from '../watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
-import type { RollingRestarts } from './rolling-restart.ts'
+import type { RollingRestartManager } from './rolling-restart.ts'
 import { TRAFFIC_STEP_MS } from './traffic.ts'
 
 /** How many past log lines a new subscriber receives. */
@@ -16,7 +16,7 @@ type RecentLogLine = ReturnType<LocalCluster['recentLogs']>[number]
 
 export function createLocalClusterService(
   host: ClusterHost,
-  rollingRestarts: RollingRestarts,
+  rollingRestarts: RollingRestartManager,
 ): AppServices['localCluster'] {
   const status = () => ({ ...host.status(), rollingRestart: rollingRestarts.latestRestart })
   return {
@@ -115,8 +115,8 @@ export function createLocalClusterService(
 }
 
 /**
- * Streams log lines. The stream ends when the host opens a new `LocalCluster` instance, because its sequence numbers
- * start again from the beginning.
+ * Streams log lines. The stream ends when the host opens a new `LocalCluster` instance, because the new instance
+ * numbers its log lines from the beginning again.
  */
 async function* readLogs(
   host: ClusterHost,

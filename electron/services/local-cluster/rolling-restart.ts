@@ -20,25 +20,25 @@ const CHECK_INTERVAL_MS = 250
 const CHECK_TIMEOUT_MS = 2_000
 
 /**
- * Number of consecutive checks that must find all replicas in sync. One check is not enough, because it may read stale
- * metadata from before the restart.
+ * Number of consecutive checks that must find all replicas in sync. One check is not enough, because it might read
+ * stale metadata from before the restart.
  */
 const REQUIRED_CONSECUTIVE_CHECKS = 3
 
-export interface RollingRestartsOptions {
+export interface RollingRestartManagerOptions {
   readonly clock: Clock
   readonly host: Pick<ClusterHost, 'nodes' | 'act'>
   /** Returns the number of leaderless or under-replicated partitions. Rejects if the cluster does not respond. */
   readonly outOfSyncCount: (signal: AbortSignal) => Promise<number>
 }
 
-export class RollingRestarts {
-  readonly #options: RollingRestartsOptions
+export class RollingRestartManager {
+  readonly #options: RollingRestartManagerOptions
   readonly #listeners = new Set<() => void>()
   #latestRestart: RollingRestart | null = null
   #abortController: AbortController | null = null
 
-  constructor(options: RollingRestartsOptions) {
+  constructor(options: RollingRestartManagerOptions) {
     this.#options = options
   }
 
@@ -58,7 +58,10 @@ export class RollingRestarts {
    */
   start(): void {
     if (this.#abortController !== null)
-      throw new AppError('cluster-error', 'A rolling restart is already running. Wait for it, or cancel it.')
+      throw new AppError(
+        'cluster-error',
+        'A rolling restart is already running. Wait until it finishes, or cancel it.',
+      )
     const brokers = this.#options.host.nodes.filter(({ role }) => role !== 'controller')
     const [firstBroker] = brokers
     if (firstBroker === undefined || brokers.some(({ state }) => state !== 'running'))
@@ -131,13 +134,13 @@ export class RollingRestarts {
     }
   }
 
-  #finish(change: Partial<RollingRestart>): void {
+  #finish(update: Partial<RollingRestart>): void {
     this.#abortController = null
-    this.#updateProgress({ ...change, endedAtMs: this.#options.clock.nowMs() })
+    this.#updateProgress({ ...update, endedAtMs: this.#options.clock.nowMs() })
   }
 
-  #updateProgress(change: Partial<RollingRestart>): void {
-    if (this.#latestRestart !== null) this.#latestRestart = { ...this.#latestRestart, ...change }
+  #updateProgress(update: Partial<RollingRestart>): void {
+    if (this.#latestRestart !== null) this.#latestRestart = { ...this.#latestRestart, ...update }
     this.#notify()
   }
 

@@ -11,29 +11,29 @@ const linearReadings = (recordsPerStep: number, { from = 0, to = 10 } = {}) =>
   }))
 
 describe('TrafficLog', () => {
-  it('sums the records of all nodes, and interpolates between readings', () => {
-    const log = new TrafficLog()
-    log.addNodeReadings(1, linearReadings(30))
-    log.addNodeReadings(
+  it('sums the record counts of all nodes, and interpolates between readings', () => {
+    const trafficLog = new TrafficLog()
+    trafficLog.addNodeReadings(1, linearReadings(30))
+    trafficLog.addNodeReadings(
       2,
       linearReadings(60).map((reading) => ({ ...reading, atMs: reading.atMs + STEP_MS / 2 })),
     )
     const fromMs = 1_000 + STEP_MS
-    expect(log.trafficBetween(fromMs, fromMs + 3 * STEP_MS).recordCounts).toEqual([90, 90, 90])
+    expect(trafficLog.trafficBetween(fromMs, fromMs + 3 * STEP_MS).recordCounts).toEqual([90, 90, 90])
   })
 
   it('ignores readings that are reported twice, and counts no records for a node after its last reading', () => {
-    const log = new TrafficLog()
-    log.addNodeReadings(1, linearReadings(30, { to: 6 }))
-    log.addNodeReadings(1, linearReadings(30, { from: 4, to: 10 }))
-    log.addNodeReadings(2, linearReadings(50, { to: 2 }))
-    expect(log.trafficBetween(1_000, 1_000 + 5 * STEP_MS).recordCounts).toEqual([80, 80, 30, 30, 30])
+    const trafficLog = new TrafficLog()
+    trafficLog.addNodeReadings(1, linearReadings(30, { to: 6 }))
+    trafficLog.addNodeReadings(1, linearReadings(30, { from: 4, to: 10 }))
+    trafficLog.addNodeReadings(2, linearReadings(50, { to: 2 }))
+    expect(trafficLog.trafficBetween(1_000, 1_000 + 5 * STEP_MS).recordCounts).toEqual([80, 80, 30, 30, 30])
   })
 
   it('returns null for the intervals before the first reading and after the last reading', () => {
-    const log = new TrafficLog()
-    log.addNodeReadings(1, linearReadings(30, { to: 2 }))
-    expect(log.trafficBetween(1_000 - STEP_MS, 1_000 + 3 * STEP_MS).recordCounts).toEqual([
+    const trafficLog = new TrafficLog()
+    trafficLog.addNodeReadings(1, linearReadings(30, { to: 2 }))
+    expect(trafficLog.trafficBetween(1_000 - STEP_MS, 1_000 + 3 * STEP_MS).recordCounts).toEqual([
       null,
       30,
       30,
@@ -42,12 +42,16 @@ describe('TrafficLog', () => {
   })
 
   it('reports how many demo records were delayed in the time range', () => {
-    const log = new TrafficLog()
-    log.addDemoDelays(1_000, { delayedCount: 5, waitingCount: 0, lostCount: 1 })
-    log.addDemoDelays(2_000, { delayedCount: 5, waitingCount: 40, lostCount: 1 })
-    log.addDemoDelays(3_000, { delayedCount: 163, waitingCount: 0, lostCount: 1 })
-    expect(log.trafficBetween(1_000, 2_500).demo).toEqual({ delayedCount: 0, waitingCount: 40, lostCount: 0 })
-    expect(log.trafficBetween(1_000, 9_000).demo).toEqual({
+    const trafficLog = new TrafficLog()
+    trafficLog.addDemoDelays(1_000, { delayedCount: 5, waitingCount: 0, lostCount: 1 })
+    trafficLog.addDemoDelays(2_000, { delayedCount: 5, waitingCount: 40, lostCount: 1 })
+    trafficLog.addDemoDelays(3_000, { delayedCount: 163, waitingCount: 0, lostCount: 1 })
+    expect(trafficLog.trafficBetween(1_000, 2_500).demo).toEqual({
+      delayedCount: 0,
+      waitingCount: 40,
+      lostCount: 0,
+    })
+    expect(trafficLog.trafficBetween(1_000, 9_000).demo).toEqual({
       delayedCount: 158,
       waitingCount: 0,
       lostCount: 0,

@@ -15,11 +15,11 @@ type CounterReading = NonNullable<LocalCluster['nodes'][number]['metrics']>['rec
 
 /** How failures have affected the demo producer. The delayed and lost counts are cumulative. */
 export interface DemoDelays {
-  /** Records that were acknowledged late. */
+  /** Number of records that were acknowledged late. */
   readonly delayedCount: number
-  /** Records that are still pending. */
+  /** Number of records that are not yet acknowledged. */
   readonly waitingCount: number
-  /** Records that could not be delivered. */
+  /** Number of records that could not be delivered. */
   readonly lostCount: number
 }
 
@@ -40,10 +40,10 @@ export class TrafficLog {
   /** Adds the record counter readings of a node. Call it every second. Readings that were already added are ignored. */
   addNodeReadings(nodeId: number, readings: readonly CounterReading[]): void {
     const storedReadings = this.#readingsByNode.get(nodeId) ?? []
-    const lastMs = storedReadings.at(-1)?.atMs ?? 0
-    const newReadings = readings.filter(({ atMs }) => atMs > lastMs)
-    const oldestMs = (newReadings.at(-1)?.atMs ?? lastMs) - RETENTION_MS
-    const expiredCount = storedReadings.findIndex(({ atMs }) => atMs >= oldestMs)
+    const lastReadingAtMs = storedReadings.at(-1)?.atMs ?? 0
+    const newReadings = readings.filter(({ atMs }) => atMs > lastReadingAtMs)
+    const retentionStartMs = (newReadings.at(-1)?.atMs ?? lastReadingAtMs) - RETENTION_MS
+    const expiredCount = storedReadings.findIndex(({ atMs }) => atMs >= retentionStartMs)
     if (expiredCount > 0) storedReadings.splice(0, expiredCount)
     storedReadings.push(...newReadings)
     this.#readingsByNode.set(nodeId, storedReadings)
@@ -58,29 +58,29 @@ export class TrafficLog {
     const stepCount = Math.max(0, Math.floor((toMs - fromMs) / TRAFFIC_STEP_MS))
     const recordCounts = Array.from({ length: stepCount }, (_, index) => {
       const startMs = fromMs + index * TRAFFIC_STEP_MS
-      return this.#recordsIn(startMs, startMs + TRAFFIC_STEP_MS)
+      return this.#countRecordsBetween(startMs, startMs + TRAFFIC_STEP_MS)
     })
-    return { recordCounts, demo: this.#delaysIn(fromMs, toMs) }
+    return { recordCounts, demo: this.#countDelaysBetween(fromMs, toMs) }
   }
 
   /**
    * Returns the number of records that all nodes received in an interval, or null if no node's readings cover the whole
    * interval.
    */
-  #recordsIn(fromMs: number, toMs: number): number | null {
+  #countRecordsBetween(fromMs: number, toMs: number): number | null {
     let sum: number | null = null
     let isIntervalCovered = false
     for (const readings of this.#readingsByNode.values()) {
       const [firstReading] = readings
       if (firstReading === undefined || firstReading.atMs > fromMs) continue
-      // For a stopped node, `totalAt` returns its last reading, so the node adds nothing.
-      sum = (sum ?? 0) + Math.max(0, totalAt(readings, toMs) - totalAt(readings, fromMs))
+      // For a stopped node, `estimateCounterAt` returns the last reading, so the node adds nothing.
+      sum = (sum ?? 0) + Math.max(0, estimateCounterAt(readings, toMs) - estimateCounterAt(readings, fromMs))
       isIntervalCovered ||= (readings.at(-1)?.atMs ?? 0) >= toMs
     }
     return isIntervalCovered ? sum : null
   }
 
-  #delaysIn(fromMs: number, toMs: number): DemoDelays | null {
+  #countDelaysBetween(fromMs: number, toMs: number): DemoDelays | null {
     const startSample = this.#delaySamples.findLast(({ atMs }) => atMs <= fromMs) ?? this.#delaySamples[0]
     const endSample = this.#delaySamples.findLast(({ atMs }) => atMs <= toMs)
     if (startSample === undefined || endSample === undefined) return null
@@ -93,7 +93,7 @@ export class TrafficLog {
 }
 
 /** Estimates a node's record counter at `timeMs` by linear interpolation between readings. */
-function totalAt(readings: readonly CounterReading[], timeMs: number): number {
+function estimateCounterAt(readings: readonly CounterReading[], timeMs: number): number {
   const nextIndex = readings.findIndex(({ atMs }) => atMs >= timeMs)
   const nextReading = readings[nextIndex]
   const previousReading = readings[nextIndex - 1]

@@ -1,5 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
-import { escapedTextPattern } from '#contract/escaped-text'
+import { buildEscapedTextPattern } from '#contract/escaped-text'
 
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number
@@ -16,7 +16,7 @@ const SLASH_ESCAPE = Buffer.from('\\/')
  */
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const search = compileLiteralSearch(text, isCaseSensitive)
-  const patternSource = escapedTextPattern(text, isCaseSensitive)
+  const patternSource = buildEscapedTextPattern(text, isCaseSensitive)
   if (patternSource === null) return search
   const pattern = new RegExp(patternSource, isCaseSensitive ? 'u' : 'iu')
   return (bytes) => {

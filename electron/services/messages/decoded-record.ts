@@ -1,15 +1,15 @@
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { RecordView } from '#broker/wire/record'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
-import { decodedBytes, isUtf8 } from '../payload-format.ts'
+import { displayedTextBytes, isUtf8 } from '../payload-format.ts'
 import type { SchemaDecoder, SchemaDecoders } from '../schema-decoders.ts'
 import {
+  type DecodedPayload,
   decodeWithSchema,
   findSchemaPayload,
   mayContainSchemaPayloads,
   type PayloadPart,
   type SchemaPayload,
-  type SchemaText,
 } from '../schema-payload.ts'
 
 type Schemas = Pick<SchemaDecoders, 'find'>
@@ -23,8 +23,8 @@ export class DecodedRecord extends RecordView {
   readonly #schemas: Schemas | null
   /** True if payloads without a schema are shown as plain UTF-8. */
   readonly #usesUtf8Formats: boolean
-  #decodableParts: Readonly<Record<PayloadPart, DecodablePart | null>> = NO_PARTS
-  #decodedTexts: Partial<Record<PayloadPart, SchemaText>> = {}
+  #payloadsWithDecoders: Readonly<Record<PayloadPart, PayloadWithDecoder | null>> = NO_SCHEMA_PAYLOADS
+  #decodedPayloads: Partial<Record<PayloadPart, DecodedPayload>> = {}
 
   constructor(formats: PayloadFormats = AUTOMATIC_FORMATS, schemas: Schemas | null = null) {
     super()
@@ -34,11 +34,11 @@ export class DecodedRecord extends RecordView {
   }
 
   /**
-   * Makes `record` the current record. If the record needs a schema that is not loaded yet, returns the id of that
-   * schema. Otherwise returns null.
+   * Finds the schemas of `record` and prepares to decode its key and value. If the record needs a schema that is not
+   * loaded yet, returns the id of that schema. Otherwise returns null.
    */
-  setRecord(record: RecordView): SchemaKey | null {
-    this.#decodableParts = NO_PARTS
+  resolveSchemasOrGetMissingId(record: RecordView): SchemaIdOrGuid | null {
+    this.#payloadsWithDecoders = NO_SCHEMA_PAYLOADS
     const schemas = this.#schemas
     if (schemas === null) return null
     const keyPayload = this.#formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
@@ -48,61 +48,62 @@ export class DecodedRecord extends RecordView {
     const valueDecoder = valuePayload === null ? null : schemas.find(valuePayload.key)
     if (keyPayload !== null && keyDecoder === undefined) return keyPayload.key
     if (valuePayload !== null && valueDecoder === undefined) return valuePayload.key
-    this.#decodedTexts = {}
-    this.#decodableParts = {
+    this.#decodedPayloads = {}
+    this.#payloadsWithDecoders = {
       key: keyPayload && keyDecoder ? { payload: keyPayload, decoder: keyDecoder } : null,
       value: valuePayload && valueDecoder ? { payload: valuePayload, decoder: valueDecoder } : null,
     }
     return null
   }
 
-  /** Returns the current record with decoded payloads, or `record` itself if it needs no decoding. */
+  /** Returns a decoded view of `record`, or `record` itself if it needs no decoding. */
   decodedView(record: RecordView): RecordView {
-    if (this.#usesUtf8Formats && this.#decodableParts === NO_PARTS) return record
+    if (this.#usesUtf8Formats && this.#payloadsWithDecoders === NO_SCHEMA_PAYLOADS) return record
     this.copyFrom(record)
     return this
   }
 
-  decodablePart(part: PayloadPart): DecodablePart | null {
-    return this.#decodableParts[part]
+  getPayloadWithDecoder(part: PayloadPart): PayloadWithDecoder | null {
+    return this.#payloadsWithDecoders[part]
   }
 
   /** Returns the decoded payload of the current record, or null if it has no schema. */
-  readonly textOf = (part: PayloadPart): SchemaText | null => {
-    const decodable = this.#decodableParts[part]
+  readonly getDecodedPayload = (part: PayloadPart): DecodedPayload | null => {
+    const decodable = this.#payloadsWithDecoders[part]
     if (decodable === null) return null
-    const text = this.#decodedTexts[part] ?? decodeWithSchema(decodable.payload, decodable.decoder)
-    this.#decodedTexts[part] = text
-    return text
+    const decodedPayload =
+      this.#decodedPayloads[part] ?? decodeWithSchema(decodable.payload, decodable.decoder)
+    this.#decodedPayloads[part] = decodedPayload
+    return decodedPayload
   }
 
   /**
-   * Returns true if a record in the decompressed batch might need decoding. If it returns false, filters can search the
-   * raw bytes.
+   * Returns true if a record in the decompressed batch might need decoding. If no record needs decoding, filters can
+   * search the raw bytes.
    */
   mayNeedDecoding(bytes: Buffer): boolean {
     return !this.#usesUtf8Formats || (this.#schemas !== null && mayContainSchemaPayloads(bytes))
   }
 
   override key(): Buffer | null {
-    return this.#bytesOf('key', super.key())
+    return this.#getDecodedBytes('key', super.key())
   }
 
   override value(): Buffer | null {
-    return this.#bytesOf('value', super.value())
+    return this.#getDecodedBytes('value', super.value())
   }
 
-  #bytesOf(part: PayloadPart, bytes: Buffer | null): Buffer | null {
-    const decodedText = this.textOf(part)
-    if (decodedText === null) return decodedBytes(bytes, this.#formats[part])
-    return 'text' in decodedText ? Buffer.from(decodedText.text) : bytes
+  #getDecodedBytes(part: PayloadPart, bytes: Buffer | null): Buffer | null {
+    const decodedPayload = this.getDecodedPayload(part)
+    if (decodedPayload === null) return displayedTextBytes(bytes, this.#formats[part])
+    return 'text' in decodedPayload ? Buffer.from(decodedPayload.text) : bytes
   }
 }
 
 /** A payload with a schema, and the decoder of this schema. */
-export interface DecodablePart {
+export interface PayloadWithDecoder {
   readonly payload: SchemaPayload
   readonly decoder: SchemaDecoder
 }
 
-const NO_PARTS: Readonly<Record<PayloadPart, null>> = { key: null, value: null }
+const NO_SCHEMA_PAYLOADS: Readonly<Record<PayloadPart, null>> = { key: null, value: null }

@@ -47,7 +47,7 @@ export class EndOffsetPoller {
       for (const [index, reader] of readers.entries()) {
         const result = results[index]
         if (result?.error === null && reader.seekCount === seekCounts[index])
-          reader.logEndOffset = Math.max(reader.logEndOffset ?? 0, result.offset)
+          reader.readableEndOffset = Math.max(reader.readableEndOffset ?? 0, result.offset)
       }
     } catch (error) {
       // Ignore Kafka errors here. If a partition is unreadable, its next fetch reports the error.

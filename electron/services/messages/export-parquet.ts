@@ -16,7 +16,7 @@ const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
 
 /**
  * The columns of the Parquet file. Text payloads are stored unchanged. Binary payloads are stored as base64, and the
- * `keyEncoding` or `valueEncoding` column says so. The headers are a JSON list.
+ * `keyEncoding` or `valueEncoding` column then contains `base64`. The headers are a JSON list.
  */
 const COLUMNS =
   "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR'}"
@@ -51,32 +51,32 @@ async function loadDuckDb(): Promise<typeof DuckDB> {
 
 async function convertToParquet(
   { DuckDBInstance }: typeof DuckDB,
-  source: string,
-  target: string,
+  sourcePath: string,
+  targetPath: string,
 ): Promise<void> {
   try {
     const instance = await DuckDBInstance.create(':memory:', DUCKDB_LIMITS)
     const connection = await instance.connect()
     try {
-      const readSql = `read_json(${quoteSqlString(source)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES})`
+      const readSql = `read_json(${quoteSqlString(sourcePath)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES})`
       await connection.run(
-        `COPY (SELECT * FROM ${readSql}) TO ${quoteSqlString(target)} (FORMAT parquet, COMPRESSION zstd)`,
+        `COPY (SELECT * FROM ${readSql}) TO ${quoteSqlString(targetPath)} (FORMAT parquet, COMPRESSION zstd)`,
       )
     } finally {
       connection.closeSync()
       instance.closeSync()
     }
   } catch (cause) {
-    await rm(target, { force: true })
+    await rm(targetPath, { force: true })
     throw new AppError(
       'invalid-input',
-      `${target} cannot be written: ${describeError(cause).split('\n')[0]}`,
+      `${targetPath} cannot be written: ${describeError(cause).split('\n')[0]}`,
       {
         cause,
       },
     )
   } finally {
-    await rm(source, { force: true })
+    await rm(sourcePath, { force: true })
   }
 }
 

@@ -103,7 +103,7 @@ describe('an export', () => {
     })
   })
 
-  it('writes valid JSON, and CSV with a header', async () => {
+  it('writes a valid JSON file, and a CSV file with a header row', async () => {
     expect(JSON.parse((await runExport('all.json', 'json')).text)).toHaveLength(RECORD_COUNT)
     const csvLines = (await runExport('all.csv', 'csv')).text.split('\r\n')
     expect(csvLines[0]).toBe('partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding')

@@ -13,7 +13,10 @@ import { type ScanOptions, scan } from './scan.ts'
 /** An export includes all matching records, so its scan has no limit. */
 const NO_LIMIT = Number.MAX_SAFE_INTEGER
 
-/** The `columns` format has one JSON document per line, in which all payloads are strings. */
+/**
+ * `columns` is the intermediate format for Parquet exports. It has one JSON document per line, in which all payloads
+ * are strings.
+ */
 type FileFormat = Exclude<ExportFormat, 'parquet'> | 'columns'
 
 export interface ExportProgress {
@@ -36,7 +39,7 @@ export interface ExportOptions extends Omit<ScanOptions, 'toRow'> {
 /** @throws AppError with code `invalid-input` if the file cannot be created or written. */
 export async function* exportRecords(options: ExportOptions): AsyncGenerator<ExportProgress> {
   const { filePath, format, create = createFile } = options
-  const file = await create(filePath).catch((error: unknown) => Promise.reject(fileError(error, filePath)))
+  const file = await create(filePath).catch((error: unknown) => Promise.reject(toFileError(error, filePath)))
   const input = { ...options.input, limit: NO_LIMIT, readLimit: null }
   const writer = new RecordWriter(file, format)
   let shouldKeepFile = false
@@ -60,7 +63,7 @@ export async function* exportRecords(options: ExportOptions): AsyncGenerator<Exp
     await writer.end()
     shouldKeepFile = true
   } catch (error) {
-    throw fileError(error, filePath)
+    throw toFileError(error, filePath)
   } finally {
     // If the caller has stopped the export, finish the file, so that it is valid.
     if (!shouldKeepFile && options.signal.aborted)
@@ -128,7 +131,7 @@ const FILE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 }
 
 /** Converts common file system errors to an AppError. Returns other errors unchanged. */
-function fileError(error: unknown, filePath: string): unknown {
+function toFileError(error: unknown, filePath: string): unknown {
   const code: unknown = typeof error === 'object' && error !== null ? Reflect.get(error, 'code') : undefined
   const reason = typeof code === 'string' ? FILE_ERROR_MESSAGES[code] : undefined
   return reason === undefined

@@ -4,7 +4,7 @@ import { decodeTextPrefix, isJson } from '#broker/serde/text-decoder'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
 import type { TextRecord } from '#contract/record-text'
 import { decodeAs } from '../payload-format.ts'
-import type { SchemaText } from '../schema-payload.ts'
+import type { DecodedPayload } from '../schema-payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'
 
 export interface ExportRow extends RecordPreview {
@@ -14,8 +14,8 @@ export interface ExportRow extends RecordPreview {
 export function toExportRow(record: RecordView, batch: BatchHeader, source: RowSource): ExportRow {
   return {
     ...toRecordRow(record, batch, source),
-    key: toFullPayload(record.key(), source.formats.key, source.textOf('key')),
-    value: toFullPayload(record.value(), source.formats.value, source.textOf('value')),
+    key: toFullPayload(record.key(), source.formats.key, source.getDecodedPayload('key')),
+    value: toFullPayload(record.value(), source.formats.value, source.getDecodedPayload('value')),
     headers: record
       .headers()
       .map((header) => ({ key: header.key, value: toFullPayload(header.value, 'auto', null) })),
@@ -29,7 +29,7 @@ export function isExportRow(row: RecordPreview): row is ExportRow {
 function toFullPayload(
   bytes: Buffer | null,
   format: PayloadFormat,
-  decodedText: SchemaText | null,
+  decodedText: DecodedPayload | null,
 ): PayloadPreview {
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
   const sizeFields = { sizeBytes: bytes.length, isTruncated: false }

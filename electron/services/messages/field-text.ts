@@ -5,7 +5,7 @@
 import type { RecordView } from '#broker'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { findJsonValue, jsonRoot, jsonScalarText } from '#contract/json-outline'
+import { findJsonRoot, findJsonValue, readJsonScalar } from '#contract/json-outline'
 import { DecodedRecord } from './decoded-record.ts'
 
 /**
@@ -17,21 +17,23 @@ export type FieldTextReader = (record: RecordView) => string | null
 /** Returns the JSON text of the field in a payload. */
 type FieldReader = ReturnType<NonNullable<SchemaCodec['compileField']>>
 
-export function compileFieldText(path: readonly string[]): FieldTextReader {
+export function createFieldTextReader(path: readonly string[]): FieldTextReader {
   const readers = new WeakMap<SchemaCodec, FieldReader>()
-  const readerFor = (codec: SchemaCodec): FieldReader | undefined => {
+  const getOrCreateReader = (codec: SchemaCodec): FieldReader | undefined => {
     const reader = readers.get(codec) ?? codec.compileField?.(path)
     if (reader !== undefined) readers.set(codec, reader)
     return reader
   }
   return (record) => {
-    const valuePart = record instanceof DecodedRecord ? record.decodablePart('value') : null
+    const valuePart = record instanceof DecodedRecord ? record.getPayloadWithDecoder('value') : null
     const readField =
-      valuePart === null || 'reason' in valuePart.decoder ? undefined : readerFor(valuePart.decoder.codec)
+      valuePart === null || 'reason' in valuePart.decoder
+        ? undefined
+        : getOrCreateReader(valuePart.decoder.codec)
     if (valuePart === null || readField === undefined) return readFieldFromJson(record, path)
     try {
       const json = readField(valuePart.payload.bytes)
-      return json === null ? null : jsonScalarText(json, jsonRoot(json))
+      return json === null ? null : readJsonScalar(json, findJsonRoot(json))
     } catch (error) {
       if (!(error instanceof PayloadError)) throw error
       return readFieldFromJson(record, path) // fall back to the raw bytes, as the UI does for an undecodable payload
@@ -42,5 +44,5 @@ export function compileFieldText(path: readonly string[]): FieldTextReader {
 function readFieldFromJson(record: RecordView, path: readonly string[]): string | null {
   const text = record.value()?.toString('utf8')
   const span = text === undefined ? null : findJsonValue(text, path)
-  return text === undefined || span === null ? null : jsonScalarText(text, span)
+  return text === undefined || span === null ? null : readJsonScalar(text, span)
 }

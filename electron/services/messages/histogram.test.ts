@@ -4,8 +4,8 @@ import type { RangeInput } from '#contract/messages'
 import { estimateHistogram } from './histogram.ts'
 import type { ScanPlanClient } from './scan-ranges.ts'
 
-/** Returns a fake client for one topic. `partitions` contains the record timestamps of each partition. */
-function createFakeClient(partitions: readonly (readonly number[])[]): ScanPlanClient {
+/** Returns a fake client for one topic. Each record has only a timestamp. */
+function createFakeClient(timestampsByPartition: readonly (readonly number[])[]): ScanPlanClient {
   return {
     metadata: async () =>
       ({
@@ -15,7 +15,7 @@ function createFakeClient(partitions: readonly (readonly number[])[]): ScanPlanC
             {
               name: 't',
               error: null,
-              partitions: partitions.map((_, partition) => ({ partition, leaderId: 1 })),
+              partitions: timestampsByPartition.map((_, partition) => ({ partition, leaderId: 1 })),
             },
           ],
         ]),
@@ -24,14 +24,21 @@ function createFakeClient(partitions: readonly (readonly number[])[]): ScanPlanC
       listGroupOffsets: async () => [],
       listOffsets: async (queries) =>
         queries.map(({ topic, partition, timestampMs }) => {
-          const times = partitions[partition] ?? []
-          const maxTimestampMs = Math.max(...times)
+          const timestampsMs = timestampsByPartition[partition] ?? []
+          const maxTimestampMs = Math.max(...timestampsMs)
           const foundIndex =
             timestampMs === -3
-              ? times.indexOf(maxTimestampMs)
-              : times.findIndex((time) => time >= timestampMs)
-          const offset = timestampMs === -2 ? 0 : timestampMs === -1 ? times.length : foundIndex
-          return { topic, partition, offset, timestampMs: times[offset] ?? -1, leaderEpoch: 0, error: null }
+              ? timestampsMs.indexOf(maxTimestampMs)
+              : timestampsMs.findIndex((time) => time >= timestampMs)
+          const offset = timestampMs === -2 ? 0 : timestampMs === -1 ? timestampsMs.length : foundIndex
+          return {
+            topic,
+            partition,
+            offset,
+            timestampMs: timestampsMs[offset] ?? -1,
+            leaderEpoch: 0,
+            error: null,
+          }
         }),
     },
   }
@@ -76,7 +83,7 @@ describe('the histogram of a topic', () => {
     expect(listOffsets.mock.calls.length).toBeLessThan(15)
   })
 
-  it('has no bars if the timestamps are nanoseconds', async () => {
+  it('has no buckets if the timestamps are in nanoseconds', async () => {
     expect(await estimate([[1.798e18, 1.799e18]])).toMatchObject({ counts: [], recordCount: 2 })
   })
 

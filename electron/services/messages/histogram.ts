@@ -13,7 +13,7 @@ const MAX_PARALLEL_LOOKUPS = 8
 
 /**
  * Maximum number of partitions whose offsets are requested. The histogram assumes that the records of the other
- * partitions have the same distribution.
+ * partitions have the same distribution over time.
  */
 const MAX_SAMPLED_PARTITIONS = 32
 
@@ -27,10 +27,10 @@ const MIN_FILLED_FRACTION = 0.25
 /** Maximum number of counting rounds. Each round narrows the time range. */
 const MAX_ROUNDS = 4
 
-type ListedOffset = Awaited<ReturnType<typeof offsetsAt>>[number]
+type ListedOffset = Awaited<ReturnType<typeof listOffsetsAt>>[number]
 
 interface LookupContext {
-  readonly source: ScanPlanClient
+  readonly client: ScanPlanClient
   readonly input: RangeInput
   readonly signal: AbortSignal
   readonly ranges: readonly OffsetRange[]
@@ -38,19 +38,19 @@ interface LookupContext {
 
 /** @throws AppError with code `not-found` or `invalid-input`, or KafkaError if a request fails. */
 export async function estimateHistogram(
-  source: ScanPlanClient,
+  client: ScanPlanClient,
   input: RangeInput & { readonly bucketCount: number },
   { signal, clock }: { readonly signal: AbortSignal; readonly clock: Pick<Clock, 'nowMs'> },
 ): Promise<Histogram> {
-  const plan = await planScan(source, toScanInput(input), signal)
+  const plan = await planScan(client, toScanInput(input), signal)
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => from < to)
   const recordCount = nonEmptyRanges.reduce((sum, { from, to }) => sum + to - from, 0)
   const missingPartitions = plan.unreadable.map(({ partition }) => partition)
-  const withoutBars = { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
-  if (recordCount === 0) return withoutBars
-  const lookup = { source, input, signal, ranges: samplePartitions(nonEmptyRanges) }
+  const histogramWithoutBuckets = { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
+  if (recordCount === 0) return histogramWithoutBuckets
+  const lookup = { client, input, signal, ranges: samplePartitions(nonEmptyRanges) }
   let span = await findTimeSpan(lookup, clock.nowMs())
-  if (span.fromMs > MAX_DATE_MS) return withoutBars
+  if (span.fromMs > MAX_DATE_MS) return histogramWithoutBuckets
   let counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
     const narrowedSpan = narrowSpan(span, counts)
@@ -72,7 +72,7 @@ function toScanInput(input: RangeInput): ScanInput {
   return { ...input, order: 'oldest', limit: 1, readLimit: null, filters: [], predicate: '' }
 }
 
-/** Returns at most `MAX_SAMPLED_PARTITIONS` partitions, evenly spaced. */
+/** Returns the ranges of at most `MAX_SAMPLED_PARTITIONS` partitions, evenly spaced in the list. */
 function samplePartitions(ranges: readonly OffsetRange[]): readonly OffsetRange[] {
   const step = Math.max(1, ranges.length / MAX_SAMPLED_PARTITIONS)
   return ranges.filter((_, index) => Math.floor(index / step) !== Math.floor((index - 1) / step))
@@ -87,14 +87,17 @@ interface TimeSpan {
 /** Returns the timestamps of the oldest and the newest record, clamped to the time range in `lookup.input`. */
 async function findTimeSpan(lookup: LookupContext, nowMs: number): Promise<TimeSpan> {
   const [firstTimestamps, lastTimestamps] = await Promise.all([
-    timestampsAt(lookup, 0),
-    timestampsAt(lookup, MAX_TIMESTAMP),
+    listTimestampsAt(lookup, 0),
+    listTimestampsAt(lookup, MAX_TIMESTAMP),
   ])
   const { from, to } = lookup.input
   const firstMs = firstTimestamps.length === 0 ? nowMs : Math.min(...firstTimestamps)
-  // If the highest timestamp of a partition is not a date, its newest valid timestamp is unknown. Assume the current time.
-  const lastDatesMs = lastTimestamps.map((timestampMs) => (timestampMs > MAX_DATE_MS ? nowMs : timestampMs))
-  const lastMs = lastDatesMs.length === 0 ? nowMs : Math.max(...lastDatesMs)
+  // If the highest timestamp of a partition is too large to be a date, its newest valid timestamp is unknown. Assume
+  // the current time.
+  const lastValidTimestampsMs = lastTimestamps.map((timestampMs) =>
+    timestampMs > MAX_DATE_MS ? nowMs : timestampMs,
+  )
+  const lastMs = lastValidTimestampsMs.length === 0 ? nowMs : Math.max(...lastValidTimestampsMs)
   const fromMs = from.type === 'timestamp' ? Math.max(firstMs, Number(from.timestampMs)) : firstMs
   const toMs = to.type === 'timestamp' ? Math.min(lastMs + 1, Number(to.timestampMs)) : lastMs + 1
   return { fromMs, toMs: Math.max(toMs, fromMs + 1) }
@@ -104,15 +107,15 @@ async function findTimeSpan(lookup: LookupContext, nowMs: number): Promise<TimeS
  * Returns the timestamp of the record that ListOffsets finds in each partition. Omits partitions without such a record,
  * and partitions for which the request fails.
  */
-async function timestampsAt(lookup: LookupContext, timestampMs: number): Promise<readonly number[]> {
-  const listedOffsets = await offsetsAt(lookup, timestampMs)
+async function listTimestampsAt(lookup: LookupContext, timestampMs: number): Promise<readonly number[]> {
+  const listedOffsets = await listOffsetsAt(lookup, timestampMs)
   return listedOffsets.flatMap((listedOffset) =>
     listedOffset.error === null && listedOffset.timestampMs >= 0 ? [Number(listedOffset.timestampMs)] : [],
   )
 }
 
-function offsetsAt({ source, input, signal, ranges }: LookupContext, timestampMs: number) {
-  return source.admin.listOffsets(
+function listOffsetsAt({ client, input, signal, ranges }: LookupContext, timestampMs: number) {
+  return client.admin.listOffsets(
     ranges.map(({ partition }) => ({ topic: input.topic, partition, timestampMs })),
     { signal, isolation: input.isolation, timeoutMs: LOOKUP_TIMEOUT_MS },
   )
@@ -132,7 +135,7 @@ async function countPerBucket(
   const { ranges } = lookup
   const offsetsByTime = await findOffsets(lookup, [...new Set(boundaries)])
   const offsets = boundaries.map((boundary) =>
-    ranges.map(({ from, to }, index) => clamp(offsetsByTime.get(boundary)?.[index] ?? -1, from, to)),
+    ranges.map(({ from, to }, index) => clampOffset(offsetsByTime.get(boundary)?.[index] ?? -1, from, to)),
   )
   const starts = [ranges.map(({ from }) => from), ...offsets]
   const ends = [...offsets, ranges.map(({ to }) => to)]
@@ -160,7 +163,7 @@ async function findOffsets(
         : undefined
     })
     const ranges = lookup.ranges.filter((_, index) => reusedResults[index] === undefined)
-    const newResults = ranges.length === 0 ? [] : [...(await offsetsAt({ ...lookup, ranges }, timeMs))]
+    const newResults = ranges.length === 0 ? [] : [...(await listOffsetsAt({ ...lookup, ranges }, timeMs))]
     const listedOffsets = reusedResults.map((listedOffset) => listedOffset ?? newResults.shift())
     offsetsByTime.set(
       timeMs,
@@ -180,7 +183,7 @@ async function findOffsets(
  * Clamps an offset between `from` and `to`. The offset -1 means that all records are older than the requested
  * timestamp, so it maps to `to`.
  */
-function clamp(offset: number, from: number, to: number): number {
+function clampOffset(offset: number, from: number, to: number): number {
   return offset < 0 ? to : Math.min(to, Math.max(from, offset))
 }
 

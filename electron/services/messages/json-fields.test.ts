@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { runCount } from '#broker/testing/run-counts'
+import { caseCount } from '#broker/testing/case-counts'
 import { selectJsonFields } from './json-fields.ts'
 
 const selectFields = (text: string, ...names: string[]) => {
@@ -68,19 +68,23 @@ describe('selectJsonFields', () => {
   })
 
   it('accepts the same texts as JSON.parse, including texts with one random character replaced', () => {
-    const mutations = fc.record({
+    const mutationArbitrary = fc.record({
       at: fc.nat(),
       character: fc.constantFrom(...'{}[]",:\\0189.eE+-tfn u\n'.split('')),
     })
     fc.assert(
-      fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.option(mutations), (value, mutation) => {
-        const text = JSON.stringify(value)
-        const at = mutation === null ? 0 : mutation.at % text.length
-        const mutatedText =
-          mutation === null ? text : `${text.slice(0, at)}${mutation.character}${text.slice(at + 1)}`
-        expect(selectFields(mutatedText) !== null).toBe(isJsonObject(mutatedText))
-      }),
-      { seed: 1, numRuns: runCount(2_000) },
+      fc.property(
+        fc.dictionary(fc.string(), fc.jsonValue()),
+        fc.option(mutationArbitrary),
+        (value, mutation) => {
+          const text = JSON.stringify(value)
+          const at = mutation === null ? 0 : mutation.at % text.length
+          const mutatedText =
+            mutation === null ? text : `${text.slice(0, at)}${mutation.character}${text.slice(at + 1)}`
+          expect(selectFields(mutatedText) !== null).toBe(isJsonObject(mutatedText))
+        },
+      ),
+      { seed: 1, numRuns: caseCount(2_000) },
     )
   })
 })

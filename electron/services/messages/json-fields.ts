@@ -1,6 +1,6 @@
 /**
- * Reads selected fields of a JSON object from its bytes. The other fields are only validated, which is much faster than
- * `JSON.parse`. Accepts exactly the texts that `JSON.parse` accepts, up to a maximum depth.
+ * Reads selected fields of a JSON object from its bytes. The other fields are validated but not parsed, which is much
+ * faster than `JSON.parse`. Accepts exactly the texts that `JSON.parse` accepts, up to a maximum depth.
  */
 
 const QUOTE = 0x22
@@ -49,19 +49,19 @@ type FieldVisitor = (keyStart: number, keyEnd: number, valueEnd: number) => void
  */
 export function selectJsonFields(range: ByteRange, names: readonly Buffer[]): string | null {
   const { bytes, end } = range
-  const start = skipSpace(range, range.start)
+  const start = skipWhitespace(range, range.start)
   if (start >= end || bytes[start] !== OPEN_OBJECT) return null
   let fieldsJson = ''
-  const objectEnd = endOfObject(range, start, 1, (keyStart, keyEnd, valueEnd) => {
+  const objectEnd = findObjectEnd(range, start, 1, (keyStart, keyEnd, valueEnd) => {
     if (!isSelectedKey({ bytes, start: keyStart + 1, end: keyEnd - 1 }, names)) return
     fieldsJson += `${fieldsJson === '' ? '' : ','}${bytes.toString('utf8', keyStart, valueEnd)}`
   })
-  return objectEnd !== INVALID && skipSpace(range, objectEnd) === end ? `{${fieldsJson}}` : null
+  return objectEnd !== INVALID && skipWhitespace(range, objectEnd) === end ? `{${fieldsJson}}` : null
 }
 
 /**
- * Returns true if the key is one of `names`. Also returns true for a key that contains an escape sequence, because it
- * might decode to one of the names.
+ * Returns true if the key is one of `names`. Also returns true for a key that contains an escape sequence, because the
+ * decoded key might be one of the names.
  */
 function isSelectedKey({ bytes, start, end }: ByteRange, names: readonly Buffer[]): boolean {
   for (const name of names) {
@@ -73,7 +73,7 @@ function isSelectedKey({ bytes, start, end }: ByteRange, names: readonly Buffer[
   return false
 }
 
-function skipSpace({ bytes, end }: ByteRange, start: number): number {
+function skipWhitespace({ bytes, end }: ByteRange, start: number): number {
   let position = start
   while (position < end) {
     const byte = bytes[position]
@@ -84,55 +84,55 @@ function skipSpace({ bytes, end }: ByteRange, start: number): number {
 }
 
 /** Returns the position after the value that begins at `start`. */
-function endOfValue(range: ByteRange, start: number, depth: number): number {
+function findValueEnd(range: ByteRange, start: number, depth: number): number {
   if (start >= range.end) return INVALID
   const firstByte = range.bytes[start]
-  if (firstByte === QUOTE) return endOfString(range, start)
-  if (firstByte !== OPEN_OBJECT && firstByte !== OPEN_ARRAY) return endOfScalar(range, start)
+  if (firstByte === QUOTE) return findStringEnd(range, start)
+  if (firstByte !== OPEN_OBJECT && firstByte !== OPEN_ARRAY) return findScalarEnd(range, start)
   if (depth === MAX_DEPTH) return INVALID
   return firstByte === OPEN_OBJECT
-    ? endOfObject(range, start, depth + 1)
-    : endOfArray(range, start, depth + 1)
+    ? findObjectEnd(range, start, depth + 1)
+    : findArrayEnd(range, start, depth + 1)
 }
 
-function endOfObject(range: ByteRange, start: number, depth: number, visit?: FieldVisitor): number {
+function findObjectEnd(range: ByteRange, start: number, depth: number, visit?: FieldVisitor): number {
   const { bytes, end } = range
-  let position = skipSpace(range, start + 1)
+  let position = skipWhitespace(range, start + 1)
   if (position < end && bytes[position] === CLOSE_OBJECT) return position + 1
   while (position < end && bytes[position] === QUOTE) {
     const keyStart = position
-    const keyEnd = endOfString(range, position)
+    const keyEnd = findStringEnd(range, position)
     if (keyEnd === INVALID) return INVALID
-    position = skipSpace(range, keyEnd)
+    position = skipWhitespace(range, keyEnd)
     if (position >= end || bytes[position] !== COLON) return INVALID
-    position = endOfValue(range, skipSpace(range, position + 1), depth)
+    position = findValueEnd(range, skipWhitespace(range, position + 1), depth)
     if (position === INVALID) return INVALID
     visit?.(keyStart, keyEnd, position)
-    position = skipSpace(range, position)
+    position = skipWhitespace(range, position)
     if (position >= end) return INVALID
     if (bytes[position] === CLOSE_OBJECT) return position + 1
     if (bytes[position] !== COMMA) return INVALID
-    position = skipSpace(range, position + 1)
+    position = skipWhitespace(range, position + 1)
   }
   return INVALID
 }
 
-function endOfArray(range: ByteRange, start: number, depth: number): number {
+function findArrayEnd(range: ByteRange, start: number, depth: number): number {
   const { bytes, end } = range
-  let position = skipSpace(range, start + 1)
+  let position = skipWhitespace(range, start + 1)
   if (position < end && bytes[position] === CLOSE_ARRAY) return position + 1
   for (;;) {
-    position = endOfValue(range, position, depth)
+    position = findValueEnd(range, position, depth)
     if (position === INVALID) return INVALID
-    position = skipSpace(range, position)
+    position = skipWhitespace(range, position)
     if (position >= end) return INVALID
     if (bytes[position] === CLOSE_ARRAY) return position + 1
     if (bytes[position] !== COMMA) return INVALID
-    position = skipSpace(range, position + 1)
+    position = skipWhitespace(range, position + 1)
   }
 }
 
-function endOfString({ bytes, end }: ByteRange, start: number): number {
+function findStringEnd({ bytes, end }: ByteRange, start: number): number {
   let position = start + 1
   while (position < end) {
     const byte = bytes[position] as number // `end` is within the buffer
@@ -155,32 +155,32 @@ function isHexDigit(byte: number | undefined): boolean {
 }
 
 /** Returns the position after a number, `true`, `false` or `null`. */
-function endOfScalar(range: ByteRange, start: number): number {
+function findScalarEnd(range: ByteRange, start: number): number {
   const { bytes, end } = range
   let position = bytes[start] === MINUS ? start + 1 : start
-  const integerEnd = endOfDigits(range, position)
-  if (integerEnd === position) return position === start ? endOfLiteral(range, start) : INVALID
+  const integerEnd = findDigitsEnd(range, position)
+  if (integerEnd === position) return position === start ? findLiteralEnd(range, start) : INVALID
   if (bytes[position] === ZERO && integerEnd > position + 1) return INVALID // JSON does not allow leading zeros
   position = integerEnd
   if (position < end && bytes[position] === DOT) {
-    const fractionEnd = endOfDigits(range, position + 1)
+    const fractionEnd = findDigitsEnd(range, position + 1)
     if (fractionEnd === position + 1) return INVALID
     position = fractionEnd
   }
   if (position >= end || ((bytes[position] ?? 0) | 0x20) !== LOWER_E) return position
   position += 1
   if (position < end && (bytes[position] === PLUS || bytes[position] === MINUS)) position += 1
-  const exponentEnd = endOfDigits(range, position)
+  const exponentEnd = findDigitsEnd(range, position)
   return exponentEnd === position ? INVALID : exponentEnd
 }
 
-function endOfDigits({ bytes, end }: ByteRange, start: number): number {
+function findDigitsEnd({ bytes, end }: ByteRange, start: number): number {
   let position = start
   while (position < end && (bytes[position] ?? 0) >= ZERO && (bytes[position] ?? 0) <= NINE) position += 1
   return position
 }
 
-function endOfLiteral({ bytes, end }: ByteRange, start: number): number {
+function findLiteralEnd({ bytes, end }: ByteRange, start: number): number {
   for (const literal of LITERALS) {
     const literalEnd = start + literal.length
     if (literalEnd <= end && literal.compare(bytes, start, literalEnd) === 0) return literalEnd

@@ -44,7 +44,7 @@ it('a live tail reports the error of a partition until the partition can be read
   const clock = new ManualClock()
   const errors: (string | null | undefined)[] = []
   const input: ScanInput = { ...DEFAULT_SCAN_INPUT, from: { type: 'live' } }
-  const scanTask = (async () => {
+  const whenScanEnds = (async () => {
     for await (const event of scan({ client, input, clock, random, signal: abortController.signal }))
       if (event.type === 'progress') errors.push(event.partitions[0]?.error)
   })()
@@ -54,7 +54,7 @@ it('a live tail reports the error of a partition until the partition can be read
     clock.advance(10)
   }
   abortController.abort()
-  await scanTask
+  await whenScanEnds
   expect(errors).toContainEqual(expect.any(String))
   expect(errors.at(-1)).toBeNull()
 })
@@ -73,7 +73,7 @@ it('a live tail starts with the newest records of all partitions, sorted by time
   const clock = new ManualClock()
   const timestampsMs: (number | string)[] = []
   const input: ScanInput = { ...DEFAULT_SCAN_INPUT, from: { type: 'live' } }
-  const scanTask = (async () => {
+  const whenScanEnds = (async () => {
     const options = {
       client: { ...fakeClient, fetchBatches },
       input,
@@ -89,7 +89,7 @@ it('a live tail starts with the newest records of all partitions, sorted by time
     if (turn % 10 === 0) clock.advance(10)
   }
   abortController.abort()
-  await scanTask
+  await whenScanEnds
   expect(timestampsMs).toHaveLength(3 * 17)
   expect(timestampsMs).toEqual([...timestampsMs].sort((a, b) => Number(a) - Number(b)))
 })
@@ -107,7 +107,7 @@ it('a live tail reads only new records from a partition that initially had no le
   const input: ScanInput = { ...DEFAULT_SCAN_INPUT, from: { type: 'live' } }
   const recordValues: string[] = []
   const errors: (string | null | undefined)[] = []
-  const scanTask = (async () => {
+  const whenScanEnds = (async () => {
     const options = {
       client: { ...fakeClient, fetchBatches },
       input,
@@ -130,7 +130,7 @@ it('a live tail reads only new records from a partition that initially had no le
     clock.advance(10)
   }
   abortController.abort()
-  await scanTask
+  await whenScanEnds
   expect(recordValues).toEqual(['0@0', '1@3', '1@4'])
   expect(errors[0]).toEqual(expect.any(String))
   expect(errors.at(-1)).toBeNull()
@@ -142,7 +142,7 @@ it('a live tail that is far behind reports the current end offset', async () => 
   const appendRecords = (count: number) => {
     for (let index = 0; index < count; index += 1) timestamps.push(timestamps.length)
   }
-  // One response contains all records, so the tail does not need another fetch for a long time.
+  // One response contains all records, so the live tail does not need another fetch for a long time.
   const fetchBatches: typeof fakeClient.fetchBatches = async (query) => {
     await nextEventLoopTurn()
     const responses = await fakeClient.fetchBatches(query)

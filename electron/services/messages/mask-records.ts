@@ -31,7 +31,7 @@ export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
   }
 }
 
-/** Masks the text of a payload. Also replaces its raw bytes, because the UI can show and save them. */
+/** Masks the text of a payload. The raw bytes are replaced too, because the UI can show and save them. */
 export function maskPayload(payload: Payload, masker: Masker): Payload {
   if (payload.kind === 'null') return payload
   if (payload.text === null) return withBytesFromText({ ...payload, ...HIDDEN_PAYLOAD, isPartial: false })

@@ -19,7 +19,7 @@ export type ExcerptAdder = (
  * Returns a function that adds an excerpt for the first `contains` filter that applies to the key or value. Returns
  * null if no filter is a text search.
  */
-export function compileExcerpts(filters: readonly RecordFilter[]): ExcerptAdder | null {
+export function createExcerptAdder(filters: readonly RecordFilter[]): ExcerptAdder | null {
   const searches = filters
     .filter(({ operator, isNegated, value }) => operator === 'contains' && !isNegated && value !== '')
     .map(({ target, value, isCaseSensitive }) => ({
@@ -32,11 +32,11 @@ export function compileExcerpts(filters: readonly RecordFilter[]): ExcerptAdder 
     const partSearch = searches.find((candidate) => candidate.part === 'any' || candidate.part === part)
     const position = partSearch?.search(bytes) ?? -1
     if (position + BYTES_BEFORE_MATCH < Buffer.byteLength(preview.text)) return preview
-    return { ...preview, excerpt: textAround(bytes, position) }
+    return { ...preview, excerpt: extractTextAround(bytes, position) }
   }
 }
 
-function textAround(bytes: Buffer, position: number): string {
+function extractTextAround(bytes: Buffer, position: number): string {
   let start = Math.max(0, position - BYTES_BEFORE_MATCH)
   while (start < position && isContinuationByte(bytes[start])) start += 1
   let end = Math.min(bytes.length, start + EXCERPT_BYTES)

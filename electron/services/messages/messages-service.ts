@@ -1,13 +1,13 @@
-/** The `messages` service. Offset lookups run in this thread; reading records is delegated to the reader thread. */
+/** The `messages` service. Offset lookups run in this thread; a worker thread (the reader thread) reads the records. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AUTOMATIC_FORMATS } from '#contract/messages'
-import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../cluster-access.ts'
 import type { JobRunner } from '../job-runner.ts'
 import { locateKey } from '../key-partition.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
-import { findTopic } from './scan-ranges.ts'
+import { fetchTopicMetadata } from './scan-ranges.ts'
 import { startExport } from './start-export.ts'
 
 export function createMessagesService(
@@ -28,12 +28,12 @@ export function createMessagesService(
     export: async (input) =>
       startExport(input, { ...dependencies, address: access.address(input.scan.connectionId) }),
     histogram: (input, { signal }) =>
-      asAppErrors(`Reading the offsets of ${input.topic}`, () =>
+      withAppErrors(`Reading the offsets of ${input.topic}`, () =>
         estimateHistogram(access.client(input.connectionId), input, { signal, clock }),
       ),
     partitionOfKey: (input, { signal }) =>
-      asAppErrors(`Finding the partition of a key in ${input.topic}`, async () => {
-        const topic = await findTopic(access.client(input.connectionId), input.topic, { signal })
+      withAppErrors(`Finding the partition of a key in ${input.topic}`, async () => {
+        const topic = await fetchTopicMetadata(access.client(input.connectionId), input.topic, { signal })
         return locateKey(input, topic.partitions.length)
       }),
   }

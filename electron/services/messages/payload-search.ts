@@ -14,13 +14,13 @@ import { DecodedRecord } from './decoded-record.ts'
 export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean
 
 export function compilePayloadSearch(text: string, isCaseSensitive: boolean): PayloadSearch {
-  const literalRun = longestLiteralRun(text, isCaseSensitive)
-  const needle = literalRun.replace(PARTIAL_ESCAPE, '')
-  if (needle === '' || mayMatchGeneratedText(literalRun)) return () => true
+  const literalSubstring = findLongestLiteralSubstring(text, isCaseSensitive)
+  const needle = literalSubstring.replace(PARTIAL_ESCAPE, '')
+  if (needle === '' || mayMatchGeneratedText(literalSubstring)) return () => true
   const search = compileByteSearch(needle, isCaseSensitive)
-  const isInSchemaNames = compileNameSearch(literalRun)
+  const isInSchemaNames = compileNameSearch(literalSubstring)
   return (record, part) => {
-    const decodable = record instanceof DecodedRecord ? record.decodablePart(part) : null
+    const decodable = record instanceof DecodedRecord ? record.getPayloadWithDecoder(part) : null
     if (decodable === null || 'reason' in decodable.decoder) return true
     return isInSchemaNames(decodable.decoder.codec) || search(decodable.payload.rawBytes) >= 0
   }
@@ -31,9 +31,12 @@ export function compilePayloadSearch(text: string, isCaseSensitive: boolean): Pa
  * same bytes before and after decoding. A case-insensitive search also splits at `i` and `k`, because two non-ASCII
  * letters (U+0130 and the Kelvin sign) become `i` and `k` in lower case.
  */
-function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
-  const runs = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
-  return runs.reduce((longest, literalRun) => (literalRun.length > longest.length ? literalRun : longest), '')
+function findLongestLiteralSubstring(text: string, isCaseSensitive: boolean): string {
+  const substrings = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
+  return substrings.reduce(
+    (longest, literalSubstring) => (literalSubstring.length > longest.length ? literalSubstring : longest),
+    '',
+  )
 }
 
 /**
@@ -68,7 +71,7 @@ function compileNameSearch(text: string): (codec: SchemaCodec) => boolean {
     const cachedResult = resultsByCodec.get(codec)
     if (cachedResult !== undefined) return cachedResult
     const isFound =
-      codec.names()?.some((name) => JSON.stringify(name).toLowerCase().includes(lowerCase)) ?? true
+      codec.possibleNames()?.some((name) => JSON.stringify(name).toLowerCase().includes(lowerCase)) ?? true
     resultsByCodec.set(codec, isFound)
     return isFound
   }

@@ -11,8 +11,8 @@ import {
   type ValueChunk,
 } from '#contract/messages'
 import { decodeProtobuf } from '../decode-protobuf.ts'
-import { decodeAs, hexText } from '../payload-format.ts'
-import type { SchemaText } from '../schema-payload.ts'
+import { decodeAs, formatHex } from '../payload-format.ts'
+import type { DecodedPayload } from '../schema-payload.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
 const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4
@@ -27,21 +27,21 @@ const BINARY_PREVIEW_BYTES = Math.floor(PREVIEW_CHARACTERS / 3)
 export function toPayloadPreview(
   bytes: Buffer | null,
   format: PayloadFormat = 'auto',
-  decoded: SchemaText | null = null,
+  decoded: DecodedPayload | null = null,
 ): PayloadPreview {
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
   if (bytes.length === 0) return { kind: 'empty', sizeBytes: 0, text: '', isTruncated: false }
-  if (decoded !== null) return { ...decodedPreview(bytes, decoded), schemaKey: decoded.key }
+  if (decoded !== null) return { ...createDecodedPreview(bytes, decoded), schemaKey: decoded.key }
   return typeof format === 'object'
-    ? decodedPreview(bytes, decodeProtobuf(bytes, format))
-    : plainPreview(bytes, format)
+    ? createDecodedPreview(bytes, decodeProtobuf(bytes, format))
+    : createPlainPreview(bytes, format)
 }
 
-function decodedPreview(
+function createDecodedPreview(
   bytes: Buffer,
   decoded: { readonly text: string } | { readonly reason: string },
 ): PayloadPreview {
-  if ('reason' in decoded) return { ...plainPreview(bytes, 'auto'), undecodedReason: decoded.reason }
+  if ('reason' in decoded) return { ...createPlainPreview(bytes, 'auto'), undecodedReason: decoded.reason }
   return {
     kind: 'json',
     sizeBytes: bytes.length,
@@ -50,14 +50,14 @@ function decodedPreview(
   }
 }
 
-function plainPreview(bytes: Buffer, format: PayloadFormat): PayloadPreview {
+function createPlainPreview(bytes: Buffer, format: PayloadFormat): PayloadPreview {
   const sizeBytes = bytes.length
   const textPrefix =
     format === 'auto'
       ? decodeTextPrefix(bytes, PREVIEW_BYTES)
       : decodeAs(format === 'text' ? bytes.subarray(0, PREVIEW_BYTES) : bytes, format)
   if (textPrefix === null) {
-    const text = hexText(bytes.subarray(0, BINARY_PREVIEW_BYTES))
+    const text = formatHex(bytes.subarray(0, BINARY_PREVIEW_BYTES))
     return { kind: 'binary', sizeBytes, text, isTruncated: bytes.length > BINARY_PREVIEW_BYTES }
   }
   return {
@@ -68,7 +68,7 @@ function plainPreview(bytes: Buffer, format: PayloadFormat): PayloadPreview {
   }
 }
 
-/** Returns the complete payload. */
+/** Decodes the complete payload. */
 export async function decodePayload(
   bytes: Buffer | null,
   decoder: Decoder,

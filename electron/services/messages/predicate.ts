@@ -23,7 +23,7 @@ const IMPORT_KEYWORD = /\bimport\b/
 export function compilePredicate(source: string): RecordTest {
   if (IMPORT_KEYWORD.test(source)) throw new AppError('invalid-input', 'A condition cannot use import.')
   const context = vm.createContext(Object.create(null), { codeGeneration: { strings: false, wasm: false } })
-  const test = compile(source, context)
+  const test = compileInSandbox(source, context)
   const usedParts: UsedParts = {
     usesKey: /\bkey\b/.test(source),
     usesValue: /\bvalue\b/.test(source),
@@ -36,11 +36,12 @@ export function compilePredicate(source: string): RecordTest {
       try {
         return test(...buildConditionArguments(record, partition, usedParts)) === true
       } catch (cause) {
-        // A field access such as `value.total` throws a TypeError for a tombstone. Treat this as no match.
+        // A field access such as `value.total` throws a TypeError for a tombstone. In this case, the record does not
+        // match.
         if (record.valueStart < 0 && isTypeError(cause)) return false
         throw new AppError(
           'invalid-input',
-          `The condition failed in partition ${partition} at offset ${record.offset}: ${errorMessageOf(cause)}.`,
+          `The condition failed in partition ${partition} at offset ${record.offset}: ${getErrorMessage(cause)}.`,
         )
       }
     },
@@ -65,7 +66,7 @@ type ConditionArguments = readonly [
   timestamp: number,
 ]
 
-function compile(source: string, context: vm.Context): (...args: ConditionArguments) => unknown {
+function compileInSandbox(source: string, context: vm.Context): (...args: ConditionArguments) => unknown {
   const hasReturn = /\breturn\b/.test(source)
   const body = hasReturn ? source : `return (${source}\n)`
   const wrapper = `'use strict'; delete globalThis.console; (() => {
@@ -88,7 +89,7 @@ function compile(source: string, context: vm.Context): (...args: ConditionArgume
       ...args: ConditionArguments
     ) => unknown
   } catch (cause) {
-    throw new AppError('invalid-input', `The condition cannot be read: ${errorMessageOf(cause)}.`)
+    throw new AppError('invalid-input', `The condition cannot be read: ${getErrorMessage(cause)}.`)
   }
 }
 
@@ -96,7 +97,7 @@ function compile(source: string, context: vm.Context): (...args: ConditionArgume
  * Matches each reference to `value` in a condition and captures the accessed field. A field name with characters
  * outside `\w`, such as `größe` or `total$`, is not captured, so the condition receives the whole value.
  */
-const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]))?/g
+const VALUE_REFERENCE_PATTERN = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]))?/g
 
 /**
  * Returns the fields of `value` that a condition reads, such as `total` in `value.total > 100`. Returns null if the
@@ -104,7 +105,7 @@ const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]
  */
 function findUsedFields(source: string): readonly Buffer[] | null {
   const fields = new Set<string>()
-  for (const [, name] of source.matchAll(VALUE_USES)) {
+  for (const [, name] of source.matchAll(VALUE_REFERENCE_PATTERN)) {
     if (name === undefined || name in Object.prototype) return null
     fields.add(name)
   }
@@ -118,7 +119,7 @@ function buildConditionArguments(
 ): ConditionArguments {
   return [
     usedParts.usesKey ? (record.key()?.toString('utf8') ?? null) : null,
-    usedParts.usesValue ? valueText(record, usedParts.fields) : null,
+    usedParts.usesValue ? readValueText(record, usedParts.fields) : null,
     usedParts.usesHeaders ? headersAsJson(record) : null,
     partition,
     record.offset,
@@ -130,7 +131,7 @@ function buildConditionArguments(
  * Returns the value as text. For a JSON object, the text contains only the fields that the condition uses, because
  * parsing all fields is slow.
  */
-function valueText(record: RecordView, fields: readonly Buffer[] | null): string | null {
+function readValueText(record: RecordView, fields: readonly Buffer[] | null): string | null {
   const bytes = record.value()
   if (bytes === null) return null
   const usedFieldsJson =
@@ -149,9 +150,9 @@ function isTypeError(cause: unknown): boolean {
 }
 
 /** Errors thrown inside the sandbox fail `instanceof Error`, so this reads the `message` property directly. */
-function errorMessageOf(cause: unknown): string {
+function getErrorMessage(cause: unknown): string {
   const message: unknown = typeof cause === 'object' && cause !== null ? Reflect.get(cause, 'message') : cause
   return typeof message === 'string'
     ? message.slice(0, 500).replace(/\.$/, '')
-    : 'it threw something that is not an error'
+    : 'it threw a value that is not an Error'
 }

@@ -11,7 +11,7 @@ export class ReaderThread {
     this.#thread = new ServiceThread({ entry: 'message-reader', contract: readerContract, logger })
   }
 
-  /** Starts the thread early, so that the first scan does not wait for it. */
+  /** Starts the thread early, so that the first scan does not have to wait for the thread to start. */
   prepare(): void {
     this.#thread.prepare()
   }

@@ -5,7 +5,7 @@
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { runWorker } from '#broker/cluster/run-worker'
-import { messagePortTransport } from '../../host/message-port-transport.ts'
+import { createMessagePortTransport } from '../../host/message-port-transport.ts'
 import { serveTransport } from '../../host/rpc-server.ts'
 import { ClientCache } from '../client-cache.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
@@ -20,7 +20,7 @@ await runWorker(async (_data: null, port) => {
     schemasFor: createSchemaCache(systemRuntime.clock),
   })
   serveTransport(
-    messagePortTransport(port, (message) => message),
+    createMessagePortTransport(port, (message) => message),
     { contract: readerContract, services: { records }, logger: silentLogger },
   )
   return { stop: () => clients.close() }

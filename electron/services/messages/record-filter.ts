@@ -1,12 +1,12 @@
 /**
- * Compiles the filters of a scan. Most filters test the bytes of a record without decoding them. Some filters can rule
- * out a whole batch at once, which makes searches fast.
+ * Compiles the filters of a scan. Most filters test the raw bytes of a record, without decoding the record. Some
+ * filters can rule out a whole batch at once, which makes searches fast.
  */
 import type { RecordView } from '#broker'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
 import { compileTextPredicate } from '#contract/text-predicate'
 import { compileByteSearch } from './byte-search.ts'
-import { compileFieldText } from './field-text.ts'
+import { createFieldTextReader } from './field-text.ts'
 import { compilePayloadSearch } from './payload-search.ts'
 
 export interface RecordTest {
@@ -52,8 +52,8 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
 }
 
 /**
- * Compares one part of the record (`filter.target`, such as a header or the offset) as text. A record that lacks this
- * part does not match.
+ * Compiles a test that compares one part of the record (`filter.target`, such as a header or the offset) as text. A
+ * record that lacks this part does not match.
  */
 function compileTargetTest(filter: RecordFilter): RecordTest {
   const { target } = filter
@@ -76,12 +76,12 @@ function compileFieldTest(
   { path, operator, value, isCaseSensitive }: RecordFilter & { readonly path: readonly string[] },
   condition: (text: string) => boolean,
 ): RecordTest {
-  const readField = compileFieldText(path)
+  const readField = createFieldTextReader(path)
   const isSearch = operator === 'contains' || operator === 'equals'
   const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
   const fieldName = path.findLast((name) => !/^\d+$/.test(name))
-  // Skip batches that lack the field name. Do this only if the name has no special characters, because JSON might
-  // escape them.
+  // Skip batches that lack the field name. Do this only if the name has no special characters, because the JSON text
+  // might contain such characters in escaped form.
   const search =
     fieldName !== undefined && /^[\w-]+$/.test(fieldName) ? compileByteSearch(fieldName, true) : null
   return {
@@ -93,7 +93,10 @@ function compileFieldTest(
   }
 }
 
-/** Returns the values of the target. Only headers can have several values, because their keys can repeat. */
+/**
+ * Returns the texts that a filter compares for `target`. Only headers can have several values, because their keys can
+ * repeat.
+ */
 function readTarget(
   record: RecordView,
   partition: number,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readBatchHeader } from '#broker/wire/record-batch'
-import { BatchRecords, encodeBatch } from '#broker/wire/record-batch-records'
-import { type RecordFilter, type ScanInput, searchFilter } from '#contract/messages'
+import { BatchRecordReader, encodeBatch } from '#broker/wire/record-batch-records'
+import { createSearchFilter, type RecordFilter, type ScanInput } from '#contract/messages'
 import { compileTextPredicate } from '#contract/text-predicate'
 import { DecodedRecord } from './decoded-record.ts'
 import { RecordMatcher } from './record-matcher.ts'
@@ -40,14 +40,15 @@ function matchingOffsets(
       headers,
     })),
   })
-  const records = new BatchRecords(batch, readBatchHeader(batch, 0))
+  const batchReader = new BatchRecordReader(batch, readBatchHeader(batch, 0))
   const offsets: number[] = []
   const decodedRecord = new DecodedRecord(formats)
   const batchMayMatch =
-    matcher.canMatch(records.view.bytes) || decodedRecord.mayNeedDecoding(records.view.bytes)
-  matcher.run(() => {
-    while (records.next())
-      if (matcher.matches(decodedRecord.decodedView(records.view), 3)) offsets.push(records.view.offset)
+    matcher.canMatch(batchReader.view.bytes) || decodedRecord.mayNeedDecoding(batchReader.view.bytes)
+  matcher.runWithTimeLimit(() => {
+    while (batchReader.next())
+      if (matcher.matches(decodedRecord.decodedView(batchReader.view), 3))
+        offsets.push(batchReader.view.offset)
   })
   if (offsets.length > 0) expect(batchMayMatch).toBe(true)
   return offsets
@@ -60,7 +61,7 @@ const filter = (
   overrides: Partial<RecordFilter> = {},
 ): RecordFilter => ({ target, operator, value, isNegated: false, isCaseSensitive: false, ...overrides })
 
-const field = (...path: string[]) => ({ type: 'field', path }) as const
+const fieldTarget = (...path: string[]) => ({ type: 'field', path }) as const
 
 describe('a text search', () => {
   it.each([
@@ -73,7 +74,7 @@ describe('a text search', () => {
     ['nowhere', []],
     ['', [0, 1, 2, 3]],
   ])('ignores case: %j', (text, expected) => {
-    expect(matchingOffsets({ filters: [searchFilter(text)] })).toEqual(expected)
+    expect(matchingOffsets({ filters: [createSearchFilter(text)] })).toEqual(expected)
   })
 
   it.each([
@@ -90,16 +91,16 @@ describe('a text search', () => {
         headers: [],
       }),
     )
-    const search = searchFilter(text, isCaseSensitive)
-    expect(matchingOffsets({ filters: [search] }, records)).toEqual(expected)
+    const searchFilter = createSearchFilter(text, isCaseSensitive)
+    expect(matchingOffsets({ filters: [searchFilter] }, records)).toEqual(expected)
     // The UI uses `compileTextPredicate` to filter the rows that are already loaded, so it must find the same records.
-    const matchesText = compileTextPredicate(search)
+    const matchesText = compileTextPredicate(searchFilter)
     expect(records.flatMap(({ value }, offset) => (matchesText(value) ? [offset] : []))).toEqual(expected)
   })
 
   it('can be case-sensitive, and can search only the key', () => {
-    expect(matchingOffsets({ filters: [searchFilter('ada', true)] })).toEqual([])
-    expect(matchingOffsets({ filters: [searchFilter('Ada', true)] })).toEqual([0])
+    expect(matchingOffsets({ filters: [createSearchFilter('ada', true)] })).toEqual([])
+    expect(matchingOffsets({ filters: [createSearchFilter('Ada', true)] })).toEqual([0])
     expect(matchingOffsets({ filters: [filter({ type: 'key' }, 'contains', 'c-2')] })).toEqual([1])
   })
 })
@@ -116,20 +117,28 @@ describe('a filter', () => {
   })
 
   it('compares numeric JSON fields without losing precision', () => {
-    expect(matchingOffsets({ filters: [filter(field('id'), 'equals', '9007199254740993')] })).toEqual([0])
-    expect(matchingOffsets({ filters: [filter(field('id'), 'greater', '9007199254740992')] })).toEqual([0])
-    expect(matchingOffsets({ filters: [filter(field('total'), 'atMost', '120.50')] })).toEqual([1])
+    expect(matchingOffsets({ filters: [filter(fieldTarget('id'), 'equals', '9007199254740993')] })).toEqual([
+      0,
+    ])
+    expect(matchingOffsets({ filters: [filter(fieldTarget('id'), 'greater', '9007199254740992')] })).toEqual([
+      0,
+    ])
+    expect(matchingOffsets({ filters: [filter(fieldTarget('total'), 'atMost', '120.50')] })).toEqual([1])
   })
 
   it('compares nested fields, and tests whether a field exists', () => {
-    expect(matchingOffsets({ filters: [filter(field('items', '0', 'sku'), 'equals', 'lamp')] })).toEqual([0])
-    expect(matchingOffsets({ filters: [filter(field('customer', 'name'), 'exists')] })).toEqual([0])
     expect(
-      matchingOffsets({ filters: [filter(field('customer', 'name'), 'exists', '', { isNegated: true })] }),
+      matchingOffsets({ filters: [filter(fieldTarget('items', '0', 'sku'), 'equals', 'lamp')] }),
+    ).toEqual([0])
+    expect(matchingOffsets({ filters: [filter(fieldTarget('customer', 'name'), 'exists')] })).toEqual([0])
+    expect(
+      matchingOffsets({
+        filters: [filter(fieldTarget('customer', 'name'), 'exists', '', { isNegated: true })],
+      }),
     ).toEqual([1, 2, 3])
   })
 
-  it('compares headers, partition, offset and time', () => {
+  it('can match on a header, the partition, the offset or the timestamp', () => {
     expect(
       matchingOffsets({ filters: [filter({ type: 'header', name: 'Source' }, 'equals', 'web')] }),
     ).toEqual([0])
@@ -140,14 +149,14 @@ describe('a filter', () => {
 
   it('selects only records that match all filters', () => {
     expect(
-      matchingOffsets({ filters: [searchFilter('c-'), filter(field('total'), 'less', '1000')] }),
+      matchingOffsets({ filters: [createSearchFilter('c-'), filter(fieldTarget('total'), 'less', '1000')] }),
     ).toEqual([1])
   })
 
-  it('accepts regular expressions, and reports the error of an invalid one', () => {
+  it('accepts regular expressions, and throws a descriptive error for an invalid expression', () => {
     expect(matchingOffsets({ filters: [filter({ type: 'key' }, 'matches', '^C-\\d$')] })).toEqual([0, 1])
     expect(() => matchingOffsets({ filters: [filter({ type: 'key' }, 'matches', '(')] })).toThrow(
-      /cannot be read: .*Unterminated/,
+      /is invalid: .*Unterminated/,
     )
   })
 })
@@ -238,7 +247,7 @@ describe('with an explicit key format', () => {
   })
 
   it('uses the decoded key for text searches and JavaScript conditions', () => {
-    expect(matchingOffsets({ filters: [searchFilter('43')], formats }, records)).toEqual([1])
+    expect(matchingOffsets({ filters: [createSearchFilter('43')], formats }, records)).toEqual([1])
     expect(matchingOffsets({ predicate: 'Number(key) > 42', formats }, records)).toEqual([1])
   })
 })

@@ -7,16 +7,16 @@ import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
-import { TimeLimit, TimeLimitError } from './time-limit.ts'
+import { TimeLimitError, TimeLimiter } from './time-limit.ts'
 
-/** Time limit for one call of `run`, which normally takes a few milliseconds. */
+/** Time limit for one call of `runWithTimeLimit`, which normally takes a few milliseconds. */
 const RUN_TIMEOUT_MS = 2_000
 
 export class RecordMatcher {
   /** True if the scan has a condition. */
   readonly isFiltering: boolean
   readonly #tests: readonly RecordTest[]
-  readonly #timeLimit: TimeLimit | null
+  readonly #timeLimit: TimeLimiter | null
   #currentPartition = -1
   #currentOffset = -1
 
@@ -26,8 +26,8 @@ export class RecordMatcher {
     if (predicate.trim() !== '') tests.push(compilePredicate(predicate))
     this.#tests = tests
     this.isFiltering = tests.length > 0
-    const mayHang = predicate.trim() !== '' || filters.some(({ operator }) => operator === 'matches')
-    this.#timeLimit = mayHang ? new TimeLimit() : null
+    const canHang = predicate.trim() !== '' || filters.some(({ operator }) => operator === 'matches')
+    this.#timeLimit = canHang ? new TimeLimiter() : null
   }
 
   /**
@@ -49,7 +49,7 @@ export class RecordMatcher {
    * Runs `task`, a function that calls `matches`. A time limit applies if a condition could hang. @throws AppError
    * with code `invalid-input` if a condition does not finish in time.
    */
-  run(task: () => void): void {
+  runWithTimeLimit(task: () => void): void {
     if (this.#timeLimit === null) {
       task()
       return

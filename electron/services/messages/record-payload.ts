@@ -10,14 +10,14 @@ import {
 import { decoderFor } from '../payload-format.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import type { PayloadPart } from '../schema-payload.ts'
-import { type DecodablePart, DecodedRecord } from './decoded-record.ts'
+import { DecodedRecord, type PayloadWithDecoder } from './decoded-record.ts'
 import { decodePayload, decodeValuePrefix } from './payload.ts'
 
 export interface PayloadReader {
   /** Returns the complete payload. */
   readonly readWhole: (part: PayloadPart) => Promise<Payload>
   /** Like `readWhole`, but returns only the beginning of a large payload. */
-  readonly readStart: (part: PayloadPart) => Promise<Payload>
+  readonly readPrefix: (part: PayloadPart) => Promise<Payload>
 }
 
 /**
@@ -35,17 +35,17 @@ export async function createPayloadReader(
   const { topic, formats, schemas } = options
   const decodedRecord = new DecodedRecord(formats, schemas)
   for (
-    let missingSchema = decodedRecord.setRecord(record);
+    let missingSchema = decodedRecord.resolveSchemasOrGetMissingId(record);
     missingSchema !== null;
-    missingSchema = decodedRecord.setRecord(record)
+    missingSchema = decodedRecord.resolveSchemasOrGetMissingId(record)
   )
     await schemas?.load(missingSchema)
-  const bytesOf = (part: PayloadPart) => (part === 'key' ? record.key() : record.value())
+  const getPayloadBytes = (part: PayloadPart) => (part === 'key' ? record.key() : record.value())
   const readWhole = async (part: PayloadPart): Promise<Payload> => {
-    const bytes = bytesOf(part)
-    const decodedText = decodedRecord.textOf(part)
-    const decodable = decodedRecord.decodablePart(part)
-    if (bytes === null || decodedText === null || decodable === null) {
+    const bytes = getPayloadBytes(part)
+    const decodedPayload = decodedRecord.getDecodedPayload(part)
+    const decodable = decodedRecord.getPayloadWithDecoder(part)
+    if (bytes === null || decodedPayload === null || decodable === null) {
       const format = formats[part]
       const payload = await decodePayload(bytes, decoderFor(format), { topic, part })
       return typeof format === 'object' ? { ...payload, protoSchema: format } : payload
@@ -54,15 +54,15 @@ export async function createPayloadReader(
       sizeBytes: bytes.length,
       base64: bytes.toString('base64'),
       schema: await describeSchema(decodable, { part, topic, schemas }),
-      ...('text' in decodedText
-        ? { kind: 'json', text: decodedText.text, undecodedReason: null }
-        : { kind: 'binary', text: null, undecodedReason: decodedText.reason }),
+      ...('text' in decodedPayload
+        ? { kind: 'json', text: decodedPayload.text, undecodedReason: null }
+        : { kind: 'binary', text: null, undecodedReason: decodedPayload.reason }),
     }
   }
-  const readStart = async (part: PayloadPart): Promise<Payload> => {
-    const bytes = bytesOf(part)
+  const readPrefix = async (part: PayloadPart): Promise<Payload> => {
+    const bytes = getPayloadBytes(part)
     if (bytes === null || bytes.length <= MAX_UNTRUNCATED_VALUE_BYTES) return readWhole(part)
-    if (decodedRecord.textOf(part) === null && typeof formats[part] === 'string')
+    if (decodedRecord.getDecodedPayload(part) === null && typeof formats[part] === 'string')
       return decodeValuePrefix(bytes, formats[part])
     const payload = await readWhole(part)
     return {
@@ -72,11 +72,11 @@ export async function createPayloadReader(
       isPartial: true,
     }
   }
-  return { readWhole, readStart }
+  return { readWhole, readPrefix }
 }
 
 async function describeSchema(
-  { payload, decoder }: DecodablePart,
+  { payload, decoder }: PayloadWithDecoder,
   {
     part,
     topic,
@@ -87,18 +87,18 @@ async function describeSchema(
   const unknownSchema = { key, isInHeader, type: null, subject: null, version: null, message: null }
   if ('reason' in decoder) return unknownSchema
   // Ignore a failed subject lookup, because the payload is useful without a subject.
-  const versions = await schemas?.registry.versionsOf(key).catch(() => [])
+  const versions = await schemas?.registry.listSubjectVersions(key).catch(() => [])
   const subjectVersion = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
   return {
     ...unknownSchema,
     type: decoder.schema.type,
     subject: subjectVersion?.subject ?? null,
     version: subjectVersion?.version ?? null,
-    message: messageTypeOf({ payload, decoder }),
+    message: findMessageType({ payload, decoder }),
   }
 }
 
-function messageTypeOf({ payload, decoder }: DecodablePart): string | null {
+function findMessageType({ payload, decoder }: PayloadWithDecoder): string | null {
   if ('reason' in decoder) return null
   try {
     return decoder.codec.messageNameOf?.(payload.bytes) ?? null

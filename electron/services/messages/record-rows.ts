@@ -2,13 +2,13 @@
 import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
-import type { PayloadPart, SchemaText } from '../schema-payload.ts'
+import type { DecodedPayload, PayloadPart } from '../schema-payload.ts'
 import { toPayloadPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {
   readonly formats: PayloadFormats
   /** Returns the decoded payload, or null if it has no schema. */
-  readonly textOf: (part: PayloadPart) => SchemaText | null
+  readonly getDecodedPayload: (part: PayloadPart) => DecodedPayload | null
 }
 
 export function toRecordRow(record: RecordView, batch: BatchHeader, source: RowSource): RecordPreview {
@@ -20,8 +20,8 @@ export function toRecordRow(record: RecordView, batch: BatchHeader, source: RowS
     offset: record.offset,
     timestampMs: int64ToJson(record.timestampMs),
     timestampType: batch.timestampType === 'LogAppendTime' ? 'logAppendTime' : 'createTime',
-    key: toPayloadPreview(key, source.formats.key, source.textOf('key')),
-    value: toPayloadPreview(value, source.formats.value, source.textOf('value')),
+    key: toPayloadPreview(key, source.formats.key, source.getDecodedPayload('key')),
+    value: toPayloadPreview(value, source.formats.value, source.getDecodedPayload('value')),
     headerCount: record.headerCount,
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
   }

@@ -8,7 +8,7 @@ import { textDecoder } from '#broker/serde/text-decoder'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats, RecordDetail } from '#contract/messages'
-import { asAppErrors, type ClusterAddress, toAppError } from '../cluster-access.ts'
+import { type ClusterAddress, toAppError, withAppErrors } from '../cluster-access.ts'
 import { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
@@ -56,13 +56,13 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
       }
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
-      asAppErrors(`Reading ${formatAddress(address)}`, async () => {
+      withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {
         const { client, schemas, masker } = dependenciesFor(cluster)
         const record = await readDetail(client, address, { runtime: options, signal, formats, schemas })
         return masker === null ? record : maskDetail(record, masker)
       }),
     readValue: async function* ({ address, formats, ...cluster }, { signal }) {
-      const payload = await asAppErrors(`Reading ${formatAddress(address)}`, async () => {
+      const payload = await withAppErrors(`Reading ${formatRecordAddress(address)}`, async () => {
         const { record } = await findRecord(options.clientFor(cluster), address, { runtime: options, signal })
         const schemas = options.schemasFor(cluster)
         const payloadReader = await createPayloadReader(record, { topic: address.topic, formats, schemas })
@@ -75,7 +75,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
   }
 }
 
-const formatAddress = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`
+const formatRecordAddress = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`
 
 interface ReadOptions {
   readonly runtime: Pick<RecordsServiceOptions, 'clock' | 'random'>
@@ -92,7 +92,7 @@ async function findRecord(
   if (foundRecord !== null) return foundRecord
   throw new AppError(
     'not-found',
-    `${address.topic}-${address.partition} has no record at offset ${address.offset}. It was deleted, compacted away, or does not exist yet.`,
+    `${address.topic}-${address.partition} has no record at offset ${address.offset}. The record was deleted or removed by compaction, or it does not exist yet.`,
   )
 }
 
@@ -120,7 +120,7 @@ async function readDetail(
     isTransactional: batch.isTransactional,
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
     key: await payloadReader.readWhole('key'),
-    value: await payloadReader.readStart('value'),
+    value: await payloadReader.readPrefix('value'),
     headers: await Promise.all(
       record.headers().map(async (header) => ({
         key: header.key,

@@ -115,7 +115,7 @@ export class PartitionCursor {
     return this.isReading && this.error === null && this.reader.offset < this.#backlogEndOffset
   }
 
-  /** True if the partition can buffer more rows. */
+  /** True if the scan should fetch more records from this partition. */
   get needsMoreRows(): boolean {
     if (!this.isReading || this.isWaitingForSchema) return false
     if (this.#direction === 'backward') return this.rows.length === 0
@@ -127,16 +127,16 @@ export class PartitionCursor {
     )
   }
 
-  /** Number of offsets that were read. */
-  get readCount(): number {
+  /** Number of offsets that the scan has passed, including offsets that hold no record. */
+  get readOffsetCount(): number {
     return this.#direction === 'forward'
       ? this.reader.offset - this.#fromOffset
       : this.#toOffset - this.#unreadEndOffset
   }
 
   /**
-   * The offset range whose rows have not been returned yet. A later scan can resume with this range. Null if none
-   * remain.
+   * The offset range whose rows have not been returned yet. A later scan can resume with this range. Null if the range
+   * is empty.
    */
   get remainingRange(): ScanRange | null {
     const { partition } = this
@@ -189,7 +189,8 @@ export class PartitionCursor {
       this.#windowRows.length >= this.#bufferLimit.rows * 2 ||
       this.#windowRows.sizeBytes >= this.#bufferLimit.bytes * 2
     ) {
-      // The buffer is full. Keep the newest rows, which are returned first; a later window rereads the dropped ones.
+      // The buffer is full. Keep the newest rows, because the scan returns them first. A later window reads the dropped
+      // rows again.
       const rowCount = this.#windowRows.length
       this.#windowRows.trimToLimits(this.#bufferLimit)
       this.matchedRecords -= rowCount - this.#windowRows.length
@@ -206,7 +207,7 @@ export class PartitionCursor {
   }
 
   /** Adds an undecodable batch to the list of skipped batches. The reader has already skipped the batch. */
-  skip(batch: UnreadableBatch, reason: string): void {
+  addSkippedBatch(batch: UnreadableBatch, reason: string): void {
     const end = this.reader.endOffset
     if (batch.offset >= end) return // the unreadable records are outside the range
     const offset = Math.max(batch.offset, this.#fromOffset)

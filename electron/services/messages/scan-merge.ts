@@ -18,7 +18,7 @@ export interface MergeOptions {
 
 /**
  * Returns the next rows in scan order. Stops when a partition with an empty buffer could still return a row that
- * precedes the next one. Rows with equal timestamps are sorted by partition.
+ * precedes all buffered rows. Rows with equal timestamps are sorted by partition.
  */
 export function takeMergedRows(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
   const rows: RecordPreview[] = []

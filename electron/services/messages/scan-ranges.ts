@@ -21,7 +21,7 @@ export interface UnreadablePartition {
 }
 
 export interface PlannedRange extends OffsetRange {
-  /** The log end offset when the live tail started. */
+  /** The latest offset of the partition when the live tail started. */
   readonly backlogEndOffset?: number
 }
 
@@ -50,7 +50,7 @@ export async function planScan(
   signal: AbortSignal,
 ): Promise<ScanPlan> {
   if (input.ranges?.length === 0) return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false }
-  const topic = await findTopic(client, input.topic, { signal, isFresh: true })
+  const topic = await fetchTopicMetadata(client, input.topic, { signal, isFresh: true })
   // A resumed live tail also retries partitions that were unreadable, so it is not limited to `input.ranges`.
   const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
   const requestedPartitions = requestedRanges?.map(({ partition }) => partition) ?? input.partitions
@@ -212,7 +212,7 @@ async function fetchGroupOffsets(
 }
 
 /** Returns the partitions of a topic and their leaders. @throws AppError with code `not-found`; KafkaError. */
-export async function findTopic(
+export async function fetchTopicMetadata(
   client: Pick<KafkaClient, 'metadata'>,
   name: string,
   { signal, isFresh = false }: { readonly signal: AbortSignal; readonly isFresh?: boolean },
@@ -246,7 +246,8 @@ function toRangeEnd({ to, ranges }: ScanInput): RangeEnd {
 }
 
 function toRangeStart({ from, ranges }: ScanInput): RangeStart {
-  // A resumed scan has explicit ranges. The log start offset is needed only to skip deleted records.
+  // A resumed scan has explicit ranges. It looks up the earliest offset only to skip records that were deleted in the
+  // meantime.
   if (ranges !== undefined) return { type: 'earliest' }
   switch (from.type) {
     case 'earliest':

@@ -17,34 +17,34 @@ import {
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
 import { type Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { maskRow } from './mask-records.ts'
-import { compileExcerpts, type ExcerptAdder } from './match-excerpt.ts'
+import { createExcerptAdder, type ExcerptAdder } from './match-excerpt.ts'
 import { RecordMatcher } from './record-matcher.ts'
 import { toRecordRow } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
 import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from './scan-ranges.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
-const SLICE_MS = 16
+const DECODE_TIME_SLICE_MS = 16
 /** The decoding loop checks its deadline after this many records or bytes. */
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
 
 /** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
-const LIVE_WAIT_MS = 1_000
-const SCAN_WAIT_MS = 100
+const LIVE_FETCH_MAX_WAIT_MS = 1_000
+const SCAN_FETCH_MAX_WAIT_MS = 100
 
 /** If all fetches of a partition keep failing or timing out for this long, the scan continues without the partition. */
 const MAX_FAILING_MS = 8_000
 
 /** How often a live tail checks for new partitions. */
-const LIVE_REFRESH_MS = 5_000
+const LIVE_METADATA_REFRESH_MS = 5_000
 
 /** Maximum total memory of the buffered rows of all partitions. */
 const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
@@ -65,7 +65,7 @@ const MIN_PARTITION_BUFFER_ROWS = 16
  */
 const FIRST_WINDOW_EXTRA_OFFSETS = 10
 
-/** The parts of a client that a scan needs. */
+/** The methods of the Kafka client that a scan needs. */
 export type ScanSource = ScanPlanClient & ConstructorParameters<typeof RecordReader>[0]
 
 export interface ScanRunOptions {
@@ -128,7 +128,7 @@ export class ScanRun {
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
     this.#toRow = options.toRow ?? toRecordRow
-    this.#addExcerpt = options.toRow === undefined ? compileExcerpts(input.filters) : null
+    this.#addExcerpt = options.toRow === undefined ? createExcerptAdder(input.filters) : null
     this.#cursorOptions = cursorOptionsFor(input, Math.max(1, plan.ranges.length))
     this.#reader = new RecordReader(options.client, {
       runtime: { clock, random },
@@ -136,14 +136,17 @@ export class ScanRun {
       // The commit or abort marker follows the records of a transaction, so a live tail cannot know whether a record
       // will be aborted.
       markAbortedRecords: input.isolation === 'readUncommitted' && !isLive,
-      maxWaitMs: isLive ? LIVE_WAIT_MS : SCAN_WAIT_MS,
+      maxWaitMs: isLive ? LIVE_FETCH_MAX_WAIT_MS : SCAN_FETCH_MAX_WAIT_MS,
       fetchTimeoutMs: MAX_FAILING_MS,
       maxFailureMs: MAX_FAILING_MS,
       outOfRange: 'continue',
       onChange: options.onChange,
       onFailure: (partition, failure) => this.#handleFailure(partition, failure),
       ...(isLive
-        ? { refreshIntervalMs: LIVE_REFRESH_MS, onTopicMetadata: (topic) => this.#addPartitions(topic) }
+        ? {
+            refreshIntervalMs: LIVE_METADATA_REFRESH_MS,
+            onTopicMetadata: (topic) => this.#addPartitions(topic),
+          }
         : {}),
     })
     const { signal } = this.#closeController
@@ -181,10 +184,10 @@ export class ScanRun {
    * to be decoded.
    */
   fetchAndDecode(): boolean {
-    const deadlineMs = this.#clock.monotonicMs() + SLICE_MS
+    const deadlineMs = this.#clock.monotonicMs() + DECODE_TIME_SLICE_MS
     const { cursors } = this
     this.#roundRobinIndex += 1
-    let hasMore = false
+    let hasUndecodedRecords = false
     for (let index = 0; index < cursors.length; index += 1) {
       const cursor = cursors[(this.#roundRobinIndex + index) % cursors.length]
       if (cursor === undefined) continue
@@ -193,11 +196,11 @@ export class ScanRun {
       if (this.#clock.monotonicMs() < deadlineMs) this.#decode(cursor, deadlineMs)
       cursor.closeWindowIfRead()
       cursor.prepareNextFetch()
-      hasMore ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
+      hasUndecodedRecords ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
     }
     this.#reader.sendFetches()
     this.#endOffsetPoller?.pollIfDue(cursors.map(({ reader }) => reader))
-    return hasMore
+    return hasUndecodedRecords
   }
 
   close(): void {
@@ -217,7 +220,7 @@ export class ScanRun {
 
   #decode(cursor: PartitionCursor, deadlineMs: number): void {
     try {
-      this.#matcher.run(() => {
+      this.#matcher.runWithTimeLimit(() => {
         while (
           cursor.needsMoreRows &&
           cursor.reader.hasBufferedBatches &&
@@ -231,18 +234,21 @@ export class ScanRun {
       const skippedBatch = cursor.reader.skipBatch()
       if (skippedBatch === null) throw error
       const consequence = skippedBatch.isPartlyReadable ? 'the rest of it was skipped' : 'it was skipped'
-      cursor.skip(skippedBatch, `the batch cannot be decoded (${error.message}); ${consequence}`)
+      cursor.addSkippedBatch(skippedBatch, `the batch cannot be decoded (${error.message}); ${consequence}`)
     }
   }
 
-  /** Reads until the time slice ends, the cursor is full, or the filter has excluded a batch. */
+  /**
+   * Reads until the time slice ends, the cursor’s buffer is full, a schema must be loaded, or the filter has excluded a
+   * batch.
+   */
   #readRecords(cursor: PartitionCursor, deadlineMs: number): void {
     let recordsSinceCheck = 0
     let bytesSinceCheck = 0
     let lastBatch: BatchHeader | null = null
     const { formats = AUTOMATIC_FORMATS } = this.#input
     const visit: RecordVisitor = (record, batch, isAborted) => {
-      const missingSchema = this.#decodedRecord.setRecord(record)
+      const missingSchema = this.#decodedRecord.resolveSchemasOrGetMissingId(record)
       if (missingSchema !== null) {
         this.#loadSchema(missingSchema, cursor)
         return 'again'
@@ -260,7 +266,7 @@ export class ScanRun {
           topicId,
           partition,
           formats,
-          textOf: this.#decodedRecord.textOf,
+          getDecodedPayload: this.#decodedRecord.getDecodedPayload,
         })
         if (!cursor.addRow(this.#completeRow(row, decodedRecord, isAborted))) return false
       }
@@ -283,7 +289,7 @@ export class ScanRun {
    * Loads a schema, and pauses this partition until the schema is available. The scan continues with the other
    * partitions.
    */
-  #loadSchema(key: SchemaKey, cursor: PartitionCursor): void {
+  #loadSchema(key: SchemaIdOrGuid, cursor: PartitionCursor): void {
     cursor.isWaitingForSchema = true
     void this.#schemas?.load(key).then(() => {
       cursor.isWaitingForSchema = false
@@ -318,8 +324,8 @@ export class ScanRun {
   }
 
   /**
-   * Opens the partitions that were added during a live tail, and the partitions that initially had no leader. An added
-   * partition is read from offset 0, because all its records are new.
+   * Opens the partitions that were added during a live tail, and the partitions that had no leader when the tail
+   * started. An added partition is read from offset 0, because all its records are new.
    */
   #addPartitions({ error, partitions }: TopicMetadata): void {
     if (error !== null) return
@@ -361,7 +367,7 @@ export class ScanRun {
   }
 }
 
-/** Returns true if the scan reads backward. A live tail always reads forward, regardless of `order`. */
+/** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */
 export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>): boolean {
   return order === 'newest' && from.type !== 'live'
 }

@@ -1,19 +1,19 @@
 /**
  * Tests scans with simulated partitions and real batches. The tests advance a manual clock between event loop turns.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
 import { writeCrc } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import { type ScanEvent, type ScanInput, type ScanRange, searchFilter } from '#contract/messages'
+import { createSearchFilter, type ScanEvent, type ScanInput, type ScanRange } from '#contract/messages'
 import {
   createFakeClient,
   DEFAULT_SCAN_INPUT,
   type FakePartition,
-  timeoutTriggers,
+  fetchTimeoutTriggers,
 } from '../../testing/scan-fixture.ts'
 import { type ScanOptions, scan } from './scan.ts'
 
@@ -32,7 +32,7 @@ function withTruncatedRecords(batch: Buffer): Buffer {
   return withChecksum(corruptBatch)
 }
 
-/** Recomputes the checksum. */
+/** Recomputes the checksum of the batch in place, and returns the batch. */
 function withChecksum(batch: Buffer): Buffer {
   writeCrc(batch, 0, batch.length)
   return batch
@@ -45,7 +45,7 @@ async function runScan(client: ScanOptions['client'], overrides: Partial<ScanInp
   const signal = new AbortController().signal
   const events: ScanEvent[] = []
   let isDone = false
-  const scanTask = (async () => {
+  const whenScanEnds = (async () => {
     for await (const event of scan({
       client,
       input: { ...DEFAULT_SCAN_INPUT, ...overrides },
@@ -58,19 +58,19 @@ async function runScan(client: ScanOptions['client'], overrides: Partial<ScanInp
   const markDone = () => {
     isDone = true
   }
-  scanTask.then(markDone, markDone)
+  whenScanEnds.then(markDone, markDone)
   for (let turn = 0; turn < 5_000 && !isDone; turn += 1) {
-    await nextTurn()
+    await nextEventLoopTurn()
     clock.advance(10)
-    if (clock.monotonicMs() % 8_000 < 10) for (const expire of timeoutTriggers.splice(0)) expire()
+    if (clock.monotonicMs() % 8_000 < 10) for (const expire of fetchTimeoutTriggers.splice(0)) expire()
   }
-  await scanTask
+  await whenScanEnds
   const rows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
   const doneEvent = events.find((event) => event.type === 'done')
   const progress = events.findLast((event) => event.type === 'progress')
   return {
     recordIds: rows.map(({ partition, offset }) => `${partition}@${offset}`),
-    times: rows.map(({ timestampMs }) => timestampMs),
+    timestampsMs: rows.map(({ timestampMs }) => timestampMs),
     reason: doneEvent?.reason,
     rest: doneEvent?.rest ?? [],
     errors: progress?.partitions.filter(({ error }) => error !== null) ?? [],
@@ -110,25 +110,25 @@ const sortedTimestamps = (partitions: readonly FakePartition[]) =>
 describe('a scan over several partitions', () => {
   it('returns the rows of all partitions in the order of their timestamps', async () => {
     const partitions = createPartitions()
-    const { times, recordIds, reason } = await runScan(createFakeClient(partitions), { limit: 60 })
-    expect(times).toEqual(sortedTimestamps(partitions).slice(0, 60))
+    const { timestampsMs, recordIds, reason } = await runScan(createFakeClient(partitions), { limit: 60 })
+    expect(timestampsMs).toEqual(sortedTimestamps(partitions).slice(0, 60))
     expect(new Set(recordIds.map((recordId) => recordId.split('@')[0])).size).toBeGreaterThan(2)
     expect(reason).toBe('limit')
   })
 
   it.each(['oldest', 'newest'] as const)(
-    'counts each record once across a resumed scan, %s first',
+    'counts each record only once when the scan is resumed, %s first',
     async (order) => {
-      const input = { order, limit: 25, filters: [searchFilter('1')] }
-      const first = await runScan(createFakeClient(createPartitions()), input)
-      const second = await runScan(createFakeClient(createPartitions()), {
+      const input = { order, limit: 25, filters: [createSearchFilter('1')] }
+      const firstScan = await runScan(createFakeClient(createPartitions()), input)
+      const resumedScan = await runScan(createFakeClient(createPartitions()), {
         ...input,
         limit: 1_000,
-        ranges: first.rest,
+        ranges: firstScan.rest,
       })
-      expect(first.restScannedRecords).toBeGreaterThan(0)
-      const notRescannedCount = (first.scannedRecords ?? 0) - (first.restScannedRecords ?? 0)
-      expect(notRescannedCount + (second.scannedRecords ?? 0)).toBe(
+      expect(firstScan.restScannedRecords).toBeGreaterThan(0)
+      const notRescannedCount = (firstScan.scannedRecords ?? 0) - (firstScan.restScannedRecords ?? 0)
+      expect(notRescannedCount + (resumedScan.scannedRecords ?? 0)).toBe(
         sortedTimestamps(createPartitions()).length,
       )
     },
@@ -139,18 +139,18 @@ describe('a scan over several partitions', () => {
     // 1000 match.
     const timestamps = Array.from({ length: 2_000 }, (_, offset) => offset)
     const offsetBelow1000Filter = {
-      ...searchFilter('1000'),
+      ...createSearchFilter('1000'),
       target: { type: 'offset' },
       operator: 'less',
     } as const
-    const result = await runScan(createFakeClient([{ timestamps }]), {
+    const scanResult = await runScan(createFakeClient([{ timestamps }]), {
       order: 'newest',
       limit: 20,
       filters: [offsetBelow1000Filter],
     })
-    const unreadCount = (result.rest[0]?.to ?? 0) - (result.restScannedRecords ?? 0)
-    expect(result.scannedRecords).toBe(2_000 - unreadCount)
-    expect(result.matchedRecords).toBe(1_000 - unreadCount)
+    const unreadCount = (scanResult.rest[0]?.to ?? 0) - (scanResult.restScannedRecords ?? 0)
+    expect(scanResult.scannedRecords).toBe(2_000 - unreadCount)
+    expect(scanResult.matchedRecords).toBe(1_000 - unreadCount)
   })
 
   it('fails if the start position is a group without committed offsets', async () => {
@@ -174,7 +174,7 @@ describe('a scan over several partitions', () => {
       from: { type: 'timestamp', timestampMs: middleTimestampMs },
       limit: 40,
     })
-    expect(fromTimestamp.times).toEqual(
+    expect(fromTimestamp.timestampsMs).toEqual(
       sortedTimestamps(partitions)
         .filter((time) => time >= middleTimestampMs)
         .slice(0, 40),
@@ -184,13 +184,16 @@ describe('a scan over several partitions', () => {
       limit: 40,
     })
     const expected = sortAscending(partitions.flatMap(({ timestamps }) => timestamps.slice(20))).slice(0, 40)
-    expect(offset.times).toEqual(expected)
+    expect(offset.timestampsMs).toEqual(expected)
   })
 
   it('returns the newest records of all partitions first', async () => {
     const partitions = createPartitions()
-    const { times, reason } = await runScan(createFakeClient(partitions), { order: 'newest', limit: 60 })
-    expect(times).toEqual(sortDescending(sortedTimestamps(partitions)).slice(0, 60))
+    const { timestampsMs, reason } = await runScan(createFakeClient(partitions), {
+      order: 'newest',
+      limit: 60,
+    })
+    expect(timestampsMs).toEqual(sortDescending(sortedTimestamps(partitions)).slice(0, 60))
     expect(reason).toBe('limit')
   })
 
@@ -216,25 +219,27 @@ describe('a scan over several partitions', () => {
   })
 
   it.each(['oldest', 'newest'] as const)(
-    'reads only the %s records if `readLimit` is set, and the remaining records when resumed',
+    'reads only the %s records if `readLimit` is set, and reads the remaining records when it is resumed',
     async (order) => {
       const client = createFakeClient([
-        { timestamps: sortAscending(Array.from({ length: 900 }, (_, at) => at * 2)) },
-        { timestamps: Array.from({ length: 100 }, (_, at) => at * 18) },
+        { timestamps: sortAscending(Array.from({ length: 900 }, (_, index) => index * 2)) },
+        { timestamps: Array.from({ length: 100 }, (_, index) => index * 18) },
       ])
-      const first = await runScan(client, { order, limit: 1_000, readLimit: 100 })
-      expect(first).toMatchObject({ reason: 'limit', scannedRecords: 100 })
-      expect(first.recordIds.filter((recordId) => recordId.startsWith('1@'))).toHaveLength(10)
-      expect(first.recordIds[0]).toBe(order === 'newest' ? '0@899' : '0@0')
-      const second = await runScan(client, { order, limit: 1_000, ranges: [...first.rest] })
-      expect(second).toMatchObject({ reason: 'end', rest: [] })
-      expect(new Set([...first.recordIds, ...second.recordIds]).size).toBe(1_000)
+      const firstScan = await runScan(client, { order, limit: 1_000, readLimit: 100 })
+      expect(firstScan).toMatchObject({ reason: 'limit', scannedRecords: 100 })
+      expect(firstScan.recordIds.filter((recordId) => recordId.startsWith('1@'))).toHaveLength(10)
+      expect(firstScan.recordIds[0]).toBe(order === 'newest' ? '0@899' : '0@0')
+      const resumedScan = await runScan(client, { order, limit: 1_000, ranges: [...firstScan.rest] })
+      expect(resumedScan).toMatchObject({ reason: 'end', rest: [] })
+      expect(new Set([...firstScan.recordIds, ...resumedScan.recordIds]).size).toBe(1_000)
     },
   )
 
-  it('reads exactly `readLimit` records, including one from a very small partition', async () => {
-    const logs = [700, 0, 333, 2].map((length) => ({ timestamps: Array.from({ length }, (_, at) => at) }))
-    const { recordIds, scannedRecords } = await runScan(createFakeClient(logs), {
+  it('reads exactly `readLimit` records, including a record from a very small partition', async () => {
+    const partitions = [700, 0, 333, 2].map((length) => ({
+      timestamps: Array.from({ length }, (_, index) => index),
+    }))
+    const { recordIds, scannedRecords } = await runScan(createFakeClient(partitions), {
       order: 'newest',
       limit: 1_000,
       readLimit: 100,
@@ -246,28 +251,28 @@ describe('a scan over several partitions', () => {
   it.each(['oldest', 'newest'] as const)(
     'can be stopped and resumed after a progress event, %s first',
     async (order) => {
-      const log = { timestamps: Array.from({ length: 3_000 }, (_, at) => at) }
+      const log = { timestamps: Array.from({ length: 3_000 }, (_, index) => index) }
       const client = createFakeClient([log, log])
       const clock = new BusyClock()
       const input = { ...DEFAULT_SCAN_INPUT, order, limit: 1_000 }
-      const first: string[] = []
+      const firstScan: string[] = []
       let rest: readonly ScanRange[] = []
       const abortController = new AbortController()
       for await (const event of scan({ client, input, clock, random, signal: abortController.signal })) {
         if (event.type === 'records')
-          first.push(...event.records.map(({ partition, offset }) => `${partition}@${offset}`))
-        if (event.type !== 'progress' || first.length === 0) continue
+          firstScan.push(...event.records.map(({ partition, offset }) => `${partition}@${offset}`))
+        if (event.type !== 'progress' || firstScan.length === 0) continue
         rest = event.rest
         break
       }
       const scanResult = await runScan(client, { order, limit: 10_000, ranges: [...rest] })
-      expect(first.length).toBeLessThan(6_000)
-      expect(first.length + scanResult.recordIds.length).toBe(6_000)
-      expect(new Set([...first, ...scanResult.recordIds]).size).toBe(6_000)
+      expect(firstScan.length).toBeLessThan(6_000)
+      expect(firstScan.length + scanResult.recordIds.length).toBe(6_000)
+      expect(new Set([...firstScan, ...scanResult.recordIds]).size).toBe(6_000)
     },
   )
 
-  it('ends at the limit when a thousand partitions have more records', async () => {
+  it('stops at the row limit and reports the unread ranges of all 1,000 partitions', async () => {
     const manyPartitions = Array.from({ length: 1_000 }, (_, partition) => ({
       timestamps: [1, 2, 3, 4, 5].map((turn) => turn * 10_000 + partition),
     }))
@@ -284,7 +289,7 @@ describe('a scan over several partitions', () => {
   it('buffers only a limited number of rows while it waits for other partitions', async () => {
     const fetchCounter = { count: 0 }
     const largePartitions = Array.from({ length: 3 }, () => ({
-      timestamps: Array.from({ length: 50_000 }, (_, at) => at),
+      timestamps: Array.from({ length: 50_000 }, (_, index) => index),
     }))
     await runScan(createFakeClient(largePartitions, fetchCounter), { limit: 30 })
     expect(fetchCounter.count).toBeLessThan(60)
@@ -293,7 +298,7 @@ describe('a scan over several partitions', () => {
   it('returns a match from one partition when the other partitions have no matches', async () => {
     const partitions = createPartitions()
     const { recordIds, reason } = await runScan(createFakeClient(partitions), {
-      filters: [searchFilter('4@149')],
+      filters: [createSearchFilter('4@149')],
       order: 'newest',
     })
     expect(recordIds).toEqual(['4@149'])
@@ -352,25 +357,25 @@ describe('decoding', () => {
     const log = createFakeClient([{ timestamps: records.map(() => 1), corrupt: () => batch }])
     let turnCount = 0
     let isDone = false
-    const otherTask = (async () => {
-      for (; !isDone; turnCount += 1) await nextTurn()
+    const whenTurnCountingEnds = (async () => {
+      for (; !isDone; turnCount += 1) await nextEventLoopTurn()
     })()
-    const input = { ...DEFAULT_SCAN_INPUT, filters: [{ ...searchFilter('x'), isNegated: true }] }
+    const input = { ...DEFAULT_SCAN_INPUT, filters: [{ ...createSearchFilter('x'), isNegated: true }] }
     const { signal } = new AbortController()
     const events: ScanEvent[] = []
     for await (const event of scan({ client: log, input, clock: new BusyClock(), random, signal })) {
       events.push(event)
     }
     isDone = true
-    await otherTask
+    await whenTurnCountingEnds
     expect(events.findLast((event) => event.type === 'progress')).toMatchObject({ scannedRecords: 20_000 })
     expect(turnCount).toBeGreaterThan(20)
   })
 })
 
 describe('a batch that cannot be decoded', () => {
-  const times = (count: number) => Array.from({ length: count }, (_, at) => at * 10)
-  const corruptAt =
+  const times = (count: number) => Array.from({ length: count }, (_, index) => index * 10)
+  const corruptBatchesAt =
     (...offsets: number[]) =>
     (batch: Buffer, baseOffset: number) =>
       offsets.includes(baseOffset) ? withInvalidGzip(batch) : batch
@@ -379,18 +384,18 @@ describe('a batch that cannot be decoded', () => {
     'is skipped and reported, and all other batches are read within a second, %s first',
     async (order) => {
       const client = createFakeClient([
-        { timestamps: times(30), corrupt: corruptAt(7) },
+        { timestamps: times(30), corrupt: corruptBatchesAt(7) },
         { timestamps: times(9) },
       ])
-      const result = await runScan(client, { order })
-      expect(result.recordIds).toHaveLength(30 - 7 + 9)
-      expect(result.recordIds.filter((recordId) => /^0@(?:[7-9]|1[0-3])$/.test(recordId))).toEqual([])
-      expect(result.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
-      expect(result.skipped?.[0]?.reason).toMatch(
+      const scanResult = await runScan(client, { order })
+      expect(scanResult.recordIds).toHaveLength(30 - 7 + 9)
+      expect(scanResult.recordIds.filter((recordId) => /^0@(?:[7-9]|1[0-3])$/.test(recordId))).toEqual([])
+      expect(scanResult.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
+      expect(scanResult.skipped?.[0]?.reason).toMatch(
         /^the batch cannot be decoded \(.*gzip.*\); it was skipped$/,
       )
-      expect(result).toMatchObject({ reason: 'end', rest: [], errors: [], scannedRecords: 32 })
-      expect(result.elapsedMs).toBeLessThan(1_000)
+      expect(scanResult).toMatchObject({ reason: 'end', rest: [], errors: [], scannedRecords: 32 })
+      expect(scanResult.elapsedMs).toBeLessThan(1_000)
     },
   )
 
@@ -399,33 +404,36 @@ describe('a batch that cannot be decoded', () => {
       if (baseOffset === 7) batch.writeUInt8(batch.readUInt8(batch.length - 1) ^ 1, batch.length - 1)
       return batch
     }
-    const result = await runScan(createFakeClient([{ timestamps: times(21), corrupt: flipLastBit }]), {
+    const scanResult = await runScan(createFakeClient([{ timestamps: times(21), corrupt: flipLastBit }]), {
       from: { type: 'earliest' },
     })
-    expect(result.recordIds).toHaveLength(21 - 7)
-    expect(result.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
-    expect(result.skipped?.[0]?.reason).toContain('checksum')
+    expect(scanResult.recordIds).toHaveLength(21 - 7)
+    expect(scanResult.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
+    expect(scanResult.skipped?.[0]?.reason).toContain('checksum')
   })
 
   it.each(['oldest', 'newest'] as const)(
     'does not stop the scan if no batch of the partition can be decoded, %s first',
     async (order) => {
-      const result = await runScan(createFakeClient([{ timestamps: times(700), corrupt: withInvalidGzip }]), {
-        order,
-      })
-      expect(result).toMatchObject({ recordIds: [], reason: 'end', rest: [], scannedRecords: 0 })
-      expect(result.skipped).toMatchObject([{ partition: 0, batchCount: 100 }])
+      const scanResult = await runScan(
+        createFakeClient([{ timestamps: times(700), corrupt: withInvalidGzip }]),
+        {
+          order,
+        },
+      )
+      expect(scanResult).toMatchObject({ recordIds: [], reason: 'end', rest: [], scannedRecords: 0 })
+      expect(scanResult.skipped).toMatchObject([{ partition: 0, batchCount: 100 }])
     },
   )
 
-  it('still yields the records that precede a malformed record', async () => {
+  it('still provides the records before its first malformed record', async () => {
     const corrupt = (batch: Buffer, baseOffset: number) =>
       baseOffset === 7 ? withTruncatedRecords(batch) : batch
     for (const order of ['oldest', 'newest'] as const) {
-      const result = await runScan(createFakeClient([{ timestamps: times(21), corrupt }]), { order })
-      expect(result.recordIds).toHaveLength(20)
-      expect(result.skipped).toMatchObject([{ batchCount: 1, offset: 13 }])
-      expect(result.skipped?.[0]?.reason).toContain('the rest of it was skipped')
+      const scanResult = await runScan(createFakeClient([{ timestamps: times(21), corrupt }]), { order })
+      expect(scanResult.recordIds).toHaveLength(20)
+      expect(scanResult.skipped).toMatchObject([{ batchCount: 1, offset: 13 }])
+      expect(scanResult.skipped?.[0]?.reason).toContain('the rest of it was skipped')
     }
   })
 
@@ -433,7 +441,7 @@ describe('a batch that cannot be decoded', () => {
     'is counted once when a scan is resumed several times, %s first',
     async (order) => {
       const client = createFakeClient([
-        { timestamps: times(210), corrupt: corruptAt(0, 35, 42, 105, 203) },
+        { timestamps: times(210), corrupt: corruptBatchesAt(0, 35, 42, 105, 203) },
         { timestamps: times(50) },
       ])
       let ranges: readonly ScanRange[] | undefined
@@ -459,9 +467,9 @@ describe('a batch that cannot be decoded', () => {
 
   it('does not stop a live tail', async () => {
     const timestamps: number[] = []
-    const log = createFakeClient([{ timestamps, corrupt: corruptAt(7) }])
+    const log = createFakeClient([{ timestamps, corrupt: corruptBatchesAt(7) }])
     const fetchBatches: typeof log.fetchBatches = async (query) => {
-      await nextTurn() // yields to the event loop, as a real fetch does
+      await nextEventLoopTurn() // yields to the event loop, as a real fetch does
       return log.fetchBatches(query)
     }
     const client = { ...log, fetchBatches }
@@ -469,17 +477,17 @@ describe('a batch that cannot be decoded', () => {
     const clock = new ManualClock()
     const events: ScanEvent[] = []
     const input: ScanInput = { ...DEFAULT_SCAN_INPUT, from: { type: 'live' } }
-    const scanTask = (async () => {
+    const whenScanEnds = (async () => {
       for await (const event of scan({ client, input, clock, random, signal: abortController.signal }))
         events.push(event)
     })()
     for (let turn = 0; turn < 150; turn += 1) {
       if (turn === 20) timestamps.push(...times(21))
-      await nextTurn()
+      await nextEventLoopTurn()
       clock.advance(10)
     }
     abortController.abort()
-    await scanTask
+    await whenScanEnds
     const rows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
     expect(rows.map(({ offset }) => offset)).toEqual([0, 1, 2, 3, 4, 5, 6, 14, 15, 16, 17, 18, 19, 20])
     const progress = events.findLast((event) => event.type === 'progress')

@@ -11,7 +11,7 @@ import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
 import { planScan, type ScanPlan } from './scan-ranges.ts'
 import { isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
 
-/** Minimum time between two events of the same type (`records` or `progress`). */
+/** Minimum time between two `records` events, and between two `progress` events. */
 const ROWS_INTERVAL_MS = 50
 const PROGRESS_INTERVAL_MS = 250
 
@@ -77,7 +77,7 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
   let progressSentAtMs = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
     if (run.prefetch()) await nextTurn() // yield to the event loop, so that the fetch requests are sent
-    const hasMore = run.fetchAndDecode()
+    const hasUndecodedRecords = run.fetchAndDecode()
     const hasReadAll = !run.isReading // check this before `takeMergedRows`, so that the last rows are not missed
     const nowMs = clock.monotonicMs()
     let isDone = false
@@ -98,7 +98,7 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
       yield createProgressEvent(state, options)
     }
     if (isDone) return
-    if (hasMore || hasMoreRows || hasReadAll) await nextTurn()
+    if (hasUndecodedRecords || hasMoreRows || hasReadAll) await nextTurn()
     else {
       const rowsDueMs = rowsSentAtMs + ROWS_INTERVAL_MS
       const nextEventDueMs = Math.min(
@@ -135,8 +135,8 @@ function createProgressEvent(
       ...run.cursors.map((cursor) => ({
         partition: cursor.partition,
         fromOffset: cursor.from,
-        toOffset: isLive ? Math.max(cursor.reader.offset, cursor.reader.logEndOffset ?? 0) : cursor.to,
-        position: cursor.from + cursor.readCount,
+        toOffset: isLive ? Math.max(cursor.reader.offset, cursor.reader.readableEndOffset ?? 0) : cursor.to,
+        position: cursor.from + cursor.readOffsetCount,
         // A live tail continues to read a partition after an error.
         error: isLive && cursor.reader.failingSinceMs === null ? null : cursor.error,
         skipped: cursor.reportSkipped(),

@@ -1,6 +1,6 @@
 /**
- * Filters decode only the part of a payload that they need. These tests check that they select the same records as they
- * would on the fully decoded text.
+ * Filters decode only the part of a payload that they need. These tests check that a filter selects the same records as
+ * it would on the fully decoded text.
  */
 
 import fc from 'fast-check'
@@ -8,9 +8,9 @@ import { describe, expect, it } from 'vitest'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { runCount } from '#broker/testing/run-counts'
+import { caseCount } from '#broker/testing/case-counts'
 import { RecordView } from '#broker/wire/record'
-import { type JsonSpan, jsonChildren, jsonRoot, jsonScalarText } from '#contract/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/json-outline'
 import type { FilterOperator, RecordFilter } from '#contract/messages'
 import { avroSample, TRICKY_STRINGS } from '../../testing/avro-samples.ts'
 import type { SchemaDecoder } from '../schema-decoders.ts'
@@ -31,11 +31,11 @@ function recordWithValue(value: Buffer): RecordView {
 }
 
 /** Returns the path and the value text of every field in a JSON text. */
-function listJsonFields(text: string, span: JsonSpan = jsonRoot(text), path: readonly string[] = []) {
+function listJsonFields(text: string, span: JsonSpan = findJsonRoot(text), path: readonly string[] = []) {
   const fields: { readonly path: readonly string[]; readonly value: string }[] = []
-  if (path.length > 0) fields.push({ path, value: jsonScalarText(text, span) })
+  if (path.length > 0) fields.push({ path, value: readJsonScalar(text, span) })
   if (span.type === 'object' || span.type === 'array')
-    for (const child of jsonChildren(text, span, 10).children)
+    for (const child of listJsonChildren(text, span, 10).children)
       fields.push(...listJsonFields(text, child, [...path, child.name]))
   return fields
 }
@@ -48,7 +48,7 @@ function arbitraryFilter(text: string): fc.Arbitrary<RecordFilter> {
     { path: ['city', '0'], value: 'a' },
     { path: ['Ada', 'long'], value: '12' },
   ]
-  const slice = fc
+  const arbitrarySubstring = fc
     .tuple(fc.nat(text.length), fc.integer({ min: 1, max: 12 }))
     .map(([start, length]) => text.slice(start, start + length))
   const target = fc.oneof(
@@ -57,7 +57,10 @@ function arbitraryFilter(text: string): fc.Arbitrary<RecordFilter> {
       .map(({ path }): RecordFilter['target'] => ({ type: 'field', path: [...path] })),
     fc.constantFrom<RecordFilter['target'][]>({ type: 'any' }, { type: 'value' }),
   )
-  const value = fc.oneof(slice, fc.constantFrom(...TRICKY_STRINGS, ...fields.map((field) => field.value)))
+  const value = fc.oneof(
+    arbitrarySubstring,
+    fc.constantFrom(...TRICKY_STRINGS, ...fields.map((field) => field.value)),
+  )
   return fc
     .record({
       target,
@@ -99,7 +102,7 @@ function expectSameResult(decoder: Decoder, payload: Buffer, random: fc.Generato
   const filter = random(arbitraryFilter, displayedBytes.toString('utf8'))
   const matcher = new RecordMatcher({ filters: [filter], predicate: '' })
   const decodedRecord = new DecodedRecord(undefined, { find: () => decoder })
-  expect(decodedRecord.setRecord(record)).toBeNull()
+  expect(decodedRecord.resolveSchemasOrGetMissingId(record)).toBeNull()
   expect(matcher.matches(decodedRecord.decodedView(record), 0)).toBe(
     matcher.matches(recordWithValue(displayedBytes), 0),
   )
@@ -112,7 +115,7 @@ const arbitraryMissingByteCount = fc.oneof(
 )
 
 describe('a filter gives the same result on the encoded payload and on its decoded text', () => {
-  it('in Avro, also for payloads that do not match their schema', () => {
+  it('in Avro, even for payloads that do not match their schema', () => {
     fc.assert(
       fc.property(
         avroSample,
@@ -123,7 +126,7 @@ describe('a filter gives the same result on the encoded payload and on its decod
           expectSameResult(createDecoder('AVRO', schema), bytes, random)
         },
       ),
-      { seed: 1, numRuns: runCount(2_000) },
+      { seed: 1, numRuns: caseCount(2_000) },
     )
   })
 
@@ -140,23 +143,25 @@ describe('a filter gives the same result on the encoded payload and on its decod
     ['in Protobuf with base64', PROTO.replace('string label', 'bytes label')],
   ])('%s', (_name, text) => {
     const decoder = createDecoder('PROTOBUF', text)
-    const texts = fc.constantFrom(...TRICKY_STRINGS)
-    const label = text.includes('bytes label') ? texts.map((value) => btoa(encodeURI(value))) : texts
-    const order = fc.record({
+    const arbitraryText = fc.constantFrom(...TRICKY_STRINGS)
+    const label = text.includes('bytes label')
+      ? arbitraryText.map((value) => btoa(encodeURI(value)))
+      : arbitraryText
+    const arbitraryOrder = fc.record({
       orderId: fc.maxSafeInteger().map(String),
-      city: texts,
+      city: arbitraryText,
       lines: fc.array(fc.record({ label }), { maxLength: 3 }),
-      tags: fc.dictionary(texts, texts, { maxKeys: 2 }),
+      tags: fc.dictionary(arbitraryText, arbitraryText, { maxKeys: 2 }),
       state: fc.constantFrom('NEW', 'Ada'),
       at: fc.constantFrom('2026-12-24T18:30:00Z', '1969-12-31T23:59:59.5Z'),
       total: fc.constantFrom(0, 12.5, 1e300, 'NaN'),
     })
     fc.assert(
-      fc.property(order, arbitraryMissingByteCount, fc.gen(), (value, missingByteCount, random) => {
+      fc.property(arbitraryOrder, arbitraryMissingByteCount, fc.gen(), (value, missingByteCount, random) => {
         const payload = decoder.codec.encode(JSON.stringify(value))
         expectSameResult(decoder, payload.subarray(0, Math.max(0, payload.length - missingByteCount)), random)
       }),
-      { seed: 1, numRuns: runCount(500) },
+      { seed: 1, numRuns: caseCount(500) },
     )
   })
 
@@ -170,7 +175,7 @@ describe('a filter gives the same result on the encoded payload and on its decod
           expectSameResult(decoder, Buffer.from(text), random)
         },
       ),
-      { seed: 1, numRuns: runCount(300) },
+      { seed: 1, numRuns: caseCount(300) },
     )
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Tracks the undecodable batches of one partition. A batch is reported when the scan has returned all rows before it.
- * If the scan stops before that point, the resumed scan reports the batch.
+ * Tracks the undecodable batches of one partition. A batch is reported when the scan has returned all rows that precede
+ * the batch in scan order. If the scan stops before that point, the resumed scan reports the batch.
  */
 import type { SkippedBatches } from '#contract/messages'
 

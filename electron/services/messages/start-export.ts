@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
 import type { ExportInput } from '#contract/messages'
 import type { ClusterAddress } from '../cluster-access.ts'
-import { exportFilePath } from '../export-file.ts'
+import { buildExportFilePath } from '../export-file.ts'
 import type { JobRunner } from '../job-runner.ts'
 import type { ExportProgress } from './export-records.ts'
 import { PauseGate } from './pause-gate.ts'
@@ -21,7 +21,7 @@ export function startExport(
   { folder, format, scan }: ExportInput,
   { jobs, records, clock, address }: ExportDependencies,
 ): { readonly jobId: string; readonly filePath: string } {
-  const filePath = exportFilePath({ folder, name: scan.topic, format, nowMs: clock.nowMs() })
+  const filePath = buildExportFilePath({ folder, name: scan.topic, format, nowMs: clock.nowMs() })
   const pauseGate = new PauseGate()
   const { id } = jobs.start({
     connectionId: scan.connectionId,
@@ -39,18 +39,18 @@ export function startExport(
         await pauseGate.whenResumed(signal)
         report({ done, total, unit: 'records', isPaused: false })
       }
-      return resultText(lastProgress, { filePath, isStopped: signal.aborted })
+      return formatExportResult(lastProgress, { filePath, isStopped: signal.aborted })
     },
     setPaused: (isPaused) => pauseGate.setPaused(isPaused),
   })
   return { jobId: id, filePath }
 }
 
-function resultText(
+function formatExportResult(
   lastProgress: ExportProgress | null,
   { filePath, isStopped }: { readonly filePath: string; readonly isStopped: boolean },
 ): string {
-  if (isStopped) return `Stopped. The records that were written are in ${filePath}.`
+  if (isStopped) return `Stopped. The records exported so far are in ${filePath}.`
   const failedPartitions = lastProgress?.failedPartitions ?? []
   const failureNote =
     failedPartitions.length === 0

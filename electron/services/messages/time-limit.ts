@@ -12,7 +12,7 @@ export class TimeLimitError extends Error {
  * Runs synchronous tasks with a timeout. Use it for tasks that could loop forever, such as a user's code or regular
  * expression.
  */
-export class TimeLimit {
+export class TimeLimiter {
   readonly #sandbox: { run: () => void } = { run: () => {} }
   readonly #context = vm.createContext(this.#sandbox)
   readonly #script = new vm.Script('run()')

@@ -7,19 +7,19 @@ type Change = Pick<ActivityEntry, 'timeMs' | 'action' | 'objectName'>
  * Converts the user's entries in the activity log to events that annotate the metric charts. Consecutive changes with
  * the same action are merged into one event, so that a large import does not hide the events of the cluster.
  */
-export function actionEvents(changes: readonly Change[]): MetricEvent[] {
-  const mergedChanges: { readonly first: Change; lastMs: number; count: number }[] = []
+export function activityToMetricEvents(changes: readonly Change[]): MetricEvent[] {
+  const changeRuns: { readonly first: Change; lastTimeMs: number; count: number }[] = []
   for (const change of changes.toSorted((a, b) => a.timeMs - b.timeMs)) {
-    const latestMerge = mergedChanges.at(-1)
+    const currentRun = changeRuns.at(-1)
     if (
-      latestMerge?.first.action === change.action &&
-      change.timeMs - latestMerge.lastMs < METRICS_INTERVAL_MS
+      currentRun?.first.action === change.action &&
+      change.timeMs - currentRun.lastTimeMs < METRICS_INTERVAL_MS
     ) {
-      latestMerge.lastMs = change.timeMs
-      latestMerge.count += 1
-    } else mergedChanges.push({ first: change, lastMs: change.timeMs, count: 1 })
+      currentRun.lastTimeMs = change.timeMs
+      currentRun.count += 1
+    } else changeRuns.push({ first: change, lastTimeMs: change.timeMs, count: 1 })
   }
-  return mergedChanges.map(({ first: { timeMs, action, objectName }, count }) => ({
+  return changeRuns.map(({ first: { timeMs, action, objectName }, count }) => ({
     timeMs,
     tone: 'neutral',
     text: `You: ${action} ${count === 1 ? objectName : `× ${count}`}`,

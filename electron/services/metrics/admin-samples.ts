@@ -30,7 +30,11 @@ export interface HistorySample {
   readonly rebalancedGroupIds: readonly string[]
 }
 
-function sample(metric: MetricId, value: number, series: { node?: number; item?: string } = {}): Sample {
+function createSample(
+  metric: MetricId,
+  value: number,
+  series: { node?: number; item?: string } = {},
+): Sample {
   return { metric, value, node: String(series.node ?? ''), item: series.item ?? '' }
 }
 
@@ -49,27 +53,27 @@ export function metadataSamples({ brokers, topics }: Metadata): Sample[] {
   const onlinePartitions = partitions.filter(({ leaderId }) => leaderId >= 0)
   const balancedLeaderCount = Math.ceil(onlinePartitions.length / Math.max(1, brokers.length))
   return [
-    sample('brokers', brokers.length),
-    sample('partitions', partitions.length),
-    sample('offline_partitions', partitions.length - onlinePartitions.length),
-    sample(
+    createSample('brokers', brokers.length),
+    createSample('partitions', partitions.length),
+    createSample('offline_partitions', partitions.length - onlinePartitions.length),
+    createSample(
       'under_replicated_partitions',
       onlinePartitions.filter((partition) => partition.inSyncReplicas.length < partition.replicas.length)
         .length,
     ),
-    sample(
+    createSample(
       'misplaced_leaders',
       onlinePartitions.filter((partition) => partition.leaderId !== partition.replicas[0]).length,
     ),
-    sample(
+    createSample(
       'leader_skew',
       balancedLeaderCount === 0
         ? 0
         : 100 * (Math.max(balancedLeaderCount, ...leaderCountByBroker.values()) / balancedLeaderCount - 1),
     ),
     ...brokers.flatMap(({ brokerId: node }) => [
-      sample('leaders', leaderCountByBroker.get(node) ?? 0, { node }),
-      sample('replicas', replicaCountByBroker.get(node) ?? 0, { node }),
+      createSample('leaders', leaderCountByBroker.get(node) ?? 0, { node }),
+      createSample('replicas', replicaCountByBroker.get(node) ?? 0, { node }),
     ]),
   ]
 }
@@ -82,14 +86,14 @@ export function sizeSamples(brokers: LogDirs): Sample[] {
     for (const { replicas } of brokers)
       for (const { topic, sizeBytes } of replicas) increment(sizeByTopic, topic, sizeBytes)
   return [
-    ...[...sizeByTopic].map(([item, sizeBytes]) => sample('topic_size', sizeBytes, { item })),
+    ...[...sizeByTopic].map(([item, sizeBytes]) => createSample('topic_size', sizeBytes, { item })),
     ...respondingBrokers.flatMap(({ brokerId: node, replicas, totalBytes, usableBytes }) => [
-      sample(
+      createSample(
         'broker_size',
         replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
         { node },
       ),
-      ...(totalBytes > 0 ? [sample('disk_used', 100 * (1 - usableBytes / totalBytes), { node })] : []),
+      ...(totalBytes > 0 ? [createSample('disk_used', 100 * (1 - usableBytes / totalBytes), { node })] : []),
     ]),
   ]
 }
@@ -105,20 +109,21 @@ export function historySamples(
   for (const { state = 'Unknown' } of groups) increment(groupCountByState, state)
   const producedByTopic = new Map(topicNames.map((name) => [name, 0]))
   const metricSamples = groups.map(({ groupId: item, members }) =>
-    sample('group_members', members.length, { item }),
+    createSample('group_members', members.length, { item }),
   )
   for (const { groupId: item, topic, partition, lagRecords, consumedCount, producedCount } of samples) {
     if (partition >= 0) continue
     if (topic !== '') producedByTopic.set(topic, producedCount ?? 0)
     if (item === '') continue
-    if (lagRecords !== null) metricSamples.push(sample('group_lag', lagRecords, { item }))
+    if (lagRecords !== null) metricSamples.push(createSample('group_lag', lagRecords, { item }))
     if (consumedCount !== null && seconds > 0)
-      metricSamples.push(sample('group_records_out', consumedCount / seconds, { item }))
+      metricSamples.push(createSample('group_records_out', consumedCount / seconds, { item }))
   }
-  for (const [item, count] of groupCountByState) metricSamples.push(sample('group_states', count, { item }))
+  for (const [item, count] of groupCountByState)
+    metricSamples.push(createSample('group_states', count, { item }))
   if (seconds > 0)
     for (const [item, count] of producedByTopic)
-      metricSamples.push(sample('topic_records_in', count / seconds, { item }))
+      metricSamples.push(createSample('topic_records_in', count / seconds, { item }))
   return metricSamples
 }
 
@@ -139,15 +144,20 @@ export function metadataEvents(before: Metadata, after: Metadata): UntimedEvent[
       text: `Broker ${brokerId} joined`,
     })),
   ]
-  let movedCount = 0
+  let leaderChangeCount = 0
   for (const [name, { partitions }] of after.topics) {
     const previousLeaderByPartition = new Map(
       before.topics.get(name)?.partitions.map(({ partition, leaderId }) => [partition, leaderId]),
     )
-    movedCount += partitions.filter(
+    leaderChangeCount += partitions.filter(
       ({ partition, leaderId }) => (previousLeaderByPartition.get(partition) ?? leaderId) !== leaderId,
     ).length
   }
-  if (events.length > 0 || movedCount === 0) return events
-  return [{ tone: 'neutral', text: movedCount === 1 ? '1 leader moved' : `${movedCount} leaders moved` }]
+  if (events.length > 0 || leaderChangeCount === 0) return events
+  return [
+    {
+      tone: 'neutral',
+      text: leaderChangeCount === 1 ? '1 leader moved' : `${leaderChangeCount} leaders moved`,
+    },
+  ]
 }

@@ -1,6 +1,6 @@
 /** Evaluates the alert rules of one cluster and decides when alerts fire and resolve. It performs no I/O. */
 import type { Alert, AlertRule, RuleState } from '#contract/metrics'
-import { MAX_PAUSE_MS } from './cluster-sampler.ts'
+import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { matchesQuery, type Sample, seriesKey } from './sample.ts'
 
 const MAX_HISTORY_ALERTS = 200
@@ -9,13 +9,13 @@ const MAX_HISTORY_ALERTS = 200
  * An alert resolves after this time without samples. During a shorter gap, the alert keeps firing, because the problem
  * might persist.
  */
-const MAX_MISSING_MS = 300_000
+const MAX_NO_DATA_MS = 300_000
 
 interface RuleEvaluation {
   /** The time at which each series crossed the threshold, by series key. */
   readonly breachStartMsBySeries: ReadonlyMap<string, number>
   readonly hasData: boolean
-  readonly lastDataMs: number
+  readonly lastDataAtMs: number
 }
 
 export class AlertChecker {
@@ -38,9 +38,8 @@ export class AlertChecker {
 
   /** Returns the alerts that fired or resolved in this check, except those of silenced rules. */
   check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): Alert[] {
-    // After a long gap between checks, or if the clock moved backward, reset the time for which each rule has been
-    // pending.
-    if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS)
+    // After a long gap between checks, or if the clock moved backward, restart the pending period of every rule.
+    if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_SAMPLING_GAP_MS)
       this.#evaluationByRuleId.clear()
     this.#checkedAtMs = nowMs
     return rules.flatMap((rule) => {
@@ -59,11 +58,11 @@ export class AlertChecker {
     const { id, name, metric, severity } = rule
     const query = { metric, item: rule.item || undefined }
     const ruleSamples = samples.filter((sample) => matchesQuery(query, sample))
-    const excess = ({ value }: Sample) =>
+    const distancePastThreshold = ({ value }: Sample) =>
       rule.comparison === 'above' ? value - rule.threshold : rule.threshold - value
     const breachingSamples = ruleSamples
-      .filter((sample) => excess(sample) > 0)
-      .sort((a, b) => excess(b) - excess(a))
+      .filter((sample) => distancePastThreshold(sample) > 0)
+      .sort((a, b) => distancePastThreshold(b) - distancePastThreshold(a))
     const previousEvaluation = this.#evaluationByRuleId.get(id)
     // If the series that triggered the alert has no samples, keep firing, even if all other series are healthy.
     const isBreachingSeriesMissing =
@@ -80,9 +79,9 @@ export class AlertChecker {
             .map((key) => [key, previousEvaluation?.breachStartMsBySeries.get(key) ?? nowMs]),
         )
     const hasData = ruleSamples.length > 0 && !isBreachingSeriesMissing
-    const lastDataMs = hasData ? nowMs : (previousEvaluation?.lastDataMs ?? nowMs)
-    this.#evaluationByRuleId.set(id, { breachStartMsBySeries, hasData, lastDataMs })
-    if (nowMs - lastDataMs > MAX_MISSING_MS) this.#resolveAlert(id, lastDataMs)
+    const lastDataAtMs = hasData ? nowMs : (previousEvaluation?.lastDataAtMs ?? nowMs)
+    this.#evaluationByRuleId.set(id, { breachStartMsBySeries, hasData, lastDataAtMs })
+    if (nowMs - lastDataAtMs > MAX_NO_DATA_MS) this.#resolveAlert(id, lastDataAtMs)
     if (breachingSamples.length === 0) return hasData ? this.#resolveAlert(id, nowMs) : null
     const worstSample = breachingSamples.find(
       (sample) => nowMs - (breachStartMsBySeries.get(seriesKey(sample)) ?? nowMs) >= rule.forMs,

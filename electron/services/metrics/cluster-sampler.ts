@@ -30,10 +30,10 @@ const ROUNDS_PER_SIZE_CHECK = 6
 const ROUNDS_PER_CONFIG_CHECK = 3
 
 /**
- * For every this many partitions, the sampler waits one more round between Metadata requests. This reduces the load on
- * large clusters.
+ * The sampler skips rounds between Metadata requests. The number of skipped rounds is the partition count divided by
+ * this value, up to a limit. This reduces the load on large clusters.
  */
-const PARTITIONS_PER_ROUND = 10_000
+const PARTITIONS_PER_SKIPPED_ROUND = 10_000
 
 /**
  * Maximum age of a consumer lag sample before it is considered stale. The limit is high, because large or slow clusters
@@ -45,7 +45,7 @@ const MAX_LAG_SAMPLE_AGE_MS = 300_000
  * A longer gap between two samples means that the app was suspended, the cluster was disconnected, or the clock
  * changed.
  */
-export const MAX_PAUSE_MS = 3.5 * METRICS_INTERVAL_MS
+export const MAX_SAMPLING_GAP_MS = 3.5 * METRICS_INTERVAL_MS
 
 export interface ClusterSources {
   readonly clock: Clock
@@ -83,7 +83,8 @@ export class ClusterSampler {
   }
 
   /**
-   * The latest value of every series. In contrast, the store receives only the `MAX_ITEMS` largest series.
+   * The latest value of every series. This list is complete, while the metric store receives only the `MAX_ITEMS`
+   * largest series.
    */
   get currentSamples(): Sample[] {
     if (this.#hasSamplingGap) return []
@@ -98,8 +99,8 @@ export class ClusterSampler {
   }
 
   /** Queues a consumer lag sample for the next call of `sample`. */
-  queueLagSample(history: HistorySample): void {
-    this.#pendingLagSample = history
+  queueLagSample(lagSample: HistorySample): void {
+    this.#pendingLagSample = lagSample
   }
 
   async sample() {
@@ -140,13 +141,13 @@ export class ClusterSampler {
   }
 
   get #hasSamplingGap(): boolean {
-    const pauseMs = this.#sources.clock.nowMs() - (this.sampledAtMs ?? 0)
-    return pauseMs < 0 || pauseMs > MAX_PAUSE_MS
+    const gapMs = this.#sources.clock.nowMs() - (this.sampledAtMs ?? 0)
+    return gapMs < 0 || gapMs > MAX_SAMPLING_GAP_MS
   }
 
   #updateLatest(source: string, samples: readonly Sample[], timeMs: number): TimedSample[] {
-    const before = this.#latestBySource.get(source)
-    const seconds = Math.floor(timeMs / 1_000) - Math.floor((before?.timeMs ?? timeMs) / 1_000)
+    const previousSamples = this.#latestBySource.get(source)
+    const seconds = Math.floor(timeMs / 1_000) - Math.floor((previousSamples?.timeMs ?? timeMs) / 1_000)
     const samplesToStore = largestSamples(samples)
     this.#latestBySource.set(source, {
       timeMs,
@@ -155,7 +156,7 @@ export class ClusterSampler {
     })
     return samplesToStore.map((sample) => ({
       ...sample,
-      seconds: before?.storedSeriesKeys.has(seriesKey(sample)) ? seconds : 0,
+      seconds: previousSamples?.storedSeriesKeys.has(seriesKey(sample)) ? seconds : 0,
     }))
   }
 
@@ -165,7 +166,7 @@ export class ClusterSampler {
       this.#latestBySource.get('metadata')?.samples.find(({ metric }) => metric === 'partitions')?.value ?? 0
     const roundsPerRefresh = Math.min(
       ROUNDS_PER_SIZE_CHECK,
-      1 + Math.floor(partitionCount / PARTITIONS_PER_ROUND),
+      1 + Math.floor(partitionCount / PARTITIONS_PER_SKIPPED_ROUND),
     )
     if (this.#round % roundsPerRefresh !== 0) return newSamples
     const options = { signal: this.#sources.signal, timeoutMs: ADMIN_TIMEOUT_MS }

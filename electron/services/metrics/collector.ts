@@ -6,7 +6,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
-import { Alerts } from './alerts.ts'
+import { AlertManager } from './alert-manager.ts'
 import { ClusterSampler } from './cluster-sampler.ts'
 import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
@@ -20,7 +20,7 @@ const CLEANUP_INTERVAL_MS = 3_600_000
 const FIRST_CLEANUP_DELAY_MS = 300_000
 
 /** Minimum time between two samples. Rates over a shorter interval would be imprecise. */
-const MIN_INTERVAL_MS = 2_000
+const MIN_SAMPLE_INTERVAL_MS = 2_000
 
 export interface CollectorOptions {
   readonly store: MetricStore
@@ -31,7 +31,7 @@ export interface CollectorOptions {
     profiles(): readonly { readonly id: ConnectionId }[]
     connectedIds(): readonly ConnectionId[]
     client(id: ConnectionId): KafkaClient
-    nameOf(id: ConnectionId): string
+    getName(id: ConnectionId): string
   }
   readonly localNodes: () => readonly {
     readonly nodeId: number
@@ -44,7 +44,7 @@ export interface CollectorOptions {
 export class Collector {
   readonly options: CollectorOptions
   readonly settings: MetricsSettings
-  readonly alerts: Alerts
+  readonly alerts: AlertManager
   /** The reason why the last sample could not be stored, or null if it was stored. */
   storageProblem: string | null = null
   /** For each connection, the timestamp of the last sample whose database write has finished or failed. */
@@ -60,10 +60,10 @@ export class Collector {
     this.settings = new MetricsSettings(platform.dataDirectory, logger)
     const { signal } = this.#abortController
     setMaxListeners(0, signal) // every endpoint request adds an abort listener
-    this.alerts = new Alerts({
+    this.alerts = new AlertManager({
       ...options,
       settings: this.settings,
-      connectionNameOf: (id) => connections.nameOf(id),
+      connectionNameOf: (id) => connections.getName(id),
       signal,
     })
     const cleanUp = () =>
@@ -87,7 +87,7 @@ export class Collector {
         client: () => this.options.connections.client(id),
         endpoints: () => this.endpointsOf(id),
         watchedMetricIds: () => {
-          const { pins, rules } = this.settings.of(id)
+          const { pins, rules } = this.settings.get(id)
           return [...pins.map(({ chart }) => chart), ...rules.map(({ metric }) => metric)]
         },
         signal: this.#abortController.signal,
@@ -109,10 +109,13 @@ export class Collector {
         }))
     }
     const endpoints: Endpoint[] = []
-    for (const { encryptedAuthorization: encrypted, ...endpoint } of this.settings.of(id).endpoints) {
-      // If decryption fails, send no credentials. The endpoint rejects the request, and the UI reports a login error.
+    for (const { encryptedAuthorization, ...endpoint } of this.settings.get(id).endpoints) {
+      // If decryption fails, send no credentials. The endpoint rejects the request, and the UI reports an
+      // authentication error.
       const authorization =
-        encrypted === null ? null : await platform.secretCipher.decrypt(encrypted).catch(() => null)
+        encryptedAuthorization === null
+          ? null
+          : await platform.secretCipher.decrypt(encryptedAuthorization).catch(() => null)
       endpoints.push({ ...endpoint, authorization })
     }
     return endpoints
@@ -135,7 +138,7 @@ export class Collector {
   async #sample(id: ConnectionId): Promise<void> {
     const { store, clock, logger } = this.options
     const sampler = this.getOrCreateSampler(id)
-    if (Math.abs(clock.nowMs() - (sampler.sampledAtMs ?? 0)) < MIN_INTERVAL_MS) return
+    if (Math.abs(clock.nowMs() - (sampler.sampledAtMs ?? 0)) < MIN_SAMPLE_INTERVAL_MS) return
     try {
       const batch = await sampler.sample()
       if (this.#abortController.signal.aborted) return

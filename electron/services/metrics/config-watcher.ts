@@ -2,7 +2,7 @@
  * Detects broker and topic config changes made by any client. Kafka has no change notifications, so the watcher polls
  * DescribeConfigs and compares the results.
  */
-import { dynamicConfigsOf, type KafkaClient } from '#broker'
+import { getDynamicConfigs, type KafkaClient } from '#broker'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
 /** Maximum number of brokers and topics per check. The next check continues with the rest. */
@@ -31,41 +31,41 @@ export class ConfigWatcher {
       })),
       ...[...topics.keys()].sort().map((name) => ({ type: 'topic' as const, name, omitsDetails: true })),
     ]
-    const labels = new Set(allResources.map(labelOf))
+    const labels = new Set(allResources.map(resourceLabel))
     for (const label of this.#configsByLabel.keys())
       if (!labels.has(label)) this.#configsByLabel.delete(label)
     const start = this.#nextResourceIndex < allResources.length ? this.#nextResourceIndex : 0
     this.#nextResourceIndex = start + RESOURCES_PER_CHECK
     const resources = allResources
       .slice(start, this.#nextResourceIndex)
-      .filter((resource) => this.#configsByLabel.get(labelOf(resource)) !== null)
+      .filter((resource) => this.#configsByLabel.get(resourceLabel(resource)) !== null)
     const results = await describeConfigs(resources).catch(() => []) // a later check will detect any change
-    const changedLabels = new Set<string>()
-    const changedNames = new Set<string>()
+    const changedResourceLabels = new Set<string>()
+    const changedConfigNames = new Set<string>()
     for (const result of results) {
-      const label = labelOf(result)
+      const label = resourceLabel(result)
       if (result.error?.errorName.endsWith('AUTHORIZATION_FAILED')) this.#configsByLabel.set(label, null)
       if (result.error !== null) continue
-      const after = new Map(dynamicConfigsOf(result).map(({ name, value }) => [name, value]))
+      const after = new Map(getDynamicConfigs(result).map(({ name, value }) => [name, value]))
       const before = this.#configsByLabel.get(label) ?? after
       this.#configsByLabel.set(label, after)
       for (const name of [...before.keys(), ...after.keys()]) {
         if (before.get(name) === after.get(name)) continue
-        changedLabels.add(label)
-        changedNames.add(name)
+        changedResourceLabels.add(label)
+        changedConfigNames.add(name)
       }
     }
-    if (changedNames.size === 0) return []
+    if (changedConfigNames.size === 0) return []
     return [
       {
         tone: 'neutral',
-        text: `${formatShortList(changedNames)} changed for ${formatShortList(changedLabels)}`,
+        text: `${formatShortList(changedConfigNames)} changed for ${formatShortList(changedResourceLabels)}`,
       },
     ]
   }
 }
 
-function labelOf({ type, name }: { readonly type: string; readonly name: string }): string {
+function resourceLabel({ type, name }: { readonly type: string; readonly name: string }): string {
   return `${type} ${name}`
 }
 

@@ -24,7 +24,7 @@ export async function requestText(
 ): Promise<void> {
   const { host, username, password } = new URL(url)
   if (username + password !== '')
-    throw new AppError('invalid-input', 'Remove the user and the password from the address.')
+    throw new AppError('invalid-input', 'Remove the username and password from the address.')
   const endpointError = (problem: string) => new AppError('broker-error', `${host} ${problem}.`)
   const abortController = new AbortController()
   const abort = () => abortController.abort()
@@ -40,7 +40,7 @@ export async function requestText(
     if (!response.ok) {
       await response.body?.cancel()
       throw endpointError(
-        `responded with HTTP status ${response.status}${response.status === 401 ? '. Check the user and the password' : ''}`,
+        `responded with HTTP status ${response.status}${response.status === 401 ? '. Check the username and password' : ''}`,
       )
     }
     const decoder = new TextDecoder()
@@ -55,7 +55,7 @@ export async function requestText(
     if (abortController.signal.aborted) throw endpointError('did not respond in time')
     const reason = describeError(error instanceof Error ? (error.cause ?? error) : error)
     throw endpointError(
-      `cannot be reached: ${reason.includes('ECONNREFUSED') ? 'the port is closed' : reason}`,
+      `cannot be reached: ${reason.includes('ECONNREFUSED') ? 'the connection was refused' : reason}`,
     )
   } finally {
     clearTimeout(timer)

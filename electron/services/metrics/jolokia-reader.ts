@@ -46,7 +46,7 @@ export function createJolokiaReader(endpoint: Endpoint, signal: AbortSignal): En
     } catch (error) {
       throw new AppError(
         'broker-error',
-        `${url.host} did not respond like Jolokia. The address usually ends with /jolokia.`,
+        `${url.host} did not return a Jolokia response. The address usually ends with /jolokia.`,
         { cause: error },
       )
     }

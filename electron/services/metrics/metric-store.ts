@@ -9,7 +9,7 @@ import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSeries } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
-import { definitionOf, matchesQuery, type Sample, seriesKey } from './sample.ts'
+import { getMetricDefinition, matchesQuery, type Sample, seriesKey } from './sample.ts'
 
 /**
  * The tables of the metric store. The `seconds` column is the time since the previous sample of the series, or 0 after
@@ -23,10 +23,10 @@ CREATE TABLE IF NOT EXISTS metric_summaries (time UINTEGER, seconds INTEGER, ser
 CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, tone VARCHAR, text VARCHAR);
 `
 
-const DAY_S = 86_400
-const RAW_RETENTION_S = 7 * DAY_S
-const RETENTION_S = 90 * DAY_S
-const SUMMARY_INTERVAL_S = 600
+const DAY_SECONDS = 86_400
+const RAW_RETENTION_SECONDS = 7 * DAY_SECONDS
+const SUMMARY_RETENTION_SECONDS = 90 * DAY_SECONDS
+const SUMMARY_INTERVAL_SECONDS = 600
 /** Maximum number of points per series. Keep it below 300, or the UI downsamples the series a second time. */
 const MAX_POINTS = 290
 const MAX_SERIES_PER_QUERY = 100
@@ -48,10 +48,10 @@ interface TimeRange {
   readonly toMs: number
 }
 
-/** The time buckets of a chart. Bucket `index` starts at `fromS + index * stepS`. */
+/** The time buckets of a chart. Bucket `index` starts at `fromSeconds + index * stepSeconds`. */
 export interface TimeGrid {
-  readonly fromS: number
-  readonly stepS: number
+  readonly fromSeconds: number
+  readonly stepSeconds: number
   readonly count: number
 }
 
@@ -64,14 +64,15 @@ interface StoredSeries extends Omit<Sample, 'value'> {
  * Divides a time range into buckets. The start is a multiple of the bucket width, so that bucket values stay the same
  * as the range moves forward. @throws AppError with code `invalid-input`.
  */
-export function timeGridOf({ fromMs, toMs }: TimeRange): TimeGrid {
-  if (toMs <= fromMs || fromMs < 0) throw new AppError('invalid-input', 'The range must end after its start.')
-  const unitMs = toMs - fromMs >= DAY_S * 1_000 ? SUMMARY_INTERVAL_S * 1_000 : METRICS_INTERVAL_MS
+export function createTimeGrid({ fromMs, toMs }: TimeRange): TimeGrid {
+  if (toMs <= fromMs || fromMs < 0)
+    throw new AppError('invalid-input', 'The time range must end after it starts.')
+  const unitMs = toMs - fromMs >= DAY_SECONDS * 1_000 ? SUMMARY_INTERVAL_SECONDS * 1_000 : METRICS_INTERVAL_MS
   const stepMs = Math.ceil((toMs - fromMs) / MAX_POINTS / unitMs) * unitMs
   const firstBucket = Math.floor(fromMs / stepMs)
   return {
-    fromS: (firstBucket * stepMs) / 1_000,
-    stepS: stepMs / 1_000,
+    fromSeconds: (firstBucket * stepMs) / 1_000,
+    stepSeconds: stepMs / 1_000,
     count: Math.floor(toMs / stepMs) - firstBucket + 1,
   }
 }
@@ -81,7 +82,7 @@ export class MetricStore {
   readonly #limits: typeof ROW_LIMITS
   #seriesIndex: Promise<Map<string, StoredSeries>> | null = null
   #timeBounds: Promise<readonly SqlRow[]> | null = null
-  #nextId = 0
+  #nextSeriesId = 0
   #lastWrite: Promise<unknown> = Promise.resolve()
 
   constructor(database: Database, limits = ROW_LIMITS) {
@@ -103,7 +104,7 @@ export class MetricStore {
       const newSeries = batch.samples
         .filter((sample) => !seriesByKey.has(keyOf(sample)))
         .slice(0, Math.max(0, this.#limits.series - seriesByKey.size))
-        .map(({ metric, node, item }) => ({ id: this.#nextId++, connection, metric, node, item }))
+        .map(({ metric, node, item }) => ({ id: this.#nextSeriesId++, connection, metric, node, item }))
       if (newSeries.length > 0)
         await this.#database.append(
           'metric_series',
@@ -140,20 +141,20 @@ export class MetricStore {
   async querySeries(
     connection: ConnectionId,
     query: MetricQuery,
-    { fromS, stepS, count, signal }: TimeGrid & { readonly signal?: AbortSignal },
+    { fromSeconds, stepSeconds, count, signal }: TimeGrid & { readonly signal?: AbortSignal },
   ): Promise<Omit<MetricSeries, 'current'>> {
     const ids = (await this.series(connection, query)).map(({ id }) => id)
     if (ids.length === 0) return { lines: [], lineCount: 0 }
-    const { combine, unit } = definitionOf(query.metric)
+    const { combine, unit } = getMetricDefinition(query.metric)
     const worstValueSql = combine === 'min' ? 'min(low)' : 'max(high)'
     const pointsSql = await this.#pointsSubquery({
-      fromS,
-      toS: fromS + count * stepS,
-      needsDetails: stepS < SUMMARY_INTERVAL_S,
+      fromSeconds,
+      toSeconds: fromSeconds + count * stepSeconds,
+      needsDetails: stepSeconds < SUMMARY_INTERVAL_SECONDS,
     })
     const rows = await this.#database.scan(
       `WITH buckets AS (
-         SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
+         SELECT series, (time::BIGINT - ${fromSeconds}) // ${stepSeconds} AS index, min(time::BIGINT - seconds) AS since,
            ${unit.endsWith('/s') ? 'round(weighted_avg(value, greatest(seconds, 1)), 3)' : worstValueSql} AS value
          FROM ${pointsSql} WHERE series IN (${ids.join()}) GROUP BY ALL
        ), points AS MATERIALIZED (
@@ -177,7 +178,7 @@ export class MetricStore {
       // that stay empty appear as gaps in the chart.
       const firstBucket = Math.max(
         0,
-        Math.min(Number(index), Math.floor((Number(since) - fromS) / stepS) + 1),
+        Math.min(Number(index), Math.floor((Number(since) - fromSeconds) / stepSeconds) + 1),
       )
       for (let bucket = firstBucket; bucket <= Number(index); bucket += 1) values[bucket] ??= Number(value)
     }
@@ -189,12 +190,12 @@ export class MetricStore {
 
   /**
    * Returns the samples of all series. If there are more than `MAX_TABLE_ROWS` samples, they are averaged over
-   * intervals of `stepMs`.
+   * intervals, and the returned `stepMs` is the length of an interval.
    */
   async samples(connection: ConnectionId, { fromMs, toMs }: TimeRange) {
     const pointsSql = await this.#pointsSubquery({
-      fromS: Math.floor(fromMs / 1_000),
-      toS: Math.ceil(toMs / 1_000) + 1,
+      fromSeconds: Math.floor(fromMs / 1_000),
+      toSeconds: Math.ceil(toMs / 1_000) + 1,
       needsDetails: true,
     })
     const fromSql = `FROM ${pointsSql} JOIN metric_series ON id = series WHERE connection = $1`
@@ -202,18 +203,18 @@ export class MetricStore {
       `SELECT count(*) AS count, count(DISTINCT id) AS series, count(DISTINCT time // 60) AS minutes ${fromSql}`,
       [connection],
     )
-    const stepS =
+    const stepSeconds =
       Number(size?.['count']) <= MAX_TABLE_ROWS
         ? 1
         : 60 * Math.ceil((Number(size?.['series']) * Number(size?.['minutes'])) / MAX_TABLE_ROWS)
     const rows = await this.#database.scan(
-      `SELECT time // ${stepS} AS step, metric, node, item, avg(value) AS value ${fromSql} GROUP BY ALL ORDER BY ALL`,
+      `SELECT time // ${stepSeconds} AS step, metric, node, item, avg(value) AS value ${fromSql} GROUP BY ALL ORDER BY ALL`,
       [connection],
     )
     return {
-      stepMs: stepS === 1 ? null : stepS * 1_000,
+      stepMs: stepSeconds === 1 ? null : stepSeconds * 1_000,
       rows: rows.map(({ step, metric, node, item, value }): [number, string, string, string, number] => [
-        Number(step) * stepS * 1_000,
+        Number(step) * stepSeconds * 1_000,
         String(metric),
         String(node),
         String(item),
@@ -239,23 +240,27 @@ export class MetricStore {
   cleanUp(nowMs: number): Promise<void> {
     return this.#enqueueWrite(async () => {
       const run = (sql: string) => this.#database.run(sql)
-      const nowS = Math.floor(nowMs / 1_000)
-      const completePeriodsSql = `FROM metric_samples WHERE time < ${Math.floor(nowS / SUMMARY_INTERVAL_S) * SUMMARY_INTERVAL_S}`
+      const nowSeconds = Math.floor(nowMs / 1_000)
+      const completePeriodsSql = `FROM metric_samples WHERE time < ${Math.floor(nowSeconds / SUMMARY_INTERVAL_SECONDS) * SUMMARY_INTERVAL_SECONDS}`
       // After a crash between these statements, some rows exist twice. This does not change the charts.
       await run(`INSERT INTO metric_summaries
         SELECT max(time), max(time) - min(time::BIGINT - seconds), series, round(avg(value), 3), min(value), max(value)
-        ${completePeriodsSql} GROUP BY series, time // ${SUMMARY_INTERVAL_S} ORDER BY 1, 3`)
+        ${completePeriodsSql} GROUP BY series, time // ${SUMMARY_INTERVAL_SECONDS} ORDER BY 1, 3`)
       await run(`INSERT INTO metric_details ${completePeriodsSql}`)
       this.#timeBounds = null
       await run(`DELETE ${completePeriodsSql}`)
-      const detailsCutoffS = Math.max(
-        Math.floor((nowS - RAW_RETENTION_S) / SUMMARY_INTERVAL_S) * SUMMARY_INTERVAL_S,
+      const detailsCutoffSeconds = Math.max(
+        Math.floor((nowSeconds - RAW_RETENTION_SECONDS) / SUMMARY_INTERVAL_SECONDS) *
+          SUMMARY_INTERVAL_SECONDS,
         await this.#cutoffForRowLimit('details'),
       )
-      await run(`DELETE FROM metric_details WHERE time < ${detailsCutoffS}`)
-      const summariesCutoffS = Math.max(nowS - RETENTION_S, await this.#cutoffForRowLimit('summaries'))
+      await run(`DELETE FROM metric_details WHERE time < ${detailsCutoffSeconds}`)
+      const summariesCutoffSeconds = Math.max(
+        nowSeconds - SUMMARY_RETENTION_SECONDS,
+        await this.#cutoffForRowLimit('summaries'),
+      )
       for (const table of ['summaries', 'events'])
-        await run(`DELETE FROM metric_${table} WHERE time < ${summariesCutoffS}`)
+        await run(`DELETE FROM metric_${table} WHERE time < ${summariesCutoffSeconds}`)
       await run(
         `DELETE FROM metric_series WHERE id NOT IN (SELECT series FROM metric_samples UNION SELECT series FROM metric_summaries)`,
       )
@@ -265,31 +270,33 @@ export class MetricStore {
   }
 
   /**
-   * Returns a subquery for the range [fromS, toS). It reads summaries instead of `metric_details` if `needsDetails` is
-   * false, and for periods whose raw samples were deleted.
+   * Returns a subquery for the range [fromSeconds, toSeconds). If `needsDetails` is false, the subquery reads summaries
+   * instead of `metric_details`. It also reads summaries for periods whose raw samples were deleted.
    */
   async #pointsSubquery({
-    fromS,
-    toS,
+    fromSeconds,
+    toSeconds,
     needsDetails,
   }: {
-    readonly fromS: number
-    readonly toS: number
+    readonly fromSeconds: number
+    readonly toSeconds: number
     readonly needsDetails: boolean
   }): Promise<string> {
     this.#timeBounds ??= this.#database.run(
       'SELECT (SELECT min(time) FROM metric_details) AS first_detail, (SELECT max(time) FROM metric_summaries) AS last_summary',
     )
     const [bounds] = await this.#clearCachesOnError(this.#timeBounds)
-    const detailsFromS = needsDetails ? Math.min(toS, Number(bounds?.['first_detail'] ?? toS)) : toS
+    const detailsFromSeconds = needsDetails
+      ? Math.min(toSeconds, Number(bounds?.['first_detail'] ?? toSeconds))
+      : toSeconds
     const selectSamples = (table: string) =>
-      `SELECT *, value AS low, value AS high FROM ${table} WHERE time >= ${fromS} AND time < ${toS}`
+      `SELECT *, value AS low, value AS high FROM ${table} WHERE time >= ${fromSeconds} AND time < ${toSeconds}`
     // Query planning takes most of the time of a short query, so tables without rows in the range are omitted.
     const subqueries = [selectSamples('metric_samples')]
-    if (fromS <= Number(bounds?.['last_summary'] ?? -1)) {
-      if (detailsFromS < toS) subqueries.push(selectSamples('metric_details'))
-      if (fromS < detailsFromS)
-        subqueries.push(`FROM metric_summaries WHERE time >= ${fromS} AND time < ${detailsFromS}`)
+    if (fromSeconds <= Number(bounds?.['last_summary'] ?? -1)) {
+      if (detailsFromSeconds < toSeconds) subqueries.push(selectSamples('metric_details'))
+      if (fromSeconds < detailsFromSeconds)
+        subqueries.push(`FROM metric_summaries WHERE time >= ${fromSeconds} AND time < ${detailsFromSeconds}`)
     }
     return `(${subqueries.join(' UNION ALL ')})`
   }
@@ -299,10 +306,10 @@ export class MetricStore {
     const [row] = await this.#database.scan(
       `SELECT max(period + 1)::DOUBLE AS start FROM (
          SELECT period, sum(count(*)) OVER (ORDER BY period DESC) AS total
-         FROM (SELECT time // ${SUMMARY_INTERVAL_S} AS period FROM metric_${table}) GROUP BY period
+         FROM (SELECT time // ${SUMMARY_INTERVAL_SECONDS} AS period FROM metric_${table}) GROUP BY period
        ) WHERE total > ${this.#limits[table]}`,
     )
-    return Number(row?.['start'] ?? 0) * SUMMARY_INTERVAL_S
+    return Number(row?.['start'] ?? 0) * SUMMARY_INTERVAL_SECONDS
   }
 
   /**
@@ -327,7 +334,7 @@ export class MetricStore {
           item: String(item),
         }
         seriesByKey.set(`${series.connection}\n${seriesKey(series)}`, series)
-        this.#nextId = Math.max(this.#nextId, series.id + 1)
+        this.#nextSeriesId = Math.max(this.#nextSeriesId, series.id + 1)
       }
       return seriesByKey
     })

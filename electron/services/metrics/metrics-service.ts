@@ -5,11 +5,11 @@ import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
 import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import { actionEvents } from './action-events.ts'
+import { activityToMetricEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
-import { MAX_EVENTS, timeGridOf } from './metric-store.ts'
-import { promqlOf } from './promql.ts'
-import { definitionOf, matchesQuery } from './sample.ts'
+import { createTimeGrid, MAX_EVENTS } from './metric-store.ts'
+import { toPromql } from './promql.ts'
+import { getMetricDefinition, matchesQuery } from './sample.ts'
 import { createEndpointReader, mbeanSourcesFor } from './scrape.ts'
 
 type Service = AppServices['metrics']
@@ -26,13 +26,13 @@ export function createMetricsService(collector: Collector, activity: AppServices
   return {
     ...endpointMethods(collector),
     ...collector.alerts.service,
-    status: ({ connectionId }) => statusOf(collector, connectionId),
+    status: ({ connectionId }) => getMetricsStatus(collector, connectionId),
     series: async ({ connectionId, queries, ...range }, { signal }) => {
-      const grid = timeGridOf(range)
+      const grid = createTimeGrid(range)
       const sampler = collector.getOrCreateSampler(connectionId)
       const { currentSamples, sampledAtMs } = sampler
       // Shift the points to the actual sampling times, so that they line up with the event markers.
-      const startS = grid.fromS + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
+      const startSeconds = grid.fromSeconds + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
       const results: MetricSeries[] = []
       for (const query of queries) {
         const values = currentSamples
@@ -41,7 +41,8 @@ export function createMetricsService(collector: Collector, activity: AppServices
         const { lines, lineCount } = await store.querySeries(connectionId, query, { ...grid, signal })
         // Size and group metrics are not read in every sampling round. Extend their last value, so that the chart shows
         // no gap.
-        const bucketIndexAt = (timeMs: number) => Math.floor((timeMs / 1_000 - grid.fromS) / grid.stepS)
+        const bucketIndexAt = (timeMs: number) =>
+          Math.floor((timeMs / 1_000 - grid.fromSeconds) / grid.stepSeconds)
         const lastReadBucketIndex = bucketIndexAt(sampler.readAtMs(query.metric) ?? 0)
         for (const { values: points } of lines) {
           const lastValue = points[lastReadBucketIndex]
@@ -51,11 +52,14 @@ export function createMetricsService(collector: Collector, activity: AppServices
         results.push({
           lines,
           lineCount,
-          current: values.length === 0 ? null : combineValues(definitionOf(query.metric), values),
+          current: values.length === 0 ? null : combineValues(getMetricDefinition(query.metric), values),
         })
       }
       return {
-        timesMs: Array.from({ length: grid.count }, (_, index) => (startS + index * grid.stepS) * 1_000),
+        timesMs: Array.from(
+          { length: grid.count },
+          (_, index) => (startSeconds + index * grid.stepSeconds) * 1_000,
+        ),
         results,
       }
     },
@@ -69,15 +73,15 @@ export function createMetricsService(collector: Collector, activity: AppServices
         context,
       )) {
         const changes = entries.filter(({ timeMs, error }) => timeMs <= range.toMs && error === null)
-        events.push(...actionEvents(changes))
+        events.push(...activityToMetricEvents(changes))
         break
       }
       return events.sort((a, b) => a.timeMs - b.timeMs).slice(-MAX_EVENTS)
     },
-    promql: async ({ queries }) => queries.map(promqlOf),
+    promql: async ({ queries }) => queries.map(toPromql),
     pin: async ({ connectionId, pin, isPinned }) => {
       const otherPins = settings
-        .of(connectionId)
+        .get(connectionId)
         .pins.filter(({ chart, item }) => chart !== pin.chart || item !== pin.item)
       settings.update(connectionId, { pins: isPinned ? [...otherPins, pin] : otherPins })
       return {}
@@ -85,7 +89,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
   }
 }
 
-async function statusOf(collector: Collector, id: ConnectionId) {
+async function getMetricsStatus(collector: Collector, id: ConnectionId) {
   const sampler = collector.getOrCreateSampler(id)
   if (!collector.lastFinishedSampleMs.has(id)) await collector.sample(id)
   const { currentSamples, clusterProblem, endpointProblems } = sampler
@@ -102,7 +106,7 @@ async function statusOf(collector: Collector, id: ConnectionId) {
       url,
       problem: endpointProblems.get(node) ?? null,
     })),
-    pins: collector.settings.of(id).pins,
+    pins: collector.settings.get(id).pins,
   }
 }
 
@@ -110,17 +114,17 @@ function endpointMethods(
   collector: Collector,
 ): Pick<Service, 'searchMBeans' | 'readMBean' | 'addEndpoint' | 'removeEndpoint'> {
   const { settings, options } = collector
-  const readerFor = async (id: ConnectionId, node: string, signal: AbortSignal) => {
+  const createReader = async (id: ConnectionId, node: string, signal: AbortSignal) => {
     const endpoint = (await collector.endpointsOf(id)).find((candidate) => candidate.node === node)
     if (endpoint === undefined) throw new AppError('not-found', `Node ${node} has no metrics endpoint.`)
     return createEndpointReader(endpoint, signal)
   }
   const endpointsExceptNode = (id: ConnectionId, node: string) =>
-    settings.of(id).endpoints.filter((candidate) => candidate.node !== node)
+    settings.get(id).endpoints.filter((candidate) => candidate.node !== node)
   return {
     searchMBeans: async ({ connectionId, node, text }, { signal }) => {
       const words = text.toLowerCase().split(/[\s,:]+/)
-      const allNames = await (await readerFor(connectionId, node, signal)).listMBeanNames()
+      const allNames = await (await createReader(connectionId, node, signal)).listMBeanNames()
       const names = allNames.filter((name) => words.every((word) => name.toLowerCase().includes(word)))
       // If there are too many matches, keep the shortest names, so that per-partition MBeans are dropped first.
       return {
@@ -129,7 +133,7 @@ function endpointMethods(
       }
     },
     readMBean: async ({ connectionId, node, mbean }, { signal }) => {
-      const attributes = await (await readerFor(connectionId, node, signal)).readAttributes(mbean)
+      const attributes = await (await createReader(connectionId, node, signal)).readAttributes(mbean)
       if (attributes.length === 0) throw new AppError('not-found', `Node ${node} does not have this MBean.`)
       return attributes.slice(0, MAX_ATTRIBUTES).map(([attribute, value]) => {
         const text = (typeof value === 'string' ? value : JSON.stringify(value)).slice(0, MAX_ATTRIBUTE_CHARS)
@@ -146,7 +150,7 @@ function endpointMethods(
       if (samples.length === 0)
         throw new AppError(
           'invalid-input',
-          'The address responds, but it has no Kafka metrics with known names. For jmx_exporter, use its example rules for Kafka.',
+          'The endpoint responded, but Loupe did not recognize any Kafka metrics. If you use jmx_exporter, configure it with its example rules for Kafka.',
         )
       const encryptedAuthorization =
         authorization && (await options.platform.secretCipher.encrypt(authorization))

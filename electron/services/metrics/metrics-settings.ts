@@ -77,7 +77,7 @@ export class MetricsSettings {
     })
   }
 
-  of(id: ConnectionId): ClusterSettings {
+  get(id: ConnectionId): ClusterSettings {
     return (
       this.#store.value[id] ?? {
         endpoints: [],
@@ -98,7 +98,7 @@ export class MetricsSettings {
           `A connection can have at most ${limit} ${name}. Remove one first.`,
         )
     }
-    this.#store.save({ ...this.#store.value, [id]: { ...this.of(id), ...change } })
+    this.#store.save({ ...this.#store.value, [id]: { ...this.get(id), ...change } })
   }
 
   /** Removes the settings and secrets of all connections that are not in `ids`. */

@@ -21,17 +21,17 @@ const MAX_SERIES = 200_000
  * The MBean browser shows a series as `prometheus:type=NAME,label=value`. A label named `type` is renamed to `_type` to
  * avoid a clash.
  */
-const DOMAIN = 'prometheus'
+const MBEAN_DOMAIN = 'prometheus'
 
 /**
  * Returns the Prometheus selector for an MBean. The label value `*` matches any value; an empty value requires that the
  * label is absent.
  */
-export function selectorOf({ mbean, attribute }: MBeanSource): PrometheusSeries | null {
+export function toPrometheusSelector({ mbean, attribute }: MBeanSource): PrometheusSeries | null {
   const name = parseObjectName(mbean)
   if (name === null) return null
   const { type = '', _type, ...labels } = name.properties
-  if (name.domain === DOMAIN)
+  if (name.domain === MBEAN_DOMAIN)
     return { name: type, labels: { topic: '', ...labels, ...(_type === undefined ? {} : { type: _type }) } }
   const series = prometheusSeriesOf(name, attribute)
   // The broker total and the per-topic series share a name. Only the total lacks the `topic` label.
@@ -73,7 +73,7 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
     read: async (sources) => {
       const selectorsByName = new Map<string, (PrometheusSeries & { metric: string; itemKey: string })[]>()
       for (const [metric, source] of sources) {
-        const selector = selectorOf(source)
+        const selector = toPrometheusSelector(source)
         if (selector !== null)
           selectorsByName.set(selector.name, [
             ...(selectorsByName.get(selector.name) ?? []),
@@ -102,7 +102,7 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
       const names: string[] = []
       await scrape(
         () => true,
-        (series) => names.push(mbeanNameOf(series)),
+        (series) => names.push(toMBeanName(series)),
       )
       return names
     },
@@ -111,7 +111,7 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
       await scrape(
         (name) => mbean.includes(name),
         (series, value) => {
-          if (mbeanNameOf(series) === mbean) attributes[0] = ['Value', value]
+          if (toMBeanName(series) === mbean) attributes[0] = ['Value', value]
         },
       )
       return attributes
@@ -119,9 +119,9 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
   }
 }
 
-function mbeanNameOf({ name, labels: { type, ...labels } }: PrometheusSeries): string {
+function toMBeanName({ name, labels: { type, ...labels } }: PrometheusSeries): string {
   return formatObjectName({
-    domain: DOMAIN,
+    domain: MBEAN_DOMAIN,
     properties: { ...labels, ...(type === undefined ? {} : { _type: type }), type: name },
   })
 }

@@ -1,20 +1,22 @@
 /** Converts metric queries to PromQL, and alert rules to a Prometheus rule file. */
 import type { AlertRule, MetricQuery } from '#contract/metrics'
-import { selectorOf } from './prometheus-reader.ts'
-import { definitionOf } from './sample.ts'
+import { toPrometheusSelector } from './prometheus-reader.ts'
+import { getMetricDefinition } from './sample.ts'
 
 /**
  * Returns the PromQL expression for a query, or null if the metric is not available in Prometheus. With `by: 'each'`,
  * the expression has one series per node and item (such as a topic).
  */
-export function promqlOf({
+export function toPromql({
   metric,
   by,
   item,
 }: Omit<MetricQuery, 'by'> & { readonly by: MetricQuery['by'] | 'each' }): string | null {
-  const { source, prometheus, combine } = definitionOf(metric)
+  const { source, prometheus, combine } = getMetricDefinition(metric)
   const series =
-    source === undefined ? prometheus && { name: prometheus.name, labels: {}, scale: 1 } : selectorOf(source)
+    source === undefined
+      ? prometheus && { name: prometheus.name, labels: {}, scale: 1 }
+      : toPrometheusSelector(source)
   if (!series) return null
   const { itemKey, isCounter } = source ?? prometheus ?? {}
   const labels = { ...series.labels, ...(itemKey === undefined ? {} : { [itemKey]: item ?? '*' }) }
@@ -36,11 +38,11 @@ export function promqlOf({
 }
 
 /** Returns a Prometheus rule file. Strings use JSON quoting, which is valid YAML. */
-export function prometheusRules(rules: readonly AlertRule[]): string {
+export function toPrometheusRuleFile(rules: readonly AlertRule[]): string {
   const yamlRules = rules
     .filter(({ isEnabled }) => isEnabled)
     .map(({ name, metric, item, comparison, threshold, forMs, severity }) => {
-      const query = promqlOf({ metric, by: 'each', item: item || undefined })
+      const query = toPromql({ metric, by: 'each', item: item || undefined })
       if (query === null)
         return `      # ${JSON.stringify(name)} is omitted: Kafka has no MBean for this metric.\n`
       const words = name.match(/[A-Za-z0-9]+/g) ?? []

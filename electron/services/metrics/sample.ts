@@ -1,5 +1,5 @@
 import { AppError } from '#contract/errors'
-import { type MetricDefinition, metricDefinitionOf } from '#contract/metric-catalog'
+import { type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { MetricQuery } from '#contract/metrics'
 
 /**
@@ -21,8 +21,8 @@ export function seriesKey({ metric, node, item }: Omit<Sample, 'value'>): string
 }
 
 /** @throws AppError with code `invalid-input` if the metric does not exist. */
-export function definitionOf(metric: string): MetricDefinition {
-  const definition = metricDefinitionOf(metric)
+export function getMetricDefinition(metric: string): MetricDefinition {
+  const definition = resolveMetricDefinition(metric)
   if (definition === null) throw new AppError('invalid-input', `The metric ${metric} does not exist.`)
   return definition
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { actionEvents } from './action-events.ts'
+import { activityToMetricEvents } from './action-events.ts'
 import { AlertChecker } from './alert-checker.ts'
 import { defaultRules } from './metrics-settings.ts'
-import { prometheusRules, promqlOf } from './promql.ts'
+import { toPrometheusRuleFile, toPromql } from './promql.ts'
 import { largestSamples, MAX_ITEMS, type Sample } from './sample.ts'
 import { computeSamples, toScrape } from './scrape.ts'
 
@@ -22,14 +22,14 @@ describe('computeSamples and largestSamples', () => {
     expect(samplesAfter10s([], [sample('bytes_in', 600), sample('heap_used', Number.NaN)])).toEqual([])
   })
 
-  it('include the first occurrence of an error code', () => {
+  it('report a rate for an error code that appears for the first time', () => {
     const noErrorSample = sample('request_errors', 5, 'NONE')
     expect(samplesAfter10s([noErrorSample], [noErrorSample, sample('request_errors', 10, 'X')])).toEqual([
       sample('request_errors', 1, 'X'),
     ])
   })
 
-  it('omit the percentiles of an API without requests', () => {
+  it('omit the latency percentiles of an API that received no requests', () => {
     const readings = [sample('requests', 5, 'Produce'), sample('request_time_p99', 2_000, 'Produce')]
     expect(samplesAfter10s(readings, readings)).toEqual([sample('requests', 0, 'Produce')])
   })
@@ -71,7 +71,7 @@ describe('an alert rule with a duration of 20 seconds', () => {
     expect(checkValues([1, 1, 1], { stepMs }).history).toEqual([])
   })
 
-  it('does not resolve the alert while the affected node has no samples', () => {
+  it('does not resolve its alert while the affected node reports no samples', () => {
     const checker = new AlertChecker([])
     const healthyNodeSample = { ...sample('under_min_isr', 0), node: '2' }
     for (const nowMs of [0, 20_000])
@@ -90,13 +90,13 @@ describe('an alert rule with a duration of 20 seconds', () => {
 
 describe('PromQL', () => {
   it('selects only the broker total, so that per-topic series are not counted twice', () => {
-    expect(promqlOf({ metric: 'bytes_in', by: 'node' })).toBe(
+    expect(toPromql({ metric: 'bytes_in', by: 'node' })).toBe(
       'sum by (instance) (rate(kafka_server_brokertopicmetrics_bytesin_total{topic=""}[1m]))',
     )
   })
 
   it('is valid YAML in a rule file', () => {
-    expect(parse(prometheusRules(RULES))).toHaveProperty(
+    expect(parse(toPrometheusRuleFile(RULES))).toHaveProperty(
       'groups.0.rules.4.expr',
       'max by (instance, request) (kafka_network_requestmetrics_totaltimems{request="Produce",quantile="0.99"}) > 1000',
     )
@@ -109,7 +109,7 @@ it('merges consecutive changes with the same action into one event', () => {
     action: 'Create ACL',
     objectName: 'User:a',
   }))
-  expect(actionEvents(changes.toReversed()).map(({ timeMs, text }) => [timeMs, text])).toEqual([
+  expect(activityToMetricEvents(changes.toReversed()).map(({ timeMs, text }) => [timeMs, text])).toEqual([
     [0, 'You: Create ACL × 3'],
     [60_000, 'You: Create ACL User:a'],
   ])

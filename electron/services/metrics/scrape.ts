@@ -1,9 +1,9 @@
 /** Converts the raw attribute values that were read from an endpoint to samples. Counters become rates. */
-import { type MBeanSource, METRICS, metricDefinitionOf } from '#contract/metric-catalog'
+import { type MBeanSource, METRICS, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
 import { createJolokiaReader } from './jolokia-reader.ts'
 import { createPrometheusReader } from './prometheus-reader.ts'
-import { definitionOf, type Sample, seriesKey } from './sample.ts'
+import { getMetricDefinition, type Sample, seriesKey } from './sample.ts'
 
 /** The raw attribute values from one read of an endpoint. */
 export interface Scrape {
@@ -24,7 +24,7 @@ export function createEndpointReader(endpoint: Endpoint, signal: AbortSignal): E
 export function mbeanSourcesFor(extraMetricIds: readonly string[]): ReadonlyMap<string, MBeanSource> {
   return new Map(
     [...Object.keys(METRICS), ...extraMetricIds].flatMap((id) => {
-      const source = metricDefinitionOf(id)?.source
+      const source = resolveMetricDefinition(id)?.source
       return source === undefined ? [] : [[id, source] as const]
     }),
   )
@@ -43,19 +43,19 @@ export function toScrape(samples: readonly Sample[], atMs: number): Scrape {
 
 /** Computes samples from two consecutive scrapes. A counter yields no rate in the first scrape or after a reset. */
 export function computeSamples(previous: Scrape | undefined, current: Scrape): Sample[] {
-  const seconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
+  const elapsedSeconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
   const previousMetricKeys = new Set(
     [...(previous?.readings.values() ?? [])].map(({ metric, node }) => seriesKey({ metric, node, item: '' })),
   )
   const rateOf = (series: Omit<Sample, 'value'>) => {
-    if (seconds <= 0 || !previousMetricKeys.has(seriesKey({ ...series, item: '' }))) return null
+    if (elapsedSeconds <= 0 || !previousMetricKeys.has(seriesKey({ ...series, item: '' }))) return null
     const key = seriesKey(series)
     // Treat a missing previous value as 0, because Kafka creates the MBean of a topic or error code on its first event.
     const increase = (current.readings.get(key)?.value ?? 0) - (previous?.readings.get(key)?.value ?? 0)
-    return increase < 0 ? null : increase / seconds
+    return increase < 0 ? null : increase / elapsedSeconds
   }
   return [...current.readings.values()].flatMap((reading) => {
-    const { source, unit } = definitionOf(reading.metric)
+    const { source, unit } = getMetricDefinition(reading.metric)
     if (reading.item === source?.ignoredItem) return []
     // If an API has had no requests since the previous scrape, its percentiles are stale, so skip them.
     if (source?.itemKey === 'request' && !source.isCounter && !rateOf({ ...reading, metric: 'requests' }))

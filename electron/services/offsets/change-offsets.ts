@@ -9,9 +9,9 @@ import type { OffsetsResult } from '#contract/offsets'
 import { formatItemError } from '../cluster-access.ts'
 import { COORDINATOR_TIMEOUT_MS } from '../group-offsets.ts'
 import { partitionKey } from '../read-offsets.ts'
-import type { GroupPosition, GroupPositions, TopicPartition } from './group-positions.ts'
+import type { GroupPosition, GroupState, TopicPartition } from './group-positions.ts'
 import { readPositions } from './group-positions.ts'
-import type { SavedOffset } from './snapshots.ts'
+import type { SavedOffset } from './snapshot-store.ts'
 
 /** The new offset of a partition; null deletes its offset. */
 export type OffsetChange = SavedOffset
@@ -24,7 +24,7 @@ export interface RejectedChange extends TopicPartition {
 
 type PartitionResult = Omit<OffsetsResult['partitions'][number], 'previousOffset'>
 
-interface ChangedPartition extends PartitionResult {
+interface PartitionChangeResult extends PartitionResult {
   /** True if Kafka rejected the change because a member had joined the group. */
   readonly isRejectedAsNonEmpty: boolean
 }
@@ -33,7 +33,7 @@ interface ChangedPartition extends PartitionResult {
  * @throws AppError with code `broker-error` if the group has members, because Kafka allows an offset reset only for an
  * empty group.
  */
-export function assertGroupIsEmpty({ members }: Pick<GroupPositions, 'members'>, groupId: string): void {
+export function assertGroupIsEmpty({ members }: Pick<GroupState, 'members'>, groupId: string): void {
   if (members.length === 0) return
   const count = members.length === 1 ? '1 member' : `${members.length} members`
   throw nonEmptyGroupError(groupId, `Group ${groupId} has ${count}.`)
@@ -58,14 +58,14 @@ interface CheckedChanges {
 
 /**
  * Validates the changes of a reset plan before they are applied. Rejects the changes of partitions that were deleted,
- * or whose committed offset has changed since the plan was made. Clamps the new offsets to the log's range, so that
- * `auto.offset.reset` does not decide where the consumers start.
+ * or whose committed offset has changed since the plan was made. Clamps each new offset to the range from the log start
+ * offset to the end offset, so that `auto.offset.reset` does not decide where the consumers start.
  */
 export function checkPlan(
-  positions: GroupPositions,
+  groupState: GroupState,
   offsets: Parameters<AppServices['offsets']['apply']>[0]['offsets'],
 ): CheckedChanges {
-  return splitChanges(positions, offsets, (row, position) => {
+  return splitChanges(groupState, offsets, (row, position) => {
     const { topic, partition, expectedOffset } = row
     const currentOffset = position?.committedOffset ?? null
     const committedOffset = currentOffset === null ? null : int64ToJson(currentOffset)
@@ -84,34 +84,33 @@ export function checkPlan(
  * @throws AppError with code `broker-error`.
  */
 export function assertNoNewCommits(
-  { positions }: GroupPositions,
+  { positions }: GroupState,
   resetOffsets: {
-    readonly saved: readonly SavedOffset[]
-    readonly expected: readonly Omit<PartitionResult, 'error'>[]
+    readonly savedOffsets: readonly SavedOffset[]
+    readonly expectedOffsets: readonly Omit<PartitionResult, 'error'>[]
   },
 ): void {
-  const saved = new Map(resetOffsets.saved.map((row) => [partitionKey(row), String(row.offset)]))
-  const expected = new Map(
-    resetOffsets.expected.map((row) => [partitionKey(row), String(row.committedOffset)]),
+  const savedOffsets = new Map(
+    resetOffsets.savedOffsets.map((row) => [partitionKey(row), String(row.offset)]),
+  )
+  const expectedOffsets = new Map(
+    resetOffsets.expectedOffsets.map((row) => [partitionKey(row), String(row.committedOffset)]),
   )
   for (const position of positions) {
     const { topic, partition, committedOffset } = position
     const key = partitionKey(position)
-    if (committedOffset === null || !expected.has(key)) continue
-    if ([expected.get(key), saved.get(key)].includes(String(committedOffset))) continue
+    if (committedOffset === null || !expectedOffsets.has(key)) continue
+    if ([expectedOffsets.get(key), savedOffsets.get(key)].includes(String(committedOffset))) continue
     throw new AppError(
       'broker-error',
-      `The group committed offset ${committedOffset} of ${topic}-${partition} after the reset. To restore the old offsets anyway, start a new reset with the strategy Snapshot.`,
+      `The group committed offset ${committedOffset} of ${topic}-${partition} after the reset. To restore the old offsets anyway, start a new reset and select the Snapshot strategy.`,
     )
   }
 }
 
 /** Checks the offsets of a snapshot before they are restored. Rejects partitions that were deleted. */
-export function checkSnapshot(
-  positions: GroupPositions,
-  savedOffsets: readonly SavedOffset[],
-): CheckedChanges {
-  return splitChanges(positions, savedOffsets, (row, position) =>
+export function checkSnapshot(groupState: GroupState, savedOffsets: readonly SavedOffset[]): CheckedChanges {
+  return splitChanges(groupState, savedOffsets, (row, position) =>
     row.offset !== null && isDeleted(position) ? 'Not restored: the partition was deleted.' : row,
   )
 }
@@ -121,7 +120,7 @@ export function checkSnapshot(
  * the row.
  */
 function splitChanges<Row extends TopicPartition>(
-  { positions }: GroupPositions,
+  { positions }: GroupState,
   rows: readonly Row[],
   check: (row: Row, position: GroupPosition | undefined) => OffsetChange | string,
 ): CheckedChanges {
@@ -153,10 +152,13 @@ function clampToLog(offset: Int64, position: GroupPosition | undefined): Int64 {
 }
 
 /**
- * Writes the offsets, then reads them back, so that the result shows what the cluster stored. Never throws a
- * KafkaError, because some changes may have been applied.
+ * Writes the offsets, then reads them back, so that the result shows what the cluster stored. Returns a KafkaError in
+ * the result of each affected partition instead of throwing it, because some changes may have been applied.
  */
-export async function changeOffsets(client: KafkaClient, change: GroupChange): Promise<ChangedPartition[]> {
+export async function changeOffsets(
+  client: KafkaClient,
+  change: GroupOffsetsChange,
+): Promise<PartitionChangeResult[]> {
   const { changes } = change
   const errors = new Map<string, KafkaError | null>()
   try {
@@ -167,21 +169,21 @@ export async function changeOffsets(client: KafkaClient, change: GroupChange): P
       error instanceof KafkaError ? error : new KafkaError('NETWORK_EXCEPTION', describeError(error))
     for (const row of changes) errors.set(partitionKey(row), failure)
   }
-  const positionsAfterChange = await readBack(client, change)
+  const groupStateAfterChange = await readBack(client, change)
   const positionByKey = new Map(
-    positionsAfterChange?.positions.map((position) => [partitionKey(position), position]),
+    groupStateAfterChange?.positions.map((position) => [partitionKey(position), position]),
   )
   return changes.map((row) => {
     const error = errors.get(partitionKey(row)) ?? null
-    return toChangedPartition(row, { error, position: positionByKey.get(partitionKey(row)) })
+    return toPartitionChangeResult(row, { error, position: positionByKey.get(partitionKey(row)) })
   })
 }
 
-export interface GroupChange {
+export interface GroupOffsetsChange {
   readonly clock: Clock
   readonly groupId: string
   /** The state of the group before the change. */
-  readonly positions: GroupPositions
+  readonly positions: GroupState
   readonly changes: readonly OffsetChange[]
 }
 
@@ -192,15 +194,15 @@ const READ_BACK_INTERVAL_MS = 500
 /** Reads the group's offsets after a change. Retries until the timeout, and then returns null. */
 async function readBack(
   client: KafkaClient,
-  { groupId, changes, clock }: GroupChange,
-): Promise<GroupPositions | null> {
-  const signal = new AbortController().signal // a change that has started is not cancelled
+  { groupId, changes, clock }: GroupOffsetsChange,
+): Promise<GroupState | null> {
+  const signal = new AbortController().signal // never aborts, because a change cannot be cancelled after it has started
   const deadlineMs = clock.monotonicMs() + READ_BACK_TIMEOUT_MS
   for (;;) {
-    const positions = await readPositions(client, { groupId, additionalPartitions: changes }, signal).catch(
+    const groupState = await readPositions(client, { groupId, additionalPartitions: changes }, signal).catch(
       () => null,
     )
-    if (positions !== null || clock.monotonicMs() > deadlineMs) return positions
+    if (groupState !== null || clock.monotonicMs() > deadlineMs) return groupState
     await delay(clock, READ_BACK_INTERVAL_MS, signal)
   }
 }
@@ -208,10 +210,10 @@ async function readBack(
 /** Kafka returns these errors for an offset change if the group has members. */
 const NON_EMPTY_GROUP_ERRORS: ReadonlySet<string> = new Set(['UNKNOWN_MEMBER_ID', 'NON_EMPTY_GROUP'])
 
-function toChangedPartition(
+function toPartitionChangeResult(
   { topic, partition, offset }: OffsetChange,
   { error, position }: { readonly error: KafkaError | null; readonly position: GroupPosition | undefined },
-): ChangedPartition {
+): PartitionChangeResult {
   const currentOffset = position?.committedOffset ?? null
   const result = {
     topic,
@@ -226,7 +228,7 @@ function toChangedPartition(
   if (error !== null) return { ...result, error: formatItemError(error) }
   const reason =
     position === undefined
-      ? 'The offset was sent, but could not be read back. Check it when the cluster responds.'
+      ? 'The offset was sent, but could not be read back. Check it when the cluster is reachable again.'
       : `The group has ${currentOffset === null ? 'no offset' : `offset ${currentOffset}`} after the change. Another client may have changed it.`
   return { ...result, error: reason }
 }
@@ -235,7 +237,10 @@ interface WriteOutcome extends TopicPartition {
   readonly error: KafkaError | null
 }
 
-async function writeOffsets(client: KafkaClient, change: GroupChange): Promise<readonly WriteOutcome[]> {
+async function writeOffsets(
+  client: KafkaClient,
+  change: GroupOffsetsChange,
+): Promise<readonly WriteOutcome[]> {
   const { admin } = client
   const { groupId, changes, positions } = change
   if (positions.isShareGroup) return writeShareGroupOffsets(client, change)
@@ -251,7 +256,7 @@ async function writeOffsets(client: KafkaClient, change: GroupChange): Promise<r
 /** Alters and deletes the offsets of a share group. Kafka can delete them only per topic, not per partition. */
 async function writeShareGroupOffsets(
   { admin }: KafkaClient,
-  { groupId, changes, positions }: GroupChange,
+  { groupId, changes, positions }: GroupOffsetsChange,
 ): Promise<readonly WriteOutcome[]> {
   const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
   const newOffsets = changes.flatMap(({ topic, partition, offset }) =>

@@ -10,7 +10,7 @@ import type { ConnectionId } from '#contract/values'
 import { COORDINATOR_TIMEOUT_MS } from '../group-offsets.ts'
 import { partitionKey, readOffsets } from '../read-offsets.ts'
 import type { GroupPosition, TopicPartition } from './group-positions.ts'
-import type { Target } from './plan-offset.ts'
+import type { ResetTarget } from './plan-offset.ts'
 
 /** Maximum number of partitions that are searched in parallel for the first matching record. */
 const MAX_PARALLEL_SEARCHES = 4
@@ -18,14 +18,14 @@ const MAX_PARALLEL_SEARCHES = 4
 /** Maximum time to find the first matching record in all partitions. */
 const MATCH_TIMEOUT_MS = 60_000
 
-export interface TargetSource {
+export interface TargetLookupContext {
   readonly client: KafkaClient
   readonly connectionId: ConnectionId
   readonly scan: AppServices['messages']['scan']
   readonly clock: Clock
   readonly signal: AbortSignal
   /** Returns the offsets of a snapshot. @throws AppError with code `not-found`. */
-  readonly snapshotOffsets: (
+  readonly loadSnapshotOffsets: (
     id: string,
   ) => Promise<readonly (TopicPartition & { readonly offset: Int64 | null })[]>
 }
@@ -35,10 +35,10 @@ export interface TargetSource {
  * `timeout`; KafkaError.
  */
 export async function findTargets(
-  source: TargetSource,
+  source: TargetLookupContext,
   strategy: ResetStrategy,
   positions: readonly GroupPosition[],
-): Promise<ReadonlyMap<string, Target>> {
+): Promise<ReadonlyMap<string, ResetTarget>> {
   switch (strategy.type) {
     case 'earliest':
       return toTargets(positions, ({ startOffset }) => startOffset)
@@ -57,21 +57,21 @@ export async function findTargets(
     case 'group':
       return targetsFromOffsets(positions, await fetchCommittedOffsets(source, strategy.groupId))
     case 'snapshot':
-      return targetsFromOffsets(positions, await source.snapshotOffsets(strategy.snapshotId))
+      return targetsFromOffsets(positions, await source.loadSnapshotOffsets(strategy.snapshotId))
     case 'file':
       return targetsFromOffsets(
         positions,
         strategy.offsets.map((row) => ({ ...row, offset: int64FromJson(row.offset) })),
       )
     case 'match':
-      return targetsOfMatches(source, strategy, positions)
+      return targetsAtFirstMatch(source, strategy, positions)
   }
 }
 
 function toTargets(
   positions: readonly GroupPosition[],
   offsetOf: (position: GroupPosition) => Int64 | null,
-): ReadonlyMap<string, Target> {
+): ReadonlyMap<string, ResetTarget> {
   return new Map(
     positions.map((position) => {
       const offset = offsetOf(position)
@@ -86,32 +86,32 @@ function toTargets(
 function targetsFromOffsets(
   positions: readonly GroupPosition[],
   offsets: readonly (TopicPartition & { readonly offset: Int64 | null })[],
-): ReadonlyMap<string, Target> {
+): ReadonlyMap<string, ResetTarget> {
   const offsetByKey = new Map(offsets.map((row) => [partitionKey(row), row.offset]))
   return toTargets(positions, (position) => offsetByKey.get(partitionKey(position)) ?? null)
 }
 
 async function targetsAtTime(
-  { client, signal }: TargetSource,
+  { client, signal }: TargetLookupContext,
   timestampMs: number,
   positions: readonly GroupPosition[],
-): Promise<ReadonlyMap<string, Target>> {
-  const offsetsAt = (partitions: readonly TopicPartition[], timeMs: number) =>
+): Promise<ReadonlyMap<string, ResetTarget>> {
+  const readOffsetsAt = (partitions: readonly TopicPartition[], timeMs: number) =>
     readOffsets(
       client,
       partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: timeMs })),
       signal,
     )
-  const rows = await offsetsAt(
+  const offsetsAtTime = await readOffsetsAt(
     positions.filter(({ error }) => error === null),
     Math.max(0, timestampMs),
   )
   const nonEmptyKeys = new Set(
     positions.filter(({ startOffset, endOffset }) => startOffset !== endOffset).map(partitionKey),
   )
-  const rowsWithoutMatch = rows.filter((row) => row.error === null && row.offset < 0)
-  const firstTimestampedRecords = await offsetsAt(
-    rowsWithoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
+  const partitionsWithoutMatch = offsetsAtTime.filter((row) => row.error === null && row.offset < 0)
+  const firstTimestampedRecords = await readOffsetsAt(
+    partitionsWithoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
     0,
   )
   // If no record in a partition has a timestamp, kafka-consumer-groups.sh resets to the log end offset. That skips all
@@ -120,7 +120,7 @@ async function targetsAtTime(
     firstTimestampedRecords.filter(({ error, offset }) => error === null && offset < 0).map(partitionKey),
   )
   return new Map(
-    rows.map((row): [string, Target] => {
+    offsetsAtTime.map((row): [string, ResetTarget] => {
       if (row.error !== null) throw row.error
       const key = partitionKey(row)
       if (keysWithoutTimestamps.has(key)) return [key, { type: 'none', note: 'no-timestamps' }]
@@ -130,7 +130,7 @@ async function targetsAtTime(
   )
 }
 
-async function fetchCommittedOffsets({ client, signal }: TargetSource, groupId: string) {
+async function fetchCommittedOffsets({ client, signal }: TargetLookupContext, groupId: string) {
   const [group] = await client.admin.listGroupOffsets([groupId], {
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
@@ -141,11 +141,11 @@ async function fetchCommittedOffsets({ client, signal }: TargetSource, groupId: 
   return group.partitions
 }
 
-async function targetsOfMatches(
-  source: TargetSource,
+async function targetsAtFirstMatch(
+  source: TargetLookupContext,
   { filters, predicate, fromMs }: Extract<ResetStrategy, { type: 'match' }>,
   positions: readonly GroupPosition[],
-): Promise<ReadonlyMap<string, Target>> {
+): Promise<ReadonlyMap<string, ResetTarget>> {
   const timeoutController = new AbortController()
   const cancelTimeout = source.clock.after(MATCH_TIMEOUT_MS, () =>
     timeoutController.abort(
@@ -156,7 +156,7 @@ async function targetsOfMatches(
     ),
   )
   const signal = AbortSignal.any([source.signal, timeoutController.signal])
-  const targets = new Map<string, Target>()
+  const targets = new Map<string, ResetTarget>()
   const searchQueue: GroupPosition[] = []
   for (const position of positions) {
     const { error, startOffset, endOffset } = position
@@ -167,16 +167,20 @@ async function targetsOfMatches(
   }
   const runSearchWorker = async () => {
     for (
-      let nextPosition = searchQueue.shift();
-      nextPosition !== undefined;
-      nextPosition = searchQueue.shift()
+      let positionToSearch = searchQueue.shift();
+      positionToSearch !== undefined;
+      positionToSearch = searchQueue.shift()
     ) {
       const from: ScanInput['from'] =
         fromMs === null ? { type: 'earliest' } : { type: 'timestamp', timestampMs: fromMs }
-      const record = await findFirstRecord({ ...source, signal }, nextPosition, { from, filters, predicate })
+      const record = await findFirstRecord({ ...source, signal }, positionToSearch, {
+        from,
+        filters,
+        predicate,
+      })
       signal.throwIfAborted()
       targets.set(
-        partitionKey(nextPosition),
+        partitionKey(positionToSearch),
         record === null ? { type: 'none', note: 'no-match' } : { type: 'offset', offset: record.offset },
       )
     }
@@ -191,7 +195,7 @@ async function targetsOfMatches(
 
 /** Returns the first record of a partition at or after `from` that matches `filters` and `predicate`, or null. */
 export async function findFirstRecord(
-  { scan, connectionId, signal }: Omit<TargetSource, 'client' | 'clock' | 'snapshotOffsets'>,
+  { scan, connectionId, signal }: Omit<TargetLookupContext, 'client' | 'clock' | 'loadSnapshotOffsets'>,
   { topic, partition }: TopicPartition,
   { from, filters, predicate }: Pick<ScanInput, 'from' | 'filters' | 'predicate'>,
 ): Promise<RecordPreview | null> {

@@ -1,11 +1,11 @@
 /**
- * Reads a group's position in every partition of its topics: the committed offset, the log start offset and the log end
- * offset.
+ * Reads the position of a group in every partition of its topics. Here, a position consists of the committed offset,
+ * the log start offset and the log end offset.
  */
 import { type GroupDescription, type KafkaClient, KafkaError } from '#broker'
 import type { Int64 } from '#broker/base/int64'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../group-offsets.ts'
-import { partitionKey, readBounds } from '../read-offsets.ts'
+import { partitionKey, readStartAndEndOffsets } from '../read-offsets.ts'
 
 export interface TopicPartition {
   readonly topic: string
@@ -23,7 +23,7 @@ export interface GroupPosition extends TopicPartition {
   readonly error: KafkaError | null
 }
 
-export interface GroupPositions {
+export interface GroupState {
   readonly isShareGroup: boolean
   /** Empty for a group that does not exist. */
   readonly members: GroupDescription['members']
@@ -36,8 +36,8 @@ const MISSING_GROUP_ERROR = 'GROUP_ID_NOT_FOUND'
 
 /**
  * Returns the group's position in every partition of its topics. A topic is included if the group has committed offsets
- * or assignments for it, or if it is listed in `topics` or `additionalPartitions`. An unknown group has no members and
- * no offsets.
+ * or assignments for the topic, or if the topic is listed in `topics` or `additionalPartitions`. An unknown group has
+ * no members and no offsets.
  * @throws KafkaError.
  */
 export async function readPositions(
@@ -52,7 +52,7 @@ export async function readPositions(
     readonly additionalPartitions: readonly TopicPartition[]
   },
   signal: AbortSignal,
-): Promise<GroupPositions> {
+): Promise<GroupState> {
   const [groupResult] = await readGroupsWithOffsets(client, [groupId], {
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
@@ -72,7 +72,7 @@ export async function readPositions(
     knownPartitions: [...groupResult.offsets, ...additionalPartitions],
     signal,
   })
-  const bounds = await readBounds(client, partitions, signal)
+  const bounds = await readStartAndEndOffsets(client, partitions, signal)
   const positions = partitions.map(({ topic, partition }, index): GroupPosition => {
     const offsetEntry = offsetByKey.get(partitionKey({ topic, partition }))
     const { start, end } = bounds[index] ?? {}

@@ -6,7 +6,7 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PlannedOffset } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
-import { asAppErrors, type ClusterAccess, kafkaCommand } from '../cluster-access.ts'
+import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../cluster-access.ts'
 import type { JobRunner } from '../job-runner.ts'
 import { partitionKey } from '../read-offsets.ts'
 import {
@@ -17,13 +17,13 @@ import {
   type OffsetChange,
 } from './change-offsets.ts'
 import { findFirstRecord, findTargets } from './find-targets.ts'
-import { GroupChanges, toSavedOffsets } from './group-changes.ts'
-import { type GroupPositions, readPositions } from './group-positions.ts'
-import { readLanes } from './lanes.ts'
+import { type GroupState, readPositions } from './group-positions.ts'
+import { OffsetChangeRunner, toSavedOffsets } from './offset-change-runner.ts'
 import { planOffset } from './plan-offset.ts'
-import { groupTool, OFFSETS_FILE, type ResetCommand, resetCommand } from './reset-command.ts'
-import type { Snapshots } from './snapshots.ts'
-import { WaitingResets } from './waiting-resets.ts'
+import { buildResetCommand, groupToolName, OFFSETS_FILE, type ResetCommand } from './reset-command.ts'
+import type { SnapshotStore } from './snapshot-store.ts'
+import { readTimelines } from './timelines.ts'
+import { WaitingResetManager } from './waiting-resets.ts'
 
 type Service = AppServices['offsets']
 type InputOf<Method extends keyof Service> = Parameters<Service[Method]>[0]
@@ -34,17 +34,17 @@ export interface OffsetsServiceDependencies {
   /** Scans records, for example to find the first record that matches a filter. */
   readonly scan: AppServices['messages']['scan']
   readonly jobs: JobRunner
-  readonly snapshots: Snapshots
+  readonly snapshots: SnapshotStore
 }
 
 interface Context extends OffsetsServiceDependencies {
   readonly access: ClusterAccess
-  readonly groupChanges: GroupChanges
-  readonly waitingResets: WaitingResets
+  readonly changeRunner: OffsetChangeRunner
+  readonly waitingResets: WaitingResetManager
 }
 
 interface Plan extends ResetCommand {
-  readonly positions: GroupPositions
+  readonly groupState: GroupState
   readonly partitions: readonly PlannedOffset[]
 }
 
@@ -53,26 +53,26 @@ export function createOffsetsService(
   dependencies: OffsetsServiceDependencies,
 ): Service {
   const { clock, scan, snapshots } = dependencies
-  const waitingResets = new WaitingResets(dependencies)
+  const waitingResets = new WaitingResetManager(dependencies)
   const context = {
     ...dependencies,
     access,
     waitingResets,
-    groupChanges: new GroupChanges(access, dependencies),
+    changeRunner: new OffsetChangeRunner(access, dependencies),
   }
   return {
     plan: (input, { signal }) =>
-      asAppErrors(`Planning the offsets of ${input.groupId}`, async () => {
-        const { positions, partitions, command, file } = await createPlan(context, input, signal)
-        const members = positions.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
+      withAppErrors(`Previewing the offset reset for ${input.groupId}`, async () => {
+        const { groupState, partitions, command, file } = await createPlan(context, input, signal)
+        const members = groupState.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
         return { partitions: [...partitions], members, command, file }
       }),
-    lanes: (input, { signal }) =>
-      asAppErrors('Reading offsets by time', () =>
-        readLanes(access.client(input.connectionId), input, { clock, signal }),
+    timelines: (input, { signal }) =>
+      withAppErrors('Reading offsets by time', () =>
+        readTimelines(access.client(input.connectionId), input, { clock, signal }),
       ),
     firstRecords: ({ connectionId, positions }, { signal }) =>
-      asAppErrors('Reading the first records', () => {
+      withAppErrors('Reading the first records', () => {
         const source = { connectionId, scan, signal }
         return Promise.all(
           positions.map(({ offset, ...partition }) =>
@@ -84,7 +84,8 @@ export function createOffsetsService(
           ),
         )
       }),
-    apply: (input, { signal }) => asAppErrors('Changing offsets', () => applyOffsets(context, input, signal)),
+    apply: (input, { signal }) =>
+      withAppErrors('Changing offsets', () => applyOffsets(context, input, signal)),
     applyWhenEmpty: (input, { signal }) => applyWhenEmpty(context, input, signal),
     waiting: (input, { signal }) => waitingResets.watch(input, signal),
     stopWaiting: async (input) => {
@@ -93,13 +94,13 @@ export function createOffsetsService(
     },
     snapshots: (input) => snapshots.list(input),
     saveSnapshot: (input, { signal }) =>
-      asAppErrors(`Reading the offsets of ${input.groupId}`, () => saveSnapshot(context, input, signal)),
+      withAppErrors(`Reading the offsets of ${input.groupId}`, () => saveSnapshot(context, input, signal)),
     restore: (input, { signal }) =>
-      asAppErrors('Restoring offsets', () => restoreSnapshot(context, input, signal)),
+      withAppErrors('Restoring offsets', () => restoreSnapshot(context, input, signal)),
     deleteTopicOffsets: (input, { signal }) =>
-      asAppErrors('Deleting offsets', () => deleteTopicOffsets(context, input, signal)),
+      withAppErrors('Deleting offsets', () => deleteTopicOffsets(context, input, signal)),
     removeMember: (input, { signal }) =>
-      asAppErrors('Removing the member', () => removeMember(context, input, signal)),
+      withAppErrors('Removing the member', () => removeMember(context, input, signal)),
   }
 }
 
@@ -112,37 +113,37 @@ async function createPlan(
   const client = access.client(connectionId)
   const fileOffsets = strategy.type === 'file' ? strategy.offsets : []
   const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fileOffsets]
-  const positions = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
+  const groupState = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
   const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
-  const selectedPositions = positions.positions.filter(
+  const selectedPositions = groupState.positions.filter(
     (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
   )
-  const targetSource = {
+  const lookupContext = {
     client,
     connectionId,
     scan,
     clock,
     signal,
-    snapshotOffsets: (id: string) => snapshots.offsetsOf({ connectionId, groupId }, id),
+    loadSnapshotOffsets: (id: string) => snapshots.loadOffsets({ connectionId, groupId }, id),
   }
   const manualOffsetByPartition = new Map(
     manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
   )
-  const targets = new Map(await findTargets(targetSource, strategy, selectedPositions))
+  const targets = new Map(await findTargets(lookupContext, strategy, selectedPositions))
   for (const position of selectedPositions) {
     const offset = manualOffsetByPartition.get(partitionKey(position))
     if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
   }
-  const partitions = positions.positions.map((position) =>
+  const partitions = groupState.positions.map((position) =>
     planOffset(position, targets.get(partitionKey(position))),
   )
-  const { isShareGroup } = positions
+  const { isShareGroup } = groupState
   const hasManualOffsets = manualOffsets.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')
-  const command = resetCommand(
+  const command = buildResetCommand(
     { groupId, isShareGroup, strategy, partitions, hasManualOffsets, nowMs: clock.nowMs() },
     access.address(connectionId),
   )
-  return { positions, partitions, ...command }
+  return { groupState, partitions, ...command }
 }
 
 /**
@@ -155,7 +156,7 @@ function resolveTopics(
   { connectionId, groupId, topics }: PlanInput,
   signal: AbortSignal,
 ) {
-  return asAppErrors(`Reading ${groupId}`, async () => {
+  return withAppErrors(`Reading ${groupId}`, async () => {
     const { positions } = await readPositions(
       access.client(connectionId),
       { groupId, topics, additionalPartitions: [] },
@@ -165,7 +166,7 @@ function resolveTopics(
   })
 }
 
-function checkWriteGuard(
+function checkWriteProtection(
   access: ClusterAccess,
   input: {
     readonly connectionId: ConnectionId
@@ -173,24 +174,24 @@ function checkWriteGuard(
     readonly confirmation?: string | undefined
   },
 ): void {
-  access.guard({ ...input, action: 'change the offsets', objectName: input.groupId })
+  access.checkWriteProtection({ ...input, action: 'change the offsets', objectName: input.groupId })
 }
 
-async function applyOffsets({ access, groupChanges }: Context, input: InputOf<'apply'>, signal: AbortSignal) {
-  checkWriteGuard(access, input)
+async function applyOffsets({ access, changeRunner }: Context, input: InputOf<'apply'>, signal: AbortSignal) {
+  checkWriteProtection(access, input)
   const { connectionId, groupId, offsets, reason } = input
-  return groupChanges.run(input, async () => {
+  return changeRunner.run(input, async () => {
     const client = access.client(connectionId)
-    const positions = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
-    assertGroupIsEmpty(positions, groupId)
-    const command = resetFromFileCommand(access, { connectionId, groupId, positions })
-    return { ...checkPlan(positions, offsets), reason, positions, command }
+    const groupState = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
+    assertGroupIsEmpty(groupState, groupId)
+    const command = resetFromFileCommand(access, { connectionId, groupId, groupState })
+    return { ...checkPlan(groupState, offsets), reason, groupState, command }
   })
 }
 
 async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>, signal: AbortSignal) {
-  const { access, groupChanges, waitingResets } = context
-  checkWriteGuard(access, input)
+  const { access, changeRunner, waitingResets } = context
+  checkWriteProtection(access, input)
   const { connectionId, groupId, reason } = input
   const client = access.client(connectionId)
   const plan =
@@ -200,11 +201,11 @@ async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>
     groupId,
     countMembers: (signal) => countMembers(client, groupId, signal),
     apply: (signal) =>
-      asAppErrors('Changing offsets', () =>
-        groupChanges.run(input, async () => {
-          const { positions, partitions, command } = await createPlan(context, plan, signal)
-          assertGroupIsEmpty(positions, groupId)
-          return { reason, changes: toOffsetChanges(partitions), rejectedChanges: [], positions, command }
+      withAppErrors('Changing offsets', () =>
+        changeRunner.run(input, async () => {
+          const { groupState, partitions, command } = await createPlan(context, plan, signal)
+          assertGroupIsEmpty(groupState, groupId)
+          return { reason, changes: toOffsetChanges(partitions), rejectedChanges: [], groupState, command }
         }),
       ),
   })
@@ -216,68 +217,70 @@ async function saveSnapshot(
   { connectionId, groupId, reason }: InputOf<'saveSnapshot'>,
   signal: AbortSignal,
 ) {
-  const positions = await readPositions(
+  const groupState = await readPositions(
     access.client(connectionId),
     { groupId, additionalPartitions: [] },
     signal,
   )
-  const offsets = toSavedOffsets(positions, positions.positions)
+  const offsets = toSavedOffsets(groupState, groupState.positions)
   if (offsets.every(({ offset }) => offset === null))
     throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
   return snapshots.save({ connectionId, groupId }, { reason, offsets })
 }
 
 async function restoreSnapshot(
-  { access, groupChanges, snapshots }: Context,
+  { access, changeRunner, snapshots }: Context,
   input: InputOf<'restore'>,
   signal: AbortSignal,
 ) {
-  checkWriteGuard(access, input)
+  checkWriteProtection(access, input)
   const { connectionId, groupId, snapshotId } = input
-  return groupChanges.run(input, async () => {
-    const snapshotOffsets = await snapshots.offsetsOf({ connectionId, groupId }, snapshotId)
+  return changeRunner.run(input, async () => {
+    const snapshotOffsets = await snapshots.loadOffsets({ connectionId, groupId }, snapshotId)
     const client = access.client(connectionId)
-    const positions = await readPositions(client, { groupId, additionalPartitions: snapshotOffsets }, signal)
-    assertGroupIsEmpty(positions, groupId)
-    assertNoNewCommits(positions, { saved: snapshotOffsets, expected: input.expected ?? [] })
-    const command = resetFromFileCommand(access, { connectionId, groupId, positions })
+    const groupState = await readPositions(client, { groupId, additionalPartitions: snapshotOffsets }, signal)
+    assertGroupIsEmpty(groupState, groupId)
+    assertNoNewCommits(groupState, { savedOffsets: snapshotOffsets, expectedOffsets: input.expected ?? [] })
+    const command = resetFromFileCommand(access, { connectionId, groupId, groupState })
     return {
-      ...checkSnapshot(positions, snapshotOffsets),
+      ...checkSnapshot(groupState, snapshotOffsets),
       action: 'Restore offsets',
       reason: 'Restore snapshot',
-      positions,
+      groupState,
       command,
     }
   })
 }
 
 async function deleteTopicOffsets(
-  { access, groupChanges }: Context,
+  { access, changeRunner }: Context,
   input: InputOf<'deleteTopicOffsets'>,
   signal: AbortSignal,
 ) {
-  checkWriteGuard(access, input)
+  checkWriteProtection(access, input)
   const { connectionId, groupId, topic } = input
-  return groupChanges.run(input, async () => {
-    const positions = await readPositions(
+  return changeRunner.run(input, async () => {
+    const groupState = await readPositions(
       access.client(connectionId),
       { groupId, additionalPartitions: [] },
       signal,
     )
     const changes = toSavedOffsets(
-      positions,
-      positions.positions.filter((position) => position.topic === topic && position.committedOffset !== null),
+      groupState,
+      groupState.positions.filter(
+        (position) => position.topic === topic && position.committedOffset !== null,
+      ),
     ).map((saved) => ({ ...saved, offset: null, metadata: '' }))
     if (changes.length === 0) throw new AppError('not-found', `Group ${groupId} has no offsets for ${topic}.`)
-    const tool = groupTool(positions)
+    const tool = groupToolName(groupState)
     const options = ['--group', groupId, '--delete-offsets', '--topic', topic]
-    const command = kafkaCommand(access.address(connectionId), [tool, ...options])
+    const command = formatKafkaCommand(access.address(connectionId), [tool, ...options])
     return {
       action: 'Delete offsets',
       reason: `Delete offsets of ${topic}`,
       changes,
       rejectedChanges: [],
-      positions,
+      groupState,
       command,
     }
   })
@@ -285,7 +288,7 @@ async function deleteTopicOffsets(
 
 async function removeMember({ access }: Context, input: InputOf<'removeMember'>, signal: AbortSignal) {
   const { connectionId, groupId, memberId, instanceId } = input
-  access.guard({ ...input, action: 'remove a member', objectName: groupId })
+  access.checkWriteProtection({ ...input, action: 'remove a member', objectName: groupId })
   await access.client(connectionId).admin.removeGroupMember(groupId, { memberId, instanceId }, { signal })
   access.recordActivity({
     connectionId,
@@ -339,11 +342,16 @@ function resetFromFileCommand(
   group: {
     readonly connectionId: ConnectionId
     readonly groupId: string
-    readonly positions: GroupPositions
+    readonly groupState: GroupState
   },
 ): string | null {
-  if (group.positions.isShareGroup) return null
+  if (group.groupState.isShareGroup) return null
   const options = ['--reset-offsets', '--from-file', OFFSETS_FILE, '--execute']
-  const { connectionId, groupId, positions } = group
-  return kafkaCommand(access.address(connectionId), [groupTool(positions), '--group', groupId, ...options])
+  const { connectionId, groupId, groupState } = group
+  return formatKafkaCommand(access.address(connectionId), [
+    groupToolName(groupState),
+    '--group',
+    groupId,
+    ...options,
+  ])
 }

@@ -4,8 +4,8 @@ import { countRereadAndSkipped, type PlannedOffset } from '#contract/offsets'
 import { formatItemError } from '../cluster-access.ts'
 import type { GroupPosition } from './group-positions.ts'
 
-/** The position that a strategy selects, before it is clamped to the log's offset range. */
-export type Target =
+/** The offset that a reset strategy selects, before it is clamped to the log's offset range. */
+export type ResetTarget =
   | { readonly type: 'offset'; readonly offset: Int64 }
   /**
    * The first record at or after a time. `offset` is null if the time is after the last record. `isLater` is true if
@@ -18,7 +18,7 @@ export type Target =
  * Returns the plan for a partition. The target is clamped to the log's offset range. `target` is undefined if the
  * partition is not selected for the reset.
  */
-export function planOffset(position: GroupPosition, target: Target | undefined): PlannedOffset {
+export function planOffset(position: GroupPosition, target: ResetTarget | undefined): PlannedOffset {
   const { topic, partition, committedOffset, startOffset, endOffset, error } = position
   const unchangedPlan: PlannedOffset = {
     topic,
@@ -49,10 +49,10 @@ export function planOffset(position: GroupPosition, target: Target | undefined):
 }
 
 function chooseNote(
-  target: Target,
-  log: { readonly requestedOffset: number; readonly startOffset: number; readonly endOffset: number },
+  target: ResetTarget,
+  offsets: { readonly requestedOffset: number; readonly startOffset: number; readonly endOffset: number },
 ): PlannedOffset['note'] {
-  const { requestedOffset, startOffset, endOffset } = log
+  const { requestedOffset, startOffset, endOffset } = offsets
   if (requestedOffset < startOffset) return 'log-start'
   if (requestedOffset > endOffset) return 'log-end'
   if (target.type !== 'time') return null

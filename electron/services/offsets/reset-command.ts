@@ -1,6 +1,6 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
-import { type ClusterAddress, kafkaCommand } from '../cluster-access.ts'
+import { type ClusterAddress, formatKafkaCommand } from '../cluster-access.ts'
 
 const SECOND_MS = 1_000
 
@@ -8,7 +8,7 @@ const SECOND_MS = 1_000
 export const OFFSETS_FILE = 'offsets.csv'
 
 export interface ResetCommand {
-  /** Null if the tool cannot make this change. */
+  /** Null if the Kafka command-line tool cannot make this change. */
   readonly command: string | null
   /**
    * Content of `OFFSETS_FILE`, with one `topic,partition,offset` line per partition. Null if the command needs no file.
@@ -17,11 +17,11 @@ export interface ResetCommand {
 }
 
 /** Returns the Kafka command-line tool for the group type. */
-export function groupTool({ isShareGroup }: { readonly isShareGroup: boolean }): string {
+export function groupToolName({ isShareGroup }: { readonly isShareGroup: boolean }): string {
   return isShareGroup ? 'kafka-share-groups.sh' : 'kafka-consumer-groups.sh'
 }
 
-export function resetCommand(
+export function buildResetCommand(
   plan: {
     readonly groupId: string
     readonly isShareGroup: boolean
@@ -33,20 +33,18 @@ export function resetCommand(
   address: ClusterAddress,
 ): ResetCommand {
   const { groupId, isShareGroup, partitions, hasManualOffsets } = plan
-  const strategyOptions = hasManualOffsets
+  const strategyArgs = hasManualOffsets
     ? null
     : isShareGroup
       ? shareGroupArguments(plan)
       : strategyArguments(plan.strategy)
-  if (strategyOptions === null && isShareGroup) return { command: null, file: null }
+  if (strategyArgs === null && isShareGroup) return { command: null, file: null }
   const scope =
-    strategyOptions === null
-      ? ['--from-file', OFFSETS_FILE]
-      : [...scopeArguments(partitions), ...strategyOptions]
+    strategyArgs === null ? ['--from-file', OFFSETS_FILE] : [...scopeArguments(partitions), ...strategyArgs]
   const options = ['--group', groupId, '--reset-offsets', ...scope, '--execute']
   return {
-    command: kafkaCommand(address, [groupTool(plan), ...options]),
-    file: strategyOptions === null ? toCsv(partitions) : null,
+    command: formatKafkaCommand(address, [groupToolName(plan), ...options]),
+    file: strategyArgs === null ? toCsv(partitions) : null,
   }
 }
 

@@ -28,13 +28,13 @@ interface GroupKey {
 export interface WaitingReset extends GroupKey {
   /** Returns the number of group members, or null if the group cannot be described at the moment. */
   readonly countMembers: (signal: AbortSignal) => Promise<number | null>
-  /** @throws AppError, with the Kafka error NON_EMPTY_GROUP if a member has joined. */
+  /** @throws AppError, whose `kafkaError` detail is NON_EMPTY_GROUP if a member has joined the group. */
   readonly apply: (signal: AbortSignal) => Promise<OffsetsResult>
 }
 
 const NO_WAITING_RESET: WaitingState = { state: 'none', memberCount: null, result: null, error: null }
 
-export class WaitingResets {
+export class WaitingResetManager {
   readonly #jobs: JobRunner
   readonly #clock: Clock
   readonly #states = new Map<string, WaitingState>()
@@ -48,7 +48,7 @@ export class WaitingResets {
 
   watch(group: GroupKey, signal: AbortSignal): AsyncIterable<WaitingState> {
     return watchValue(
-      () => this.#states.get(keyOf(group)) ?? NO_WAITING_RESET,
+      () => this.#states.get(toMapKey(group)) ?? NO_WAITING_RESET,
       (listener) => {
         this.#listeners.add(listener)
         return () => void this.#listeners.delete(listener)
@@ -59,7 +59,7 @@ export class WaitingResets {
 
   start(reset: WaitingReset): void {
     this.stop(reset)
-    const key = keyOf(reset)
+    const key = toMapKey(reset)
     const { id } = this.#jobs.start({
       connectionId: reset.connectionId,
       title: `Reset offsets of ${reset.groupId} when it is empty`,
@@ -76,7 +76,7 @@ export class WaitingResets {
 
   /** Cancels the waiting reset of a group, if there is one. */
   stop(group: GroupKey): void {
-    const key = keyOf(group)
+    const key = toMapKey(group)
     const id = this.#jobIds.get(key)
     if (id === undefined) return
     this.#jobs.cancel(id)
@@ -105,7 +105,7 @@ export class WaitingResets {
           if (result !== null) {
             // Report the result even if the user has just cancelled, because the offsets have already changed.
             this.#setState(key, { state: 'applied', memberCount, result, error: null })
-            return summaryOf(result)
+            return formatResult(result)
           }
         }
         onMemberCount(memberCount ?? 0)
@@ -147,7 +147,7 @@ async function applyIfStillEmpty(reset: WaitingReset, signal: AbortSignal): Prom
   }
 }
 
-function summaryOf({ partitions }: OffsetsResult): string {
+function formatResult({ partitions }: OffsetsResult): string {
   const failedCount = partitions.filter(({ error }) => error !== null).length
   const totalText = `${partitions.length} ${partitions.length === 1 ? 'partition' : 'partitions'}`
   return failedCount === 0
@@ -155,6 +155,6 @@ function summaryOf({ partitions }: OffsetsResult): string {
     : `Offsets of ${failedCount} of ${totalText} were not reset.`
 }
 
-function keyOf({ connectionId, groupId }: GroupKey): string {
+function toMapKey({ connectionId, groupId }: GroupKey): string {
   return `${connectionId}/${groupId}`
 }

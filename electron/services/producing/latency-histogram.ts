@@ -9,13 +9,13 @@ const BUCKET_COUNT = 20 * BUCKETS_PER_DOUBLING
 
 export class LatencyHistogram {
   readonly #counts = new Uint32Array(BUCKET_COUNT)
-  #total = 0
+  #totalCount = 0
 
   add(durationMs: number): void {
     const bucket = Math.floor(Math.log2(Math.max(0, durationMs) + 1) * BUCKETS_PER_DOUBLING)
     const index = Math.min(BUCKET_COUNT - 1, bucket)
     this.#counts[index] = (this.#counts[index] ?? 0) + 1
-    this.#total += 1
+    this.#totalCount += 1
   }
 
   /**
@@ -23,8 +23,8 @@ export class LatencyHistogram {
    * if there are no durations.
    */
   percentile(quantile: number): number | null {
-    if (this.#total === 0) return null
-    let remainingCount = Math.ceil(this.#total * quantile)
+    if (this.#totalCount === 0) return null
+    let remainingCount = Math.ceil(this.#totalCount * quantile)
     const index = this.#counts.findIndex((count) => {
       remainingCount -= count
       return remainingCount <= 0

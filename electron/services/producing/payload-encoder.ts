@@ -1,6 +1,6 @@
 /** Encodes the payloads from the UI as bytes. */
 
-import { parseJsonNode, pathTo } from '#broker/serde/json-node'
+import { jsonPathAtRange, parseJsonNode } from '#broker/serde/json-node'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
@@ -21,7 +21,7 @@ export type PayloadEncoder = (input: PayloadInput) => Buffer | null
  * Loads the schemas that `inputs` use, and returns an encoder for any payload with one of these schemas.
  * @throws AppError with code `unsupported` if there is no schema registry; any error of `RegistryClient.schema`.
  */
-export async function openPayloadEncoder(
+export async function createPayloadEncoder(
   inputs: readonly PayloadInput[],
   schemas: SchemaDecoders | null,
 ): Promise<PayloadEncoder> {
@@ -50,18 +50,18 @@ export async function openPayloadEncoder(
 
 /** @throws AppError with code `unsupported`, `not-found` or `invalid-input`; any error of `RegistryClient.schema`. */
 export async function openCodec(
-  encoding: EncodingSchema,
+  encodingSchema: EncodingSchema,
   schemas: SchemaDecoders | null,
 ): Promise<SchemaCodec> {
-  const { message } = encoding
+  const { message } = encodingSchema
   try {
-    if ('files' in encoding) return openPlainProtobufCodec(encoding.files, message)
+    if ('files' in encodingSchema) return openPlainProtobufCodec(encodingSchema.files, message)
     if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
-    const schema = await schemas.registry.schema(encoding.id)
+    const schema = await schemas.registry.schema(encodingSchema.id)
     return openSchemaCodec(schema, message === null ? {} : { message })
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
-    const name = 'id' in encoding ? `Schema ${encoding.id}` : 'The .proto files'
+    const name = 'id' in encodingSchema ? `Schema ${encodingSchema.id}` : 'The .proto files'
     throw new AppError('invalid-input', `${name} cannot be used. ${error.message}`, { cause: error })
   }
 }
@@ -97,7 +97,7 @@ function encodeText(codec: SchemaCodec, text: string): Buffer {
  */
 function fieldPathAt(text: string, range: { readonly start: number; readonly end: number }): string {
   try {
-    return pathTo(parseJsonNode(text), range).replace(/^\./, '')
+    return jsonPathAtRange(parseJsonNode(text), range).replace(/^\./, '')
   } catch (error) {
     if (error instanceof PayloadError) return ''
     throw error

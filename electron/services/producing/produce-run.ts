@@ -1,6 +1,6 @@
 /**
- * Produces many records at a steady rate. The user can pause the run, or change its rate and total record count. If the
- * cluster is slow, the actual rate drops, and the run does not catch up later.
+ * A produce run sends many records at a steady rate. The user can pause the run, or change its rate and total record
+ * count. If the cluster is slow, the actual rate drops, and the run does not catch up later.
  */
 import type { Producer } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -49,21 +49,29 @@ export class ProduceRun {
   #input: ProduceRunOptions['input']
   #state: RunStatus['state'] = 'running'
   #sentCount = 0
-  #storedCount = 0
+  #acknowledgedCount = 0
   #failedCount = 0
   #consecutiveFailures = 0
-  #storedBytes = 0
+  #acknowledgedBytes = 0
   #error: string | null = null
   #samples: readonly RunSample[] = []
   #sampleIntervalMs = SAMPLE_INTERVAL_MS
-  #lastSample: { readonly atMs: number; readonly storedCount: number; readonly latency: LatencyHistogram }
+  #lastSample: {
+    readonly atMs: number
+    readonly storedCount: number
+    readonly latencyHistogram: LatencyHistogram
+  }
 
   constructor(options: ProduceRunOptions) {
     this.#options = options
     this.#input = options.input
     this.#startedAtMs = options.clock.nowMs()
     this.#partitionCounts = Array.from({ length: options.partitionCount }, () => 0)
-    this.#lastSample = { atMs: options.clock.monotonicMs(), storedCount: 0, latency: new LatencyHistogram() }
+    this.#lastSample = {
+      atMs: options.clock.monotonicMs(),
+      storedCount: 0,
+      latencyHistogram: new LatencyHistogram(),
+    }
   }
 
   status(jobId: string): RunStatus {
@@ -74,9 +82,9 @@ export class ProduceRun {
       input: this.#input,
       startedAtMs: this.#startedAtMs,
       sentCount: this.#sentCount,
-      storedCount: this.#storedCount,
+      storedCount: this.#acknowledgedCount,
       failedCount: this.#failedCount,
-      storedBytes: this.#storedBytes,
+      storedBytes: this.#acknowledgedBytes,
       partitionCounts: [...this.#partitionCounts],
       samples: [...this.#samples],
       latencyP50Ms: this.#latencyHistogram.percentile(0.5),
@@ -91,7 +99,7 @@ export class ProduceRun {
 
   /** `done` is the number of acknowledged records, and `total` is the number of records to send. */
   get progress(): { readonly done: number; readonly total: number } {
-    return { done: this.#storedCount, total: this.#input.total }
+    return { done: this.#acknowledgedCount, total: this.#input.total }
   }
 
   get isActive(): boolean {
@@ -142,7 +150,7 @@ export class ProduceRun {
   }
 
   get #inFlightCount(): number {
-    return this.#sentCount - this.#storedCount - this.#failedCount
+    return this.#sentCount - this.#acknowledgedCount - this.#failedCount
   }
 
   #send(): void {
@@ -154,10 +162,10 @@ export class ProduceRun {
       ({ partition }) => {
         const latencyMs = clock.monotonicMs() - sentAtMs
         this.#latencyHistogram.add(latencyMs)
-        this.#lastSample.latency.add(latencyMs)
-        this.#storedCount += 1
+        this.#lastSample.latencyHistogram.add(latencyMs)
+        this.#acknowledgedCount += 1
         this.#consecutiveFailures = 0
-        this.#storedBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0)
+        this.#acknowledgedBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0)
         this.#partitionCounts[partition] = (this.#partitionCounts[partition] ?? 0) + 1
       },
       (error: unknown) => {
@@ -174,17 +182,21 @@ export class ProduceRun {
 
   #takeSample(isLast = false): void {
     const nowMs = this.#options.clock.monotonicMs()
-    const { atMs, storedCount, latency } = this.#lastSample
+    const { atMs, storedCount, latencyHistogram } = this.#lastSample
     const elapsedMs = nowMs - atMs
     if (elapsedMs < this.#sampleIntervalMs && !(isLast && elapsedMs > 0)) return
     const sample: RunSample = {
       atMs: this.#options.clock.nowMs(),
-      ratePerSecond: ((this.#storedCount - storedCount) * 1_000) / elapsedMs,
-      latencyP50Ms: latency.percentile(0.5),
-      latencyP99Ms: latency.percentile(0.99),
+      ratePerSecond: ((this.#acknowledgedCount - storedCount) * 1_000) / elapsedMs,
+      latencyP50Ms: latencyHistogram.percentile(0.5),
+      latencyP99Ms: latencyHistogram.percentile(0.99),
     }
     this.#samples = [...this.#samples, sample]
-    this.#lastSample = { atMs: nowMs, storedCount: this.#storedCount, latency: new LatencyHistogram() }
+    this.#lastSample = {
+      atMs: nowMs,
+      storedCount: this.#acknowledgedCount,
+      latencyHistogram: new LatencyHistogram(),
+    }
     if (this.#samples.length < MAX_SAMPLES) return
     this.#samples = mergePairs(this.#samples)
     this.#sampleIntervalMs *= 2

@@ -1,9 +1,9 @@
-/** Tests the error messages of the produce editor when a record cannot be delivered. */
+/** Tests the error messages that the Produce panel shows when a record cannot be delivered. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { KafkaError, type Producer } from '#broker'
 import { ManualClock } from '#broker/base/clock'
-import { openPayloadEncoder } from './payload-encoder.ts'
+import { createPayloadEncoder } from './payload-encoder.ts'
 import { type ProduceOptions, produceRecord } from './produce.ts'
 
 type Send = Producer['send']
@@ -18,7 +18,8 @@ const INPUT: ProduceOptions['input'] = {
 }
 
 /**
- * Produces one record and advances the clock until the call resolves or rejects. Returns the outcome and the duration.
+ * Produces one record and advances the clock until the call resolves or rejects. Returns the outcome and the elapsed
+ * time on that clock.
  */
 async function produceAndWait(
   send: Send,
@@ -38,7 +39,7 @@ async function produceAndWait(
       metadata: async () => ({ topics: new Map([['t', { name: 't', error: null, partitions }]]) }) as never,
     },
     producer: () => ({ send }),
-    encode: await openPayloadEncoder([], null),
+    encode: await createPayloadEncoder([], null),
     input: { ...INPUT, ...scenario.input },
     clock,
     signal: abortController.signal,

@@ -2,7 +2,7 @@
  * Produces one record for the UI. The user waits for the result, so the timeouts are short. If delivery fails, the
  * error message names the partition and states whether the record may have been written.
  */
-import { type KafkaClient, KafkaError, type Producer, partitionOfKey, type TopicMetadata } from '#broker'
+import { type KafkaClient, KafkaError, type Producer, partitionForKey, type TopicMetadata } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
@@ -22,8 +22,8 @@ export const DELIVERY_TIMEOUT_MS = 12_000
 const LEADER_WAIT_MS = 4_000
 const LEADER_POLL_MS = 250
 
-const NOT_WRITTEN = 'Nothing was written.'
-const MAYBE_WRITTEN =
+const NOT_WRITTEN_TEXT = 'Nothing was written.'
+const MAYBE_WRITTEN_TEXT =
   'The record was sent and may have been written. Check the topic before you produce it again.'
 
 export interface ProduceOptions {
@@ -43,7 +43,7 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
   const deadlineMs = clock.monotonicMs() + PRODUCE_TIMEOUT_MS
   const key = options.encode(input.key)
   const value = options.encode(input.value)
-  const partition = await findPartition(options, key)
+  const partition = await resolvePartition(options, key)
   const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0)
   const abortController = new AbortController()
   const onCancel = () => abortController.abort(options.signal.reason)
@@ -77,7 +77,7 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
     }
   } catch (error) {
     options.signal.throwIfAborted()
-    throw deliveryError(error, {
+    throw toDeliveryError(error, {
       partitionLabel: describePartition(input.topic, partition),
       mayBeWritten,
       abortController,
@@ -88,7 +88,7 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
   }
 }
 
-function deliveryError(
+function toDeliveryError(
   error: unknown,
   delivery: {
     readonly partitionLabel: string
@@ -96,7 +96,7 @@ function deliveryError(
     readonly abortController: AbortController
   },
 ): unknown {
-  const writeStatusText = delivery.mayBeWritten ? MAYBE_WRITTEN : NOT_WRITTEN
+  const writeStatusText = delivery.mayBeWritten ? MAYBE_WRITTEN_TEXT : NOT_WRITTEN_TEXT
   const detail = { mayBeWritten: delivery.mayBeWritten }
   if (delivery.abortController.signal.aborted) {
     const seconds = PRODUCE_TIMEOUT_MS / 1_000
@@ -127,20 +127,20 @@ const INVALID_RECORD_ERRORS: ReadonlySet<string> = new Set([
  * Returns the partition of the record and checks that it has a leader. Returns null if the record has neither a
  * partition nor a key. The producer then chooses the partition.
  */
-async function findPartition(options: ProduceOptions, key: Buffer | null): Promise<number | null> {
+async function resolvePartition(options: ProduceOptions, key: Buffer | null): Promise<number | null> {
   const { clock, signal, input } = options
   const deadlineMs = clock.monotonicMs() + LEADER_WAIT_MS
   for (let isFresh = false; ; isFresh = true) {
-    const topic = await readTopic({ client: options.client, topic: input.topic, signal, isFresh })
-    const partition = partitionFor(input.partition, key, topic)
+    const topic = await readTopicMetadata({ client: options.client, topic: input.topic, signal, isFresh })
+    const partition = choosePartition(input.partition, key, topic)
     const candidates = partition === null ? topic.partitions : [topic.partitions[partition]]
     if (candidates.some((candidate) => candidate !== undefined && candidate.leaderId >= 0)) return partition
     if (clock.monotonicMs() >= deadlineMs) {
       throw new AppError(
         'broker-error',
         partition === null
-          ? `No partition of ${input.topic} has a leader: no broker can accept the record. ${NOT_WRITTEN}`
-          : `${describePartition(input.topic, partition)} has no leader: no broker can accept the record. ${NOT_WRITTEN}`,
+          ? `No partition of ${input.topic} has a leader: no broker can accept the record. ${NOT_WRITTEN_TEXT}`
+          : `${describePartition(input.topic, partition)} has no leader: no broker can accept the record. ${NOT_WRITTEN_TEXT}`,
         { isRetriable: true, detail: { mayBeWritten: false } },
       )
     }
@@ -149,7 +149,7 @@ async function findPartition(options: ProduceOptions, key: Buffer | null): Promi
 }
 
 /** @throws AppError with code `not-found`; KafkaError. */
-export async function readTopic({
+export async function readTopicMetadata({
   client,
   topic: name,
   signal,
@@ -174,7 +174,7 @@ export async function readTopic({
   return topic
 }
 
-function partitionFor(
+function choosePartition(
   partition: number | null,
   key: Buffer | null,
   { name, partitions }: TopicMetadata,
@@ -186,7 +186,7 @@ function partitionFor(
       { detail: { path: 'partition' } },
     )
   }
-  return partition ?? (key === null ? null : partitionOfKey(key, partitions.length))
+  return partition ?? (key === null ? null : partitionForKey(key, partitions.length))
 }
 
 function describePartition(topic: string, partition: number | null): string {

@@ -1,45 +1,46 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
-import { type KafkaClient, type Producer, partitionOfKey } from '#broker'
+import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { ID_FRAME_BYTES } from '#broker/serde/schema-frame'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
-import { asAppErrors, type ClusterAccess, type LoggedChange, makeChange } from '../cluster-access.ts'
+import { type ClusterAccess, type LoggedChange, runLoggedChange, withAppErrors } from '../cluster-access.ts'
 import { createSchemaCache, type SchemaCache, type SchemaDecoders } from '../schema-decoders.ts'
-import { openCodec, openPayloadEncoder, tryEncode } from './payload-encoder.ts'
-import { DELIVERY_TIMEOUT_MS, produceRecord, readTopic } from './produce.ts'
-import { Runs, type StartJob } from './runs.ts'
+import { createPayloadEncoder, openCodec, tryEncode } from './payload-encoder.ts'
+import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
+import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 
-type Producing = AppServices['producing']
+type ProduceService = AppServices['producing']
 
-export class ProducingService implements Producing {
+export class ProducingService implements ProduceService {
   readonly #access: ClusterAccess
   readonly #clock: Clock
   /** One idempotent producer per client and compression codec. Closing a client closes its producers. */
   readonly #producers = new WeakMap<KafkaClient, Map<Compression, Producer>>()
 
-  readonly #schemasFor: SchemaCache
-  readonly #runs: Runs
+  readonly #schemaCache: SchemaCache
+  readonly #runManager: ProduceRunManager
 
   constructor(access: ClusterAccess, dependencies: { readonly clock: Clock; readonly startJob: StartJob }) {
     this.#access = access
     this.#clock = dependencies.clock
-    this.#schemasFor = createSchemaCache(dependencies.clock)
-    this.#runs = new Runs(access, { ...dependencies, schemasFor: this.#schemasFor })
+    this.#schemaCache = createSchemaCache(dependencies.clock)
+    this.#runManager = new ProduceRunManager(access, { ...dependencies, schemaCache: this.#schemaCache })
   }
 
-  readonly startRun: Producing['startRun'] = (input, { signal }) =>
-    asAppErrors(`Producing to ${input.topic}`, () => this.#runs.start(input, signal))
+  readonly startRun: ProduceService['startRun'] = (input, { signal }) =>
+    withAppErrors(`Producing to ${input.topic}`, () => this.#runManager.start(input, signal))
 
-  readonly changeRun: Producing['changeRun'] = (input, context) => this.#runs.change(input, context)
+  readonly changeRun: ProduceService['changeRun'] = (input, context) =>
+    this.#runManager.change(input, context)
 
-  readonly watchRun: Producing['watchRun'] = (input, context) => this.#runs.watch(input, context)
+  readonly watchRun: ProduceService['watchRun'] = (input, context) => this.#runManager.watch(input, context)
 
-  readonly send: Producing['send'] = (input, { signal }) =>
-    asAppErrors(`Producing to ${input.topic}`, async () => {
-      const encode = await openPayloadEncoder(
+  readonly send: ProduceService['send'] = (input, { signal }) =>
+    withAppErrors(`Producing to ${input.topic}`, async () => {
+      const encode = await createPayloadEncoder(
         [input.key, input.value],
         this.#schemaDecodersFor(input.connectionId),
       )
@@ -53,7 +54,7 @@ export class ProducingService implements Producing {
           outcome: ({ partition, offset }) => ({ after: `Partition ${partition}, offset ${offset}` }),
         },
       }
-      return makeChange(this.#access, change, () =>
+      return runLoggedChange(this.#access, change, () =>
         produceRecord({
           client: this.#access.client(input.connectionId),
           producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
@@ -65,28 +66,28 @@ export class ProducingService implements Producing {
       )
     })
 
-  readonly partitionsOf: Producing['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
-    asAppErrors(`Reading the partitions of ${topic}`, async () => {
+  readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
+    withAppErrors(`Reading the partitions of ${topic}`, async () => {
       const client = this.#access.client(connectionId)
-      const encode = await openPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
-      const { partitions } = await readTopic({ client, topic, signal })
+      const encode = await createPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
+      const { partitions } = await readTopicMetadata({ client, topic, signal })
       return keys.map((input) => {
         const key = encode(input)
-        return key === null ? null : partitionOfKey(key, partitions.length)
+        return key === null ? null : partitionForKey(key, partitions.length)
       })
     })
 
-  readonly describeSchema: Producing['describeSchema'] = async ({ connectionId, schema }) => {
+  readonly describeSchema: ProduceService['describeSchema'] = async ({ connectionId, schema }) => {
     const codec = await openCodec(schema, this.#schemaDecodersFor(connectionId))
     const textSchema = codec.describeText()
     return {
-      messages: [...codec.messages],
+      messages: [...codec.messageNames],
       textSchema: JSON.stringify(textSchema),
       sample: sampleText(textSchema),
     }
   }
 
-  readonly checkText: Producing['checkText'] = async ({ connectionId, schema, text }) => {
+  readonly checkText: ProduceService['checkText'] = async ({ connectionId, schema, text }) => {
     const result = tryEncode(await openCodec(schema, this.#schemaDecodersFor(connectionId)), text)
     return Buffer.isBuffer(result)
       ? { sizeBytes: result.length + ('id' in schema ? ID_FRAME_BYTES : 0), problem: null }
@@ -94,7 +95,7 @@ export class ProducingService implements Producing {
   }
 
   #schemaDecodersFor(connectionId: ConnectionId): SchemaDecoders | null {
-    return this.#schemasFor(this.#access.address(connectionId))
+    return this.#schemaCache(this.#access.address(connectionId))
   }
 
   #getOrCreateProducer(connectionId: ConnectionId, compression: Compression): Producer {

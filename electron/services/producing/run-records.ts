@@ -14,10 +14,10 @@ export function createRecordFactory(
   encode: PayloadEncoder,
 ): RecordFactory {
   const { topic, partition, keys, seed, fillsTemplates } = input
-  const createValue = createPayloadSource(input.value, { part: fillsTemplates ? 1 : null, encode })
+  const createValue = createPayloadFactory(input.value, { templateNumber: fillsTemplates ? 1 : null, encode })
   const headers = input.headers.map((header, index) => ({
     key: header.key,
-    fill: createPayloadSource(header.value, { part: fillsTemplates ? index + 2 : null, encode }),
+    fill: createPayloadFactory(header.value, { templateNumber: fillsTemplates ? index + 2 : null, encode }),
   }))
   const runHeader = { key: RUN_HEADER, value: Buffer.from(runId) }
   return (index, nowMs) => {
@@ -35,17 +35,19 @@ export function createRecordFactory(
 }
 
 /**
- * Returns a function that creates the bytes of a value or header for each record. `part` identifies the template: 1 for
- * the value, and 2 or more for a header (see `parseTemplate`). If `part` is null, placeholders are not replaced.
+ * Returns a function that creates the bytes of a value or header for each record. `templateNumber` identifies the
+ * template: 1 for the value, and 2 or more for a header (see `parseTemplate`). If `templateNumber` is null,
+ * placeholders are not replaced.
  */
-function createPayloadSource(
+function createPayloadFactory(
   input: PayloadInput,
-  { part, encode }: { readonly part: number | null; readonly encode: PayloadEncoder },
+  { templateNumber, encode }: { readonly templateNumber: number | null; readonly encode: PayloadEncoder },
 ): (context: TemplateContext) => Buffer | null {
-  const tags = input.type === 'text' && part !== null ? parseTemplate(input.text, part) : []
-  if (input.type !== 'text' || tags.length === 0) {
+  const placeholders =
+    input.type === 'text' && templateNumber !== null ? parseTemplate(input.text, templateNumber) : []
+  if (input.type !== 'text' || placeholders.length === 0) {
     const bytes = encode(input)
     return () => bytes
   }
-  return (context) => encode({ ...input, text: fillTemplate(input.text, tags, context) })
+  return (context) => encode({ ...input, text: fillTemplate(input.text, placeholders, context) })
 }

@@ -1,11 +1,11 @@
 /** The `quotas` service: lists client quotas. */
 import type { AppServices } from '#contract'
-import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../cluster-access.ts'
 import { readQuotas } from '../read-quotas.ts'
 
 export function createQuotasService(access: ClusterAccess): AppServices['quotas'] {
   return {
     list: ({ connectionId }, { signal }) =>
-      asAppErrors('Listing the quotas', () => readQuotas(access.client(connectionId), signal)),
+      withAppErrors('Listing the quotas', () => readQuotas(access.client(connectionId), signal)),
   }
 }

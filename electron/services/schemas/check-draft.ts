@@ -50,11 +50,12 @@ function compareSchemas(previous: ResolvedSchema, next: ResolvedSchema): readonl
 
 /** Caches comparisons, because several levels compare the same pair of schemas. */
 function memoizeComparisons(compare: typeof compareSchemas): typeof compareSchemas {
-  const results = new Map<ResolvedSchema, Map<ResolvedSchema, readonly Incompatibility[]>>()
+  const problemsByPrevious = new Map<ResolvedSchema, Map<ResolvedSchema, readonly Incompatibility[]>>()
   return (previous, next) => {
-    const resultsByNext = results.get(previous) ?? new Map<ResolvedSchema, readonly Incompatibility[]>()
-    const problems = resultsByNext.get(next) ?? compare(previous, next)
-    results.set(previous, resultsByNext.set(next, problems))
+    const problemsByNext =
+      problemsByPrevious.get(previous) ?? new Map<ResolvedSchema, readonly Incompatibility[]>()
+    const problems = problemsByNext.get(next) ?? compare(previous, next)
+    problemsByPrevious.set(previous, problemsByNext.set(next, problems))
     return problems
   }
 }
@@ -69,7 +70,7 @@ function createProblemDescriber(
 ): (problem: VersionProblem) => CompatibilityProblem {
   const problemsByKey = new Map<string, CompatibilityProblem>()
   const parsedTextCache = new Map<ResolvedSchema, ParsedJsonText | null>()
-  const parsedTextOf = (schema: ResolvedSchema | undefined) => {
+  const getParsedText = (schema: ResolvedSchema | undefined) => {
     if (schema === undefined || schema.type === 'PROTOBUF') return null
     const parsedText = parsedTextCache.get(schema) ?? tryParseJsonText(schema.text)
     parsedTextCache.set(schema, parsedText)
@@ -81,7 +82,7 @@ function createProblemDescriber(
     const cachedProblem = problemsByKey.get(key)
     if (cachedProblem !== undefined) return cachedProblem
     const registeredVersion = versions.find((candidate) => candidate.version === version)
-    const [draftJson, registeredJson] = [parsedTextOf(draft), parsedTextOf(registeredVersion)]
+    const [draftJson, registeredJson] = [getParsedText(draft), getParsedText(registeredVersion)]
     const isAvro = draft.type === 'AVRO' && registeredVersion?.type === 'AVRO'
     const describedProblem: CompatibilityProblem = {
       version,

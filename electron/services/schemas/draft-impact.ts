@@ -6,13 +6,13 @@ import { parseExactJson } from '#broker/serde/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import type { DraftImpact, FieldChange } from '#contract/schemas'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { compareFields, listFields } from './fields/compare-fields.ts'
-import { jsonText } from './fields/exact-text.ts'
+import { toJsonText } from './fields/exact-text.ts'
 import type { ListedField } from './fields/field-list.ts'
-import { valueAt } from './fields/value-at.ts'
+import { findFieldValue } from './fields/find-field-value.ts'
 import type { RecordPayload } from './newest-payloads.ts'
 
 /** Maximum length of the example value that is shown for a field. */
@@ -44,7 +44,7 @@ export class ImpactCounter {
   readonly #draftFields: readonly ListedField[]
   readonly #decoders: Pick<SchemaDecoders, 'load'>
   /** Keyed by writer schema id. A string value is the reason why records with that schema cannot be read. */
-  readonly #comparisons = new Map<SchemaKey | null, Comparison | string>()
+  readonly #comparisons = new Map<SchemaIdOrGuid | null, Comparison | string>()
   readonly #fieldEffects = new Map<string, FieldEffect>()
   #readCount = 0
   #failedCount = 0
@@ -56,9 +56,9 @@ export class ImpactCounter {
     this.#decoders = decoders
   }
 
-  async add({ schemaKey, bytes }: RecordPayload): Promise<void> {
-    const comparison = this.#comparisons.get(schemaKey) ?? (await this.#compare(schemaKey))
-    this.#comparisons.set(schemaKey, comparison)
+  async add({ schemaIdOrGuid, bytes }: RecordPayload): Promise<void> {
+    const comparison = this.#comparisons.get(schemaIdOrGuid) ?? (await this.#compare(schemaIdOrGuid))
+    this.#comparisons.set(schemaIdOrGuid, comparison)
     this.#readCount += 1
     if (typeof comparison === 'string') {
       this.#countFailure(comparison)
@@ -96,7 +96,7 @@ export class ImpactCounter {
    * Compares a writer schema with the draft. Returns an error message if the draft cannot read any record with that
    * writer schema.
    */
-  async #compare(key: SchemaKey | null): Promise<Comparison | string> {
+  async #compare(key: SchemaIdOrGuid | null): Promise<Comparison | string> {
     const draft = this.#draft
     if (key === null)
       return draft.type === 'JSON'
@@ -108,11 +108,11 @@ export class ImpactCounter {
     if (schema.type !== draft.type)
       return `The schema type of the records is ${schema.type}, but the type of the draft is ${draft.type}.`
     const changes = compareFields(listFields(schema), this.#draftFields)
-    const pathsWith = (changeType: string) =>
+    const pathsWithChange = (changeType: string) =>
       withoutNestedPaths(changes.filter(({ change }) => change === changeType).map(({ path }) => path))
-    const addedPaths = new Set(pathsWith('added'))
+    const addedPaths = new Set(pathsWithChange('added'))
     const fields = {
-      lostPaths: pathsWith('removed'),
+      lostPaths: pathsWithChange('removed'),
       addedFields: this.#draftFields.filter(({ path }) => addedPaths.has(path)),
     }
     if (draft.type === 'JSON') return createJsonComparison(openSchemaCodec(draft), fields)
@@ -129,17 +129,17 @@ export class ImpactCounter {
     if (lostPaths.length + addedFields.length + misreadFields.length === 0) return
     const value = parseExactJson(text)
     for (const { path, before, after } of misreadFields)
-      if ((valueAt(value, path) ?? null) !== null)
+      if ((findFieldValue(value, path) ?? null) !== null)
         this.#countFieldEffect({ path, effect: 'misread', example: `${before} → ${after}` })
     for (const path of lostPaths) {
-      const before = valueAt(value, path)
+      const before = findFieldValue(value, path)
       if (before !== undefined && before !== null)
-        this.#countFieldEffect({ path, effect: 'lost', example: jsonText(before) })
+        this.#countFieldEffect({ path, effect: 'lost', example: toJsonText(before) })
     }
     for (const { path, defaultValue, isRequired } of addedFields) {
       const hasParentObject =
-        !path.includes('.') || isObject(valueAt(value, path.slice(0, path.lastIndexOf('.'))))
-      if (!hasParentObject || valueAt(value, path) !== undefined) continue
+        !path.includes('.') || isObject(findFieldValue(value, path.slice(0, path.lastIndexOf('.'))))
+      if (!hasParentObject || findFieldValue(value, path) !== undefined) continue
       if (isRequired) this.#countFieldEffect({ path, effect: 'missingWithoutDefault', example: null })
       else if (defaultValue !== null)
         this.#countFieldEffect({ path, effect: 'defaulted', example: defaultValue })
@@ -168,14 +168,14 @@ function isUnitChange({ change, before, after }: FieldChange): boolean {
 
 /** JSON payloads need no writer schema. They are validated against the draft. */
 function createJsonComparison(
-  draft: SchemaCodec,
+  draftCodec: SchemaCodec,
   fields: Pick<Comparison, 'lostPaths' | 'addedFields'>,
 ): Comparison {
-  const decode = (bytes: Buffer) => draft.decode(bytes)
-  return { decode, readWithDraft: (bytes) => draft.encode(decode(bytes)), ...fields }
+  const decode = (bytes: Buffer) => draftCodec.decode(bytes)
+  return { decode, readWithDraft: (bytes) => draftCodec.encode(decode(bytes)), ...fields }
 }
 
-/** Removes fields that are nested in another listed field. */
+/** Removes the paths that are nested inside another path of the list. */
 function withoutNestedPaths(paths: readonly string[]): readonly string[] {
   const allPaths = new Set(paths)
   return paths.filter((path) => {

@@ -84,11 +84,11 @@ class Parser {
     return items
   }
 
-  /** Reads a comma-separated list up to the closing bracket `end`. Calls `readElement` for each element. */
-  #readList(end: '}' | ']', readElement: () => void): void {
+  /** Reads a comma-separated list up to `closingBracket`. Calls `readElement` for each element. */
+  #readList(closingBracket: '}' | ']', readElement: () => void): void {
     this.#offset += 1
     this.#consume(WHITE_SPACE)
-    if (this.#text[this.#offset] === end) {
+    if (this.#text[this.#offset] === closingBracket) {
       this.#offset += 1
       return
     }
@@ -97,9 +97,10 @@ class Parser {
       readElement()
       this.#consume(WHITE_SPACE)
       const separator = this.#text[this.#offset]
-      if (separator !== ',' && separator !== end) this.#fail(`A comma or ${end} is expected here.`)
+      if (separator !== ',' && separator !== closingBracket)
+        this.#fail(`A comma or ${closingBracket} is expected here.`)
       this.#offset += 1
-      if (separator === end) return
+      if (separator === closingBracket) return
     }
   }
 
@@ -128,10 +129,10 @@ export function stringAt(text: string, node: JsonNode | undefined): string | nul
 }
 
 /** Splits a JSON pointer such as `/fields/2`. */
-export function pointerSteps(pointer: string): readonly string[] {
+export function splitJsonPointer(pointer: string): readonly string[] {
   return pointer
     .split('/')
     .slice(1)
-    .filter((step) => step !== '')
-    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
+    .filter((segment) => segment !== '')
+    .map((segment) => segment.replaceAll('~1', '/').replaceAll('~0', '~'))
 }

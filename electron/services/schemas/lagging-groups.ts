@@ -62,7 +62,11 @@ async function readLags(
   { client, topics, signal }: LaggingGroupsOptions,
 ): Promise<readonly GroupLag[]> {
   const groupTopics = groups.flatMap(({ group, offsets }) =>
-    topics.map((topic) => ({ group, topic, offsets: offsets.filter((offset) => offset.topic === topic) })),
+    topics.map((topic) => ({
+      group,
+      topic,
+      offsets: offsets.filter((committedOffset) => committedOffset.topic === topic),
+    })),
   )
   const endOffsets = await readEndOffsets(
     client,
@@ -70,25 +74,25 @@ async function readLags(
     signal,
   )
   return groupTopics.flatMap(({ group, topic, offsets }) => {
-    const ranges = offsets.flatMap((offset): readonly UnreadRange[] => {
-      const to = endOffsets.get(partitionKey(offset))
-      const lag = computeLag(group, offset, to ?? null)
-      return to === undefined || lag === null || lag === 0
+    const ranges = offsets.flatMap((committedOffset): readonly UnreadRange[] => {
+      const endOffset = endOffsets.get(partitionKey(committedOffset))
+      const lag = computeLag(group, committedOffset, endOffset ?? null)
+      return endOffset === undefined || lag === null || lag === 0
         ? []
-        : [{ topic, partition: offset.partition, from: to - lag, to }]
+        : [{ topic, partition: committedOffset.partition, startOffset: endOffset - lag, endOffset }]
     })
-    const lagRecords = ranges.reduce((sum, { from, to }) => sum + to - from, 0)
+    const lagRecords = ranges.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0)
     return lagRecords === 0 ? [] : [{ groupId: group.groupId, topic, lagRecords, ranges }]
   })
 }
 
 /**
- * Reads one record and returns its schema version. The version is null if the record does not use this subject, or if
- * there is no record at the offset.
+ * Reads one record and returns its schema version. The version is null if the record does not use a schema of the
+ * subject, or if the record cannot be read.
  */
 async function readSample(
   recordPosition: Omit<Sample, 'version'>,
-  { client, runtime, part, versionsByKey, signal }: LaggingGroupsOptions,
+  { client, runtime, part, versionsByIdOrGuid, signal }: LaggingGroupsOptions,
 ): Promise<Sample> {
   const address = { ...recordPosition, topicId: null }
   const readResult = await readRecord(client, address, { runtime, signal, timeoutMs: READ_TIMEOUT_MS }).catch(
@@ -98,8 +102,8 @@ async function readSample(
     },
   )
   if (readResult === null) return { ...recordPosition, version: null }
-  const [version = null] = payloadsOf(readResult.record, part).flatMap(({ schemaKey }) =>
-    schemaKey === null ? [] : (versionsByKey.get(schemaKey) ?? []),
+  const [version = null] = payloadsOf(readResult.record, part).flatMap(({ schemaIdOrGuid }) =>
+    schemaIdOrGuid === null ? [] : (versionsByIdOrGuid.get(schemaIdOrGuid) ?? []),
   )
   return { ...recordPosition, version }
 }

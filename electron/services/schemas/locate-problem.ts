@@ -7,8 +7,8 @@ import {
   type JsonNode,
   JsonTextError,
   parseJsonText,
-  pointerSteps,
   positionAt,
+  splitJsonPointer,
   stringAt,
 } from './json-text.ts'
 import { findDeclarationOffset } from './protobuf-declarations.ts'
@@ -19,7 +19,7 @@ export interface ParsedJsonText {
   readonly root: JsonNode
 }
 
-/** Returns null when the text is not JSON, for example a Protobuf schema. */
+/** Parses JSON text. Returns null if the text is not JSON, for example a Protobuf schema. */
 export function tryParseJsonText(text: string): ParsedJsonText | null {
   try {
     return { text, root: parseJsonText(text) }
@@ -54,7 +54,7 @@ export function translateAvroPath(
   to: ParsedJsonText,
 ): readonly string[] | null {
   const translatedSteps: string[] = []
-  const steps = pointerSteps(path)
+  const steps = splitJsonPointer(path)
   for (const [index, step] of steps.entries()) {
     const isField = steps[index - 1] === 'fields' && /^\d+$/.test(step)
     if (!isField) {
@@ -74,14 +74,14 @@ export function translateAvroPath(
   return translatedSteps
 }
 
-/** Returns the path segments that locate a problem in the reader schema. */
+/** Returns the JSON pointer steps that locate a problem in the reader schema. */
 export function problemSteps({ type, path }: Pick<VersionProblem, 'type' | 'path'>): readonly string[] {
-  const steps = pointerSteps(path)
+  const steps = splitJsonPointer(path)
   // The last step is an index into the writer's union, so it might not exist in the reader schema.
   return type === 'MISSING_UNION_BRANCH' && /^\d+$/.test(steps.at(-1) ?? '') ? steps.slice(0, -1) : steps
 }
 
-export interface ProblemTexts {
+export interface ComparedSchemaTexts {
   readonly schemaType: SchemaType
   readonly draft: string
   /** Null for Protobuf. */
@@ -90,7 +90,7 @@ export interface ProblemTexts {
 }
 
 /** Returns the position of a problem in the draft, or null if the problem's path does not exist in the draft. */
-export function locateProblem(problem: VersionProblem, texts: ProblemTexts): TextPosition | null {
+export function locateProblem(problem: VersionProblem, texts: ComparedSchemaTexts): TextPosition | null {
   const { schemaType, draft, draftJson, registeredJson } = texts
   if (schemaType === 'PROTOBUF') {
     const offset = findDeclarationOffset(draft, problem.path)
@@ -99,7 +99,7 @@ export function locateProblem(problem: VersionProblem, texts: ProblemTexts): Tex
   if (draftJson === null || problem.path.includes('#')) return null // a path with `#` points into a referenced schema
   const needsTranslation = schemaType === 'AVRO' && problem.direction === 'forward' && registeredJson !== null
   const path = `/${problemSteps(problem).map(escapeStep).join('/')}`
-  const steps = needsTranslation ? translateAvroPath(path, registeredJson, draftJson) : pointerSteps(path)
+  const steps = needsTranslation ? translateAvroPath(path, registeredJson, draftJson) : splitJsonPointer(path)
   const node = steps === null ? null : nodeAt(draftJson, steps)
   if (node === null) return null
   return positionAt(draft, (node.children?.get('name') ?? node).start)
@@ -125,7 +125,7 @@ export function describeSchemaError(
   try {
     const root = parseJsonText(text)
     const pointer = error instanceof InvalidSchemaError ? /^(\/\S*?):?(?: |$)/.exec(message)?.[1] : undefined
-    const node = pointer === undefined ? null : nodeAt({ text, root }, pointerSteps(pointer))
+    const node = pointer === undefined ? null : nodeAt({ text, root }, splitJsonPointer(pointer))
     return { message, position: node === null ? null : positionAt(text, node.start) }
   } catch (syntaxError) {
     if (!(syntaxError instanceof JsonTextError)) throw syntaxError

@@ -4,7 +4,7 @@ import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
 
@@ -12,15 +12,15 @@ import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
 const FETCH_WAIT_MS = 100
 
 /** A partition that cannot be read for this long is skipped. */
-const MAX_FAILING_MS = 5_000
+const MAX_FAILURE_MS = 5_000
 
-/** Maximum size of the payloads in one chunk. A single payload can be larger. */
+/** A chunk is complete when its payloads reach this total size. The last payload can exceed the limit. */
 const MAX_CHUNK_BYTES = 8 * MIB
 
 /** The key or value of a record. */
 export interface RecordPayload {
   /** The schema id or GUID, or null if the payload has no schema. */
-  readonly schemaKey: SchemaKey | null
+  readonly schemaIdOrGuid: SchemaIdOrGuid | null
   /** The payload without the schema id prefix. */
   readonly bytes: Buffer
 }
@@ -59,12 +59,12 @@ export async function* readNewestPayloads(
     runtime,
     isolation: 'readCommitted',
     maxWaitMs: FETCH_WAIT_MS,
-    fetchTimeoutMs: MAX_FAILING_MS,
-    maxFailureMs: MAX_FAILING_MS,
+    fetchTimeoutMs: MAX_FAILURE_MS,
+    maxFailureMs: MAX_FAILURE_MS,
     outOfRange: 'continue',
     onChange: () => changeNotifier.notify(),
-    onFailure: (partition, { isPermanent }) => {
-      if (isPermanent) openReaders.delete(partition)
+    onFailure: (partitionReader, { isPermanent }) => {
+      if (isPermanent) openReaders.delete(partitionReader)
       changeNotifier.notify()
     },
   })
@@ -83,7 +83,7 @@ export async function* readNewestPayloads(
       reader.sendFetches()
       const chunk = readChunk(openReaders, options.part)
       if (chunk.length > 0) yield chunk
-      else if (openReaders.size > 0) await changeNotifier.wait(runtime.clock, MAX_FAILING_MS, signal)
+      else if (openReaders.size > 0) await changeNotifier.wait(runtime.clock, MAX_FAILURE_MS, signal)
       signal.throwIfAborted()
     }
   } finally {
@@ -119,7 +119,7 @@ export function payloadsOf(record: RecordView, part: PayloadPart | null): readon
 
 function payloadOf(record: RecordView, part: PayloadPart): RecordPayload | null {
   const schemaPayload = findSchemaPayload(record, part)
-  if (schemaPayload !== null) return { schemaKey: schemaPayload.key, bytes: schemaPayload.bytes }
+  if (schemaPayload !== null) return { schemaIdOrGuid: schemaPayload.key, bytes: schemaPayload.bytes }
   const bytes = part === 'key' ? record.key() : record.value()
-  return bytes === null ? null : { schemaKey: null, bytes }
+  return bytes === null ? null : { schemaIdOrGuid: null, bytes }
 }

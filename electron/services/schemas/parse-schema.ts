@@ -25,8 +25,8 @@ type SchemaSource = Pick<SchemaText, 'type' | 'text'> & {
 }
 
 /**
- * @throws AppError with code `not-found` for a missing reference, or `invalid-input` for an invalid schema; any error
- * of a registry request.
+ * Loads the references of a schema and parses the schema. @throws AppError with code `not-found` for a missing
+ * reference, or `invalid-input` for an invalid schema; any error of a registry request.
  */
 export async function parseSchema(reader: RegistryReader, schema: SchemaSource): Promise<ResolvedSchema> {
   const cachedSchema = resolvedSchemas.get(schema)

@@ -27,7 +27,10 @@ export function findDeclarationOffset(text: string, path: string): number | null
   return null
 }
 
-/** Finds `message NAME`, `oneof NAME` or `TYPE NAME = NUMBER`. */
+/**
+ * Returns the character offset of NAME if the statement is a matching `message NAME`, `oneof NAME` or `TYPE NAME =
+ * NUMBER`. Otherwise returns null.
+ */
 function findInStatement(statement: readonly ProtoToken[], nameOrNumber: string): number | null {
   const [keyword, name] = statement
   if ((keyword?.text === 'message' || keyword?.text === 'oneof') && name?.text === nameOrNumber)

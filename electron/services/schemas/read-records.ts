@@ -2,7 +2,7 @@
 import { type KafkaClient, systemRuntime } from '#broker'
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { DraftImpact } from '#contract/schemas'
@@ -11,13 +11,13 @@ import type { ImpactCounter } from './draft-impact.ts'
 import { readNewestPayloads } from './newest-payloads.ts'
 import type { SubjectTopics } from './subject-topics.ts'
 
-/** Minimum time between two partial results of `readImpact`. */
+/** Minimum time between two partial results of `measureDraftImpact`. */
 const RESULT_INTERVAL_MS = 200
 
 /** Number of records from which a schema is inferred. */
 const SAMPLE_RECORD_COUNT = 200
 
-export interface ReadImpactOptions extends SubjectTopics {
+export interface MeasureImpactOptions extends SubjectTopics {
   readonly client: KafkaClient
   readonly recordCount: number
   readonly signal: AbortSignal
@@ -27,9 +27,9 @@ export interface ReadImpactOptions extends SubjectTopics {
  * Tests a draft schema against the newest records. Yields a partial result several times per second, then the final
  * result.
  */
-export async function* readImpact(
+export async function* measureDraftImpact(
   counter: ImpactCounter,
-  { client, topics, part, versionsByKey, recordCount, signal }: ReadImpactOptions,
+  { client, topics, part, versionsByIdOrGuid, recordCount, signal }: MeasureImpactOptions,
 ): AsyncGenerator<DraftImpact> {
   const { clock } = systemRuntime
   let lastYieldedAtMs = clock.monotonicMs()
@@ -44,7 +44,7 @@ export async function* readImpact(
     })
     for await (const chunk of chunks)
       for (const payload of chunk) {
-        const usesSubject = payload.schemaKey !== null && versionsByKey.has(payload.schemaKey)
+        const usesSubject = payload.schemaIdOrGuid !== null && versionsByIdOrGuid.has(payload.schemaIdOrGuid)
         if (part === null && !usesSubject) continue
         await counter.add(payload)
         if (clock.monotonicMs() - lastYieldedAtMs < RESULT_INTERVAL_MS) continue
@@ -63,9 +63,9 @@ export async function readSampleValues(
   decoders: SchemaDecoders | null,
   options: { readonly client: KafkaClient; readonly topic: string; readonly signal: AbortSignal },
 ): Promise<readonly JsonValue[]> {
-  const decode = async (key: SchemaKey | null, bytes: Buffer): Promise<string | null> => {
-    if (key === null) return bytes.toString('utf8')
-    const decoder = await decoders?.load(key)
+  const decode = async (schemaIdOrGuid: SchemaIdOrGuid | null, bytes: Buffer): Promise<string | null> => {
+    if (schemaIdOrGuid === null) return bytes.toString('utf8')
+    const decoder = await decoders?.load(schemaIdOrGuid)
     return decoder !== undefined && 'codec' in decoder ? decoder.codec.decode(bytes) : null
   }
   const values: JsonValue[] = []
@@ -76,9 +76,9 @@ export async function readSampleValues(
     recordCount: SAMPLE_RECORD_COUNT,
   })
   for await (const chunk of chunks)
-    for (const { schemaKey, bytes } of chunk) {
+    for (const { schemaIdOrGuid, bytes } of chunk) {
       try {
-        const text = await decode(schemaKey, bytes)
+        const text = await decode(schemaIdOrGuid, bytes)
         if (text !== null) values.push(parseExactJson(text))
       } catch (error) {
         // Skip a value that cannot be decoded.

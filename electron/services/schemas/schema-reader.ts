@@ -9,19 +9,19 @@ import { createSchemaCache } from '../schema-decoders.ts'
 import { type CheckedVersion, checkCompatibilityLevels } from './check-draft.ts'
 import { ImpactCounter } from './draft-impact.ts'
 import { compareFields, listFields } from './fields/compare-fields.ts'
+import { inferSchemaText } from './infer-schema.ts'
 import { describeSchemaError } from './locate-problem.ts'
 import { parseSchema, type ResolvedSchema } from './parse-schema.ts'
-import { readImpact, readSampleValues } from './read-records.ts'
+import { measureDraftImpact, readSampleValues } from './read-records.ts'
 import { createReaderCache } from './reader-cache.ts'
-import { schemaFromValues } from './sample-schema.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
 import { searchSubjects } from './search-subjects.ts'
 import { readDetails } from './subject-details.ts'
-import { findSubjectTopics, topicsBySubject } from './subject-topics.ts'
+import { createSubjectTopicLookup, findSubjectTopics } from './subject-topics.ts'
 import { readUsage } from './subject-usage.ts'
 
 type SchemaReader = ImplementsArea<typeof schemasContract.schemas>
-type Check = Awaited<ReturnType<SchemaReader['check']>>
+type DraftCheckResult = Awaited<ReturnType<SchemaReader['check']>>
 
 export function createSchemaReader(clientFor: (address: ClusterAddress) => KafkaClient): SchemaReader {
   const readerFor = createReaderCache()
@@ -29,8 +29,8 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
   return {
     details: async ({ input, ...address }, { signal }) => {
       const reader = readerFor(address)
-      const topicsOf = await topicsBySubject(clientFor(address), input.subjects, signal)
-      return readDetails(input.subjects, { reader, topicsOf, signal })
+      const getTopicsOfSubject = await createSubjectTopicLookup(clientFor(address), input.subjects, signal)
+      return readDetails(input.subjects, { reader, getTopicsOfSubject, signal })
     },
     versions: async ({ input, ...address }, { signal }) =>
       readVersions(readerFor(address), input.subject, signal),
@@ -59,16 +59,16 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
     impact: async function* ({ input, ...address }, { signal }) {
       const reader = readerFor(address)
       const decoders = decodersFor(address)
-      assert(decoders !== null, 'a connection with a reader has a registry')
+      assert(decoders !== null, 'a connection that has a registry reader must have schema decoders')
       const client = clientFor(address)
       const counter = new ImpactCounter(await parseSchema(reader, input.draft), decoders)
       const subjectTopics = await findSubjectTopics(input.subject, { client, reader, signal })
-      yield* readImpact(counter, { ...subjectTopics, client, recordCount: input.recordCount, signal })
+      yield* measureDraftImpact(counter, { ...subjectTopics, client, recordCount: input.recordCount, signal })
     },
     inferSchema: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)
       const values = await readSampleValues(decodersFor(address), { client, topic: input.topic, signal })
-      const text = schemaFromValues(values, { name: input.topic, type: input.type })
+      const text = inferSchemaText(values, { name: input.topic, type: input.type })
       return { type: input.type, text, references: [] }
     },
   }
@@ -93,7 +93,7 @@ async function checkDraft(
   reader: RegistryReader,
   { subject, draft: source }: SchemaCall<'check'>['input'],
   signal: AbortSignal,
-): Promise<Check> {
+): Promise<DraftCheckResult> {
   const versionNumbers = await reader.versionNumbers(subject, { withDeleted: false, signal })
   const versions = await parseVersions(reader, await reader.versions(subject, versionNumbers))
   let draft: ResolvedSchema

@@ -16,11 +16,11 @@ export function createSchemasService(
   access: ClusterAccess,
   thread: ServiceThread<typeof schemasContract>,
 ): Schemas {
-  const withAddress = <Input extends { readonly connectionId: ConnectionId }>(input: Input) => ({
+  const withConnectionSettings = <Input extends { readonly connectionId: ConnectionId }>(input: Input) => ({
     ...access.address(input.connectionId),
     input,
   })
-  const client = async () => (await thread.client()).schemas
+  const getWorkerClient = async () => (await thread.client()).schemas
   const readerFor = createReaderCache()
   return {
     // `list` does not parse schemas, so it does not need the worker thread.
@@ -29,18 +29,23 @@ export function createSchemasService(
       const reader = readerFor(address)
       const [subjects, compatibility] = await Promise.all([
         reader.subjects({ withDeleted, signal }),
-        reader.defaultLevel(signal),
+        reader.globalLevel(signal),
       ])
       return { subjects, compatibility, url: address.schemaRegistry?.url ?? '' }
     },
-    details: async (input, context) => (await client()).details(withAddress(input), context),
-    search: async (input, context) => (await client()).search(withAddress(input), context),
-    versions: async (input, context) => (await client()).versions(withAddress(input), context),
-    compare: async (input, context) => (await client()).compare(withAddress(input), context),
-    usage: async (input, context) => (await client()).usage(withAddress(input), context),
-    check: async (input, context) => (await client()).check(withAddress(input), context),
+    details: async (input, context) =>
+      (await getWorkerClient()).details(withConnectionSettings(input), context),
+    search: async (input, context) =>
+      (await getWorkerClient()).search(withConnectionSettings(input), context),
+    versions: async (input, context) =>
+      (await getWorkerClient()).versions(withConnectionSettings(input), context),
+    compare: async (input, context) =>
+      (await getWorkerClient()).compare(withConnectionSettings(input), context),
+    usage: async (input, context) => (await getWorkerClient()).usage(withConnectionSettings(input), context),
+    check: async (input, context) => (await getWorkerClient()).check(withConnectionSettings(input), context),
     impact: (input, context) =>
-      thread.stream(context, ({ schemas }) => schemas.impact(withAddress(input), context)),
-    inferSchema: async (input, context) => (await client()).inferSchema(withAddress(input), context),
+      thread.stream(context, ({ schemas }) => schemas.impact(withConnectionSettings(input), context)),
+    inferSchema: async (input, context) =>
+      (await getWorkerClient()).inferSchema(withConnectionSettings(input), context),
   }
 }

@@ -1,7 +1,7 @@
 /** The `schema-reader` thread. */
 import { silentLogger } from '#broker/base/logger'
 import { runWorker } from '#broker/cluster/run-worker'
-import { messagePortTransport } from '../../host/message-port-transport.ts'
+import { createMessagePortTransport } from '../../host/message-port-transport.ts'
 import { serveTransport } from '../../host/rpc-server.ts'
 import { ClientCache } from '../client-cache.ts'
 import { createSchemaReader } from './schema-reader.ts'
@@ -10,7 +10,7 @@ import { schemasContract } from './schemas-contract.ts'
 await runWorker(async (_data: null, port) => {
   const clients = new ClientCache('loupe-schemas')
   serveTransport(
-    messagePortTransport(port, (message) => message),
+    createMessagePortTransport(port, (message) => message),
     {
       contract: schemasContract,
       services: { schemas: createSchemaReader((address) => clients.clientFor(address)) },

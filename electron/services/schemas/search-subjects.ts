@@ -33,7 +33,7 @@ export async function searchSubjects(
     if (matchesBySubject.size >= MAX_RESULTS) break
     // Check for the substring first, so that most schemas do not need to be parsed.
     if (matchesBySubject.has(schema.subject) || !schema.text.toLowerCase().includes(searchText)) continue
-    const match = await findField(reader, schema, searchText)
+    const match = await findFieldPath(reader, schema, searchText)
     if (match !== null) matchesBySubject.set(schema.subject, { subject: schema.subject, match })
   }
   return [...matchesBySubject.values()]
@@ -54,7 +54,7 @@ async function findBySchemaId(
  * Returns the path of the first field whose name contains `searchText`. Returns null if there is no such field, or if
  * the schema cannot be parsed.
  */
-async function findField(
+async function findFieldPath(
   reader: RegistryReader,
   schema: Parameters<typeof parseSchema>[1],
   searchText: string,

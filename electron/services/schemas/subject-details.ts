@@ -12,16 +12,19 @@ const MAX_PARALLEL_SUBJECTS = 8
 export interface DetailsContext {
   readonly reader: RegistryReader
   /** Returns the topics of a subject. */
-  readonly topicsOf: (subject: string) => readonly string[]
+  readonly getTopicsOfSubject: (subject: string) => readonly string[]
   readonly signal: AbortSignal
 }
 
-/** @throws AppError with code `not-connected` or `timeout` if the registry does not respond. */
+/**
+ * Reads the details of each subject. @throws AppError with code `not-connected` or `timeout` if the registry does not
+ * respond.
+ */
 export async function readDetails(
   subjects: readonly string[],
   context: DetailsContext,
 ): Promise<SubjectDetails[]> {
-  const defaultLevel = await context.reader.defaultLevel(context.signal)
+  const defaultLevel = await context.reader.globalLevel(context.signal)
   return inParallel(subjects, MAX_PARALLEL_SUBJECTS, async (subject) => {
     const defaultDetails: SubjectDetails = {
       subject,
@@ -31,7 +34,7 @@ export async function readDetails(
       versionCount: 0,
       compatibility: defaultLevel,
       isCompatibilityInherited: true,
-      topics: [...context.topicsOf(subject)],
+      topics: [...context.getTopicsOfSubject(subject)],
       referencedByCount: 0,
       isDeleted: false,
       error: null,
@@ -75,7 +78,7 @@ async function readSubject(
     isCompatibilityInherited: isInherited,
     referencedByCount: referencingIds.length,
     isDeleted,
-    error: await findProblem(reader, latest),
+    error: await findSchemaError(reader, latest),
   }
 }
 
@@ -96,12 +99,12 @@ async function readCompatibilityLevel(
   },
 ): Promise<{ readonly level: CompatibilityLevel; readonly isInherited: boolean }> {
   if (subject.startsWith(':.')) return reader.level(subject, signal)
-  const subjectLevel = await reader.ownLevel(subject, signal)
+  const subjectLevel = await reader.explicitLevel(subject, signal)
   return { level: subjectLevel ?? defaultLevel, isInherited: subjectLevel === null }
 }
 
 /** Returns the reason why a schema or its references cannot be read, or null. */
-async function findProblem(reader: RegistryReader, version: RegisteredVersion): Promise<string | null> {
+async function findSchemaError(reader: RegistryReader, version: RegisteredVersion): Promise<string | null> {
   try {
     await parseSchema(reader, version)
     return null

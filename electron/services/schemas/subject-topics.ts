@@ -1,6 +1,6 @@
 /** Finds the topics that use a subject, for all three subject name strategies. */
 import { type KafkaClient, systemRuntime } from '#broker'
-import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
 import { inParallel } from '../in-parallel.ts'
 import type { RegistryReader } from '../registry-reader.ts'
@@ -21,11 +21,12 @@ export interface SubjectTopics {
   readonly topics: readonly string[]
   /**
    * With TopicNameStrategy, the part of the record that the subject describes: key or value. Null for the other
-   * strategies, which let a topic mix several subjects. Only the schema id then shows which records use this subject.
+   * strategies, which let a topic mix several subjects. With those strategies, only a record's schema id shows whether
+   * the record uses this subject.
    */
   readonly part: PayloadPart | null
   /** The versions of the subject by schema id and by GUID, including deleted versions. */
-  readonly versionsByKey: ReadonlyMap<SchemaKey, number>
+  readonly versionsByIdOrGuid: ReadonlyMap<SchemaIdOrGuid, number>
 }
 
 /**
@@ -41,29 +42,29 @@ export async function findSubjectTopics(
   }: { readonly client: KafkaClient; readonly reader: RegistryReader; readonly signal: AbortSignal },
 ): Promise<SubjectTopics> {
   const versionNumbers = await reader.versionNumbers(subject, { withDeleted: true, signal })
-  const versionsByKey = new Map<SchemaKey, number>()
+  const versionsByIdOrGuid = new Map<SchemaIdOrGuid, number>()
   for (const { id, guid, version } of await reader.versions(subject, versionNumbers))
-    versionsByKey.set(id, version).set(guid ?? id, version)
+    versionsByIdOrGuid.set(id, version).set(guid ?? id, version)
   const part = subject.endsWith('-key') ? 'key' : subject.endsWith('-value') ? 'value' : null
-  const topicsInName = (await topicsBySubject(client, [subject], signal))(subject)
+  const topicsInName = (await createSubjectTopicLookup(client, [subject], signal))(subject)
   if (topicsInName.length > 0 || part !== null || versionNumbers.length === 0)
-    return { topics: topicsInName, part, versionsByKey }
+    return { topics: topicsInName, part, versionsByIdOrGuid }
   const topics = (await getSampledTopics(client))
-    .filter(({ schemaKeys }) => schemaKeys.some((key) => versionsByKey.has(key)))
+    .filter(({ schemaIdsAndGuids }) => schemaIdsAndGuids.some((key) => versionsByIdOrGuid.has(key)))
     .map(({ topic }) => topic)
-  return { topics, part, versionsByKey }
+  return { topics, part, versionsByIdOrGuid }
 }
 
 /**
  * Returns a function that maps a subject to the topic in its name (TopicNameStrategy or TopicRecordNameStrategy), if
  * that topic exists.
  */
-export async function topicsBySubject(
+export async function createSubjectTopicLookup(
   client: KafkaClient,
   subjects: readonly string[],
   signal: AbortSignal,
 ): Promise<(subject: string) => readonly string[]> {
-  const topicNames = [...new Set(subjects.flatMap((subject) => topicOf(subject) ?? []))]
+  const topicNames = [...new Set(subjects.flatMap((subject) => topicNameFromSubject(subject) ?? []))]
   // If the cluster does not respond, the subjects are listed without their topics.
   const topics =
     topicNames.length === 0
@@ -73,7 +74,7 @@ export async function topicsBySubject(
           () => null,
         )
   return (subject) => {
-    const topic = topicOf(subject)
+    const topic = topicNameFromSubject(subject)
     return topic !== null && topics?.get(topic)?.error === null ? [topic] : []
   }
 }
@@ -81,11 +82,14 @@ export async function topicsBySubject(
 /**
  * Extracts the topic name from a subject name such as `orders-value`, `orders-shop.Order` or `:.staging:orders-value`.
  */
-function topicOf(subject: string): string | null {
+function topicNameFromSubject(subject: string): string | null {
   return /^(?::\.[^:]*:)?(.+)-[A-Za-z_][\w.]*$/s.exec(subject)?.[1] ?? null
 }
 
-type SampledTopics = readonly { readonly topic: string; readonly schemaKeys: readonly SchemaKey[] }[]
+type SampledTopics = readonly {
+  readonly topic: string
+  readonly schemaIdsAndGuids: readonly SchemaIdOrGuid[]
+}[]
 
 const sampleCache = new WeakMap<
   KafkaClient,
@@ -96,7 +100,7 @@ function getSampledTopics(client: KafkaClient): Promise<SampledTopics> {
   const atMs = systemRuntime.clock.monotonicMs()
   const cacheEntry = sampleCache.get(client)
   if (cacheEntry !== undefined && atMs - cacheEntry.atMs < SAMPLE_CACHE_TTL_MS) return cacheEntry.sample
-  const sample = readSample(client).catch(() => {
+  const sample = sampleTopics(client).catch(() => {
     sampleCache.delete(client) // failures are not cached, so that the next call retries
     return []
   })
@@ -104,12 +108,12 @@ function getSampledTopics(client: KafkaClient): Promise<SampledTopics> {
   return sample
 }
 
-async function readSample(client: KafkaClient): Promise<SampledTopics> {
+async function sampleTopics(client: KafkaClient): Promise<SampledTopics> {
   const signal = AbortSignal.timeout(SAMPLE_TIMEOUT_MS)
   const metadata = await client.metadata({ fresh: true, signal })
   const topics = [...metadata.topics.keys()].filter((topic) => !topic.startsWith('_')).sort()
   return inParallel(topics.slice(0, MAX_SAMPLED_TOPICS), MAX_PARALLEL_TOPICS, async (topic) => {
-    const schemaKeys = new Set<SchemaKey>()
+    const schemaIdsAndGuids = new Set<SchemaIdOrGuid>()
     const options = {
       client,
       runtime: systemRuntime,
@@ -120,10 +124,11 @@ async function readSample(client: KafkaClient): Promise<SampledTopics> {
     }
     try {
       for await (const payloads of readNewestPayloads(options))
-        for (const { schemaKey } of payloads) if (schemaKey !== null) schemaKeys.add(schemaKey)
+        for (const { schemaIdOrGuid } of payloads)
+          if (schemaIdOrGuid !== null) schemaIdsAndGuids.add(schemaIdOrGuid)
     } catch {
       // Ignore a timeout or an authorization error for one topic, so that the other topics are still returned.
     }
-    return { topic, schemaKeys: [...schemaKeys] }
+    return { topic, schemaIdsAndGuids: [...schemaIdsAndGuids] }
   })
 }

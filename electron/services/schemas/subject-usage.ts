@@ -49,10 +49,10 @@ async function readReferencedBy(
   options: { readonly subject: string; readonly versions: readonly number[]; readonly signal: AbortSignal },
 ): Promise<Usage['referencedBy']> {
   const { subject, versions, signal } = options
-  const idsByVersion = await inParallel(versions, MAX_PARALLEL_REQUESTS, (version) =>
+  const idsPerVersion = await inParallel(versions, MAX_PARALLEL_REQUESTS, (version) =>
     reader.referencingIds(subject, version, signal),
   )
-  const ids = [...new Set(idsByVersion.flat())]
+  const ids = [...new Set(idsPerVersion.flat())]
   const versionsPerId = await inParallel(ids, MAX_PARALLEL_REQUESTS, (id) =>
     nullIfNotFound(reader.client.request(SubjectVersions, { path: `schemas/ids/${id}/versions`, signal })),
   )

@@ -51,24 +51,27 @@ function findReplacement(problem: VersionProblem, { draft, registered }: AvroTex
       ? addDefault(draft, problemNode)
       : restoreField({ draft, registered }, { steps, problemNode })
   if (problem.type === 'MISSING_ENUM_SYMBOLS' && isBackward) {
-    const registeredSymbolsPath = translateAvroPath(`/${steps.join('/')}`, reader, writer)
+    const registeredSymbolsSteps = translateAvroPath(`/${steps.join('/')}`, reader, writer)
     return restoreSymbols(
       draft,
       problemNode,
-      registeredSymbolsPath === null ? null : nodeAt(writer, registeredSymbolsPath),
+      registeredSymbolsSteps === null ? null : nodeAt(writer, registeredSymbolsSteps),
       registered,
     )
   }
   return null
 }
 
-/** Adds a default to a field. If its type has no simple default, makes the field nullable with the default `null`. */
+/**
+ * Adds a default to a field. If the field's type has no zero value (such as `0` or an empty string), makes the field
+ * nullable with the default `null`.
+ */
 function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null {
   const name = stringAt(draft.text, field.children?.get('name'))
   const type = field.children?.get('type')
   const lastChild = [...(field.children?.values() ?? [])].at(-1)
   if (name === null || type === undefined || lastChild === undefined) return null
-  const zeroDefault = simpleDefault(JSON.parse(draft.text.slice(type.start, type.end)))
+  const zeroDefault = zeroValueOf(JSON.parse(draft.text.slice(type.start, type.end)))
   if (zeroDefault !== null)
     return {
       label: `Add a default to ${name}`,
@@ -86,14 +89,14 @@ function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null 
 }
 
 /** Returns the zero value of a type, such as `0` or an empty string. Returns null if the type has no such value. */
-function simpleDefault(type: unknown): { readonly value: unknown } | null {
-  if (Array.isArray(type)) return simpleDefault(type[0])
+function zeroValueOf(type: unknown): { readonly value: unknown } | null {
+  if (Array.isArray(type)) return zeroValueOf(type[0])
   if (typeof type === 'object' && type !== null) {
     const { type: innerType, logicalType, symbols } = type as Readonly<Record<string, unknown>> // a JSON object
     if (innerType === 'enum') return Array.isArray(symbols) ? { value: symbols[0] } : null
     // A decimal is encoded as an unscaled integer, so zero needs one byte.
     if (logicalType === 'decimal') return innerType === 'bytes' ? { value: '\u0000' } : null
-    return logicalType === 'uuid' ? null : simpleDefault(innerType)
+    return logicalType === 'uuid' ? null : zeroValueOf(innerType)
   }
   switch (type) {
     case 'null':
@@ -123,8 +126,8 @@ function restoreField(
   { steps, problemNode }: { readonly steps: readonly string[]; readonly problemNode: JsonNode },
 ): Replacement | null {
   const name = stringAt(registered.text, problemNode.children?.get('name'))
-  const fieldsPath = translateAvroPath(`/${steps.slice(0, -1).join('/')}`, registered, draft)
-  const fields = fieldsPath === null ? null : nodeAt(draft, fieldsPath)
+  const fieldsSteps = translateAvroPath(`/${steps.slice(0, -1).join('/')}`, registered, draft)
+  const fields = fieldsSteps === null ? null : nodeAt(draft, fieldsSteps)
   if (name === null || fields === null || fields.children === null) return null
   const text = registered.text.slice(problemNode.start, problemNode.end)
   return { label: `Keep the field ${name}`, ...appendItem(fields, text) }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { estimateVersions, planSamples, type UnreadRange } from './unread-versions.ts'
 
-const range = (partition: number, from: number, to: number): UnreadRange => ({
+const range = (partition: number, startOffset: number, endOffset: number): UnreadRange => ({
   topic: 'payments',
   partition,
-  from,
-  to,
+  startOffset: startOffset,
+  endOffset,
 })
 
-/** Returns simulated samples. Records use schema version 1 before offset 1,000, and version 2 from that offset. */
+/** Returns simulated samples. Records below offset 1,000 use schema version 1, and all later records use version 2. */
 const simulateSamples = (ranges: readonly UnreadRange[]) =>
   planSamples(ranges).map((sample) => ({ ...sample, version: sample.offset < 1_000 ? 1 : 2 }))
 
@@ -45,7 +45,7 @@ describe('the schema versions of unread records', () => {
     expect(estimateVersions({ ranges, lagRecords: 5_000 }, samples)).toEqual([{ version: 2, records: 5_000 }])
   })
 
-  it('are empty if no record uses the subject', () => {
+  it('are an empty list if no record uses a schema of the subject', () => {
     const ranges = [range(0, 0, 10)]
     const samples = planSamples(ranges).map((sample) => ({ ...sample, version: null }))
     expect(estimateVersions({ ranges, lagRecords: 10 }, samples)).toEqual([])

@@ -3,12 +3,12 @@
 /** Maximum total number of sampled records. All consumer groups of a subject share this limit. */
 const MAX_SAMPLES = 96
 
-/** The offsets from `from` (inclusive) to `to` (exclusive). */
+/** The unread offsets of a partition, from `startOffset` (inclusive) to `endOffset` (exclusive). */
 export interface UnreadRange {
   readonly topic: string
   readonly partition: number
-  readonly from: number
-  readonly to: number
+  readonly startOffset: number
+  readonly endOffset: number
 }
 
 export interface Sample {
@@ -21,8 +21,8 @@ export interface Sample {
 
 /**
  * Returns the offsets to sample. They are evenly spaced in each partition, because the schema version usually increases
- * with the offset. All groups share the same samples. If there are too many partitions, only those with the highest lag
- * are sampled.
+ * with the offset. All consumer groups use the same samples. If there are too many partitions, only those with the
+ * highest lag are sampled.
  */
 export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sample, 'version'>[] {
   const rangeByPartition = new Map<string, UnreadRange>()
@@ -31,20 +31,20 @@ export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sampl
     const mergedRange = rangeByPartition.get(key) ?? range
     rangeByPartition.set(key, {
       ...range,
-      from: Math.min(mergedRange.from, range.from),
-      to: Math.max(mergedRange.to, range.to),
+      startOffset: Math.min(mergedRange.startOffset, range.startOffset),
+      endOffset: Math.max(mergedRange.endOffset, range.endOffset),
     })
   }
   const largestRanges = [...rangeByPartition.values()]
-    .sort((a, b) => b.to - b.from - (a.to - a.from))
+    .sort((a, b) => b.endOffset - b.startOffset - (a.endOffset - a.startOffset))
     .slice(0, MAX_SAMPLES)
   const countPerPartition = Math.floor(MAX_SAMPLES / Math.max(1, largestRanges.length))
-  return largestRanges.flatMap(({ topic, partition, from, to }) => {
-    const count = Math.min(countPerPartition, to - from)
+  return largestRanges.flatMap(({ topic, partition, startOffset, endOffset }) => {
+    const count = Math.min(countPerPartition, endOffset - startOffset)
     return Array.from({ length: count }, (_, index) => ({
       topic,
       partition,
-      offset: from + Math.floor((index * (to - from)) / count),
+      offset: startOffset + Math.floor((index * (endOffset - startOffset)) / count),
     }))
   })
 }
@@ -59,13 +59,13 @@ export function estimateVersions(
   samples: readonly Sample[],
 ): { version: number; records: number }[] {
   const offsetCountByVersion = new Map<number | null, number>()
-  for (const { topic, partition, from, to } of ranges) {
+  for (const { topic, partition, startOffset, endOffset } of ranges) {
     const partitionSamples = samples
       .filter((sample) => sample.topic === topic && sample.partition === partition)
       .toSorted((a, b) => a.offset - b.offset)
     for (const [index, { offset, version }] of partitionSamples.entries()) {
-      const start = Math.max(from, index === 0 ? from : offset)
-      const end = Math.min(to, partitionSamples[index + 1]?.offset ?? to)
+      const start = Math.max(startOffset, index === 0 ? startOffset : offset)
+      const end = Math.min(endOffset, partitionSamples[index + 1]?.offset ?? endOffset)
       if (end > start)
         offsetCountByVersion.set(version, (offsetCountByVersion.get(version) ?? 0) + end - start)
     }

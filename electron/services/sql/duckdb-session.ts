@@ -75,7 +75,7 @@ export class DuckDbSession {
     }
   }
 
-  /** Returns the rows of a statement as strings. */
+  /** Runs a statement and returns its rows, with every value converted to a string. */
   queryAsStrings(sql: string, signal: AbortSignal): Promise<string[][]> {
     return this.withConnection(signal, async (connection) =>
       (await connection.runAndReadAll(sql)).getRows().map((row) => row.map(String)),

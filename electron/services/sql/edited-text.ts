@@ -29,6 +29,6 @@ export function editText(source: EditedText, edits: readonly SqlSpan[]): EditedT
 }
 
 /** Converts a UTF-8 byte offset to a character offset in `text`. DuckDB reports positions in bytes. */
-export function byteToCharOffset(text: string, position: number): number {
-  return Buffer.from(text).toString('utf8', 0, position).length
+export function byteToCharOffset(text: string, byteOffset: number): number {
+  return Buffer.from(text).toString('utf8', 0, byteOffset).length
 }

@@ -18,7 +18,7 @@ import type {
 } from '#contract/sql'
 import type { SqlSpan } from '#contract/sql-text'
 import type { ClusterAddress } from '../cluster-access.ts'
-import type { Demand, ParsedStatement } from './parse-statement.ts'
+import type { ParsedStatement, ScanRequirements } from './parse-statement.ts'
 
 export interface SqlLimits {
   /** DuckDB's memory limit. If a query needs more memory, DuckDB spills to disk. */
@@ -46,12 +46,12 @@ export interface TopicSource {
   readonly address: ClusterAddress
   readonly topic: string
   readonly formats: PayloadFormats
-  readonly demand: Demand
+  readonly requirements: ScanRequirements
   readonly mayBeCompacted: boolean
   readonly sizeBytes: number | null
 }
 
-/** A `kafka.*` table. */
+/** The columns and rows of a built-in `kafka.*` table. */
 export interface RowSource {
   readonly columns: Readonly<Record<string, string>>
   readonly rows: readonly (readonly unknown[])[]
@@ -75,13 +75,13 @@ export interface StoredResult {
   readonly rowCount: number
 }
 
-const method = <Input, Output>(doc: string) =>
+const defineMethod = <Input, Output>(doc: string) =>
   query({ doc, input: z.custom<Input>(), output: z.custom<Output>(), errors: [] })
 
 export const engineContract = {
   engine: {
-    parse: method<SqlStatement, ParsedStatement>('Returns the tables and files that a statement uses.'),
-    explain: method<{ folder: string; source: TopicSource }, TopicScan>(
+    parse: defineMethod<SqlStatement, ParsedStatement>('Returns the tables and files that a statement uses.'),
+    explain: defineMethod<{ folder: string; source: TopicSource }, TopicScan>(
       'Same as sql.explain, for one topic.',
     ),
     run: stream({
@@ -91,10 +91,12 @@ export const engineContract = {
       maxUnread: 1,
       errors: [],
     }),
-    rows: method<StoredResult & { offset: number }, SqlRow[]>('Same as sql.rows.'),
-    export: method<StoredResult & { format: SqlExportFormat; filePath: string }, null>('Same as sql.export.'),
-    columns: method<TopicSource, SqlColumn[]>('Same as sql.columns.'),
-    functions: method<null, SqlFunction[]>('Same as sql.functions.'),
-    deleteSnapshots: method<{ folder: string }, null>('Same as sql.deleteSnapshots.'),
+    rows: defineMethod<StoredResult & { offset: number }, SqlRow[]>('Same as sql.rows.'),
+    export: defineMethod<StoredResult & { format: SqlExportFormat; filePath: string }, null>(
+      'Same as sql.export.',
+    ),
+    columns: defineMethod<TopicSource, SqlColumn[]>('Same as sql.columns.'),
+    functions: defineMethod<null, SqlFunction[]>('Same as sql.functions.'),
+    deleteSnapshots: defineMethod<{ folder: string }, null>('Same as sql.deleteSnapshots.'),
   },
 } as const

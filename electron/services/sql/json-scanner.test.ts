@@ -32,9 +32,9 @@ describe('JsonScanner', () => {
         (json, position, replacement) => {
           const mutationIndex = position % (json.length + 1)
           const text = `{"a":${json.slice(0, mutationIndex)}${replacement}${json.slice(mutationIndex + 1)}}`
-          const expectParse = expect(() => JSON.parse(text))
-          if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null) expectParse.toThrow()
-          else expectParse.not.toThrow()
+          const parseAssertion = expect(() => JSON.parse(text))
+          if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null) parseAssertion.toThrow()
+          else parseAssertion.not.toThrow()
         },
       ),
       { seed: 1, numRuns: 1_000 },

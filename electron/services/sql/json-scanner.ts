@@ -2,7 +2,14 @@
  * Validates JSON values and infers their types (`Shape`). It reads bytes and creates no objects, so it is fast enough
  * to infer column types from all records instead of a sample. Unlike `JSON.parse`, it does not round numbers.
  */
-import { DOUBLE_DIGITS, findOrAddField, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import {
+  DOUBLE_DIGITS,
+  findOrAddField,
+  getOrCreateItemShape,
+  Kind,
+  MAX_TYPED_DEPTH,
+  type Shape,
+} from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
 
 const QUOTE = 0x22
@@ -23,17 +30,17 @@ const INVALID = -1
 const MAX_DEPTH = 200
 /**
  * As a fast path, a regular expression recognizes values that already fit the inferred types. The scanner builds it
- * after scanning this many values, and rebuilds it whenever the count doubles.
+ * after scanning this many values, and rebuilds it whenever the number of scanned values doubles.
  */
 const SCANS_BEFORE_FIRST_PATTERN = 256
 /** Larger values skip the fast-path regular expression, whose backtracking would need too much memory. */
 const MAX_FAST_PATH_BYTES = 64 * 1024
 const MAX_TIME_LENGTH = 35
-const NUMBER = /^-?(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
-const TIME =
+const NUMBER_PATTERN = /^-?(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
+const TIME_PATTERN =
   /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])([T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.(\d{1,9}))?(?:Z|([+-][01]\d:[0-5]\d))?)?$/
 /** Matches a JSON escape sequence. It excludes unpaired surrogates, because DuckDB rejects them. */
-const ESCAPE =
+const ESCAPE_PATTERN =
   /^\\(?:["\\/bfnrt]|u[dD][89abAB][\da-fA-F]{2}\\u[dD][c-fC-F][\da-fA-F]{2}|u(?![dD][89a-fA-F])[\da-fA-F]{4})/
 const MAX_ESCAPE_LENGTH = 12
 
@@ -43,14 +50,14 @@ export class JsonScanner {
    * The fast-path regular expression. An outdated pattern is safe: inferred types only become wider, so a value that
    * matches still fits them.
    */
-  #pattern: RegExp | null = null
+  #fastPathPattern: RegExp | null = null
   #scanCount = 0
   #nextPatternAtScanCount = SCANS_BEFORE_FIRST_PATTERN
   #bytes: Buffer = Buffer.alloc(0)
   /** The start and end positions of numbers that must be quoted, so that DuckDB does not round them. */
   #quotePositions: number[] = []
   #hasLineBreaks = false
-  #isValid: boolean | null = null
+  #cachedIsValidJson: boolean | null = null
 
   constructor(shape: Shape) {
     this.#shape = shape
@@ -61,20 +68,21 @@ export class JsonScanner {
    * around numbers that DuckDB would round. Returns null if the bytes are not a JSON object.
    */
   scan(bytes: Buffer): Buffer | null {
-    if (bytes.length <= MAX_FAST_PATH_BYTES && this.#pattern?.test(bytes.toString('latin1'))) return bytes
+    if (bytes.length <= MAX_FAST_PATH_BYTES && this.#fastPathPattern?.test(bytes.toString('latin1')))
+      return bytes
     this.#scanCount += 1
     if (this.#scanCount === this.#nextPatternAtScanCount) {
-      this.#pattern = shapePattern(this.#shape)
+      this.#fastPathPattern = shapePattern(this.#shape)
       this.#nextPatternAtScanCount *= 2
     }
     this.#bytes = bytes
     if (this.#quotePositions.length > 0) this.#quotePositions = []
     this.#hasLineBreaks = false
-    this.#isValid = null
-    const start = this.#skipSpace(0)
+    this.#cachedIsValidJson = null
+    const start = this.#skipWhitespace(0)
     if (bytes[start] !== OPEN_OBJECT) return null
     const end = this.#scanObject(start, this.#shape, 0)
-    if (end === INVALID || this.#skipSpace(end) !== bytes.length) return null
+    if (end === INVALID || this.#skipWhitespace(end) !== bytes.length) return null
     if (this.#quotePositions.length === 0 && !this.#hasLineBreaks) return bytes
     const segments = [0, ...this.#quotePositions].map((from, index) =>
       bytes.toString('latin1', from, this.#quotePositions[index]),
@@ -87,21 +95,21 @@ export class JsonScanner {
    * invalid input cannot affect the types. Type changes are rare, so few values are parsed twice.
    */
   #isValidJson(): boolean {
-    if (this.#isValid !== null) return this.#isValid
+    if (this.#cachedIsValidJson !== null) return this.#cachedIsValidJson
     try {
       JSON.parse(this.#bytes.toString())
-      this.#isValid = true
+      this.#cachedIsValidJson = true
     } catch {
-      this.#isValid = false
+      this.#cachedIsValidJson = false
     }
-    return this.#isValid
+    return this.#cachedIsValidJson
   }
 
   #addKinds(shape: Shape | null, kinds: number): void {
     if (shape !== null && (shape.kinds & kinds) !== kinds && this.#isValidJson()) shape.kinds |= kinds
   }
 
-  #skipSpace(start: number): number {
+  #skipWhitespace(start: number): number {
     const bytes = this.#bytes
     let position = start
     for (; position < bytes.length; position++) {
@@ -116,9 +124,9 @@ export class JsonScanner {
   #scanValue(start: number, shape: Shape | null, depth: number): number {
     const byte = this.#bytes[start] ?? 0
     if (byte === QUOTE) {
-      const end = stringEnd(this.#bytes, start)
+      const end = findStringEnd(this.#bytes, start)
       if (end !== INVALID && shape !== null && !(shape.kinds & Kind.text))
-        this.#addText(shape, start + 1, end - 1)
+        this.#addString(shape, start + 1, end - 1)
       return end
     }
     if (byte === MINUS || isDigit(byte)) return this.#scanNumber(start, shape)
@@ -134,10 +142,10 @@ export class JsonScanner {
   #scanObject(start: number, shape: Shape | null, depth: number): number {
     const bytes = this.#bytes
     this.#addKinds(shape, Kind.object)
-    let position = this.#skipSpace(start + 1)
+    let position = this.#skipWhitespace(start + 1)
     if (bytes[position] === CLOSE_OBJECT) return position + 1
     for (let index = 0; bytes[position] === QUOTE; index++) {
-      const keyEnd = stringEnd(bytes, position)
+      const keyEnd = findStringEnd(bytes, position)
       if (keyEnd === INVALID) break
       // Try the field at the same index first, because most records have their fields in the same order.
       let field = shape?.fields[index] ?? null
@@ -148,19 +156,19 @@ export class JsonScanner {
       )
         field =
           shape === null || depth >= MAX_TYPED_DEPTH ? null : this.#findOrAddField(shape, position, keyEnd)
-      position = this.#skipSpace(keyEnd)
+      position = this.#skipWhitespace(keyEnd)
       if (bytes[position] !== COLON) break
-      position = this.#scanValue(this.#skipSpace(position + 1), field, depth + 1)
+      position = this.#scanValue(this.#skipWhitespace(position + 1), field, depth + 1)
       if (position === INVALID) break
-      position = this.#skipSpace(position)
+      position = this.#skipWhitespace(position)
       if (bytes[position] !== COMMA) return bytes[position] === CLOSE_OBJECT ? position + 1 : INVALID
-      position = this.#skipSpace(position + 1)
+      position = this.#skipWhitespace(position + 1)
     }
     return INVALID
   }
 
   #findOrAddField(shape: Shape, start: number, end: number): Shape | null {
-    if (shape.hint === 'map') return itemsOf(shape)
+    if (shape.hint === 'map') return getOrCreateItemShape(shape)
     const name = String(JSON.parse(this.#bytes.toString('utf8', start, end)))
     return (
       shape.fields.find((field) => field.name === name) ??
@@ -170,24 +178,24 @@ export class JsonScanner {
 
   #scanArray(start: number, shape: Shape | null, depth: number): number {
     this.#addKinds(shape, Kind.list)
-    const items = shape === null || depth >= MAX_TYPED_DEPTH ? null : itemsOf(shape)
-    let position = this.#skipSpace(start + 1)
+    const itemShape = shape === null || depth >= MAX_TYPED_DEPTH ? null : getOrCreateItemShape(shape)
+    let position = this.#skipWhitespace(start + 1)
     if (this.#bytes[position] === CLOSE_ARRAY) return position + 1
     for (;;) {
-      position = this.#scanValue(position, items, depth + 1)
+      position = this.#scanValue(position, itemShape, depth + 1)
       if (position === INVALID) return INVALID
-      position = this.#skipSpace(position)
+      position = this.#skipWhitespace(position)
       if (this.#bytes[position] !== COMMA)
         return this.#bytes[position] === CLOSE_ARRAY ? position + 1 : INVALID
-      position = this.#skipSpace(position + 1)
+      position = this.#skipWhitespace(position + 1)
     }
   }
 
   #scanNumber(start: number, shape: Shape | null): number {
     const bytes = this.#bytes
     const digitsStart = bytes[start] === MINUS ? start + 1 : start
-    const integerEnd = digitsEnd(bytes, digitsStart)
-    let end = bytes[integerEnd] === DECIMAL_POINT ? digitsEnd(bytes, integerEnd + 1) : integerEnd
+    const integerEnd = findDigitsEnd(bytes, digitsStart)
+    let end = bytes[integerEnd] === DECIMAL_POINT ? findDigitsEnd(bytes, integerEnd + 1) : integerEnd
     if (
       integerEnd === digitsStart ||
       end === integerEnd + 1 ||
@@ -200,7 +208,7 @@ export class JsonScanner {
       if (shape !== null) widenPrecision(shape, integerEnd - digitsStart, end - integerEnd - 1)
       return end
     }
-    if (hasExponent) end = digitsEnd(bytes, end + 2)
+    if (hasExponent) end = findDigitsEnd(bytes, end + 2)
     const kinds = this.#addNumber(shape, bytes.toString('latin1', start, end))
     if (kinds & Kind.exact && !(kinds & Kind.integer)) this.#quotePositions.push(start, end)
     return kinds === 0 ? INVALID : end
@@ -208,7 +216,7 @@ export class JsonScanner {
 
   /** Widens `shape` to fit the number. Returns the `Kind` flags of the number, or 0 if the text is not a number. */
   #addNumber(shape: Shape | null, text: string): number {
-    const [, integerDigits, fraction = '', exponent = ''] = NUMBER.exec(text) ?? []
+    const [, integerDigits, fraction = '', exponent = ''] = NUMBER_PATTERN.exec(text) ?? []
     if (integerDigits === undefined) return 0
     let kinds: number = Kind.fraction
     if (fraction === '' && exponent === '')
@@ -220,9 +228,9 @@ export class JsonScanner {
     return kinds
   }
 
-  #addText(shape: Shape, start: number, end: number): void {
+  #addString(shape: Shape, start: number, end: number): void {
     const text = end - start > MAX_TIME_LENGTH ? '' : this.#bytes.toString('latin1', start, end)
-    if (shape.hint !== 'number') this.#addKinds(shape, timeKinds(text))
+    if (shape.hint !== 'number') this.#addKinds(shape, inferStringKinds(text))
     else if (/^(NaN|-?Infinity)$/.test(text)) this.#addKinds(shape, Kind.fraction)
     else if (this.#addNumber(shape, text) === 0) this.#addKinds(shape, Kind.text)
   }
@@ -245,8 +253,8 @@ function significantDigits(number: string): string {
   return digits.slice(0, end).replace(/^0+/, '')
 }
 
-function timeKinds(text: string): number {
-  const match = TIME.exec(text)
+function inferStringKinds(text: string): number {
+  const match = TIME_PATTERN.exec(text)
   if (match === null) return Kind.text
   const [, year = '', month, day = '', time, fraction = '', utcOffset] = match
   if (
@@ -259,7 +267,7 @@ function timeKinds(text: string): number {
   return (fraction.length > 6 ? Kind.nanoseconds : Kind.timestamp) | (isZoned ? Kind.zoned : 0)
 }
 
-function stringEnd(bytes: Buffer, start: number): number {
+function findStringEnd(bytes: Buffer, start: number): number {
   const { length } = bytes
   for (let position = start + 1; position < length; position++) {
     const byte = bytes[position] ?? 0
@@ -267,7 +275,7 @@ function stringEnd(bytes: Buffer, start: number): number {
     if (byte === QUOTE) return position + 1
     if (byte < SPACE) break
     if (byte !== BACKSLASH) continue
-    const sequence = ESCAPE.exec(bytes.toString('latin1', position, position + MAX_ESCAPE_LENGTH))
+    const sequence = ESCAPE_PATTERN.exec(bytes.toString('latin1', position, position + MAX_ESCAPE_LENGTH))
     if (sequence === null) break
     position += sequence[0].length - 1
   }
@@ -278,7 +286,7 @@ function isDigit(byte: number): boolean {
   return byte >= ZERO && byte <= ZERO + 9
 }
 
-function digitsEnd(bytes: Buffer, start: number): number {
+function findDigitsEnd(bytes: Buffer, start: number): number {
   let position = start
   while (isDigit(bytes[position] ?? 0)) position++
   return position

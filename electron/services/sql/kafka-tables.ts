@@ -3,7 +3,7 @@
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { metricDefinitionOf } from '#contract/metric-catalog'
+import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { ConnectionId } from '#contract/values'
 import { inParallel } from '../in-parallel.ts'
 
@@ -11,7 +11,7 @@ export interface TableContext extends CallContext {
   readonly services: Omit<AppServices, 'sql'>
   readonly connectionId: ConnectionId
   readonly nowMs: number
-  /** Adds a warning about missing rows to the result. */
+  /** Adds a warning to the query result, for example about missing rows. */
   readonly addWarning: (text: string) => void
 }
 
@@ -80,7 +80,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       error: 'VARCHAR',
     },
     readRows: async (context) =>
-      readRowsPerResource(context, await topicNames(context), async (name) => {
+      readRowsPerResource(context, await listTopicNames(context), async (name) => {
         const { partitions } = await context.services.topics.get(
           { connectionId: context.connectionId, name },
           context,
@@ -111,7 +111,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     readRows: async (context) => {
       const { services, connectionId } = context
       const { brokers } = await services.brokers.summary({ connectionId }, context)
-      const topicRows = await readRowsPerResource(context, await topicNames(context), async (name) =>
+      const topicRows = await readRowsPerResource(context, await listTopicNames(context), async (name) =>
         (await services.topics.configs({ connectionId, name }, context)).map((entry) => [
           'topic',
           name,
@@ -257,7 +257,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
   {
     name: 'metrics',
     description:
-      'The samples of the Metrics page in the last 24 hours. The item column holds a topic, group or API name.',
+      'The metric samples that the Metrics page shows, for the last 24 hours. The column "item" holds a topic, group or API name.',
     columns: {
       time: 'TIMESTAMP',
       metric: 'VARCHAR',
@@ -279,7 +279,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
         node || null,
         item || null,
         value,
-        metricDefinitionOf(metric)?.unit,
+        resolveMetricDefinition(metric)?.unit,
       ])
     },
   },
@@ -309,7 +309,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
         ])
       addWarning(
         listing.state === 'denied'
-          ? 'The user of the connection is not allowed to list ACLs.'
+          ? 'The user of this connection is not authorized to list ACLs.'
           : 'The cluster has no authorizer.',
       )
       return []
@@ -346,7 +346,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
   },
 ]
 
-async function topicNames({ services, connectionId, signal }: TableContext): Promise<string[]> {
+async function listTopicNames({ services, connectionId, signal }: TableContext): Promise<string[]> {
   return (await services.topics.list({ connectionId }, { signal })).map(({ name }) => name)
 }
 
@@ -375,17 +375,17 @@ async function readRowsPerResource(
   names: readonly string[],
   readRows: (name: string) => Promise<Rows>,
 ): Promise<Rows> {
-  const failures: string[] = []
+  const errorMessages: string[] = []
   const rows = await inParallel(names, MAX_PARALLEL_REQUESTS, (name) =>
     readRows(name).catch((error: unknown) => {
       if (context.signal.aborted || !(error instanceof AppError)) throw error
-      failures.push(error.message)
+      errorMessages.push(error.message)
       return []
     }),
   )
-  if (failures.length > 0)
+  if (errorMessages.length > 0)
     context.addWarning(
-      `The rows for ${failures.length} of ${names.length} resources are missing. ${failures[0]}`,
+      `The rows for ${errorMessages.length} of ${names.length} resources are missing. ${errorMessages[0]}`,
     )
   return rows.flat()
 }

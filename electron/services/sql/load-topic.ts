@@ -7,29 +7,29 @@ import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/
 import { quoteStringLiteral } from '#contract/sql-text'
 import type { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
-import { declareSubject } from './declare-schema.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'
-import type { Demand } from './parse-statement.ts'
-import { planScan, type ScanPlan, type TopicAccess } from './plan-scan.ts'
-import { countOffsets, newestOffsets, readRanges } from './read-ranges.ts'
-import { RecordLines } from './record-lines.ts'
+import type { ScanRequirements } from './parse-statement.ts'
+import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
+import { countOffsets, newestOffsetRanges, readRanges } from './read-ranges.ts'
+import { RecordLineWriter } from './record-line-writer.ts'
+import { addSubjectFields } from './schema-fields.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import {
+  buildReadNdjsonSql,
   columnsOf,
   contentWarnings,
   emptyContent,
-  selectLinesSql,
   type TopicContent,
 } from './topic-content.ts'
 
 const SAMPLE_RECORD_COUNT = 200
-/** A snapshot is rebuilt when it reaches this many files, because many small files are slow. */
+/** A snapshot is rebuilt when it reaches this many files, because queries over many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
 const PROGRESS_INTERVAL_RECORDS = 1_000
 
-export interface TopicReader extends TopicAccess {
+export interface TopicReader extends TopicReadContext {
   readonly source: TopicSource
   readonly schemas: SchemaDecoders | null
   readonly masker: Masker | null
@@ -58,22 +58,23 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   const { source, topic, scope } = options
   const snapshot = options.snapshots.find(source.key)
   if (scope === 'snapshot' && snapshot !== null)
-    return { ...snapshotTable(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
-  const plan = await planScan(options, source.demand)
+    return { ...tableFromSnapshot(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
+  const plan = await planScan(options, source.requirements)
   const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORD_COUNT
-  const { base, recordCount } = chooseReadStrategy(source, plan, snapshot)
-  const needsValues = source.demand.fields?.length !== 0
-  const readsWholeTopic = recordCount >= countOffsets(plan.log) && plan.keys === null && needsValues
-  const canSaveSnapshot = options.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isLimitedToNewest
-  if (canSaveSnapshot && (base !== null || readsWholeTopic))
-    return snapshotTable(topic, await refreshSnapshot(options, plan.log, base))
+  const { reusedSnapshot, recordCount } = chooseReadStrategy(source, plan, snapshot)
+  const needsValues = source.requirements.fields?.length !== 0
+  const readsWholeTopic = recordCount >= countOffsets(plan.logRanges) && plan.keys === null && needsValues
+  const canSaveSnapshot =
+    options.limits.snapshotBytes > 0 && countOffsets(plan.logRanges) > 0 && !isLimitedToNewest
+  if (canSaveSnapshot && (reusedSnapshot !== null || readsWholeTopic))
+    return tableFromSnapshot(topic, await refreshSnapshot(options, plan.logRanges, reusedSnapshot))
 
   // The selected records may lack some fields, so also infer columns from the newest records.
-  const sample = needsValues ? await sampleContent(options, plan.log) : emptyContent()
+  const sample = needsValues ? await sampleContent(options, plan.logRanges) : emptyContent()
   const content = { ...emptyContent(), shape: sample.shape }
-  const ranges = isLimitedToNewest ? newestOffsets(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
+  const ranges = isLimitedToNewest ? newestOffsetRanges(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
   const files = await readToFiles(options, {
-    ...source.demand,
+    ...source.requirements,
     ranges,
     content,
     keys: plan.keys,
@@ -85,7 +86,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
       ]
     : []
   return {
-    select: selectFiles(files),
+    select: buildReadParquetSql(files),
     files,
     columnNames: columnsOf(content).map(({ name }) => name),
     notes: [...truncationNotes, ...plan.notes, ...contentWarnings(topic, content)],
@@ -94,31 +95,34 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
 
 /**
  * Chooses whether to refresh the snapshot or to scan the topic directly. If the snapshot is reusable, picks the
- * strategy that reads fewer records. `base` is the snapshot to refresh, or null for a direct scan.
+ * strategy that reads fewer records. `reusedSnapshot` is the snapshot to refresh, or null for a direct scan.
  */
 export function chooseReadStrategy(
   source: TopicSource,
   plan: ScanPlan,
   snapshot: Snapshot | null,
-): { readonly base: Snapshot | null; readonly recordCount: number } {
+): { readonly reusedSnapshot: Snapshot | null; readonly recordCount: number } {
   const directScan = {
-    base: null,
-    recordCount: Math.min(countOffsets(plan.ranges), source.demand.limit ?? Number.POSITIVE_INFINITY),
+    reusedSnapshot: null,
+    recordCount: Math.min(countOffsets(plan.ranges), source.requirements.limit ?? Number.POSITIVE_INFINITY),
   }
   // Do not reuse a snapshot that may be outdated: compaction may have removed records, or a missing schema may have
   // become available.
   if (snapshot === null || source.mayBeCompacted || snapshot.content.undecodedCount > 0) return directScan
-  const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.log[partition]?.to ?? -1))
-  const recordCount = countOffsets(rangesAfterSnapshot(plan.log, snapshot))
+  const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.logRanges[partition]?.to ?? -1))
+  const recordCount = countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot))
   return wasLogTruncated ||
     snapshot.files.length >= MAX_SNAPSHOT_FILES ||
     recordCount > directScan.recordCount
     ? directScan
-    : { base: snapshot, recordCount }
+    : { reusedSnapshot: snapshot, recordCount }
 }
 
-export function rangesAfterSnapshot(log: readonly OffsetRange[], snapshot: Snapshot | null): OffsetRange[] {
-  return log.map((range) => ({
+export function rangesAfterSnapshot(
+  logRanges: readonly OffsetRange[],
+  snapshot: Snapshot | null,
+): OffsetRange[] {
+  return logRanges.map((range) => ({
     ...range,
     from: Math.max(range.from, snapshot?.log[range.partition]?.to ?? 0),
   }))
@@ -128,63 +132,76 @@ export function rangesAfterSnapshot(log: readonly OffsetRange[], snapshot: Snaps
  * Infers the columns from the newest records. If these records have no values, uses the registered schema of the topic
  * instead.
  */
-export async function sampleContent(reader: TopicReader, log: readonly OffsetRange[]): Promise<TopicContent> {
+export async function sampleContent(
+  reader: TopicReader,
+  logRanges: readonly OffsetRange[],
+): Promise<TopicContent> {
   const content = emptyContent()
-  const lines = new RecordLines({ ...reader, content, keys: null, needsValues: true, write: () => {} })
+  const lineWriter = new RecordLineWriter({
+    ...reader,
+    content,
+    keys: null,
+    needsValues: true,
+    write: () => {},
+  })
   await readRanges({
     ...reader,
-    ranges: newestOffsets(log, Math.max(SAMPLE_RECORD_COUNT, 2 * log.length)),
-    visit: (record, partition) => lines.add(record, partition),
+    ranges: newestOffsetRanges(logRanges, Math.max(SAMPLE_RECORD_COUNT, 2 * logRanges.length)),
+    visit: (record, partition) => lineWriter.add(record, partition),
   })
   if (content.shape.fields.length + content.textCount === 0 && reader.schemas !== null)
-    await declareSubject(content.shape, `${reader.topic}-value`, reader.schemas)
+    await addSubjectFields(content.shape, `${reader.topic}-value`, reader.schemas)
   return content
 }
 
 async function refreshSnapshot(
   options: LoadTopicOptions,
-  log: readonly OffsetRange[],
-  base: Snapshot | null,
+  logRanges: readonly OffsetRange[],
+  reusedSnapshot: Snapshot | null,
 ): Promise<Snapshot> {
   const takenAtMs = systemRuntime.clock.nowMs()
-  const content = base === null ? emptyContent() : structuredClone(base.content)
-  const ranges = rangesAfterSnapshot(log, base)
-  const isUpToDate = base !== null && countOffsets(ranges) === 0
+  const content = reusedSnapshot === null ? emptyContent() : structuredClone(reusedSnapshot.content)
+  const ranges = rangesAfterSnapshot(logRanges, reusedSnapshot)
+  const isUpToDate = reusedSnapshot !== null && countOffsets(ranges) === 0
   const files = isUpToDate ? [] : await readToFiles(options, { ranges, content, keys: null, fields: null })
   // All files of a snapshot must have the same columns.
-  if (base !== null && JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(base.content)))
-    return refreshSnapshot(options, log, null)
+  if (
+    reusedSnapshot !== null &&
+    JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(reusedSnapshot.content))
+  )
+    return refreshSnapshot(options, logRanges, null)
   return options.snapshots.save(
     options.source.key,
-    { takenAtMs, log, content, files: base?.files ?? [] },
+    { takenAtMs, log: logRanges, content, files: reusedSnapshot?.files ?? [] },
     files,
   )
 }
 
-function snapshotTable(topic: string, snapshot: Snapshot): LoadedTable {
+function tableFromSnapshot(topic: string, snapshot: Snapshot): LoadedTable {
   const files = snapshot.files.map((file) => file.path)
   // Retention may have deleted records since the first file was written.
   const logStartOffsets = snapshot.log.map(({ from }) => from)
-  const filter = logStartOffsets.some((from) => from > 0)
+  const whereClause = logStartOffsets.some((from) => from > 0)
     ? ` WHERE _offset >= [${logStartOffsets.join(', ')}][_partition + 1]`
     : ''
   return {
-    select: selectFiles(files) + filter,
+    select: buildReadParquetSql(files) + whereClause,
     files,
     columnNames: columnsOf(snapshot.content).map(({ name }) => name),
     notes: contentWarnings(topic, snapshot.content),
   }
 }
 
-function selectFiles(files: readonly string[]): string {
+function buildReadParquetSql(files: readonly string[]): string {
   return `FROM read_parquet([${files.map(quoteStringLiteral).join(', ')}], hive_partitioning = false)`
 }
 
-interface ReadToFilesOptions extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Demand, 'fields' | 'limit'> {
+interface ReadToFilesOptions
+  extends Pick<ScanPlan, 'ranges' | 'keys'>,
+    Pick<ScanRequirements, 'fields' | 'limit'> {
   readonly content: TopicContent
   /**
-   * If true, the table gets the `_value` column even if none of these records needs it. That column holds values that
-   * are not JSON objects.
+   * If true, the table always has the `_value` column, which holds values that are not JSON objects.
    */
   readonly hasText?: boolean
 }
@@ -192,20 +209,20 @@ interface ReadToFilesOptions extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Dem
 async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOptions): Promise<string[]> {
   const { topic, totals } = options
   const { content, fields } = readOptions
-  const report = progressReporter(
+  const report = createProgressReporter(
     options,
     Math.min(countOffsets(readOptions.ranges), readOptions.limit ?? Number.POSITIVE_INFINITY),
   )
-  const writer = new ParquetWriter({
+  const parquetWriter = new ParquetWriter({
     ...options,
     buildSelectSql: (part) =>
-      selectLinesSql(readOptions.hasText ? { ...content, textCount: 1 } : content, part, fields),
+      buildReadNdjsonSql(readOptions.hasText ? { ...content, textCount: 1 } : content, part, fields),
   })
-  const lines = new RecordLines({
+  const lineWriter = new RecordLineWriter({
     ...options,
     ...readOptions,
     needsValues: fields?.length !== 0,
-    write: (bytes, lineCount) => writer.write(bytes, lineCount),
+    write: (bytes, lineCount) => parquetWriter.write(bytes, lineCount),
   })
   let doneRecords = 0
   try {
@@ -214,7 +231,7 @@ async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOp
       ranges: readOptions.ranges,
       maxRecords: readOptions.limit,
       visit: (record, partition) => {
-        const pendingSchemaLoad = lines.add(record, partition)
+        const pendingSchemaLoad = lineWriter.add(record, partition)
         if (pendingSchemaLoad !== null) return pendingSchemaLoad
         if (doneRecords % PROGRESS_INTERVAL_RECORDS === 0) report(doneRecords)
         doneRecords += 1
@@ -223,16 +240,16 @@ async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOp
         return null
       },
     })
-    lines.flush()
+    lineWriter.flush()
     totals.readRecords += doneRecords
     options.report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
-    return await writer.finish()
+    return await parquetWriter.finish()
   } finally {
-    await writer.close()
+    await parquetWriter.close()
   }
 }
 
-function progressReporter(
+function createProgressReporter(
   { topic, report }: LoadTopicOptions,
   totalRecords: number,
 ): (doneRecords: number) => void {

@@ -1,7 +1,7 @@
 /**
- * Converts lines of JSON to Parquet files. The lines are split into files, called parts. DuckDB converts up to two
- * parts while the next one is being written. Any later record can change an inferred column type, so the parts stay on
- * disk. If a type changes, they are converted again.
+ * Converts lines of JSON to Parquet files. The lines are first written to temporary JSON files, called parts. DuckDB
+ * converts up to two parts while the next one is being written. Any later record can change an inferred column type, so
+ * the parts stay on disk. If a type changes, the parts are converted again.
  */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
@@ -32,9 +32,9 @@ interface Part {
   readonly file: string
   sizeBytes: number
   lineCount: number
-  maxLineBytes: number
+  lineSizeLimitBytes: number
   /** The SELECT statement of the last successful conversion, or null if the part has not been converted. */
-  select: string | null
+  selectSql: string | null
 }
 
 interface WriterOptions {
@@ -43,7 +43,7 @@ interface WriterOptions {
   readonly limits: SqlLimits
   readonly signal: AbortSignal
   /** Returns the SELECT statement that reads a part with the currently inferred column types. */
-  readonly buildSelectSql: (part: Pick<Part, 'file' | 'maxLineBytes'>) => string
+  readonly buildSelectSql: (part: Pick<Part, 'file' | 'lineSizeLimitBytes'>) => string
 }
 
 export class ParquetWriter {
@@ -51,7 +51,10 @@ export class ParquetWriter {
   readonly #closeController = new AbortController()
   readonly #parts: Part[] = []
   #currentPart: Part | null = null
-  /** The most recently queued conversions. A new conversion starts when the oldest of these conversions has ended. */
+  /**
+   * Limits concurrency. Holds the last `PARALLEL_CONVERSIONS` queued conversions. A new conversion removes the oldest
+   * one from the array and waits for it to finish.
+   */
   readonly #conversions: Promise<unknown>[] = Array.from({ length: PARALLEL_CONVERSIONS }, () =>
     Promise.resolve(),
   )
@@ -70,7 +73,7 @@ export class ParquetWriter {
     fs.appendFileSync(part.file, bytes)
     part.sizeBytes += bytes.length
     part.lineCount += lineCount
-    part.maxLineBytes = Math.max(part.maxLineBytes, bytes.length)
+    part.lineSizeLimitBytes = Math.max(part.lineSizeLimitBytes, bytes.length)
     if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#totalBytes * MIN_PART_FRACTION)) return
     this.#queueConversion(part)
   }
@@ -101,23 +104,23 @@ export class ParquetWriter {
 
   #startPart(): Part {
     const file = path.join(this.#options.workFolder, randomUUID())
-    this.#currentPart = { file, sizeBytes: 0, lineCount: 0, maxLineBytes: MIB, select: null }
+    this.#currentPart = { file, sizeBytes: 0, lineCount: 0, lineSizeLimitBytes: MIB, selectSql: null }
     this.#parts.push(this.#currentPart)
     return this.#currentPart
   }
 
   async #convert(part: Part): Promise<void> {
     const { session, buildSelectSql, signal } = this.#options
-    const select = buildSelectSql(part)
-    if (select === part.select) return
+    const selectSql = buildSelectSql(part)
+    if (selectSql === part.selectSql) return
     const rowsPerRowGroup = Math.min(
       MAX_ROW_GROUP_ROWS,
       1 + Math.floor((ROW_GROUP_BYTES * part.lineCount) / (part.sizeBytes + 1)),
     )
     await session.queryAsStrings(
-      `COPY (${select}) TO ${quoteStringLiteral(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${rowsPerRowGroup})`,
+      `COPY (${selectSql}) TO ${quoteStringLiteral(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${rowsPerRowGroup})`,
       AbortSignal.any([signal, this.#closeController.signal]),
     )
-    part.select = select
+    part.selectSql = selectSql
   }
 }

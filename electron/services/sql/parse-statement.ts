@@ -1,7 +1,13 @@
 /** Parses a statement with DuckDB, and finds the tables and files that it reads. */
 import { AppError } from '#contract/errors'
 import type { SqlStatement } from '#contract/sql'
-import { quoteStringLiteral, type SqlSpan, sqlParameters, sqlStatements, sqlTokens } from '#contract/sql-text'
+import {
+  findSqlParameters,
+  quoteStringLiteral,
+  type SqlSpan,
+  splitSqlStatements,
+  tokenizeSql,
+} from '#contract/sql-text'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
@@ -23,15 +29,15 @@ export interface TableReference {
   readonly end: number
   readonly hasAlias: boolean
   /** True if the table name is written in single quotes. */
-  readonly isString: boolean
-  readonly demand: Demand
+  readonly isSingleQuoted: boolean
+  readonly requirements: ScanRequirements
 }
 
 /**
  * Describes which records and fields of a topic a statement needs, so that filters can be pushed down to the scan.
  * Timestamps are in ms.
  */
-export interface Demand {
+export interface ScanRequirements {
   readonly conditions: readonly Condition<string>[]
   readonly limit?: number | undefined
   /** The lower-case names of the value fields that the statement might use. Null for all fields. */
@@ -53,7 +59,7 @@ interface SerializedStatement {
   readonly statements?: readonly { readonly node: SyntaxNode }[]
 }
 
-interface Parser {
+interface ParseContext {
   readonly session: DuckDbSession
   readonly signal: AbortSignal
 }
@@ -63,12 +69,12 @@ interface Parser {
  * unless it is enclosed in single quotes.
  */
 export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' | 'parameters'>): EditedText {
-  const [statement, secondStatement] = sqlStatements(text)
+  const [statement, secondStatement] = splitSqlStatements(text)
   if (statement === undefined)
     throw new AppError('invalid-input', 'The query is empty. Write a SELECT statement.')
   if (secondStatement !== undefined) throw errorAt(secondStatement.start, 'Run one statement at a time.')
   if (text.includes('\0')) throw errorAt(text.indexOf('\0'), 'The query contains a NUL character.')
-  const edits = sqlParameters(statement.text).map((parameterSpan) => {
+  const edits = findSqlParameters(statement.text).map((parameterSpan) => {
     const value = Object.hasOwn(parameters, parameterSpan.text) ? parameters[parameterSpan.text] : undefined
     if (value === undefined)
       throw errorAt(
@@ -88,9 +94,9 @@ export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' |
 }
 
 /** @throws AppError with code `invalid-input` for a syntax error, and for any statement other than SELECT. */
-export async function parseStatement(statement: EditedText, parser: Parser): Promise<ParsedStatement> {
+export async function parseStatement(statement: EditedText, context: ParseContext): Promise<ParsedStatement> {
   const { text } = statement
-  const serializedStatement = await serialize(text, parser)
+  const serializedStatement = await parseToSyntaxTree(text, context)
   if (serializedStatement.error_type === 'parser') {
     // DuckDB reports the position in code points, so convert it to a string index.
     const offset = Array.from(text)
@@ -105,10 +111,10 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
       statement.originalOffset(0),
       /\bpivot\b/i.test(text)
         ? "PIVOT needs an explicit list of values, for example ON city IN ('Gent', 'Wien')."
-        : 'Only SELECT, DESCRIBE and SUMMARIZE can run. To write a result, export it or produce it to a topic.',
+        : 'Only SELECT, DESCRIBE and SUMMARIZE can run. To save a result, export it or produce it to a topic.',
     )
-  checkSources(root, statement)
-  const tokens = sqlTokens(text)
+  rejectUnsupportedSources(root, statement)
+  const tokens = tokenizeSql(text)
   const spanOf = (node: SyntaxNode, tokenCount: number) => {
     const start = byteToCharOffset(text, node.query_location ?? 0)
     return { start, end: tokens.filter(({ end }) => end > start)[tokenCount - 1]?.end ?? start }
@@ -119,13 +125,13 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
     const span = spanOf(node, 2 * names.length - 1)
     // Skip duplicates: the parser copies some expressions, such as the operand of CASE.
     if (tables.some(({ start }) => start === span.start)) continue
-    const demand = await analyzeDemand(node, { root, statement }, parser)
+    const requirements = await analyzeScanRequirements(node, { root, statement }, context)
     const hasAlias =
       Boolean(node.alias) ||
       /^(describe|desc|summarize|show|table)$/i.test(
         tokens.findLast(({ end }) => end <= span.start)?.text ?? '',
       )
-    tables.push({ names, ...span, hasAlias, isString: text[span.start] === "'", demand })
+    tables.push({ names, ...span, hasAlias, isSingleQuoted: text[span.start] === "'", requirements })
   }
   const files = allNodes(root)
     .flatMap((node) =>
@@ -140,36 +146,37 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
   return { tables, files }
 }
 
-async function analyzeDemand(
+async function analyzeScanRequirements(
   table: SyntaxNode,
   { root, statement }: { readonly root: SyntaxNode; readonly statement: EditedText },
-  parser: Parser,
-): Promise<Demand> {
+  context: ParseContext,
+): Promise<ScanRequirements> {
   const conditions: Condition<string>[] = []
   for (const condition of findPushdownConditions(root, table))
-    conditions.push(...(await evaluateOperands(condition, parser)))
+    conditions.push(...(await evaluateOperands(condition, context)))
   const limit = findPushdownLimit(root, table)
   const location = conditions.at(-1)?.location ?? limit?.node.query_location
   return {
     conditions,
-    limit: limit && (await areAllScalarFunctions(limit.functions, parser)) ? limit.count : undefined,
+    limit: limit && (await areAllScalarFunctions(limit.functionNames, context)) ? limit.count : undefined,
     fields: usedValueFields(root),
     textOffset: location && statement.originalOffset(byteToCharOffset(statement.text, location)),
   }
 }
 
 /** Caches the names of scalar functions, because `duckdb_functions()` is slow. */
-const scalarFunctions = new WeakMap<DuckDbSession, readonly string[]>()
+const scalarFunctionNamesBySession = new WeakMap<DuckDbSession, readonly string[]>()
 
 async function areAllScalarFunctions(
   names: readonly string[],
-  { session, signal }: Parser,
+  { session, signal }: ParseContext,
 ): Promise<boolean> {
   if (names.length === 0) return true
   const query =
     "SELECT function_name FROM duckdb_functions() GROUP BY 1 HAVING bool_and(function_type = 'scalar')"
-  const scalarNames = scalarFunctions.get(session) ?? (await session.queryAsStrings(query, signal)).flat()
-  scalarFunctions.set(session, scalarNames)
+  const scalarNames =
+    scalarFunctionNamesBySession.get(session) ?? (await session.queryAsStrings(query, signal)).flat()
+  scalarFunctionNamesBySession.set(session, scalarNames)
   return names.every((name) => scalarNames.includes(name))
 }
 
@@ -180,7 +187,7 @@ async function areAllScalarFunctions(
 const ALLOWED_TABLE_FUNCTIONS =
   /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i
 
-function checkSources(root: SyntaxNode, statement: EditedText): void {
+function rejectUnsupportedSources(root: SyntaxNode, statement: EditedText): void {
   for (const node of allNodes(root)) {
     const errorAtNode = (message: string) =>
       errorAt(statement.originalOffset(byteToCharOffset(statement.text, node.query_location ?? 0)), message)
@@ -191,7 +198,10 @@ function checkSources(root: SyntaxNode, statement: EditedText): void {
   }
 }
 
-async function serialize(text: string, { session, signal }: Parser): Promise<SerializedStatement> {
+async function parseToSyntaxTree(
+  text: string,
+  { session, signal }: ParseContext,
+): Promise<SerializedStatement> {
   const rows = await session.queryAsStrings(`SELECT json_serialize_sql(${quoteStringLiteral(text)})`, signal)
   // DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round.
   const json = (rows[0]?.[0] ?? '{}').replace(/"query_location":\d{20}/g, '"query_location":0')
@@ -212,10 +222,10 @@ const OPERAND_CAST_BY_COLUMN: Readonly<Record<string, string>> = {
 /** Evaluates operands such as `now() - INTERVAL 1 HOUR`. Returns an empty list if the evaluation fails. */
 async function evaluateOperands(
   condition: Condition<SyntaxNode>,
-  parser: Parser,
+  context: ParseContext,
 ): Promise<Condition<string>[]> {
-  const { session, signal } = parser
-  const template = (await serialize('SELECT 1', parser)).statements?.[0]?.node
+  const { session, signal } = context
+  const template = (await parseToSyntaxTree('SELECT 1', context)).statements?.[0]?.node
   const values: string[] = []
   try {
     for (const operand of condition.values) {

@@ -7,8 +7,8 @@ import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/messages'
 import { type KeySample, locateKey } from '../key-partition.ts'
 import { MASK } from '../masker.ts'
-import type { Demand } from './parse-statement.ts'
-import { countOffsets, MAX_FAILING_MS, readRanges } from './read-ranges.ts'
+import type { ScanRequirements } from './parse-statement.ts'
+import { countOffsets, MAX_FAILURE_MS, readRanges } from './read-ranges.ts'
 import type { Condition } from './syntax-tree.ts'
 
 /** Number of keys to sample at both ends of each partition, to detect the partitioner. */
@@ -26,7 +26,7 @@ const MAX_LATE_MINUTES = 5
  */
 const TIMESTAMP_SAMPLE_COUNT = 100
 
-export interface TopicAccess {
+export interface TopicReadContext {
   readonly client: KafkaClient
   readonly topic: string
   readonly formats: PayloadFormats
@@ -35,7 +35,7 @@ export interface TopicAccess {
 
 export interface ScanPlan {
   /** The full offset range of each partition. */
-  readonly log: readonly OffsetRange[]
+  readonly logRanges: readonly OffsetRange[]
   readonly ranges: readonly OffsetRange[]
   readonly keys: readonly string[] | null
   /** Assumptions that the plan makes. If there are none, the plan covers all matching records. */
@@ -47,19 +47,22 @@ export interface ScanPlan {
  * available.
  */
 export async function planScan(
-  access: TopicAccess,
-  { conditions }: Pick<Demand, 'conditions'>,
+  context: TopicReadContext,
+  { conditions }: Pick<ScanRequirements, 'conditions'>,
 ): Promise<ScanPlan> {
-  const conditionsOn = (column: string) => conditions.filter((condition) => condition.column === column)
-  const log = await listOffsetRanges(access, { type: 'earliest' })
-  const timestampBounds = boundsOf(conditionsOn('_timestamp'))
+  const conditionsForColumn = (column: string) =>
+    conditions.filter((condition) => condition.column === column)
+  const logRanges = await listOffsetRanges(context, { type: 'earliest' })
+  const timestampBounds = computeBounds(conditionsForColumn('_timestamp'))
   const timestampMs = timestampBounds.from - 1
-  const offsetBounds = boundsOf(conditionsOn('_offset'))
-  const partitionBounds = boundsOf(conditionsOn('_partition'))
-  const ranges = (timestampMs > 0 ? await listOffsetRanges(access, { type: 'timestamp', timestampMs }) : log)
+  const offsetBounds = computeBounds(conditionsForColumn('_offset'))
+  const partitionBounds = computeBounds(conditionsForColumn('_partition'))
+  const ranges = (
+    timestampMs > 0 ? await listOffsetRanges(context, { type: 'timestamp', timestampMs }) : logRanges
+  )
     .filter(({ partition }) => partition >= partitionBounds.from && partition < partitionBounds.to)
     .filter(({ partition }) =>
-      conditionsOn('_partition').every(
+      conditionsForColumn('_partition').every(
         ({ operator, values }) => operator !== 'in' || values.includes(String(partition)),
       ),
     )
@@ -68,10 +71,10 @@ export async function planScan(
       from: Math.max(from, offsetBounds.from),
       to: Math.min(to, offsetBounds.to),
     }))
-  const keys = conditionsOn('_key').find(({ operator }) => operator === 'in')?.values ?? null
-  return skipOtherPartitions(
-    access,
-    await skipNewerRecords(access, { log, ranges, keys, notes: [] }, timestampBounds.to),
+  const keys = conditionsForColumn('_key').find(({ operator }) => operator === 'in')?.values ?? null
+  return skipPartitionsWithoutKeys(
+    context,
+    await skipNewerRecords(context, { logRanges, ranges, keys, notes: [] }, timestampBounds.to),
   )
 }
 
@@ -80,10 +83,14 @@ export async function planScan(
  * the last record before a time. Therefore, later offsets are skipped only if all their sampled timestamps are after
  * `untilMs`.
  */
-async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: number): Promise<ScanPlan> {
+async function skipNewerRecords(
+  context: TopicReadContext,
+  plan: ScanPlan,
+  untilMs: number,
+): Promise<ScanPlan> {
   if (!Number.isSafeInteger(untilMs) || countOffsets(plan.ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
   const timestampMs = Math.max(0, untilMs) + MAX_LATE_MINUTES * 60_000
-  const newerRanges = await listOffsetRanges(access, { type: 'timestamp', timestampMs })
+  const newerRanges = await listOffsetRanges(context, { type: 'timestamp', timestampMs })
   const cutoffOffsetOf = ({ partition, from, to }: OffsetRange) =>
     Math.min(to, Math.max(from, newerRanges[partition]?.from ?? to))
   const skippedRanges = plan.ranges.map((range) => ({ ...range, from: cutoffOffsetOf(range) }))
@@ -91,7 +98,7 @@ async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: nu
   let isOrdered = true
   for (const fraction of [0, 0.5, 1]) {
     await readRanges({
-      ...access,
+      ...context,
       ranges: skippedRanges.map(({ partition, from, to }) => {
         const start = from + Math.floor(fraction * Math.max(0, to - from - TIMESTAMP_SAMPLE_COUNT))
         return { partition, from: start, to: Math.min(to, start + TIMESTAMP_SAMPLE_COUNT) }
@@ -107,18 +114,18 @@ async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: nu
     ...plan,
     ranges: plan.ranges.map((range) => ({ ...range, to: cutoffOffsetOf(range) })),
     notes: [
-      `The query read ${access.topic} only up to ${MAX_LATE_MINUTES} minutes past the time range, so it can miss records that arrived later. Write _timestamp::TIMESTAMP in the upper bound to read them too.`,
+      `The query read ${context.topic} only up to ${MAX_LATE_MINUTES} minutes past the time range, so it can miss records that arrived later. To include those records, use _timestamp::TIMESTAMP in the upper bound.`,
     ],
   }
 }
 
-async function skipOtherPartitions(access: TopicAccess, plan: ScanPlan): Promise<ScanPlan> {
-  const { log, ranges, keys } = plan
-  if (access.formats.key !== 'auto') return plan // the partitioner hashes the key's bytes, which can differ from its decoded text
+async function skipPartitionsWithoutKeys(context: TopicReadContext, plan: ScanPlan): Promise<ScanPlan> {
+  const { logRanges, ranges, keys } = plan
+  if (context.formats.key !== 'auto') return plan // the partitioner hashes the key's bytes, which can differ from its decoded text
   if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
   if (keys.some((key) => key.includes(MASK))) return plan // different keys can look the same after masking
-  const samples = await sampleKeys(access, log)
-  const keyLocations = keys.map((key) => locateKey({ key, partitioner: null, samples }, log.length))
+  const samples = await sampleKeys(context, logRanges)
+  const keyLocations = keys.map((key) => locateKey({ key, partitioner: null, samples }, logRanges.length))
   const partitioner = keyLocations[0]?.partitioner ?? null
   if (partitioner === null) return plan
   return {
@@ -128,12 +135,15 @@ async function skipOtherPartitions(access: TopicAccess, plan: ScanPlan): Promise
     ),
     notes: [
       ...plan.notes,
-      `Only the partition of each key was read, because the oldest and newest keys of ${access.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
+      `Only the partition of each key was read, because the oldest and newest keys of ${context.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
     ],
   }
 }
 
-function boundsOf(conditions: readonly Condition<string>[]): { readonly from: number; readonly to: number } {
+function computeBounds(conditions: readonly Condition<string>[]): {
+  readonly from: number
+  readonly to: number
+} {
   let from = 0
   let to = Number.POSITIVE_INFINITY
   for (const { operator, values } of conditions) {
@@ -145,10 +155,10 @@ function boundsOf(conditions: readonly Condition<string>[]): { readonly from: nu
 }
 
 async function listOffsetRanges(
-  { client, topic, signal }: TopicAccess,
+  { client, topic, signal }: TopicReadContext,
   start: RangeStart,
 ): Promise<readonly OffsetRange[]> {
-  const options = { signal, timeoutMs: MAX_FAILING_MS }
+  const options = { signal, timeoutMs: MAX_FAILURE_MS }
   const topicMetadata = (await client.metadata({ topics: [topic], fresh: true, ...options })).topics.get(
     topic,
   )
@@ -178,20 +188,23 @@ async function listOffsetRanges(
  * Samples the oldest and newest keys of each partition. Returns no samples if a key is not text or occurs in two
  * partitions, for example after partitions were added.
  */
-async function sampleKeys(access: TopicAccess, log: readonly OffsetRange[]): Promise<KeySample[]> {
+async function sampleKeys(
+  context: TopicReadContext,
+  logRanges: readonly OffsetRange[],
+): Promise<KeySample[]> {
   const partitionByKey = new Map<string, number>()
   let isUsable = true
-  const oldestRanges = log.map((range) => ({
+  const oldestRanges = logRanges.map((range) => ({
     ...range,
     to: Math.min(range.to, range.from + KEY_SAMPLE_COUNT),
   }))
-  const newestRanges = log.map((range) => ({
+  const newestRanges = logRanges.map((range) => ({
     ...range,
     from: Math.max(range.from, range.to - KEY_SAMPLE_COUNT),
   }))
   for (const ranges of [oldestRanges, newestRanges]) {
     await readRanges({
-      ...access,
+      ...context,
       ranges,
       visit: (record, partition) => {
         const key = record.key()?.toString()

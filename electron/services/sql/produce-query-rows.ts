@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
 import type { SqlRow } from '#contract/sql'
-import { rowJson } from '#contract/sql-text'
-import { asAppErrors } from '../cluster-access.ts'
+import { formatRowAsJson } from '#contract/sql-text'
+import { withAppErrors } from '../cluster-access.ts'
 import type { JobContext } from '../job-runner.ts'
 import type { StoredResult } from './engine-contract.ts'
 
@@ -28,7 +28,7 @@ export async function produceQueryRows(
     return producer.send({
       topic,
       key: key === null ? null : Buffer.from(key),
-      value: Buffer.from(rowJson(valueColumns, row.filter(isValueColumn))),
+      value: Buffer.from(formatRowAsJson(valueColumns, row.filter(isValueColumn))),
     })
   }
   let producedCount = 0
@@ -37,7 +37,7 @@ export async function produceQueryRows(
     while (producedCount < rowCount && !signal.aborted) {
       if (pendingRows.length === 0) pendingRows = [...(await readRows(producedCount))]
       const batch = pendingRows.splice(0, BATCH_ROWS)
-      await asAppErrors(`Producing to ${topic} after ${producedCount} records`, () =>
+      await withAppErrors(`Producing to ${topic} after ${producedCount} records`, () =>
         Promise.all(batch.map(send)),
       )
       producedCount += batch.length

@@ -1,4 +1,7 @@
-/** Saved queries and data files. They are ordinary files, so other tools can change them. */
+/**
+ * Lists, reads and writes saved queries, and lists data files. Both kinds are ordinary files, so other tools can change
+ * them.
+ */
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { inParallel } from '../in-parallel.ts'
@@ -8,8 +11,8 @@ const MAX_QUERY_BYTES = 400_000
 const PARALLEL_READS = 8
 
 /**
- * Returns the sorted relative paths of the files that match `pattern`, with `/` as the separator. Creates the folder if
- * it is missing, so that the user can find it.
+ * Returns the sorted relative paths of the files that match `pattern`, with `/` as the separator. Creates a missing
+ * folder, so that the user can put files in it.
  */
 export async function listFiles(folder: string, pattern: RegExp): Promise<string[]> {
   await fs.mkdir(folder, { recursive: true, mode: 0o700 })

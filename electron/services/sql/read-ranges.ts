@@ -9,9 +9,9 @@ import { AppError } from '#contract/errors'
 import { toAppError } from '../cluster-access.ts'
 
 const FETCH_WAIT_MS = 100
-export const MAX_FAILING_MS = 10_000
+export const MAX_FAILURE_MS = 10_000
 /** The read yields to the event loop after this many records, so that it can be cancelled. */
-const SLICE_RECORDS = 2_000
+const RECORDS_PER_YIELD = 2_000
 /** Maximum number of partitions that are read at the same time. This limits the memory for fetched records. */
 const MAX_OPEN_PARTITIONS = 32
 
@@ -48,8 +48,8 @@ export async function readRanges({
     isolation: 'readCommitted',
     outOfRange: 'continue',
     maxWaitMs: FETCH_WAIT_MS,
-    maxFailureMs: MAX_FAILING_MS,
-    fetchTimeoutMs: MAX_FAILING_MS,
+    maxFailureMs: MAX_FAILURE_MS,
+    fetchTimeoutMs: MAX_FAILURE_MS,
     onChange: () => changeNotifier.notify(),
     onFailure: ({ partition }, { error, isPermanent }) => {
       if (!isPermanent) return
@@ -73,7 +73,7 @@ export async function readRanges({
         ({ hasBufferedBatches, isAtEnd }) => hasBufferedBatches || isAtEnd,
       )
       if (readyReader === undefined) {
-        await changeNotifier.wait(systemRuntime.clock, MAX_FAILING_MS, signal)
+        await changeNotifier.wait(systemRuntime.clock, MAX_FAILURE_MS, signal)
         continue
       }
       let pendingVisit: Promise<unknown> | null = null
@@ -81,7 +81,7 @@ export async function readRanges({
         pendingVisit = visit(record, readyReader.partition)
         if (pendingVisit !== null) return 'again'
         recordCount += 1
-        return recordCount < maxRecords && recordCount % SLICE_RECORDS !== 0
+        return recordCount < maxRecords && recordCount % RECORDS_PER_YIELD !== 0
       })
       if (readyReader.isAtEnd) {
         openReaders.delete(readyReader)
@@ -99,10 +99,10 @@ export function countOffsets(ranges: readonly OffsetRange[]): number {
 }
 
 /**
- * Returns the last `count` offsets, divided evenly among the partitions. If a partition has too few offsets, the other
- * partitions make up the difference.
+ * Returns ranges that cover the last `count` offsets, divided evenly among the partitions. If a partition has too few
+ * offsets, the other partitions make up the difference.
  */
-export function newestOffsets(ranges: readonly OffsetRange[], count: number): OffsetRange[] {
+export function newestOffsetRanges(ranges: readonly OffsetRange[], count: number): OffsetRange[] {
   let remainingCount = count
   return ranges
     .toSorted((a, b) => a.to - a.from - (b.to - b.from))

@@ -5,46 +5,46 @@ import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/sql
 import { ConnectionId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
-import type { Demand, ParsedStatement, TableReference } from './parse-statement.ts'
+import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
 
-export const DATA_FILE = /\.(parquet|csv|tsv|json|jsonl|ndjson)(\.(gz|zst))?$/i
+export const DATA_FILE_PATTERN = /\.(parquet|csv|tsv|json|jsonl|ndjson)(\.(gz|zst))?$/i
 
 export interface TopicTable {
   readonly connectionId: ConnectionId
   readonly topic: string
   readonly topicId: string | null
-  readonly demand: Demand
+  readonly requirements: ScanRequirements
 }
 type Table = TopicTable | { readonly connectionId: ConnectionId; readonly state: KafkaTable }
 
-interface Resolver extends CallContext, Pick<TableContext, 'services' | 'connectionId'> {
+interface ResolveContext extends CallContext, Pick<TableContext, 'services' | 'connectionId'> {
   readonly statement: EditedText
   readonly filesFolder: string
 }
 
 /**
- * Returns the tables by view name, and the text edits that replace each table name with a temporary view or a file
- * path.
+ * Assigns a temporary view name to each table. Returns the tables by view name, and the text edits that replace each
+ * table name with its view name or file path.
  * @throws AppError with code `invalid-input` for an unknown table.
  */
 export async function resolveTables(
   parsed: ParsedStatement,
-  resolver: Resolver,
+  context: ResolveContext,
 ): Promise<{ readonly tables: ReadonlyMap<string, Table>; readonly edits: readonly SqlSpan[] }> {
   // Paths need no check here, because DuckDB enforces `allowed_directories`.
   const toPathLiteral = (file: string) =>
-    quoteStringLiteral(file.includes('://') ? file : path.resolve(resolver.filesFolder, file))
+    quoteStringLiteral(file.includes('://') ? file : path.resolve(context.filesFolder, file))
   const edits = parsed.files.map((file) => ({ ...file, text: toPathLiteral(file.text) }))
   const tables = new Map<string, Table>()
   for (const tableReference of parsed.tables) {
     const { start, end } = tableReference
     const name = tableReference.names.at(-1) ?? ''
-    if (tableReference.isString && (DATA_FILE.test(name) || name.includes('/'))) {
+    if (tableReference.isSingleQuoted && (DATA_FILE_PATTERN.test(name) || name.includes('/'))) {
       edits.push({ start, end, text: toPathLiteral(name) })
       continue
     }
-    const table = await findTable(tableReference, resolver)
+    const table = await findTable(tableReference, context)
     const existingView = [...tables].find(([, knownTable]) => tableKey(knownTable) === tableKey(table))?.[0]
     const view = existingView ?? `loupe_table_${tables.size}`
     // All references to a topic share one scan, so the conditions of a single reference cannot be pushed down.
@@ -52,7 +52,7 @@ export async function resolveTables(
       view,
       existingView === undefined
         ? table
-        : { ...table, demand: { conditions: [], fields: tableReference.demand.fields } },
+        : { ...table, requirements: { conditions: [], fields: tableReference.requirements.fields } },
     )
     edits.push({
       start,
@@ -67,23 +67,29 @@ function tableKey(table: Table): string {
   return `${table.connectionId} ${'state' in table ? `kafka ${table.state.name}` : table.topic}`
 }
 
-async function findTable(tableReference: TableReference, resolver: Resolver): Promise<Table> {
-  const { services } = resolver
-  const [first = '', ...rest] = tableReference.names
+async function findTable(tableReference: TableReference, context: ResolveContext): Promise<Table> {
+  const { services } = context
+  const [firstNamePart = '', ...rest] = tableReference.names
   const connections =
     rest.length === 0 || findKafkaTable(tableReference.names) !== undefined
       ? []
-      : await services.connections.list({}, resolver)
-  const namedConnection = findByName(connections, first) ?? connections.find(({ id }) => id === first)
-  const connectionId = ConnectionId.parse(namedConnection?.id ?? resolver.connectionId)
+      : await services.connections.list({}, context)
+  const namedConnection =
+    findByName(connections, firstNamePart) ?? connections.find(({ id }) => id === firstNamePart)
+  const connectionId = ConnectionId.parse(namedConnection?.id ?? context.connectionId)
   const names = namedConnection === undefined ? tableReference.names : rest
   const state = findKafkaTable(names)
   if (state !== undefined) return { connectionId, state }
   const name = names.join('.')
-  const topics = await services.topics.list({ connectionId }, resolver)
+  const topics = await services.topics.list({ connectionId }, context)
   const topic = findByName(topics, name)
   if (topic !== undefined)
-    return { connectionId, topic: topic.name, topicId: topic.topicId, demand: tableReference.demand }
+    return {
+      connectionId,
+      topic: topic.name,
+      topicId: topic.topicId,
+      requirements: tableReference.requirements,
+    }
   const tableNames = [
     ...topics.map((candidate) => candidate.name),
     ...KAFKA_TABLES.map((candidate) => `kafka.${candidate.name}`),
@@ -92,13 +98,13 @@ async function findTable(tableReference: TableReference, resolver: Resolver): Pr
     suggestName(name, tableNames) ||
     (namedConnection === undefined
       ? suggestName(
-          first,
+          firstNamePart,
           connections.map((candidate) => candidate.name),
         )
       : '')
   throw errorAt(
-    resolver.statement.originalOffset(tableReference.start),
-    `The ${first === 'kafka' ? 'table' : 'topic'} ${name} does not exist.${suggestion}`,
+    context.statement.originalOffset(tableReference.start),
+    `The ${firstNamePart === 'kafka' ? 'table' : 'topic'} ${name} does not exist.${suggestion}`,
   )
 }
 

@@ -30,7 +30,7 @@ it('deletes the least recently used snapshot, and ignores a damaged snapshot', (
   expect(store.find('used')).toBeNull()
 })
 
-it('deletes old results, and keeps pinned results even after a restart', () => {
+it('deletes old query results, and keeps pinned results even after a restart', () => {
   const history = new RunHistory(folder, silentLogger)
   fs.mkdirSync(path.join(folder, 'results'))
   const result = {
@@ -61,6 +61,6 @@ it('deletes old results, and keeps pinned results even after a restart', () => {
   })
   expect(fs.existsSync(history.resultFilePath(oldRunId))).toBe(false)
   const restartedHistory = new RunHistory(folder, silentLogger)
-  expect(fs.existsSync(restartedHistory.resultOf(pinnedRunId).resultFile)).toBe(true)
-  expect(() => restartedHistory.resultOf(oldRunId)).toThrow('no longer stored')
+  expect(fs.existsSync(restartedHistory.getStoredResult(pinnedRunId).resultFile)).toBe(true)
+  expect(() => restartedHistory.getStoredResult(oldRunId)).toThrow('no longer stored')
 })

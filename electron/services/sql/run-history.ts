@@ -11,15 +11,15 @@ import type { StoredResult } from './engine-contract.ts'
 const MAX_RUNS = 200
 const MAX_PINNED_RESULTS = 50
 /** Limits for results that are not pinned. The newest result is always kept. */
-const MAX_RESULTS = 30
-const MAX_RESULTS_BYTES = 1024 ** 3
+const MAX_UNPINNED_RESULTS = 30
+const MAX_UNPINNED_BYTES = 1024 ** 3
 
 export class RunHistory {
-  readonly #folder: string
+  readonly #resultsFolder: string
   readonly #store: JsonStore<SqlRun[]>
 
   constructor(folder: string, logger: Logger) {
-    this.#folder = path.join(folder, 'results')
+    this.#resultsFolder = path.join(folder, 'results')
     this.#store = new JsonStore({
       file: path.join(folder, 'history.json'),
       schema: z.array(SqlRun),
@@ -28,9 +28,9 @@ export class RunHistory {
       logger,
     })
     // Delete the files that a crashed run left behind.
-    for (const name of fs.existsSync(this.#folder) ? fs.readdirSync(this.#folder) : [])
+    for (const name of fs.existsSync(this.#resultsFolder) ? fs.readdirSync(this.#resultsFolder) : [])
       if (!this.runs.some(({ id, hasRows }) => hasRows && name.startsWith(id)))
-        fs.rmSync(path.join(this.#folder, name), { recursive: true, force: true })
+        fs.rmSync(path.join(this.#resultsFolder, name), { recursive: true, force: true })
   }
 
   get runs(): SqlRun[] {
@@ -38,16 +38,16 @@ export class RunHistory {
   }
 
   resultFilePath(runId: string): string {
-    return path.join(this.#folder, `${runId}.duckdb`)
+    return path.join(this.#resultsFolder, `${runId}.duckdb`)
   }
 
   /** @throws AppError with code `not-found` if the result is no longer stored. */
-  resultOf(runId: string): StoredResult {
+  getStoredResult(runId: string): StoredResult {
     const result = this.runs.find(({ id, hasRows }) => id === runId && hasRows)?.result
     if (!result)
       throw new AppError(
         'not-found',
-        'This result is no longer stored. Run the query again, and pin a result to keep it.',
+        'This result is no longer stored. Run the query again. To keep a result, pin it.',
       )
     return { resultFile: this.resultFilePath(runId), columns: result.columns, rowCount: result.rowCount }
   }
@@ -61,7 +61,8 @@ export class RunHistory {
       sizeBytes += fs.statSync(this.resultFilePath(run.id), { throwIfNoEntry: false })?.size ?? 0
       if (
         index < MAX_RUNS &&
-        (unpinnedResultCount === 1 || (unpinnedResultCount <= MAX_RESULTS && sizeBytes <= MAX_RESULTS_BYTES))
+        (unpinnedResultCount === 1 ||
+          (unpinnedResultCount <= MAX_UNPINNED_RESULTS && sizeBytes <= MAX_UNPINNED_BYTES))
       )
         return run
       fs.rmSync(this.resultFilePath(run.id), { force: true })
@@ -71,8 +72,8 @@ export class RunHistory {
   }
 
   /** @throws AppError with code `not-found`, or `invalid-input` if too many results are pinned. */
-  pin(runId: string, isPinned: boolean): void {
-    this.resultOf(runId)
+  setPinned(runId: string, isPinned: boolean): void {
+    this.getStoredResult(runId)
     if (isPinned && this.runs.filter((run) => run.isPinned).length >= MAX_PINNED_RESULTS)
       throw new AppError(
         'invalid-input',

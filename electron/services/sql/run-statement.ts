@@ -20,7 +20,7 @@ const SIZE_CHECK_INTERVAL_MS = 250
 
 export interface RunDependencies extends Pick<LoadTopicOptions, 'snapshots' | 'signal' | 'report'> {
   readonly readerFor: (source: TopicSource) => TopicReader
-  /** Called when all topics are loaded, with the number of records read and the loading time. */
+  /** Called after all topics are loaded. Receives the number of records read and the loading time. */
   readonly onLoaded: (recordCount: number, elapsedMs: number) => void
   readonly onFirstRows: (rows: SqlRow[]) => void
 }

@@ -7,11 +7,11 @@ import { DOUBLE_DIGITS, Kind, type Shape } from './shape.ts'
 
 /** V8 does not optimize patterns that are much longer than this. */
 const MAX_PATTERN_LENGTH = 16_000
-const CHARACTERS = String.raw`[^"\\\x00-\x1f]*`
-const TEXT = String.raw`"${CHARACTERS}(?:\\["\\/bfnrt]${CHARACTERS})*"`
+const UNESCAPED_CHARS_PATTERN = String.raw`[^"\\\x00-\x1f]*`
+const STRING_PATTERN = String.raw`"${UNESCAPED_CHARS_PATTERN}(?:\\["\\/bfnrt]${UNESCAPED_CHARS_PATTERN})*"`
 /** Matches all dates from 1900 to 2099, except for February 29. */
-const DAY = String.raw`(?:19|20)\d\d-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])`
-const TIME = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6})?Z?`
+const DATE_PATTERN = String.raw`(?:19|20)\d\d-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])`
+const TIME_PATTERN = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6})?Z?`
 
 /**
  * Returns the pattern for a shape, or null if the shape has no objects or the pattern would be too long. The pattern
@@ -39,9 +39,9 @@ function valuePattern(shape: Shape): string {
   const integerPattern = String.raw`-?(?:0|[1-9]\d{0,${digits - 1}})`
   const matchesTimes = !(kinds & Kind.text) && hint !== 'number'
   const alternatives = [
-    kinds & Kind.text && TEXT,
-    kinds & Kind.timestamp && matchesTimes && `"${DAY}${TIME}"`,
-    kinds & Kind.date && matchesTimes && `"${DAY}"`,
+    kinds & Kind.text && STRING_PATTERN,
+    kinds & Kind.timestamp && matchesTimes && `"${DATE_PATTERN}${TIME_PATTERN}"`,
+    kinds & Kind.date && matchesTimes && `"${DATE_PATTERN}"`,
     kinds & Kind.fraction && digits > 0 && scale > 0 && String.raw`${integerPattern}\.\d{1,${scale}}`,
     kinds & Kind.integer && digits > 0 && integerPattern,
     kinds & Kind.boolean && 'true|false',

@@ -1,4 +1,4 @@
-/** Type inference. The shape of a field records which kinds of values occur in it, and determines its column type. */
+/** Type inference. The shape of a field tracks which kinds of values occur in it, and determines its column type. */
 import { quoteIdentifier } from '#contract/sql-text'
 
 /** Bits of `Shape.kinds`. */
@@ -8,7 +8,7 @@ export const Kind = {
   /** An integer outside of int64. */
   hugeInteger: 4,
   fraction: 8,
-  /** A number that DOUBLE would round, or a decimal declared by a schema. */
+  /** A number that DOUBLE would round, or a decimal field of a registered schema. */
   exact: 16,
   text: 32,
   date: 64,
@@ -65,7 +65,7 @@ export function emptyShape(name = ''): Shape {
   return { name, kinds: 0, digits: 0, scale: 0, hint: null, fields: [], items: null, hasOtherFields: false }
 }
 
-export function itemsOf(shape: Shape): Shape {
+export function getOrCreateItemShape(shape: Shape): Shape {
   shape.items ??= emptyShape()
   return shape.items
 }
@@ -93,11 +93,11 @@ export function findOrAddField(shape: Shape, name: string): Shape | null {
 }
 
 /**
- * Returns the type of a column. If `purpose` is `reading`, returns the type to pass to `read_json` instead. Decimals
- * and times are then read as text, because `read_json` would round them.
+ * Returns the type of a column. If `purpose` is `reading`, returns the type to pass to `read_json` instead. That type
+ * is VARCHAR for decimals, dates and timestamps, because `read_json` would round them.
  */
 export function sqlTypeOf(shape: Shape, purpose: 'column' | 'reading' = 'column'): string {
-  if (familiesOf(shape).length !== 1) return 'VARCHAR'
+  if (typeFamilyNames(shape).length !== 1) return 'VARCHAR'
   const itemType = () => (shape.items === null ? 'JSON' : sqlTypeOf(shape.items, purpose))
   if (shape.kinds === Kind.list) return `${itemType()}[]`
   if (shape.kinds === Kind.object) {
@@ -114,7 +114,7 @@ export function structTypeOf({ fields }: Shape, purpose: 'column' | 'reading'): 
 
 /** Returns a warning for each field whose values do not fit one type. */
 export function typeConflictWarnings(shape: Shape, path: string): string[] {
-  const families = familiesOf(shape)
+  const families = typeFamilyNames(shape)
   if (families.length > 1) return [`${path} contains ${families.join(' and ')}, so its type is text.`]
   if (shape.kinds & NUMBER_KINDS && sqlTypeOf(shape) === 'VARCHAR')
     return [`The numbers of ${path} need more than ${MAX_DECIMAL_DIGITS} digits, so its type is text.`]
@@ -124,7 +124,7 @@ export function typeConflictWarnings(shape: Shape, path: string): string[] {
   ]
 }
 
-function familiesOf({ kinds }: Shape): string[] {
+function typeFamilyNames({ kinds }: Shape): string[] {
   return TYPE_FAMILIES.filter(([, bits]) => kinds & bits).map(([name]) => name)
 }
 
@@ -139,7 +139,7 @@ function nonNumericScalarType({ kinds }: Shape): string {
   if (kinds === Kind.boolean) return 'BOOLEAN'
   if (kinds === Kind.date) return 'DATE'
   if (kinds & Kind.text) return 'VARCHAR'
-  // TIMESTAMP_NS cannot store UTC offsets or distant years. The `zoned` flag covers both cases.
+  // TIMESTAMP_NS cannot store UTC offsets or distant years. `Kind.zoned` is set in both cases.
   if (kinds & Kind.nanoseconds) return kinds & (Kind.zoned | Kind.date) ? 'VARCHAR' : 'TIMESTAMP_NS'
   return kinds & Kind.zoned ? 'TIMESTAMPTZ' : 'TIMESTAMP'
 }

@@ -32,9 +32,9 @@ export class SnapshotStore {
     try {
       // The cast is safe, because only `save` writes this file.
       const snapshot = JSON.parse(
-        fs.readFileSync(path.join(this.#folderOf(key), MANIFEST_FILE), 'utf8'),
+        fs.readFileSync(path.join(this.#snapshotFolder(key), MANIFEST_FILE), 'utf8'),
       ) as Snapshot
-      fs.utimesSync(this.#folderOf(key), new Date(), new Date())
+      fs.utimesSync(this.#snapshotFolder(key), new Date(), new Date())
       return snapshot.files.every((file) => fs.statSync(file.path).size === file.sizeBytes) ? snapshot : null
     } catch {
       return null // The caller reads the topic from Kafka instead.
@@ -46,13 +46,13 @@ export class SnapshotStore {
    * `snapshot.files`.
    */
   save(key: string, snapshot: Snapshot, addedFiles: readonly string[]): Snapshot {
-    const folder = this.#folderOf(key)
+    const folder = this.#snapshotFolder(key)
     fs.mkdirSync(folder, { recursive: true })
     const files = [...snapshot.files]
     for (const addedFile of addedFiles) {
-      const target = path.join(folder, `${randomUUID()}.parquet`)
-      fs.renameSync(addedFile, target)
-      files.push({ path: target, sizeBytes: fs.statSync(target).size })
+      const destination = path.join(folder, `${randomUUID()}.parquet`)
+      fs.renameSync(addedFile, destination)
+      files.push({ path: destination, sizeBytes: fs.statSync(destination).size })
     }
     for (const file of listPaths(folder))
       if (!files.some((keptFile) => keptFile.path === file)) fs.rmSync(file)
@@ -74,7 +74,7 @@ export class SnapshotStore {
     }
   }
 
-  #folderOf(key: string): string {
+  #snapshotFolder(key: string): string {
     return path.join(this.#folder, createHash('sha256').update(key).digest('hex').slice(0, 32))
   }
 }

@@ -24,7 +24,7 @@ import { exportResult, readRows } from './stored-result.ts'
 import { columnsOf } from './topic-content.ts'
 
 const PROGRESS_INTERVAL_MS = 100
-const MAX_WAITING_RUNS = 32
+const MAX_QUEUED_TASKS = 32
 /** The read speed is measured only when a query reads at least this many records. */
 const MIN_MEASURED_RECORDS = 10_000
 /** Duration estimates assume this read speed until the real speed has been measured. */
@@ -42,7 +42,7 @@ export class SqlEngine {
   readonly #runningCalls = new Set<Promise<unknown>>()
   #parserSession: Promise<DuckDbSession> | null = null
   #queue: Promise<unknown> = Promise.resolve()
-  #waitingCount = 0
+  #queuedCount = 0
   /** Caches the first page of the last result, because opening the result file takes as long as a small query. */
   #firstPage: { readonly resultFile: string; readonly rows: SqlRow[] } | null = null
   #msPerRecord: number | null = null
@@ -63,7 +63,7 @@ export class SqlEngine {
     export: this.#wrapMethod('The export', exportResult),
     columns: this.#wrapMethod('Reading the columns', async (source, signal) => {
       const reader = this.#readerFor(source, signal)
-      const content = await sampleContent(reader, (await planScan(reader, source.demand)).log)
+      const content = await sampleContent(reader, (await planScan(reader, source.requirements)).logRanges)
       return columnsOf(content).map(({ name, type }) => ({ name, type }))
     }),
     functions: this.#wrapMethod('Listing the functions', async (_, signal) => {
@@ -97,11 +97,11 @@ export class SqlEngine {
   }
 
   #enqueue<T>(task: () => Promise<T>): Promise<T> {
-    if (this.#waitingCount >= MAX_WAITING_RUNS)
+    if (this.#queuedCount >= MAX_QUEUED_TASKS)
       throw new AppError('invalid-input', 'Too many queries are waiting. Stop the running query.')
-    this.#waitingCount += 1
+    this.#queuedCount += 1
     const result = this.#queue.then(task).finally(() => {
-      this.#waitingCount -= 1
+      this.#queuedCount -= 1
     })
     this.#queue = Promise.allSettled([result])
     return result
@@ -145,10 +145,10 @@ export class SqlEngine {
 
   async #explain(reader: TopicReader, folder: string): Promise<TopicScan> {
     const { source, topic } = reader
-    const plan = await planScan(reader, source.demand)
+    const plan = await planScan(reader, source.requirements)
     const snapshot = openSnapshotStore(folder).find(source.key)
-    const { base, recordCount } = chooseReadStrategy(source, plan, snapshot)
-    const totalCount = countOffsets(plan.log)
+    const { reusedSnapshot, recordCount } = chooseReadStrategy(source, plan, snapshot)
+    const totalCount = countOffsets(plan.logRanges)
     const sizeBytes =
       source.sizeBytes && Math.round((source.sizeBytes * recordCount) / Math.max(1, totalCount))
     return {
@@ -156,8 +156,8 @@ export class SqlEngine {
       partitionCount: plan.ranges.length,
       recordCount,
       skippedCount: Math.max(0, totalCount - chooseReadStrategy(source, plan, null).recordCount),
-      textOffset: source.demand.textOffset ?? null,
-      isExact: base !== null || plan.notes.length === 0,
+      textOffset: source.requirements.textOffset ?? null,
+      isExact: reusedSnapshot !== null || plan.notes.length === 0,
       sizeBytes,
       durationMs:
         this.#msPerRecord === null
@@ -165,7 +165,7 @@ export class SqlEngine {
           : recordCount * this.#msPerRecord,
       snapshot: snapshot && {
         takenAtMs: snapshot.takenAtMs,
-        newerCount: countOffsets(rangesAfterSnapshot(plan.log, snapshot)),
+        newerCount: countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot)),
       },
     }
   }
@@ -182,7 +182,7 @@ export class SqlEngine {
     }
   }
 
-  /** The parser session also evaluates user expressions, so it must not have file access. */
+  /** Besides parsing, this session evaluates user expressions, so it must not have file access. */
   #getParserSession(): Promise<DuckDbSession> {
     this.#parserSession ??= DuckDbSession.open({
       file: ':memory:',

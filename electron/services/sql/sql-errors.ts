@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { sqlTokens } from '#contract/sql-text'
+import { tokenizeSql } from '#contract/sql-text'
 import { toAppError } from '../cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 
@@ -17,7 +17,7 @@ export function errorAt(offset: number, message: string): AppError {
  * Maps the token before a syntax error to a description of what must follow. DuckDB's parser does not report which
  * token it expected.
  */
-const EXPECTATIONS: readonly (readonly [RegExp, string])[] = [
+const EXPECTED_AFTER_TOKEN: readonly (readonly [RegExp, string])[] = [
   [/^$/, 'SELECT, FROM, WITH, DESCRIBE or SUMMARIZE'],
   [/^(from|join)$/i, 'a topic, a file or a subquery'],
   [/^(group|order|partition)$/i, 'BY'],
@@ -36,7 +36,7 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
   const originalOffset = statement.originalOffset(offset)
   if (!message.startsWith('syntax error'))
     return errorAt(originalOffset, `Syntax error: ${message.slice(0, MAX_MESSAGE_LENGTH)}.`)
-  const tokens = sqlTokens(statement.text)
+  const tokens = tokenizeSql(statement.text)
   const precedingTokens = tokens.filter(({ end }) => end <= offset).map(({ text }) => text)
   const unexpectedToken = tokens[precedingTokens.length]?.text
   const messagePrefix = `Syntax error at ${unexpectedToken === undefined ? 'the end of the statement' : `“${unexpectedToken}”`}.`
@@ -58,11 +58,11 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
         `Syntax error at “${token.text}”. Did you mean ${keyword}?`,
       )
   }
-  const countTokens = (token: string) => precedingTokens.filter((text) => text === token).length
-  const defaultExpectation = `a comma, an operator or ${countTokens('(') > countTokens(')') ? 'a closing parenthesis' : 'the next clause'} after “${precedingTokens.at(-1)}”`
+  const countPrecedingTokens = (token: string) => precedingTokens.filter((text) => text === token).length
+  const defaultExpectation = `a comma, an operator or ${countPrecedingTokens('(') > countPrecedingTokens(')') ? 'a closing parenthesis' : 'the next clause'} after “${precedingTokens.at(-1)}”`
   return errorAt(
     originalOffset,
-    `${messagePrefix} Expected ${EXPECTATIONS.find(([pattern]) => pattern.test(precedingTokens.at(-1) ?? ''))?.[1] ?? defaultExpectation}.`,
+    `${messagePrefix} Expected ${EXPECTED_AFTER_TOKEN.find(([pattern]) => pattern.test(precedingTokens.at(-1) ?? ''))?.[1] ?? defaultExpectation}.`,
   )
 }
 
@@ -88,7 +88,7 @@ const DuckDbError = z.object({
   candidates: z.string().optional(),
 })
 
-/** Converts a DuckDB error from the `errors_as_json` format to an `AppError`. Returns other errors unchanged. */
+/** Converts a DuckDB error that has the `errors_as_json` format to an `AppError`. Returns other errors unchanged. */
 export function statementError(
   error: unknown,
   statement: EditedText,
@@ -140,13 +140,13 @@ export async function withSqlErrors<T>(activity: string, task: () => Promise<T>)
 
 /** Returns ` Did you mean …?`, or an empty string if no name is similar. */
 export function suggestName(name: string, names: readonly string[]): string {
-  let best = { name: '', distance: Math.max(3, name.length / 2) }
+  let bestMatch = { name: '', distance: Math.max(3, name.length / 2) }
   for (const candidate of names) {
-    if (Math.abs(candidate.length - name.length) >= best.distance) continue
+    if (Math.abs(candidate.length - name.length) >= bestMatch.distance) continue
     const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
-    if (distance < best.distance) best = { name: candidate, distance }
+    if (distance < bestMatch.distance) bestMatch = { name: candidate, distance }
   }
-  return best.name === '' ? '' : ` Did you mean ${best.name}?`
+  return bestMatch.name === '' ? '' : ` Did you mean ${bestMatch.name}?`
 }
 
 function editDistance(left: string, right: string): number {

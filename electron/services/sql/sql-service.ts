@@ -9,7 +9,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { AUTOMATIC_FORMATS, formatsKey, PayloadFormats } from '#contract/messages'
+import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/messages'
 import type { MaskingRules } from '#contract/settings'
 import {
   MAX_RESULT_ROWS,
@@ -35,7 +35,7 @@ import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
 import { produceQueryRows } from './produce-query-rows.ts'
 import { listFiles, readQueries, writeQuery } from './query-files.ts'
-import { DATA_FILE, resolveTables, type TopicTable } from './resolve-tables.ts'
+import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
 
@@ -49,7 +49,7 @@ const DEFAULT_LIMITS: SqlLimits = {
 }
 
 const MASKING_NOTE =
-  'Masking was on: conditions, joins and groups used the masked records. Files are not masked.'
+  'Masking was on: conditions, joins and GROUP BY used the masked records. Files are not masked.'
 
 /** Overrides for the default settings. */
 export interface SqlOptions {
@@ -68,7 +68,7 @@ export interface SqlServiceDependencies extends SqlOptions {
   readonly workspace: Pick<WorkspaceStore, 'read'>
   /** Returns the current masking rules, or `undefined` while masking is off. */
   readonly masking: () => MaskingRules | undefined
-  /** Returns the other services. The `kafka.*` tables use them. */
+  /** Returns the other services, which provide the rows of the `kafka.*` tables. */
   readonly services: () => Omit<AppServices, 'sql'>
   readonly jobs: Pick<JobRunner, 'start'>
   readonly clock: Clock
@@ -104,19 +104,22 @@ export class SqlService {
       explain: (statement, context) => this.#explain(statement, context),
       run: ({ scope, ...statement }, context) => this.run(statement, { scope, filesFolder }, context),
       rows: async ({ runId, offset }, context) =>
-        (await this.#engine()).rows({ ...this.#resultOf(runId), offset }, context),
+        (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
       export: async ({ runId, format, file }, context) => {
         const filePath = path.resolve(filesFolder, file)
-        await (await this.#engine()).export({ ...this.#resultOf(runId), format, filePath }, context)
+        await (await this.#getEngine()).export(
+          { ...this.#getVisibleResult(runId), format, filePath },
+          context,
+        )
         return { filePath }
       },
       produce: (input, context) => this.#produce(input, context),
       columns: async (input, context) =>
-        (await this.#engine()).columns(
+        (await this.#getEngine()).columns(
           await this.#createTopicSource({
             ...input,
             topicId: null,
-            demand: { conditions: [], fields: null },
+            requirements: { conditions: [], fields: null },
           }),
           context,
         ),
@@ -127,9 +130,9 @@ export class SqlService {
           columns: Object.entries(columns).map(([column, type]) => ({ name: column, type })),
         })),
         filesFolder,
-        files: await listFiles(filesFolder, DATA_FILE),
+        files: await listFiles(filesFolder, DATA_FILE_PATTERN),
       }),
-      functions: async (_, context) => (await this.#engine()).functions(null, context),
+      functions: async (_, context) => (await this.#getEngine()).functions(null, context),
       // While masking is on, hide the errors of runs that used other masking rules or none. An error message, such as
       // that of a failed cast, can contain a record value.
       history: async () =>
@@ -139,14 +142,14 @@ export class SqlService {
             : { ...run, error: 'Masking hides this error.' },
         ),
       pin: async ({ runId, isPinned }) => {
-        this.#history.pin(runId, isPinned)
+        this.#history.setPinned(runId, isPinned)
         return {}
       },
       saved: () => readQueries(queriesFolder),
       save: (query) =>
         withSqlErrors('Saving the query', () => writeQuery(queriesFolder, query)).then(() => ({})),
       deleteSnapshots: async (_, context) =>
-        (await this.#engine()).deleteSnapshots({ folder }, context).then(() => ({})),
+        (await this.#getEngine()).deleteSnapshots({ folder }, context).then(() => ({})),
     }
   }
 
@@ -154,7 +157,7 @@ export class SqlService {
     return this.#thread.dispose()
   }
 
-  #maskingId(): string | undefined {
+  #currentMaskingId(): string | undefined {
     const rules = this.#dependencies.masking()
     return rules && createHash('sha256').update(JSON.stringify(rules)).digest('hex')
   }
@@ -163,8 +166,8 @@ export class SqlService {
    * Returns the stored result of a run. Throws if masking is on and the run did not use the current rules. A stored
    * result cannot be masked afterwards, because the statement can rename fields and change values.
    */
-  #resultOf(runId: string) {
-    const result = this.#history.resultOf(runId)
+  #getVisibleResult(runId: string) {
+    const result = this.#history.getStoredResult(runId)
     if (this.#isRunVisible(this.#history.runs.find(({ id }) => id === runId))) return result
     throw new AppError(
       'invalid-input',
@@ -173,15 +176,15 @@ export class SqlService {
   }
 
   #isRunVisible(run: SqlRun | undefined): boolean {
-    return [undefined, run?.maskingId].includes(this.#maskingId())
+    return [undefined, run?.maskingId].includes(this.#currentMaskingId())
   }
 
-  async #engine() {
+  async #getEngine() {
     return (await this.#thread.client()).engine
   }
 
   async #resolveTables(statement: SqlStatement, filesFolder: string, { signal }: CallContext) {
-    const parsedStatement = await (await this.#engine()).parse(statement, { signal })
+    const parsedStatement = await (await this.#getEngine()).parse(statement, { signal })
     return resolveTables(parsedStatement, {
       signal,
       services: this.#dependencies.services(),
@@ -191,8 +194,8 @@ export class SqlService {
     })
   }
 
-  async #createTopicSource({ connectionId, topic, topicId, demand }: TopicTable): Promise<TopicSource> {
-    const storedFormats = await this.#dependencies.workspace.read(formatsKey(connectionId, topic))
+  async #createTopicSource({ connectionId, topic, topicId, requirements }: TopicTable): Promise<TopicSource> {
+    const storedFormats = await this.#dependencies.workspace.read(getFormatsStorageKey(connectionId, topic))
     const formats = PayloadFormats.safeParse(JSON.parse(storedFormats ?? 'null')).data ?? AUTOMATIC_FORMATS
     const address = this.#dependencies.access.address(connectionId)
     return {
@@ -200,7 +203,7 @@ export class SqlService {
       formats,
       address,
       topic,
-      demand,
+      requirements,
       mayBeCompacted: true,
       sizeBytes: null,
     }
@@ -226,7 +229,7 @@ export class SqlService {
     ).tables.values()) {
       if ('state' in table) continue
       const source = await this.#createTopicSourceWithStats(table, context)
-      scans.push(await (await this.#engine()).explain({ folder: this.#settings.folder, source }, context))
+      scans.push(await (await this.#getEngine()).explain({ folder: this.#settings.folder, source }, context))
     }
     return scans
   }
@@ -243,7 +246,7 @@ export class SqlService {
       id: randomUUID(),
       startedAtMs: clock.nowMs(),
       isPinned: false,
-      maskingId: this.#maskingId(),
+      maskingId: this.#currentMaskingId(),
     }
     const saveRunToHistory = (result: SqlResult | null, error: string | null): SqlRun => {
       const run = {
@@ -256,11 +259,11 @@ export class SqlService {
       try {
         this.#history.add(run)
       } catch (cause) {
-        logger.warn('the history was not saved', { error: describeError(cause) }) // Rethrowing would hide the query's own error.
+        logger.warn('failed to save the query history', { error: describeError(cause) }) // Rethrowing would hide the query's own error.
       }
       return run
     }
-    let failure: string | null = 'The query was stopped.'
+    let failureMessage: string | null = 'The query was stopped.'
     try {
       const { tables, edits } = await this.#resolveTables(statement, filesFolder, context)
       const sources: Record<string, TopicSource | RowSource> = {}
@@ -282,7 +285,7 @@ export class SqlService {
               ? await this.#createTopicSource(table)
               : await this.#createTopicSourceWithStats(table, context)
       }
-      if (runInfo.maskingId !== this.#maskingId())
+      if (runInfo.maskingId !== this.#currentMaskingId())
         throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
       const maskingNotes = runInfo.maskingId === undefined ? [] : [MASKING_NOTE]
       const call = {
@@ -295,8 +298,8 @@ export class SqlService {
         edits,
         resultFile: this.#history.resultFilePath(runInfo.id),
       }
-      for await (const progressOrResult of (await this.#engine()).run(call, context)) {
-        if ('columns' in progressOrResult) failure = null
+      for await (const progressOrResult of (await this.#getEngine()).run(call, context)) {
+        if ('columns' in progressOrResult) failureMessage = null
         yield 'columns' in progressOrResult
           ? saveRunToHistory(
               { ...progressOrResult, notes: [...maskingNotes, ...progressOrResult.notes] },
@@ -306,10 +309,10 @@ export class SqlService {
       }
     } catch (error) {
       if (context.signal.aborted) return
-      failure = describeError(error)
+      failureMessage = describeError(error)
       throw error
     } finally {
-      if (failure !== null) saveRunToHistory(null, failure)
+      if (failureMessage !== null) saveRunToHistory(null, failureMessage)
     }
   }
 
@@ -318,15 +321,15 @@ export class SqlService {
     context: CallContext,
   ) {
     const { access, jobs, services } = this.#dependencies
-    access.guard({ connectionId, action: 'produce records', objectName: topic, confirmation })
-    const result = this.#resultOf(runId)
+    access.checkWriteProtection({ connectionId, action: 'produce records', objectName: topic, confirmation })
+    const result = this.#getVisibleResult(runId)
     if (this.#history.runs.some(({ id, maskingId }) => id === runId && maskingId !== undefined))
       throw new AppError(
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
     await services().topics.get({ connectionId, name: topic }, context) // Throws if the topic does not exist, so that a typo cannot auto-create one.
-    const engine = await this.#engine()
+    const engine = await this.#getEngine()
     const { id } = jobs.start({
       connectionId,
       title: `Produce a SQL result to ${topic}`,

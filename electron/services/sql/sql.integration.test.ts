@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
-import { formatsKey } from '#contract/messages'
+import { getFormatsStorageKey } from '#contract/messages'
 import { readLocalAddress } from '../../platform/local-address.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
@@ -72,12 +72,12 @@ describe('column types', () => {
     'WITH w AS (SELECT id, ratio FROM t WHERE paid) FROM w WHERE ratio > (SELECT avg(ratio) FROM t)',
     'SELECT id FROM t EXCEPT SELECT list_sum(sizes) FROM t',
   ]
-  const avroRecord = (name: string, fields: object) => ({
+  const avroRecordSchema = (name: string, fields: object) => ({
     type: 'record',
     name,
     fields: Object.entries(fields).map(([field, type]: [string, unknown]) => ({ name: field, type })),
   })
-  const AVRO_SCHEMA = avroRecord('Row', {
+  const AVRO_SCHEMA = avroRecordSchema('Row', {
     id: 'int',
     big: 'long',
     amount: { type: 'bytes', logicalType: 'decimal', precision: 38, scale: 9 },
@@ -86,7 +86,7 @@ describe('column types', () => {
     city: ['null', 'string'],
     placed: { type: 'long', logicalType: 'timestamp-micros' },
     sizes: { type: 'array', items: 'long' },
-    address: avroRecord('Address', { zip: 'int', street: 'string' }),
+    address: avroRecordSchema('Address', { zip: 'int', street: 'string' }),
   })
   const PROTOBUF_SCHEMA = `syntax = "proto3"; import "google/protobuf/timestamp.proto";
     message Row { int32 id = 1; sint64 big = 2; string amount = 3; double ratio = 4; bool paid = 5; optional string city = 6;
@@ -96,7 +96,7 @@ describe('column types', () => {
   async function registerAndEncode(
     topic: string,
     { type, text }: { type: 'AVRO' | 'PROTOBUF' | 'JSON'; text: string },
-    lines: readonly string[],
+    jsonLines: readonly string[],
   ) {
     const response = await fetch(`${cluster.schemaRegistry}/subjects/${topic}-value/versions`, {
       method: 'POST',
@@ -105,7 +105,7 @@ describe('column types', () => {
     })
     const id = Number(Reflect.get(Object(await response.json()), 'id'))
     const codec = openSchemaCodec({ type, text, references: [] })
-    return lines.map((line) => ({ value: withSchemaFrame(id, codec.encode(line)) }))
+    return jsonLines.map((line) => ({ value: withSchemaFrame(id, codec.encode(line)) }))
   }
 
   it.each([
@@ -120,14 +120,14 @@ describe('column types', () => {
       const queryDuckDb = async (text: string) => (await duckdb.runAndReadAll(text)).getRows()
       const originalFile = path.join(app.dataDirectory, `${topic}.parquet`)
       await queryDuckDb(`COPY (${SOURCE_QUERY}) TO '${originalFile}'`)
-      const lines = (
+      const jsonLines = (
         await queryDuckDb(
           `SELECT to_json(r) FROM (SELECT * REPLACE (strftime(placed, '%Y-%m-%dT%H:%M:%S.%fZ') AS placed ${topic === 'proto' ? ', amount::VARCHAR AS amount' : ''}) FROM '${originalFile}') r`,
         )
       ).map(String)
       await createTopicWithRecords(
         topic,
-        schema === null ? lines : await registerAndEncode(topic, schema, lines),
+        schema === null ? jsonLines : await registerAndEncode(topic, schema, jsonLines),
         2,
       )
       const { runId, notes } = await app.run(`FROM ${topic}`)
@@ -150,13 +150,13 @@ describe('column types', () => {
   )
 
   it('preserves the map, decimal and unsigned integer types that a schema declares', async () => {
-    const avro = avroRecord('M', {
+    const avroSchema = avroRecordSchema('M', {
       tags: { type: 'map', values: 'double' },
       price: { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 },
       none: ['null', 'long'],
     })
     await createTopicWithRecords('maps', [
-      ...(await registerAndEncode('maps', { type: 'AVRO', text: JSON.stringify(avro) }, [
+      ...(await registerAndEncode('maps', { type: 'AVRO', text: JSON.stringify(avroSchema) }, [
         '{"tags":{"a":"NaN"},"price":0.10,"none":null}',
       ])),
       ...(await registerAndEncode(
@@ -189,17 +189,17 @@ describe('column types', () => {
     },
   )
 
-  it('decodes records with the formats and .proto files selected in the message browser', async () => {
+  it('decodes records with the formats and .proto files that are selected in the message browser', async () => {
     await createTopicWithRecords('own', [
       { key: Buffer.from([0, 0, 1, 0]), value: Buffer.from([0x10, 0x81, 0x01]) },
     ])
-    expect((await app.run('FROM own')).notes.join()).toContain('Select its format')
+    expect((await app.run('FROM own')).notes.join()).toContain('Select the value format')
     const formats = {
       key: 'int32',
       value: { files: [{ name: 'row.proto', text: PROTOBUF_SCHEMA }], message: 'Row' },
     }
     await app.services.workspace.write(
-      { values: { [formatsKey(app.connectionId, 'own')]: JSON.stringify(formats) } },
+      { values: { [getFormatsStorageKey(app.connectionId, 'own')]: JSON.stringify(formats) } },
       CALL_CONTEXT,
     )
     expect(await app.run('SELECT _key, big + 1 FROM own', { scope: 'snapshot' })).toMatchObject({
@@ -219,7 +219,7 @@ describe('column types', () => {
       expect(await queryRows(`SELECT ${select} WHERE w._offset = 1`), select).toEqual([[expected]])
   })
 
-  it('converts earlier records again if the last record of a large topic changes a column type', async () => {
+  it('converts the earlier records to the new type if the last record of a large topic changes a column type', async () => {
     const value = `{"n":1,"text":"${'x'.repeat(900_000)}"}`
     await createTopicWithRecords('large', [
       ...Array.from({ length: 24 }, () => value),
@@ -230,7 +230,7 @@ describe('column types', () => {
     ])
   })
 
-  it('widens conflicting column types, keeps undecodable records as rows, and adds a note for both', async () => {
+  it('widens conflicting column types, keeps undecodable records as rows, and adds a note about each problem', async () => {
     await createTopicWithRecords('mixed.v1', [
       '{"a":1,"b":1,"_key":7}',
       '{"a":"x",\n"b":1.5,"b":1.5,"t":"2024-01-01T02:00:00+02:00"}',
@@ -277,11 +277,11 @@ describe('reading topics', () => {
   })
 
   it('reads only one partition if the query filters by key', async () => {
-    const result = await app.run('SELECT count(n) FROM events WHERE _key = :key', {
+    const queryResult = await app.run('SELECT count(n) FROM events WHERE _key = :key', {
       parameters: { key: 'k7' },
     })
-    expect(result).toMatchObject({ rows: [['120']], notes: [expect.stringContaining('murmur2')] })
-    expect(result.readRecords).toBeLessThan(EVENT_COUNT / 2)
+    expect(queryResult).toMatchObject({ rows: [['120']], notes: [expect.stringContaining('murmur2')] })
+    expect(queryResult.readRecords).toBeLessThan(EVENT_COUNT / 2)
   })
 
   it('stops reading at the end of the time range, unless the timestamps are out of order', async () => {
@@ -309,7 +309,7 @@ describe('reading topics', () => {
     expect(await app.run(text.replace('events', 'late'))).toMatchObject({ rows: [['60']], notes: [] })
   })
 
-  it('adds a note if the scope `newest` reads only part of the topic', async () => {
+  it('adds a note if a query with the scope `newest` reads only part of the topic', async () => {
     expect(await app.run('SELECT count(*), max(n) FROM events', { scope: 'newest' })).toMatchObject({
       rows: [['10000', '11999']],
       notes: [expect.stringContaining('10,000 of 12,000')],
@@ -395,7 +395,7 @@ describe('reading topics', () => {
 
 describe('results', () => {
   it('exports large integers without rounding, and joins files with a topic of another connection', async () => {
-    await app.connect('Other shop', 'open')
+    await app.saveConnection('Other shop', 'open')
     const { runId } = await app.run('SELECT 1 AS id, 9007199254740993::HUGEINT AS total')
     for (const format of ['csv', 'json', 'ndjson', 'parquet'] as const)
       await app.services.sql.export({ runId, format, file: `out.${format}` }, CALL_CONTEXT)
@@ -414,7 +414,7 @@ describe('results', () => {
     const { runId } = await app.run("SELECT 'k' AS _key, [9007199254740993] AS ids")
     await expect(
       app.services.sql.produce(
-        { runId, topic: 'copy', connectionId: await app.connect('Locked', 'readOnly') },
+        { runId, topic: 'copy', connectionId: await app.saveConnection('Locked', 'readOnly') },
         CALL_CONTEXT,
       ),
     ).rejects.toMatchObject({ code: 'read-only' })
@@ -454,7 +454,7 @@ describe('results', () => {
     expect(await queryRows(text)).toEqual(rows)
   })
 
-  it('prints only the result rows to stdout when run from the command line', async () => {
+  it('prints only the result rows to stdout for a command-line query', async () => {
     const args = [
       'electron/sql.ts',
       'SELECT id, city FROM orders',
@@ -531,9 +531,11 @@ describe('bad input', () => {
         onProgress: ({ step }) => step === 'Running the query' && abortController.abort(),
       }),
     ).rejects.toMatchObject({ code: 'cancelled' })
-    const result = await app.run('SELECT a.n FROM events a, events b, events c')
-    expect(result).toMatchObject({ rowCount: 15_000, isTruncated: true })
-    expect(await app.services.sql.rows({ runId: result.runId, offset: 14_998 }, CALL_CONTEXT)).toHaveLength(2)
+    const queryResult = await app.run('SELECT a.n FROM events a, events b, events c')
+    expect(queryResult).toMatchObject({ rowCount: 15_000, isTruncated: true })
+    expect(
+      await app.services.sql.rows({ runId: queryResult.runId, offset: 14_998 }, CALL_CONTEXT),
+    ).toHaveLength(2)
   })
 
   it('spills to disk at the memory limit, and fails if the query still needs too much memory or disk space', async () => {

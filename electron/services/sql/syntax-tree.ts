@@ -14,7 +14,7 @@ export interface SyntaxNode {
   readonly column_names?: readonly string[]
   readonly using_columns?: readonly string[]
   readonly function_name?: string
-  /** In a chained call such as `o.city.upper()`, `catalog` and `schema` name a column. */
+  /** In a chained call such as `o.city.upper()`, `catalog` and `schema` together hold the column name. */
   readonly catalog?: string
   readonly schema?: string
   readonly function?: SyntaxNode
@@ -49,7 +49,7 @@ export interface Condition<Value> {
   readonly column: string
   readonly operator: Operator
   readonly values: readonly Value[]
-  /** The position of the column in the statement, in bytes. */
+  /** The byte position of the column name in the statement text. */
   readonly location: number
 }
 
@@ -57,7 +57,7 @@ export interface Condition<Value> {
  * Maps a DuckDB comparison type to two operators. The first applies if the column is on the left side, and the second
  * if it is on the right side.
  */
-const COMPARISONS = new Map<unknown, readonly [Operator, Operator]>([
+const OPERATORS_BY_COMPARISON = new Map<unknown, readonly [Operator, Operator]>([
   ['COMPARE_EQUAL', ['in', 'in']],
   ['COMPARE_LESSTHAN', ['<', '>']],
   ['COMPARE_LESSTHANOREQUALTO', ['<=', '>=']],
@@ -102,10 +102,10 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
     const path = (node.column_names ?? [node.catalog, node.schema]).flatMap(
       (name) => name?.toLowerCase() || [],
     )
-    const isWholeRow = aliases.includes(path.at(-1) ?? '')
+    const usesWholeRow = aliases.includes(path.at(-1) ?? '')
     const usesPositions = node.class === 'POSITIONAL_REFERENCE' || Boolean(node.column_name_alias?.length)
     if (
-      isWholeRow ||
+      usesWholeRow ||
       usesPositions ||
       node.class === 'STAR' ||
       node.ref_type === 'NATURAL' ||
@@ -120,14 +120,14 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
 
 /** Returns the WHERE conditions that test a record metadata column, such as `_key` or `_offset`. */
 export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
-  const select = allNodes(root).find((node) => pushdownTables(node.from_table).includes(table))
-  if (!select?.where_clause || select.sample || table.column_name_alias?.length) return []
+  const selectNode = allNodes(root).find((node) => pushdownTables(node.from_table).includes(table))
+  if (!selectNode?.where_clause || selectNode.sample || table.column_name_alias?.length) return []
   const toConditions = (
     operand: SyntaxNode | undefined,
     operator: Operator,
     operands: readonly (SyntaxNode | undefined)[],
   ) => {
-    const column = operand && recordColumnName(operand, aliasOf(table), select.from_table === table)
+    const column = operand && recordColumnName(operand, aliasOf(table), selectNode.from_table === table)
     const values = operands.filter((value) => value !== undefined)
     return column && values.every(isConstant)
       ? [{ column, operator, values, location: operand.query_location ?? 0 }]
@@ -142,7 +142,7 @@ export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Con
         ...toConditions(node.input, '>=', [node.lower]),
         ...toConditions(node.input, '<=', [node.upper]),
       ]
-    const operators = COMPARISONS.get(type)
+    const operators = OPERATORS_BY_COMPARISON.get(type)
     return operators === undefined
       ? []
       : [
@@ -150,16 +150,17 @@ export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Con
           ...toConditions(node.right, operators[1], [node.left]),
         ]
   }
-  return findConditions(select.where_clause)
+  return findConditions(selectNode.where_clause)
 }
 
 /**
- * A LIMIT clause that may be pushed down, so that the scan reads only `count` records. `functions` lists the functions
- * in the select list. Pushdown is safe only if they are all scalar, which the caller must check.
+ * A LIMIT clause that is a candidate for pushdown. If it is pushed down, the scan reads only `count` records.
+ * `functionNames` lists the functions in the select list. Pushdown is safe only if they are all scalar, which the
+ * caller must check.
  */
-export interface Limit {
+export interface PushdownLimit {
   readonly count: number
-  readonly functions: readonly string[]
+  readonly functionNames: readonly string[]
   readonly node: SyntaxNode
 }
 
@@ -167,19 +168,24 @@ export interface Limit {
  * Returns the LIMIT clause that applies to `table`. Returns `undefined` if the statement filters, groups or sorts the
  * records before its LIMIT.
  */
-export function findPushdownLimit(root: SyntaxNode, table: SyntaxNode): Limit | undefined {
-  const select = allNodes(root).find((node) => node.from_table === table)
-  const [modifier] = select?.modifiers ?? []
-  if (select === undefined || modifier?.type !== 'LIMIT_MODIFIER' || !modifier.limit) return undefined
-  const isFiltered = [select.where_clause, select.having, select.qualify, select.sample, table.sample].some(
-    Boolean,
-  )
-  const isGrouped = Boolean(select.group_sets?.length) || select.aggregate_handling !== 'STANDARD_HANDLING'
-  const functions = allNodes(select.select_list ?? []).flatMap((node) => node.function_name ?? [])
+export function findPushdownLimit(root: SyntaxNode, table: SyntaxNode): PushdownLimit | undefined {
+  const selectNode = allNodes(root).find((node) => node.from_table === table)
+  const [modifier] = selectNode?.modifiers ?? []
+  if (selectNode === undefined || modifier?.type !== 'LIMIT_MODIFIER' || !modifier.limit) return undefined
+  const isFiltered = [
+    selectNode.where_clause,
+    selectNode.having,
+    selectNode.qualify,
+    selectNode.sample,
+    table.sample,
+  ].some(Boolean)
+  const isGrouped =
+    Boolean(selectNode.group_sets?.length) || selectNode.aggregate_handling !== 'STANDARD_HANDLING'
+  const functionNames = allNodes(selectNode.select_list ?? []).flatMap((node) => node.function_name ?? [])
   const limit = modifier.limit.value?.value
   const offset = modifier.offset ? modifier.offset.value?.value : 0
   if (isFiltered || isGrouped || typeof limit !== 'number' || typeof offset !== 'number') return undefined
-  return { count: limit + offset, functions, node: modifier.limit }
+  return { count: limit + offset, functionNames, node: modifier.limit }
 }
 
 /**
@@ -212,9 +218,9 @@ function isConstant(expression: SyntaxNode): boolean {
     if (node.class === 'COLUMN_REF')
       return /^current_(date|timestamp)$/i.test(node.column_names?.join('.') ?? '')
     const value = node.value?.value
-    const isRounded = typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER
+    const mayBeRounded = typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER
     return (
-      !isRounded &&
+      !mayBeRounded &&
       node.class !== 'SUBQUERY' &&
       node.class !== 'COLLATE' &&
       !/random|uuid/.test(node.function_name ?? '')

@@ -1,5 +1,5 @@
 /**
- * Defines the SQL columns of a topic, and builds the query that loads them from the NDJSON lines that `RecordLines`
+ * Defines the SQL columns of a topic, and builds the query that loads them from the NDJSON lines that `RecordLineWriter`
  * writes.
  */
 import type { SqlColumn } from '#contract/sql'
@@ -30,7 +30,7 @@ export const RECORD_COLUMNS = [
   {
     name: '_timestamp',
     type: 'TIMESTAMP',
-    // A larger timestamp is probably not in milliseconds, so it becomes NULL.
+    // A timestamp above `MAX_DATE_MS` is probably not in milliseconds, so it becomes NULL.
     source: `CASE WHEN t BETWEEN 0 AND ${MAX_DATE_MS} THEN epoch_ms(t) END`,
   },
   { name: '_headers', type: 'MAP(VARCHAR, VARCHAR)', source: 'coalesce(h, MAP {})' },
@@ -56,9 +56,9 @@ export function columnsOf({ shape, textCount }: TopicContent): (SqlColumn & { re
  * Returns a query that reads an NDJSON file. The query converts only the value fields listed in `fields`, or all fields
  * if `fields` is null.
  */
-export function selectLinesSql(
+export function buildReadNdjsonSql(
   content: TopicContent,
-  { file, maxLineBytes }: { readonly file: string; readonly maxLineBytes: number },
+  { file, lineSizeLimitBytes }: { readonly file: string; readonly lineSizeLimitBytes: number },
   fields: readonly string[] | null,
 ): string {
   const allColumns = columnsOf(content)
@@ -73,7 +73,7 @@ export function selectLinesSql(
   const valueType = shape.fields.length === 0 ? 'JSON' : structTypeOf(shape, 'reading')
   // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
-    maximum_object_size = ${maxLineBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
+    maximum_object_size = ${lineSizeLimitBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
     h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', v: ${quoteStringLiteral(valueType)}})`
 }
 
@@ -81,20 +81,20 @@ export function contentWarnings(
   topic: string,
   { shape, textCount, undecodedCount, firstFailure }: TopicContent,
 ): string[] {
-  const notes = typeConflictWarnings(shape, topic).slice(0, MAX_TYPE_CONFLICT_WARNINGS)
-  const describeValueCount = (count: number) =>
+  const warnings = typeConflictWarnings(shape, topic).slice(0, MAX_TYPE_CONFLICT_WARNINGS)
+  const formatValueCount = (count: number) =>
     `${count.toLocaleString('en')} ${count === 1 ? 'value' : 'values'} of ${topic}`
   if (undecodedCount > 0)
-    notes.push(
-      `${describeValueCount(undecodedCount)} cannot be decoded. The columns are NULL. ${firstFailure}`,
+    warnings.push(
+      `${formatValueCount(undecodedCount)} cannot be decoded. The value columns of these records are NULL. ${firstFailure}`,
     )
   if (textCount > 0 && shape.fields.length > 0)
-    notes.push(
-      `${describeValueCount(textCount)} cannot be read as a JSON object. The columns are NULL, and the _value column contains the text.`,
+    warnings.push(
+      `${formatValueCount(textCount)} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
     )
   if (shape.hasOtherFields)
-    notes.push(
-      `Some fields of ${topic} have no column: the topic has too many fields, or their names are empty or differ only in case.`,
+    warnings.push(
+      `Some fields of ${topic} have no column: there are too many fields, or some field names are empty or differ only in case.`,
     )
-  return notes
+  return warnings
 }

@@ -11,7 +11,7 @@ export function createSystemService(options: {
   readonly changelog: string
 }): AppServices['system'] {
   const { platform } = options
-  const entries = parseChangelog(options.changelog)
+  const changelogVersions = parseChangelog(options.changelog)
   return {
     info: async () => ({
       version: platform.version,
@@ -24,10 +24,10 @@ export function createSystemService(options: {
       notice: platform.notice,
       hasZstd: 'zstdDecompressSync' in zlib,
     }),
-    whatsNew: async () => entries,
+    whatsNew: async () => changelogVersions,
     openExternal: async ({ url }) => {
       if (await platform.openExternal(url)) return {}
-      throw new AppError('unsupported', 'Could not open a browser. Copy the address instead.')
+      throw new AppError('unsupported', 'Could not open a browser. Copy the link and open it manually.')
     },
   }
 }

@@ -1,7 +1,7 @@
 /** Finds the groups that read a topic: groups with committed offsets or with assigned partitions. */
 import type { KafkaClient } from '#broker'
 import type { TopicConsumer } from '#contract/topics'
-import { computeLag, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
+import { computeLag, readGroupsWithOffsets, sumLags } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 
 /** Maximum number of groups to check. */
@@ -37,7 +37,7 @@ export async function readTopicConsumers(
         {
           groupId: group.groupId,
           state: group.state,
-          ...sumOfLags(
+          ...sumLags(
             topicOffsets.map((groupOffset) =>
               computeLag(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
             ),

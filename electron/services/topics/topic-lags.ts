@@ -1,7 +1,7 @@
 /** Finds the group with the highest lag on each topic. */
 import type { KafkaClient } from '#broker'
 import type { TopicLag } from '#contract/topics'
-import { computeLag, readOffsetsOfGroups, sumOfLags } from '../group-offsets.ts'
+import { computeLag, readOffsetsOfGroups, sumLags } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 
 /** Maximum number of groups to read. */
@@ -21,11 +21,11 @@ export async function readTopicLags(
 ): Promise<{ readonly lags: TopicLag[]; readonly isPartial: boolean }> {
   const { groups, failedBrokers } = await client.admin.listGroups({ signal })
   const checkedGroups = groups.slice(0, MAX_GROUPS)
-  const groupIdsOfType = (isShare: boolean) =>
+  const filterGroupIds = (isShare: boolean) =>
     checkedGroups.filter(({ groupType }) => isShareType(groupType) === isShare).map(({ groupId }) => groupId)
   const groupOffsets = await readOffsetsOfGroups(
     client,
-    { consumerGroups: groupIdsOfType(false), shareGroups: groupIdsOfType(true) },
+    { consumerGroups: filterGroupIds(false), shareGroups: filterGroupIds(true) },
     { signal },
   )
   const committedOffsets = [...groupOffsets].flatMap(([groupId, { offsets }]) =>
@@ -39,15 +39,15 @@ export async function readTopicLags(
   const groupTypes = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
   const offsetsByGroupAndTopic = Map.groupBy(committedOffsets, ({ groupId, topic }) => `${groupId}\n${topic}`)
   const lags = [...offsetsByGroupAndTopic.values()].flatMap((offsets): GroupLag[] => {
-    const [first] = offsets
-    if (first === undefined) return []
-    const kind = isShareType(groupTypes.get(first.groupId) ?? '') ? 'share' : 'classic'
-    const { lagRecords } = sumOfLags(
+    const [firstOffset] = offsets
+    if (firstOffset === undefined) return []
+    const kind = isShareType(groupTypes.get(firstOffset.groupId) ?? '') ? 'share' : 'classic'
+    const { lagRecords } = sumLags(
       offsets.map((groupOffset) =>
         computeLag({ kind }, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
       ),
     )
-    return [{ topic: first.topic, groupId: first.groupId, lagRecords }]
+    return [{ topic: firstOffset.topic, groupId: firstOffset.groupId, lagRecords }]
   })
   const hasFailedGroup = [...groupOffsets.values()].some(({ error }) => error !== null)
   return {

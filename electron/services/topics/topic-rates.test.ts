@@ -1,18 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { RATE_POINTS } from '#contract/topics'
-import { ratesOf } from './topic-rates.ts'
+import { computeRates } from './topic-rates.ts'
 
 const SECONDS_PER_POINT = 3_600 / RATE_POINTS
 
-describe('ratesOf', () => {
-  it('scales the summed rates up to account for partitions that were not sampled', () => {
+describe('computeRates', () => {
+  it('extrapolates the rates of the sampled partitions to all partitions', () => {
     const steadyOffsets = Array.from({ length: RATE_POINTS + 1 }, (_, point) => point * SECONDS_PER_POINT)
     const idleOffsets = steadyOffsets.map(() => 7)
-    expect(ratesOf([steadyOffsets, idleOffsets], 2)).toEqual(Array.from({ length: RATE_POINTS }, () => 2))
+    expect(computeRates([steadyOffsets, idleOffsets], 2)).toEqual(
+      Array.from({ length: RATE_POINTS }, () => 2),
+    )
   })
 
   it('returns 0 when the offset decreases between two points in time', () => {
     const offsets = Array.from({ length: RATE_POINTS + 1 }, (_, point) => (point === 0 ? 10 : 5))
-    expect(ratesOf([offsets], 1)).toEqual(Array.from({ length: RATE_POINTS }, () => 0))
+    expect(computeRates([offsets], 1)).toEqual(Array.from({ length: RATE_POINTS }, () => 0))
   })
 })

@@ -36,7 +36,7 @@ export async function readTopicRates(
       .map(({ partition }): SampledPartition => ({ topic: name, partition }))
     return { name, sampledPartitions, scaleFactor: partitions.length / Math.max(1, sampledPartitions.length) }
   })
-  const offsetsAt = async (timestampMs: number, partitions: readonly SampledPartition[]) => {
+  const listOffsetsAt = async (timestampMs: number, partitions: readonly SampledPartition[]) => {
     const listedOffsets = await client.admin.listOffsets(
       partitions.map((topicPartition) => ({ ...topicPartition, timestampMs })),
       { signal, timeoutMs: STATS_TIMEOUT_MS },
@@ -49,11 +49,11 @@ export async function readTopicRates(
   }
   const allPartitions = topics.flatMap(({ sampledPartitions }) => sampledPartitions)
   const [hourAgoOffsets, endOffsets] = await Promise.all([
-    offsetsAt(nowMs - HOUR_MS, allPartitions),
-    offsetsAt(LATEST, allPartitions),
+    listOffsetsAt(nowMs - HOUR_MS, allPartitions),
+    listOffsetsAt(LATEST, allPartitions),
   ])
-  // Most topics of a large cluster are idle, so look up the offsets within the hour only for partitions that have new
-  // records.
+  // Most topics of a large cluster are idle, so look up the intermediate offsets only for partitions that received
+  // records in the last hour.
   const activePartitions = allPartitions.filter(({ topic, partition }) => {
     const key = partitionKey({ topic, partition })
     return offsetOrEnd(hourAgoOffsets.get(key), endOffsets.get(key)) !== endOffsets.get(key)
@@ -62,12 +62,12 @@ export async function readTopicRates(
   for (let point = 1; point < RATE_POINTS; point += MAX_PARALLEL_LOOKUPS) {
     const lookupCount =
       activePartitions.length === 0 ? 0 : Math.min(MAX_PARALLEL_LOOKUPS, RATE_POINTS - point)
-    const times = Array.from(
+    const timestampsMs = Array.from(
       { length: lookupCount },
       (_, index) => nowMs - HOUR_MS + ((point + index) * HOUR_MS) / RATE_POINTS,
     )
     intermediateOffsets.push(
-      ...(await Promise.all(times.map((timeMs) => offsetsAt(timeMs, activePartitions)))),
+      ...(await Promise.all(timestampsMs.map((timeMs) => listOffsetsAt(timeMs, activePartitions)))),
     )
   }
   return topics.map(({ name, sampledPartitions, scaleFactor }) => {
@@ -83,7 +83,7 @@ export async function readTopicRates(
     })
     return {
       name,
-      recordsPerSec: partitionOffsets.length === 0 ? null : ratesOf(partitionOffsets, scaleFactor),
+      recordsPerSec: partitionOffsets.length === 0 ? null : computeRates(partitionOffsets, scaleFactor),
     }
   })
 }
@@ -100,7 +100,10 @@ function offsetOrEnd(offset: number | undefined, endOffset: number | undefined):
  * Returns the records per second for each interval. `partitionOffsets` contains the offsets of each sampled partition
  * at the interval boundaries.
  */
-export function ratesOf(partitionOffsets: readonly (readonly number[])[], scaleFactor: number): number[] {
+export function computeRates(
+  partitionOffsets: readonly (readonly number[])[],
+  scaleFactor: number,
+): number[] {
   const intervalSeconds = HOUR_MS / 1_000 / RATE_POINTS
   return Array.from({ length: RATE_POINTS }, (_, point) => {
     const counts = partitionOffsets.map((offsets) =>

@@ -13,7 +13,7 @@ const MAX_TIMESTAMP = -3
 const REQUESTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
 
 /** Maximum number of topics in the LRU cache of end offset samples. */
-const MAX_SAMPLES = 20_000
+const MAX_TRACKED_TOPICS = 20_000
 
 /** Minimum time between two samples. */
 const MIN_SAMPLE_INTERVAL_MS = 400
@@ -22,21 +22,24 @@ const MIN_SAMPLE_INTERVAL_MS = 400
  * The sum of a topic's end offsets, and the partitions included in the sum. Partitions that could not be read are
  * excluded.
  */
-export interface EndOffsets {
+export interface EndOffsetSum {
   readonly sum: number
   readonly partitions: readonly number[]
 }
 
 interface OffsetSample {
   readonly atMs: number
-  readonly endOffsets: number
-  /** The partitions that `endOffsets` includes. A rate can be computed only from two samples of the same partitions. */
+  readonly offsetSum: number
+  /**
+   * The comma-separated ids of the partitions that `offsetSum` includes. A rate can be computed only from two samples
+   * of the same partitions.
+   */
   readonly partitions: string
   readonly recordsPerSec: number | null
 }
 
 /** Stores the latest end offsets of each topic, so that the next call can compute the produce rate. */
-export class RateSamples {
+export class ProduceRateTracker {
   readonly #clock: Clock
   readonly #samples = new Map<string, OffsetSample>()
 
@@ -45,14 +48,14 @@ export class RateSamples {
   }
 
   /**
-   * Stores a sample and returns the records per second since the previous sample. Returns null if `ends` has no
+   * Stores a sample and returns the records per second since the previous sample. Returns null if `endOffsetSum` has no
    * partitions, or if there is no previous sample of the same partitions.
    */
-  updateRate(connectionId: ConnectionId, topic: string, ends: EndOffsets): number | null {
-    if (ends.partitions.length === 0) return null
+  updateRate(connectionId: ConnectionId, topic: string, endOffsetSum: EndOffsetSum): number | null {
+    if (endOffsetSum.partitions.length === 0) return null
     const key = `${connectionId}/${topic}`
-    const endOffsets = ends.sum
-    const partitions = ends.partitions.join()
+    const offsetSum = endOffsetSum.sum
+    const partitions = endOffsetSum.partitions.join()
     const nowMs = this.#clock.monotonicMs()
     const previousSample = this.#samples.get(key)
     if (previousSample !== undefined && nowMs - previousSample.atMs < MIN_SAMPLE_INTERVAL_MS)
@@ -60,14 +63,14 @@ export class RateSamples {
     const isComparable =
       previousSample !== undefined &&
       previousSample.partitions === partitions &&
-      endOffsets >= previousSample.endOffsets
+      offsetSum >= previousSample.offsetSum
     const recordsPerSec = isComparable
-      ? ((endOffsets - previousSample.endOffsets) * 1_000) / (nowMs - previousSample.atMs)
+      ? ((offsetSum - previousSample.offsetSum) * 1_000) / (nowMs - previousSample.atMs)
       : null
     this.#samples.delete(key)
-    this.#samples.set(key, { atMs: nowMs, endOffsets, partitions, recordsPerSec })
+    this.#samples.set(key, { atMs: nowMs, offsetSum, partitions, recordsPerSec })
     const oldestKey = this.#samples.keys().next().value
-    if (this.#samples.size > MAX_SAMPLES && oldestKey !== undefined) this.#samples.delete(oldestKey)
+    if (this.#samples.size > MAX_TRACKED_TOPICS && oldestKey !== undefined) this.#samples.delete(oldestKey)
     return recordsPerSec
   }
 }
@@ -80,7 +83,7 @@ export async function readTopicStats(
   options: {
     readonly connectionId: ConnectionId
     readonly names: readonly string[]
-    readonly samples: RateSamples
+    readonly rateTracker: ProduceRateTracker
     readonly signal: AbortSignal
   },
 ): Promise<TopicStats[]> {
@@ -97,19 +100,20 @@ export async function readTopicStats(
   const offsetQueries = (timestampMs: number) =>
     partitionsWithLeader.map((entry) => ({ ...entry, timestampMs }))
   const requestOptions = { signal, timeoutMs: STATS_TIMEOUT_MS }
-  const [startOffsetResults, ends, maxTimestampOffsets, configs, logDirs, producers] = await Promise.all([
-    client.admin.listOffsets(offsetQueries(EARLIEST), requestOptions),
-    client.admin.listOffsets(offsetQueries(LATEST), requestOptions),
-    client.admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
-    client.admin.describeConfigs(
-      existingTopics.map(({ name }) => ({ type: 'topic' as const, name, keys: REQUESTED_CONFIGS })),
-      { signal },
-    ),
-    client.admin.describeLogDirs(brokerIds, { ...requestOptions, partitions: partitionsWithLeader }),
-    client.admin.describeProducers(partitionsWithLeader, requestOptions),
-  ])
+  const [startOffsetResults, endOffsetResults, maxTimestampOffsets, configs, logDirs, producers] =
+    await Promise.all([
+      client.admin.listOffsets(offsetQueries(EARLIEST), requestOptions),
+      client.admin.listOffsets(offsetQueries(LATEST), requestOptions),
+      client.admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
+      client.admin.describeConfigs(
+        existingTopics.map(({ name }) => ({ type: 'topic' as const, name, keys: REQUESTED_CONFIGS })),
+        { signal },
+      ),
+      client.admin.describeLogDirs(brokerIds, { ...requestOptions, partitions: partitionsWithLeader }),
+      client.admin.describeProducers(partitionsWithLeader, requestOptions),
+    ])
   const transactionalTopics = topicsWithTransactions(producers)
-  const sizes = leaderSizes(existingTopics, logDirs)
+  const sizes = sumLeaderSizesByTopic(existingTopics, logDirs)
   const configsByName = new Map(configs.map((config) => [config.name, config]))
   return names.map((name): TopicStats => {
     const topic = metadata.topics.get(name)
@@ -121,7 +125,7 @@ export async function readTopicStats(
       }
     }
     const configResult = configsByName.get(name)
-    const records = countRecords(name, startOffsetResults, ends)
+    const recordTotals = countRecords(name, startOffsetResults, endOffsetResults)
     const cleanupPolicy = configValue(configResult?.configs, 'cleanup.policy')
     const maxTimestampsMs = maxTimestampOffsets
       .filter((entry) => entry.topic === name)
@@ -129,15 +133,15 @@ export async function readTopicStats(
     const lastWriteMs = maxTimestampsMs.reduce(maxInt64, -1)
     return {
       name,
-      recordCount: records.ends.partitions.length === 0 ? null : records.count,
+      recordCount: recordTotals.ends.partitions.length === 0 ? null : recordTotals.count,
       isRecordCountExact:
         cleanupPolicy !== null && !cleanupPolicy.includes('compact') && !transactionalTopics.has(name),
-      isPartial: records.ends.partitions.length < topic.partitions.length,
+      isPartial: recordTotals.ends.partitions.length < topic.partitions.length,
       sizeBytes: sizes.get(name) ?? null,
       cleanupPolicy,
       retentionMs: numericConfigValue(configResult?.configs, 'retention.ms'),
       minInSyncReplicas: numericConfigValue(configResult?.configs, 'min.insync.replicas'),
-      recordsPerSec: options.samples.updateRate(options.connectionId, name, records.ends),
+      recordsPerSec: options.rateTracker.updateRate(options.connectionId, name, recordTotals.ends),
       lastWriteMs: lastWriteMs >= 0 ? int64ToJson(lastWriteMs) : null,
       error: formatItemError(configResult?.error ?? null),
     }
@@ -168,7 +172,7 @@ function countRecords(
   topic: string,
   startOffsetResults: readonly OffsetResult[],
   ends: readonly OffsetResult[],
-): { readonly count: number; readonly ends: EndOffsets } {
+): { readonly count: number; readonly ends: EndOffsetSum } {
   const isReadableOffset = (entry: OffsetResult) =>
     entry.topic === topic && entry.error === null && entry.offset >= 0
   const startOffsets = new Map(
@@ -190,8 +194,8 @@ function countRecords(
 /**
  * Returns the topics with transactions. In these topics, some offsets are transaction markers instead of records.
  * Only recent transactions are detected, because leaders keep producer state for one day by default
- * (`producer.id.expiration.ms`). To be safe, the result also includes topics for which DescribeProducers fails, as it
- * does on brokers older than Kafka 2.8.
+ * (`producer.id.expiration.ms`). To be safe, the result also includes topics for which DescribeProducers fails, for
+ * example on brokers older than Kafka 2.8.
  */
 function topicsWithTransactions(
   partitions: Awaited<ReturnType<KafkaClient['admin']['describeProducers']>>,
@@ -211,7 +215,7 @@ function topicsWithTransactions(
 }
 
 /** For each topic, returns the total size of its leader replicas. */
-function leaderSizes(
+function sumLeaderSizesByTopic(
   topics: readonly TopicMetadata[],
   logDirs: Awaited<ReturnType<KafkaClient['admin']['describeLogDirs']>>,
 ): Map<string, number> {

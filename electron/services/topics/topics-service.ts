@@ -9,11 +9,11 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { CreateTopicInput, PartitionDetail, TopicDetail, TopicSummary } from '#contract/topics'
 import {
-  asAppErrors,
   type ClusterAccess,
   formatItemError,
   type LoggedChange,
-  makeChange,
+  runLoggedChange,
+  withAppErrors,
 } from '../cluster-access.ts'
 import { toConfigEntries } from '../config-entries.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
@@ -21,7 +21,7 @@ import { waitForLeaders } from '../wait-for-leaders.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
 import { readTopicRates } from './topic-rates.ts'
-import { RateSamples, readTopicStats } from './topic-stats.ts'
+import { ProduceRateTracker, readTopicStats } from './topic-stats.ts'
 
 /** Maximum number of topics in the list. */
 const MAX_TOPICS = 50_000
@@ -29,10 +29,10 @@ const MAX_TOPICS = 50_000
 type TopicsService = AppServices['topics']
 
 export function createTopicsService(access: ClusterAccess, clock: Clock): TopicsService {
-  const samples = new RateSamples(clock)
+  const rateTracker = new ProduceRateTracker(clock)
   return {
     list: ({ connectionId }, { signal }) =>
-      asAppErrors('Listing topics', async () => {
+      withAppErrors('Listing topics', async () => {
         const metadata = await access.client(connectionId).metadata({ fresh: true, signal })
         return [...metadata.topics.values()]
           .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -40,19 +40,19 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
           .map(toTopicSummary)
       }),
     stats: ({ connectionId, names }, { signal }) =>
-      asAppErrors('Reading topic statistics', () =>
-        readTopicStats(access.client(connectionId), { connectionId, names, samples, signal }),
+      withAppErrors('Reading topic statistics', () =>
+        readTopicStats(access.client(connectionId), { connectionId, names, rateTracker, signal }),
       ),
     lags: ({ connectionId }, { signal }) =>
-      asAppErrors('Reading the lag of topics', () => readTopicLags(access.client(connectionId), signal)),
+      withAppErrors('Reading the lag of topics', () => readTopicLags(access.client(connectionId), signal)),
     rates: ({ connectionId, names }, { signal }) =>
-      asAppErrors('Reading the rates of topics', () =>
+      withAppErrors('Reading the rates of topics', () =>
         readTopicRates(access.client(connectionId), names, { nowMs: clock.nowMs(), signal }),
       ),
     get: ({ connectionId, name }, { signal }) =>
-      asAppErrors(`Reading topic ${name}`, () => readTopic(access.client(connectionId), name, signal)),
+      withAppErrors(`Reading topic ${name}`, () => readTopic(access.client(connectionId), name, signal)),
     configs: ({ connectionId, name }, { signal }) =>
-      asAppErrors(`Reading the configuration of ${name}`, async () => {
+      withAppErrors(`Reading the configuration of ${name}`, async () => {
         const [result] = await access
           .client(connectionId)
           .admin.describeConfigs([{ type: 'topic', name }], { signal })
@@ -61,7 +61,7 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
         return toConfigEntries(result.configs)
       }),
     consumers: ({ connectionId, name }, { signal }) =>
-      asAppErrors(`Reading the consumers of ${name}`, () =>
+      withAppErrors(`Reading the consumers of ${name}`, () =>
         readTopicConsumers(access.client(connectionId), name, signal),
       ),
     ...createWriteMethods(access, clock),
@@ -78,23 +78,23 @@ function createWriteMethods(
 ): Pick<TopicsService, 'create' | 'deleteRecords'> {
   return {
     create: (input, { signal }) =>
-      asAppErrors(`Creating topic ${input.name}`, () =>
-        makeChange(access, toCreationChange(input), async () => {
+      withAppErrors(`Creating topic ${input.name}`, () =>
+        runLoggedChange(access, toCreationChange(input), async () => {
           const client = access.client(input.connectionId)
           const [result] = await client.admin.createTopics(
             [{ ...input, configs: new Map(Object.entries(input.configs)) }],
             { signal },
           )
           if (result === undefined)
-            throw new AppError('broker-error', 'The response of the broker does not contain the topic.')
+            throw new AppError('broker-error', 'The CreateTopics response does not contain the topic.')
           if (result.error !== null) throw result.error
           await waitForLeaders(client, input.name, { clock, signal })
           return { name: input.name, topicId: result.topicId }
         }),
       ),
     deleteRecords: (input, { signal }) =>
-      asAppErrors(`Deleting records of ${input.name}`, () =>
-        makeChange(access, toRecordDeletionChange(input), async () => {
+      withAppErrors(`Deleting records of ${input.name}`, () =>
+        runLoggedChange(access, toRecordDeletionChange(input), async () => {
           const deleteBeforeOffsets = input.partitions.map(({ partition, beforeOffset }) => ({
             partition,
             offset: beforeOffset,
@@ -179,7 +179,7 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
     partitionsWithLeader.map(({ partition }) => ({ topic: name, partition, timestampMs }))
   // Only the metadata is required. Offsets, sizes and the cleanup policy are null if their requests time out.
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
-  const [starts, ends, logDirs, configs] = await Promise.all([
+  const [startOffsets, endOffsets, logDirs, configs] = await Promise.all([
     client.admin.listOffsets(offsetQueries(EARLIEST), options),
     client.admin.listOffsets(offsetQueries(LATEST), options),
     client.admin.describeLogDirs(
@@ -204,8 +204,8 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
     partitions: [...topic.partitions]
       .sort((a, b) => a.partition - b.partition)
       .map((partition): PartitionDetail => {
-        const start = starts.find((listedOffset) => listedOffset.partition === partition.partition)
-        const end = ends.find((listedOffset) => listedOffset.partition === partition.partition)
+        const start = startOffsets.find((listedOffset) => listedOffset.partition === partition.partition)
+        const end = endOffsets.find((listedOffset) => listedOffset.partition === partition.partition)
         const error = partition.error ?? start?.error ?? end?.error ?? null
         return {
           partition: partition.partition,

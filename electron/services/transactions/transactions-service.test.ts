@@ -33,7 +33,7 @@ describe('the transactions service with a real cluster', () => {
       {
         client: () => client,
         address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
-        guard: (change) => void guardedChanges.push(change),
+        checkWriteProtection: (change) => void guardedChanges.push(change),
         recordActivity: () => {},
       },
       clock,
@@ -92,7 +92,10 @@ describe('a transaction', () => {
 
   const readOverview = (options: {
     readonly listing: TransactionListing
-    /** The start offset of the producer's open transaction in each successive DescribeProducers response. */
+    /**
+     * One entry per DescribeProducers response: the start offset of the producer's open transaction, or -1 if none is
+     * open.
+     */
     readonly openOffsets: readonly number[]
   }) => {
     const openOffsets = [...options.openOffsets]
@@ -115,7 +118,7 @@ describe('a transaction', () => {
     const access = {
       client: () => client as unknown as KafkaClient,
       address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
-      guard: () => {},
+      checkWriteProtection: () => {},
       recordActivity: () => {},
     } satisfies ClusterAccess
     return createTransactionsService(access, { ...clock, nowMs: () => 1_000_000 }).overview(

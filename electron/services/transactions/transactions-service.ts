@@ -6,7 +6,7 @@ import { SECOND_MS } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/transactions'
-import { asAppErrors, type ClusterAccess, type LoggedChange, makeChange } from '../cluster-access.ts'
+import { type ClusterAccess, type LoggedChange, runLoggedChange, withAppErrors } from '../cluster-access.ts'
 
 /**
  * How long a transaction can stay open after its timeout before it counts as overdue. The grace period is needed
@@ -22,20 +22,20 @@ type DescribedTransaction = TransactionListing['transactions'][number]
 export function createTransactionsService(access: ClusterAccess, clock: Clock): AppServices['transactions'] {
   return {
     overview: ({ connectionId }, { signal }) =>
-      asAppErrors('Reading the transactions', async () => {
+      withAppErrors('Reading the transactions', async () => {
         const client = access.client(connectionId)
         const { producers, unreadCount } = await readProducers(client, signal)
         const { transactions, failedBrokers } = await client.admin.listTransactions({ signal })
-        const joinedProducers = joinTransactions(producers, transactions)
+        const producersWithTransactions = joinTransactions(producers, transactions)
         const hangingCandidates =
-          failedBrokers.length > 0 ? [] : joinedProducers.filter(isUnknownToCoordinators)
-        const hangingKeys = await findHangingTransactions(client, hangingCandidates, signal)
+          failedBrokers.length > 0 ? [] : producersWithTransactions.filter(hasTransactionUnknownToCoordinator)
+        const hangingKeys = await findHangingTransactionKeys(client, hangingCandidates, signal)
         const nowMs = clock.nowMs()
         return {
           transactions: transactions
             .map((entry) => toTransaction(entry, nowMs))
             .sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
-          producers: joinedProducers.map((producer) => ({
+          producers: producersWithTransactions.map((producer) => ({
             ...producer,
             isHanging: hangingKeys.has(transactionKey(producer)),
           })),
@@ -44,8 +44,8 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
         }
       }),
     abort: (input, { signal }) =>
-      asAppErrors('Aborting the transaction', () =>
-        makeChange(access, toAbortChange(input), async () => {
+      withAppErrors('Aborting the transaction', () =>
+        runLoggedChange(access, toAbortChange(input), async () => {
           const { topic, partition, producerId } = input
           const { admin } = access.client(input.connectionId)
           const [partitionResult] = await admin.describeProducers([{ topic, partition }], { signal })
@@ -136,7 +136,7 @@ function joinTransactions(
   })
 }
 
-function isUnknownToCoordinators({
+function hasTransactionUnknownToCoordinator({
   openSinceOffset,
   isPartitionInTransaction,
 }: ProducerWithTransaction): boolean {
@@ -146,9 +146,9 @@ function isUnknownToCoordinators({
 /**
  * Returns the keys of the candidate transactions that are really hanging. A transaction can end between the
  * DescribeProducers and ListTransactions requests, and then only appears to hang. A second DescribeProducers request
- * checks that it is still open.
+ * checks that the transaction is still open.
  */
-async function findHangingTransactions(
+async function findHangingTransactionKeys(
   client: KafkaClient,
   hangingCandidates: readonly ProducerWithTransaction[],
   signal: AbortSignal,

@@ -1,12 +1,12 @@
 /** The `users` service: lists users with SCRAM credentials. */
 import { KafkaError } from '#broker'
 import type { AppServices } from '#contract'
-import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
+import { type ClusterAccess, withAppErrors } from '../cluster-access.ts'
 
 export function createUsersService(access: ClusterAccess): AppServices['users'] {
   return {
     list: ({ connectionId }, { signal }) =>
-      asAppErrors('Listing the users', async () => {
+      withAppErrors('Listing the users', async () => {
         try {
           const users = await access.client(connectionId).admin.listScramUsers({ signal })
           return users

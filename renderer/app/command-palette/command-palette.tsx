@@ -82,7 +82,7 @@ function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'is
         {rows.length === 0 && (
           <div className="palette-none">
             {query === ''
-              ? 'This cluster has nothing to select.'
+              ? 'This cluster has no resources for this action.'
               : `No results for “${query}” on the connected clusters.`}
           </div>
         )}

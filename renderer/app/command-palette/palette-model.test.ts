@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Command, PaletteTarget } from '../../navigation/feature.ts'
 import { routes } from '../../navigation/routes.ts'
-import { commandRows, splitAtHighlights, type TargetSources, targetRows } from './palette-model.ts'
+import { findCommandRows, findTargetRows, splitAtHighlights, type TargetSources } from './palette-model.ts'
 
-const topic = (name: string): PaletteTarget => ({
+const topicTarget = (name: string): PaletteTarget => ({
   id: name,
   label: name,
   kind: 'Topic',
@@ -11,7 +11,7 @@ const topic = (name: string): PaletteTarget => ({
 })
 const sources: TargetSources = {
   pages: [{ id: 'page:topics', label: 'Topics', kind: 'Page', target: routes.topics('local') }],
-  resources: [topic('orders'), topic('order-lines'), topic('payments')],
+  resources: [topicTarget('orders'), topicTarget('order-lines'), topicTarget('payments')],
   recentIds: [],
 }
 const commands: readonly Command[] = [
@@ -20,10 +20,10 @@ const commands: readonly Command[] = [
   { id: 'theme', title: 'Use dark theme', keywords: 'night', run: () => {} },
 ]
 const targetLabels = (query: string, overrides: Partial<TargetSources> = {}) =>
-  targetRows(query, { ...sources, ...overrides }).map(({ label }) => label)
-const commandLabels = (query: string) => commandRows(query, commands).map(({ label }) => label)
+  findTargetRows(query, { ...sources, ...overrides }).map(({ label }) => label)
+const commandLabels = (query: string) => findCommandRows(query, commands).map(({ label }) => label)
 
-describe('targetRows', () => {
+describe('findTargetRows', () => {
   it('shows recent entries and pages while the query is empty', () => {
     expect(targetLabels('', { recentIds: ['payments', 'gone'] })).toEqual(['payments', 'Topics'])
   })
@@ -39,7 +39,7 @@ describe('targetRows', () => {
   })
 })
 
-describe('commandRows', () => {
+describe('findCommandRows', () => {
   it('finds commands by their title and keywords', () => {
     expect(commandLabels('topic')).toEqual(['Create topic'])
     expect(commandLabels('night')).toEqual(['Use dark theme'])

@@ -18,7 +18,7 @@ export interface PaletteRow {
 }
 
 export interface TargetSources {
-  /** The pages of the app. They are listed even if the query is empty. */
+  /** The pages of the app. The palette lists them even if the query is empty. */
   readonly pages: readonly PaletteTarget[]
   readonly resources: readonly PaletteTarget[]
   /** Ids of the pages and resources that the user opened recently, newest first. */
@@ -40,24 +40,29 @@ const COMMAND_PREFIX = '>'
  * Returns the pages and resources that match the query. For an empty query, returns the recently opened resources and
  * all pages.
  */
-export function targetRows(query: string, sources: TargetSources): readonly PaletteRow[] {
+export function findTargetRows(query: string, sources: TargetSources): readonly PaletteRow[] {
   const { pages, resources } = sources
   if (query.startsWith(COMMAND_PREFIX)) return []
   const recentIds = new Set(sources.recentIds)
   const text = query.trim()
   if (text === '') {
-    const byId = new Map(resources.map((resource) => [resource.id, resource]))
-    const recentResources = sources.recentIds.flatMap((id) => byId.get(id) ?? []).slice(0, MAX_RECENT_ROWS)
-    return [...recentResources, ...pages].slice(0, MAX_ROWS).map((item) => targetRow(item, []))
+    const resourcesById = new Map(resources.map((resource) => [resource.id, resource]))
+    const recentResources = sources.recentIds
+      .flatMap((id) => resourcesById.get(id) ?? [])
+      .slice(0, MAX_RECENT_ROWS)
+    return [...recentResources, ...pages].slice(0, MAX_ROWS).map((item) => toTargetRow(item, []))
   }
-  const bonus = (item: PaletteTarget) => (recentIds.has(item.id) ? RECENT_BONUS : 0)
+  const recencyBonus = (item: PaletteTarget) => (recentIds.has(item.id) ? RECENT_BONUS : 0)
   return fuzzyRank([...pages, ...resources], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
-    .toSorted((left, right) => right.match.score + bonus(right.item) - left.match.score - bonus(left.item))
-    .map(({ item, match }) => targetRow(item, match.positions))
+    .toSorted(
+      (left, right) =>
+        right.match.score + recencyBonus(right.item) - left.match.score - recencyBonus(left.item),
+    )
+    .map(({ item, match }) => toTargetRow(item, match.positions))
 }
 
 /** Returns the commands that match the query. A query that starts with `>` searches only commands. */
-export function commandRows(query: string, commands: readonly Command[]): readonly PaletteRow[] {
+export function findCommandRows(query: string, commands: readonly Command[]): readonly PaletteRow[] {
   const hasCommandPrefix = query.startsWith(COMMAND_PREFIX)
   const text = (hasCommandPrefix ? query.slice(COMMAND_PREFIX.length) : query).trim()
   if (text === '' && !hasCommandPrefix) return []
@@ -107,7 +112,7 @@ export function splitAtHighlights(text: string, positions: readonly number[]): r
   return parts
 }
 
-function targetRow(item: PaletteTarget, positions: readonly number[]): PaletteRow {
+function toTargetRow(item: PaletteTarget, positions: readonly number[]): PaletteRow {
   return {
     id: item.id,
     label: item.label,

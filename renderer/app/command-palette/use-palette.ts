@@ -3,12 +3,12 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import type { Command, ResourceChoice } from '../../navigation/feature.ts'
 import { useSwitchToPage } from '../../navigation/navigation.tsx'
-import { commandRows, type PaletteRow, targetRows } from './palette-model.ts'
+import { findCommandRows, findTargetRows, type PaletteRow } from './palette-model.ts'
 import { usePaletteSources } from './use-palette-sources.ts'
 import { type ShellActions, useShellCommands } from './use-shell-commands.ts'
 
 /** Maximum number of recently opened pages and resources that are stored for each connection. */
-const MAX_RECENT = 20
+const MAX_RECENT_IDS = 20
 
 const NO_TARGETS = [] as const
 
@@ -37,7 +37,8 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
       kind === undefined
         ? { pages, resources, recentIds }
         : {
-            // When the user picks the target of an action, list all candidates, even for an empty query.
+            // While the user picks the target of an action, pass the candidates as `pages`, because pages are listed
+            // even for an empty query.
             pages: resources.filter(
               (resource) => resource.kind === kind && resource.connectionName === undefined,
             ),
@@ -47,17 +48,17 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
     [kind, pages, resources, recentIds],
   )
   // Memoized, so that moving the selection does not repeat the search, which can take longer than a frame.
-  const targets = useMemo(() => targetRows(query, candidates), [query, candidates])
+  const targets = useMemo(() => findTargetRows(query, candidates), [query, candidates])
   const rows =
-    command === null ? [...targets, ...commandRows(query, [...commands, ...shellCommands])] : targets
+    command === null ? [...targets, ...findCommandRows(query, [...commands, ...shellCommands])] : targets
 
-  const search = (text: string) => {
+  const updateQuery = (text: string) => {
     setQuery(text)
     setActiveIndex(0)
   }
-  const changePendingCommand = (next: PendingCommand | null) => {
-    setCommand(next)
-    search(next === null ? '>' : '')
+  const changePendingCommand = (nextCommand: PendingCommand | null) => {
+    setCommand(nextCommand)
+    updateQuery(nextCommand === null ? '>' : '')
   }
   const choose = (row: PaletteRow | undefined) => {
     if (row === undefined || (row.disabledReason ?? null) !== null) return
@@ -65,7 +66,7 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
     onClose()
     writeStored(
       recentIdsStorageKey,
-      [row.id, ...recentIds.filter((id) => id !== row.id)].slice(0, MAX_RECENT),
+      [row.id, ...recentIds.filter((id) => id !== row.id)].slice(0, MAX_RECENT_IDS),
     )
     if (command === null) switchToPage(row.item.target)
     else command.choice.onChoose(row.label)
@@ -84,5 +85,5 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
     else return
     event.preventDefault()
   }
-  return { query, rows, activeIndex, command, setQuery: search, setActiveIndex, choose, onKeyDown }
+  return { query, rows, activeIndex, command, setQuery: updateQuery, setActiveIndex, choose, onKeyDown }
 }

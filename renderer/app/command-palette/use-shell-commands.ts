@@ -1,8 +1,8 @@
 import { useComputedColorScheme } from '@mantine/core'
 import { useQueryClient } from '@tanstack/react-query'
 import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
-import { usePlan } from '../../domain/plan-context.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
+import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
 import type { Command } from '../../navigation/feature.ts'
 
 /** Callbacks that open and close the panels and dialogs of the main window. */
@@ -15,11 +15,11 @@ export interface ShellActions {
 
 /** Commands that control the window. All other commands come from the feature modules. */
 export function useShellCommands(shellActions: ShellActions): readonly Command[] {
-  const scheme = useComputedColorScheme('light')
+  const colorScheme = useComputedColorScheme('light')
   const { settings, update } = useSettings()
-  const { changes } = usePlan()
+  const { changes } = useStagedChanges()
   const queryClient = useQueryClient()
-  const otherTheme = scheme === 'dark' ? 'light' : 'dark'
+  const otherTheme = colorScheme === 'dark' ? 'light' : 'dark'
   const otherDensity = settings.density === 'compact' ? 'comfortable' : 'compact'
   return [
     {

@@ -14,8 +14,8 @@ interface DoubleClickGuard {
 }
 
 /**
- * Detects double clicks on links. The first click opens a page; without this guard, the second click would select text
- * or press a button on the new page.
+ * Detects double clicks on links and table rows. The first click opens a page; without this guard, the second click
+ * would select text or press a button on the new page.
  */
 export function createDoubleClickGuard(): DoubleClickGuard {
   let firstClickPath: string | null = null

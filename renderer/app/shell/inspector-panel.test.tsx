@@ -16,7 +16,7 @@ function TestPage({ hasContent }: { readonly hasContent: boolean }) {
 beforeEach(() => setInspectorOpen(true))
 
 describe('InspectorPanel', () => {
-  it('shows the content from the page until the user closes the inspector', async () => {
+  it('shows the content that the page provides until the user closes the inspector', async () => {
     const screen = await renderWidget(<TestPage hasContent />)
     const panel = screen.getByRole('complementary', { name: 'Inspector' })
     await expect.element(panel.getByRole('heading', { name: 'orders' })).toBeVisible()

@@ -2,7 +2,7 @@ import { useHotkeys } from '@mantine/hooks'
 import { useQueryClient } from '@tanstack/react-query'
 import { Eye, EyeOff } from 'lucide-react'
 import { useLayoutEffect, useRef } from 'react'
-import { HAS_RECORDS, MASKING_SHORTCUT, useMasking, useMaskingKey } from '../../domain/use-masking.ts'
+import { HAS_RECORDS_META, MASKING_SHORTCUT, useMasking, useMaskingKey } from '../../domain/use-masking.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
 
@@ -16,7 +16,7 @@ export function MaskingButton() {
   const previousMaskingKey = useRef(maskingKey)
   useLayoutEffect(() => {
     if (previousMaskingKey.current !== maskingKey)
-      void queryClient.resetQueries({ predicate: ({ meta }) => meta === HAS_RECORDS })
+      void queryClient.resetQueries({ predicate: ({ meta }) => meta === HAS_RECORDS_META })
     previousMaskingKey.current = maskingKey
   }, [maskingKey, queryClient])
   useHotkeys([[MASKING_SHORTCUT, toggle]], [], true)

@@ -35,7 +35,7 @@ export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
         <StartButton />
       ) : (
         <>
-          <NextCheckCountdown atMs={outage.nextCheckMs} />
+          <RetryCountdown atMs={outage.nextRetryAtMs} />
           <Button isSmall onClick={onDiagnose}>
             Diagnose
           </Button>
@@ -49,7 +49,7 @@ export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
 function OutageText({ name, outage }: { readonly name: string; readonly outage: Outage }) {
   const { isStopped, sinceMs } = outage
   const now = useCurrentTimeMs()
-  if (sinceMs === null) return `${name} ${isStopped ? 'is not running' : 'does not respond'}`
+  if (sinceMs === null) return `${name} ${isStopped ? 'is not running' : 'is not responding'}`
   return `${name} stopped${isStopped ? '' : ' responding'} ${formatAgo(now - sinceMs)}`
 }
 
@@ -57,7 +57,7 @@ function OutageText({ name, outage }: { readonly name: string; readonly outage: 
  * Shows a countdown such as `Next check in 3 s`. It is hidden from screen readers, which would otherwise repeat the
  * alert every second.
  */
-function NextCheckCountdown({ atMs }: { readonly atMs: number | null }) {
+function RetryCountdown({ atMs }: { readonly atMs: number | null }) {
   const now = useCurrentTimeMs()
   if (atMs === null) return null
   const seconds = Math.ceil((atMs - now) / 1_000)

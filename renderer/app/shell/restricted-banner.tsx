@@ -8,14 +8,15 @@ import { pageRoutes } from '../../navigation/routes.ts'
 const SIZES_NOTICE = 'Showing sizes requires the Describe permission on the cluster.'
 const NOTICES: Readonly<Record<string, string>> = {
   [pageRoutes.overview.path]:
-    `You see only the topics and groups that your user may describe. ${SIZES_NOTICE}`,
-  [pageRoutes.topics.path]: `You see only the topics that your user may describe. ${SIZES_NOTICE}`,
+    `You see only the topics and groups that your user is authorized to describe. ${SIZES_NOTICE}`,
+  [pageRoutes.topics.path]:
+    `You see only the topics that your user is authorized to describe. ${SIZES_NOTICE}`,
   [pageRoutes.groups.path]:
-    'You see only the groups that your user may describe. Listing all groups requires the Describe permission on the cluster.',
+    'You see only the groups that your user is authorized to describe. Listing all groups requires the Describe permission on the cluster.',
   [pageRoutes.brokers.path]: SIZES_NOTICE,
 }
 
-const CHECK_INTERVAL_MS = 5 * 60_000
+const PERMISSION_CACHE_MS = 5 * 60_000
 
 /**
  * Warns that lists may be incomplete, because brokers silently omit resources that the user is not authorized to
@@ -29,7 +30,7 @@ export function RestrictedBanner() {
     ...aclQueries.list(useClient(), currentId),
     enabled: isSecured && notice !== undefined,
     refetchInterval: false,
-    staleTime: CHECK_INTERVAL_MS,
+    staleTime: PERMISSION_CACHE_MS,
   })
   return notice !== undefined && data?.state === 'denied' && <p className="notice-strip">{notice}</p>
 }

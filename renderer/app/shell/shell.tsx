@@ -12,7 +12,7 @@ import { JobsProvider } from '../../domain/jobs-context.tsx'
 import { MessagesTabContext } from '../../domain/messages-tab.ts'
 import { NodeActionDialogHost } from '../../domain/node-action-dialog.tsx'
 import { OffsetResetContext } from '../../domain/offset-reset.ts'
-import { PlanProvider, usePlan } from '../../domain/plan-context.tsx'
+import { StagedChangesProvider, useStagedChanges } from '../../domain/staged-changes-context.tsx'
 import { useOutage } from '../../domain/use-outage.ts'
 import { ChangesPanel, useIsChangesPanelVisible } from '../../features/changes/index.tsx'
 import { ConnectionDialogHost } from '../../features/connections/index.ts'
@@ -64,11 +64,11 @@ export function Shell() {
         <MessagesTabContext value={messagesTab}>
           <OffsetResetContext value={offsetReset}>
             <JobsProvider>
-              <PlanProvider>
+              <StagedChangesProvider>
                 <StaleContext value={isDisconnected}>
                   <ShellLayout />
                 </StaleContext>
-              </PlanProvider>
+              </StagedChangesProvider>
             </JobsProvider>
           </OffsetResetContext>
         </MessagesTabContext>
@@ -85,8 +85,8 @@ function ShellLayout() {
   const [overlay, setOverlay] = useState<Overlay>(null)
   const [isNavCollapsed, setIsNavCollapsed] = useState(() => readStored('nav.folded', asBoolean) ?? false)
   const inspector = useInspector()
-  const isWide = !useIsInspectorBelow()
-  const stagedChanges = usePlan()
+  const isInspectorOnRight = !useIsInspectorBelow()
+  const stagedChanges = useStagedChanges()
   const isChangesPanelVisible = useIsChangesPanelVisible()
   const toggleSideBar = () => {
     setIsNavCollapsed(!isNavCollapsed)
@@ -117,7 +117,7 @@ function ShellLayout() {
   const isConnectionPage = findPageByPath(pathPattern) !== undefined && pathPattern.startsWith('/c/')
   const isDisconnected = useContext(StaleContext)
   const displayedOutage = isConnectionPage && !isDisconnected ? outage : null
-  const isOutage = isDisconnected || displayedOutage !== null
+  const hasOutage = isDisconnected || displayedOutage !== null
   return (
     <div
       className="shell"
@@ -145,16 +145,16 @@ function ShellLayout() {
           maxSize={800}
           main={
             <SplitPane
-              storageKey={isWide ? 'inspector' : 'inspector.bottom'}
+              storageKey={isInspectorOnRight ? 'inspector' : 'inspector.bottom'}
               label="Resize inspector"
-              sidePosition={isWide ? 'right' : 'bottom'}
-              initialSize={isWide ? 380 : 280}
-              minSize={isWide ? 280 : 140}
+              sidePosition={isInspectorOnRight ? 'right' : 'bottom'}
+              initialSize={isInspectorOnRight ? 380 : 280}
+              minSize={isInspectorOnRight ? 280 : 140}
               maxSize={760}
               main={
                 <main className="shell-main" id="main" tabIndex={-1}>
-                  <OutageContext value={isOutage}>
-                    <StaleContext value={isOutage}>
+                  <OutageContext value={hasOutage}>
+                    <StaleContext value={hasOutage}>
                       <ScrollMemoryContext value={scrollPositions}>
                         <RestrictedBanner />
                         <Outlet />
@@ -194,8 +194,8 @@ function useFocusAfterPageChange(): void {
       const isNothingFocused = document.activeElement === null || document.activeElement === document.body
       if (!isNothingFocused || path === '') return
       const main = document.getElementById('main')
-      const grid = main?.querySelector<HTMLElement>('[data-grid]') ?? main
-      grid?.focus({ preventScroll: true })
+      const focusTarget = main?.querySelector<HTMLElement>('[data-grid]') ?? main
+      focusTarget?.focus({ preventScroll: true })
     })
     return () => cancelAnimationFrame(frame)
   }, [path])

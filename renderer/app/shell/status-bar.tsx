@@ -7,7 +7,7 @@ import { StateDot } from '../../ui/badge.tsx'
 /** Shows the current page's summary on the left, and the connection and its write protection mode on the right. */
 export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLElement | null) => void }) {
   const { state, profile, guard } = useConnection()
-  const brokers = useBrokerCount()
+  const brokerCounts = useBrokerCount()
   const indicator = connectionIndicator(state)
   return (
     <footer className="status-bar">
@@ -15,7 +15,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
       {profile !== undefined && (
         <>
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}
-          {brokers.count > 0 && <span>{brokerCountText(brokers.upCount, brokers.count)}</span>}
+          {brokerCounts.count > 0 && <span>{brokerCountText(brokerCounts.upCount, brokerCounts.count)}</span>}
           <span title={GUARD_EXPLANATIONS[guard]}>Changes: {GUARD_LABELS[guard].toLowerCase()}</span>
           <span title={state?.error ?? undefined}>
             <StateDot tone={indicator.tone} label={indicator.label} />

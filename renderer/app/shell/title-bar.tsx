@@ -58,13 +58,13 @@ export function TitleBar({ onOpenPalette, onOpenHelp }: TitleBarProps) {
 }
 
 function ThemeButton() {
-  const scheme = useComputedColorScheme('light')
+  const colorScheme = useComputedColorScheme('light')
   const { update } = useSettings()
-  const nextTheme = scheme === 'dark' ? 'light' : 'dark'
+  const nextTheme = colorScheme === 'dark' ? 'light' : 'dark'
   return (
     <IconButton
       label={`Use ${nextTheme} theme`}
-      icon={scheme === 'dark' ? <Sun size={15} /> : <Moon size={15} />}
+      icon={colorScheme === 'dark' ? <Sun size={15} /> : <Moon size={15} />}
       onClick={() => void update({ theme: nextTheme })}
     />
   )

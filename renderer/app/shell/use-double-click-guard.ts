@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { createDoubleClickGuard } from './double-click-guard.ts'
 
-const LINKS_AND_ROWS = 'a[href], [role="row"]'
+const LINK_OR_ROW_SELECTOR = 'a[href], [role="row"]'
 
 /** Ignores the second click of a double click if the first click opened another page. */
 export function useDoubleClickGuard(): void {
@@ -9,7 +9,7 @@ export function useDoubleClickGuard(): void {
     const guard = createDoubleClickGuard()
     let isForPreviousPage = false
     const onMouseDown = (event: MouseEvent) => {
-      const linkOrRow = event.target instanceof Element ? event.target.closest(LINKS_AND_ROWS) : null
+      const linkOrRow = event.target instanceof Element ? event.target.closest(LINK_OR_ROW_SELECTOR) : null
       isForPreviousPage = guard.isForPreviousPage({
         clickCount: event.detail,
         isOnLinkOrRow: linkOrRow !== null,

@@ -2,14 +2,15 @@ import { useRouter } from '@tanstack/react-router'
 import { useLayoutEffect, useRef } from 'react'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { closeOpenTab, reopenTab, tabStore } from '../../navigation/tab-store.ts'
+import { closeOpenTab, popClosedTab, tabStore } from '../../navigation/tab-store.ts'
 import type { ShellActions } from '../command-palette/use-shell-commands.ts'
 import { isTyping, matchesShortcut } from '../shortcuts.ts'
 
 export interface ShellKeyHandlers extends ShellActions {
   readonly openPalette: () => void
   /**
-   * Returns a function that closes the inspector; null if the inspector is closed, or covered by a dialog or menu.
+   * Returns a function that closes the inspector. Returns null if the inspector is already closed, or if a dialog or
+   * menu is open.
    */
   readonly getCloseInspectorAction: () => (() => void) | null
 }
@@ -32,7 +33,7 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
       if (nextTab !== undefined && nextTab !== null) navigate(nextTab.href)
       else if (nextTab === null) openPage(routes.overview(connectionId))
     }
-    const actions: readonly (readonly [string, () => void])[] = [
+    const shortcutActions: readonly (readonly [string, () => void])[] = [
       ['mod+shift+p', () => handlersRef.current.toggleChangesPanel()],
       ['mod+j', () => openPage(routes.activity())],
       ['mod+k', () => handlersRef.current.openPalette()],
@@ -44,7 +45,7 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
       [
         'mod+shift+t',
         () => {
-          const tab = reopenTab()
+          const tab = popClosedTab()
           if (tab !== null) navigate(tab.href)
         },
       ],
@@ -58,14 +59,14 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
     ]
     // Escape closes an open dialog before the event bubbles up to the window. Check for a dialog in the capture phase,
     // so that the same key press does not also close the inspector.
-    let ignoresEscape = false
+    let shouldIgnoreEscape = false
     const onKeyDownCapture = (event: KeyboardEvent) => {
-      ignoresEscape = event.key === 'Escape' && handlersRef.current.getCloseInspectorAction() === null
+      shouldIgnoreEscape = event.key === 'Escape' && handlersRef.current.getCloseInspectorAction() === null
     }
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || ignoresEscape) return
+      if (event.defaultPrevented || shouldIgnoreEscape) return
       const action =
-        actions.find(([shortcut]) => matchesShortcut(event, shortcut))?.[1] ??
+        shortcutActions.find(([shortcut]) => matchesShortcut(event, shortcut))?.[1] ??
         actionForUnmodifiedKey(event, handlersRef.current)
       if (action === null || action === undefined) return
       event.preventDefault()

@@ -9,7 +9,7 @@ import { pageRoutes, routes } from '../../navigation/routes.ts'
 import type { OpenTab } from '../../navigation/tab-model.ts'
 import { closeOpenTab, deactivateTab, keepTabOpen, tabStore, visitPage } from '../../navigation/tab-store.ts'
 import { ContextMenu, type MenuEntry } from '../../ui/menu.tsx'
-import { MiddleText } from '../../ui/middle-text.tsx'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { findPageByName, findPageByPath } from '../features.ts'
 import './tab-strip.css'
 
@@ -90,7 +90,7 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
       >
         {page?.icon}
         <span className="truncate">
-          <MiddleText text={title} />
+          <MiddleTruncatedText text={title} />
         </span>
       </button>
       <button type="button" className="page-tab-close" aria-label={`Close ${title}`} onClick={onClose}>

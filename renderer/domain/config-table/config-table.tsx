@@ -3,9 +3,9 @@ import type { ConfigEntry } from '#contract/brokers'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
-import { Skeleton, useDelayed } from '../../ui/skeleton.tsx'
+import { Skeleton, useDelayedFlag } from '../../ui/skeleton.tsx'
 import { Switch } from '../../ui/text-field.tsx'
-import { Failure } from '../describe-error.tsx'
+import { LoadFailure } from '../describe-error.tsx'
 import { ConfigRow } from './config-row.tsx'
 import { compareCategories, configCategory } from './config-text.ts'
 import './config-table.css'
@@ -35,7 +35,7 @@ export function ConfigTable(props: ConfigTableProps) {
   const [filter, setFilter] = useState('')
   const [category, setCategory] = useState<string | null>(null)
   const [isOverridesOnly, setIsOverridesOnly] = useState(false)
-  const showsSkeleton = useDelayed(configs === undefined && error === null)
+  const showsSkeleton = useDelayedFlag(configs === undefined && error === null)
   const matchingConfigs = useMemo(
     () =>
       (configs ?? []).filter(
@@ -52,7 +52,7 @@ export function ConfigTable(props: ConfigTableProps) {
   const scrollContainerRef = useRef<HTMLDivElement>(null)
   useScrollMemory(scrollContainerRef, 'configs')
   if (error !== null && configs === undefined)
-    return <Failure what="The configuration" error={error} onRetry={onRetry} />
+    return <LoadFailure what="The configuration" error={error} onRetry={onRetry} />
   return (
     <div className="config">
       <div className="page-toolbar">
@@ -86,7 +86,7 @@ export function ConfigTable(props: ConfigTableProps) {
             <EmptyState title={isOverridesOnly ? 'No override found' : 'No config matches this filter'}>
               {isOverridesOnly
                 ? 'Turn off “Overrides only” or clear the filter to see more.'
-                : 'Clear the filter to see all.'}
+                : 'Clear the filter to see all configs.'}
             </EmptyState>
           )}
           {visibleConfigs.length > 0 && (

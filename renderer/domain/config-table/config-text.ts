@@ -26,7 +26,7 @@ const DURATION_UNITS: readonly (readonly [suffix: string, unit: ConfigUnit])[] =
 ]
 
 /** Derives the unit from the suffix of the config name. Returns null for a config without a unit. */
-function unitOf(name: string): ConfigUnit | null {
+function configUnit(name: string): ConfigUnit | null {
   if (/(^|\.)(bytes|buffer\.size|buffer\.bytes)$/.test(name)) return 'bytes'
   return DURATION_UNITS.find(([suffix]) => name.endsWith(suffix))?.[1] ?? null
 }
@@ -38,7 +38,7 @@ export function readableConfigValue(name: string, value: string | null): string 
   if (value === '-1') return CONFIGS_ALLOWING_UNLIMITED.has(name) ? 'no limit' : null
   if (!/^\d+$/.test(value) || value === '0') return null
   const number = Number(value)
-  const unit = unitOf(name)
+  const unit = configUnit(name)
   if (unit === null || !Number.isSafeInteger(number)) return null
   if (unit === 'bytes') return number < 1_000 ? null : formatBytes(number)
   return unit.ms === 1 && number < 1_000 ? null : formatDuration(number * unit.ms)
@@ -51,7 +51,7 @@ export function readableConfigValue(name: string, value: string | null): string 
 export function toRawConfigValue(name: string, text: string): string {
   const trimmedText = text.trim()
   if (CONFIGS_ALLOWING_UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(trimmedText)) return '-1'
-  const unit = unitOf(name)
+  const unit = configUnit(name)
   if (unit === null || /^-?\d*$/.test(trimmedText)) return trimmedText
   const amount =
     unit === 'bytes' ? parseBytes(trimmedText) : (parseDuration(trimmedText) ?? Number.NaN) / unit.ms
@@ -65,7 +65,7 @@ export function toRawConfigValue(name: string, text: string): string {
 export function conversionHint(name: string, text: string): string | null {
   const value = toRawConfigValue(name, text)
   if (value === text.trim()) return readableConfigValue(name, value)
-  const unit = unitOf(name)
+  const unit = configUnit(name)
   const symbol = unit === null || value === '-1' ? '' : ` ${unit === 'bytes' ? 'B' : unit.symbol}`
   return `= ${value}${symbol}`
 }

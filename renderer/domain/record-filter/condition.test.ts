@@ -1,26 +1,29 @@
 import { describe, expect, it } from 'vitest'
 import { type Condition, conditionText, parseCondition, textCondition, toRecordFilter } from './condition.ts'
 
-const field = (...path: string[]) => ({ type: 'field', path }) as const
+const fieldTarget = (...path: string[]) => ({ type: 'field', path }) as const
 
 describe('a condition entered as text', () => {
   it.each([
-    ['totalCents >= 10000', { target: field('totalCents'), operator: 'atLeast', value: '10000' }],
-    ['totalCents≥10000', { target: field('totalCents'), operator: 'atLeast', value: '10000' }],
-    ['customer=c-1', { target: field('customer'), operator: 'equals', value: 'c-1' }],
-    ['lines.0.sku != desk', { target: field('lines', '0', 'sku'), operator: 'equals', isNegated: true }],
-    ['lines[0].sku ~ ^a=b', { target: field('lines', '0', 'sku'), operator: 'matches', value: '^a=b' }],
-    ['"a b"."c.d" = 1', { target: field('a b', 'c.d'), operator: 'equals', value: '1' }],
-    ['value.key = 1', { target: field('key'), value: '1' }],
+    ['totalCents >= 10000', { target: fieldTarget('totalCents'), operator: 'atLeast', value: '10000' }],
+    ['totalCents≥10000', { target: fieldTarget('totalCents'), operator: 'atLeast', value: '10000' }],
+    ['customer=c-1', { target: fieldTarget('customer'), operator: 'equals', value: 'c-1' }],
+    [
+      'lines.0.sku != desk',
+      { target: fieldTarget('lines', '0', 'sku'), operator: 'equals', isNegated: true },
+    ],
+    ['lines[0].sku ~ ^a=b', { target: fieldTarget('lines', '0', 'sku'), operator: 'matches', value: '^a=b' }],
+    ['"a b"."c.d" = 1', { target: fieldTarget('a b', 'c.d'), operator: 'equals', value: '1' }],
+    ['value.key = 1', { target: fieldTarget('key'), value: '1' }],
     ['key = c-1', { target: { type: 'key' }, value: 'c-1' }],
     ['header source != load-test', { target: { type: 'header', name: 'source' }, isNegated: true }],
     ['header.source = web', { target: { type: 'header', name: 'source' }, value: 'web' }],
-    ['voucher exists', { target: field('voucher'), operator: 'exists', isNegated: false }],
-    ['voucher missing', { target: field('voucher'), operator: 'exists', isNegated: true }],
-    ['note contains two words', { target: field('note'), operator: 'contains', value: 'two words' }],
+    ['voucher exists', { target: fieldTarget('voucher'), operator: 'exists', isNegated: false }],
+    ['voucher missing', { target: fieldTarget('voucher'), operator: 'exists', isNegated: true }],
+    ['note contains two words', { target: fieldTarget('note'), operator: 'contains', value: 'two words' }],
     ['!= staff', { target: { type: 'any' }, operator: 'contains', value: 'staff', isNegated: true }],
     ['~ staff-[0-9]+', { target: { type: 'any' }, operator: 'matches', value: 'staff-[0-9]+' }],
-    ['currency =', { target: field('currency'), value: '' }],
+    ['currency =', { target: fieldTarget('currency'), value: '' }],
   ])('parses %s', (text, expected) => {
     expect(parseCondition(text)).toMatchObject(expected)
   })
@@ -53,7 +56,7 @@ describe('a condition entered as text', () => {
 
 describe('toRecordFilter', () => {
   const context = { isCaseSensitive: false, timeZone: 'utc', nowMs: Date.UTC(2026, 2, 1, 12) } as const
-  // Every text in these tests is a complete condition.
+  // The cast is safe, because every text in these tests is a complete condition.
   const parseFilter = (text: string) => toRecordFilter(parseCondition(text) as Condition, context)
 
   it('converts a time to epoch milliseconds', () => {

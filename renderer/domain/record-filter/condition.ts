@@ -3,8 +3,8 @@
  * Examples:
  *
  * `totalCents >= 100`, `header source != test`, `key = c-1`, `voucher exists`, `note ~ ^A`. The left-hand side is
- * called the subject (unrelated to schema registry subjects). A condition without a subject searches the text of key,
- * value and headers: `staff-40`, `!= staff-40`, `~ staff-\d+`.
+ * called the target. A condition without a target searches the text of key, value and headers: `staff-40`, `!=
+ * staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
 import { FilterOperator, FilterTarget, type RecordFilter } from '#contract/messages'
@@ -51,12 +51,12 @@ const COMPARISONS_BY_WORD: Readonly<Record<string, Comparison>> = {
  */
 const RESERVED_NAMES = new Set(['key', 'value', 'partition', 'offset', 'time', 'header'])
 
-const SUBJECT_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~≠≥≤:{}]+)+`
+const TARGET_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~≠≥≤:{}]+)+`
 const SYMBOL_COMPARISON_PATTERN = new RegExp(
-  String.raw`^(${SUBJECT_PATTERN})\s*(!=|≠|>=|≥|<=|≤|!~|~|=|>|<)\s*([^]*)$`,
+  String.raw`^(${TARGET_PATTERN})\s*(!=|≠|>=|≥|<=|≤|!~|~|=|>|<)\s*([^]*)$`,
 )
 const WORD_COMPARISON_PATTERN = new RegExp(
-  String.raw`^(${SUBJECT_PATTERN})\s+(exists|missing|contains)(?:\s+([^]*))?$`,
+  String.raw`^(${TARGET_PATTERN})\s+(exists|missing|contains)(?:\s+([^]*))?$`,
 )
 const TEXT_SEARCH_PATTERN = /^(!=|≠|!~|~)\s*([^]+)$/
 
@@ -66,19 +66,19 @@ export interface ConditionDraft extends Comparison {
   readonly value: string
 }
 
-/** Parses text that contains a comparison operator, with or without a subject. Returns null for any other text. */
+/** Parses text that contains a comparison operator, with or without a target. Returns null for any other text. */
 export function parseCondition(text: string): ConditionDraft | null {
   const trimmedText = text.trim()
-  const [, wordSubject, operatorWord, rest = ''] = WORD_COMPARISON_PATTERN.exec(trimmedText) ?? []
-  if (wordSubject !== undefined && operatorWord !== undefined) {
-    const target = parseSubject(wordSubject)
+  const [, wordTargetText, operatorWord, rest = ''] = WORD_COMPARISON_PATTERN.exec(trimmedText) ?? []
+  if (wordTargetText !== undefined && operatorWord !== undefined) {
+    const target = parseTarget(wordTargetText)
     const comparison = COMPARISONS_BY_WORD[operatorWord]
     if (target === null || comparison === undefined) return null
     return { target, ...comparison, value: comparison.operator === 'exists' ? '' : unquote(rest) }
   }
-  const [, subject, symbol = '', value = ''] = SYMBOL_COMPARISON_PATTERN.exec(trimmedText) ?? []
-  if (subject !== undefined) {
-    const target = parseSubject(subject)
+  const [, symbolTargetText, symbol = '', value = ''] = SYMBOL_COMPARISON_PATTERN.exec(trimmedText) ?? []
+  if (symbolTargetText !== undefined) {
+    const target = parseTarget(symbolTargetText)
     return target === null ? null : { target, ...comparisonForSymbol(symbol), value: unquote(value) }
   }
   const [, textSymbol, searchTerm = ''] = TEXT_SEARCH_PATTERN.exec(trimmedText) ?? []
@@ -101,13 +101,13 @@ export function fieldCondition(path: readonly string[], value: string, isNegated
   return { target: { type: 'field', path: [...path] }, operator: 'equals', value, isNegated }
 }
 
-/** Whether the condition is a text search. Its matches are highlighted in the rows. */
+/** Whether the condition is a text search. The UI highlights the matches of a text search in the rows. */
 export function isTextSearch({ target, isNegated }: Condition): boolean {
   return target.type === 'any' && !isNegated
 }
 
 /** Returns the left-hand side of a condition in the form that the user types; empty for a text search. */
-export function subjectText(target: FilterTarget): string {
+export function targetText(target: FilterTarget): string {
   switch (target.type) {
     case 'any':
       return ''
@@ -142,10 +142,10 @@ export function comparisonText({ target, operator, isNegated }: Omit<ConditionDr
 
 /** Formats a condition as text that `parseCondition` can parse. */
 export function conditionText(condition: Condition): string {
-  const parts = [subjectText(condition.target), comparisonText(condition), condition.value]
+  const parts = [targetText(condition.target), comparisonText(condition), condition.value]
   const text = parts.filter((part) => part !== '').join(' ')
-  const isText = isTextSearch(condition) && condition.operator === 'contains'
-  return isText && parseCondition(text) !== null ? `"${text}"` : text
+  const isPlainTextSearch = isTextSearch(condition) && condition.operator === 'contains'
+  return isPlainTextSearch && parseCondition(text) !== null ? `"${text}"` : text
 }
 
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
@@ -169,7 +169,7 @@ export function toRecordFilter(
       : { ...filter, value: String(timestampMs) }
   }
   if ((target.type === 'partition' || target.type === 'offset') && !/^\d{1,19}$/.test(value)) {
-    return `“${value}” is not a number. Enter ${target.type} ${comparisonText({ target, operator, isNegated })} 12.`
+    return `“${value}” is not a number. Example: ${target.type} ${comparisonText({ target, operator, isNegated })} 12.`
   }
   return operator === 'matches' ? (validateRegex(value) ?? filter) : filter
 }
@@ -184,7 +184,7 @@ function validateRegex(source: string): string | null {
   }
 }
 
-function parseSubject(text: string): FilterTarget | null {
+function parseTarget(text: string): FilterTarget | null {
   const [, header] = /^headers?[\s.]+([^]+)$/.exec(text) ?? []
   if (header !== undefined) return { type: 'header', name: unquote(header) }
   switch (text) {

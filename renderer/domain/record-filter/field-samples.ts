@@ -1,8 +1,8 @@
 /**
- * Collects the JSON fields of the loaded records and the most common values of each field. The filter input offers them
- * as suggestions.
+ * Collects the JSON fields of the loaded records and the most common values of each field. The filter input suggests
+ * these fields and values.
  */
-import { type JsonSpan, jsonChildren, jsonRoot, jsonScalarText } from '#contract/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
 
 export interface FieldSample {
@@ -13,14 +13,14 @@ export interface FieldSample {
   readonly count: number
 }
 
-export interface Samples {
-  /** Number of examined records. */
+export interface FieldSamples {
+  /** Number of sampled records. */
   readonly recordCount: number
   /** The fields, most common first. */
   readonly fields: readonly FieldSample[]
 }
 
-export const NO_SAMPLES: Samples = { recordCount: 0, fields: [] }
+export const NO_SAMPLES: FieldSamples = { recordCount: 0, fields: [] }
 
 const MAX_RECORDS = 500
 const MAX_FIELDS = 300
@@ -37,11 +37,11 @@ interface FieldCounts {
   count: number
 }
 
-export function sampleFields(recordPreviews: readonly RecordPreview[]): Samples {
+export function sampleFields(recordPreviews: readonly RecordPreview[]): FieldSamples {
   const fields = new Map<string, FieldCounts>()
   const jsonRecords = recordPreviews.filter(({ value }) => value.kind === 'json').slice(0, MAX_RECORDS)
   for (const { value } of jsonRecords)
-    collectFields(fields, { text: value.text, span: jsonRoot(value.text), path: [] })
+    collectFields(fields, { text: value.text, span: findJsonRoot(value.text), path: [] })
   const fieldSamples = [...fields.values()].map(({ path, values, count }) => ({
     path,
     count,
@@ -63,22 +63,22 @@ interface JsonLocation {
 }
 
 /**
- * Adds the scalar fields of a JSON object to `fields`. Skips arrays, because a condition can only compare a single
- * array element at a fixed index.
+ * Adds the scalar fields of a JSON object to `fields`. Skips arrays. A filter can match an array element only by its
+ * index, so suggestions for elements are not useful.
  */
 function collectFields(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
   if (span.type !== 'object') return
-  for (const child of jsonChildren(text, span, MAX_FIELDS).children) {
+  for (const child of listJsonChildren(text, span, MAX_FIELDS).children) {
     const childPath = [...path, child.name]
     if (child.type === 'object' && childPath.length < MAX_DEPTH) {
       collectFields(fields, { text, span: child, path: childPath })
     } else if (child.type !== 'object' && child.type !== 'array') {
-      count(fields, childPath, jsonScalarText(text, child))
+      countFieldValue(fields, childPath, readJsonScalar(text, child))
     }
   }
 }
 
-function count(fields: Map<string, FieldCounts>, path: readonly string[], value: string): void {
+function countFieldValue(fields: Map<string, FieldCounts>, path: readonly string[], value: string): void {
   const key = JSON.stringify(path)
   const field = fields.get(key) ?? { path, values: new Map<string, number>(), count: 0 }
   if (!fields.has(key) && fields.size >= MAX_FIELDS) return

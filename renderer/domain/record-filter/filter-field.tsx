@@ -8,8 +8,8 @@ import { flushSync } from 'react-dom'
 import { cx } from '../../lib/cx.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Tooltip } from '../../ui/tooltip.tsx'
-import { type Condition, comparisonText, conditionText, isTextSearch, subjectText } from './condition.ts'
-import type { Samples } from './field-samples.ts'
+import { type Condition, comparisonText, conditionText, isTextSearch, targetText } from './condition.ts'
+import type { FieldSamples } from './field-samples.ts'
 import { PredicateInput } from './predicate-input.tsx'
 import { type SearchTexts, SuggestionList } from './suggestion-list.tsx'
 import type { SearchScope } from './suggestions.ts'
@@ -21,7 +21,7 @@ export interface FilterFieldProps {
   readonly conditions: readonly Condition[]
   readonly isCaseSensitive: boolean
   readonly predicate: string
-  readonly getSamples: () => Samples
+  readonly getSamples: () => FieldSamples
   readonly texts: SearchTexts
   /** The reason why the conditions are not valid, or null. */
   readonly problem: string | null
@@ -171,7 +171,7 @@ function Chip({ condition, isBeingEdited, onEdit, onRemove }: ChipProps) {
         title={`${text}. Click to edit this condition.`}
         onClick={onEdit}
       >
-        <ConditionSubject condition={condition} />
+        <ConditionTarget condition={condition} />
         {comparison !== '' && <b>{comparison}</b>}
         {condition.value !== '' && <span className="truncate">{condition.value}</span>}
       </button>
@@ -180,9 +180,9 @@ function Chip({ condition, isBeingEdited, onEdit, onRemove }: ChipProps) {
   )
 }
 
-function ConditionSubject({ condition: { target } }: { readonly condition: Condition }) {
+function ConditionTarget({ condition: { target } }: { readonly condition: Condition }) {
   if (target.type === 'any') return null
-  if (target.type !== 'header') return <span>{subjectText(target)}</span>
+  if (target.type !== 'header') return <span>{targetText(target)}</span>
   return (
     <span>
       <span className="muted">header </span>

@@ -3,7 +3,7 @@ import { cx } from '../../lib/cx.ts'
 import { formatPercent } from '../../lib/format-number.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
-import { comparisonText, subjectText } from './condition.ts'
+import { comparisonText, targetText } from './condition.ts'
 import type { Suggestion } from './suggestions.ts'
 import type { FilterInput } from './use-filter-input.ts'
 
@@ -11,7 +11,10 @@ import type { FilterInput } from './use-filter-input.ts'
 export interface SearchTexts {
   /** Label of the option that searches only the newest records. Null if that option is not offered. */
   readonly newest: string | null
-  /** Label of the option that searches the whole selected offset range, and its estimated cost. */
+  /**
+   * Label of the option that searches the whole selected offset range. `wholeRangeCost` describes the estimated cost of
+   * that search.
+   */
   readonly wholeRange: string
   readonly wholeRangeCost: string
 }
@@ -91,7 +94,7 @@ function SuggestionText({
   return (
     <>
       <span className="fill truncate mono">
-        <b>{subjectText(condition.target)}</b> {comparisonText(condition)} {condition.value}
+        <b>{targetText(condition.target)}</b> {comparisonText(condition)} {condition.value}
       </span>
       <RatioBar ratio={frequency} />
       <span className="suggestion-share muted">{formatPercent(frequency)}</span>

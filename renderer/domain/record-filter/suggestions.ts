@@ -5,10 +5,10 @@ import {
   isComplete,
   parseCondition,
   pathText,
-  subjectText,
+  targetText,
   textCondition,
 } from './condition.ts'
-import type { FieldSample, Samples } from './field-samples.ts'
+import type { FieldSample, FieldSamples } from './field-samples.ts'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'
@@ -33,11 +33,11 @@ const MAX_VALUES = 3
 const COMPARISONS = ['≠', '≥', '≤', '~', 'exists', 'missing'] as const
 
 /** The record attributes that can be the left-hand side of a condition, in addition to JSON fields. */
-const RECORD_SUBJECTS = ['key', 'value', 'header', 'partition', 'offset', 'time'] as const
+const RECORD_ATTRIBUTES = ['key', 'value', 'header', 'partition', 'offset', 'time'] as const
 
-export function suggest(
+export function createSuggestionGroups(
   text: string,
-  samples: Samples,
+  samples: FieldSamples,
   { offersNewestSearch = true }: { readonly offersNewestSearch?: boolean } = {},
 ): readonly SuggestionGroup[] {
   const inputText = text.trim()
@@ -49,8 +49,8 @@ export function suggest(
 }
 
 /**
- * Returns the search text. The user can quote text that looks like a condition, such as `"a = b"`. Only in that case
- * are the quotation marks removed.
+ * Returns the search text. Removes the quotation marks only if the quoted text looks like a condition, such as `"a =
+ * b"`.
  */
 function extractSearchText(inputText: string): string {
   const unquotedText = /^"(.+)"$/s.exec(inputText)?.[1]
@@ -83,18 +83,18 @@ function searchGroups(
 function fieldGroups(
   inputText: string,
   draft: ConditionDraft | null,
-  samples: Samples,
+  samples: FieldSamples,
 ): readonly SuggestionGroup[] {
   const title = `Field values in ${samples.recordCount} sampled records`
   if (draft !== null) {
-    const subject = subjectText(draft.target)
-    const field = samples.fields.find(({ path }) => pathText(path) === subject)
+    const targetName = targetText(draft.target)
+    const field = samples.fields.find(({ path }) => pathText(path) === targetName)
     const canSuggestValues = draft.operator === 'equals' && field !== undefined
     return canSuggestValues ? [{ title, suggestions: valueSuggestions(field, samples, draft) }] : []
   }
-  const subject = inputText.toLowerCase()
-  const recordAttributes = RECORD_SUBJECTS.filter((name) => name.startsWith(subject))
-  const fields = matchingFields(subject, samples)
+  const targetName = inputText.toLowerCase()
+  const recordAttributes = RECORD_ATTRIBUTES.filter((name) => name.startsWith(targetName))
+  const fields = matchingFields(targetName, samples)
   const [bestField, ...otherFields] = fields
   return [
     {
@@ -105,19 +105,19 @@ function fieldGroups(
           : [
               ...valueSuggestions(bestField, samples),
               ...comparisonSuggestions(pathText(bestField.path)),
-              ...otherFields.map(({ path }) => completion(pathText(path))),
+              ...otherFields.map(({ path }) => createCompletion(pathText(path))),
             ],
     },
-    { title: 'Record', suggestions: recordAttributes.map(completion) },
+    { title: 'Record', suggestions: recordAttributes.map(createCompletion) },
   ]
 }
 
-/** Returns the fields whose names start with the text, and then the fields whose names contain it. */
-function matchingFields(subject: string, { fields }: Samples): readonly FieldSample[] {
+/** Returns the fields whose names start with `targetName`, followed by the fields whose names contain it. */
+function matchingFields(targetName: string, { fields }: FieldSamples): readonly FieldSample[] {
   const rank = ({ path }: FieldSample) => {
     const text = pathText(path).toLowerCase()
-    if (text.startsWith(subject) || path.at(-1)?.toLowerCase().startsWith(subject)) return 0
-    return text.includes(subject) ? 1 : 2
+    if (text.startsWith(targetName) || path.at(-1)?.toLowerCase().startsWith(targetName)) return 0
+    return text.includes(targetName) ? 1 : 2
   }
   return fields
     .filter((field) => rank(field) < 2)
@@ -127,7 +127,7 @@ function matchingFields(subject: string, { fields }: Samples): readonly FieldSam
 
 function valueSuggestions(
   { path, values }: FieldSample,
-  samples: Samples,
+  samples: FieldSamples,
   draft?: ConditionDraft,
 ): readonly Suggestion[] {
   const prefix = draft?.value.toLowerCase() ?? ''
@@ -146,16 +146,20 @@ function valueSuggestions(
     }))
 }
 
-function comparisonSuggestions(subject: string): readonly Suggestion[] {
+function comparisonSuggestions(targetName: string): readonly Suggestion[] {
   return COMPARISONS.map((comparison, index) => ({
     type: 'complete',
-    label: index === 0 ? `${subject} ${comparison}` : comparison,
-    text: `${subject} ${comparison}${comparison === 'exists' || comparison === 'missing' ? '' : ' '}`,
+    label: index === 0 ? `${targetName} ${comparison}` : comparison,
+    text: `${targetName} ${comparison}${comparison === 'exists' || comparison === 'missing' ? '' : ' '}`,
   }))
 }
 
-function completion(subject: string): Suggestion {
-  return { type: 'complete', label: subject, text: subject === 'header' ? 'header ' : `${subject} = ` }
+function createCompletion(targetName: string): Suggestion {
+  return {
+    type: 'complete',
+    label: targetName,
+    text: targetName === 'header' ? 'header ' : `${targetName} = `,
+  }
 }
 
 function shorten(text: string): string {

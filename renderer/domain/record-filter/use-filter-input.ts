@@ -6,13 +6,18 @@ import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import { usePageState } from '../../navigation/page-state.ts'
 import { type Condition, conditionText, isComplete, parseCondition } from './condition.ts'
-import { NO_SAMPLES, type Samples } from './field-samples.ts'
-import { type SearchScope, type Suggestion, type SuggestionGroup, suggest } from './suggestions.ts'
+import { type FieldSamples, NO_SAMPLES } from './field-samples.ts'
+import {
+  createSuggestionGroups,
+  type SearchScope,
+  type Suggestion,
+  type SuggestionGroup,
+} from './suggestions.ts'
 
 export interface FilterInputOptions {
   readonly conditions: readonly Condition[]
   /** Returns sample fields and values for suggestions. If it returns no samples, the hook calls it again later. */
-  readonly getSamples: () => Samples
+  readonly getSamples: () => FieldSamples
   /**
    * If true, the suggestions offer to search only the newest records, as an alternative to searching the whole offset
    * range.
@@ -43,7 +48,9 @@ export interface FilterInput {
   readonly inputRef: React.RefObject<HTMLInputElement | null>
 }
 
-/** The text in the input, and the index of the condition that is being edited. Both survive a reload. */
+/**
+ * The text in the input, and the index of the condition that is being edited. Both are restored after a page reload.
+ */
 const InputState = z.object({ text: z.string(), editingIndex: z.number().nullable() })
 type InputState = z.infer<typeof InputState>
 
@@ -68,7 +75,7 @@ export function useFilterInput({
   const [activeIndex, setActiveIndex] = useState(0)
   const [samples, setSamples] = useState(NO_SAMPLES)
   const groups = useMemo(
-    () => suggest(text, samples, { offersNewestSearch }),
+    () => createSuggestionGroups(text, samples, { offersNewestSearch }),
     [text, samples, offersNewestSearch],
   )
   const suggestions = groups.flatMap((group) => group.suggestions)
@@ -121,7 +128,7 @@ export function useFilterInput({
     setActiveIndex,
     accept,
     clear: () => setText(''),
-    removeLastChip: () => {
+    removeLastCondition: () => {
       if (predicate !== '') onChange({ predicate: '' })
       else if (conditions.length > 0) removeCondition(conditions.length - 1)
     },
@@ -149,7 +156,7 @@ interface KeyActions {
   readonly setActiveIndex: (index: number) => void
   readonly accept: (suggestion: Suggestion) => void
   readonly clear: () => void
-  readonly removeLastChip: () => void
+  readonly removeLastCondition: () => void
   readonly onFocusRows: () => void
 }
 
@@ -163,7 +170,7 @@ function createKeyHandler(actions: KeyActions): (event: KeyboardEvent<HTMLInputE
     actions.setActiveIndex((activeIndex + step + suggestions.length) % suggestions.length)
   return (event) => {
     if (event.nativeEvent.isComposing) return
-    if (event.key === 'Backspace' && text === '') actions.removeLastChip()
+    if (event.key === 'Backspace' && text === '') actions.removeLastCondition()
     else if (event.key === 'Escape' && text !== '') {
       event.stopPropagation()
       actions.clear()

@@ -193,7 +193,8 @@ function NoAcls({ isFiltered, onClear }: { readonly isFiltered: boolean; readonl
     )
   return (
     <EmptyState title="No ACLs">
-      Only super users may use this cluster. Add the ACLs that a producer or a consumer needs.
+      By default, only super users can use a cluster that has no ACLs. Add the ACLs that a producer or a
+      consumer needs.
     </EmptyState>
   )
 }

@@ -1,6 +1,6 @@
 import { type Acl, aclKey, aclText, toKafkaCliName } from '#contract/acls'
 
-/** The ACLs that a dialog adds or deletes. */
+/** Lists the ACLs that a dialog will add or delete. */
 export function AclPreview({ label, acls }: { readonly label: string; readonly acls: readonly Acl[] }) {
   return (
     <div className="acl-preview" tabIndex={0} role="group" aria-label={label}>

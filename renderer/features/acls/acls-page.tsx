@@ -5,7 +5,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acl-queries.ts'
 import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acl-states.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -19,7 +19,7 @@ import { TransferMenu } from './transfer/transfer-menu.tsx'
 import { UserList } from './user-list.tsx'
 import './acls.css'
 
-const Search = z.object({
+const SearchParams = z.object({
   view: z.enum(['matrix', 'acls', 'users', 'quotas']).catch('matrix'),
   dialog: z.enum(['add']).optional().catch(undefined),
 })
@@ -34,7 +34,7 @@ export function AclsPage() {
   const aclsQuery = useQuery(aclQueries.list(client, connectionId))
   const usersQuery = useQuery(aclQueries.users(client, connectionId))
   const quotasQuery = useQuery(aclQueries.quotas(client, connectionId))
-  const [{ view, dialog }, setSearch] = useSearchState(Search)
+  const [{ view, dialog }, setSearch] = useSearchState(SearchParams)
   const { readOnlyReason } = useGuardedAction()
   const aclListing = aclsQuery.data?.state === 'listed' ? aclsQuery.data : undefined
   const principals = aclListing === undefined ? [] : listPrincipals(aclListing)
@@ -91,9 +91,9 @@ export function AclsPage() {
         {view === 'quotas' ? (
           <QuotaList isAdding={dialog === 'add'} onAddDialogClose={closeDialog} />
         ) : view === 'users' ? (
-          <UserList acls={aclListing?.acls} isAdding={dialog === 'add'} onAdded={closeDialog} />
+          <UserList acls={aclListing?.acls} isAdding={dialog === 'add'} onAddDialogClose={closeDialog} />
         ) : aclsQuery.data === undefined && aclsQuery.isError ? (
-          <Failure what="ACLs" error={aclsQuery.error} onRetry={() => void aclsQuery.refetch()} />
+          <LoadFailure what="ACLs" error={aclsQuery.error} onRetry={() => void aclsQuery.refetch()} />
         ) : aclsQuery.data?.state === 'denied' ? (
           <MissingPermissionNotice resourceLabel="ACLs" />
         ) : aclsQuery.data?.state === 'no-authorizer' ? (

@@ -11,7 +11,7 @@ import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { toPrincipal } from './operations.ts'
 import { EMPTY_RULE, type RuleDraft, SingleRuleFields, toRules } from './single-rule.tsx'
-import { type Rule, TEMPLATES, type Template } from './templates.ts'
+import { type AclRule, TEMPLATES, type Template } from './templates.ts'
 
 export interface AddDialogProps {
   readonly existingAcls: readonly Acl[]
@@ -26,12 +26,12 @@ const SINGLE_ACL = 'single'
  * needs.
  */
 export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps) {
-  const [kind, setKind] = useState<Template['id'] | typeof SINGLE_ACL>(TEMPLATES[0].id)
+  const [templateId, setTemplateId] = useState<Template['id'] | typeof SINGLE_ACL>(TEMPLATES[0].id)
   const [principal, setPrincipal] = useState('')
   const [host, setHost] = useState('')
   const [fieldValues, setFieldValues] = useState<Readonly<Record<string, string>>>({})
   const [singleRule, setSingleRule] = useState<RuleDraft>(EMPTY_RULE)
-  const template = TEMPLATES.find(({ id }) => id === kind)
+  const template = TEMPLATES.find(({ id }) => id === templateId)
   const getFieldText = (fieldId: string) => fieldValues[fieldId] ?? ''
   const selectedRules = template === undefined ? toRules(singleRule) : template.rulesFor(getFieldText)
   const missingField = template?.fields.find(
@@ -59,8 +59,8 @@ export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps)
     >
       <SelectField
         label="For"
-        value={kind}
-        onChange={setKind}
+        value={templateId}
+        onChange={setTemplateId}
         options={[
           ...TEMPLATES.map(({ id, label }) => ({ value: id, label })),
           { value: SINGLE_ACL, label: 'Single ACL' },
@@ -98,8 +98,8 @@ export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps)
 function validateForm(input: {
   readonly principal: string
   readonly missingField: string | undefined
-  readonly acls: readonly Rule[]
-  readonly newAcls: readonly Rule[]
+  readonly acls: readonly AclRule[]
+  readonly newAcls: readonly AclRule[]
 }): string | null {
   if (input.principal.trim() === '') return 'Enter a principal.'
   if (input.missingField !== undefined) return `Fill in the field “${input.missingField}”.`
@@ -127,7 +127,7 @@ function TemplateFields({ template, getFieldText, onChange }: TemplateFieldsProp
       key={id}
       label={isRequired ? label : `${label} (optional)`}
       placeholder={placeholder}
-      {...(index === 0 ? { help: 'Separate names by commas. A trailing * matches a prefix.' } : {})}
+      {...(index === 0 ? { help: 'Separate names with commas. A trailing * matches a prefix.' } : {})}
       value={getFieldText(id)}
       suggestions={suggestionSource === undefined ? [] : suggestions[suggestionSource]}
       onChange={(text) => onChange(id, text)}

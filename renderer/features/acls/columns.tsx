@@ -9,7 +9,7 @@ const principalColumn: Column<AclRow> = {
   width: 220,
   minWidth: 140,
   isFlexible: true,
-  isPinned: true,
+  isAlwaysVisible: true,
   sortBy: ({ acls: [acl] }) => `${acl.principal} ${resourceSortKey(acl)}`,
   cell: ({ acls: [{ principal }] }) => (
     <span className="mono truncate" title={principal}>
@@ -25,7 +25,7 @@ const resourceColumn: Column<AclRow> = {
   width: 260,
   minWidth: 160,
   isFlexible: true,
-  isPinned: true,
+  isAlwaysVisible: true,
   sortBy: ({ acls: [acl] }) => `${resourceSortKey(acl)} ${acl.principal}`,
   cell: ({ acls: [acl] }) => <ResourceCell acl={acl} />,
 }

@@ -1,6 +1,6 @@
 import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/acls'
-import { securityFolderOf } from '#contract/connections'
-import { commandConfigArgs, shellCommand } from '#contract/shell-command'
+import { getClientConfigFolder } from '#contract/connections'
+import { commandConfigArgs, formatShellCommand } from '#contract/shell-command'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -18,7 +18,7 @@ interface DecisionStepsProps {
 
 /** Shows the authorizer's checks in order, and highlights the one that allows or denies the access. */
 export function DecisionSteps({ question, answer, acls, reversal }: DecisionStepsProps) {
-  const needsGroupAccess =
+  const showsGroupAccess =
     question.resourceType === 'TOPIC' && question.operation === 'READ' && !answer.isSuperUser
   return (
     <aside className="acl-decision" aria-label="How it is decided">
@@ -37,7 +37,7 @@ export function DecisionSteps({ question, answer, acls, reversal }: DecisionStep
           )
         })}
       </ol>
-      {needsGroupAccess && (
+      {showsGroupAccess && (
         <ReadableGroups
           groups={readableGroups(acls, question)}
           allowsWithoutAcl={answer.allowsWithoutAcl === true}
@@ -83,17 +83,17 @@ function CliCommand({ type, acl }: Reversal) {
   const connectionArgs = [
     '--bootstrap-server',
     profile?.bootstrapServers ?? '',
-    ...commandConfigArgs(securityFolderOf(profile)),
+    ...commandConfigArgs(getClientConfigFolder(profile)),
   ]
   return (
     <>
       <h2>
         {isCreation ? 'Command that allows this access' : 'Command that deletes the ACL'}
-        <CopyButton isSmall text={shellCommand([tool, ...connectionArgs, ...options])} what="command" />
+        <CopyButton isSmall text={formatShellCommand([tool, ...connectionArgs, ...options])} what="command" />
       </h2>
       <p className="acl-command mono">
         {[tool, '…', ...options].map((word, index) => (
-          <span key={index}>{word === '…' ? word : shellCommand([word])} </span>
+          <span key={index}>{word === '…' ? word : formatShellCommand([word])} </span>
         ))}
       </p>
     </>

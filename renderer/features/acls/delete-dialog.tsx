@@ -22,8 +22,8 @@ export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
     >
       <p className="secondary">
         {hasAllowAcl
-          ? 'Clients that need these permissions fail immediately.'
-          : 'Matching Allow ACLs take effect again.'}{' '}
+          ? 'Clients that rely on these ACLs lose access immediately.'
+          : 'These Deny ACLs will no longer block access. Matching Allow ACLs take effect again.'}{' '}
         You can undo the deletion.
       </p>
       <AclPreview label="ACLs to delete" acls={acls} />

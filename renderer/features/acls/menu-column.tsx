@@ -15,7 +15,7 @@ export function menuColumn<Row>(
     id: 'menu',
     header: 'Actions',
     width: 72,
-    isPinned: true,
+    isAlwaysVisible: true,
     cell: (row) => (
       <MenuButton entries={menuEntriesOf(row)}>
         <IconButton isSmall label={`Actions for ${nameOf(row)}`} icon={<Ellipsis size={15} />} />

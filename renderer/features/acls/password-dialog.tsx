@@ -47,7 +47,8 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
       ) : (
         <p className="secondary">
           Clients that authenticate as <span className="mono">{name}</span> need the new password the next
-          time they connect. You cannot undo this, because Kafka does not return passwords.
+          time they connect. You cannot undo this change, because Loupe cannot read the old password from
+          Kafka.
         </p>
       )}
       <SelectField
@@ -59,7 +60,7 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
       />
       <TextField
         label="Password"
-        help="Loupe does not store it. The cluster stores only a hash."
+        help="Loupe does not store the password. The cluster stores only a hash."
         isSecret
         autoFocus={user !== null}
         maxLength={1_000}

@@ -23,7 +23,7 @@ export interface PermissionCheckBarProps {
   readonly children?: ReactNode
 }
 
-/** Checks whether a principal may perform an operation. The result updates whenever a field changes. */
+/** Checks whether a principal is authorized to perform an operation. The result updates whenever a field changes. */
 export function PermissionCheckBar({
   draft,
   onChange,

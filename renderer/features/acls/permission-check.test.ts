@@ -34,13 +34,13 @@ describe('the permission check form', () => {
   })
 
   it('needs no resource name if the resource type is `CLUSTER`', () => {
-    const draft = checkFormFromAcl({
+    const form = checkFormFromAcl({
       ...acl,
       resourceType: 'CLUSTER',
       operation: 'ALL',
       resourceName: 'kafka-cluster',
     })
-    expect(parseCheckForm(draft)).toMatchObject({ operation: 'DESCRIBE', resourceName: 'kafka-cluster' })
+    expect(parseCheckForm(form)).toMatchObject({ operation: 'DESCRIBE', resourceName: 'kafka-cluster' })
   })
 })
 
@@ -54,34 +54,36 @@ it('explains why access is denied, even if the cluster does not report its super
     hasAcls: true,
     allowsWithoutAcl: null,
   }
-  const question = { ...EMPTY_CHECK_FORM, principal: 'User:billing' }
-  expect(explainDecision(question, checkResult)).toBe('An ACL denies Read on topics orders*, from any host.')
-  expect(explainDecision(question, { ...checkResult, denying: { ...acl, principal: 'User:*' } })).toMatch(
+  const checkRequest = { ...EMPTY_CHECK_FORM, principal: 'User:billing' }
+  expect(explainDecision(checkRequest, checkResult)).toBe(
+    'An ACL denies Read on topics orders*, from any host.',
+  )
+  expect(explainDecision(checkRequest, { ...checkResult, denying: { ...acl, principal: 'User:*' } })).toMatch(
     /^An ACL for all users denies/,
   )
-  expect(decisionSteps(question, checkResult).map(({ text }) => text)).toEqual([
+  expect(decisionSteps(checkRequest, checkResult).map(({ text }) => text)).toEqual([
     'The cluster does not report its super users. Super users have all permissions.',
     'Read on topics orders*, from any host.',
     'None applies.',
     'Denied, because the resource has ACLs.',
   ])
-  expect(findReversal(question, checkResult)).toEqual({ type: 'deleteAcl', acl })
-  expect(findReversal(question, { ...checkResult, decidedBy: 'super-user' })).toBeNull()
-  expect(findReversal(question, { ...checkResult, decidedBy: 'default', denying: null })).toEqual({
+  expect(findReversal(checkRequest, checkResult)).toEqual({ type: 'deleteAcl', acl })
+  expect(findReversal(checkRequest, { ...checkResult, decidedBy: 'super-user' })).toBeNull()
+  expect(findReversal(checkRequest, { ...checkResult, decidedBy: 'default', denying: null })).toEqual({
     type: 'createAcl',
-    acl: { ...question, permission: 'ALLOW', pattern: 'LITERAL' },
+    acl: { ...checkRequest, permission: 'ALLOW', pattern: 'LITERAL' },
   })
 })
 
 it('lists the groups that a principal is authorized to read', () => {
-  const allow: Acl = { ...acl, resourceType: 'GROUP', permission: 'ALLOW' }
+  const allowAcl: Acl = { ...acl, resourceType: 'GROUP', permission: 'ALLOW' }
   const acls: Acl[] = [
-    allow,
-    { ...allow, resourceName: 'other-user', principal: 'User:web' },
-    { ...allow, resourceName: 'other-host', host: '10.0.0.5' },
-    { ...allow, resourceName: 'denied', operation: 'ALL' },
-    { ...allow, resourceName: 'den', permission: 'DENY' },
+    allowAcl,
+    { ...allowAcl, resourceName: 'other-user', principal: 'User:web' },
+    { ...allowAcl, resourceName: 'other-host', host: '10.0.0.5' },
+    { ...allowAcl, resourceName: 'denied', operation: 'ALL' },
+    { ...allowAcl, resourceName: 'den', permission: 'DENY' },
   ]
-  const question = { ...EMPTY_CHECK_FORM, principal: 'User:billing', host: '10.0.0.4' }
-  expect(readableGroups(acls, question)).toEqual(['groups orders*'])
+  const checkRequest = { ...EMPTY_CHECK_FORM, principal: 'User:billing', host: '10.0.0.4' }
+  expect(readableGroups(acls, checkRequest)).toEqual(['groups orders*'])
 })

@@ -5,7 +5,7 @@ import {
   type AccessCheckResult,
   type Acl,
   aclText,
-  CLUSTER_RESOURCE,
+  CLUSTER_RESOURCE_NAME,
   resourceNoun,
   resourceText,
 } from '#contract/acls'
@@ -29,7 +29,7 @@ export function parseCheckForm(draft: PermissionCheckForm): AccessCheckRequest |
     ...draft,
     principal: toPrincipal(draft.principal),
     host: draft.host.trim() || ACL_WILDCARD,
-    resourceName: draft.resourceType === 'CLUSTER' ? CLUSTER_RESOURCE : draft.resourceName.trim(),
+    resourceName: draft.resourceType === 'CLUSTER' ? CLUSTER_RESOURCE_NAME : draft.resourceName.trim(),
   })
   return parseResult.success ? parseResult.data : null
 }
@@ -58,7 +58,7 @@ export function explainDecision(
   const noun = resourceNoun(resourceType)
   switch (answer.decidedBy) {
     case 'super-user':
-      return `${principal} is a super user and may do everything.`
+      return `${principal} is a super user and has all permissions.`
     case 'deny':
       return answer.denying === null
         ? ''
@@ -72,7 +72,7 @@ export function explainDecision(
         return `This ${noun} has no ACLs, and resources without ACLs are open to all users.`
       return answer.hasAcls
         ? `The ACLs of this ${noun} do not allow this access.`
-        : `No ACL applies to this ${noun}, so only super users may use it.`
+        : `No ACL applies to this ${noun}, so only super users can access it.`
   }
 }
 
@@ -139,7 +139,7 @@ export function decisionSteps(
         ? 'Denied, because the resource has ACLs.'
         : allowsWithoutAcl === null
           ? 'Unknown: the cluster does not report allow.everyone.if.no.acl.found. Kafka denies by default.'
-          : `The resource has no ACLs: ${allowsWithoutAcl ? 'allowed' : 'denied'}.`,
+          : `The resource has no ACLs, so access is ${allowsWithoutAcl ? 'allowed' : 'denied'}.`,
     },
   ]
 }

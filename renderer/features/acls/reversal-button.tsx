@@ -6,7 +6,10 @@ import { AclPreview } from './acl-preview.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
 import type { Reversal } from './reversal.ts'
 
-/** Deletes the ACL that allowed or denied the checked access, or adds the missing Allow ACL. */
+/**
+ * A button that reverses the result of a permission check. It deletes the ACL that decided the result, or adds the
+ * missing Allow ACL.
+ */
 export function ReversalButton({ reversal }: { readonly reversal: Reversal | null }) {
   const { readOnlyReason } = useGuardedAction()
   // Keep a copy of the change, because the result of the permission check can change while the dialog is open.

@@ -19,7 +19,7 @@ export interface SelectionActionsProps {
 /** The toolbar buttons that act on the selected ACLs. */
 export function SelectionActions({ acls, onDelete, onClear }: SelectionActionsProps) {
   const { readOnlyReason } = useGuardedAction()
-  const copy = useCopyCommands()
+  const copyMutation = useCopyCommands()
   return (
     <>
       <span className="list-count">{plural(acls.length, 'ACL')} selected</span>
@@ -27,16 +27,16 @@ export function SelectionActions({ acls, onDelete, onClear }: SelectionActionsPr
         variant="quiet"
         isSmall
         title="Copy the kafka-acls.sh commands that create these ACLs"
-        isBusy={copy.isPending}
-        onClick={() => copy.mutate(acls)}
+        isBusy={copyMutation.isPending}
+        onClick={() => copyMutation.mutate(acls)}
       >
-        {copy.isSuccess ? 'Copied' : 'Copy commands'}
+        {copyMutation.isSuccess ? 'Copied' : 'Copy commands'}
       </Button>
       <Button variant="quiet" isSmall disabledReason={readOnlyReason} onClick={onDelete}>
         Delete…
       </Button>
       <span className="fill truncate" role="status">
-        {copy.isError && errorMessage(copy.error)}
+        {copyMutation.isError && errorMessage(copyMutation.error)}
       </span>
       <Button variant="quiet" isSmall onClick={onClear}>
         Clear selection <KeyHint keys="Esc" />

@@ -1,9 +1,14 @@
-import { type Acl, type AclResourceType, CLUSTER_RESOURCE, OPERATIONS_BY_RESOURCE_TYPE } from '#contract/acls'
+import {
+  type Acl,
+  type AclResourceType,
+  CLUSTER_RESOURCE_NAME,
+  OPERATIONS_BY_RESOURCE_TYPE,
+} from '#contract/acls'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
-import { createRules, type Rule } from './templates.ts'
+import { type AclRule, createRules } from './templates.ts'
 
 /** The form fields for entering a single ACL without a template. */
 export interface RuleDraft {
@@ -20,8 +25,8 @@ export const EMPTY_RULE: RuleDraft = {
   names: '',
 }
 
-export function toRules({ operation, resourceType, names }: RuleDraft): readonly Rule[] {
-  return createRules([operation], resourceType, resourceType === 'CLUSTER' ? CLUSTER_RESOURCE : names)
+export function toRules({ operation, resourceType, names }: RuleDraft): readonly AclRule[] {
+  return createRules([operation], resourceType, resourceType === 'CLUSTER' ? CLUSTER_RESOURCE_NAME : names)
 }
 
 export function SingleRuleFields(props: {
@@ -60,7 +65,7 @@ export function SingleRuleFields(props: {
       {draft.resourceType !== 'CLUSTER' && (
         <TextField
           label="Names"
-          help="Separate names by commas. A trailing * matches a prefix."
+          help="Separate names with commas. A trailing * matches a prefix."
           placeholder="orders, shop.*"
           isData
           value={draft.names}

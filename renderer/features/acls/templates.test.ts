@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { resourceText, toKafkaCliName } from '#contract/acls'
 import { createRules, TEMPLATES } from './templates.ts'
 
-function describeTemplateRules(id: string, texts: Readonly<Record<string, string>>): readonly string[] {
+function describeTemplateRules(id: string, fieldValues: Readonly<Record<string, string>>): readonly string[] {
   const template = TEMPLATES.find((candidate) => candidate.id === id)
-  const createdRules = template?.rulesFor((field) => texts[field] ?? '') ?? []
+  const createdRules = template?.rulesFor((field) => fieldValues[field] ?? '') ?? []
   return createdRules.map((rule) => `${toKafkaCliName(rule.operation)} ${resourceText(rule)}`)
 }
 

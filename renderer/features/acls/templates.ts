@@ -2,7 +2,7 @@
 import { ACL_WILDCARD, type Acl } from '#contract/acls'
 
 /** The operation and the resource pattern of an ACL, without its principal, host and permission type. */
-export type Rule = Pick<Acl, 'operation' | 'resourceType' | 'pattern' | 'resourceName'>
+export type AclRule = Pick<Acl, 'operation' | 'resourceType' | 'pattern' | 'resourceName'>
 
 export interface TemplateField {
   readonly id: string
@@ -18,7 +18,7 @@ export interface Template {
   readonly label: string
   readonly fields: readonly TemplateField[]
   /** Builds the rules. `getFieldText` returns the text that the user entered in a field. */
-  readonly rulesFor: (getFieldText: (fieldId: string) => string) => readonly Rule[]
+  readonly rulesFor: (getFieldText: (fieldId: string) => string) => readonly AclRule[]
 }
 
 const topicsField = {
@@ -111,10 +111,10 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
  * makes the name a prefix.
  */
 export function createRules(
-  operations: readonly Rule['operation'][],
-  resourceType: Rule['resourceType'],
+  operations: readonly AclRule['operation'][],
+  resourceType: AclRule['resourceType'],
   names: string,
-): readonly Rule[] {
+): readonly AclRule[] {
   return names
     .split(/[\s,]+/)
     .filter((name) => name !== '')

@@ -7,7 +7,7 @@ import { aclQueries } from '../../domain/acl-queries.ts'
 import { MissingPermissionNotice } from '../../domain/acl-states.tsx'
 import { ChangeDialog } from '../../domain/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -30,7 +30,7 @@ const columns: readonly Column<UserRow>[] = [
     header: 'User',
     width: 260,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ name }) => name,
     cell: ({ name }) => <span className="mono truncate">{name}</span>,
   },
@@ -45,7 +45,7 @@ const columns: readonly Column<UserRow>[] = [
   {
     id: 'acls',
     header: 'ACLs',
-    hint: 'Number of ACLs that name this user',
+    hint: 'Number of ACLs whose principal is this user',
     width: 80,
     isNumeric: true,
     sortBy: ({ aclCount }) => aclCount ?? null,
@@ -68,17 +68,17 @@ export interface UserListProps {
   /** Undefined if the ACLs cannot be listed. */
   readonly acls: readonly Acl[] | undefined
   readonly isAdding: boolean
-  readonly onAdded: () => void
+  readonly onAddDialogClose: () => void
 }
 
 /** The users that authenticate with SCRAM. */
-export function UserList({ acls, isAdding, onAdded }: UserListProps) {
+export function UserList({ acls, isAdding, onAddDialogClose }: UserListProps) {
   const usersQuery = useQuery(aclQueries.users(useClient(), useConnectionId()))
   const [editedUser, setEditedUser] = useState<ScramUser | null>(null)
   const { readOnlyReason } = useGuardedAction()
   const [userToDelete, setUserToDelete] = useState<string | null>(null)
   if (usersQuery.data === undefined && usersQuery.isError)
-    return <Failure what="Users" error={usersQuery.error} onRetry={() => void usersQuery.refetch()} />
+    return <LoadFailure what="Users" error={usersQuery.error} onRetry={() => void usersQuery.refetch()} />
   if (usersQuery.data === null) return <MissingPermissionNotice resourceLabel="users" />
   const menuEntriesOf = (user: ScramUser): readonly MenuEntry[] => [
     {
@@ -129,11 +129,12 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
         >
           <p className="secondary">
             Clients that authenticate as <span className="mono">{userToDelete}</span> can no longer connect.
-            The ACLs of the user remain. You cannot undo this, because Kafka does not return passwords.
+            The ACLs of the user remain. You cannot undo the deletion, because Loupe cannot read the password
+            from Kafka.
           </p>
         </ChangeDialog>
       )}
-      {isAdding && <PasswordDialog user={null} users={usersQuery.data ?? []} onClose={onAdded} />}
+      {isAdding && <PasswordDialog user={null} users={usersQuery.data ?? []} onClose={onAddDialogClose} />}
     </>
   )
 }

@@ -4,7 +4,7 @@ import { ActivityFilter } from '#contract/activity'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnections } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { asText } from '../../lib/local-store.ts'
@@ -25,7 +25,7 @@ import './activity.css'
 
 const DAY_MS = 86_400_000
 /** The search is debounced by this delay, because each search reads the whole activity log. */
-const SEARCH_DELAY_MS = 150
+const SEARCH_DEBOUNCE_MS = 150
 
 const PERIODS = [
   { value: '1', label: 'Last day' },
@@ -39,7 +39,7 @@ type Period = (typeof PERIODS)[number]['value']
 const ALL_CONNECTIONS = 'all'
 
 const parseEntryKind = (value: unknown) => ActivityFilter.shape.show.safeParse(value).data ?? null
-const asPeriod = (value: unknown) => PERIODS.find((period) => period.value === value)?.value ?? null
+const parsePeriod = (value: unknown) => PERIODS.find((period) => period.value === value)?.value ?? null
 
 /** Shows the running jobs and, below them, a log of all cluster changes and finished jobs. */
 export function ActivityPage() {
@@ -48,19 +48,19 @@ export function ActivityPage() {
   const [search, setSearch] = usePageState('search', '', asText)
   const [show, setEntryKind] = usePageState<ActivityFilter['show']>('show', 'all', parseEntryKind)
   const [selectedConnectionId, setSelectedConnectionId] = usePageState('connection', ALL_CONNECTIONS, asText)
-  const [period, setPeriod] = usePageState<Period>('period', '7', asPeriod)
+  const [period, setPeriod] = usePageState<Period>('period', '7', parsePeriod)
   const [activeId, setActiveId] = useState<number | null>(null)
   const tableRef = useRef<DataTableHandle>(null)
   const connectionId = profiles.find(({ id }) => id === selectedConnectionId)?.id ?? null
-  const [debouncedSearch] = useDebouncedValue(search, SEARCH_DELAY_MS)
-  const activityLog = useActivity({ search: debouncedSearch, show, connectionId, period })
+  const [debouncedSearch] = useDebouncedValue(search, SEARCH_DEBOUNCE_MS)
+  const activityLog = useActivityLog({ search: debouncedSearch, show, connectionId, period })
   const entries = activityLog.latest?.entries ?? []
   const failedCount = activityLog.latest?.failedCount ?? 0
   const activeEntry = entries.find(({ id }) => id === activeId)
   const getSelectEntryAction = (id: number) =>
     entries.some((entry) => entry.id === id) ? () => tableRef.current?.activate(String(id)) : null
   return (
-    <Page title="Activity" summary="Changes that Loupe made, and jobs">
+    <Page title="Activity" summary="Jobs, and changes made with Loupe">
       <JobRows />
       <div className="page-toolbar activity-toolbar">
         <FilterBox
@@ -104,7 +104,7 @@ export function ActivityPage() {
         isLoading={activityLog.latest === undefined && activityLog.error === null}
         error={
           activityLog.error !== null && activityLog.latest === undefined ? (
-            <Failure what="The activity log" error={activityLog.error} onRetry={activityLog.restart} />
+            <LoadFailure what="The activity log" error={activityLog.error} onRetry={activityLog.restart} />
           ) : undefined
         }
         empty={
@@ -137,7 +137,7 @@ export function ActivityPage() {
   )
 }
 
-function useActivity({
+function useActivityLog({
   search,
   show,
   connectionId,

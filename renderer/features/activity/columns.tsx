@@ -3,7 +3,7 @@ import { ValueChange } from '../../domain/value-change.tsx'
 import { Timestamp } from '../../domain/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { MiddleText } from '../../ui/middle-text.tsx'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { parsePropertyValues } from './property-values.ts'
 import { UndoCell } from './undo-cell.tsx'
 
@@ -12,7 +12,7 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
     id: 'time',
     header: 'Time',
     width: 116,
-    isPinned: true,
+    isAlwaysVisible: true,
     cell: ({ timeMs }) => <Timestamp ms={timeMs} form="timeOfDay" />,
   },
   { id: 'action', header: 'Action', width: 140, cell: ({ action }) => action },
@@ -24,7 +24,7 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
     isFlexible: true,
     cell: ({ objectName }) => (
       <span className="mono truncate fill" title={objectName}>
-        <MiddleText text={objectName} />
+        <MiddleTruncatedText text={objectName} />
       </span>
     ),
   },

@@ -58,7 +58,7 @@ export function EntryInspector({ entry, getSelectEntryAction }: EntryInspectorPr
         )}
         {selectUndoEntry !== null && (
           <Button isSmall onClick={selectUndoEntry}>
-            Show the change that undid this change
+            Show the undo entry
           </Button>
         )}
         {undoChange !== null && undoneBy === null && (

@@ -81,7 +81,7 @@ function progressText({ progress }: Job): string {
   return [`${formatAmount(progress.done)}${total}${unit}`, progress.text].filter(Boolean).join(' · ')
 }
 
-/** Estimates the remaining time from the average speed since the start. */
+/** Estimates the remaining time from the average speed since the job started. */
 function remainingTimeText({ startedAtMs }: Job, ratio: number): string {
   const elapsedMs = nowMs() - startedAtMs
   return ratio > 0 && elapsedMs > 1_000 ? `${formatDuration((elapsedMs * (1 - ratio)) / ratio)} left` : ''

@@ -6,8 +6,8 @@ import { useUndo } from '../../domain/use-undo.ts'
 import { Button } from '../../ui/button.tsx'
 
 /**
- * The Undo button in a row of the activity log. The Tab key skips it, because keyboard users can reach the same button
- * in the inspector.
+ * The Undo button in a row of the activity log. The Tab key skips this button, because keyboard users can reach the
+ * same button in the inspector.
  */
 export function UndoCell({ entry: { undo, undoneBy, connectionId } }: { readonly entry: ActivityEntry }) {
   const { current } = useConnections()

@@ -1,6 +1,6 @@
 /**
- * The displayed state of a broker. `Frozen` and `Fenced` are reported only for the local cluster, where Loupe knows the
- * state of each process.
+ * The displayed state of a broker. `Frozen` and `Fenced` are reported only for the local cluster, where Loupe monitors
+ * each broker process.
  */
 import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
@@ -13,7 +13,7 @@ export interface BrokerStatus {
 
 /**
  * Returns the state of a broker. For the local cluster, `node` is the status of the broker's process. For other
- * clusters, it is undefined.
+ * clusters, `node` is undefined.
  */
 export function brokerStatus(
   { isFenced }: Pick<Broker, 'isFenced'>,

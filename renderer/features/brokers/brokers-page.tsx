@@ -9,7 +9,7 @@ import { brokerCountText } from '../../domain/broker-count.ts'
 import { ConfigTable } from '../../domain/config-table/config-table.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { controllerText } from '../../domain/controller-text.ts'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { EventFeed } from '../../domain/event-feed.tsx'
 import { brokerQueries } from '../../domain/queries.ts'
 import { useClusterMap } from '../../domain/use-cluster-map.ts'
@@ -31,11 +31,11 @@ import { TransactionsView } from './transactions-view.tsx'
 import { useBrokerActions } from './use-broker-actions.tsx'
 import './brokers.css'
 
-const Search = z.object({
+const SearchParams = z.object({
   broker: z.number().int().optional().catch(undefined),
   view: z.enum(['brokers', 'map', 'events', 'transactions', 'quorum']).catch('brokers'),
 })
-type View = z.infer<typeof Search>['view']
+type View = z.infer<typeof SearchParams>['view']
 
 const brokerKey = ({ id }: Broker): string => String(id)
 
@@ -43,8 +43,8 @@ const NO_BROKERS: readonly Broker[] = []
 
 export function BrokersPage() {
   const connectionId = useConnectionId()
-  const { query, summary } = useClusterSummary()
-  const [search, setSearch] = useSearchState(Search)
+  const { summaryQuery, summary } = useClusterSummary()
+  const [search, setSearch] = useSearchState(SearchParams)
   const tableRef = useRef<DataTableHandle>(null)
   const brokers = summary?.brokers ?? NO_BROKERS
   const upCount = brokers.filter(({ isFenced }) => !isFenced).length
@@ -63,7 +63,7 @@ export function BrokersPage() {
   return (
     <Page
       title="Brokers"
-      readAtMs={query.dataUpdatedAt}
+      readAtMs={summaryQuery.dataUpdatedAt}
       summary={
         summary !== undefined && (
           <span>
@@ -119,7 +119,7 @@ export function BrokersPage() {
                 rowKey={brokerKey}
                 columns={columns}
                 storageKey="brokers"
-                isLoading={query.isPending}
+                isLoading={summaryQuery.isPending}
                 onOpen={({ id }) => setSearch({ broker: id })}
                 onPreview={({ id }) => (search.broker === id ? closeConfigs() : setSearch({ broker: id }))}
                 onActiveChange={(row) => {
@@ -133,8 +133,12 @@ export function BrokersPage() {
                 ]}
                 copyText={({ host, port }) => `${host}:${port}`}
                 error={
-                  query.isError && summary === undefined ? (
-                    <Failure what="Brokers" error={query.error} onRetry={() => void query.refetch()} />
+                  summaryQuery.isError && summary === undefined ? (
+                    <LoadFailure
+                      what="Brokers"
+                      error={summaryQuery.error}
+                      onRetry={() => void summaryQuery.refetch()}
+                    />
                   ) : undefined
                 }
                 empty={<EmptyState title="The cluster returned no brokers" />}
@@ -151,7 +155,7 @@ export function BrokersPage() {
       {search.view === 'brokers' && summary !== undefined && (
         <StatusBarText>
           <span>{brokerCountText(upCount, brokers.length)}</span>
-          <Age atMs={query.dataUpdatedAt} />
+          <Age atMs={summaryQuery.dataUpdatedAt} />
         </StatusBarText>
       )}
     </Page>

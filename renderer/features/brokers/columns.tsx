@@ -15,7 +15,7 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     id: 'id',
     header: 'Id',
     width: 64,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ id }) => id,
     cell: ({ id, isFenced }) => <BrokerChip id={id} state={isFenced ? 'offline' : 'inSync'} />,
   },

@@ -1,7 +1,7 @@
 import { Server } from 'lucide-react'
 import type { ClusterSummary } from '#contract/brokers'
 import { brokerQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, usePaletteTargetsOf } from '../../domain/use-palette-targets.ts'
+import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { BrokersPage } from './brokers-page.tsx'
@@ -30,5 +30,5 @@ const BROKER_TARGETS: PaletteTargetSource<ClusterSummary> = {
 }
 
 function usePaletteTargets(): readonly PaletteTarget[] {
-  return usePaletteTargetsOf(BROKER_TARGETS)
+  return useResourcePaletteTargets(BROKER_TARGETS)
 }

@@ -5,8 +5,8 @@ import { downControllersIfQuorumLost } from '../../domain/node-name.ts'
 
 /**
  * Returns an error message, or null while the quorum is available. For the local cluster, the process states in `nodes`
- * show immediately whether the quorum has lost its majority. In all other cases, the message comes from the error of
- * the last request.
+ * show immediately whether the quorum has lost its majority. If they show no such problem, the message comes from
+ * `error`, which is the error of the last request.
  */
 export function quorumProblem(nodes: readonly LocalNode[], error: unknown): string | null {
   const downControllerIds = downControllersIfQuorumLost(nodes).map(({ id }) => id)

@@ -6,7 +6,7 @@ import { Age } from '../../domain/age.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { brokerQueries } from '../../domain/queries.ts'
 import { useLocalNodes } from '../../domain/use-local-nodes.ts'
-import { Count, Missing } from '../../domain/values.tsx'
+import { Count, MissingValue } from '../../domain/values.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
@@ -16,10 +16,9 @@ import { StatusBarText } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
 
 /**
- * A lagging replica is shown as `Behind` if it last caught up with the leader more than this long before its last
- * fetch.
+ * The UI shows `Behind` if, at its last fetch, a replica had been lagging for longer than this.
  */
-const BEHIND_AFTER_MS = 10_000
+const MAX_LAG_TIME_MS = 10_000
 
 /** Shows the leader of the metadata quorum, the lag of each voter and observer, and the feature levels. */
 export function QuorumView() {
@@ -150,12 +149,12 @@ function votersOf({ replicas }: Quorum): readonly QuorumReplica[] {
 }
 
 /**
- * Returns a label such as `voters, 1 can fail`. The number is how many voters can fail while the quorum still has a
- * majority.
+ * Returns the text after the voter count, such as `voters, 1 spare`. The number of spares is how many voters can fail
+ * while the quorum still has a majority.
  */
 function votersLabel(voterCount: number): string {
-  const allowedFailures = Math.ceil(voterCount / 2) - 1
-  return `${voterCount === 1 ? 'voter' : 'voters'}, ${allowedFailures === 0 ? 'none' : allowedFailures} can fail`
+  const spareCount = Math.ceil(voterCount / 2) - 1
+  return `${voterCount === 1 ? 'voter' : 'voters'}, ${spareCount === 0 ? 'no spare' : plural(spareCount, 'spare')}`
 }
 
 /**
@@ -175,30 +174,38 @@ function ReplicaRow({
     <tr>
       <td className="mono">{nodeId}</td>
       <td>{role === 'leader' ? <Badge tone="accent">leader</Badge> : role}</td>
-      <td>{isOutdated ? <Missing /> : <StateDot tone={indicator.tone} label={indicator.label} />}</td>
-      <td data-numeric>{logEndOffset < 0 ? <Missing /> : <Count value={logEndOffset} />}</td>
+      <td>{isOutdated ? <MissingValue /> : <StateDot tone={indicator.tone} label={indicator.label} />}</td>
+      <td data-numeric>{logEndOffset < 0 ? <MissingValue /> : <Count value={logEndOffset} />}</td>
       <td data-numeric>
         <Count value={lagRecords} />
       </td>
       <td>
-        {role === 'leader' ? <Missing reason="the leader does not fetch" /> : <Ago atMs={lastFetchMs} />}
+        {role === 'leader' ? (
+          <MissingValue reason="the leader does not fetch" />
+        ) : (
+          <FetchAge atMs={lastFetchMs} />
+        )}
       </td>
       <td>
-        {role === 'leader' ? <Missing reason="the leader does not fetch" /> : <Ago atMs={lastCaughtUpMs} />}
+        {role === 'leader' ? (
+          <MissingValue reason="the leader does not fetch" />
+        ) : (
+          <FetchAge atMs={lastCaughtUpMs} />
+        )}
       </td>
     </tr>
   )
 }
 
-function Ago({ atMs }: { readonly atMs: number | null }) {
-  return atMs === null ? <Missing reason="no fetch in this epoch" /> : <Age atMs={atMs} prefix="" />
+function FetchAge({ atMs }: { readonly atMs: number | null }) {
+  return atMs === null ? <MissingValue reason="no fetch in this epoch" /> : <Age atMs={atMs} prefix="" />
 }
 
 function replicaIndicator({ role, lagRecords, lastCaughtUpMs, lastFetchMs }: QuorumReplica) {
   if (role === 'leader') return { tone: 'good', label: 'Leader' } as const
   if (lastFetchMs === null) return { tone: 'bad', label: 'No fetch' } as const
-  const caughtUpMs = lastCaughtUpMs ?? 0
-  if (lagRecords !== 0 && lastFetchMs - caughtUpMs > BEHIND_AFTER_MS) {
+  const caughtUpAtMs = lastCaughtUpMs ?? 0
+  if (lagRecords !== 0 && lastFetchMs - caughtUpAtMs > MAX_LAG_TIME_MS) {
     return { tone: 'notice', label: 'Behind' } as const
   }
   return { tone: 'good', label: 'Caught up' } as const

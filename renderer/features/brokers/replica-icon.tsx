@@ -11,7 +11,7 @@ const ROLE_LABELS: Readonly<Record<ReplicaRole, string>> = {
 }
 
 /**
- * The role of a broker for a partition, shown as a shape: a square for the leader, a filled circle for an in-sync
+ * Shows the state of a broker's replica as a shape: a square for the leader, a filled circle for an in-sync
  * replica, a ring for an out-of-sync replica, and a cross for an offline replica.
  */
 export function ReplicaIcon({ brokerId, cell }: { readonly brokerId: number; readonly cell: ReplicaCell }) {
@@ -29,14 +29,14 @@ export function ReplicaIcon({ brokerId, cell }: { readonly brokerId: number; rea
       title={`Broker ${brokerId}: ${description}`}
     >
       <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
-        <Shape role={role} isDownLeader={isDownLeader} />
+        <RoleShape role={role} isDownLeader={isDownLeader} />
       </svg>
       <span className="visually-hidden">{description}</span>
     </span>
   )
 }
 
-function Shape({ role, isDownLeader }: { readonly role: ReplicaRole; readonly isDownLeader: boolean }) {
+function RoleShape({ role, isDownLeader }: { readonly role: ReplicaRole; readonly isDownLeader: boolean }) {
   switch (role) {
     case 'leader':
       return <rect className="replica-fill" x="1.5" y="1.5" width="13" height="13" rx="2" />

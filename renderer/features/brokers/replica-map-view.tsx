@@ -3,7 +3,7 @@ import type { ClusterMap, MapBroker } from '#contract/cluster-map'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { TopicLink } from '../../domain/topic-link.tsx'
 import { UnavailabilityBanner } from '../../domain/unavailability-banner.tsx'
-import { Missing } from '../../domain/values.tsx'
+import { MissingValue } from '../../domain/values.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
@@ -15,7 +15,7 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ReplicaIcon, ReplicaLegend } from './replica-icon.tsx'
-import { cellOf, type ReplicaMapRow, replicaMapRows, replicaMapTotals } from './replica-map.ts'
+import { getReplicaCell, type ReplicaMapRow, replicaMapRows, replicaMapTotals } from './replica-map.ts'
 
 const rowKey = ({ key }: ReplicaMapRow): string => key
 
@@ -104,7 +104,7 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
       minWidth: 140,
       isFlexible: true,
       maxWidth: 300,
-      isPinned: true,
+      isAlwaysVisible: true,
       cell: ({ topic, isFirstRowOfTopic }) =>
         isFirstRowOfTopic ? (
           <TopicLink name={topic} tab="partitions" />
@@ -117,7 +117,7 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
       header: 'Partition',
       width: 78,
       isNumeric: true,
-      isPinned: true,
+      isAlwaysVisible: true,
       cell: ({ partition }) => <span className="mono">{partition}</span>,
     },
     ...brokers.map(
@@ -126,8 +126,8 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
         header: isDown ? `${id} ×` : String(id),
         hint: `Broker ${id}${isDown ? ', down' : ''}${rack === null ? '' : `, rack ${rack}`}`,
         width: 48,
-        isPinned: true,
-        cell: (row) => <ReplicaIcon brokerId={id} cell={cellOf(row, id)} />,
+        isAlwaysVisible: true,
+        cell: (row) => <ReplicaIcon brokerId={id} cell={getReplicaCell(row, id)} />,
       }),
     ),
     {
@@ -138,7 +138,7 @@ function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<Repli
       isNumeric: true,
       sortBy: ({ leaderEpoch }) => leaderEpoch,
       cell: ({ leaderEpoch }) =>
-        leaderEpoch < 0 ? <Missing /> : <span className="mono">{leaderEpoch}</span>,
+        leaderEpoch < 0 ? <MissingValue /> : <span className="mono">{leaderEpoch}</span>,
     },
     {
       id: 'inSync',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterMap } from '#contract/cluster-map'
-import { cellOf, replicaMapRows, replicaMapTotals } from './replica-map.ts'
+import { getReplicaCell, replicaMapRows, replicaMapTotals } from './replica-map.ts'
 
 const ALL_PARTITIONS = { text: '', showsOnlyProblems: false, includesInternal: true }
 
@@ -28,19 +28,19 @@ const createClusterMap = (downBrokerId: number | null): ClusterMap => ({
 
 describe('replica map', () => {
   it('returns the role of each broker for a partition, or `none` if the broker has no replica', () => {
-    const [first, second] = replicaMapRows(createClusterMap(null), ALL_PARTITIONS)
-    if (first === undefined || second === undefined) return expect.unreachable()
-    expect([1, 2, 3].map((id) => cellOf(first, id).role)).toEqual(['leader', 'inSync', 'none'])
-    expect([1, 2, 3].map((id) => cellOf(second, id).role)).toEqual(['none', 'outOfSync', 'leader'])
-    expect(cellOf(second, 2).isPreferred).toBe(true)
-    expect(second).toMatchObject({ isLedByOtherReplica: true, problem: '1 of 2 out of sync' })
+    const [firstRow, secondRow] = replicaMapRows(createClusterMap(null), ALL_PARTITIONS)
+    if (firstRow === undefined || secondRow === undefined) return expect.unreachable()
+    expect([1, 2, 3].map((id) => getReplicaCell(firstRow, id).role)).toEqual(['leader', 'inSync', 'none'])
+    expect([1, 2, 3].map((id) => getReplicaCell(secondRow, id).role)).toEqual(['none', 'outOfSync', 'leader'])
+    expect(getReplicaCell(secondRow, 2).isPreferred).toBe(true)
+    expect(secondRow).toMatchObject({ isLedByOtherReplica: true, problem: '1 of 2 out of sync' })
   })
 
   it('reports a partition as leaderless when its leader is down and not fenced yet', () => {
-    const [first] = replicaMapRows(createClusterMap(1), ALL_PARTITIONS)
-    if (first === undefined) return expect.unreachable()
-    expect(cellOf(first, 1)).toEqual({ role: 'offline', isPreferred: true, isDownLeader: true })
-    expect(first).toMatchObject({
+    const [firstRow] = replicaMapRows(createClusterMap(1), ALL_PARTITIONS)
+    if (firstRow === undefined) return expect.unreachable()
+    expect(getReplicaCell(firstRow, 1)).toEqual({ role: 'offline', isPreferred: true, isDownLeader: true })
+    expect(firstRow).toMatchObject({
       problem: 'No leader',
       isLeaderless: true,
       inSyncCount: 1,
@@ -56,7 +56,7 @@ describe('replica map', () => {
     expect(filteredRowKeys({ includesInternal: false })).toEqual(['orders/0', 'orders/1'])
   })
 
-  it('counts the partitions by problem', () => {
+  it('counts all partitions, and the partitions that have each kind of problem', () => {
     expect(replicaMapTotals(replicaMapRows(createClusterMap(null), ALL_PARTITIONS))).toEqual({
       partitionCount: 3,
       leaderlessCount: 1,

@@ -1,4 +1,6 @@
-/** Computes the rows of the replica map. Each partition has a row with the role of every broker. */
+/**
+ * Computes the rows of the replica map. Each row is one partition, and shows the state of its replica on each broker.
+ */
 import type { ClusterMap, MapPartition } from '#contract/cluster-map'
 
 export type ReplicaRole = 'leader' | 'inSync' | 'outOfSync' | 'offline' | 'none'
@@ -29,7 +31,7 @@ export interface ReplicaMapRow {
   readonly isLedByOtherReplica: boolean
 }
 
-export interface MapFilter {
+export interface ReplicaMapFilter {
   /** Selects topics whose name contains this text. */
   readonly text: string
   readonly showsOnlyProblems: boolean
@@ -38,12 +40,12 @@ export interface MapFilter {
 
 const NO_REPLICA: ReplicaCell = { role: 'none', isPreferred: false, isDownLeader: false }
 
-export function cellOf(row: ReplicaMapRow, brokerId: number): ReplicaCell {
+export function getReplicaCell(row: ReplicaMapRow, brokerId: number): ReplicaCell {
   return row.cells.get(brokerId) ?? NO_REPLICA
 }
 
 /** Returns the rows that match the filter, sorted by topic and partition. Internal topics are last. */
-export function replicaMapRows(map: ClusterMap, filter: MapFilter): readonly ReplicaMapRow[] {
+export function replicaMapRows(map: ClusterMap, filter: ReplicaMapFilter): readonly ReplicaMapRow[] {
   const downBrokerIds = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
   const searchText = filter.text.trim().toLowerCase()
   const rows: ReplicaMapRow[] = []
@@ -110,14 +112,14 @@ function toReplicaMapRow(
   }
 }
 
-export interface MapTotals {
+export interface ReplicaMapTotals {
   readonly partitionCount: number
   readonly leaderlessCount: number
   readonly outOfSyncCount: number
   readonly ledByOtherReplicaCount: number
 }
 
-export function replicaMapTotals(rows: readonly ReplicaMapRow[]): MapTotals {
+export function replicaMapTotals(rows: readonly ReplicaMapRow[]): ReplicaMapTotals {
   return {
     partitionCount: rows.length,
     leaderlessCount: rows.filter(({ isLeaderless }) => isLeaderless).length,

@@ -13,7 +13,7 @@ export const transactionColumns: readonly Column<Transaction>[] = [
     width: 260,
     minWidth: 140,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ transactionalId }) => transactionalId,
     cell: ({ transactionalId }) => (
       <span className="mono truncate" title={transactionalId}>
@@ -93,7 +93,7 @@ export const producerColumns: readonly Column<Producer>[] = [
     width: 220,
     minWidth: 140,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ topic }) => topic,
     cell: ({ topic }) => <TopicLink name={topic} tab="partitions" />,
   },

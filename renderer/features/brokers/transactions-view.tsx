@@ -5,7 +5,7 @@ import type { Producer, Transaction, TransactionOverview } from '#contract/trans
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { errorMessage, Failure } from '../../domain/describe-error.tsx'
+import { errorMessage, LoadFailure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { connectionKey } from '../../domain/queries.ts'
 import { copyText } from '../../lib/clipboard.ts'
@@ -40,7 +40,7 @@ export function TransactionsView() {
   const client = useClient()
   const connectionId = useConnectionId()
   const query = useQuery(overviewQuery(client, connectionId))
-  const [kind, setKind] = useState<'transactions' | 'producers'>('transactions')
+  const [view, setView] = useState<'transactions' | 'producers'>('transactions')
   const [text, setFilterText] = useState('')
   const [showsOnlyOpen, setShowsOnlyOpen] = useState(false)
   const { data } = query
@@ -54,7 +54,7 @@ export function TransactionsView() {
     isLoading: query.isPending,
     error:
       query.isError && data === undefined ? (
-        <Failure what="Transactions" error={query.error} onRetry={() => void query.refetch()} />
+        <LoadFailure what="Transactions" error={query.error} onRetry={() => void query.refetch()} />
       ) : undefined,
   }
   return (
@@ -62,8 +62,8 @@ export function TransactionsView() {
       <div className="page-toolbar">
         <Segmented
           label="View"
-          value={kind}
-          onChange={setKind}
+          value={view}
+          onChange={setView}
           options={[
             { value: 'transactions', label: 'By transactional id' },
             { value: 'producers', label: 'Producers by partition' },
@@ -81,13 +81,13 @@ export function TransactionsView() {
       {abort.errorBanner}
       {data !== undefined && data.unreachable.length > 0 && (
         <div className="notice-strip" role="status">
-          {`No response from broker ${data.unreachable.join(', ')}. Transactions that it coordinates are missing, and hanging transactions cannot be detected.`}
+          {`No response from broker ${data.unreachable.join(', ')}. The transactions coordinated there are missing, and hanging transactions cannot be detected.`}
         </div>
       )}
-      {kind === 'transactions' && (
-        <HangingTransactionsBanner count={hangingCount} onShow={() => setKind('producers')} />
+      {view === 'transactions' && (
+        <HangingTransactionsBanner count={hangingCount} onShow={() => setView('producers')} />
       )}
-      {kind === 'transactions' ? (
+      {view === 'transactions' ? (
         <DataTable
           label="Transactions"
           rows={filteredOverview.transactions}

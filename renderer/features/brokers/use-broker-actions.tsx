@@ -7,7 +7,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { ClusterBanners } from '../../domain/cluster-banners.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
-import { PREFERRED_LEADERS_REQUEST } from '../../domain/elect-preferred.tsx'
+import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/elect-preferred.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { useLocalCluster } from '../../domain/local-cluster-context.tsx'
 import { useNodeActions } from '../../domain/node-action-dialog.tsx'
@@ -38,7 +38,7 @@ export function useBrokerActions(): {
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
   const confirmAndElect = async () => {
-    const answer = await confirm(PREFERRED_LEADERS_REQUEST)
+    const answer = await confirm(PREFERRED_ELECTION_CONFIRMATION)
     if (answer !== null) elect.mutate(answer)
   }
   const clusterMenuEntries: readonly MenuEntry[] = [
@@ -65,7 +65,7 @@ export function useBrokerActions(): {
         {(elect.isSuccess || elect.isError) && (
           <div className={elect.isError ? 'strip strip--bad' : 'strip'} role="status">
             <span className="fill">
-              {elect.isError ? errorMessage(elect.error) : electionText(elect.data)}
+              {elect.isError ? errorMessage(elect.error) : electionResultText(elect.data)}
             </span>
             <Button isSmall onClick={elect.reset}>
               Dismiss
@@ -80,11 +80,11 @@ export function useBrokerActions(): {
   }
 }
 
-function electionText({ electedCount, failed }: ElectionResult): string {
+function electionResultText({ electedCount, failed }: ElectionResult): string {
   const electedText =
     electedCount === 0 && failed.length === 0
       ? 'The preferred replica already leads every partition.'
-      : `${plural(electedCount, 'partition')} moved to the preferred leader.`
+      : `${plural(electedCount, 'partition')} switched to the preferred leader.`
   const [firstFailure] = failed
   if (firstFailure === undefined) return electedText
   return `${electedText} The election failed for ${plural(failed.length, 'partition')}. First error, for ${firstFailure.topic}-${firstFailure.partition}: ${firstFailure.error}`

@@ -1,10 +1,10 @@
 import { ListChecks } from 'lucide-react'
-import { usePlan } from '../../domain/plan-context.tsx'
+import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 
 /** The title bar button that opens the panel of staged changes. It is hidden if no changes are staged. */
 export function ChangesButton() {
-  const { changes, isOpen, setOpen } = usePlan()
+  const { changes, isOpen, setOpen } = useStagedChanges()
   if (changes.length === 0) return null
   return (
     <Tooltip label="Staged changes" shortcut="mod+shift+p">

@@ -1,5 +1,5 @@
-import { AppliedView } from './applied-view.tsx'
-import { PlanView } from './plan-view.tsx'
+import { ApplyResultsView } from './apply-results-view.tsx'
+import { StagedChangesView } from './staged-changes-view.tsx'
 import { useApplyResults } from './use-apply-results.ts'
 import './changes.css'
 
@@ -8,7 +8,7 @@ export function ChangesPanel() {
   const applyResults = useApplyResults()
   return (
     <section className="changes" aria-label="Staged changes">
-      {applyResults === null ? <PlanView /> : <AppliedView lines={applyResults} />}
+      {applyResults === null ? <StagedChangesView /> : <ApplyResultsView lines={applyResults} />}
     </section>
   )
 }

@@ -1,8 +1,8 @@
 import { CopyButton } from '../../ui/copy-button.tsx'
-import type { PlanLine } from './queries.ts'
+import type { StagedLine } from './queries.ts'
 
 /** Shows the Kafka CLI commands that are equivalent to the given changes. */
-export function CliCommands({ lines }: { readonly lines: readonly PlanLine[] }) {
+export function CliCommands({ lines }: { readonly lines: readonly StagedLine[] }) {
   if (lines.length === 0) return null
   const text = lines.map(({ preview }) => preview.command).join('\n')
   return (

@@ -7,25 +7,25 @@ import { connectionKey } from '../../domain/queries.ts'
 import { createStore } from '../../lib/create-store.ts'
 
 /** The mutation key for applying changes. */
-export const APPLY_KEY = ['changes', 'apply'] as const
+export const APPLY_MUTATION_KEY = ['changes', 'apply'] as const
 
 /** A staged change together with its preview from the back end. */
-export interface PlanLine {
+export interface StagedLine {
   readonly change: ClusterChange
   readonly preview: ChangePreview
 }
 
-export interface AppliedLine extends PlanLine {
+export interface AppliedLine extends StagedLine {
   readonly result: ChangeResult
 }
 
-/** Loads a preview of each staged change, which includes the current value in the cluster. */
+/** Loads a preview of each staged change. A preview includes the current value in the cluster. */
 export function usePreviews(changes: readonly ClusterChange[]) {
   const client = useClient()
   const connectionId = useConnectionId()
   return useQuery({
     queryKey: [...connectionKey(connectionId), 'changes', changes],
-    queryFn: async ({ signal }): Promise<readonly PlanLine[]> => {
+    queryFn: async ({ signal }): Promise<readonly StagedLine[]> => {
       const previews = await client.changes.preview({ connectionId, changes: [...changes] }, { signal })
       return previews.flatMap((preview, index) => {
         const change = changes[index]
@@ -48,14 +48,14 @@ export const editedTargetStore = createStore<string | null>(null)
 /** The results of the most recently applied changes. They are kept until the user closes the results view. */
 export const applyResultsStore = createStore<ApplyResults | null>(null)
 
-export function useApply() {
+export function useApplyStagedChanges() {
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
   return useMutation({
-    mutationKey: APPLY_KEY,
+    mutationKey: APPLY_MUTATION_KEY,
     mutationFn: async (input: {
-      readonly lines: readonly PlanLine[]
+      readonly lines: readonly StagedLine[]
       readonly confirmation?: string
     }): Promise<readonly AppliedLine[]> => {
       const results = await client.changes.apply({

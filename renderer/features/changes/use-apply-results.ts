@@ -1,8 +1,8 @@
 import { useIsMutating } from '@tanstack/react-query'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { usePlan } from '../../domain/plan-context.tsx'
+import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
 import { useStore } from '../../lib/create-store.ts'
-import { APPLY_KEY, type AppliedLine, applyResultsStore } from './queries.ts'
+import { APPLY_MUTATION_KEY, type AppliedLine, applyResultsStore } from './queries.ts'
 
 /** Returns the results of the most recently applied changes on the current connection, or null. */
 export function useApplyResults(): readonly AppliedLine[] | null {
@@ -13,8 +13,8 @@ export function useApplyResults(): readonly AppliedLine[] | null {
 
 /** Returns whether the panel of staged changes is open and has something to show. */
 export function useIsChangesPanelVisible(): boolean {
-  const { changes, isOpen } = usePlan()
+  const { changes, isOpen } = useStagedChanges()
   const applyResults = useApplyResults()
-  const isApplying = useIsMutating({ mutationKey: APPLY_KEY }) > 0
+  const isApplying = useIsMutating({ mutationKey: APPLY_MUTATION_KEY }) > 0
   return isOpen && (changes.length > 0 || applyResults !== null || isApplying)
 }

@@ -50,7 +50,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const [lastAction, setLastAction] = useState<LastAction>('nothing')
   const [testedSettings, setTestedSettings] = useState<TestedSettings | null>(null)
   const formRef = useRef<HTMLDivElement>(null)
-  const test = useConnectionTest(testedSettings)
+  const testView = useConnectionTest(testedSettings)
   const save = useSaveConnection()
   const openPage = useOpenPage()
   const problems = visibleProblems(draft, lastAction)
@@ -63,7 +63,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   }
   const submit = () => {
     flushSync(() => setLastAction('save'))
-    // The form is longer than the dialog, so focus the first invalid field to scroll it into view.
+    // The form is taller than the dialog. Focusing the first invalid field scrolls that field into view.
     formRef.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
     if (Object.keys(validateDraft(draft)).length > 0) return
     save.mutate(profile === null ? draft : { ...draft, id: profile.id }, {
@@ -78,7 +78,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     setDraft(newDraft)
     startTest(newDraft)
   }
-  const onUseAddress = (advertised: string, address: string) => {
+  const overrideAddressAndRetest = (advertised: string, address: string) => {
     const addresses = { ...draft.security.addresses, [advertised]: address }
     const newDraft = { ...draft, security: { ...draft.security, addresses } }
     setDraft(newDraft)
@@ -144,7 +144,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             onSelect={(security) => updateDraft({ security: { ...NO_CONNECTION_SECURITY, ...security } })}
           />
         ) : (
-          <TestResult test={test} settings={testedSettings} onUseAddress={onUseAddress} />
+          <TestResult test={testView} settings={testedSettings} onUseAddress={overrideAddressAndRetest} />
         )}
       </div>
     </Dialog>

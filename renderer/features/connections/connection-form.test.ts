@@ -31,7 +31,7 @@ describe('visibleProblems', () => {
     expect(visibleProblems({ ...draft, bootstrapServers: 'a:9092' }, 'test')).toEqual({})
   })
 
-  it('returns all problems after a save', () => {
+  it('returns all problems after the user tries to save', () => {
     expect(Object.keys(visibleProblems(draft, 'save')).sort()).toEqual(['bootstrapServers', 'name'])
   })
 

@@ -26,12 +26,14 @@ export function createDraft(profile: ConnectionProfile | null): ConnectionDraft 
 export function validateDraft(draft: ConnectionDraft): DraftProblems {
   const parseResult = ConnectionInput.safeParse(draft)
   if (parseResult.success) return {}
-  const fieldErrors = parseResult.error.issues.map((issue) => [fieldOf(issue.path), issue.message] as const)
+  const fieldErrors = parseResult.error.issues.map(
+    (issue) => [formFieldName(issue.path), issue.message] as const,
+  )
   return Object.fromEntries(fieldErrors.toReversed())
 }
 
 /** Maps a validation path to its form field. Each nested security setting has its own field. */
-function fieldOf([first, second]: readonly PropertyKey[]): string {
+function formFieldName([first, second]: readonly PropertyKey[]): string {
   return first === 'security' && second !== undefined ? String(second) : String(first)
 }
 

@@ -9,9 +9,15 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import type { ConnectionDraft } from './connection-form.ts'
-import { buildTestRows, STEP_LABELS, summarizeTest, type TestRow, type TestSummary } from './test-rows.ts'
+import {
+  buildTestRows,
+  STEP_LABELS,
+  summarizeTest,
+  type TestRow,
+  type TestSummary,
+} from './connection-test-rows.ts'
 
-const TONES = {
+const TONE_BY_OUTCOME = {
   ok: 'good',
   warning: 'notice',
   failed: 'bad',
@@ -56,15 +62,19 @@ export function TestResult({ test, settings, onUseAddress }: TestResultProps) {
   const summary: TestSummary =
     error === null
       ? summarizeTest(items)
-      : { tone: 'bad', text: 'The test cannot run', effect: error.message }
-  const rows = buildTestRows(items, { protocol, isRunning, hasRegistry: settings.schemaRegistry !== null })
+      : { tone: 'bad', text: 'The test cannot run', explanation: error.message }
+  const rows = buildTestRows(items, {
+    protocol,
+    isRunning,
+    hasRegistry: settings.schemaRegistry !== null,
+  })
   return (
     <section className="test-result" aria-label="Connection test">
       <div className="test-summary" aria-live="polite">
         <h3>
           <StateDot tone={isRunning ? 'busy' : summary.tone} label={isRunning ? 'Testing' : summary.text} />
         </h3>
-        <p>{isRunning ? 'The test changes nothing in the cluster.' : summary.effect}</p>
+        <p>{isRunning ? 'The test changes nothing in the cluster.' : summary.explanation}</p>
       </div>
       <ul className="test-steps" aria-label="Steps of the test">
         {rows.map((row) => (
@@ -85,7 +95,7 @@ function StepRow({ row, children }: { readonly row: TestRow; readonly children: 
   const showsTarget = step?.outcome === 'failed' && !step.detail.includes(step.target.replace(/:\d+$/, ''))
   return (
     <li data-outcome={row.outcome}>
-      <StateDot tone={TONES[row.outcome]} label={label ?? ''} />
+      <StateDot tone={TONE_BY_OUTCOME[row.outcome]} label={label ?? ''} />
       <span className="test-detail">
         {showsTarget && <span className="mono">{step.target}</span>}
         <span className={cx(step?.broker && step.outcome === 'ok' && 'mono')}>{row.detail}</span>

@@ -48,8 +48,8 @@ export function NetworkFields(props: SecurityFieldsProps) {
             />
             {/^ssh:/i.test(security.proxy) ? (
               <p className="muted">
-                Loupe runs ssh with your keys, your agent and ~/.ssh/config. It connects to every broker
-                through this SSH server.
+                Loupe runs ssh with your keys, your agent and ~/.ssh/config. All broker connections go through
+                this SSH server.
               </p>
             ) : (
               <SecretField {...props} name="proxyPassword" label="Proxy password" />

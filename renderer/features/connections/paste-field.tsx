@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
 import { TextArea } from '../../ui/text-field.tsx'
-import { NOT_NEEDED, type PastedSettings, readSettings } from './paste/read-settings.ts'
+import { NOT_NEEDED_REASON, type PastedSettings, readSettings } from './paste/read-settings.ts'
 import { recognizedSettingNames } from './paste/recognized-setting-names.ts'
 
 /** Maximum number of unused settings to list. */
@@ -21,7 +21,7 @@ export function PasteField({
   const parsePastedText = (newText: string) => {
     const settings = readSettings(newText)
     setText(settings === null ? newText : '')
-    setPasteResult(settings && { understood: recognizedSettingNames(settings), unused: settings.unused })
+    setPasteResult(settings && { recognizedNames: recognizedSettingNames(settings), unused: settings.unused })
     if (settings !== null) onSettingsPasted(settings)
   }
   return (
@@ -49,18 +49,18 @@ export function PasteField({
 }
 
 interface PasteResultProps extends Pick<PastedSettings, 'unused'> {
-  readonly understood: readonly string[]
+  readonly recognizedNames: readonly string[]
 }
 
-function PasteResult({ understood, unused }: PasteResultProps) {
-  const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED)
-  const unneededNames = unused.filter(({ reason }) => reason === NOT_NEEDED).map(({ name }) => name)
-  const moreText = ({ length }: readonly unknown[]) =>
+function PasteResult({ recognizedNames, unused }: PasteResultProps) {
+  const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED_REASON)
+  const unneededNames = unused.filter(({ reason }) => reason === NOT_NEEDED_REASON).map(({ name }) => name)
+  const overflowText = ({ length }: readonly unknown[]) =>
     length > MAX_LISTED_SETTINGS && ` and ${length - MAX_LISTED_SETTINGS} more`
   return (
     <dl className="paste-result">
       <dt>Understood</dt>
-      <dd>{understood.join(', ')}</dd>
+      <dd>{recognizedNames.join(', ')}</dd>
       {problems.length > 0 && <dt>Not used</dt>}
       {problems.slice(0, MAX_LISTED_SETTINGS).map(({ name, reason }) => (
         <dd key={name}>
@@ -68,13 +68,13 @@ function PasteResult({ understood, unused }: PasteResultProps) {
           {reason}
         </dd>
       ))}
-      {problems.length > MAX_LISTED_SETTINGS && <dd>{moreText(problems)}</dd>}
+      {problems.length > MAX_LISTED_SETTINGS && <dd>{overflowText(problems)}</dd>}
       {unneededNames.length > 0 && (
         <>
           <dt>Not needed</dt>
           <dd className="secondary" title={unneededNames.join(', ')}>
             <span className="mono">{unneededNames.slice(0, MAX_LISTED_SETTINGS).join(', ')}</span>
-            {moreText(unneededNames)}
+            {overflowText(unneededNames)}
           </dd>
         </>
       )}

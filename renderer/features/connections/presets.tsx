@@ -60,8 +60,8 @@ export function Presets({
         ))}
       </ul>
       <p className="muted">
-        Click “Test” to see the result of each step here: DNS, TCP, TLS, SASL, every broker, permissions and
-        the clock. Nothing is saved.
+        Click “Test” to check DNS, TCP, TLS, SASL, each broker, permissions and clock skew. The results appear
+        here. The test does not save the connection.
       </p>
     </section>
   )

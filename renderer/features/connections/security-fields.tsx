@@ -105,7 +105,7 @@ function SaslFields(props: FieldGroupProps) {
       {mechanism === 'GSSAPI' ? (
         <TextField
           label="Kerberos service name"
-          help="Loupe uses your current ticket. Get one with kinit."
+          help="Loupe uses your current Kerberos ticket. To get a ticket, run kinit."
           placeholder="kafka"
           value={draft.security.serviceName ?? ''}
           onChange={(value) => onSecurityChange({ serviceName: value.trim() })}

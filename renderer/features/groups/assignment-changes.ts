@@ -2,8 +2,8 @@
 import type { GroupMember } from '#contract/groups'
 
 /**
- * `assigned`: the member keeps the partition. `revoking`: the member must release the partition. `pending`: the member
- * receives the partition after its current owner has released it.
+ * `assigned`: the member keeps the partition. `revoking`: the member must revoke the partition. `pending`: the member
+ * receives the partition after its current owner has revoked it.
  */
 export type AssignmentStatus = 'assigned' | 'revoking' | 'pending'
 

@@ -3,9 +3,9 @@ import type { GroupStats } from '#contract/history'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
 import { LagAge } from '../../domain/lag-age.tsx'
-import { secondsText } from '../../domain/lag-age-text.ts'
+import { formatRoundedSeconds } from '../../domain/lag-age-text.ts'
 import { GroupLink, TopicLink } from '../../domain/topic-link.tsx'
-import { Count, LagBadge, Missing } from '../../domain/values.tsx'
+import { Count, LagBadge, MissingValue } from '../../domain/values.tsx'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { formatInteger } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -22,7 +22,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     width: 300,
     minWidth: 190,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ group }) => group.groupId,
     cell: ({ group }) => <GroupLink groupId={group.groupId} />,
   },
@@ -45,8 +45,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     hint: 'Age of the oldest unread record in the partition with the largest lag, estimated from the sampled offsets',
     width: 84,
     isNumeric: true,
-    sortBy: ({ sampledStats }) => sampledStats?.behind?.seconds ?? null,
-    cell: ({ sampledStats }) => <LagAge age={sampledStats?.behind ?? null} />,
+    sortBy: ({ sampledStats }) => sampledStats?.lagAge?.seconds ?? null,
+    cell: ({ sampledStats }) => <LagAge age={sampledStats?.lagAge ?? null} />,
   },
   {
     id: 'catch-up',
@@ -54,7 +54,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     hint: 'Estimated time until the lag is 0, based on the read and write rates of the last minute',
     width: 100,
     isNumeric: true,
-    sortBy: ({ sampledStats }) => sampledStats?.zeroInSeconds ?? null,
+    sortBy: ({ sampledStats }) => sampledStats?.secondsUntilCaughtUp ?? null,
     cell: ({ sampledStats }) => <CatchUpTime stats={sampledStats} />,
   },
   {
@@ -69,7 +69,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'written',
     header: 'Written/s',
-    hint: 'Records that are written per second to the partitions of the group',
+    hint: 'Records written per second to the partitions that the group consumes',
     width: 88,
     isNumeric: true,
     sortBy: ({ sampledStats }) => sampledStats?.writtenPerSecond ?? null,
@@ -119,7 +119,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
       summary === undefined ? (
         <Skeleton width={40} height={8} />
       ) : summary.coordinatorId === null ? (
-        <Missing reason={summary.error ?? 'no coordinator'} />
+        <MissingValue reason={summary.error ?? 'no coordinator'} />
       ) : (
         <BrokerChip id={summary.coordinatorId} />
       ),
@@ -132,7 +132,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     sortBy: ({ group }) => group.protocolType,
     cell: ({ group }) =>
       group.protocolType === '' ? (
-        <Missing reason="none" />
+        <MissingValue reason="none" />
       ) : (
         <span className="mono">{group.protocolType}</span>
       ),
@@ -149,7 +149,7 @@ export function needsAllSummaries(columnId: string | undefined, hasSamples: bool
 
 /** Shows a rate without its unit, because the column header already shows the unit. */
 function RateNumber({ value }: { readonly value: number | null }) {
-  if (value === null) return <Missing reason="not sampled yet" />
+  if (value === null) return <MissingValue reason="not sampled yet" />
   return (
     <span className={value === 0 ? 'figure muted' : 'figure'} title={formatRate(value)}>
       {value > 0 && value < 10 ? value.toFixed(1) : formatInteger(Math.round(value))}
@@ -158,11 +158,11 @@ function RateNumber({ value }: { readonly value: number | null }) {
 }
 
 function CatchUpTime({ stats }: { readonly stats: GroupStats | undefined }) {
-  if (stats === undefined || stats.readPerSecond === null) return <Missing reason="not sampled yet" />
-  const { zeroInSeconds } = stats
-  if (zeroInSeconds === null) return <Missing reason="the lag is not decreasing" />
-  if (zeroInSeconds === 0) return <Missing reason="no lag" />
-  return <span className="figure">{secondsText(zeroInSeconds)}</span>
+  if (stats === undefined || stats.readPerSecond === null) return <MissingValue reason="not sampled yet" />
+  const { secondsUntilCaughtUp } = stats
+  if (secondsUntilCaughtUp === null) return <MissingValue reason="the lag is not decreasing" />
+  if (secondsUntilCaughtUp === 0) return <MissingValue reason="no lag" />
+  return <span className="figure">{formatRoundedSeconds(secondsUntilCaughtUp)}</span>
 }
 
 interface StatsCellProps {
@@ -174,7 +174,7 @@ interface StatsCellProps {
  * A cell for a statistic that is loaded after the row has appeared. If the request failed, the tooltip shows the error.
  */
 function StatsCell({ row: { summary, sampledStats }, children }: StatsCellProps) {
-  if (typeof summary?.error === 'string') return <Missing reason={summary.error} />
+  if (typeof summary?.error === 'string') return <MissingValue reason={summary.error} />
   const stats = summary ?? sampledStats
   return stats === undefined ? <Skeleton width={40} height={8} /> : children(stats)
 }
@@ -182,7 +182,7 @@ function StatsCell({ row: { summary, sampledStats }, children }: StatsCellProps)
 const MAX_LISTED_TOPICS = 3
 
 function TopicNames({ names }: { readonly names: readonly string[] }) {
-  if (names.length === 0) return <Missing reason="none" />
+  if (names.length === 0) return <MissingValue reason="none" />
   return (
     <span className="group-topics" title={names.join('\n')}>
       {names.slice(0, MAX_LISTED_TOPICS).map((name) => (

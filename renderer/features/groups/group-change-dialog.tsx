@@ -71,7 +71,7 @@ function describeChange(change: GroupChange): {
     return {
       title: `Delete the offsets of ${change.topic}`,
       label: 'Delete offsets',
-      text: 'Consumers that read the topic again start at the position that their auto.offset.reset config selects. The current offsets are saved as a snapshot, which you can restore under Reset offsets.',
+      text: 'Consumers that read the topic again start at the position set by their auto.offset.reset config. The current offsets are saved as a snapshot, which you can restore on the “Reset offsets” page.',
     }
   return {
     title: `Remove ${change.instanceId ?? change.clientId}`,

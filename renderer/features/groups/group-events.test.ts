@@ -35,7 +35,7 @@ describe('groupEvents', () => {
     expect(eventTexts(span(0, 10, 'a'), span(20, 30, 'b'), span(30, 40))).toEqual(['Empty since then'])
   })
 
-  it('includes successful changes of this group from the activity log', () => {
+  it('includes the activity log entries for successful changes to this group', () => {
     const entry: ActivityEntry = {
       id: 1,
       timeMs: 5 * MINUTE_MS,

@@ -25,10 +25,10 @@ export function groupEvents(
   spans: readonly MemberSpan[],
   activity: readonly ActivityEntry[],
 ): readonly GroupEvent[] {
-  const changes = activity
+  const activityEvents = activity
     .filter(({ objectName, kind, error }) => objectName === groupId && kind === 'change' && error === null)
     .map(({ id, timeMs, action, after }) => ({ key: `change ${id}`, timeMs, text: action, detail: after }))
-  return [...memberEvents(spans), ...changes]
+  return [...memberEvents(spans), ...activityEvents]
     .toSorted((left, right) => right.timeMs - left.timeMs)
     .slice(0, MAX_GROUP_EVENTS)
 }
@@ -63,10 +63,10 @@ function membershipChangeText({ members: previousMembers }: MemberSpan, { member
 
 /** Returns the client ids of the members that are not in `otherMembers`. */
 function clientIdsNotIn(members: MemberSpan['members'], otherMembers: MemberSpan['members']): string[] {
-  const keyOf = ({ clientId, host }: MemberSpan['members'][number]) => `${clientId}\n${host}`
-  const unmatchedKeys = otherMembers.map(keyOf)
+  const memberKey = ({ clientId, host }: MemberSpan['members'][number]) => `${clientId}\n${host}`
+  const unmatchedKeys = otherMembers.map(memberKey)
   return members.flatMap((member) => {
-    const index = unmatchedKeys.indexOf(keyOf(member))
+    const index = unmatchedKeys.indexOf(memberKey(member))
     if (index < 0) return [member.clientId]
     unmatchedKeys.splice(index, 1)
     return []

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { GroupListing, GroupSummary } from '#contract/groups'
-import { PRESETS, parseGroupFilter } from './group-filter.ts'
+import { GROUP_FILTER_PRESETS, parseGroupFilter } from './group-filter.ts'
 import type { GroupRow } from './group-row.ts'
 
 const row = (group: Partial<GroupListing> = {}, summary: Partial<GroupSummary> | null = {}): GroupRow => ({
@@ -78,7 +78,7 @@ describe('parseGroupFilter', () => {
     expect(parseGroupFilter(text).problem).toContain(problem)
   })
 
-  it.each(PRESETS.map(({ filter }) => filter))('accepts the predefined filter %j', (filter) => {
+  it.each(GROUP_FILTER_PRESETS.map(({ filter }) => filter))('accepts the predefined filter %j', (filter) => {
     expect(parseGroupFilter(filter).problem).toBeNull()
   })
 })

@@ -59,7 +59,7 @@ export function parseGroupFilter(text: string): Filter<GroupRow> {
   return parseFilter(text, GROUP_FILTER_LANGUAGE)
 }
 
-export const PRESETS: readonly FilterPreset[] = [
+export const GROUP_FILTER_PRESETS: readonly FilterPreset[] = [
   { label: 'With lag', filter: 'lagging' },
   { label: 'With high lag', filter: 'lag:>10000' },
   { label: 'Without members', filter: 'state:empty' },

@@ -2,7 +2,7 @@ import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
 import { TopicLink } from '../../domain/topic-link.tsx'
-import { Count, LagBadge, Missing } from '../../domain/values.tsx'
+import { Count, LagBadge, MissingValue } from '../../domain/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -36,20 +36,20 @@ export function GroupInspector({ row }: { readonly row: GroupRow | undefined }) 
             ['Kind', <KindBadge key="kind" kind={group.kind} />],
             [
               'Protocol type',
-              group.protocolType === '' ? <Missing key="protocol" reason="none" /> : group.protocolType,
+              group.protocolType === '' ? <MissingValue key="protocol" reason="none" /> : group.protocolType,
             ],
             [
               'Coordinator',
               typeof summary?.coordinatorId === 'number' ? (
                 <BrokerChip key="coordinator" id={summary.coordinatorId} />
               ) : (
-                <Missing key="coordinator" />
+                <MissingValue key="coordinator" />
               ),
             ],
             [
               'Topics',
               summary === undefined || summary.topics.length === 0 ? (
-                <Missing key="topics" reason="none" />
+                <MissingValue key="topics" reason="none" />
               ) : (
                 <ul key="topics">
                   {summary.topics.map((name) => (

@@ -8,7 +8,7 @@ import { type StreamView, useLatest } from '../../bridge/use-stream.ts'
 import { Age } from '../../domain/age.tsx'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
 import { MissingGroupsBanner } from '../../domain/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/offset-reset.ts'
@@ -36,13 +36,13 @@ import { KindBadge } from './kind-badge.tsx'
 import { LagSummary } from './lag-summary.tsx'
 import { largestAge } from './lag-trend.ts'
 import { MembersPanel } from './members-panel.tsx'
-import { partitionKey, type Row } from './partition-rows.ts'
+import { type GroupTableRow, partitionKey } from './partition-rows.ts'
 import { PartitionsTable } from './partitions-table.tsx'
 import { type GroupSelection, SelectionInspector } from './selection-inspector.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
 
-const Search = z.object({ tab: z.enum(['lag', 'access']).catch('lag') })
+const SearchParams = z.object({ tab: z.enum(['lag', 'access']).catch('lag') })
 const TABS = [
   { value: 'lag', label: 'Lag' },
   { value: 'access', label: 'Access' },
@@ -82,12 +82,12 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
     groupId,
     partition && { topic: partition.topic, partition: partition.partition },
   )
-  const lagAges = groupHistory.history?.behind
+  const lagAges = groupHistory.history?.lagAges
   const lagAgeByPartition = useMemo(() => new Map(lagAges?.map((age) => [partitionKey(age), age])), [lagAges])
-  const menu = usePointInTimeMenu(groupId)
+  const pointInTimeMenu = usePointInTimeMenu(groupId)
   const inspector = useInspector()
   const actions = useGroupActions(() => openPage(routes.groups(connectionId), { replaces: true }))
-  const [{ tab }, setSearch] = useSearchState(Search)
+  const [{ tab }, setSearch] = useSearchState(SearchParams)
   const isUnavailable =
     detailStream.error?.code === 'not-found' || (detailStream.error !== null && detail === undefined)
   return (
@@ -151,7 +151,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
               view={groupHistory}
               partition={partition}
               onShowAll={() => setSelection(null)}
-              menu={menu}
+              menu={pointInTimeMenu}
             />
             <div className="group-body">
               <div className="group-partitions">
@@ -175,7 +175,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
                       onSelect={(memberId) => setSelection({ kind: 'member', memberId })}
                       onPreview={inspector.toggle}
                     />
-                    <EventsPanel events={groupHistory.events} menu={menu} />
+                    <EventsPanel events={groupHistory.events} menu={pointInTimeMenu} />
                   </>
                 )}
               </aside>
@@ -196,12 +196,12 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         )}
       </TabPanel>
       {actions.dialogs}
-      {menu.element}
+      {pointInTimeMenu.element}
     </Page>
   )
 }
 
-function toGroupSelection(row: Row): GroupSelection {
+function toGroupSelection(row: GroupTableRow): GroupSelection {
   return row.kind === 'topic'
     ? { kind: 'topic', topic: row.topic }
     : { kind: 'partition', topic: row.partition.topic, partition: row.partition.partition }
@@ -256,7 +256,7 @@ function GroupFailure({
 }) {
   const connectionId = useConnectionId()
   if (detailStream.error?.code !== 'not-found')
-    return <Failure what="The group" error={detailStream.error} onRetry={detailStream.restart} />
+    return <LoadFailure what="The group" error={detailStream.error} onRetry={detailStream.restart} />
   return (
     <EmptyState
       title={`Consumer group ${groupId} does not exist`}

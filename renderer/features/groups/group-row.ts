@@ -6,8 +6,8 @@ import { createObjectCache } from '../../lib/object-cache.ts'
 export interface GroupRow {
   readonly group: GroupListing
   /**
-   * The member count, topics and lag of the group. Undefined until it has loaded, which usually happens only for
-   * visible rows.
+   * The member count, topics and lag of the group. Undefined until the summary has loaded. Usually, only the summaries
+   * of visible rows are loaded.
    */
   readonly summary: GroupSummary | undefined
   /** The statistics from the latest history sample. Undefined until Loupe has sampled the group. */
@@ -20,8 +20,8 @@ export const cachedGroupRow = createObjectCache<GroupRow>()
 export const groupRowKey = ({ group }: GroupRow): string => group.groupId
 
 /**
- * Returns the lag to display and sort by. Prefers the lag from the history sample, because it is available for all
- * groups, not only for the visible ones.
+ * Returns the lag to display and sort by. Prefers the lag from the history sample, because samples are available for
+ * all groups, not only for the visible ones.
  */
 export function lagOfRow({ summary, sampledStats }: GroupRow): number | null {
   return sampledStats?.lagRecords ?? summary?.lagRecords ?? null

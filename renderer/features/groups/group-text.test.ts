@@ -28,7 +28,7 @@ describe('stateSummary', () => {
     expect(stateSummary({ state: 'Stable', members, protocolName: 'range' })).toBe('Stable, 2 members, range')
   })
 
-  it('returns only the state for a group without members and assignor', () => {
+  it('returns only the state for a group that has no members and no assignor', () => {
     expect(stateSummary({ state: 'Empty', members: [], protocolName: '' })).toBe('Empty')
   })
 })
@@ -82,7 +82,7 @@ describe('deletionProblem', () => {
 })
 
 describe('assignMemberNames', () => {
-  it('adds a number to members with the same client id, independent of their order', () => {
+  it('numbers the members that have the same client id, regardless of the input order', () => {
     const members = [member('app-2', 'app'), member('web-1', 'web'), member('app-1', 'app')]
     const namesInOrder = [...assignMemberNames(members).values()].map(({ member: { memberId }, name }) => [
       memberId,
@@ -104,7 +104,7 @@ describe('assignMemberNames', () => {
     expect([...assignMemberNames(members).values()].map(({ name }) => name)).toEqual(['10.0.0.0', '10.0.0.1'])
   })
 
-  it('uses the instance id of a static member, and the member id of a member without a client id', () => {
+  it('uses the instance id for a static member, and the member id if the client id is empty', () => {
     const membersById = assignMemberNames([member('x', 'app', 'reader-1'), member('y', '')])
     expect(membersById.get('x')?.name).toBe('reader-1')
     expect(membersById.get('y')?.name).toBe('y')

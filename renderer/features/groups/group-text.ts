@@ -70,7 +70,7 @@ export interface GroupOffsetText {
   readonly name: string
   /** The text for a partition without an offset. */
   readonly missingOffset: string
-  /** The consequence of a missing offset. */
+  /** Explains where the group starts reading if the offset is missing. */
   readonly missingOffsetExplanation: string
   readonly lagHint: string
   /** The text after the number of records, for example `behind`. */
@@ -121,8 +121,8 @@ export function deletionConsequence(kind: GroupListing['kind']): string {
 /** Returns a text that explains how long Kafka retains the offsets of a group without members. */
 export function noMembersText(kind: GroupListing['kind']): string {
   return kind === 'share'
-    ? 'The group has no members. Its state is stored until the group is deleted; new members continue from there.'
-    : 'The group has no members. Its committed offsets are stored until they expire; new members continue from there.'
+    ? 'The group has no members. Its state is stored until the group is deleted; new members resume from that state.'
+    : 'The group has no members. Its committed offsets are stored until they expire; new members resume from these offsets.'
 }
 
 /** Returns the explanation of a group state, or null if the state needs no explanation. */
@@ -185,8 +185,8 @@ export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<
       const isClientIdDuplicated = (countByClientId.get(member.clientId) ?? 0) > 1
       const name =
         isNamedByHost && member.instanceId === null
-          ? hostOf(member)
-          : nameOf(member, isClientIdDuplicated ? number : null)
+          ? memberHost(member)
+          : memberDisplayName(member, isClientIdDuplicated ? number : null)
       return [member.memberId, { member, index, name }]
     }),
   )
@@ -194,13 +194,13 @@ export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<
 
 /** Returns the client id that is common to all members. Null if the ids differ, or if there is only one member. */
 export function commonClientId(members: readonly Pick<GroupMember, 'clientId'>[]): string | null {
-  const [first] = members
-  if (first === undefined || first.clientId === '' || members.length === 1) return null
-  return members.every(({ clientId }) => clientId === first.clientId) ? first.clientId : null
+  const [firstMember] = members
+  if (firstMember === undefined || firstMember.clientId === '' || members.length === 1) return null
+  return members.every(({ clientId }) => clientId === firstMember.clientId) ? firstMember.clientId : null
 }
 
 /** Returns the host without the leading slash that Kafka adds. */
-export function hostOf({ host }: Pick<GroupMember, 'host'>): string {
+export function memberHost({ host }: Pick<GroupMember, 'host'>): string {
   return host.replace(/^\//, '')
 }
 
@@ -208,7 +208,7 @@ function hasUniqueHosts(members: readonly GroupMember[]): boolean {
   return new Set(members.map(({ host }) => host)).size === members.length
 }
 
-function nameOf({ instanceId, clientId, memberId }: GroupMember, number: number | null): string {
+function memberDisplayName({ instanceId, clientId, memberId }: GroupMember, number: number | null): string {
   if (instanceId !== null) return instanceId
   const name = clientId === '' ? memberId : clientId
   return number === null ? name : `${name} ${number}`
@@ -216,10 +216,11 @@ function nameOf({ instanceId, clientId, memberId }: GroupMember, number: number 
 
 function sortedMembers(members: readonly GroupMember[]): readonly GroupMember[] {
   return [...members].sort(
-    (left, right) => compare(left.clientId, right.clientId) || compare(left.memberId, right.memberId),
+    (left, right) =>
+      compareStrings(left.clientId, right.clientId) || compareStrings(left.memberId, right.memberId),
   )
 }
 
-function compare(left: string, right: string): number {
+function compareStrings(left: string, right: string): number {
   return left < right ? -1 : left > right ? 1 : 0
 }

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { ConditionCounts, ListCount, ListFilter, QuickFilters } from '../../domain/list-filter.tsx'
 import { MissingGroupsBanner } from '../../domain/missing-groups.tsx'
 import { groupQueries, historyQueries } from '../../domain/queries.ts'
@@ -19,7 +19,7 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { groupColumns, needsAllSummaries } from './columns.tsx'
-import { PRESETS, parseGroupFilter } from './group-filter.ts'
+import { GROUP_FILTER_PRESETS, parseGroupFilter } from './group-filter.ts'
 import { GroupInspector } from './group-inspector.tsx'
 import { cachedGroupRow, type GroupRow, groupRowKey } from './group-row.ts'
 import { GroupsStatusBarText, GroupsSummary } from './groups-status-bar-text.tsx'
@@ -48,14 +48,14 @@ export function GroupsPage() {
   const groups = groupsQuery.data?.groups
   const groupIds = useMemo(() => (groups ?? []).map(({ groupId }) => groupId), [groups])
   const sampledStatsList = useQuery(historyQueries.groups(client, connectionId)).data
-  const sampledById = useMemo(
+  const sampledStatsById = useMemo(
     () => new Map(sampledStatsList?.map((stats) => [stats.groupId, stats])),
     [sampledStatsList],
   )
   const needsAllRows =
-    filter.needsStats || needsAllSummaries(preferences.sort?.columnId, sampledById.size > 0)
+    filter.needsStats || needsAllSummaries(preferences.sort?.columnId, sampledStatsById.size > 0)
   const {
-    byName,
+    statsByName,
     error: statsError,
     isSlow,
   } = useGroupSummaries({ visibleNames, allNames: groupIds, needsAllRows })
@@ -64,11 +64,11 @@ export function GroupsPage() {
       (groups ?? []).map((group) =>
         cachedGroupRow(group, {
           group,
-          summary: byName.get(group.groupId)?.stats,
-          sampledStats: sampledById.get(group.groupId),
+          summary: statsByName.get(group.groupId)?.stats,
+          sampledStats: sampledStatsById.get(group.groupId),
         }),
       ),
-    [groups, byName, sampledById],
+    [groups, statsByName, sampledStatsById],
   )
   const sortedRows = useSortedRows(allRows, groupColumns, preferences.sort)
   const rows = useMemo(() => sortedRows.filter(filter.test), [sortedRows, filter])
@@ -100,7 +100,7 @@ export function GroupsPage() {
           <ColumnsButton columns={groupColumns} preferences={preferences} />
         </div>
         <div className="list-row">
-          <QuickFilters presets={PRESETS} value={filterText} onChange={setFilterText} />
+          <QuickFilters presets={GROUP_FILTER_PRESETS} value={filterText} onChange={setFilterText} />
           <ListCount count={rows.length} totalCount={groupIds.length} noun="group" problem={filter.problem} />
         </div>
       </div>
@@ -112,13 +112,13 @@ export function GroupsPage() {
         isSorted
         rowKey={groupRowKey}
         columns={groupColumns}
-        reusesRows
+        shouldReuseRowElements
         storageKey="groups"
         preferences={preferences}
         isLoading={groupsQuery.isPending}
         error={
           groupsQuery.isError && groupsQuery.data === undefined ? (
-            <Failure
+            <LoadFailure
               what="Consumer groups"
               error={groupsQuery.error}
               onRetry={() => void groupsQuery.refetch()}
@@ -150,7 +150,7 @@ export function GroupsPage() {
       <GroupsStatusBarText
         matchingCount={rows.length}
         totalCount={groupIds.length}
-        loadedCount={needsAllRows ? groupIds.filter((id) => byName.has(id)).length : null}
+        loadedCount={needsAllRows ? groupIds.filter((id) => statsByName.has(id)).length : null}
         updatedAtMs={groupsQuery.dataUpdatedAt}
         statsError={statsError}
         isSlow={isSlow}
@@ -183,7 +183,9 @@ function GroupsEmptyState({ filterText, onFilter, countMatchingRows, isPartial }
   return (
     <EmptyState
       title={
-        isPartial ? 'The brokers that responded coordinate no groups' : 'This cluster has no consumer groups'
+        isPartial
+          ? 'No groups were found on the brokers that responded'
+          : 'This cluster has no consumer groups'
       }
     >
       A group appears when the first consumer joins it or commits an offset. Consumers that use assign() and

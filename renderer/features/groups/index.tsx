@@ -2,7 +2,7 @@ import { Users } from 'lucide-react'
 import type { AppClient } from '#contract'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { groupQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, usePaletteTargetsOf } from '../../domain/use-palette-targets.ts'
+import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
 import type { Command, CommandContext, Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { GroupPage } from './group-page.tsx'
@@ -58,5 +58,5 @@ const GROUP_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppClient['groups'][
 }
 
 function usePaletteTargets(): readonly PaletteTarget[] {
-  return usePaletteTargetsOf(GROUP_TARGETS)
+  return useResourcePaletteTargets(GROUP_TARGETS)
 }

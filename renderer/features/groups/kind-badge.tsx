@@ -2,7 +2,7 @@ import type { GroupListing } from '#contract/groups'
 import { Badge } from '../../ui/badge.tsx'
 import { kindHint, kindText } from './group-text.ts'
 
-/** Shows the type of a group as a badge. All types except `classic` and `unknown` are highlighted. */
+/** Shows the kind of a group as a badge. All kinds except `classic` and `unknown` are highlighted. */
 export function KindBadge({ kind }: { readonly kind: GroupListing['kind'] }) {
   const isNeutral = kind === 'classic' || kind === 'unknown'
   return (

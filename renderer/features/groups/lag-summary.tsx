@@ -29,7 +29,7 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
   }
   const { kind, lagRecords, partitions } = detail
   const unknownCount = countPartitionsWithUnknownLag(partitions)
-  const displayedAge = lagRecords === 0 && unknownCount === 0 ? { seconds: 0, isMinimum: false } : age
+  const displayedAge = lagRecords === 0 && unknownCount === 0 ? { seconds: 0, isLowerBound: false } : age
   return (
     <section className="answer" aria-label="Lag">
       {displayedAge !== null && (
@@ -82,6 +82,6 @@ function noOffsetText(kind: GroupDetail['kind']): string {
 function ratesText(kind: GroupDetail['kind'], stats: GroupStats | null): string | null {
   const { readPerSecond = null, writtenPerSecond = null } = stats ?? {}
   if (readPerSecond === null || writtenPerSecond === null) return null
-  const verb = kind === 'share' ? 'Processes' : 'Reads'
-  return `${verb} ${formatRate(readPerSecond)}, ${formatRate(writtenPerSecond)} are written`
+  const verb = kind === 'share' ? 'Processed' : 'Read'
+  return `${verb}: ${formatRate(readPerSecond)}. Written: ${formatRate(writtenPerSecond)}.`
 }

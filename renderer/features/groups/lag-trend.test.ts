@@ -36,7 +36,7 @@ describe('trendText', () => {
 
 describe('largestAge', () => {
   it('returns the largest age, or null for an empty list', () => {
-    const ages = [5, 80, 7].map((seconds) => ({ seconds, isMinimum: false }))
+    const ages = [5, 80, 7].map((seconds) => ({ seconds, isLowerBound: false }))
     expect(largestAge(ages)?.seconds).toBe(80)
     expect(largestAge([])).toBeNull()
   })

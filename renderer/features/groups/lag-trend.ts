@@ -1,15 +1,15 @@
 /** Describes how the lag of a group changes. */
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { GroupStats, LagAge } from '#contract/history'
-import { secondsText } from '../../domain/lag-age-text.ts'
+import { formatRoundedSeconds } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 
 /** The lag is steady if it changes by less than this fraction of the produce rate. */
 const STEADY_RATIO = 0.05
 
 /**
- * A group is keeping up if it is reading and is at most this many seconds behind. Consumers commit at intervals, so
- * they always have some lag.
+ * A group is keeping up if it is reading and is at most this many seconds behind. Consumers commit only periodically,
+ * so an active group always shows some lag.
  */
 const COMMIT_INTERVAL_SECONDS = 10
 
@@ -46,7 +46,9 @@ export function trendText(
   if (Math.abs(lagDecreaseRate) <= Math.max(0.1, writeRate * STEADY_RATIO)) return 'The lag is steady'
   if (lagDecreaseRate < 0) return `The lag grows by ${formatRate(-lagDecreaseRate)}`
   const seconds = lagRecords / lagDecreaseRate
-  return seconds > MAX_ESTIMATE_SECONDS ? 'Catches up slowly' : `Caught up in about ${secondsText(seconds)}`
+  return seconds > MAX_ESTIMATE_SECONDS
+    ? 'Catches up slowly'
+    : `Caught up in about ${formatRoundedSeconds(seconds)}`
 }
 
 /** Returns the largest age. Returns null if no age is known. */

@@ -1,4 +1,4 @@
-import { MiddleText } from '../../ui/middle-text.tsx'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import './groups.css'
 
 /**
@@ -11,7 +11,7 @@ const TAIL_LENGTH = 5
 export function MemberName({ name, title = name }: { readonly name: string; readonly title?: string }) {
   return (
     <span className="member-name mono" title={title}>
-      <MiddleText text={name} tailLength={TAIL_LENGTH} />
+      <MiddleTruncatedText text={name} tailLength={TAIL_LENGTH} />
     </span>
   )
 }

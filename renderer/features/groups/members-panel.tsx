@@ -8,7 +8,13 @@ import { Badge } from '../../ui/badge.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
 import { type AssignmentStatus, assignmentStatuses } from './assignment-changes.ts'
 import { type GroupChange, GroupChangeDialog } from './group-change-dialog.tsx'
-import { assignMemberNames, commonClientId, hostOf, memberEpochText, noMembersText } from './group-text.ts'
+import {
+  assignMemberNames,
+  commonClientId,
+  memberEpochText,
+  memberHost,
+  noMembersText,
+} from './group-text.ts'
 import { MemberName } from './member-name.tsx'
 import { totalLag } from './partition-rows.ts'
 import { RecordCount } from './record-count.tsx'
@@ -94,13 +100,14 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
               setMenu({ x: event.clientX, y: event.clientY, member })
             }}
           >
-            <MemberLines member={member} name={name} detail={detail} showsEpoch={showsEpochs} />
+            <MemberDetails member={member} name={name} detail={detail} showsEpoch={showsEpochs} />
           </li>
         ))}
       </ul>
       {allMembers.length > MAX_MEMBERS && (
         <p className="members-none">
-          The first {formatInteger(MAX_MEMBERS)} of {formatInteger(allMembers.length)} are listed.
+          Only the first {formatInteger(MAX_MEMBERS)} of {formatInteger(allMembers.length)} members are
+          listed.
         </p>
       )}
       <ContextMenu
@@ -136,14 +143,14 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
   )
 }
 
-interface MemberLinesProps {
+interface MemberDetailsProps {
   readonly member: GroupMember
   readonly name: string
   readonly detail: GroupDetail
   readonly showsEpoch: boolean
 }
 
-function MemberLines({ member, name, detail: { kind, partitions }, showsEpoch }: MemberLinesProps) {
+function MemberDetails({ member, name, detail: { kind, partitions }, showsEpoch }: MemberDetailsProps) {
   // In a share group, several members read the same partition, so there is no lag per member.
   const ownedPartitions =
     kind === 'share' ? [] : partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
@@ -153,7 +160,7 @@ function MemberLines({ member, name, detail: { kind, partitions }, showsEpoch }:
       <div className="member-head">
         <span className="member-names">
           <MemberName name={name} title={member.memberId} />
-          {name !== hostOf(member) && <span className="member-host mono">{hostOf(member)}</span>}
+          {name !== memberHost(member) && <span className="member-host mono">{memberHost(member)}</span>}
         </span>
         {member.instanceId !== null && (
           <Badge title="Static membership: the member keeps its partitions during a restart">static</Badge>
@@ -162,7 +169,10 @@ function MemberLines({ member, name, detail: { kind, partitions }, showsEpoch }:
           <Badge title="This member uses the classic protocol; the group is migrating">classic</Badge>
         )}
         {showsEpoch && member.modern !== null && (
-          <span className="muted nowrap" title="Member epoch: the group epoch that the member has reached">
+          <span
+            className="muted nowrap"
+            title="Member epoch: the latest group epoch that the member has reconciled"
+          >
             {memberEpochText(member.modern.memberEpoch)}
           </span>
         )}

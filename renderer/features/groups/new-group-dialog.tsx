@@ -9,7 +9,7 @@ import { Dialog, DialogFooter } from '../../ui/dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
 export interface NewGroupDialogProps {
-  /** The group whose offsets are copied, with its topics; null if the new group is not a clone. */
+  /** The id and topics of the group whose offsets are copied. Null if the new group is not a clone. */
   readonly source: { readonly groupId: string; readonly topics: readonly string[] } | null
   readonly onClose: () => void
 }

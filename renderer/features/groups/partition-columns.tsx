@@ -1,17 +1,20 @@
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import { LagAge } from '../../domain/lag-age.tsx'
 import { TopicLink } from '../../domain/topic-link.tsx'
-import { Missing, OffsetText } from '../../domain/values.tsx'
+import { MissingValue, OffsetText } from '../../domain/values.tsx'
 import { plural } from '../../lib/format-number.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { RatioBar } from '../../ui/progress.tsx'
 import { capitalize, type GroupOffsetText, groupOffsetText } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
-import type { PartitionRow, Row } from './partition-rows.ts'
+import type { GroupTableRow, PartitionRow } from './partition-rows.ts'
 import { RecordCount } from './record-count.tsx'
 
 /** The columns are not sortable, so that rows keep their position when the statistics change. */
-const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): readonly Column<Row>[] => [
+const createColumns = (
+  offsetText: GroupOffsetText,
+  isShareGroup: boolean,
+): readonly Column<GroupTableRow>[] => [
   {
     id: 'partition',
     header: 'Topic, partition',
@@ -19,7 +22,7 @@ const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): read
     minWidth: 112,
     isFlexible: true,
     maxWidth: 260,
-    isPinned: true,
+    isAlwaysVisible: true,
     cell: (row) =>
       row.kind === 'topic' ? (
         <span className="group-topic">
@@ -38,7 +41,7 @@ const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): read
     hint: offsetText.lagHint,
     width: 84,
     isNumeric: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     cell: (row) =>
       row.kind === 'topic' ? (
         <strong>
@@ -55,7 +58,7 @@ const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): read
     hint: 'Age of the oldest unread record, estimated from the sampled offsets',
     width: 82,
     isNumeric: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     cell: ({ age }) => <LagAge age={age} />,
   },
   {
@@ -100,7 +103,7 @@ const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): read
     isNumeric: true,
     cell: (row) =>
       row.kind === 'topic' ? null : row.partition.endOffset === null ? (
-        <Missing reason={row.partition.error ?? 'not known'} />
+        <MissingValue reason={row.partition.error ?? 'unknown'} />
       ) : (
         <span className="muted">
           <OffsetText value={row.partition.endOffset} />
@@ -128,7 +131,7 @@ const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): read
   },
 ]
 
-const METADATA_COLUMN: Column<Row> = {
+const METADATA_COLUMN: Column<GroupTableRow> = {
   id: 'metadata',
   header: 'Metadata',
   hint: 'Metadata that the client stored with the offset',
@@ -143,15 +146,18 @@ const METADATA_COLUMN: Column<Row> = {
     ),
 }
 
-const CONSUMER_GROUP_COLUMNS: readonly Column<Row>[] = createColumns(groupOffsetText('classic'), false)
-const COLUMNS_WITH_METADATA: readonly Column<Row>[] = [...CONSUMER_GROUP_COLUMNS, METADATA_COLUMN]
-const SHARE_GROUP_COLUMNS: readonly Column<Row>[] = createColumns(groupOffsetText('share'), true)
+const CONSUMER_GROUP_COLUMNS: readonly Column<GroupTableRow>[] = createColumns(
+  groupOffsetText('classic'),
+  false,
+)
+const COLUMNS_WITH_METADATA: readonly Column<GroupTableRow>[] = [...CONSUMER_GROUP_COLUMNS, METADATA_COLUMN]
+const SHARE_GROUP_COLUMNS: readonly Column<GroupTableRow>[] = createColumns(groupOffsetText('share'), true)
 
 /**
  * Returns the columns for a group. The "Metadata" column is included only if a client has committed metadata with an
  * offset.
  */
-export function partitionColumns(detail: GroupDetail | undefined): readonly Column<Row>[] {
+export function partitionColumns(detail: GroupDetail | undefined): readonly Column<GroupTableRow>[] {
   if (detail?.kind === 'share') return SHARE_GROUP_COLUMNS
   return detail?.partitions.some(({ metadata }) => metadata !== '') === true
     ? COLUMNS_WITH_METADATA
@@ -167,7 +173,7 @@ function PartitionLag({
 }) {
   if (partition.lagRecords === null && partition.committedOffset !== null)
     return (
-      <Missing
+      <MissingValue
         reason={
           partition.error ??
           (isShareGroup ? 'the broker does not report the lag' : 'the log end offset is unknown')
@@ -178,7 +184,7 @@ function PartitionLag({
 }
 
 /** Maximum number of listed members per partition. */
-const MAX_SHOWN_MEMBERS = 2
+const MAX_LISTED_MEMBERS = 2
 
 function PartitionMembers({ row }: { readonly row: PartitionRow }) {
   const [firstOwner] = row.owners
@@ -187,17 +193,17 @@ function PartitionMembers({ row }: { readonly row: PartitionRow }) {
   if (firstOwner !== undefined)
     return (
       <span className="group-owners" title={row.owners.map(({ name }) => name).join('\n')}>
-        {row.owners.slice(0, MAX_SHOWN_MEMBERS).map(({ name, memberId }) => (
+        {row.owners.slice(0, MAX_LISTED_MEMBERS).map(({ name, memberId }) => (
           <MemberName key={memberId} name={name} />
         ))}
-        {row.owners.length > MAX_SHOWN_MEMBERS && (
-          <span className="muted nowrap">+{row.owners.length - MAX_SHOWN_MEMBERS}</span>
+        {row.owners.length > MAX_LISTED_MEMBERS && (
+          <span className="muted nowrap">+{row.owners.length - MAX_LISTED_MEMBERS}</span>
         )}
       </span>
     )
   return row.isUnassigned ? (
     <span className="group-notice">No member</span>
   ) : (
-    <Missing reason="the group has no members" />
+    <MissingValue reason="the group has no members" />
   )
 }

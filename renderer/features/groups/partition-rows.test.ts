@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
-import { partitionRows, type Row, rowKey } from './partition-rows.ts'
+import { type GroupTableRow, partitionRows, rowKey } from './partition-rows.ts'
 
 const partition = (
   topic: string,
@@ -19,7 +19,7 @@ const partition = (
   ...overrides,
 })
 
-const detail = (partitions: GroupPartition[], memberIds: readonly string[] = ['m1']): GroupDetail => ({
+const groupDetail = (partitions: GroupPartition[], memberIds: readonly string[] = ['m1']): GroupDetail => ({
   groupId: 'g',
   state: 'Stable',
   kind: 'classic',
@@ -41,19 +41,19 @@ const detail = (partitions: GroupPartition[], memberIds: readonly string[] = ['m
 })
 
 const AGES = new Map([
-  ['orders/2', { seconds: 40, isMinimum: false }],
-  ['orders/10', { seconds: 90, isMinimum: true }],
+  ['orders/2', { seconds: 40, isLowerBound: false }],
+  ['orders/10', { seconds: 90, isLowerBound: true }],
 ])
 const NO_COLLAPSED_TOPICS: ReadonlySet<string> = new Set()
 const buildRows = (
   group: GroupDetail,
   collapsedTopics = NO_COLLAPSED_TOPICS,
-  previousRows: readonly Row[] = [],
+  previousRows: readonly GroupTableRow[] = [],
 ) => partitionRows({ detail: group, ages: AGES, collapsedTopics, previousRows })
 
 describe('partitionRows', () => {
   it('sorts by topic and partition number', () => {
-    const group = detail([
+    const group = groupDetail([
       partition('orders', 10, { lagRecords: 900 }),
       partition('orders', 2),
       partition('clicks', 1),
@@ -68,7 +68,7 @@ describe('partitionRows', () => {
   })
 
   it('uses the largest partition age as the age of the topic, and 0 as the age of a partition without lag', () => {
-    const group = detail([
+    const group = groupDetail([
       partition('orders', 2),
       partition('orders', 10),
       partition('clicks', 1, { lagRecords: 0 }),
@@ -78,59 +78,60 @@ describe('partitionRows', () => {
 
   it('adds up the lag of each topic and scales the bars to the highest lag', () => {
     const rows = buildRows(
-      detail([partition('a', 0, { lagRecords: 30 }), partition('a', 1, { lagRecords: 60 })]),
+      groupDetail([partition('a', 0, { lagRecords: 30 }), partition('a', 1, { lagRecords: 60 })]),
     )
     expect(rows[0]).toMatchObject({ kind: 'topic', lagRecords: 90, isPartial: false })
     expect(rows.slice(1).map((row) => row.kind === 'partition' && row.ratio)).toEqual([0.5, 1])
   })
 
   it('returns a null lag and a ratio of 0 if no offset is committed', () => {
-    const rows = buildRows(detail([partition('a', 0, { committedOffset: null, lagRecords: null })]))
+    const rows = buildRows(groupDetail([partition('a', 0, { committedOffset: null, lagRecords: null })]))
     expect(rows[0]).toMatchObject({ lagRecords: null })
     expect(rows[1]).toMatchObject({ ratio: 0 })
   })
 
   it('marks the lag of a topic as partial if the lag of a partition is unknown', () => {
     const rows = buildRows(
-      detail([partition('a', 0), partition('a', 1, { endOffset: null, lagRecords: null })]),
+      groupDetail([partition('a', 0), partition('a', 1, { endOffset: null, lagRecords: null })]),
     )
     expect(rows[0]).toMatchObject({ lagRecords: 10, isPartial: true })
   })
 
   it('marks a partition as unassigned only if the group has members', () => {
     const unassignedPartitions = [partition('a', 0, { memberIds: [] })]
-    expect(buildRows(detail(unassignedPartitions))[1]).toMatchObject({ isUnassigned: true })
-    expect(buildRows(detail(unassignedPartitions, []))[1]).toMatchObject({ isUnassigned: false })
+    expect(buildRows(groupDetail(unassignedPartitions))[1]).toMatchObject({ isUnassigned: true })
+    expect(buildRows(groupDetail(unassignedPartitions, []))[1]).toMatchObject({ isUnassigned: false })
   })
 
   it('hides the partitions of a collapsed topic', () => {
-    const group = detail([partition('a', 0), partition('b', 0)])
+    const group = groupDetail([partition('a', 0), partition('b', 0)])
     expect(buildRows(group, new Set(['a'])).map(rowKey)).toEqual(['t/a', 't/b', 'p/b/0'])
   })
 
   it('reuses the previous rows that have not changed', () => {
-    const before = buildRows(detail([partition('a', 0), partition('a', 1)]))
-    const after = buildRows(
-      detail([partition('a', 0), partition('a', 1, { committedOffset: 105, lagRecords: 5 })]),
+    const rowsBefore = buildRows(groupDetail([partition('a', 0), partition('a', 1)]))
+    const rowsAfter = buildRows(
+      groupDetail([partition('a', 0), partition('a', 1, { committedOffset: 105, lagRecords: 5 })]),
       NO_COLLAPSED_TOPICS,
-      before,
+      rowsBefore,
     )
-    expect(after[1]).toBe(before[1])
-    expect(after[2]).not.toBe(before[2])
+    expect(rowsAfter[1]).toBe(rowsBefore[1])
+    expect(rowsAfter[2]).not.toBe(rowsBefore[2])
   })
 
   it('lists all members of a shared partition in a stable order', () => {
-    const groupWithTwoOwners = () => detail([partition('a', 0, { memberIds: ['m2', 'm1'] })], ['m1', 'm2'])
-    const before = buildRows({ ...groupWithTwoOwners(), kind: 'share' })
-    expect(before[1]).toMatchObject({
+    const groupWithTwoOwners = () =>
+      groupDetail([partition('a', 0, { memberIds: ['m2', 'm1'] })], ['m1', 'm2'])
+    const rowsBefore = buildRows({ ...groupWithTwoOwners(), kind: 'share' })
+    expect(rowsBefore[1]).toMatchObject({
       isUnassigned: false,
       owners: [
         { name: 'app 1', memberId: 'm1', index: 0 },
         { name: 'app 2', memberId: 'm2', index: 1 },
       ],
     })
-    expect(buildRows(groupWithTwoOwners(), NO_COLLAPSED_TOPICS, before)[1]).toBe(before[1])
-    const groupWithOneOwner = detail([partition('a', 0, { memberIds: ['m2'] })], ['m1', 'm2'])
-    expect(buildRows(groupWithOneOwner, NO_COLLAPSED_TOPICS, before)[1]).not.toBe(before[1])
+    expect(buildRows(groupWithTwoOwners(), NO_COLLAPSED_TOPICS, rowsBefore)[1]).toBe(rowsBefore[1])
+    const groupWithOneOwner = groupDetail([partition('a', 0, { memberIds: ['m2'] })], ['m1', 'm2'])
+    expect(buildRows(groupWithOneOwner, NO_COLLAPSED_TOPICS, rowsBefore)[1]).not.toBe(rowsBefore[1])
   })
 })

@@ -40,9 +40,9 @@ export interface Owner {
   readonly index: number
 }
 
-export type Row = TopicRow | PartitionRow
+export type GroupTableRow = TopicRow | PartitionRow
 
-export const rowKey = (row: Row): string =>
+export const rowKey = (row: GroupTableRow): string =>
   row.kind === 'topic' ? `t/${row.topic}` : `p/${partitionKey(row.partition)}`
 
 export interface RowsInput {
@@ -51,15 +51,20 @@ export interface RowsInput {
   readonly ages: ReadonlyMap<string, LagAge>
   readonly collapsedTopics: ReadonlySet<string>
   /** The previous rows. Unchanged rows are reused, so that they do not re-render. */
-  readonly previousRows: readonly Row[]
+  readonly previousRows: readonly GroupTableRow[]
 }
 
-export function partitionRows({ detail, ages, collapsedTopics, previousRows }: RowsInput): readonly Row[] {
+export function partitionRows({
+  detail,
+  ages,
+  collapsedTopics,
+  previousRows,
+}: RowsInput): readonly GroupTableRow[] {
   const highestLag = Math.max(1, ...detail.partitions.map(({ lagRecords }) => lagRecords ?? 0))
   const hasMembers = detail.members.length > 0
   const previousByKey = new Map(previousRows.map((row) => [rowKey(row), row]))
   const members = assignMemberNames(detail.members)
-  const rows: Row[] = []
+  const rows: GroupTableRow[] = []
   for (const [topic, partitions] of groupByTopic(detail.partitions)) {
     const lag = totalLag(partitions)
     rows.push({
@@ -68,7 +73,7 @@ export function partitionRows({ detail, ages, collapsedTopics, previousRows }: R
       partitionCount: partitions.length,
       lagRecords: lag,
       isPartial: countPartitionsWithUnknownLag(partitions) > 0,
-      age: largestAge(partitions.flatMap((partition) => ageOf(partition, ages) ?? [])),
+      age: largestAge(partitions.flatMap((partition) => unreadRecordAge(partition, ages) ?? [])),
       unassignedCount: hasMembers ? partitions.filter(({ memberIds }) => memberIds.length === 0).length : 0,
       isCollapsed: collapsedTopics.has(topic),
     })
@@ -94,7 +99,7 @@ function toPartitionRow(
   return {
     kind: 'partition',
     partition,
-    age: ageOf(partition, group.ages),
+    age: unreadRecordAge(partition, group.ages),
     ratio: (partition.lagRecords ?? 0) / group.highestLag,
     isUnassigned: group.hasMembers && partition.memberIds.length === 0,
     owners: ownersOf(partition, group.members),
@@ -109,8 +114,8 @@ export function partitionKey({ topic, partition }: Pick<GroupPartition, 'topic' 
  * Returns the age of the oldest unread record, as of the latest sample. If the current lag is 0, ignores the outdated
  * sample and returns an age of 0.
  */
-function ageOf(partition: GroupPartition, ages: ReadonlyMap<string, LagAge>): LagAge | null {
-  if (partition.lagRecords === 0) return { seconds: 0, isMinimum: false }
+function unreadRecordAge(partition: GroupPartition, ages: ReadonlyMap<string, LagAge>): LagAge | null {
+  if (partition.lagRecords === 0) return { seconds: 0, isLowerBound: false }
   return partition.lagRecords === null ? null : (ages.get(partitionKey(partition)) ?? null)
 }
 
@@ -148,7 +153,7 @@ function groupByTopic(partitions: readonly GroupPartition[]): Map<string, GroupP
   return partitionsByTopic
 }
 
-/** Returns whether two rows are equal. Compares nested lists and objects too. */
+/** Returns whether two values are equal, including their nested arrays and objects. */
 function isDeepEqual(left: unknown, right: unknown): boolean {
   if (Object.is(left, right)) return true
   if (!isObject(left) || !isObject(right)) return false

@@ -12,18 +12,18 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { type GroupChange, GroupChangeDialog } from './group-change-dialog.tsx'
 import { groupOffsetText } from './group-text.ts'
 import { partitionColumns } from './partition-columns.tsx'
-import { partitionRows, type Row, rowKey } from './partition-rows.ts'
+import { type GroupTableRow, partitionRows, rowKey } from './partition-rows.ts'
 import { linkToCommittedRecords } from './selection-inspector.tsx'
 
 export interface PartitionsTableProps {
   readonly detail: GroupDetail | undefined
   /** The ages of the oldest unread records, by `partitionKey`. */
   readonly ages: ReadonlyMap<string, LagAge>
-  readonly onActiveChange: (row: Row | null) => void
+  readonly onActiveChange: (row: GroupTableRow | null) => void
   readonly onPreview: () => void
 }
 
-const NO_ROWS: readonly Row[] = []
+const NO_ROWS: readonly GroupTableRow[] = []
 
 /**
  * Shows the partitions of a group by topic. Pressing Enter on a topic collapses or expands it. Pressing Enter on a
@@ -36,7 +36,7 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
   const [collapsedTopics, setCollapsedTopics] = useState<ReadonlySet<string>>(new Set())
   const [change, setChange] = useState<GroupChange | null>(null)
   const { readOnlyReason } = useGuardedAction()
-  const previousRowsRef = useRef<readonly Row[]>(NO_ROWS)
+  const previousRowsRef = useRef<readonly GroupTableRow[]>(NO_ROWS)
   const rows = useMemo(
     () =>
       detail === undefined
@@ -53,11 +53,11 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
       if (!newCollapsedTopics.delete(topic)) newCollapsedTopics.add(topic)
       return newCollapsedTopics
     })
-  const openRow = (row: Row) => {
+  const openRow = (row: GroupTableRow) => {
     if (row.kind === 'topic') toggleTopic(row.topic)
     else openPage(linkToCommittedRecords(connectionId, row.partition))
   }
-  const rowMenuEntries = (row: Row): readonly MenuEntry[] =>
+  const rowMenuEntries = (row: GroupTableRow): readonly MenuEntry[] =>
     row.kind === 'topic'
       ? [
           {
@@ -81,7 +81,7 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
               readOnlyReason ??
               (detail?.members.length === 0
                 ? null
-                : 'Kafka does not allow this while the group has members.'),
+                : 'Stop the members of the group before you delete its offsets.'),
             onSelect: () => setChange({ kind: 'delete-offsets', topic: row.topic }),
           },
         ]
@@ -141,7 +141,7 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
   )
 }
 
-function rowCopyText(row: Row): string {
+function rowCopyText(row: GroupTableRow): string {
   if (row.kind === 'topic') return row.topic
   const { topic, partition, committedOffset, endOffset, lagRecords } = row.partition
   return [topic, partition, committedOffset ?? '', endOffset ?? '', lagRecords ?? ''].join('\t')

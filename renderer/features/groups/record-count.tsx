@@ -1,7 +1,7 @@
-import { Missing } from '../../domain/values.tsx'
+import { MissingValue } from '../../domain/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 
 /** Shows a record count in the monospaced font, so that it matches the offsets in the same table. */
 export function RecordCount({ value }: { readonly value: number | null }) {
-  return value === null ? <Missing /> : <span className="mono figure">{formatInteger(value)}</span>
+  return value === null ? <MissingValue /> : <span className="mono figure">{formatInteger(value)}</span>
 }

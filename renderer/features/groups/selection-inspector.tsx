@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { GroupDetail, GroupMember, GroupPartition } from '#contract/groups'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { TopicLink } from '../../domain/topic-link.tsx'
-import { Count, Missing, OffsetText } from '../../domain/values.tsx'
+import { Count, MissingValue, OffsetText } from '../../domain/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes, type Target } from '../../navigation/routes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -109,7 +109,7 @@ function staticInstanceProperty({ instanceId }: GroupMember): readonly [string, 
   return [
     'Static instance',
     instanceId === null ? (
-      <Missing key="instance" reason="none" />
+      <MissingValue key="instance" reason="none" />
     ) : (
       <MonoText key="instance">{instanceId}</MonoText>
     ),
@@ -150,7 +150,7 @@ function targetAssignmentProperty(
   return [
     'Target',
     target.length === 0 ? (
-      <Missing key="target" reason="nothing" />
+      <MissingValue key="target" reason="nothing" />
     ) : (
       <MonoText key="target">
         {target.map(({ topic, partitions }) => `${topic} ${partitions.join(', ')}`).join('; ')}
@@ -206,7 +206,7 @@ function PartitionInspector({
                   No member
                 </span>
               ) : (
-                <Missing key="owner" reason="the group has no members" />
+                <MissingValue key="owner" reason="the group has no members" />
               ),
             ],
             ...(kind === 'share' ? [] : [metadataProperty(partition)]),
@@ -230,7 +230,7 @@ function metadataProperty({ metadata }: GroupPartition): readonly [string, React
   return [
     'Metadata',
     metadata === '' ? (
-      <Missing key="metadata" reason="none" />
+      <MissingValue key="metadata" reason="none" />
     ) : (
       <MonoText key="metadata">{metadata}</MonoText>
     ),

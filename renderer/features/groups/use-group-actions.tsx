@@ -122,7 +122,7 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
-  const deletion = useMutation({
+  const deleteMutation = useMutation({
     mutationFn: () => client.groups.delete({ connectionId, groupId, confirmation: groupId }),
     onSuccess: async () => {
       await queryClient.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
@@ -136,10 +136,10 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
       confirmLabel="Delete group"
       isDanger
       {...(groupId === '' ? {} : { nameToType: groupId })}
-      isBusy={deletion.isPending}
-      problem={deletion.isError ? errorMessage(deletion.error) : null}
+      isBusy={deleteMutation.isPending}
+      problem={deleteMutation.isError ? errorMessage(deleteMutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => deletion.mutate()}
+      onConfirm={() => deleteMutation.mutate()}
     >
       {deletionConsequence(kind)}
     </ConfirmDialog>

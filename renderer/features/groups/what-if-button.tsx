@@ -2,7 +2,7 @@ import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { highestReadRate } from '../../domain/highest-read-rate.ts'
-import { secondsText } from '../../domain/lag-age-text.ts'
+import { formatRoundedSeconds } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { plural } from '../../lib/format-number.ts'
 import { PopoverButton } from '../../ui/popover-button.tsx'
@@ -19,18 +19,18 @@ export interface WhatIfButtonProps {
 const OUTAGE_SECONDS = 2 * 3_600
 
 /**
- * Opens a popover that estimates the group's time to catch up. The scenarios are a different number of members and an
- * outage.
+ * Opens a popover that estimates the group's time to catch up. The estimates cover two scenarios: a different number of
+ * members, and an outage.
  */
 export function WhatIfButton(props: WhatIfButtonProps) {
   return (
     <PopoverButton label="What if" panelLabel="Estimate the time to catch up" width={340}>
-      {() => <WhatIf {...props} />}
+      {() => <CatchUpEstimates {...props} />}
     </PopoverButton>
   )
 }
 
-function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
+function CatchUpEstimates({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
   const partitionCount = detail.partitions.length
   const memberCount = detail.members.length
   const [simulatedMemberCount, setSimulatedMemberCount] = useState<number | null>(
@@ -43,8 +43,8 @@ function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
   if (readPerSecond === null || writtenPerSecond === null)
     return (
       <p className="what-if">
-        The group had no backlog in the selected time range, so Loupe does not know how fast it can read.
-        Select a longer range.
+        The group had no backlog in the selected time range, so its maximum read rate is unknown. Select a
+        longer range.
       </p>
     )
   const input = { lagRecords, writtenPerSecond, readPerSecond, memberCount, partitionCount }
@@ -96,5 +96,5 @@ function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
 function catchUpText(input: CatchUpInput, conditions: Parameters<typeof secondsToCatchUp>[1]): string {
   const seconds = secondsToCatchUp(input, conditions)
   if (seconds === null) return 'Never'
-  return seconds === 0 ? 'No lag' : secondsText(seconds)
+  return seconds === 0 ? 'No lag' : formatRoundedSeconds(seconds)
 }

@@ -11,7 +11,7 @@ describe('secondsToCatchUp', () => {
   }
   const currentConditions = { memberCount: 2, outageSeconds: 0 }
 
-  it('divides the lag by the read rate minus the write rate', () => {
+  it('divides the lag by the difference between the read rate and the write rate', () => {
     expect(secondsToCatchUp(group, currentConditions)).toBe(60)
   })
 

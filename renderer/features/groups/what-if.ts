@@ -3,7 +3,7 @@
 export interface CatchUpInput {
   readonly lagRecords: number
   readonly writtenPerSecond: number
-  /** The rate at which `memberCount` members read a backlog. */
+  /** The total rate at which the current members (`memberCount`) read while the group has a backlog. */
   readonly readPerSecond: number
   readonly memberCount: number
   readonly partitionCount: number

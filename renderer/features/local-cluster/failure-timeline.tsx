@@ -123,16 +123,16 @@ function PartitionChangeItem({
     <li>
       <span className="muted">{CHANGE_LABELS[kind]}</span>
       <span className="moment-brokers">
-        <Brokers ids={from} />
+        <BrokerChipList ids={from} />
         <ArrowRight size={12} aria-label="to" />
-        <Brokers ids={to} />
+        <BrokerChipList ids={to} />
       </span>
       <span className="mono">{partitions}</span>
     </li>
   )
 }
 
-function Brokers({ ids }: { readonly ids: readonly number[] }) {
+function BrokerChipList({ ids }: { readonly ids: readonly number[] }) {
   const brokerIds = ids.filter((id) => id >= 0)
   return brokerIds.length === 0 ? 'none' : brokerIds.map((id) => <BrokerChip key={id} id={id} />)
 }

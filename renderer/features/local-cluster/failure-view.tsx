@@ -7,12 +7,12 @@ import { plural } from '../../lib/format-number.ts'
 import { nowMs } from '../../lib/now.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { type Failure, failureSentence } from './failure.ts'
-import { axisDurationAfterFailureMs, FailurePicture } from './failure-picture.tsx'
+import { axisDurationAfterFailureMs, FailureChart } from './failure-chart.tsx'
 import { BrokerText, FailureTimeline } from './failure-timeline.tsx'
 import { describeFaultTolerance, type FaultToleranceSummary } from './fault-tolerance.ts'
 import { buildTimeline, type TextWithBrokers } from './timeline.ts'
 import { delayedRecordsText } from './traffic-text.ts'
-import { useMinInSyncReplicas } from './use-min-in-sync.ts'
+import { useMinInSyncReplicas } from './use-min-in-sync-replicas.ts'
 import { useTraffic } from './use-traffic.ts'
 
 /** The chart refreshes at this interval while partitions have no leader. */
@@ -34,10 +34,11 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
   const [highlightedId, setHighlightedId] = useState<number | null>(null)
   const now = useNow((failure?.leaderlessCount ?? 0) > 0)
   const traffic = useTraffic(failure, failure === null ? 0 : axisDurationAfterFailureMs(failure, now))
-  const minInSync = useMinInSyncReplicas(map)
+  const minInSyncReplicas = useMinInSyncReplicas(map)
   const faultTolerance = useMemo(
-    () => (map === undefined || map.topics.length === 0 ? null : describeFaultTolerance(map, minInSync)),
-    [map, minInSync],
+    () =>
+      map === undefined || map.topics.length === 0 ? null : describeFaultTolerance(map, minInSyncReplicas),
+    [map, minInSyncReplicas],
   )
   const timeline = useMemo(() => {
     const nameOf = (id: number) =>
@@ -52,7 +53,7 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
         {delayedRecordsText(traffic?.demo ?? null)} <BrokerText text={leadersText(failure, map)} />
       </p>
       {failure.lanes.length > 0 && (
-        <FailurePicture
+        <FailureChart
           failure={failure}
           timeline={timeline}
           highlightedId={highlightedId}
@@ -96,7 +97,7 @@ function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): Text
   if (leaderlessCount > 0 && leaderlessCount < lanes.length)
     return [`The other partitions had no leader for up to ${formatDuration(longestLeaderlessMs)}.`]
   if (leaderlessCount > 0)
-    return ['Reads and writes of these partitions wait until the controller elects new leaders.']
+    return ['Reads from and writes to these partitions are blocked until the controller elects new leaders.']
   const partitionCount = clusterMap?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0
   const unaffectedCount = partitionCount - lanes.length
   const newLeaderIds = [...new Set(lanes.flatMap(({ spans }) => spans.at(-1)?.leaderId ?? []))].toSorted(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
+import { buildChartRows, SEVERAL_LEADERS } from './chart-rows.ts'
 import { failureSentence, latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
 import { describeFaultTolerance } from './fault-tolerance.ts'
-import { pictureRows, SEVERAL_LEADERS } from './picture-rows.ts'
 import { buildTimeline } from './timeline.ts'
 
 const START_MS = 1_700_000_000_000
@@ -95,14 +95,14 @@ describe('latestFailure', () => {
   })
 
   it('counts the partitions that still have no leader', () => {
-    const map = createClusterMap(
+    const clusterMap = createClusterMap(
       [
         { leaderId: 3, inSync: [1, 2, 3] },
         { leaderId: 1, inSync: [1, 2, 3] },
       ],
       [3],
     )
-    const failure = latestFailure(KILL_EVENTS.slice(0, 1), map)
+    const failure = latestFailure(KILL_EVENTS.slice(0, 1), clusterMap)
     expect(failure?.lanes[0]?.spans.at(-1)).toEqual({ untilMs: null, leaderId: null })
     expect(failure && failureSentence(failure)).toBe('1 partition has no leader')
   })
@@ -126,12 +126,12 @@ describe('latestFailure', () => {
   })
 
   it('excludes events that occur long after the node has started again', () => {
-    const restart = createEvents([
+    const restartEvents = createEvents([
       [10_000, nodeStarted()],
       [12_000, leaderElected('orders', 1, 3, null)],
       [90_000, leaderElected('orders', 4, 3, null)],
     ])
-    const failure = latestFailure([...KILL_EVENTS, ...restart], undefined)
+    const failure = latestFailure([...KILL_EVENTS, ...restartEvents], undefined)
     expect(failure?.hasRecovered).toBe(true)
     expect(failure?.events.at(-1)?.timeMs).toBe(START_MS + 12_000)
   })
@@ -142,12 +142,12 @@ describe('latestFailure', () => {
 
   it('does not treat a shutdown of the whole cluster as a failure', () => {
     const nodeStopped = (nodeId: number): ClusterEventDetail => ({ kind: 'node', nodeId, change: 'stopped' })
-    const stops = createEvents([
+    const stopEvents = createEvents([
       [20_000, nodeStopped(1)],
       [20_050, nodeStopped(2)],
     ]).map((event) => ({ ...event, sequence: event.sequence + KILL_EVENTS.length }))
-    expect(latestFailure(stops, undefined)).toBeNull()
-    expect(latestFailure([...KILL_EVENTS, ...stops], undefined)?.events).toEqual(KILL_EVENTS)
+    expect(latestFailure(stopEvents, undefined)).toBeNull()
+    expect(latestFailure([...KILL_EVENTS, ...stopEvents], undefined)?.events).toEqual(KILL_EVENTS)
   })
 })
 
@@ -167,16 +167,16 @@ describe('leaderCountsBeforeFailure', () => {
   })
 
   it('attributes partitions that have no new leader yet to the failed broker', () => {
-    const map = createClusterMap(
+    const clusterMap = createClusterMap(
       [
         { leaderId: 3, inSync: [1, 3] },
         { leaderId: 1, inSync: [1, 3] },
       ],
       [3],
     )
-    const failure = latestFailure(KILL_EVENTS.slice(0, 1), map)
-    expect(leaderCounts(map).get(3)).toBe(0)
-    expect(failure && leaderCountsBeforeFailure(failure, leaderCounts(map)).get(3)).toBe(1)
+    const failure = latestFailure(KILL_EVENTS.slice(0, 1), clusterMap)
+    expect(leaderCounts(clusterMap).get(3)).toBe(0)
+    expect(failure && leaderCountsBeforeFailure(failure, leaderCounts(clusterMap)).get(3)).toBe(1)
   })
 })
 
@@ -193,7 +193,7 @@ describe('buildTimeline', () => {
     )
   })
 
-  it('lists the partitions with the same change together', () => {
+  it('groups the partitions that have the same change', () => {
     const changes = [
       leaderElected('orders', 1, 1, 5),
       leaderElected('orders', 4, 1, 5),
@@ -221,8 +221,8 @@ describe('describeFaultTolerance', () => {
   const partition = (inSync: number[]) => ({ leaderId: inSync[0] ?? -1, inSync })
 
   it('warns that writes would fail if one more broker failure shrank the ISR below `min.insync.replicas`', () => {
-    const map = createClusterMap([partition([1, 2]), partition([2, 1])], [3])
-    expect(describeFaultTolerance(map, () => 2)).toEqual({
+    const clusterMap = createClusterMap([partition([1, 2]), partition([2, 1])], [3])
+    expect(describeFaultTolerance(clusterMap, () => 2)).toEqual({
       tone: 'notice',
       title: 'All 2 partitions are under-replicated',
       text: 'If another broker stops, writes with acks=all fail on 2 partitions: min.insync.replicas is 2',
@@ -230,16 +230,18 @@ describe('describeFaultTolerance', () => {
   })
 
   it('names the broker that holds the last in-sync replica of a partition', () => {
-    const map = createClusterMap([partition([1, 2]), partition([2])], [3])
-    expect(describeFaultTolerance(map, () => 1).text).toBe('If broker 2 stops, 1 partition has no leader')
+    const clusterMap = createClusterMap([partition([1, 2]), partition([2])], [3])
+    expect(describeFaultTolerance(clusterMap, () => 1).text).toBe(
+      'If broker 2 stops, 1 partition has no leader',
+    )
   })
 
   it('reports a partition as under-replicated as soon as one of its brokers is down, even before the ISR shrinks', () => {
-    const map = createClusterMap([partition([1, 2, 3])], [3])
-    expect(describeFaultTolerance(map, () => 1).title).toBe('The partition is under-replicated')
+    const clusterMap = createClusterMap([partition([1, 2, 3])], [3])
+    expect(describeFaultTolerance(clusterMap, () => 1).title).toBe('The partition is under-replicated')
   })
 
-  it('reports that all partitions stay available', () => {
+  it('reports that all partitions survive one broker failure if all replicas are in sync', () => {
     expect(describeFaultTolerance(createClusterMap([partition([1, 2, 3])]), () => 2)).toEqual({
       tone: 'good',
       title: 'All replicas are in sync',
@@ -248,7 +250,7 @@ describe('describeFaultTolerance', () => {
   })
 })
 
-describe('pictureRows', () => {
+describe('buildChartRows', () => {
   const createLanes = (topic: string, count: number, leaderId = 1) =>
     Array.from({ length: count }, (_, partition) => ({
       topic,
@@ -261,7 +263,7 @@ describe('pictureRows', () => {
     }))
 
   it('shows one lane for each partition', () => {
-    const { rows } = pictureRows([...createLanes('orders', 2), ...createLanes('__consumer_offsets', 16)])
+    const { rows } = buildChartRows([...createLanes('orders', 2), ...createLanes('__consumer_offsets', 16)])
     expect(rows.map(({ partitionsLabel, lanes }) => [partitionsLabel, lanes.length])).toEqual([
       ['0, 1', 2],
       ['16 partitions', 16],
@@ -273,7 +275,7 @@ describe('pictureRows', () => {
       ...createLanes('__consumer_offsets', 25),
       ...createLanes('__transaction_state', 25, 2),
     ]
-    const { rows, hiddenCount } = pictureRows([...createLanes('orders', 2), ...internalLanes])
+    const { rows, hiddenCount } = buildChartRows([...createLanes('orders', 2), ...internalLanes])
     expect(hiddenCount).toBe(0)
     expect(rows.at(-1)).toEqual({
       label: 'internal topics',
@@ -290,6 +292,6 @@ describe('pictureRows', () => {
   })
 
   it('counts the partitions that do not fit into the chart', () => {
-    expect(pictureRows(createLanes('orders', 45)).hiddenCount).toBe(5)
+    expect(buildChartRows(createLanes('orders', 45)).hiddenCount).toBe(5)
   })
 })

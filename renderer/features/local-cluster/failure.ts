@@ -10,7 +10,7 @@ import { plural } from '../../lib/format-number.ts'
 const AFTER_RECOVERY_MS = 60_000
 
 /** If several nodes stop within this time, the stops count as a cluster shutdown, not as a failure. */
-const CLUSTER_STOP_MS = 10_000
+const CLUSTER_STOP_WINDOW_MS = 10_000
 
 export type FailureKind = 'killed' | 'failed' | 'frozen' | 'stopped' | 'fenced'
 
@@ -65,16 +65,16 @@ export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap |
   const failureEvents = laterEvents.filter(
     ({ timeMs }) => timeMs <= failureEndTimeMs && timeMs < clusterStopTimeMs,
   )
-  const leaderlessByPartition =
+  const leaderlessPartitionMap =
     recoveryTimeMs === undefined ? leaderlessPartitions(map) : new Map<string, number>()
-  const lanes = buildLanes(failureEvents, cause, leaderlessByPartition)
+  const lanes = buildLanes(failureEvents, cause, leaderlessPartitionMap)
   const hasRecovered = recoveryTimeMs !== undefined
   return {
     cause,
     events: failureEvents,
     lanes,
     hasRecovered,
-    leaderlessCount: leaderlessByPartition.size,
+    leaderlessCount: leaderlessPartitionMap.size,
     longestLeaderlessMs: findLongestGapMs(lanes, cause.timeMs),
   }
 }
@@ -110,7 +110,8 @@ export function leaderCountsBeforeFailure(
     addToCount(what.from, 1)
     partitionsWithLeaderChange.add(key)
   }
-  // A partition that is still waiting for an election has no leader change to undo. Count it for the failed broker.
+  // A partition that is still waiting for an election has no leader change to undo. Add such partitions to the count of
+  // the failed broker.
   const leaderlessCount = failure.lanes.filter(
     ({ topic, partition, spans }) =>
       spans.at(-1)?.leaderId === null && !partitionsWithLeaderChange.has(`${topic}/${partition}`),
@@ -122,7 +123,7 @@ export function leaderCountsBeforeFailure(
 /** Returns how many partitions each broker currently leads. A broker that is down leads no partition. */
 export function leaderCounts(map: ClusterMap): ReadonlyMap<number, number> {
   const counts = new Map(map.brokers.map(({ id }) => [id, 0]))
-  const downBrokerIds = downBrokers(map)
+  const downBrokerIds = findDownBrokerIds(map)
   for (const { partitions } of map.topics) {
     for (const { leaderId } of partitions) {
       if (leaderId >= 0 && !downBrokerIds.has(leaderId)) counts.set(leaderId, (counts.get(leaderId) ?? 0) + 1)
@@ -131,7 +132,7 @@ export function leaderCounts(map: ClusterMap): ReadonlyMap<number, number> {
   return counts
 }
 
-export function downBrokers(map: ClusterMap): ReadonlySet<number> {
+export function findDownBrokerIds(map: ClusterMap): ReadonlySet<number> {
   return new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
 }
 
@@ -163,7 +164,7 @@ function isClusterStop(events: readonly ClusterEvent[], event: ClusterEvent): bo
     (other) =>
       isNodeStop(other) &&
       other.sequence !== event.sequence &&
-      Math.abs(other.timeMs - event.timeMs) < CLUSTER_STOP_MS,
+      Math.abs(other.timeMs - event.timeMs) < CLUSTER_STOP_WINDOW_MS,
   )
 }
 
@@ -182,22 +183,22 @@ function isRecovery(what: ClusterEvent['what'], nodeId: number): boolean {
  * for none).
  */
 function leaderlessPartitions(map: ClusterMap | undefined): Map<string, number> {
-  const leaderlessByPartition = new Map<string, number>()
-  if (map === undefined) return leaderlessByPartition
-  const downBrokerIds = downBrokers(map)
+  const leaderlessPartitionMap = new Map<string, number>()
+  if (map === undefined) return leaderlessPartitionMap
+  const downBrokerIds = findDownBrokerIds(map)
   for (const { name, partitions } of map.topics) {
     for (const { partition, leaderId } of partitions) {
       if (leaderId < 0 || downBrokerIds.has(leaderId))
-        leaderlessByPartition.set(`${name}/${partition}`, leaderId)
+        leaderlessPartitionMap.set(`${name}/${partition}`, leaderId)
     }
   }
-  return leaderlessByPartition
+  return leaderlessPartitionMap
 }
 
 function buildLanes(
   events: readonly ClusterEvent[],
   cause: FailureCause,
-  leaderlessByPartition: ReadonlyMap<string, number>,
+  leaderlessPartitionMap: ReadonlyMap<string, number>,
 ): readonly Lane[] {
   const lanes = new Map<string, { leaderId: number; hasGap: boolean; readonly spans: LaneSpan[] }>()
   const getOrCreateLane = (key: string, leaderId: number) => {
@@ -223,7 +224,7 @@ function buildLanes(
     lane.hasGap ||= gapMs > 0
     if (hasNewLeader) lane.leaderId = what.to
   }
-  for (const [key, leaderId] of leaderlessByPartition) {
+  for (const [key, leaderId] of leaderlessPartitionMap) {
     const lane = getOrCreateLane(key, leaderId)
     lane.hasGap = true
     const sinceMs = Math.max(cause.timeMs, lane.spans.at(-1)?.untilMs ?? 0)
@@ -232,11 +233,11 @@ function buildLanes(
   return [...lanes]
     .filter(([, { hasGap }]) => hasGap)
     .map(([key, { spans, leaderId }]): Lane => {
-      const separator = key.lastIndexOf('/')
+      const separatorIndex = key.lastIndexOf('/')
       return {
-        topic: key.slice(0, separator),
-        partition: Number(key.slice(separator + 1)),
-        spans: [...spans, { untilMs: null, leaderId: leaderlessByPartition.has(key) ? null : leaderId }],
+        topic: key.slice(0, separatorIndex),
+        partition: Number(key.slice(separatorIndex + 1)),
+        spans: [...spans, { untilMs: null, leaderId: leaderlessPartitionMap.has(key) ? null : leaderId }],
       }
     })
     .sort((left, right) => compareTopics(left.topic, right.topic) || left.partition - right.partition)

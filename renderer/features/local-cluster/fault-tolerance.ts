@@ -1,7 +1,7 @@
 import type { ClusterMap } from '#contract/cluster-map'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
-import { downBrokers } from './failure.ts'
+import { findDownBrokerIds } from './failure.ts'
 
 /** Describes the current state of the replicas, and what would happen if one more broker failed. */
 export interface FaultToleranceSummary {
@@ -16,7 +16,7 @@ interface BrokerFailureEffect {
   readonly leaderlessCount: number
   /** The number of partitions that would reject writes with `acks=all` after the failure. */
   readonly underMinIsrCount: number
-  readonly minInSync: number
+  readonly minInSyncReplicas: number
 }
 
 /** Describes what happens if one more broker stops. `minInSyncOf` returns `min.insync.replicas` of a topic. */
@@ -24,16 +24,16 @@ export function describeFaultTolerance(
   map: ClusterMap,
   minInSyncOf: (topic: string) => number,
 ): FaultToleranceSummary {
-  const downBrokerIds = downBrokers(map)
+  const downBrokerIds = findDownBrokerIds(map)
   const allPartitions = map.topics.flatMap((topic) =>
     topic.partitions.map(({ replicas, inSync }) => ({
       replicas,
       inSync: inSync.filter((id) => !downBrokerIds.has(id)),
-      minInSync: minInSyncOf(topic.name),
+      minInSyncReplicas: minInSyncOf(topic.name),
     })),
   )
-  // Ignore single-replica partitions, because they always go offline with their broker. Include them only if no
-  // partition is replicated.
+  // Ignore single-replica partitions, because they always go offline with their broker. They are included only if the
+  // cluster has no replicated partitions.
   const replicatedPartitions = allPartitions.filter(({ replicas }) => replicas.length > 1)
   const partitions = replicatedPartitions.length > 0 ? replicatedPartitions : allPartitions
   const underReplicatedCount = partitions.filter(
@@ -46,13 +46,16 @@ export function describeFaultTolerance(
     .map(({ id: brokerId }): BrokerFailureEffect => {
       const affectedPartitions = partitions.filter(({ inSync }) => inSync.includes(brokerId))
       const atMinIsrPartitions = affectedPartitions.filter(
-        ({ inSync, minInSync }) => inSync.length > 1 && inSync.length === minInSync,
+        ({ inSync, minInSyncReplicas }) => inSync.length > 1 && inSync.length === minInSyncReplicas,
       )
       return {
         brokerId,
         leaderlessCount: affectedPartitions.filter(({ inSync }) => inSync.length === 1).length,
         underMinIsrCount: atMinIsrPartitions.length,
-        minInSync: Math.max(0, ...atMinIsrPartitions.map(({ minInSync }) => minInSync)),
+        minInSyncReplicas: Math.max(
+          0,
+          ...atMinIsrPartitions.map(({ minInSyncReplicas }) => minInSyncReplicas),
+        ),
       }
     })
   return { tone, title, text: effectText(effects) }
@@ -72,7 +75,7 @@ function effectText(effects: readonly BrokerFailureEffect[]): string {
       right.leaderlessCount - left.leaderlessCount || right.underMinIsrCount - left.underMinIsrCount,
   )
   if (worstEffect === undefined) return 'No broker is running'
-  const { brokerId, leaderlessCount, underMinIsrCount, minInSync } = worstEffect
+  const { brokerId, leaderlessCount, underMinIsrCount, minInSyncReplicas } = worstEffect
   const isEveryBrokerCritical =
     effects.length > 1 && effects.every((effect) => effect.leaderlessCount + effect.underMinIsrCount > 0)
   const condition =
@@ -80,6 +83,6 @@ function effectText(effects: readonly BrokerFailureEffect[]): string {
   if (leaderlessCount > 0)
     return `${condition}, ${plural(leaderlessCount, 'partition has', 'partitions have')} no leader`
   if (underMinIsrCount > 0)
-    return `${condition}, writes with acks=all fail on ${plural(underMinIsrCount, 'partition')}: min.insync.replicas is ${minInSync}`
+    return `${condition}, writes with acks=all fail on ${plural(underMinIsrCount, 'partition')}: min.insync.replicas is ${minInSyncReplicas}`
   return 'If another broker stops, all partitions stay available'
 }

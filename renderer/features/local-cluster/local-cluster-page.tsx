@@ -5,7 +5,7 @@ import { type LocalClusterStatus, MAX_LOCAL_BROKERS } from '#contract/local-clus
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { ClusterBanners } from '../../domain/cluster-banners.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
-import { PREFERRED_LEADERS_REQUEST } from '../../domain/elect-preferred.tsx'
+import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/elect-preferred.tsx'
 import { EventFeed } from '../../domain/event-feed.tsx'
 import { useLocalCluster } from '../../domain/local-cluster-context.tsx'
 import { useNodeActions } from '../../domain/node-action-dialog.tsx'
@@ -28,7 +28,7 @@ import { Switch } from '../../ui/text-field.tsx'
 import { ClientSnippets } from './client-snippets.tsx'
 import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
-import { clusterStateText, clusterStatusBadge, startButton } from './node-status.ts'
+import { clusterStateText, clusterStatusBadge, describeStartButton } from './node-status.ts'
 import { NodeTable } from './node-table.tsx'
 import { useClusterActions } from './queries.ts'
 import { SecuritySwitch } from './security-switch.tsx'
@@ -100,7 +100,7 @@ export function LocalClusterPage() {
       <ClusterBanners status={status} />
       {status !== undefined && nodes.length === 0 ? (
         <EmptyState title="The local cluster is stopped">
-          A Kafka cluster that runs inside Loupe. It needs no installation or download.
+          The local cluster is a Kafka cluster that runs inside Loupe. It needs no installation or download.
         </EmptyState>
       ) : (
         <div className="nodes-scroll" tabIndex={0} role="group" aria-label="Nodes">
@@ -187,7 +187,7 @@ function ClusterButtons(props: ClusterButtonsProps) {
   const { status, actions } = props
   const isChangingState = status.state === 'starting' || status.state === 'stopping'
   const isBusy = isChangingState || actions.start.isPending || actions.stop.isPending
-  const start = startButton(status)
+  const startAction = describeStartButton(status)
   return (
     <>
       <SecuritySwitch onSecured={props.onConnect} />
@@ -199,16 +199,18 @@ function ClusterButtons(props: ClusterButtonsProps) {
       >
         Connect
       </Button>
-      {start !== null && (
+      {startAction !== null && (
         <Button
           variant="primary"
           icon={<Play size={13} />}
           isBusy={isBusy || actions.node.isPending}
           onClick={() =>
-            start.node === null ? actions.start.mutate(undefined) : actions.node.mutate(start.node)
+            startAction.node === null
+              ? actions.start.mutate(undefined)
+              : actions.node.mutate(startAction.node)
           }
         >
-          {start.label}
+          {startAction.label}
         </Button>
       )}
       <MenuButton position="bottom-end" label="Cluster actions" entries={useMenuEntries(props)}>
@@ -294,9 +296,9 @@ function DemoSwitch({
   readonly status: LocalClusterStatus
   readonly actions: Actions
 }) {
-  const rate = demo.isRunning ? formatRate(demo.recordsPerSec) : 'The cluster is stopped.'
+  const demoStatusText = demo.isRunning ? formatRate(demo.recordsPerSec) : 'The cluster is stopped.'
   return (
-    <span className="cluster-demo" title={demo.error ?? (demo.isEnabled ? rate : undefined)}>
+    <span className="cluster-demo" title={demo.error ?? (demo.isEnabled ? demoStatusText : undefined)}>
       {demo.error !== null && <StateDot tone="bad" label="Demo failed" />}
       <Switch
         label="Demo data"
@@ -319,8 +321,8 @@ function AddBrokerDialog({ onClose }: { readonly onClose: () => void }) {
       onConfirm={() => add.mutate(undefined, { onSuccess: onClose })}
     >
       <p className="secondary">
-        A new broker starts and joins the cluster with the lowest free id. Existing partitions do not move to
-        the new broker. New topics can use it. The broker stays in the cluster after a restart.
+        A new broker gets the lowest unused id, starts and joins the cluster. Existing partitions do not move
+        to the new broker, but new topics can use it. The broker stays in the cluster after a restart.
       </p>
     </ConfirmDialog>
   )
@@ -330,14 +332,14 @@ function ElectLeadersDialog({ onClose }: { readonly onClose: () => void }) {
   const { elect } = useClusterActions()
   return (
     <ConfirmDialog
-      title={PREFERRED_LEADERS_REQUEST.title}
-      confirmLabel={PREFERRED_LEADERS_REQUEST.confirmLabel}
+      title={PREFERRED_ELECTION_CONFIRMATION.title}
+      confirmLabel={PREFERRED_ELECTION_CONFIRMATION.confirmLabel}
       isBusy={elect.isPending}
       problem={elect.isError ? errorMessage(elect.error) : null}
       onCancel={onClose}
       onConfirm={() => elect.mutate(undefined, { onSuccess: onClose })}
     >
-      {PREFERRED_LEADERS_REQUEST.description}
+      {PREFERRED_ELECTION_CONFIRMATION.description}
     </ConfirmDialog>
   )
 }
@@ -364,7 +366,7 @@ function ResetDialog({
       <p className="secondary">
         The cluster stops. All topics, records and committed offsets in{' '}
         <span className="mono">{status.dataDirectory}</span> are deleted permanently. Then the cluster starts
-        again with a new id.
+        again with a new cluster id.
       </p>
     </ConfirmDialog>
   )

@@ -34,7 +34,7 @@ type LogNode = Pick<LocalNode, 'id' | 'role'>
 
 /**
  * Shows the log of the nodes and scrolls to new lines. When the user scrolls up, the "Follow" switch turns off.
- * Scrolling back to the end turns it on again.
+ * Scrolling back to the end turns the switch on again.
  */
 export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
   const client = useClient()
@@ -49,7 +49,7 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
     [client, nodeFilter],
   )
   const { items, state, clear } = useStream(openStream, { capacity: MAX_LINES, shouldReopen: true })
-  const roles = useMemo(() => new Map(nodes.map(({ id, role }) => [id, role])), [nodes])
+  const roleByNodeId = useMemo(() => new Map(nodes.map(({ id, role }) => [id, role])), [nodes])
   const visibleLines = useMemo(() => filterLines(items, minLevel, filterText), [items, minLevel, filterText])
   return (
     <section className="log" aria-label="Log">
@@ -95,13 +95,13 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
           className="log-lines"
           items={visibleLines}
           rowHeight={LINE_HEIGHT}
-          keyOf={lineKey}
+          getKey={lineKey}
           isFollowing={isFollowing}
           onFollowChange={setIsFollowing}
           render={(line) => (
             <div className="log-line" data-level={line.level}>
               <time title={formatIso(line.timeMs, timeZone)}>{formatTimeOfDay(line.timeMs, timeZone)}</time>
-              <NodeChip id={line.nodeId} role={roles.get(line.nodeId) ?? 'broker'} />
+              <NodeChip id={line.nodeId} role={roleByNodeId.get(line.nodeId) ?? 'broker'} />
               <span className="log-level">{line.level}</span>
               <span className="log-source truncate" title={line.source}>
                 {sourceWithoutNodeName(line.source)}

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
-import { canBeStarted, clusterStateText, nodeStatusBadge, sidebarTone, startButton } from './node-status.ts'
+import {
+  canBeStarted,
+  clusterStateText,
+  describeStartButton,
+  nodeStatusBadge,
+  sidebarTone,
+} from './node-status.ts'
 
 describe('nodeStatusBadge', () => {
-  it('returns different labels for a killed and a stopped node', () => {
+  it('returns different labels for a killed node and for a stopped node', () => {
     expect(nodeStatusBadge({ state: 'stopped', isKilled: true, isFenced: false })).toEqual({
       tone: 'bad',
       label: 'Killed',
@@ -61,18 +67,18 @@ describe('a degraded cluster', () => {
   it('has one button that starts or unfreezes the nodes', () => {
     const stoppedBroker = fakeLocalNode(3, { state: 'stopped' })
     const frozenBroker = fakeLocalNode(2, { state: 'frozen' })
-    expect(startButton({ state: 'degraded', nodes: [fakeLocalNode(1), stoppedBroker] })).toEqual({
+    expect(describeStartButton({ state: 'degraded', nodes: [fakeLocalNode(1), stoppedBroker] })).toEqual({
       label: 'Start broker 3',
       node: { nodeId: 3, action: 'start' },
     })
-    expect(startButton({ state: 'degraded', nodes: [fakeLocalNode(1), frozenBroker] })?.label).toBe(
+    expect(describeStartButton({ state: 'degraded', nodes: [fakeLocalNode(1), frozenBroker] })?.label).toBe(
       'Unfreeze broker 2',
     )
-    expect(startButton({ state: 'degraded', nodes: [stoppedBroker, frozenBroker] })?.label).toBe(
+    expect(describeStartButton({ state: 'degraded', nodes: [stoppedBroker, frozenBroker] })?.label).toBe(
       'Start 2 nodes',
     )
-    expect(startButton({ state: 'stopped', nodes: [] })?.label).toBe('Start cluster')
-    expect(startButton({ state: 'running', nodes: [fakeLocalNode(1)] })).toBeNull()
+    expect(describeStartButton({ state: 'stopped', nodes: [] })?.label).toBe('Start cluster')
+    expect(describeStartButton({ state: 'running', nodes: [fakeLocalNode(1)] })).toBeNull()
   })
 
   it('can be started only if a node is not running', () => {

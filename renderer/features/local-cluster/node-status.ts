@@ -22,14 +22,14 @@ const CLUSTER_BADGES: Readonly<Record<LocalClusterStatus['state'], StatusBadge>>
   degraded: { tone: 'notice', label: 'Degraded' },
 }
 
-const KILLED: StatusBadge = { tone: 'bad', label: 'Killed' }
-const FENCED: StatusBadge = { tone: 'notice', label: 'Fenced' }
+const KILLED_BADGE: StatusBadge = { tone: 'bad', label: 'Killed' }
+const FENCED_BADGE: StatusBadge = { tone: 'notice', label: 'Fenced' }
 
 type NodeStatusFields = Pick<LocalNode, 'state' | 'isKilled' | 'isFenced'>
 
 export function nodeStatusBadge({ state, isKilled, isFenced }: NodeStatusFields): StatusBadge {
-  if (state === 'running' && isFenced) return FENCED
-  return state === 'stopped' && isKilled ? KILLED : NODE_BADGES[state]
+  if (state === 'running' && isFenced) return FENCED_BADGE
+  return state === 'stopped' && isKilled ? KILLED_BADGE : NODE_BADGES[state]
 }
 
 /**
@@ -67,7 +67,7 @@ export interface StartButton {
 }
 
 /** Returns the label and the action of the start button, or null if no node can be started. */
-export function startButton({ state, nodes }: ClusterStatusFields): StartButton | null {
+export function describeStartButton({ state, nodes }: ClusterStatusFields): StartButton | null {
   if (!canBeStarted({ state, nodes })) return null
   if (state !== 'degraded') return { label: 'Start cluster', node: null }
   const downNodes = nodes.filter((node) => node.state !== 'running')

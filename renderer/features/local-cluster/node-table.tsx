@@ -4,7 +4,7 @@ import type { LocalNode, NodeAction } from '#contract/local-cluster'
 import { Age } from '../../domain/age.tsx'
 import { NodeChip } from '../../domain/node-chip.tsx'
 import { nodeName } from '../../domain/node-name.ts'
-import { Bytes, Count, Missing, Rate } from '../../domain/values.tsx'
+import { Bytes, Count, MissingValue, Rate } from '../../domain/values.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent } from '../../lib/format-number.ts'
@@ -48,7 +48,9 @@ export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuEntriesOf 
           <NodeRow
             key={node.id}
             node={node}
-            leaders={node.role === 'controller' ? null : <LeaderCount node={node} leaders={leaders} />}
+            leaderCountCell={
+              node.role === 'controller' ? null : <LeaderCount node={node} leaders={leaders} />
+            }
             isBusy={node.id === busyNodeId}
             onAction={(action) => onAction(node.id, action)}
             menuEntries={menuEntriesOf(node)}
@@ -61,7 +63,7 @@ export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuEntriesOf 
 
 interface NodeRowProps {
   readonly node: LocalNode
-  readonly leaders: ReactNode
+  readonly leaderCountCell: ReactNode
   readonly isBusy: boolean
   readonly onAction: (action: NodeAction) => void
   readonly menuEntries: readonly MenuEntry[]
@@ -89,13 +91,13 @@ function NodeRow(props: NodeRowProps) {
       </td>
       <td className="mono secondary">
         {node.port === 0 ? (
-          <Missing reason="the node has no port before its first start" />
+          <MissingValue reason="the node has no port before its first start" />
         ) : (
           `${node.host}:${node.port}`
         )}
       </td>
-      <td>{props.leaders}</td>
-      <td>{isController ? null : isUp ? <Rate value={node.recordsInPerSec} /> : <Missing />}</td>
+      <td>{props.leaderCountCell}</td>
+      <td>{isController ? null : isUp ? <Rate value={node.recordsInPerSec} /> : <MissingValue />}</td>
       <td>{!isController && <Count value={isUp ? node.connectionCount : null} />}</td>
       <td title={isUp ? `Busy ${formatPercent(node.busyRatio)}` : undefined}>
         <Bytes value={isUp ? node.heapBytes : null} />
@@ -125,7 +127,7 @@ function LeaderCount({
   const countBeforeFailure = leaders?.before.get(node.id)
   if (currentCount === undefined) {
     if (node.state === 'running' && !node.isFenced) return <Count value={node.leaderCount} />
-    return <Missing reason="other brokers lead the partitions of this broker" />
+    return <MissingValue reason="other brokers lead the partitions of this broker" />
   }
   if (countBeforeFailure === undefined || countBeforeFailure === currentCount)
     return <Count value={currentCount} />

@@ -1,8 +1,8 @@
 /**
- * Returns code examples that connect to a secured local cluster. They read the password from the environment variable
- * `KAFKA_PASSWORD`.
+ * Returns code examples that connect to a secured local cluster. The examples read the password from the environment
+ * variable `KAFKA_PASSWORD`.
  */
-import { kcatSecurityOptions, shellCommand } from '#contract/shell-command'
+import { formatShellCommand, kcatSecurityOptions } from '#contract/shell-command'
 import type { SnippetLanguage } from './snippets.ts'
 
 export function securedSnippets(servers: string, folder: string): Readonly<Record<SnippetLanguage, string>> {
@@ -16,7 +16,7 @@ export function securedSnippets(servers: string, folder: string): Readonly<Recor
     kcat: `kcat -b ${servers} -L \\
   ${kcatSecurityOptions(folder).join(' \\\n  ')}`,
     cli: `kafka-topics.sh --bootstrap-server ${servers} --list \\
-  ${shellCommand(['--command-config', propertiesPath])}`,
+  ${formatShellCommand(['--command-config', propertiesPath])}`,
     java: `var config = new Properties();
 config.load(new StringReader(Files.readString(Path.of(${JSON.stringify(propertiesPath)}))));
 config.put("bootstrap.servers", "${servers}");

@@ -32,8 +32,8 @@ export function SecuritySwitch({ onSecured }: { readonly onSecured: () => void }
         >
           <p className="secondary">
             {wantsSecurity
-              ? 'Clients then need TLS and a password (SASL_SSL), and the brokers check ACLs. Loupe creates the certificates and the super user admin, and shows the settings for your clients.'
-              : 'Clients then connect without TLS and without a password, and are allowed to perform any operation. Users and ACLs apply again when you secure the cluster.'}
+              ? 'Clients will need TLS and a password (SASL_SSL), and the brokers will check ACLs. Loupe creates the certificates and the super user admin, and shows the settings for your clients.'
+              : 'Clients will connect without TLS and without a password, and will be allowed to perform any operation. Users and ACLs apply again when you secure the cluster.'}
           </p>
           <p className="secondary">The cluster restarts. Topics, records and offsets are preserved.</p>
         </ConfirmDialog>

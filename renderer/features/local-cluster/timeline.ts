@@ -7,7 +7,7 @@ import type { StateTone } from '../../ui/badge.tsx'
  * Events that are at most this far apart belong to the same timeline entry. After a failure, Loupe polls the cluster
  * every 100 ms, so such events come from the same poll.
  */
-const SAME_ENTRY_MS = 50
+const SAME_ENTRY_WINDOW_MS = 50
 
 /** Text fragments mixed with broker ids (the numbers). The UI renders the ids as chips. */
 export type TextWithBrokers = readonly (string | number)[]
@@ -43,17 +43,18 @@ export function buildTimeline(
   events: readonly ClusterEvent[],
   nodeNameOf: (nodeId: number) => string,
 ): readonly TimelineEntry[] {
-  return groupEvents(events).map((group) => toTimelineEntry(group, nodeNameOf))
+  return groupSimultaneousEvents(events).map((group) => toTimelineEntry(group, nodeNameOf))
 }
 
-function groupEvents(events: readonly ClusterEvent[]): readonly (readonly ClusterEvent[])[] {
+function groupSimultaneousEvents(events: readonly ClusterEvent[]): readonly (readonly ClusterEvent[])[] {
   const groups: ClusterEvent[][] = []
   for (const event of events) {
     const group = groups.at(-1)
     const previousEvent = group?.at(-1)
-    const isSameTime = previousEvent !== undefined && event.timeMs - previousEvent.timeMs <= SAME_ENTRY_MS
-    // Each node event gets its own entry. Consecutive ISR shrinks, or expansions, share an entry even if they are
-    // further apart.
+    const isSameTime =
+      previousEvent !== undefined && event.timeMs - previousEvent.timeMs <= SAME_ENTRY_WINDOW_MS
+    // Each node event gets its own entry. Consecutive ISR changes in the same direction share an entry, even if they
+    // are not simultaneous.
     const belongsToGroup =
       group !== undefined &&
       ((isSameTime && previousEvent?.what.kind !== 'node' && event.what.kind !== 'node') ||
@@ -137,7 +138,7 @@ function leaderParts(changes: readonly ClusterEventDetail[]): readonly EntryPart
   const parts: EntryPart[] = []
   if (elections.length > 0) {
     const title = `${plural(elections.length, 'leader')} elected`
-    parts.push({ tone: 'good', title, text: [title], detail: countsByBroker(elections), isMajor: true })
+    parts.push({ tone: 'good', title, text: [title], detail: electionCountsText(elections), isMajor: true })
   }
   if (recoveries.length > 0) {
     const title = `${plural(recoveries.length, 'partition has its', 'partitions have their')} leader again`
@@ -151,7 +152,7 @@ function leaderParts(changes: readonly ClusterEventDetail[]): readonly EntryPart
 }
 
 /** Describes how many leaders were elected on each broker, for example `8 on 1 and 6 on 2` (1 and 2 are broker ids). */
-function countsByBroker(elections: readonly Change<'leader'>[]): TextWithBrokers {
+function electionCountsText(elections: readonly Change<'leader'>[]): TextWithBrokers {
   const counts = new Map<number, number>()
   for (const { to } of elections) counts.set(to, (counts.get(to) ?? 0) + 1)
   const sortedCounts = [...counts].sort(([left], [right]) => left - right)

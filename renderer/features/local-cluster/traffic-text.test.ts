@@ -3,12 +3,16 @@ import { averageRate, delayedRecordsText } from './traffic-text.ts'
 
 describe('delayedRecordsText', () => {
   it('reports whether delayed records were written, are still waiting, or were not acknowledged', () => {
-    const text = (delayedCount: number, waitingCount = 0, lostCount = 0) =>
+    const textForCounts = (delayedCount: number, waitingCount = 0, lostCount = 0) =>
       delayedRecordsText({ delayedCount, waitingCount, lostCount })
-    expect(text(0)).toBeNull()
-    expect(text(158)).toBe('158 records of the demo data waited, then all of them were written.')
-    expect(text(2, 30)).toBe('32 records of the demo data are waiting for a leader.')
-    expect(text(9, 0, 1)).toBe('10 records of the demo data waited; 1 of them were not acknowledged.')
+    expect(textForCounts(0)).toBeNull()
+    expect(textForCounts(158)).toBe(
+      '158 records of the demo data were delayed, but all of them were then written.',
+    )
+    expect(textForCounts(2, 30)).toBe('32 records of the demo data are waiting for a leader.')
+    expect(textForCounts(9, 0, 1)).toBe(
+      '10 records of the demo data had to wait for a leader; 1 of them were not acknowledged.',
+    )
     expect(delayedRecordsText(null)).toBeNull()
   })
 })

@@ -7,12 +7,13 @@ export function delayedRecordsText(demo: Traffic['demo']): string | null {
   const { delayedCount, waitingCount, lostCount } = demo
   const count = delayedCount + waitingCount + lostCount
   if (count === 0) return null
-  const records = `${plural(count, 'record')} of the demo data`
-  if (waitingCount > 0) return `${records} ${count === 1 ? 'is waiting' : 'are waiting'} for a leader.`
-  if (lostCount > 0) return `${records} waited; ${formatInteger(lostCount)} of them were not acknowledged.`
+  const recordsText = `${plural(count, 'record')} of the demo data`
+  if (waitingCount > 0) return `${recordsText} ${count === 1 ? 'is waiting' : 'are waiting'} for a leader.`
+  if (lostCount > 0)
+    return `${recordsText} had to wait for a leader; ${formatInteger(lostCount)} of them were not acknowledged.`
   return count === 1
-    ? `${records} waited, then it was written.`
-    : `${records} waited, then all of them were written.`
+    ? `${recordsText} was delayed, but then written.`
+    : `${recordsText} were delayed, but all of them were then written.`
 }
 
 /** Returns the average records per second in the first `stepCount` intervals, or null if none of them has a count. */

@@ -16,7 +16,10 @@ export function useLatestFailure(isRunning: boolean) {
     (signal: AbortSignal) => client.brokers.events({ connectionId: LOCAL_CONNECTION_ID }, { signal }),
     [client],
   )
-  const { items: events } = useStream(openStream, { capacity: MAX_RETAINED_EVENTS, shouldReopen: true })
+  const { items: events } = useStream(openStream, {
+    capacity: MAX_RETAINED_EVENTS,
+    shouldReopen: true,
+  })
   const { latest } = useClusterMap(LOCAL_CONNECTION_ID)
   const map = isRunning ? latest : undefined // `latest` is stale after the cluster stops
   const failure = useMemo(() => latestFailure(events, map), [events, map])

@@ -8,7 +8,7 @@ import type { Failure } from './failure.ts'
 export const BASELINE_DURATION_MS = 6_000
 
 /** While partitions have no leader, the end of the queried time range advances in steps of this size. */
-const AFTER_STEP_MS = 30_000
+const RANGE_END_STEP_MS = 30_000
 
 const REFETCH_INTERVAL_MS = 1_000
 
@@ -23,7 +23,7 @@ export function useTraffic(failure: Failure | null, durationMs: number): Traffic
   const failureTimeMs = failure?.cause.timeMs ?? 0
   const durationAfterFailureMs = Math.min(
     MAX_TRAFFIC_RANGE_MS,
-    Math.ceil(durationMs / AFTER_STEP_MS) * AFTER_STEP_MS,
+    Math.ceil(durationMs / RANGE_END_STEP_MS) * RANGE_END_STEP_MS,
   )
   const range = { fromMs: failureTimeMs - BASELINE_DURATION_MS, toMs: failureTimeMs + durationAfterFailureMs }
   const { data } = useQuery({

@@ -1,7 +1,7 @@
-import { findJsonValue, jsonScalarText } from '#contract/json-outline'
+import { findJsonValue, readJsonScalar } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
 import { pathText } from '../../domain/record-filter/condition.ts'
-import { Bytes, Count, Missing, OffsetText, Timestamp } from '../../domain/values.tsx'
+import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../domain/values.tsx'
 import { dayBounds, type TimeZone } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import type { FieldPath } from './field-columns.ts'
@@ -81,7 +81,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       minWidth: 140,
       maxWidth: 4_000,
       isFlexible: true,
-      isPinned: true,
+      isAlwaysVisible: true,
       cell: (row) => (
         <>
           {row.isAborted === true && (
@@ -116,7 +116,7 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       isHiddenByDefault: true,
       cell: ({ value: { schemaKey } }) =>
         schemaKey === undefined ? (
-          <Missing reason="The value has no schema." />
+          <MissingValue reason="The value has no schema." />
         ) : (
           <span className="mono truncate">{schemaKey}</span>
         ),
@@ -151,7 +151,7 @@ function fieldColumn(path: FieldPath): Column<RecordPreview> {
 /** Returns the JSON path that a field column shows, or null for other columns. */
 export function pathOfColumn(columnId: string): FieldPath | null {
   if (!columnId.startsWith(FIELD_PREFIX)) return null
-  return JSON.parse(columnId.slice(FIELD_PREFIX.length)) as FieldPath // written by `fieldColumn`
+  return JSON.parse(columnId.slice(FIELD_PREFIX.length)) as FieldPath // the cast is safe, because `fieldColumn` created this id
 }
 
 /**
@@ -161,15 +161,15 @@ export function pathOfColumn(columnId: string): FieldPath | null {
 export function fieldText(value: RecordPreview['value'], path: FieldPath): string | null | undefined {
   const span = value.kind === 'json' ? findJsonValue(value.text, path) : null
   if (span !== null && (span.end < value.text.length || !value.isTruncated))
-    return jsonScalarText(value.text, span)
+    return readJsonScalar(value.text, span)
   return value.isTruncated ? null : undefined
 }
 
 function FieldValue({ value, path }: { readonly value: RecordPreview['value']; readonly path: FieldPath }) {
   const text = fieldText(value, path)
-  if (text === undefined) return <Missing reason="The record does not have this field." />
+  if (text === undefined) return <MissingValue reason="The record does not have this field." />
   if (text === null)
-    return <Missing reason="The value is too long to show this field here. Open the record." />
+    return <MissingValue reason="The value is too long to show this field here. Open the record." />
   return (
     <span className="mono truncate" title={text}>
       {text}

@@ -1,7 +1,7 @@
 /** Formats a record as text for the clipboard. */
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { TextPayload, TextRecord } from '#contract/record-text'
-import { kcatSecurityOptions, shellCommand } from '#contract/shell-command'
+import { formatShellCommand, kcatSecurityOptions } from '#contract/shell-command'
 
 /** Converts a record to the input of `recordAsJson` and `recordAsCsv`. */
 export function toTextRecord(record: RecordDetail): TextRecord {
@@ -21,7 +21,7 @@ export function kcatCommand(
 ): string {
   const securityOptions =
     securityFolder === undefined ? '' : ` ${kcatSecurityOptions(securityFolder).join(' ')}`
-  return `${shellCommand(['kcat', '-C', '-b', bootstrapServers, '-t', topic])} -p ${partition} -o ${offset} -c 1${securityOptions}`
+  return `${formatShellCommand(['kcat', '-C', '-b', bootstrapServers, '-t', topic])} -p ${partition} -o ${offset} -c 1${securityOptions}`
 }
 
 function toTextPayload({ kind, text, base64 }: Payload): TextPayload {

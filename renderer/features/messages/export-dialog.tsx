@@ -54,7 +54,7 @@ export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportD
       result={
         <>
           {startExport.isError && <p className="export-problem">{errorMessage(startExport.error)}</p>}
-          {job !== undefined && <ExportState job={job} />}
+          {job !== undefined && <ExportJobStatus job={job} />}
         </>
       }
       footer={
@@ -99,7 +99,7 @@ function useJob(jobId: string | undefined): Job | undefined {
 }
 
 /** Shows the progress of the export job, or its result after it has finished. */
-function ExportState({ job }: { readonly job: Job }) {
+function ExportJobStatus({ job }: { readonly job: Job }) {
   const client = useClient()
   if (job.state !== 'running') {
     return <p className={job.state === 'failed' ? 'export-problem' : undefined}>{job.result}</p>

@@ -18,15 +18,15 @@ import { createHighlighter } from './filter/highlight.ts'
 import { type FilterActions, FilterActionsContext } from './filter-actions.ts'
 import { RecordInspector } from './inspector/record-inspector.tsx'
 import { MessagesToolbar } from './messages-toolbar.tsx'
-import { Composer } from './produce/composer.tsx'
+import { ProducePanel } from './produce/produce-panel.tsx'
 import { useCopyToDraft } from './produce/use-copy-to-draft.tsx'
 import { useFocusOnOpen } from './produce/use-focus-on-open.ts'
 import { RecordGrid } from './record-grid.tsx'
 import { RecreatedTopicNote } from './recreated-topic-note.tsx'
+import { storeScanSpeed } from './run/scan-speed.ts'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
-import { storeScanSpeed } from './run/search-speed.ts'
 import { ScanNotes } from './scan-notes.tsx'
-import { scopeText } from './scope-text.ts'
+import { formatScanSummary } from './scan-summary.ts'
 import { useCopyAs } from './use-copy-as.ts'
 import { type MessageBrowserState, useMessages } from './use-messages.ts'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from './view.ts'
@@ -53,12 +53,12 @@ export function MessagesTab(props: MessagesTabProps) {
   const { editAsNew, dialog } = useCopyToDraft(topic, openProducePanel)
   // Do not focus the Produce panel while a dialog is asking whether to replace the draft.
   const producePanelRef = useFocusOnOpen(produce && dialog === false)
-  const grid = useRef<DataTableHandle>(null)
+  const gridRef = useRef<DataTableHandle>(null)
   const columns = useFieldColumns(topic)
   const actions = useCreateFilterActions(messages, { addColumn: columns.add, select: setActiveRow })
   useStopShortcut(messages)
   useSaveScanSpeed(messages)
-  useScrollToTop(view, grid)
+  useScrollToTop(view, gridRef)
   const hasRoomForInspector = useExclusiveBottomPanel(produce, () => setSearch({ produce: false }))
   return (
     <FilterActionsContext value={actions}>
@@ -69,7 +69,7 @@ export function MessagesTab(props: MessagesTabProps) {
           setJustSent(null)
           refresh()
         }}
-        onFocusRows={() => grid.current?.focus()}
+        onFocusRows={() => gridRef.current?.focus()}
       />
       <SplitPane
         label="Resize the Produce panel"
@@ -79,12 +79,12 @@ export function MessagesTab(props: MessagesTabProps) {
         minSize={240}
         maxSize={720}
         main={
-          <Records
+          <RecordsPane
             {...props}
             messages={messages}
             columns={columns}
             actions={actions}
-            gridRef={grid}
+            gridRef={gridRef}
             opensInspector={hasRoomForInspector}
             active={activeRow}
             onActive={setActiveRow}
@@ -94,7 +94,7 @@ export function MessagesTab(props: MessagesTabProps) {
         }
         side={
           produce ? (
-            <Composer
+            <ProducePanel
               panelRef={producePanelRef}
               topic={topic}
               partitionCount={partitionCount}
@@ -104,16 +104,19 @@ export function MessagesTab(props: MessagesTabProps) {
                 if (scan.input?.from.type !== 'live') refresh()
               }}
               onFollowRun={(id) => {
-                // Start a live tail of this bulk produce run. If the user has set a filter, do nothing, because the
-                // tail would replace it.
+                // Start a live tail of this bulk produce run. If the user has set a filter, do nothing, because
+                // starting the tail would replace that filter.
                 if (!isFiltered(view))
                   change({ ...DEFAULT_VIEW, conditions: [bulkRunCondition(id)], isLive: true })
               }}
               onShow={({ partition, offset }) => {
-                const isSent = (row: RecordPreview) => row.partition === partition && row.offset === offset
-                const row = [...(justSent === null ? [] : [justSent.row]), ...scan.model.rows].find(isSent)
+                const isProducedRecord = (row: RecordPreview) =>
+                  row.partition === partition && row.offset === offset
+                const row = [...(justSent === null ? [] : [justSent.row]), ...scan.model.rows].find(
+                  isProducedRecord,
+                )
                 // If the record is already listed, select it and do not change the user's filter.
-                if (row !== undefined && grid.current?.activate(recordRowKey(row)) === true) return
+                if (row !== undefined && gridRef.current?.activate(recordRowKey(row)) === true) return
                 change({
                   ...DEFAULT_VIEW,
                   range: { from: `offset ${offset}`, to: '' },
@@ -126,7 +129,7 @@ export function MessagesTab(props: MessagesTabProps) {
         }
       />
       <StatusBarText>
-        <span>{scopeText(scan, partitionCount)}</span>
+        <span>{formatScanSummary(scan, partitionCount)}</span>
       </StatusBarText>
       <RecordInspector topic={topic} row={activeRow} onEditAsNew={editAsNew} />
       {dialog}
@@ -139,7 +142,7 @@ function bulkRunCondition(id: string): Condition {
   return { target: { type: 'header', name: RUN_HEADER }, operator: 'equals', value: id, isNegated: false }
 }
 
-interface RecordsProps extends TopicTabProps {
+interface RecordsPaneProps extends TopicTabProps {
   readonly messages: MessageBrowserState
   readonly columns: FieldColumns
   readonly actions: FilterActions
@@ -153,7 +156,7 @@ interface RecordsProps extends TopicTabProps {
 }
 
 /** Shows the scan progress, the record table, and a list of the partitions that could not be read. */
-function Records({
+function RecordsPane({
   topic,
   partitionCount,
   messages,
@@ -163,7 +166,7 @@ function Records({
   onActive,
   opensInspector,
   ...rest
-}: RecordsProps) {
+}: RecordsPaneProps) {
   const { view, change, scan, refresh, problem } = messages
   const { timeZone } = useSettings().settings
   const inspector = useInspector()
@@ -253,13 +256,13 @@ function useStopShortcut({ scan }: MessageBrowserState): void {
   }, [stop])
 }
 
-/** A new filter or range returns different records, so reset the scroll position. */
-function useScrollToTop(view: MessagesView, grid: React.RefObject<DataTableHandle | null>): void {
+/** Scrolls to the top when the filter or range changes, because the table then shows different records. */
+function useScrollToTop(view: MessagesView, gridRef: React.RefObject<DataTableHandle | null>): void {
   const previousView = useRef(view)
   useEffect(() => {
-    if (previousView.current !== view) grid.current?.scrollToTop()
+    if (previousView.current !== view) gridRef.current?.scrollToTop()
     previousView.current = view
-  }, [view, grid])
+  }, [view, gridRef])
 }
 
 /** Stores the speed of the scan, to estimate the duration of the next scan. */
@@ -279,12 +282,12 @@ function useSaveScanSpeed({ scan }: MessageBrowserState): void {
 function useExclusiveBottomPanel(isProducePanelOpen: boolean, closeProducePanel: () => void): boolean {
   const isInspectorBelow = useIsInspectorBelow()
   const { isOpen, setOpen } = useInspector()
-  const previousStateRef = useRef({ isComposerOpen: false, isOpen: false })
+  const previousStateRef = useRef({ wasProducePanelOpen: false, isOpen: false })
   useEffect(() => {
     const previous = previousStateRef.current
-    previousStateRef.current = { isComposerOpen: isProducePanelOpen, isOpen }
+    previousStateRef.current = { wasProducePanelOpen: isProducePanelOpen, isOpen }
     if (!isInspectorBelow || !isProducePanelOpen || !isOpen) return
-    if (previous.isComposerOpen && !previous.isOpen) closeProducePanel()
+    if (previous.wasProducePanelOpen && !previous.isOpen) closeProducePanel()
     else setOpen(false)
   })
   return !isInspectorBelow || !isProducePanelOpen

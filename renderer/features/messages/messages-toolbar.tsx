@@ -1,7 +1,7 @@
 import { Download, RefreshCw } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { type Samples, sampleFields } from '../../domain/record-filter/field-samples.ts'
+import { type FieldSamples, sampleFields } from '../../domain/record-filter/field-samples.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
 import type { TopicTabProps } from '../../navigation/feature.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
@@ -9,8 +9,8 @@ import { ExportDialog } from './export-dialog.tsx'
 import { OptionsButton } from './options-button.tsx'
 import { rangeLabel } from './range/range.ts'
 import { RangeButton } from './range/range-button.tsx'
-import { estimateScanDurationMs } from './run/search-speed.ts'
-import { NEWEST_RECORDS } from './scan/scan-request.ts'
+import { estimateScanDurationMs } from './run/scan-speed.ts'
+import { SEARCH_READ_LIMIT } from './scan/scan-request.ts'
 import { type SearchCost, searchTexts } from './search-texts.ts'
 import type { MessageBrowserState } from './use-messages.ts'
 import { isFiltered } from './view.ts'
@@ -74,7 +74,7 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
   const { input } = scan
   const disabledReason =
     input === null
-      ? 'Nothing was read yet.'
+      ? 'No records have been read yet.'
       : view.isLive
         ? `A live tail cannot be exported. ${isLiveOn ? 'Turn off Live' : 'Click Refresh'} first.`
         : null
@@ -102,8 +102,8 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
  * Returns a function that samples the JSON fields of the loaded records for filter suggestions. The function reuses the
  * previous samples if the current filter matches nothing.
  */
-function useSamples({ scan }: MessageBrowserState): () => Samples {
-  const previousSamples = useRef<Samples | null>(null)
+function useSamples({ scan }: MessageBrowserState): () => FieldSamples {
+  const previousSamples = useRef<FieldSamples | null>(null)
   const { model, staleRows } = scan
   return useCallback(() => {
     const samples = sampleFields(model.rows.length > 0 ? model.rows : staleRows)
@@ -127,9 +127,9 @@ function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCo
     records: recordCount,
     bytes: estimatedBytes,
     ms: estimateScanDurationMs(connectionId, estimatedBytes),
-    range: rangeLabel(view.range),
+    rangeLabel: rangeLabel(view.range),
     isLive: view.isLive,
-    newestRecords: NEWEST_RECORDS,
+    readLimit: SEARCH_READ_LIMIT,
     order: view.order,
   }
 }

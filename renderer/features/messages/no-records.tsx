@@ -2,7 +2,7 @@ import { type Condition, conditionText } from '../../domain/record-filter/condit
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { failedPartitions, skippedBatches } from './scan/scan-model.ts'
+import { failedPartitions, getSkippedPartitions } from './scan/scan-model.ts'
 import type { Scan } from './scan/use-scan.ts'
 
 export interface NoRecordsProps {
@@ -73,14 +73,14 @@ export function NoRecords(props: NoRecordsProps) {
 }
 
 function EmptyRange({ scan, topic, isWholeTopic, onProduce }: NoRecordsProps) {
-  const isTopicEmpty = isWholeTopic && skippedBatches(scan.model).length === 0
+  const isTopicEmpty = isWholeTopic && getSkippedPartitions(scan.model).length === 0
   const scope = (scan.input?.partitions.length ?? 0) > 0 ? 'partitions and range' : 'range'
   return (
     <EmptyState
       title={isTopicEmpty ? 'No records yet' : 'No records here'}
       action={<Button onClick={onProduce}>Produce a record</Button>}
     >
-      {skippedBatches(scan.model).length > 0
+      {getSkippedPartitions(scan.model).length > 0
         ? `${topic} has no readable records in the selected ${scope}.`
         : isTopicEmpty
           ? `${topic} is empty.`
@@ -113,7 +113,7 @@ function NoMatch({
     >
       {scan.model.end === 'end'
         ? 'The selected range was read completely.'
-        : 'Only a part of the range was read. Search the rest, or choose another range.'}
+        : 'Only part of the range was read. Search the rest, or choose another range.'}
     </EmptyState>
   )
 }

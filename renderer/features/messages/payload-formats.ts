@@ -1,6 +1,11 @@
 /** The formats that the user selects to decode keys and values. The selection is saved per topic. */
 import { useCallback, useState } from 'react'
-import { AUTOMATIC_FORMATS, formatsKey, type PayloadFormat, PayloadFormats } from '#contract/messages'
+import {
+  AUTOMATIC_FORMATS,
+  getFormatsStorageKey,
+  type PayloadFormat,
+  PayloadFormats,
+} from '#contract/messages'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
@@ -31,7 +36,7 @@ export interface TopicFormats {
 }
 
 export function useTopicFormats(topic: string): TopicFormats {
-  const storageKey = formatsKey(useConnectionId(), topic)
+  const storageKey = getFormatsStorageKey(useConnectionId(), topic)
   const [formats, setState] = useState(() => readStored(storageKey, parseFormats) ?? AUTOMATIC_FORMATS)
   const setFormats = useCallback(
     (next: PayloadFormats) => {

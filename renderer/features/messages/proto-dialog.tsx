@@ -27,7 +27,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
   const input = useRef<HTMLInputElement>(null)
   const { data, error } = useSchemaDescription(files.length === 0 ? null : { files, message: null })
   const messageTypes = data?.messages ?? []
-  const message = messageTypes.find((name) => name === selectedMessageType) ?? messageTypes[0] ?? null
+  const messageType = messageTypes.find((name) => name === selectedMessageType) ?? messageTypes[0] ?? null
   const problem = fileProblem ?? (error === null ? null : errorMessage(error))
   const addFiles = async (pickedFiles: readonly File[]) => {
     if (pickedFiles.some(({ size }) => size > MAX_PROTO_CHARACTERS)) return setFileProblem(TOO_LARGE_MESSAGE)
@@ -48,10 +48,10 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
       footer={
         <DialogFooter
           confirmLabel="Decode"
-          disabledReason={message === null ? 'Add a valid .proto file first.' : null}
+          disabledReason={messageType === null ? 'Add a valid .proto file first.' : null}
           onCancel={onClose}
           onConfirm={() => {
-            onChange({ files, message })
+            onChange({ files, message: messageType })
             onClose()
           }}
         />
@@ -59,8 +59,9 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
     >
       <div className="proto-files">
         <p className="secondary">
-          For records without a schema registry. Add the file that defines the message, and the files that it
-          imports. Loupe stores a copy of the files, and also uses them when you produce to this topic.
+          Use this for records that were produced without a schema registry. Add the file that defines the
+          message type, and the files that it imports. Loupe stores a copy of the files, and also uses them
+          when you produce to this topic.
         </p>
         {files.map((file) => (
           <div key={file.name} className="row">
@@ -92,11 +93,11 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
               addFiles(selectedFiles).catch(() => setFileProblem('A file could not be read.'))
           }}
         />
-        {message !== null && (
+        {messageType !== null && (
           <SelectField
             label="Message"
             isSearchable
-            value={message}
+            value={messageType}
             options={messageTypes.map((value) => ({ value, label: value }))}
             onChange={setSelectedMessageType}
           />

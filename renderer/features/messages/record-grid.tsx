@@ -5,7 +5,7 @@
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
 import type { RecordPreview } from '#contract/messages'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { cx } from '../../lib/cx.ts'
 import { plural } from '../../lib/format-number.ts'
@@ -32,7 +32,7 @@ export interface RecordGridProps extends NoRecordsProps {
 }
 
 export function RecordGrid(props: RecordGridProps) {
-  const { scan, topic, gridRef, columns: fields, menu, onActive } = props
+  const { scan, topic, gridRef, columns: fieldColumns, menu, onActive } = props
   const { highlight } = useFilterActions()
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
@@ -42,11 +42,11 @@ export function RecordGrid(props: RecordGridProps) {
   // Dims the previous results while the filter is invalid, and while a search has not found its first row.
   const isFilterInvalid = hasFailed && scan.error?.code === 'invalid-input'
   const isOutdated = visibleRows !== model.rows && !scan.staleRowsMatchFilter && props.isFiltered
-  const heldRows = useFrozenRows(visibleRows, { isLive, total: model.matchedRecords })
-  const { freeze, unfreeze } = heldRows
-  const { rows, justSent } = useJustSent(heldRows.rows, props)
+  const frozenRows = useFrozenRows(visibleRows, { isLive, receivedCount: model.matchedRecords })
+  const { freeze, unfreeze } = frozenRows
+  const { rows, justSent } = useJustSent(frozenRows.rows, props)
   const storedKey = usePersistedSelection(rows, props)
-  const columns = useRecordColumns(rows, { fields: fields.paths, highlight, justSent })
+  const columns = useRecordColumns(rows, { fields: fieldColumns.paths, highlight, justSent })
   const rowMenu = useCallback(
     (row: RecordPreview, clickedCell: CellPoint | null) => recordMenu({ topic, row, clickedCell }, menu),
     [topic, menu],
@@ -56,7 +56,7 @@ export function RecordGrid(props: RecordGridProps) {
     event.currentTarget.closest('.record-grid')?.querySelector('[role="grid"]')?.scrollTo({ top: 0 })
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Home' || heldRows.newRowCount === null) return
+    if (event.key !== 'Home' || frozenRows.newRowCount === null) return
     event.preventDefault()
     event.stopPropagation()
     scrollToTop(event)
@@ -75,7 +75,7 @@ export function RecordGrid(props: RecordGridProps) {
         rowKey={recordRowKey}
         columns={columns}
         rowTone={(row) => (row === justSent?.row ? 'good' : undefined)}
-        reusesRows
+        shouldReuseRowElements
         storageKey="records"
         isLoading={isBusy && rows.length === 0 && !isLive && props.problem === null}
         initialActiveKey={storedKey}
@@ -92,16 +92,16 @@ export function RecordGrid(props: RecordGridProps) {
         copyText={({ value }) => value.text}
         error={
           state === 'failed' && rows.length === 0 && scan.error?.code !== 'invalid-input' ? (
-            <Failure what="Records" error={scan.error} onRetry={props.onRetry} />
+            <LoadFailure what="Records" error={scan.error} onRetry={props.onRetry} />
           ) : undefined
         }
         empty={<NoRecords {...props} />}
       />
-      {heldRows.newRowCount !== null && heldRows.newRowCount > 0 && (
+      {frozenRows.newRowCount !== null && frozenRows.newRowCount > 0 && (
         <button type="button" className="newer-records" title="Home" onClick={scrollToTop}>
           <ArrowUp size={12} aria-hidden="true" />
           {plural(
-            heldRows.newRowCount,
+            frozenRows.newRowCount,
             props.isFiltered ? 'newer match' : 'newer record',
             props.isFiltered ? 'newer matches' : 'newer records',
           )}
@@ -111,7 +111,10 @@ export function RecordGrid(props: RecordGridProps) {
   )
 }
 
-/** Labels the record that was just produced. Prepends it to the rows if the scan has not returned it. */
+/**
+ * Adds a "Just sent" label to the record that was just produced. Prepends the record to the rows if the scan has not
+ * returned it.
+ */
 function useJustSent(scannedRows: readonly RecordPreview[], { justSent, scan }: RecordGridProps) {
   const hasScanEnded = scan.state !== 'running' && scan.state !== 'idle'
   return useMemo(() => {
@@ -130,10 +133,17 @@ function useRecordColumns(
   { fields, highlight, justSent }: Pick<RecordColumnOptions, 'fields' | 'highlight' | 'justSent'>,
 ) {
   const { timeZone } = useSettings().settings
-  const hasDates = useMemo(() => hasRecordsFromOtherDays(rows, timeZone, nowMs()), [rows, timeZone])
+  const showsDates = useMemo(() => hasRecordsFromOtherDays(rows, timeZone, nowMs()), [rows, timeZone])
   return useMemo(
-    () => recordColumns({ zone: zoneLabel(timeZone, nowMs()), hasDates, fields, highlight, justSent }),
-    [timeZone, hasDates, fields, highlight, justSent],
+    () =>
+      recordColumns({
+        zone: zoneLabel(timeZone, nowMs()),
+        hasDates: showsDates,
+        fields,
+        highlight,
+        justSent,
+      }),
+    [timeZone, showsDates, fields, highlight, justSent],
   )
 }
 
@@ -141,7 +151,7 @@ function isInTableBody(target: EventTarget): boolean {
   return target instanceof Element && target.closest('.table-body') !== null
 }
 
-const asText = (storedValue: unknown) => (typeof storedValue === 'string' ? storedValue : null)
+const parseStoredKey = (storedValue: unknown) => (typeof storedValue === 'string' ? storedValue : null)
 
 /**
  * Saves and restores which record is selected in this tab, even across a restart. Returns the key of the row to select
@@ -151,7 +161,7 @@ function usePersistedSelection(
   rows: readonly RecordPreview[],
   { active, onActive }: Pick<RecordGridProps, 'active' | 'onActive'>,
 ): string | null {
-  const [storedKey, setStoredKey] = usePageState<string | null>('messages.selected', null, asText)
+  const [storedKey, setStoredKey] = usePageState<string | null>('messages.selected', null, parseStoredKey)
   const initialKey = useRef(storedKey)
   const activeKey = active === null ? null : recordRowKey(active)
   const keyToRestore = activeKey === null ? initialKey.current : null

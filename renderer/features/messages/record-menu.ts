@@ -2,7 +2,7 @@
  * The context menu for a cell in the record table. Its entries filter by the cell's value, add or remove a column, and
  * copy the record.
  */
-import { jsonPathAt, jsonScalarText } from '#contract/json-outline'
+import { findJsonPathAtPosition, readJsonScalar } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
 import {
   type Condition,
@@ -35,26 +35,26 @@ export function recordMenu(
   }: { readonly topic: string; readonly row: RecordPreview; readonly clickedCell: CellPoint | null },
   actions: RecordMenuActions,
 ): readonly MenuEntry[] {
-  const address = `${topic}-${row.partition}@${row.offset}`
-  const copyEntry = (id: string, label: string, text: string): MenuEntry => ({
+  const recordLocation = `${topic}-${row.partition}@${row.offset}`
+  const createCopyEntry = (id: string, label: string, text: string): MenuEntry => ({
     id,
     label,
     onSelect: () => void copyText(text),
   })
   return [
-    ...cellEntries(row, clickedCell, actions),
+    ...cellMenuEntries(row, clickedCell, actions),
     { id: 'open', label: 'Open in the inspector', shortcut: 'Enter', onSelect: actions.openInspector },
     'divider',
-    copyEntry('copy-value', 'Copy value', row.value.text),
-    copyEntry('copy-key', 'Copy key', row.key.text),
-    copyEntry('copy-address', 'Copy topic, partition and offset', address),
-    copyEntry('copy-time', 'Copy time', timestampAsText(row.timestampMs)),
+    createCopyEntry('copy-value', 'Copy value', row.value.text),
+    createCopyEntry('copy-key', 'Copy key', row.key.text),
+    createCopyEntry('copy-address', 'Copy topic, partition and offset', recordLocation),
+    createCopyEntry('copy-time', 'Copy time', timestampAsText(row.timestampMs)),
     'divider',
     ...copyAsEntries(row, actions.copyAs),
   ]
 }
 
-function cellEntries(
+function cellMenuEntries(
   row: RecordPreview,
   clickedCell: CellPoint | null,
   { addCondition, addColumn, removeColumn }: RecordMenuActions,
@@ -110,7 +110,7 @@ function equalsCondition(type: 'key' | 'partition', value: string): Condition {
 /** Returns a filter condition for the JSON field under the mouse pointer. */
 function fieldConditionAtPoint({ value }: RecordPreview, { cell, x, y }: CellPoint): Condition | null {
   const charIndex = value.kind === 'json' ? payloadCharIndexAt(cell, x, y) : null
-  const field = charIndex === null ? null : jsonPathAt(value.text, charIndex)
+  const field = charIndex === null ? null : findJsonPathAtPosition(value.text, charIndex)
   if (field === null || field.span.type === 'object' || field.span.type === 'array') return null
-  return fieldCondition(field.path, jsonScalarText(value.text, field.span))
+  return fieldCondition(field.path, readJsonScalar(value.text, field.span))
 }

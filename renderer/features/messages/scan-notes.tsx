@@ -1,12 +1,12 @@
 /**
- * Notices about partitions and batches that a scan could not read. Without them, an incomplete result would look
- * complete.
+ * Notes that report the partitions and batches that a scan could not read. Without these notes, an incomplete result
+ * would look complete.
  */
 import { useState } from 'react'
 import { errorMessage, useIsOutageError } from '../../domain/describe-error.tsx'
 import { formatPartitions } from '../../domain/partition-picker-text.ts'
 import { Button } from '../../ui/button.tsx'
-import { failedPartitions, type ScanModel, skippedBatches } from './scan/scan-model.ts'
+import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
 import { failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
 import type { Scan } from './scan/use-scan.ts'
 
@@ -35,7 +35,7 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
           </div>
         )}
       <SkippedBatchesNote model={model} />
-      <FailedPartitions
+      <FailedPartitionsNote
         model={model}
         partitionCount={partitionCount}
         onRetry={state === 'running' ? null : onRetry}
@@ -46,7 +46,7 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
 
 /** Reports the record batches that the scan skipped, and why. */
 function SkippedBatchesNote({ model }: { readonly model: ScanModel }) {
-  const skippedBatchList = skippedBatches(model)
+  const skippedBatchList = getSkippedPartitions(model)
   if (skippedBatchList.length === 0) return null
   return (
     <div className="scan-note scan-note--bad" role="alert">
@@ -56,7 +56,7 @@ function SkippedBatchesNote({ model }: { readonly model: ScanModel }) {
 }
 
 /** Reports the partitions that could not be read, and why. */
-function FailedPartitions({
+function FailedPartitionsNote({
   model,
   partitionCount,
   onRetry,

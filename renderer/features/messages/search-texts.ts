@@ -10,10 +10,10 @@ export interface SearchCost {
   readonly bytes: number | null
   readonly ms: number | null
   /** The label of the selected range, for example `Last 7 days`. */
-  readonly range: string
+  readonly rangeLabel: string
   readonly isLive: boolean
   /** Number of records that a search reads unless the user chooses the whole range. */
-  readonly newestRecords: number
+  readonly readLimit: number
   readonly order: 'newest' | 'oldest'
 }
 
@@ -21,20 +21,20 @@ export function searchTexts(cost: SearchCost): SearchTexts {
   return {
     newest: limitedSearchLabel(cost),
     wholeRange: wholeRangeLabel(cost),
-    wholeRangeCost: costText(cost),
+    wholeRangeCost: formatCost(cost),
   }
 }
 
-function limitedSearchLabel({ isLive, newestRecords, order }: SearchCost): string {
+function limitedSearchLabel({ isLive, readLimit, order }: SearchCost): string {
   if (isLive) return 'New records'
-  return `${order === 'newest' ? 'Newest' : 'First'} ${plural(newestRecords, 'record')}`
+  return `${order === 'newest' ? 'Newest' : 'First'} ${plural(readLimit, 'record')}`
 }
 
-function wholeRangeLabel({ range }: SearchCost): string {
-  return range === 'All time' ? 'The whole topic' : `All of: ${range.toLowerCase()}`
+function wholeRangeLabel({ rangeLabel }: SearchCost): string {
+  return rangeLabel === 'All time' ? 'The whole topic' : `All of: ${rangeLabel.toLowerCase()}`
 }
 
-function costText({ records, bytes, ms }: SearchCost): string {
+function formatCost({ records, bytes, ms }: SearchCost): string {
   return [
     records === null ? [] : plural(records, 'record'),
     bytes === null ? [] : formatBytes(bytes),

@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
-import { securityFolderOf } from '#contract/connections'
+import { getClientConfigFolder } from '#contract/connections'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
 import { recordAsCsv, recordAsJson } from '#contract/record-text'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -30,7 +30,7 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const queryClient = useQueryClient()
   const { id, profile } = useConnection()
   const bootstrapServers = profile?.bootstrapServers ?? ''
-  const securityFolder = securityFolderOf(profile)
+  const securityFolder = getClientConfigFolder(profile)
   return useCallback(
     ({ topicId, partition, offset }, format) => {
       const address = { topic, topicId, partition, offset, formats }

@@ -11,28 +11,31 @@ export interface FrozenRows {
 }
 
 /**
- * Freezes the list of a live tail while the user reads it.
- * @param total Number of rows received since the tail started, including rows that were dropped.
+ * Freezes the row list during a live tail, so that the rows do not move while the user reads them.
+ * @param receivedCount Number of rows received since the tail started, including rows that were dropped.
  */
 export function useFrozenRows(
   rows: readonly RecordPreview[],
-  { isLive, total }: { readonly isLive: boolean; readonly total: number },
+  { isLive, receivedCount }: { readonly isLive: boolean; readonly receivedCount: number },
 ): FrozenRows {
   const [frozenState, setFrozenState] = useState<{
     readonly rows: readonly RecordPreview[]
-    readonly total: number
+    readonly receivedCount: number
   } | null>(null)
-  // If `total` has decreased, a new scan has started and the frozen rows are obsolete.
-  const activeFrozenState = isLive && frozenState !== null && total >= frozenState.total ? frozenState : null
+  // If `receivedCount` has decreased, a new scan has started and the frozen rows are obsolete.
+  const activeFrozenState =
+    isLive && frozenState !== null && receivedCount >= frozenState.receivedCount ? frozenState : null
   return {
     rows: activeFrozenState?.rows ?? rows,
-    newRowCount: activeFrozenState === null ? null : total - activeFrozenState.total,
+    newRowCount: activeFrozenState === null ? null : receivedCount - activeFrozenState.receivedCount,
     freeze: useCallback(() => {
       if (isLive)
         setFrozenState((currentState) =>
-          currentState !== null && total >= currentState.total ? currentState : { rows, total },
+          currentState !== null && receivedCount >= currentState.receivedCount
+            ? currentState
+            : { rows, receivedCount },
         )
-    }, [isLive, rows, total]),
+    }, [isLive, rows, receivedCount]),
     unfreeze: useCallback(() => setFrozenState(null), []),
   }
 }

@@ -9,7 +9,7 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
-import { storePageState, usePageState } from '../../navigation/page-state.ts'
+import { persistPageState, usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { type TopicFormats, useTopicFormats } from './payload-formats.ts'
 import { buildScanRequest, requiredKey } from './scan/scan-request.ts'
@@ -28,7 +28,7 @@ export interface MessageBrowserState extends TopicFormats {
   readonly toggleLive: () => void
   /** The validation error in the filter or range settings, or null. */
   readonly problem: string | null
-  /** Null while it is loading, and for a live tail. */
+  /** Null while the histogram is loading, and during a live tail. */
   readonly histogram: Histogram | null
 }
 
@@ -102,7 +102,7 @@ function useViewActions(
   const isLiveTailStopped = view.isLive && scan.state === 'ended' && scan.input?.from.type === 'live'
   const isLiveOn = view.isLive && !isLiveTailStopped
   useEffect(() => {
-    if (view.isLive) storePageState(path, VIEW_STATE_KEY, { ...view, isLive: isLiveOn })
+    if (view.isLive) persistPageState(path, VIEW_STATE_KEY, { ...view, isLive: isLiveOn })
   }, [path, view, isLiveOn])
   const change = useCallback(
     (change: Partial<MessagesView>) => {
@@ -222,7 +222,7 @@ async function sampleKeys(
 }
 
 /** Number of bars in the histogram. */
-const BUCKET_COUNT = 120
+const HISTOGRAM_BUCKET_COUNT = 120
 
 /** How long a histogram is cached. */
 const HISTOGRAM_TTL_MS = 30_000
@@ -233,9 +233,9 @@ function useHistogram(
 ): Histogram | null {
   const client = useClient()
   const isLive = input?.from.type === 'live'
-  const range = input === null ? null : histogramRangeOf(input)
+  const range = input === null ? null : toHistogramRange(input)
   // Load the histogram only after the first rows arrive, because its ListOffsets requests would delay the rows. A
-  // search is the exception: it needs the histogram at once to show its progress.
+  // search is the exception: it needs the histogram immediately to show its progress.
   const isSearch = input !== null && (input.filters.length > 0 || input.predicate !== '')
   const isStarting = scan.state === 'idle' || (scan.state === 'running' && scan.model.rows.length === 0)
   const { data, refetch } = useQuery({
@@ -247,7 +247,7 @@ function useHistogram(
     ],
     queryFn: ({ signal }) => {
       if (range === null) return null
-      return client.messages.histogram({ ...range, bucketCount: BUCKET_COUNT }, { signal })
+      return client.messages.histogram({ ...range, bucketCount: HISTOGRAM_BUCKET_COUNT }, { signal })
     },
     enabled: range !== null && !isLive && (isSearch || !isStarting),
     staleTime: HISTOGRAM_TTL_MS,
@@ -270,6 +270,6 @@ function hasNewerRecords({ model }: Scan, { recordCount, toMs }: Histogram): boo
   )
 }
 
-function histogramRangeOf({ connectionId, topic, from, to, partitions, isolation }: ScanInput) {
+function toHistogramRange({ connectionId, topic, from, to, partitions, isolation }: ScanInput) {
   return { connectionId, topic, from, to, partitions, isolation }
 }

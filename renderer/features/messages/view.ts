@@ -12,11 +12,11 @@ export const MAX_CONDITIONS = 32
 export const MessagesView = z.object({
   conditions: z.array(Condition).max(MAX_CONDITIONS).readonly(),
   isCaseSensitive: z.boolean(),
-  /** A JavaScript condition; empty for none. */
+  /** A JavaScript predicate, or an empty string if there is none. */
   predicate: z.string().max(20_000),
   range: Range,
   /**
-   * How much a search reads. With `newest`, it reads only the first `NEWEST_RECORDS` records in the selected sort
+   * How much a search reads. With `newest`, it reads only the first `SEARCH_READ_LIMIT` records in the selected sort
    * order. With `all`, it reads the whole range.
    */
   scope: z.enum(['newest', 'all']),
@@ -26,8 +26,8 @@ export const MessagesView = z.object({
   partitions: z.string().max(10_000),
   hasUncommitted: z.boolean(),
   /**
-   * The partitioner that the producers use. It lets a search for a key read only that key's partition. With `any`, the
-   * search reads all partitions.
+   * The partitioner that the producers use. If the partitioner is known, a search for a key reads only the partition of
+   * that key. With `any`, the search reads all partitions.
    */
   keyPartitioner: z.enum(['auto', 'murmur2', 'crc32', 'any']),
 })

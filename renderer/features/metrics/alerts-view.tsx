@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
-import { metricDefinitionOf } from '#contract/metric-catalog'
+import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { Alert, AlertListing, AlertRule, RuleState } from '#contract/metrics'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -8,7 +8,7 @@ import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { PageScroll } from '../../ui/page.tsx'
-import { type ChartContext, formatMoment } from './chart-context.ts'
+import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
 import { formatValue } from './metric-value.ts'
 import { WebhookDialog } from './webhook-dialog.tsx'
 
@@ -25,7 +25,7 @@ const SILENCE_OPTIONS = [
   [86_400_000, 'Silence for 24 hours'],
 ] as const
 
-/** Lists the alert rules, and the history of alerts that they fired. */
+/** Lists the alert rules and the history of fired alerts. */
 export function AlertsView({
   listing,
   chartContext,
@@ -113,8 +113,8 @@ function RuleRow({
   readonly rule: AlertListing['rules'][number]
   readonly chartContext: ChartContext
 }) {
-  const { title = '', unit = 'count' } = metricDefinitionOf(rule.metric) ?? {}
-  const save = (change: Partial<AlertRule>) =>
+  const { title = '', unit = 'count' } = resolveMetricDefinition(rule.metric) ?? {}
+  const updateRule = (change: Partial<AlertRule>) =>
     chartContext.runAction(({ client, connectionId }) =>
       client.metrics.saveRule({ connectionId, rule: { ...rule, ...change } }),
     )
@@ -126,7 +126,7 @@ function RuleRow({
         <div className="row">
           <StateDot {...STATE_DOTS[rule.state]} />
           {isSilenced && (
-            <Badge>Silenced until {formatMoment(rule.silencedUntilMs, chartContext.timeZone)}</Badge>
+            <Badge>Silenced until {formatTimeOrDateTime(rule.silencedUntilMs, chartContext.timeZone)}</Badge>
           )}
         </div>
       </td>
@@ -143,16 +143,22 @@ function RuleRow({
           entries={[
             { id: 'edit', label: 'Edit…', onSelect: () => chartContext.editRule(rule) },
             ...(isSilenced
-              ? [{ id: 'resume', label: 'End the silence', onSelect: () => save({ silencedUntilMs: 0 }) }]
-              : SILENCE_OPTIONS.map(([ms, label]) => ({
+              ? [
+                  {
+                    id: 'resume',
+                    label: 'End the silence',
+                    onSelect: () => updateRule({ silencedUntilMs: 0 }),
+                  },
+                ]
+              : SILENCE_OPTIONS.map(([durationMs, label]) => ({
                   id: label,
                   label,
-                  onSelect: () => save({ silencedUntilMs: nowMs() + ms }),
+                  onSelect: () => updateRule({ silencedUntilMs: nowMs() + durationMs }),
                 }))),
             {
               id: 'enable',
               label: rule.isEnabled ? 'Turn off' : 'Turn on',
-              onSelect: () => save({ isEnabled: !rule.isEnabled }),
+              onSelect: () => updateRule({ isEnabled: !rule.isEnabled }),
             },
             'divider',
             {
@@ -178,7 +184,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
   return (
     <tr>
       <th scope="row">{alert.name}</th>
-      <td>{formatMoment(startedAtMs, chartContext.timeZone)}</td>
+      <td>{formatTimeOrDateTime(startedAtMs, chartContext.timeZone)}</td>
       <td>
         {endedAtMs === null ? (
           <StateDot {...STATE_DOTS.firing} />
@@ -187,7 +193,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
         )}
       </td>
       <td>
-        {formatValue(alert.value, metricDefinitionOf(alert.metric)?.unit ?? 'count')}
+        {formatValue(alert.value, resolveMetricDefinition(alert.metric)?.unit ?? 'count')}
         {subject !== '' && `, ${subject}`}
       </td>
       <td>{SEVERITY_LABELS[alert.severity]}</td>

@@ -10,7 +10,8 @@ export interface ChartContext {
   /** The charts reload whenever this value changes. */
   readonly refreshedAtMs: number
   /**
-   * The time shift to the period that the charts overlay for comparison, or 0 if comparison is off.
+   * The charts can overlay an earlier period for comparison. This is how much earlier that period is, or 0 if
+   * comparison is off.
    */
   readonly compareMs: number
   readonly timeZone: TimeZone
@@ -19,7 +20,7 @@ export interface ChartContext {
   readonly events: readonly MetricEvent[]
   /** Shows a fixed time range. Pass null to follow the latest samples again. */
   readonly zoom: (range: TimeRange | null) => void
-  readonly compare: (earlierMs: number) => void
+  readonly compare: (shiftMs: number) => void
   readonly editRule: (rule: Partial<AlertRule>) => void
   readonly editEndpoints: () => void
   readonly runAction: RunAction
@@ -31,7 +32,7 @@ export function timeAxisPercent(timeMs: number, { fromMs, toMs }: TimeRange): nu
 }
 
 /** Formats a time with seconds. Includes the date if the time is more than 12 hours from the current time. */
-export function formatMoment(timeMs: number, zone: TimeZone): string {
+export function formatTimeOrDateTime(timeMs: number, zone: TimeZone): string {
   return (Math.abs(nowMs() - timeMs) > 12 * 3_600_000 ? formatDateTime : formatTimeOfDay)(
     timeMs,
     zone,

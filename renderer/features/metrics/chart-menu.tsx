@@ -7,8 +7,8 @@ import { saveFile } from '../../lib/save-file.ts'
 import { TimeSeriesTable } from '../../ui/charts/time-series-table.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import type { ChartContext } from './chart-context.ts'
-import { renderChartPng } from './chart-picture.ts'
-import { type Chart, titleOf } from './dashboards.ts'
+import { renderChartPng } from './chart-png.ts'
+import { type Chart, formatChartTitle } from './dashboards.ts'
 import { chartToCsv } from './exports.ts'
 import { formatValue } from './metric-value.ts'
 import type { ChartData } from './use-chart-data.ts'
@@ -26,13 +26,13 @@ interface ChartMenuProps {
 export function ChartMenu({ chart, chartContext, data, rule, plotRef }: ChartMenuProps) {
   const [isTableOpen, setIsTableOpen] = useState(false)
   const { definition, item } = chart
-  const title = titleOf(chart)
+  const title = formatChartTitle(chart)
   const fileName = title.toLowerCase().replace(/\W+/g, '-')
   const isPinned =
     chartContext.status?.pins.some((pin) => pin.chart === chart.id && pin.item === item) ?? false
   const disabledReason = data === undefined ? 'The chart has no samples.' : null
   const allData = data && { timesMs: data.timesMs, series: [...data.series, ...data.otherSeries] }
-  const entries: MenuEntry[] = [
+  const menuEntries: MenuEntry[] = [
     {
       id: 'pin',
       label: isPinned ? 'Unpin' : 'Pin',
@@ -88,7 +88,7 @@ export function ChartMenu({ chart, chartContext, data, rule, plotRef }: ChartMen
   ]
   return (
     <>
-      <MenuButton entries={entries}>
+      <MenuButton entries={menuEntries}>
         <button type="button" className="metric-title">
           {title}
           <ChevronDown size={12} />

@@ -1,10 +1,10 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
 import type { AlertRule } from '#contract/metrics'
-import { maximumOf } from '../../ui/charts/axis.ts'
+import { findMaxValue } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
 import type { ChartContext } from './chart-context.ts'
 import type { Chart } from './dashboards.ts'
-import { axisTop, formatValue } from './metric-value.ts'
+import { computeAxisMax, formatValue } from './metric-value.ts'
 import type { ChartData } from './use-chart-data.ts'
 
 interface ChartPlotProps {
@@ -21,14 +21,14 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
     definition: { unit, combine },
   } = chart
   const { timeZone } = chartContext
-  // When the time range advances, draw the previous range until the new data arrives. This way, the plot renders once
+  // When the time range advances, keep the previous range until the new data arrives. This way, the plot renders once
   // instead of twice.
   const hasSameSpan =
     chartContext.range.toMs - chartContext.range.fromMs === data.range.toMs - data.range.fromMs
   const range = hasSameSpan ? data.range : chartContext.range
-  const axisMax = axisTop(
+  const axisMax = computeAxisMax(
     Math.max(
-      maximumOf([...data.series, ...data.otherSeries]),
+      findMaxValue([...data.series, ...data.otherSeries]),
       unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0,
     ),
     unit,
@@ -46,7 +46,7 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
         colors={series.map(({ color }) => color)}
         gapMs={Number.POSITIVE_INFINITY}
         stackedAxis={{
-          bottom: minimum < 0 ? -axisTop(-minimum, unit) : 0,
+          bottom: minimum < 0 ? -computeAxisMax(-minimum, unit) : 0,
           top: axisMax,
           format: (value) => (value === 0 ? '0' : formatValue(value, unit)),
           isFilled: isProblem === true,
@@ -60,7 +60,7 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
     <div className="metric-plot" aria-hidden="true">
       {deferredPlot}
       {rule !== undefined && rule.threshold > 0 && rule.threshold <= axisMax && (
-        <Threshold {...{ chart, chartContext, rule, axisMax }} />
+        <ThresholdLine {...{ chart, chartContext, rule, axisMax }} />
       )}
     </div>
   )
@@ -90,7 +90,7 @@ function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
  * The threshold line of an alert rule. Dragging its label opens the rule editor with the new threshold. Keyboard users
  * can edit the rule from the chart's menu.
  */
-function Threshold({
+function ThresholdLine({
   chart,
   chartContext,
   rule,

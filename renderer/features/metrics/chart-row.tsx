@@ -8,8 +8,8 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { type ChartContext, timeAxisPercent } from './chart-context.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
-import { type Chart, titleOf } from './dashboards.ts'
-import { formatValue, valueParts } from './metric-value.ts'
+import { type Chart, formatChartTitle } from './dashboards.ts'
+import { formatValue, formatValueParts } from './metric-value.ts'
 import { type ChartData, useChartData } from './use-chart-data.ts'
 
 interface ChartRowProps {
@@ -35,7 +35,7 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
   const currentValue = data?.currentValues[0] ?? null
   const secondQueryValue = chart.queries.length === 2 ? (data?.currentValues[1] ?? null) : null
   const isLoading = data === undefined && error === null
-  const [number, unit] = currentValue === null ? ['–', ''] : valueParts(currentValue, definition.unit)
+  const [number, unit] = currentValue === null ? ['–', ''] : formatValueParts(currentValue, definition.unit)
   const hasSeries = data !== undefined && data.series.length > 0
   const valueLabel =
     firstQuery?.label ??
@@ -43,7 +43,11 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
       ? AGGREGATE_LABELS[definition.combine]
       : '')
   return (
-    <section className="metric-row" aria-label={titleOf(chart)} aria-busy={isLoading || isPlaceholderData}>
+    <section
+      className="metric-row"
+      aria-label={formatChartTitle(chart)}
+      aria-busy={isLoading || isPlaceholderData}
+    >
       <div className="metric-about">
         <ChartMenu {...{ chart, chartContext, rule, plotRef }} data={hasSeries ? data : undefined} />
         <div className="metric-now">
@@ -104,20 +108,20 @@ function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowP
   )
 }
 
-/** The legend. While the crosshair is visible, the legend follows it and shows the values of the nearest sample. */
+/** The legend. While the crosshair is visible, the legend moves with it and shows the values of the nearest sample. */
 function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
-  const index = useSyncExternalStore(crosshair.subscribe, () => {
+  const sampleIndex = useSyncExternalStore(crosshair.subscribe, () => {
     const crosshairMs = crosshair.get()
     return crosshairMs === null ? -1 : nearestIndex(data.timesMs, crosshairMs)
   })
-  const atMs = data.timesMs[index] ?? null
-  const valueText = (value: number | null = null) =>
+  const atMs = data.timesMs[sampleIndex] ?? null
+  const formatSample = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
   const primarySeries = data.series.filter(({ isDashed }) => !isDashed)
   // The legend has room for only four topic or group names with values, so show the four series with the highest
   // values.
   const topSeries = primarySeries
-    .toSorted((a, b) => (b.values[index] ?? -1) - (a.values[index] ?? -1))
+    .toSorted((a, b) => (b.values[sampleIndex] ?? -1) - (a.values[sampleIndex] ?? -1))
     .slice(0, 4)
   const legendSeries =
     atMs !== null && chart.queries[0]?.by === 'item'
@@ -142,10 +146,10 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
               <span className="truncate">{name}</span>
             </>
           )}
-          {atMs !== null && <b>{valueText(values[index])}</b>}
+          {atMs !== null && <b>{formatSample(values[sampleIndex])}</b>}
           {atMs !== null &&
             chartContext.compareMs !== 0 &&
-            `vs ${valueText(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
+            `vs ${formatSample(data.series.find((line) => line.name === `${name}, compared`)?.values[sampleIndex])}`}
         </span>
       ))}
       {atMs === null && data.otherCount > 0 && (

@@ -12,8 +12,8 @@ import { TimeHeader } from './time-header.tsx'
 const MIN_DRAG_FRACTION = 0.01
 
 /**
- * A stack of charts that share a time axis and a crosshair. Dragging zooms in. Dragging with Alt overlays the same
- * metrics, shifted in time by the dragged distance.
+ * A stack of charts that share a time axis and a crosshair. Dragging zooms in. Dragging while the Alt key is pressed
+ * overlays the same metrics, shifted in time by the dragged distance.
  */
 export function ChartStack({
   name,
@@ -70,14 +70,14 @@ export function ChartStack({
               style={{ left: `${timeAxisPercent(timeMs, range)}%` }}
             />
           ))}
-          <Cursor {...{ crosshair, dragStart, range }} />
+          <Crosshair {...{ crosshair, dragStart, range }} />
         </div>
       </div>
     </div>
   )
 }
 
-function Cursor({
+function Crosshair({
   crosshair,
   dragStart,
   range,
@@ -89,14 +89,14 @@ function Cursor({
   const atMs = useStore(crosshair)
   const startMs = useStore(dragStart)
   if (atMs === null) return null
-  const cursorPercent = timeAxisPercent(atMs, range)
+  const crosshairPercent = timeAxisPercent(atMs, range)
   const dragStartPercent = timeAxisPercent(startMs ?? atMs, range)
   return (
     <div
       className="metric-cursor"
       style={{
-        transform: `translateX(${Math.min(cursorPercent, dragStartPercent)}cqw)`,
-        width: `${Math.abs(cursorPercent - dragStartPercent)}%`,
+        transform: `translateX(${Math.min(crosshairPercent, dragStartPercent)}cqw)`,
+        width: `${Math.abs(crosshairPercent - dragStartPercent)}%`,
       }}
     />
   )

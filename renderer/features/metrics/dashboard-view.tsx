@@ -7,7 +7,7 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { type ChartContext, nodeLabel } from './chart-context.ts'
 import { ChartStack } from './chart-stack.tsx'
-import { type Dashboard, pinnedChart, withItem } from './dashboards.ts'
+import { type Dashboard, resolvePinnedChart, withItem } from './dashboards.ts'
 import { LoadingLines } from './loading-lines.tsx'
 import { useSeriesNames } from './queries.ts'
 
@@ -57,13 +57,13 @@ export function DashboardView({
 }
 
 export function PinnedView({ chartContext }: { readonly chartContext: ChartContext }) {
-  const charts = chartContext.status?.pins.flatMap((pin) => pinnedChart(pin) ?? [])
+  const charts = chartContext.status?.pins.flatMap((pin) => resolvePinnedChart(pin) ?? [])
   if (charts === undefined) return <LoadingLines />
   if (charts.length === 0)
     return (
       <EmptyState title="No pinned charts">
-        Click the title of any chart, and then choose Pin. You can also pin any numeric attribute in All
-        MBeans.
+        Click the title of any chart, and then choose “Pin”. You can also open “All MBeans” and pin any
+        numeric attribute.
       </EmptyState>
     )
   return <ChartStack name="pinned" charts={charts} chartContext={chartContext} />
@@ -78,10 +78,10 @@ function ItemFilter({
   readonly item: string
   readonly onChange: (item: string) => void
 }) {
-  const names = [...new Set([...useSeriesNames(filter.metric, 'item'), item])].filter(Boolean)
+  const itemNames = [...new Set([...useSeriesNames(filter.metric, 'item'), item])].filter(Boolean)
   const options = [
     ...(filter.allOptionLabel === undefined ? [] : [{ value: ALL_OPTION, label: filter.allOptionLabel }]),
-    ...names.map((name) => ({ value: name, label: name })),
+    ...itemNames.map((name) => ({ value: name, label: name })),
   ]
   return (
     <SelectField
@@ -102,7 +102,7 @@ function NodeFilter({
   readonly nodes: readonly string[]
   readonly onChange: (nodes: string[]) => void
 }) {
-  const names = [
+  const nodeNames = [
     ...new Set([...useSeriesNames('leaders', 'node'), ...useSeriesNames('requests', 'node'), ...nodes]),
   ]
   return (
@@ -110,12 +110,12 @@ function NodeFilter({
       entries={[
         { id: ALL_OPTION, label: 'All nodes', isChecked: nodes.length === 0, onSelect: () => onChange([]) },
         { caption: 'Select two nodes to compare them' },
-        ...names.map((name) => ({
+        ...nodeNames.map((name) => ({
           id: name,
           label: nodeLabel(name),
           isChecked: nodes.includes(name),
           onSelect: () =>
-            onChange(names.filter((nodeName) => nodes.includes(nodeName) !== (nodeName === name))),
+            onChange(nodeNames.filter((nodeName) => nodes.includes(nodeName) !== (nodeName === name))),
         })),
       ]}
     >

@@ -1,5 +1,10 @@
 /** Defines the built-in metric dashboards and their charts. */
-import { METRICS, type MetricDefinition, type MetricId, metricDefinitionOf } from '#contract/metric-catalog'
+import {
+  METRICS,
+  type MetricDefinition,
+  type MetricId,
+  resolveMetricDefinition,
+} from '#contract/metric-catalog'
 import type { MetricQuery, PinnedChart } from '#contract/metrics'
 
 export interface Chart {
@@ -8,12 +13,12 @@ export interface Chart {
   readonly title: string
   /** Describes what the chart shows and which values are healthy. */
   readonly text: string
-  /** The metric of the first query. All queries of a chart have the same unit. */
+  /** The definition of the first query's metric. All queries of a chart have the same unit. */
   readonly definition: MetricDefinition
   readonly queries: readonly (MetricQuery & { readonly label?: string })[]
   /** True if every value above zero is a problem. */
   readonly isProblem?: boolean
-  /** The selected topic, group or API. An empty string selects all. */
+  /** The selected topic, group or API. An empty string selects all of them. */
   readonly item: string
 }
 
@@ -68,18 +73,18 @@ function multiMetricChart(
  * Returns `Topic`, `Group` or `API` for a metric that has one series per topic, group or API. Otherwise returns
  * undefined.
  */
-export function itemLabelOf({ source, prometheus }: MetricDefinition): string | undefined {
+export function getItemTypeLabel({ source, prometheus }: MetricDefinition): string | undefined {
   const labels: Readonly<Record<string, string>> = { topic: 'Topic', consumergroup: 'Group', request: 'API' }
   return labels[source?.itemKey ?? prometheus?.itemKey ?? '']
 }
 
 /** Limits a chart to one topic, group or API. Returns the chart unchanged if its metric has no such breakdown. */
 export function withItem(base: Chart, item: string): Chart {
-  if (item === '' || itemLabelOf(base.definition) === undefined) return base
+  if (item === '' || getItemTypeLabel(base.definition) === undefined) return base
   return { ...base, item, queries: base.queries.map((query) => ({ ...query, item })) }
 }
 
-export function titleOf({ title, item }: Chart): string {
+export function formatChartTitle({ title, item }: Chart): string {
   return item === '' ? title : `${title}: ${item}`
 }
 
@@ -104,7 +109,7 @@ const replicaLag = chart('replica_lag', 'node', 'How far a follower is behind it
 const groupLag = chart(
   'group_lag',
   'item',
-  'Records that groups have not read. Healthy while it does not grow.',
+  'Records that groups have not consumed. Healthy if the lag does not grow.',
 )
 
 export const DASHBOARDS: readonly Dashboard[] = [
@@ -132,8 +137,8 @@ export const DASHBOARDS: readonly Dashboard[] = [
     label: 'Brokers',
     hasNodeFilter: true,
     charts: [
-      chart('bytes_in', 'node', 'Traffic from producers. Healthy if all brokers have a similar share.'),
-      chart('bytes_out', 'node', 'Traffic to consumers. Healthy if all brokers have a similar share.'),
+      chart('bytes_in', 'node', 'Traffic from producers. Healthy if it is similar on all brokers.'),
+      chart('bytes_out', 'node', 'Traffic to consumers. Healthy if it is similar on all brokers.'),
       chart('leaders', 'node', 'Partitions that each broker leads. Healthy if the numbers are similar.'),
       chart('replicas', 'node', 'Partitions that each broker stores. Healthy if the numbers are similar.'),
       chart('broker_size', 'node', 'Size of all replicas per broker. Healthy if retention limits growth.'),
@@ -151,9 +156,13 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart(
         'topic_bytes_in',
         'item',
-        'Compressed batches from producers. Healthy if it follows the record rate.',
+        'Compressed bytes from producers. Healthy if proportional to the record rate.',
       ),
-      chart('topic_bytes_out', 'item', 'Batches sent to consumers. Healthy near bytes in × consumer groups.'),
+      chart(
+        'topic_bytes_out',
+        'item',
+        'Bytes sent to consumers. Healthy near “Bytes in” × the number of groups.',
+      ),
       chart('topic_size', 'item', 'Size of all replicas on disk. Healthy if retention limits growth.'),
       chart('partitions', 'none', 'Partitions of all topics. Healthy without unexpected growth.'),
     ],
@@ -164,8 +173,12 @@ export const DASHBOARDS: readonly Dashboard[] = [
     filter: { label: 'Group', metric: 'group_lag', allOptionLabel: 'All groups' },
     charts: [
       groupLag,
-      chart('group_records_out', 'item', 'Rate of committed offset growth. Healthy if it matches producers.'),
-      chart('group_members', 'item', 'A member change causes a rebalance. Healthy while steady.'),
+      chart(
+        'group_records_out',
+        'item',
+        'Growth of the committed offsets. Healthy if it matches the produce rate.',
+      ),
+      chart('group_members', 'item', 'Each membership change causes a rebalance. Healthy while steady.'),
       chart(
         'group_states',
         'item',
@@ -180,7 +193,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
     hasNodeFilter: true,
     filter: { label: 'API', metric: 'requests', initialItem: 'Produce' },
     charts: [
-      chart('requests', 'node', 'Requests that each node has served. Healthy if it follows the traffic.'),
+      chart('requests', 'node', 'Request rate of each node. Healthy if it changes with the traffic.'),
       multiMetricChart(
         'Request time',
         [
@@ -225,9 +238,17 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'Replicas that leave or join the ISR. Healthy at 0, except during a restart.',
       ),
       replicaLag,
-      chart('replication_bytes_in', 'node', 'Bytes that followers fetch. Healthy if it follows “Bytes in”.'),
+      chart(
+        'replication_bytes_in',
+        'node',
+        'Bytes that followers fetch. Healthy if proportional to “Bytes in”.',
+      ),
       chart('leader_skew', 'none', 'Excess leaders on the broker that has the most. Healthy below 10 %.'),
-      chart('misplaced_leaders', 'none', 'The count rises when a broker restarts. Healthy at 0.'),
+      chart(
+        'misplaced_leaders',
+        'none',
+        'Partitions with a non-preferred leader. Healthy at 0; rises after a restart.',
+      ),
     ],
   },
   {
@@ -250,14 +271,17 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'node',
         'How long a change waits for the controller. Healthy below 100 ms.',
       ),
-      chart('metadata_lag', 'node', 'Delay of the last metadata change on a broker. Healthy below 1 s.'),
+      chart('metadata_lag', 'node', 'Time until a broker applies a metadata change. Healthy below 1 s.'),
     ],
   },
   {
     id: 'transactions',
     label: 'Transactions',
     charts: [
-      withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it follows the traffic.'), 'EndTxn'),
+      withItem(
+        chart('requests', 'none', 'Rate of commits and aborts. Healthy if it changes with the traffic.'),
+        'EndTxn',
+      ),
       withItem(requestTime, 'EndTxn'),
       problemChart(
         'late_transactions',
@@ -268,8 +292,12 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'node',
         'Time to verify a transaction with its coordinator. Healthy while steady.',
       ),
-      problemChart('verification_failures', 'Batches that the coordinator did not confirm. Healthy at 0.'),
-      chart('producer_ids', 'node', 'Producers that the partitions track. Healthy while it does not grow.'),
+      problemChart('verification_failures', 'Batches that failed transaction verification. Healthy at 0.'),
+      chart(
+        'producer_ids',
+        'node',
+        'Producer IDs that the partitions track. Healthy if the count does not grow.',
+      ),
     ],
   },
   {
@@ -292,10 +320,10 @@ export const DASHBOARDS: readonly Dashboard[] = [
 ]
 
 /** Returns the definition of a pinned chart, or null if the chart id does not exist in this version of Loupe. */
-export function pinnedChart({ chart: id, item }: PinnedChart): Chart | null {
+export function resolvePinnedChart({ chart: id, item }: PinnedChart): Chart | null {
   const builtInChart = DASHBOARDS.flatMap(({ charts }) => charts).find((candidate) => candidate.id === id)
   if (builtInChart !== undefined) return withItem(builtInChart, item)
-  const definition = metricDefinitionOf(id)
+  const definition = resolveMetricDefinition(id)
   return (
     definition && {
       id,

@@ -18,7 +18,7 @@ const EXAMPLE_URLS = {
   jolokia: 'http://broker-1:8778/jolokia',
 } as const
 
-/** Lists the metrics endpoints of the nodes. For a remote cluster, the user can add and remove them. */
+/** Lists the metrics endpoints of the nodes. For a remote cluster, the user can add and remove endpoints. */
 export function EndpointsDialog({
   endpoints,
   onClose,
@@ -76,15 +76,15 @@ export function EndpointsDialog({
           ? 'Each node also serves /metrics for Prometheus on the same port.'
           : 'Add the jmx_exporter or the Jolokia agent of each broker and controller.'}
       </p>
-      {endpoints.map(({ node, url: address, problem }) => (
+      {endpoints.map(({ node, url: endpointUrl, problem }) => (
         <div key={node} className="metric-endpoint">
           <StateDot tone={problem === null ? 'good' : 'bad'} label={nodeLabel(node)} />
           <div>
-            <span className="mono">{address}</span>
+            <span className="mono">{endpointUrl}</span>
             <p className="secondary">{problem}</p>
           </div>
           {isLocal ? (
-            <CopyButton isSmall text={address} what="address" />
+            <CopyButton isSmall text={endpointUrl} what="address" />
           ) : (
             <IconButton
               isSmall

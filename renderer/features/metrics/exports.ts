@@ -2,7 +2,7 @@
 import type { AppClient } from '#contract'
 import type { MetricUnit } from '#contract/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'
-import { DASHBOARDS, titleOf, withItem } from './dashboards.ts'
+import { DASHBOARDS, formatChartTitle, withItem } from './dashboards.ts'
 
 const GRAFANA_UNITS: Readonly<Record<MetricUnit, string>> = {
   count: 'short',
@@ -35,7 +35,7 @@ export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit): s
  * Returns a Grafana dashboard with one row for each of Loupe's dashboards. A chart is omitted if any of its queries has
  * no PromQL equivalent.
  */
-export async function grafanaDashboard(client: AppClient): Promise<string> {
+export async function createGrafanaDashboard(client: AppClient): Promise<string> {
   const panels: object[] = []
   const datasource = { type: 'prometheus', uid: '$datasource' }
   let y = 0
@@ -47,7 +47,7 @@ export async function grafanaDashboard(client: AppClient): Promise<string> {
       if (expressions.includes(null)) continue
       panels.push({
         type: 'timeseries',
-        title: titleOf(chart),
+        title: formatChartTitle(chart),
         description: chart.text,
         datasource,
         gridPos: { x: (panelCount % 3) * 8, y: y + Math.floor(panelCount / 3) * 7, w: 8, h: 7 },

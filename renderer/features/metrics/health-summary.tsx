@@ -1,7 +1,7 @@
 import type { MetricsStatus } from '#contract/metrics'
 import { plural } from '../../lib/format-number.ts'
 import { StateDot, type StateDotProps } from '../../ui/badge.tsx'
-import { type ChartContext, formatMoment } from './chart-context.ts'
+import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
 
 /** Shows a one-line summary of the cluster's health, followed by the two most recent broker events. */
 export function HealthSummary({
@@ -13,7 +13,7 @@ export function HealthSummary({
   const recentBrokerEvents = events
     .filter(({ tone }) => tone !== 'neutral')
     .slice(-2)
-    .map(({ text, timeMs }) => `${text} at ${formatMoment(timeMs, timeZone)}.`)
+    .map(({ text, timeMs }) => `${text} at ${formatTimeOrDateTime(timeMs, timeZone)}.`)
   return (
     <>
       <span className="metric-health">

@@ -24,11 +24,13 @@ export function buildMBeanTree(names: readonly string[]): TreeNode {
   const root: TreeNode = { key: '', label: '', children: new Map(), mbean: null }
   for (const name of names) {
     const colonIndex = name.indexOf(':')
-    const pairs: readonly string[] = name.slice(colonIndex + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
-    const propertyValue = (key: string) => pairs.find((pair) => pair.startsWith(key))?.slice(key.length) ?? ''
+    const properties: readonly string[] =
+      name.slice(colonIndex + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
+    const propertyValue = (key: string) =>
+      properties.find((property) => property.startsWith(key))?.slice(key.length) ?? ''
     // Reversing the properties puts `topic` before `partition`, and `request` before `error`.
-    const remainingProperties = pairs
-      .filter((pair) => !/^(type|name)=/.test(pair))
+    const remainingProperties = properties
+      .filter((property) => !/^(type|name)=/.test(property))
       .reverse()
       .join(', ')
     let node = root
@@ -53,7 +55,7 @@ export function buildMBeanTree(names: readonly string[]): TreeNode {
 }
 
 /** Returns one row for each visible descendant of `parent`, in display order. */
-export function mbeanRows(
+export function getVisibleRows(
   parent: TreeNode,
   isOpen: (node: TreeNode, level: number) => boolean,
   level = 1,
@@ -62,6 +64,6 @@ export function mbeanRows(
     .sort((a, b) => collator.compare(a.label, b.label))
     .flatMap((node) => {
       const row = { node, level, isOpen: node.children.size === 0 ? undefined : isOpen(node, level) }
-      return row.isOpen ? [row, ...mbeanRows(node, isOpen, level + 1)] : [row]
+      return row.isOpen ? [row, ...getVisibleRows(node, isOpen, level + 1)] : [row]
     })
 }

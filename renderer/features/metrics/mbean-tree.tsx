@@ -2,25 +2,29 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
-import { buildMBeanTree, mbeanRows } from './mbean-rows.ts'
+import { buildMBeanTree, getVisibleRows } from './mbean-rows.ts'
 
 const ROW_HEIGHT = 24
 
 export interface MBeanTreeProps {
   readonly names: readonly string[]
   /** If true, all folders are initially expanded. If false, only the MBean domains are expanded. */
-  readonly isExpanded: boolean
+  readonly isExpandedByDefault: boolean
   /** The keys of the folders whose expanded state differs from the default. */
   readonly toggled: string[]
   readonly selected: string | null
   readonly onChange: (change: { readonly toggled: string[]; readonly selected: string | null }) => void
 }
 
-export function MBeanTree({ names, isExpanded, toggled, selected, onChange }: MBeanTreeProps) {
+export function MBeanTree({ names, isExpandedByDefault, toggled, selected, onChange }: MBeanTreeProps) {
   const tree = useMemo(() => buildMBeanTree(names), [names])
   const rows = useMemo(
-    () => mbeanRows(tree, ({ key }, level) => (isExpanded || level === 1) !== toggled.includes(key)),
-    [tree, isExpanded, toggled],
+    () =>
+      getVisibleRows(
+        tree,
+        ({ key }, level) => (isExpandedByDefault || level === 1) !== toggled.includes(key),
+      ),
+    [tree, isExpandedByDefault, toggled],
   )
   const [activeKey, setActiveKey] = useState<string | null>(null)
   const activeIndex = Math.max(

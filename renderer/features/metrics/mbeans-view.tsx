@@ -1,6 +1,6 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { z } from 'zod'
-import { attributeMetricId } from '#contract/metric-catalog'
+import { getAttributeMetricId } from '#contract/metric-catalog'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -12,7 +12,7 @@ import { PageScroll } from '../../ui/page.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { type ChartContext, nodeLabel } from './chart-context.ts'
 import { ChartStack } from './chart-stack.tsx'
-import { pinnedChart } from './dashboards.ts'
+import { resolvePinnedChart } from './dashboards.ts'
 import { LoadingLines } from './loading-lines.tsx'
 import { MBeanTree } from './mbean-tree.tsx'
 import { useMetricsQuery } from './queries.ts'
@@ -64,7 +64,7 @@ function MBeanBrowser({
     ['mbeans', node],
     async ({ client, connectionId }, options) => ({
       ...(await client.metrics.searchMBeans({ connectionId, node, text }, options)),
-      isExpanded: text !== '',
+      isExpandedByDefault: text !== '',
     }),
     { version: text },
   )
@@ -110,7 +110,7 @@ function MBeanBrowser({
           {state.selected === null ? (
             <EmptyState title="Select an MBean">You can chart any numeric attribute.</EmptyState>
           ) : (
-            <Attributes node={node} mbean={state.selected} chartContext={chartContext} />
+            <MBeanAttributes node={node} mbean={state.selected} chartContext={chartContext} />
           )}
         </div>
       )}
@@ -118,7 +118,7 @@ function MBeanBrowser({
   )
 }
 
-function Attributes({
+function MBeanAttributes({
   node,
   mbean,
   chartContext,
@@ -134,8 +134,8 @@ function Attributes({
   )
   const pinnedCharts =
     chartContext.status?.pins
-      .flatMap((pin) => pinnedChart(pin) ?? [])
-      .filter(({ id }) => id.startsWith(attributeMetricId({ mbean, attribute: '' }))) ?? []
+      .flatMap((pin) => resolvePinnedChart(pin) ?? [])
+      .filter(({ id }) => id.startsWith(getAttributeMetricId({ mbean, attribute: '' }))) ?? []
   return (
     <div className="mbean-detail">
       <PageScroll>
@@ -158,7 +158,7 @@ function Attributes({
             </thead>
             <tbody>
               {data.map(({ attribute, text, isNumber }) => {
-                const pin = { chart: attributeMetricId({ mbean, attribute }), item: '' }
+                const pin = { chart: getAttributeMetricId({ mbean, attribute }), item: '' }
                 const isPinned = pinnedCharts.some(({ id }) => id === pin.chart)
                 return (
                   <tr key={attribute}>

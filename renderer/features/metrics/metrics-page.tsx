@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { z } from 'zod'
 import type { AlertRule } from '#contract/metrics'
-import { errorMessage, Failure } from '../../domain/describe-error.tsx'
+import { errorMessage, LoadFailure } from '../../domain/describe-error.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -10,7 +10,7 @@ import { Page } from '../../ui/page.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AlertsView } from './alerts-view.tsx'
-import { type ChartContext, formatMoment, nodeLabel } from './chart-context.ts'
+import { type ChartContext, formatTimeOrDateTime, nodeLabel } from './chart-context.ts'
 import { DashboardView, PinnedView } from './dashboard-view.tsx'
 import { DASHBOARDS } from './dashboards.ts'
 import { EndpointsDialog } from './endpoints-dialog.tsx'
@@ -46,7 +46,7 @@ export function MetricsPage() {
     ({ client, connectionId }, options) => client.metrics.events({ connectionId, ...range }, options),
     { version: range },
   )
-  const [editedRule, editRule] = useState<Partial<AlertRule> | null>(null)
+  const [editedRule, setEditedRule] = useState<Partial<AlertRule> | null>(null)
   const [isEditingEndpoints, setIsEditingEndpoints] = useState(false)
   const action = useAction()
   const chartContext: ChartContext = {
@@ -55,7 +55,7 @@ export function MetricsPage() {
     status,
     rules: alerts?.rules ?? [],
     events,
-    editRule,
+    editRule: setEditedRule,
     editEndpoints: () => setIsEditingEndpoints(true),
     runAction: action.mutate,
   }
@@ -68,7 +68,7 @@ export function MetricsPage() {
   if (status === undefined && error !== null)
     return (
       <Page title="Metrics">
-        <Failure what="Metrics" error={error} onRetry={() => void refetch()} />
+        <LoadFailure what="Metrics" error={error} onRetry={() => void refetch()} />
       </Page>
     )
   return (
@@ -122,7 +122,7 @@ export function MetricsPage() {
       </TabPanel>
       {status?.sampledAtMs && (
         <StatusBarText>
-          <span>Sampled at {formatMoment(status.sampledAtMs, timeZone)}, every 10 s</span>
+          <span>Sampled at {formatTimeOrDateTime(status.sampledAtMs, timeZone)}, every 10 s</span>
           <span>
             Admin API
             {status.endpoints.length > 0 &&
@@ -131,7 +131,7 @@ export function MetricsPage() {
           {dashboard !== undefined && <span>Drag to zoom</span>}
         </StatusBarText>
       )}
-      {editedRule !== null && <RuleDialog initial={editedRule} onClose={() => editRule(null)} />}
+      {editedRule !== null && <RuleDialog initial={editedRule} onClose={() => setEditedRule(null)} />}
       {isEditingEndpoints && (
         <EndpointsDialog endpoints={status?.endpoints ?? []} onClose={() => setIsEditingEndpoints(false)} />
       )}

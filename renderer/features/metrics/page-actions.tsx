@@ -3,9 +3,9 @@ import { formatDuration } from '../../lib/format-duration.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { type ChartContext, formatMoment } from './chart-context.ts'
-import { grafanaDashboard } from './exports.ts'
-import { COMPARISONS, SPANS, type useTimeRange } from './use-time-range.ts'
+import { type ChartContext, formatTimeOrDateTime } from './chart-context.ts'
+import { createGrafanaDashboard } from './exports.ts'
+import { COMPARISON_OPTIONS, TIME_SPAN_OPTIONS, type useTimeRange } from './use-time-range.ts'
 
 /** Header controls of the Metrics page: select the time range, compare it with an earlier period, and export. */
 export function PageActions({
@@ -15,21 +15,21 @@ export function PageActions({
   readonly time: ReturnType<typeof useTimeRange>
   readonly chartContext: ChartContext
 }) {
-  const { range, compareMs: comparisonShiftMs } = time
+  const { range, compareMs } = time
   const isLive = time.fixed === null
-  const comparisons = [[range.toMs - range.fromMs, 'The previous range'] as const, ...COMPARISONS]
+  const comparisons = [[range.toMs - range.fromMs, 'The previous range'] as const, ...COMPARISON_OPTIONS]
   return (
     <>
-      {comparisonShiftMs !== 0 && (
+      {compareMs !== 0 && (
         <Button variant="quiet" title="End the comparison" onClick={() => time.compare(0)}>
-          Dashed: {formatDuration(Math.abs(comparisonShiftMs))} {comparisonShiftMs > 0 ? 'earlier' : 'later'}
+          Dashed: {formatDuration(Math.abs(compareMs))} {compareMs > 0 ? 'earlier' : 'later'}
           <X size={14} />
         </Button>
       )}
       <MenuButton
         position="bottom-end"
         entries={[
-          ...SPANS.map(([spanMs, name]) => ({
+          ...TIME_SPAN_OPTIONS.map(([spanMs, name]) => ({
             id: name,
             label: `Last ${name}`,
             isChecked: isLive && spanMs === time.spanMs,
@@ -37,18 +37,18 @@ export function PageActions({
           })),
           'divider',
           { caption: 'Compare with' },
-          ...comparisons.map(([earlierMs, label]) => ({
+          ...comparisons.map(([shiftMs, label]) => ({
             id: label,
             label,
-            isChecked: earlierMs === comparisonShiftMs,
-            onSelect: () => time.compare(earlierMs === comparisonShiftMs ? 0 : earlierMs),
+            isChecked: shiftMs === compareMs,
+            onSelect: () => time.compare(shiftMs === compareMs ? 0 : shiftMs),
           })),
         ]}
       >
         <Button>
           {isLive
-            ? `Last ${SPANS.find(([spanMs]) => spanMs === time.spanMs)?.[1] ?? formatDuration(time.spanMs)}`
-            : `${formatMoment(range.fromMs, chartContext.timeZone)} to ${formatMoment(range.toMs, chartContext.timeZone)}`}
+            ? `Last ${TIME_SPAN_OPTIONS.find(([spanMs]) => spanMs === time.spanMs)?.[1] ?? formatDuration(time.spanMs)}`
+            : `${formatTimeOrDateTime(range.fromMs, chartContext.timeZone)} to ${formatTimeOrDateTime(range.toMs, chartContext.timeZone)}`}
           <ChevronDown size={14} />
         </Button>
       </MenuButton>
@@ -67,7 +67,7 @@ export function PageActions({
             label: 'Export a Grafana dashboard',
             onSelect: () =>
               chartContext.runAction(async ({ client }) =>
-                saveFile('kafka-dashboard.json', await grafanaDashboard(client)),
+                saveFile('kafka-dashboard.json', await createGrafanaDashboard(client)),
               ),
           },
           {

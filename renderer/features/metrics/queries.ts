@@ -6,7 +6,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 
 /** How often the metrics status is polled to detect new samples. Charts reload only after a new sample. */
-const STATUS_INTERVAL_MS = 2_000
+const STATUS_POLL_INTERVAL_MS = 2_000
 
 interface CallContext {
   readonly client: AppClient
@@ -24,11 +24,11 @@ export function useMetricsQuery<T>(
 ) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const name = JSON.stringify([connectionId, ...key])
+  const serializedKey = JSON.stringify([connectionId, ...key])
   return useQuery<T>({
-    queryKey: ['metrics', key[0], name, options.version],
+    queryKey: ['metrics', key[0], serializedKey, options.version],
     queryFn: ({ signal }) => fetchData({ client, connectionId }, { signal }),
-    placeholderData: (previous, query) => (query?.queryKey[2] === name ? previous : undefined),
+    placeholderData: (previous, query) => (query?.queryKey[2] === serializedKey ? previous : undefined),
     refetchInterval: options.intervalMs ?? false,
     gcTime: METRICS_INTERVAL_MS,
   })
@@ -38,7 +38,7 @@ export function useMetricsStatus() {
   return useMetricsQuery(
     ['status'],
     ({ client, connectionId }, options) => client.metrics.status({ connectionId }, options),
-    { intervalMs: STATUS_INTERVAL_MS },
+    { intervalMs: STATUS_POLL_INTERVAL_MS },
   )
 }
 
@@ -46,7 +46,7 @@ export function useAlerts() {
   return useMetricsQuery(
     ['alerts'],
     ({ client, connectionId }, options) => client.metrics.listAlerts({ connectionId }, options),
-    { intervalMs: STATUS_INTERVAL_MS },
+    { intervalMs: STATUS_POLL_INTERVAL_MS },
   )
 }
 
@@ -61,7 +61,7 @@ export function useSeriesNames(metric: string, by: 'node' | 'item'): readonly st
 }
 
 /** Returns a mutation that runs a user action, and then reloads the status and the alerts. */
-export function useAction(onDone?: () => void) {
+export function useAction(onSuccess?: () => void) {
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
@@ -71,7 +71,7 @@ export function useAction(onDone?: () => void) {
     onSuccess: async () => {
       for (const name of ['status', 'alerts'])
         await queryClient.invalidateQueries({ queryKey: ['metrics', name] })
-      onDone?.()
+      onSuccess?.()
     },
   })
 }

@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import { METRICS, metricDefinitionOf } from '#contract/metric-catalog'
+import { METRICS, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { AlertRule } from '#contract/metrics'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { itemLabelOf } from './dashboards.ts'
+import { getItemTypeLabel } from './dashboards.ts'
 import { useAction } from './queries.ts'
 
 const DURATIONS_MS = [0, 20_000, 60_000, 300_000, 900_000, 3_600_000]
@@ -38,8 +38,8 @@ export function RuleDialog({
   const [isSubmitted, setIsSubmitted] = useState(false)
   const saveMutation = useAction(onClose)
   const updateRule = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
-  const definition = metricDefinitionOf(rule.metric) ?? METRICS.group_lag
-  const itemLabel = itemLabelOf(definition)
+  const definition = resolveMetricDefinition(rule.metric) ?? METRICS.group_lag
+  const itemLabel = getItemTypeLabel(definition)
   const threshold = Number(thresholdText.replace(/\s/g, '') || Number.NaN)
   const submit = () => {
     setIsSubmitted(true)
@@ -56,7 +56,7 @@ export function RuleDialog({
   }
   const metricOptions = [...new Set([...Object.keys(METRICS), rule.metric])].map((value) => ({
     value,
-    label: metricDefinitionOf(value)?.title ?? value,
+    label: resolveMetricDefinition(value)?.title ?? value,
   }))
   return (
     <Dialog
@@ -71,7 +71,7 @@ export function RuleDialog({
       <SelectField
         isSearchable
         label="Metric"
-        help="Loupe checks each node, topic or group separately."
+        help="Loupe evaluates the rule separately for each node, topic or group."
         value={rule.metric}
         options={metricOptions.sort((a, b) => a.label.localeCompare(b.label))}
         onChange={(metric) => updateRule({ metric, item: '' })}

@@ -4,12 +4,12 @@ import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/metrics'
 import { useStore } from '../../lib/create-store.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
-import { type ChartContext, formatMoment, timeAxisPercent } from './chart-context.ts'
+import { type ChartContext, formatTimeOrDateTime, timeAxisPercent } from './chart-context.ts'
 
 /** Estimated width of one character of an event label. Events whose labels would overlap share one label. */
 const CHAR_WIDTH_PX = 6
 const LABEL_MARGIN_PX = 28
-const MAX_LABEL_PX = 180
+const MAX_LABEL_WIDTH_PX = 180
 
 /**
  * The header above the charts, which shows cluster event labels and the time axis. While the axis has the focus, the
@@ -48,7 +48,7 @@ export function TimeHeader({
     actionsByKey[event.key]?.()
   }
   const crosshairText = [
-    formatMoment(atMs, timeZone),
+    formatTimeOrDateTime(atMs, timeZone),
     ...events
       .filter(({ timeMs }) => Math.abs(timeMs - atMs) < spanMs / 200)
       .slice(0, 2)
@@ -104,7 +104,7 @@ const EventLabels = memo(function EventLabels({ chartContext }: { readonly chart
           }}
           title={groupedEvents
             .toSorted((a, b) => a.timeMs - b.timeMs)
-            .map(({ timeMs, text }) => `${formatMoment(timeMs, chartContext.timeZone)} ${text}`)
+            .map(({ timeMs, text }) => `${formatTimeOrDateTime(timeMs, chartContext.timeZone)} ${text}`)
             .join('\n')}
         >
           <span className="truncate">{mainEvent.text}</span>
@@ -125,8 +125,8 @@ interface EventGroup {
 }
 
 /**
- * Positions event labels in order of priority: failures, recoveries, then other events. An event whose label does not
- * fit is added to the nearest label.
+ * Positions event labels in order of priority: failures, recoveries, then other events. If an event's label does not
+ * fit, the event joins the group of the nearest label.
  */
 function groupEvents({ events, range }: ChartContext, widthPx: number): readonly EventGroup[] {
   const groups: EventGroup[] = []
@@ -134,7 +134,7 @@ function groupEvents({ events, range }: ChartContext, widthPx: number): readonly
     events.filter(({ tone }) => tone === priorityTone),
   )) {
     const atPx = (timeAxisPercent(event.timeMs, range) * widthPx) / 100
-    const labelWidthPx = Math.min(MAX_LABEL_PX, event.text.length * CHAR_WIDTH_PX + LABEL_MARGIN_PX)
+    const labelWidthPx = Math.min(MAX_LABEL_WIDTH_PX, event.text.length * CHAR_WIDTH_PX + LABEL_MARGIN_PX)
     const freePosition = [
       { side: 'left', leftPx: atPx - labelWidthPx, rightPx: atPx },
       { side: 'right', leftPx: atPx, rightPx: atPx + labelWidthPx },

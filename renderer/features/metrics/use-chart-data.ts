@@ -47,14 +47,14 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
       const { timesMs, results } = await fetchSeries(0)
       const comparisonResults = compareMs === 0 ? [] : (await fetchSeries(compareMs)).results
       const colorByName = new Map<string, string>()
-      const coloredNames = results.map(({ lines }) =>
+      const coloredSeriesNames = results.map(({ lines }) =>
         lines.slice(0, MAX_COLORED_SERIES).map(({ name }) => name),
       )
       const toChartSeries = (queryResults: typeof results) =>
         queryResults.flatMap(({ lines }, index) =>
           lines
-            .filter(({ name }) => coloredNames[index]?.includes(name))
-            .sort(byName)
+            .filter(({ name }) => coloredSeriesNames[index]?.includes(name))
+            .sort(compareByName)
             .map(({ name: key, values }): ChartSeries => {
               const { by, label } = chart.queries[index] ?? {}
               const name = label ?? (by === 'node' ? nodeLabel(key) : key || chart.title)
@@ -97,7 +97,7 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
   )
 }
 
-function byName(left: Series, right: Series): number {
+function compareByName(left: Series, right: Series): number {
   return left.name.localeCompare(right.name, 'en', { numeric: true })
 }
 

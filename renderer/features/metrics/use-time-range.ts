@@ -4,23 +4,23 @@ import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 
-const MINUTE = 60_000
-const HOUR = 60 * MINUTE
-const DAY = 24 * HOUR
+const MINUTE_MS = 60_000
+const HOUR_MS = 60 * MINUTE_MS
+const DAY_MS = 24 * HOUR_MS
 
-export const SPANS = [
-  [5 * MINUTE, '5 minutes'],
-  [30 * MINUTE, '30 minutes'],
-  [3 * HOUR, '3 hours'],
-  [DAY, '24 hours'],
-  [7 * DAY, '7 days'],
-  [30 * DAY, '30 days'],
-  [90 * DAY, '90 days'],
+export const TIME_SPAN_OPTIONS = [
+  [5 * MINUTE_MS, '5 minutes'],
+  [30 * MINUTE_MS, '30 minutes'],
+  [3 * HOUR_MS, '3 hours'],
+  [DAY_MS, '24 hours'],
+  [7 * DAY_MS, '7 days'],
+  [30 * DAY_MS, '30 days'],
+  [90 * DAY_MS, '90 days'],
 ] as const
-export const COMPARISONS = [
-  [HOUR, 'One hour earlier'],
-  [DAY, 'One day earlier'],
-  [7 * DAY, 'One week earlier'],
+export const COMPARISON_OPTIONS = [
+  [HOUR_MS, 'One hour earlier'],
+  [DAY_MS, 'One day earlier'],
+  [7 * DAY_MS, 'One week earlier'],
 ] as const
 
 const RangeState = z.object({
@@ -36,14 +36,14 @@ const RangeState = z.object({
 export function useTimeRange(sampledAtMs: number | null) {
   const [rangeState, setRangeState] = usePageState<z.infer<typeof RangeState>>(
     'range',
-    { spanMs: 5 * MINUTE, fixed: null, compareMs: 0 },
+    { spanMs: 5 * MINUTE_MS, fixed: null, compareMs: 0 },
     (storedValue) => RangeState.safeParse(storedValue).data ?? null,
   )
   const [openedAtMs] = useState(nowMs)
   const { spanMs, fixed } = rangeState
   const latestMs = sampledAtMs ?? openedAtMs
   // Queries that span a day or more are slower, so they run only once per minute.
-  const refreshedAtMs = spanMs >= DAY ? Math.ceil(latestMs / MINUTE) * MINUTE : latestMs
+  const refreshedAtMs = spanMs >= DAY_MS ? Math.ceil(latestMs / MINUTE_MS) * MINUTE_MS : latestMs
   const range = useMemo(
     () => fixed ?? { fromMs: refreshedAtMs - spanMs, toMs: refreshedAtMs },
     [fixed, refreshedAtMs, spanMs],
@@ -59,7 +59,7 @@ export function useTimeRange(sampledAtMs: number | null) {
       setRangeState({
         ...rangeState,
         fixed: next && {
-          fromMs: Math.round(Math.min(next.fromMs, next.toMs - MINUTE)),
+          fromMs: Math.round(Math.min(next.fromMs, next.toMs - MINUTE_MS)),
           toMs: Math.round(next.toMs),
         },
       }),

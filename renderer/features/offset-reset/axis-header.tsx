@@ -4,14 +4,14 @@
  */
 import type { KeyboardEvent, PointerEvent, Ref } from 'react'
 import type { MemberSegment } from '../../domain/member-segments.ts'
-import { MembersBand } from '../../domain/members-band.tsx'
+import { MembershipTimeline } from '../../domain/membership-timeline.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { cx } from '../../lib/cx.ts'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import type { StrategyName } from './draft.ts'
-import { type AxisRange, positionOf, type TimeAxis } from './time-axis.ts'
+import { type AxisRange, type TimeAxis, timeToPx } from './time-axis.ts'
 
 export interface AxisHeaderProps {
   readonly axis: TimeAxis
@@ -27,7 +27,7 @@ export interface AxisHeaderProps {
   readonly onMarkerKeyDown: (event: KeyboardEvent) => void
 }
 
-const RANGES: readonly { readonly value: AxisRange; readonly label: string }[] = [
+const RANGE_OPTIONS: readonly { readonly value: AxisRange; readonly label: string }[] = [
   { value: 'fit', label: 'Fit' },
   { value: '6h', label: '6 h' },
   { value: '24h', label: '24 h' },
@@ -47,14 +47,14 @@ export function AxisHeader(props: AxisHeaderProps) {
       <div className="reset-axis-track" ref={axisRef}>
         {segments.length > 0 && (
           <div className="reset-members">
-            <MembersBand segments={segments} range={axis} />
+            <MembershipTimeline segments={segments} range={axis} />
           </div>
         )}
         <div className="reset-ticks" aria-hidden="true">
           {ticksMs
-            .filter((tickMs) => positionOf(tickMs, axis) < axis.widthPx - END_LABEL_PX)
+            .filter((tickMs) => timeToPx(tickMs, axis) < axis.widthPx - END_LABEL_PX)
             .map((tickMs) => (
-              <span key={tickMs} style={{ left: positionOf(tickMs, axis) }}>
+              <span key={tickMs} style={{ left: timeToPx(tickMs, axis) }}>
                 {format(tickMs)}
               </span>
             ))}
@@ -63,7 +63,7 @@ export function AxisHeader(props: AxisHeaderProps) {
         {markerMs !== null && <Marker {...props} markerMs={markerMs} timeZone={timeZone} />}
       </div>
       <div className="reset-ranges">
-        <Segmented label="Range" value={range} options={RANGES} onChange={onRangeChange} />
+        <Segmented label="Range" value={range} options={RANGE_OPTIONS} onChange={onRangeChange} />
       </div>
     </div>
   )
@@ -81,8 +81,8 @@ function Marker({
   onMarkerPointerDown,
   onMarkerKeyDown,
 }: AxisHeaderProps & { readonly markerMs: number; readonly timeZone: TimeZone }) {
-  const leftPx = positionOf(markerMs, axis)
-  const text = markerText(markerMs, { strategy, axis, timeZone })
+  const leftPx = timeToPx(markerMs, axis)
+  const text = formatMarkerLabel(markerMs, { strategy, axis, timeZone })
   const shiftPx = Math.min(0, axis.widthPx - leftPx - HALF_MARKER_WIDTH_PX)
   return (
     <div className="reset-flag-line" style={{ left: leftPx }}>
@@ -106,8 +106,8 @@ function Marker({
   )
 }
 
-/** Returns the marker's label: the time of day. Adds the date, unless it is the last day of the axis. */
-function markerText(
+/** Returns the marker's label: the time of day. Adds the date, unless the time is on the last day of the axis. */
+function formatMarkerLabel(
   timeMs: number,
   { strategy, axis, timeZone }: Pick<AxisHeaderProps, 'strategy' | 'axis'> & { readonly timeZone: TimeZone },
 ): string {

@@ -2,8 +2,8 @@ import type { GroupHistoryPoint } from '#contract/history'
 import { highestReadRate } from '../../domain/highest-read-rate.ts'
 
 /**
- * Estimates the time until the group has no lag. Uses the group's highest read rate during a backlog, and the
- * producers' average write rate. Returns null if the rates are unknown, or if the group cannot catch up.
+ * Estimates the time until the group has no lag. Uses the highest read rate that the group reached while it had lag,
+ * and the average write rate of the producers. Returns null if the rates are unknown, or if the group cannot catch up.
  */
 export function estimateCatchUpMs(lagRecords: number, points: readonly GroupHistoryPoint[]): number | null {
   const maxReadPerSecond = highestReadRate(points)

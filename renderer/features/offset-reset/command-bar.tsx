@@ -4,7 +4,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 
 export interface CommandBarProps {
-  /** Null if Kafka's tools cannot make the change. */
+  /** Null if no Kafka CLI tool can make the change. */
   readonly command: string | null
   /** The content of the file that the command needs, or null. */
   readonly fileContent: string | null
@@ -17,7 +17,7 @@ export function CommandBar({ command, fileContent }: CommandBarProps) {
   if (command === null)
     return (
       <div className="reset-command muted">
-        kafka-share-groups.sh has no option for this change, but Kafka accepts it.
+        kafka-share-groups.sh has no option for this change, but the broker supports the change.
       </div>
     )
   return (

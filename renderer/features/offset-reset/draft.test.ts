@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { appliedDraft, createDraft, type ResetDraft, resetTimeMs } from './draft.ts'
+import { createDraft, type ResetDraft, resetTimeMs, toAppliedDraft } from './draft.ts'
 
 it('converts a relative time to a fixed timestamp when the reset is applied', () => {
   const draft: ResetDraft = { ...createDraft(0, { source: null, topics: [] }), strategy: 'ago', agoMs: 2_000 }
   expect(resetTimeMs(draft, 70_000)).toBe(68_000)
-  expect(resetTimeMs(appliedDraft(draft, 10_000), 70_000)).toBe(8_000)
+  expect(resetTimeMs(toAppliedDraft(draft, 10_000), 70_000)).toBe(8_000)
 })

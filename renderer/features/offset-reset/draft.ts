@@ -12,7 +12,7 @@ import {
   type TimeZone,
   zoneLabel,
 } from '../../lib/format-time.ts'
-import { type MatchContext, matchStrategy } from './match-strategy.ts'
+import { buildMatchStrategy, type MatchContext } from './match-strategy.ts'
 
 const HOUR_MS = 3_600_000
 const SECOND_MS = 1_000
@@ -40,7 +40,7 @@ export const ResetDraft = z.object({
   snapshotId: z.string().nullable(),
   /** Offsets loaded from a file. They take precedence over `snapshotId`. */
   file: z.object({ name: z.string(), offsets: z.array(PartitionOffset) }).nullable(),
-  /** The group restarts at the first record that matches these conditions. */
+  /** The group resumes consuming at the first record that matches these conditions. */
   match: z.object({
     conditions: z.array(Condition),
     isCaseSensitive: z.boolean(),
@@ -92,7 +92,7 @@ export function createDraft(
 }
 
 /** Returns the reset strategy of a draft, or null if a value that the strategy needs is missing or invalid. */
-export function strategyOf(draft: ResetDraft, context: MatchContext): ResetStrategy | null {
+export function toResetStrategy(draft: ResetDraft, context: MatchContext): ResetStrategy | null {
   switch (draft.strategy) {
     case 'earliest':
     case 'latest':
@@ -111,7 +111,7 @@ export function strategyOf(draft: ResetDraft, context: MatchContext): ResetStrat
       if (draft.file !== null) return { type: 'file', offsets: draft.file.offsets }
       return draft.snapshotId === null ? null : { type: 'snapshot', snapshotId: draft.snapshotId }
     case 'match':
-      return matchStrategy(draft.match, context)
+      return buildMatchStrategy(draft.match, context)
   }
 }
 
@@ -138,7 +138,7 @@ export function resetTimeMs({ strategy, timestampMs, agoMs }: ResetDraft, nowMs:
  * Returns the draft to show after the reset was applied. A relative time ("1 h ago") becomes a fixed timestamp, so that
  * its marker does not move as time passes.
  */
-export function appliedDraft(draft: ResetDraft, appliedAtMs: number): ResetDraft {
+export function toAppliedDraft(draft: ResetDraft, appliedAtMs: number): ResetDraft {
   return draft.strategy === 'ago'
     ? { ...draft, strategy: 'time', timestampMs: appliedAtMs - draft.agoMs }
     : draft
@@ -165,17 +165,20 @@ export function describeReset(draft: ResetDraft, timeZone: TimeZone): string {
     case 'snapshot':
       return file === null ? 'Snapshot' : `File ${file.name}`
     case 'match':
-      return `First record with ${matchText(draft)}`
+      return `First record with ${formatMatchConditions(draft)}`
   }
 }
 
 /** Formats the match conditions, for example `customer = c-1 and total > 100`. */
-function matchText({ match: { conditions, predicate } }: ResetDraft): string {
+function formatMatchConditions({ match: { conditions, predicate } }: ResetDraft): string {
   return [...conditions.map(conditionText), ...(predicate === '' ? [] : [predicate])].join(' and ')
 }
 
-/** Returns a phrase such as `from the log start`. Omits the date if it is today. */
-export function startText(draft: ResetDraft, timeZone: TimeZone, nowMs: number): string {
+/**
+ * Describes where the group will start, for example `from the log start`. Omits the date of a time that falls on the
+ * current day.
+ */
+export function describeStartPosition(draft: ResetDraft, timeZone: TimeZone, nowMs: number): string {
   const description = describeReset(draft, timeZone)
   switch (draft.strategy) {
     case 'earliest':
@@ -193,7 +196,7 @@ export function startText(draft: ResetDraft, timeZone: TimeZone, nowMs: number):
     case 'offset':
       return `from ${description.toLowerCase()}`
     case 'match':
-      return `from the first record with ${matchText(draft)}`
+      return `from the first record with ${formatMatchConditions(draft)}`
     default:
       return `from the ${description.charAt(0).toLowerCase()}${description.slice(1)}`
   }
@@ -207,11 +210,11 @@ export function missingValueText({ strategy }: Pick<ResetDraft, 'strategy'>): st
     case 'offset':
       return 'Enter an offset for all partitions, or type offsets into the New column'
     case 'group':
-      return 'Select the group whose offsets are copied'
+      return 'Select the group to copy the offsets from'
     case 'snapshot':
       return 'Select a snapshot, or open a file with offsets'
     case 'match':
-      return 'Enter a text or a condition. In each partition, the group starts at the first record that matches'
+      return 'Enter search text or a condition. In each partition, the group starts at the first record that matches'
     default:
       return 'Enter a time'
   }

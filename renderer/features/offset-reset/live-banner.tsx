@@ -33,7 +33,7 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
         tone={failedCount === 0 ? 'good' : 'notice'}
         title={
           failedCount === 0
-            ? `Applied at ${time} and read back.`
+            ? `Applied at ${time} and verified.`
             : `Applied at ${time} to ${partitions.length - failedCount} of ${plural(partitions.length, 'partition')}.`
         }
         aside={`Snapshot: before the reset, ${time}`}
@@ -49,7 +49,7 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
       <Banner
         tone="notice"
         title={`Waiting for ${plural(Math.max(membersToWaitFor, members.length), 'member')}:`}
-        aside={hostsText(members)}
+        aside={formatClientHosts(members)}
       >
         the plan is applied when the last member leaves
       </Banner>
@@ -59,9 +59,9 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
       <Banner
         tone="notice"
         title={`${plural(members.length, 'member')} ${members.length === 1 ? 'is' : 'are'} connected:`}
-        aside={hostsText(members)}
+        aside={formatClientHosts(members)}
       >
-        Kafka rejects changes until the group is empty
+        Kafka rejects offset changes until the group is empty
       </Banner>
     )
   return isNewGroup ? (
@@ -102,7 +102,7 @@ function Banner({ tone, title, aside, children }: BannerProps) {
 }
 
 /** Lists the client ids and their hosts, for example `fulfilment-4.17 on 10.4.2.17, 10.4.2.31`. */
-function hostsText(members: ResetPlan['members']): string {
+function formatClientHosts(members: ResetPlan['members']): string {
   return [...Map.groupBy(members, ({ clientId }) => clientId)]
     .map(
       ([clientId, clientMembers]) =>

@@ -2,7 +2,7 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatDate, formatTimeOfDay } from '../../lib/format-time.ts'
-import { positionOf, type TimeAxis } from './time-axis.ts'
+import { type TimeAxis, timeToPx } from './time-axis.ts'
 
 export interface MarkerLabelsProps {
   readonly axis: TimeAxis
@@ -14,19 +14,19 @@ export interface MarkerLabelsProps {
 }
 
 /**
- * Minimum distances in px between the markers of the committed and the new offset. The labels need `MIN_LABELS_PX`. The
- * text with the time between the markers needs `MIN_EFFECT_PX`.
+ * Minimum distances in px between the markers of the committed and the new offset. The marker labels are shown from a
+ * distance of `MIN_PX_FOR_LABELS`, and the duration between the markers from `MIN_PX_FOR_DURATION`.
  */
-const MIN_LABELS_PX = 118
-const MIN_EFFECT_PX = 270
-const MIN_EARLIEST_PX = 110
+const MIN_PX_FOR_LABELS = 118
+const MIN_PX_FOR_DURATION = 270
+const MIN_PX_FOR_EARLIEST_LABEL = 110
 
 /** Labels the markers for the committed and new offsets, directly above the partition timelines. */
 export function MarkerLabels({ axis, earliestMs, commonTimeMs, committedMs, isApplied }: MarkerLabelsProps) {
   const { timeZone } = useSettings().settings
   const newMs = commonTimeMs === null ? null : Math.min(axis.toMs, Math.max(commonTimeMs, earliestMs))
-  const newPx = commonTimeMs === null ? null : positionOf(commonTimeMs, axis)
-  const committedPx = committedMs === null ? null : positionOf(committedMs, axis)
+  const newPx = commonTimeMs === null ? null : timeToPx(commonTimeMs, axis)
+  const committedPx = committedMs === null ? null : timeToPx(committedMs, axis)
   const firstPx = Math.min(newPx ?? axis.widthPx, committedPx ?? axis.widthPx)
   const date = formatDate(earliestMs, timeZone)
   const earliestText =
@@ -35,22 +35,22 @@ export function MarkerLabels({ axis, earliestMs, commonTimeMs, committedMs, isAp
   const hasBothMarkers = newPx !== null && committedPx !== null
   const distancePx = hasBothMarkers ? Math.abs(newPx - committedPx) : 0
   const isSkip = hasBothMarkers && newPx > committedPx
-  const effectText = `${formatDuration(Math.round(Math.abs((newMs ?? 0) - (committedMs ?? 0)) / 1_000) * 1_000)} ${isSkip ? 'skipped' : 'read again'}`
+  const durationText = `${formatDuration(Math.round(Math.abs((newMs ?? 0) - (committedMs ?? 0)) / 1_000) * 1_000)} ${isSkip ? 'skipped' : 'read again'}`
   return (
     <span className="reset-names">
-      {earliestMs < axis.fromMs && firstPx > MIN_EARLIEST_PX && (
+      {earliestMs < axis.fromMs && firstPx > MIN_PX_FOR_EARLIEST_LABEL && (
         <span className="muted">‹ Earliest {earliestText}</span>
       )}
-      {newPx !== null && <span className="lane-flag-line" style={{ left: newPx }} />}
-      {hasBothMarkers && distancePx >= MIN_LABELS_PX && (
+      {newPx !== null && <span className="timeline-flag-line" style={{ left: newPx }} />}
+      {hasBothMarkers && distancePx >= MIN_PX_FOR_LABELS && (
         <span
           className={cx('reset-span', isSkip && 'reset-span--skip')}
           style={{ left: firstPx, width: distancePx }}
         >
           <span>{isSkip ? labels[1] : labels[0]}</span>
           <i />
-          {distancePx >= MIN_EFFECT_PX && effectText}
-          {distancePx >= MIN_EFFECT_PX && <i />}
+          {distancePx >= MIN_PX_FOR_DURATION && durationText}
+          {distancePx >= MIN_PX_FOR_DURATION && <i />}
           <span>{isSkip ? labels[0] : labels[1]}</span>
         </span>
       )}

@@ -6,8 +6,8 @@ import { FilterField } from '../../domain/record-filter/filter-field.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { ResetDraft } from './draft.ts'
-import { matchProblem } from './match-strategy.ts'
-import { cachedRecords } from './use-records.ts'
+import { validateMatchConditions } from './match-strategy.ts'
+import { getCachedRecords } from './use-records.ts'
 import './match-field.css'
 
 const SEARCH_TEXTS = { newest: null, wholeRange: 'The first match in each partition', wholeRangeCost: '' }
@@ -27,10 +27,10 @@ export function MatchField({ draft, onChange }: MatchFieldProps) {
   const { timeZone } = useSettings().settings
   const field = useRef<HTMLDivElement>(null)
   const getSamples = useCallback(
-    () => sampleFields(cachedRecords(queryClient, connectionId)),
+    () => sampleFields(getCachedRecords(queryClient, connectionId)),
     [queryClient, connectionId],
   )
-  const problem = matchProblem(draft.match, { timeZone, nowMs: nowMs() })
+  const problem = validateMatchConditions(draft.match, { timeZone, nowMs: nowMs() })
   return (
     <div ref={field} className="reset-match">
       <FilterField
@@ -44,7 +44,10 @@ export function MatchField({ draft, onChange }: MatchFieldProps) {
           onChange({ ...draft, match, moved: [] })
         }}
         onFocusRows={() =>
-          field.current?.closest('.page')?.querySelector<HTMLElement>('[data-lane][tabindex="0"]')?.focus()
+          field.current
+            ?.closest('.page')
+            ?.querySelector<HTMLElement>('[data-timeline][tabindex="0"]')
+            ?.focus()
         }
       />
       {problem !== null && (

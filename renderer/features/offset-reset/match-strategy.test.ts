@@ -1,18 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { type Condition, parseCondition, textCondition } from '../../domain/record-filter/condition.ts'
-import { matchProblem, matchStrategy } from './match-strategy.ts'
+import { buildMatchStrategy, validateMatchConditions } from './match-strategy.ts'
 
 const context = { timeZone: 'utc', nowMs: Date.UTC(2026, 0, 2, 12) } as const
-const conditionOf = (text: string): Condition => parseCondition(text) ?? textCondition(text)
+const toCondition = (text: string): Condition => parseCondition(text) ?? textCondition(text)
 const createMatch = (texts: readonly string[], predicate = '') => ({
-  conditions: texts.map(conditionOf),
+  conditions: texts.map(toCondition),
   isCaseSensitive: false,
   predicate,
 })
 
-describe('matchStrategy', () => {
-  it('contains one filter per condition, plus the JavaScript predicate', () => {
-    expect(matchStrategy(createMatch(['customer = c-1', 'desk'], 'value.total > 5'), context)).toMatchObject({
+describe('buildMatchStrategy', () => {
+  it('returns a strategy with one filter per condition, plus the JavaScript predicate', () => {
+    expect(
+      buildMatchStrategy(createMatch(['customer = c-1', 'desk'], 'value.total > 5'), context),
+    ).toMatchObject({
       filters: [
         { target: { type: 'field', path: ['customer'] }, operator: 'equals', value: 'c-1' },
         { target: { type: 'any' }, operator: 'contains', value: 'desk' },
@@ -23,19 +25,19 @@ describe('matchStrategy', () => {
   })
 
   it('starts the search at the latest start time that any condition sets', () => {
-    const fromMs = (...texts: string[]) => matchStrategy(createMatch(texts), context)?.fromMs
-    expect(fromMs('time >= 2 h ago')).toBe(Date.UTC(2026, 0, 2, 10))
-    expect(fromMs('time >= 2 h ago', 'time > 1 h ago')).toBe(Date.UTC(2026, 0, 2, 11))
-    expect(fromMs('time <= 2 h ago')).toBeNull()
-    expect(fromMs('time != 2 h ago')).toBeNull()
+    const searchStartMs = (...texts: string[]) => buildMatchStrategy(createMatch(texts), context)?.fromMs
+    expect(searchStartMs('time >= 2 h ago')).toBe(Date.UTC(2026, 0, 2, 10))
+    expect(searchStartMs('time >= 2 h ago', 'time > 1 h ago')).toBe(Date.UTC(2026, 0, 2, 11))
+    expect(searchStartMs('time <= 2 h ago')).toBeNull()
+    expect(searchStartMs('time != 2 h ago')).toBeNull()
   })
 
-  it('is null if there are no conditions or one is invalid, and `matchProblem` explains the invalid condition', () => {
-    expect(matchStrategy(createMatch([]), context)).toBeNull()
-    expect(matchStrategy(createMatch(['time > soonish']), context)).toBeNull()
-    expect(matchProblem(createMatch(['desk', 'time > soonish']), context)).toContain(
+  it('returns null if there are no conditions or a condition is invalid, and `validateMatchConditions` explains the invalid condition', () => {
+    expect(buildMatchStrategy(createMatch([]), context)).toBeNull()
+    expect(buildMatchStrategy(createMatch(['time > soonish']), context)).toBeNull()
+    expect(validateMatchConditions(createMatch(['desk', 'time > soonish']), context)).toContain(
       '“soonish” is not a time',
     )
-    expect(matchProblem(createMatch(['desk']), context)).toBeNull()
+    expect(validateMatchConditions(createMatch(['desk']), context)).toBeNull()
   })
 })

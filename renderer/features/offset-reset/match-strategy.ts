@@ -18,10 +18,10 @@ export interface MatchConditions {
 type MatchStrategy = Extract<ResetStrategy, { type: 'match' }>
 
 /**
- * Builds the 'match' reset strategy from the conditions. Returns null if there is no condition or a condition is
+ * Builds the `match` reset strategy from the conditions. Returns null if there is no condition or a condition is
  * invalid.
  */
-export function matchStrategy(match: MatchConditions, context: MatchContext): MatchStrategy | null {
+export function buildMatchStrategy(match: MatchConditions, context: MatchContext): MatchStrategy | null {
   const { conditions, isCaseSensitive, predicate } = match
   if (conditions.length === 0 && predicate === '') return null
   const filters: RecordFilter[] = []
@@ -34,10 +34,12 @@ export function matchStrategy(match: MatchConditions, context: MatchContext): Ma
 }
 
 /** Returns the reason why the conditions are invalid, or null. */
-export function matchProblem(match: MatchConditions, context: MatchContext): string | null {
+export function validateMatchConditions(match: MatchConditions, context: MatchContext): string | null {
   const { conditions, isCaseSensitive } = match
-  const results = conditions.map((condition) => toRecordFilter(condition, { ...context, isCaseSensitive }))
-  return results.find((result) => typeof result === 'string') ?? null
+  const filtersOrErrors = conditions.map((condition) =>
+    toRecordFilter(condition, { ...context, isCaseSensitive }),
+  )
+  return filtersOrErrors.find((result) => typeof result === 'string') ?? null
 }
 
 /**
@@ -45,11 +47,11 @@ export function matchProblem(match: MatchConditions, context: MatchContext): str
  * starts at this timestamp.
  */
 function earliestMatchMs(filters: readonly RecordFilter[]): number | null {
-  const times = filters
+  const lowerBoundsMs = filters
     .filter(
       ({ target, operator, isNegated }) =>
         target.type === 'time' && !isNegated && ['atLeast', 'greater', 'equals'].includes(operator),
     )
     .map(({ value }) => Number(value))
-  return times.length === 0 ? null : Math.max(0, ...times)
+  return lowerBoundsMs.length === 0 ? null : Math.max(0, ...lowerBoundsMs)
 }

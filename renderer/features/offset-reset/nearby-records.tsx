@@ -1,5 +1,5 @@
 import type { RecordPreview } from '#contract/messages'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { PayloadText } from '../../domain/payload-text.tsx'
 import { Timestamp } from '../../domain/values.tsx'
 import { cx } from '../../lib/cx.ts'
@@ -11,27 +11,27 @@ export interface NearbyRecordsPanelProps {
   /** Null when no partition with an offset is selected. */
   readonly position: Position | null
   /** True when the position is the new offset, false when it is the committed offset. */
-  readonly isNew: boolean
+  readonly isNewOffset: boolean
   /** How many records to show before and after the position. */
   readonly counts: { readonly before: number; readonly after: number }
   readonly isDragging: boolean
 }
 
 /** Lists the records just before and after an offset. A divider shows where the group will resume. */
-export function NearbyRecordsPanel({ position, isNew, counts, isDragging }: NearbyRecordsPanelProps) {
+export function NearbyRecordsPanel({ position, isNewOffset, counts, isDragging }: NearbyRecordsPanelProps) {
   const { data, error, refetch } = useNearbyRecords(position, { ...counts, isEnabled: !isDragging })
   if (position === null) return <section className="reset-nearby" aria-label="Records" />
-  const name = `${partitionKey(position)} around its ${isNew ? 'new' : 'committed'} offset`
+  const title = `${partitionKey(position)} around its ${isNewOffset ? 'new' : 'committed'} offset`
   return (
-    <section className="reset-nearby" aria-label={name}>
-      <h2>{name}</h2>
-      {error !== null && <Failure what="The records" error={error} onRetry={() => void refetch()} />}
+    <section className="reset-nearby" aria-label={title}>
+      <h2>{title}</h2>
+      {error !== null && <LoadFailure what="The records" error={error} onRetry={() => void refetch()} />}
       {data?.before.map((record) => (
         <NearbyRecord key={record.offset} record={record} isBefore />
       ))}
       {data !== undefined && (
         <p className="reset-here">
-          {data.after.length === 0 ? 'Reads from the next record that is written' : 'Reads from here'}
+          {data.after.length === 0 ? 'The group resumes at the next new record' : 'The group resumes here'}
         </p>
       )}
       {data?.after.map((record) => (

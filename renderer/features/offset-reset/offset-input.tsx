@@ -9,19 +9,19 @@ export interface OffsetInputProps {
    * Called with the entered offset. If the user clears the field, it is called with null, and the reset strategy
    * determines the offset again.
    */
-  readonly onCommit: (offset: number | null) => void
+  readonly onApply: (offset: number | null) => void
 }
 
 /** Input field for the new offset of a partition. Pressing Enter applies the offset that the user entered. */
-export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputProps) {
+export function OffsetInput({ label, value, tabIndex, onApply }: OffsetInputProps) {
   const [pendingText, setPendingText] = useState<string | null>(null)
   const displayText = value === null ? '' : formatInteger(value)
-  const commit = () => {
+  const applyText = () => {
     if (pendingText === null) return
     const digits = pendingText.replaceAll(/\D/g, '')
     setPendingText(null)
-    if (digits === '') onCommit(null)
-    else if (Number.isSafeInteger(Number(digits)) && Number(digits) !== value) onCommit(Number(digits))
+    if (digits === '') onApply(null)
+    else if (Number.isSafeInteger(Number(digits)) && Number(digits) !== value) onApply(Number(digits))
   }
   return (
     <input
@@ -34,9 +34,9 @@ export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputPro
       placeholder={pendingText === null ? '–' : ''}
       onFocus={(event) => event.currentTarget.select()}
       onChange={(event) => setPendingText(event.currentTarget.value)}
-      onBlur={commit}
+      onBlur={applyText}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') commit()
+        if (event.key === 'Enter') applyText()
         if (event.key !== 'Escape') return
         event.stopPropagation() // Otherwise Escape would also close the page.
         setPendingText(null)

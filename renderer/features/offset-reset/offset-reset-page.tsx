@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { OffsetResetProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
@@ -10,8 +10,8 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { routes } from '../../navigation/routes.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { FieldProblemContext } from './commit-field.tsx'
-import { appliedDraft, createDraft, ResetDraft, ResetSearch } from './draft.ts'
+import { FieldProblemContext } from './deferred-text-field.tsx'
+import { createDraft, ResetDraft, ResetSearch, toAppliedDraft } from './draft.ts'
 import { LiveBanner } from './live-banner.tsx'
 import { withAppliedResult } from './plan-rows.ts'
 import { PlanView } from './plan-view.tsx'
@@ -28,28 +28,28 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const [draft, setDraft] = useDraft(groupId)
-  const [preview, setPreview] = useState<ResetDraft | null>(null)
-  const visibleDraft = preview ?? draft
-  const [applied] = useAppliedReset()
-  const isApplied = applied !== null
+  const [previewDraft, setPreviewDraft] = useState<ResetDraft | null>(null)
+  const visibleDraft = previewDraft ?? draft
+  const [appliedReset] = useAppliedReset()
+  const isApplied = appliedReset !== null
   const planQuery = useResetPlan(groupId, visibleDraft, !isApplied)
   const [fieldProblem, setFieldProblem] = useState<string | null>(null)
   const reset = useReset({ groupId, draft, query: planQuery, fieldProblem })
   const members = useMembers(groupId) ?? planQuery.plan?.members ?? []
-  // Consumers commit when they stop, so reload the plan after the last member has left.
+  // Consumers commit their offsets when they stop, so reload the plan after the last member has left.
   const { refetch } = planQuery
   const isPlanStale = members.length === 0 && (planQuery.plan?.members.length ?? 0) > 0 && !isApplied
   useEffect(() => {
     if (isPlanStale) refetch()
   }, [isPlanStale, refetch])
   const plannedOffsets = isApplied
-    ? withAppliedResult(applied.planned, applied.result)
+    ? withAppliedResult(appliedReset.planned, appliedReset.result)
     : planQuery.plan?.partitions
-  const leave = () => openPage(routes.group(connectionId, groupId))
+  const leavePage = () => openPage(routes.group(connectionId, groupId))
   const changeDraft = (next: ResetDraft) => {
     // Cancel a reset that is waiting for the group to become empty, because it would apply the previous plan.
     if (reset.membersToWaitFor !== null) reset.stopWaiting()
-    reset.dismiss()
+    reset.dismissProblem()
     setDraft(next)
   }
   return (
@@ -59,10 +59,10 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
       onKeyDown={(event) => {
         // If a drop-down is open, Escape closes only the drop-down.
         const isDropDownOpen = event.target instanceof Element && event.target.ariaExpanded === 'true'
-        if (event.key === 'Escape' && !event.defaultPrevented && !isDropDownOpen) leave()
+        if (event.key === 'Escape' && !event.defaultPrevented && !isDropDownOpen) leavePage()
       }}
     >
-      <ResetHeader groupId={groupId} reset={reset} memberCount={members.length} onLeave={leave} />
+      <ResetHeader groupId={groupId} reset={reset} memberCount={members.length} onLeave={leavePage} />
       <LiveBanner
         members={members}
         reset={reset}
@@ -75,19 +75,19 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         <PlanView
           groupId={groupId}
           partitions={plannedOffsets}
-          draft={isApplied ? appliedDraft(draft, applied.result.appliedAtMs) : visibleDraft}
-          isDragging={preview !== null}
+          draft={isApplied ? toAppliedDraft(draft, appliedReset.result.appliedAtMs) : visibleDraft}
+          isDragging={previewDraft !== null}
           isApplied={isApplied}
-          isComplete={isApplied || planQuery.input !== null}
+          isDraftComplete={isApplied || planQuery.input !== null}
           isOutdated={planQuery.isOutdated && !isApplied}
           problem={planQuery.error}
           plan={planQuery.plan}
           onChange={changeDraft}
-          onPreview={setPreview}
+          onPreview={setPreviewDraft}
         />
       )}
       {plannedOffsets === undefined && planQuery.error !== null && (
-        <Failure what="The plan" error={planQuery.error} onRetry={planQuery.refetch} />
+        <LoadFailure what="The plan" error={planQuery.error} onRetry={planQuery.refetch} />
       )}
       {plannedOffsets === undefined && planQuery.error === null && (
         <div className="reset-loading">

@@ -8,7 +8,7 @@ export type OffsetsParseResult =
 
 type PartitionOffset = z.infer<typeof PartitionOffset>
 
-/** Maximum size of a file. */
+/** Maximum size of an offsets file. */
 export const MAX_FILE_BYTES = 4 * 1024 * 1024
 
 const JsonOffsets = z.union([z.array(PartitionOffset), z.object({ offsets: z.array(PartitionOffset) })])
@@ -31,7 +31,9 @@ function parseJsonOffsets(text: string): OffsetsParseResult {
   } catch {
     return { problem: 'The file is not valid JSON.' }
   }
-  return { problem: 'The JSON file needs a list of objects with topic, partition and offset.' }
+  return {
+    problem: 'The JSON file must contain a list of objects with the fields topic, partition and offset.',
+  }
 }
 
 function parseCsvOffsets(text: string): OffsetsParseResult {

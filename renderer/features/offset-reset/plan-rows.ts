@@ -18,7 +18,7 @@ export interface TopicRow extends Totals {
   readonly partitions: readonly PlannedOffset[]
   /** Number of selected partitions. */
   readonly selectedCount: number
-  readonly isFolded: boolean
+  readonly isCollapsed: boolean
 }
 
 export interface PartitionRow {
@@ -29,7 +29,7 @@ export interface PartitionRow {
 
 export type PlanRow = TopicRow | PartitionRow
 
-export function totalsOf(partitions: readonly PlannedOffset[]): Totals {
+export function calculateTotals(partitions: readonly PlannedOffset[]): Totals {
   let readAgainCount = 0
   let skippedCount = 0
   let changedCount = 0
@@ -50,16 +50,16 @@ export function lagAfterReset(partitions: readonly PlannedOffset[]): number {
 }
 
 /** Returns each topic row followed by its partition rows. The partitions of collapsed topics are omitted. */
-export function planRows(
+export function buildPlanRows(
   partitions: readonly PlannedOffset[],
   options: {
     readonly isSelected: (plannedOffset: PlannedOffset) => boolean
-    readonly isFolded: (topic: string, selectedCount: number) => boolean
+    readonly isCollapsed: (topic: string, selectedCount: number) => boolean
   },
 ): readonly PlanRow[] {
   return [...Map.groupBy(partitions, ({ topic }) => topic)].flatMap(([topic, topicPartitions]): PlanRow[] => {
     const selectedCount = topicPartitions.filter(options.isSelected).length
-    const isFolded = options.isFolded(topic, selectedCount)
+    const isCollapsed = options.isCollapsed(topic, selectedCount)
     const partitionRows = topicPartitions.map(
       (plannedOffset): PartitionRow => ({
         kind: 'partition',
@@ -72,20 +72,20 @@ export function planRows(
       topic,
       partitions: topicPartitions,
       selectedCount,
-      isFolded,
-      ...totalsOf(topicPartitions),
+      isCollapsed,
+      ...calculateTotals(topicPartitions),
     }
-    return isFolded ? [row] : [row, ...partitionRows]
+    return isCollapsed ? [row] : [row, ...partitionRows]
   })
 }
 
-export function rowKeyOf(row: PlanRow): string {
+export function getRowKey(row: PlanRow): string {
   return row.kind === 'topic' ? row.topic : partitionKey(row.plannedOffset)
 }
 
 /**
- * Converts the result of an applied reset to plan rows, where `committedOffset` is the offset before the reset and
- * `newOffset` is the applied offset.
+ * Converts the result of an applied reset to `PlannedOffset` objects, where `committedOffset` is the offset before the
+ * reset and `newOffset` is the applied offset.
  */
 export function withAppliedResult(
   partitions: readonly PlannedOffset[],
@@ -93,17 +93,17 @@ export function withAppliedResult(
 ): readonly PlannedOffset[] {
   const resultByKey = new Map(result.partitions.map((row) => [partitionKey(row), row]))
   return partitions.map((plannedOffset): PlannedOffset => {
-    const unchangedRow = { ...plannedOffset, newOffset: null, readAgainCount: 0, skippedCount: 0 }
+    const unchangedOffset = { ...plannedOffset, newOffset: null, readAgainCount: 0, skippedCount: 0 }
     const partitionResult = resultByKey.get(partitionKey(plannedOffset))
-    if (partitionResult === undefined) return { ...unchangedRow, isSelected: false, note: null }
+    if (partitionResult === undefined) return { ...unchangedOffset, isSelected: false, note: null }
     const { previousOffset, committedOffset, error } = partitionResult
     if (error !== null || committedOffset === null)
-      return { ...unchangedRow, committedOffset: previousOffset, isSelected: true, note: null, error }
+      return { ...unchangedOffset, committedOffset: previousOffset, isSelected: true, note: null, error }
     const from = previousOffset === null ? null : Number(previousOffset)
     const to = Number(committedOffset)
     const { startOffset, endOffset } = plannedOffset
     return {
-      ...unchangedRow,
+      ...unchangedOffset,
       isSelected: true,
       committedOffset: previousOffset,
       newOffset: to,

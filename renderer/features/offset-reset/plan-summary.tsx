@@ -23,10 +23,10 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
       aria-busy={isOutdated}
     >
       <SummaryValue count={totals.readAgainCount} label="read again" />
-      <SummaryValue count={totals.skippedCount} label="skipped" isNotice />
+      <SummaryValue count={totals.skippedCount} label="skipped" warnIfNonZero />
       <div className="reset-facts">
         <p title={scope}>{scope}</p>
-        {catchUpMs !== null && <p>Caught up after about {formatDuration(Math.max(1_000, catchUpMs))}</p>}
+        {catchUpMs !== null && <p>Catches up in about {formatDuration(Math.max(1_000, catchUpMs))}</p>}
         {notices.map((notice) => (
           <p key={notice} className="reset-notice" title={notice}>
             <TriangleAlert size={12} aria-hidden="true" />
@@ -41,11 +41,11 @@ export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: P
 function SummaryValue(props: {
   readonly count: number
   readonly label: string
-  readonly isNotice?: boolean
+  readonly warnIfNonZero?: boolean
 }) {
-  const { count, label, isNotice = false } = props
+  const { count, label, warnIfNonZero = false } = props
   return (
-    <p className={cx('reset-figure', isNotice && count > 0 && 'reset-figure--notice')}>
+    <p className={cx('reset-figure', warnIfNonZero && count > 0 && 'reset-figure--notice')}>
       <b>{count === 0 ? 'None' : formatInteger(count)}</b> {label}
     </p>
   )

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { PlannedOffset } from '#contract/offsets'
-import { createDraft, partitionKey, selectPartitions, setManualOffset, strategyOf } from './draft.ts'
+import { createDraft, partitionKey, selectPartitions, setManualOffset, toResetStrategy } from './draft.ts'
 import { parseOffsetsFile } from './offsets-file.ts'
-import { planRows, totalsOf, withAppliedResult } from './plan-rows.ts'
-import { planNotices, scopeText } from './plan-text.ts'
+import { buildPlanRows, calculateTotals, withAppliedResult } from './plan-rows.ts'
+import { describeResetScope, planNotices } from './plan-text.ts'
 
-function plannedOffsetOf(
+function createPlannedOffset(
   topic: string,
   partition: number,
   overrides: Partial<PlannedOffset> = {},
@@ -28,22 +28,22 @@ function plannedOffsetOf(
 }
 
 const partitions = [
-  plannedOffsetOf('orders', 0),
-  plannedOffsetOf('orders', 1),
-  plannedOffsetOf('payments', 0),
+  createPlannedOffset('orders', 0),
+  createPlannedOffset('orders', 1),
+  createPlannedOffset('payments', 0),
 ]
 
-describe('scopeText', () => {
+describe('describeResetScope', () => {
   it('names the topics that change, and the topics and partitions that do not', () => {
     const isSelected = (row: PlannedOffset) => partitionKey(row) === 'orders-0'
-    expect(scopeText(partitions, { isSelected, start: 'from 14:00' })).toBe(
+    expect(describeResetScope(partitions, { isSelected, start: 'from 14:00' })).toBe(
       'orders from 14:00; orders-1 and payments do not change',
     )
   })
 
   it('lists the first three topics and counts the rest', () => {
-    const manyPartitions = Array.from({ length: 9 }, (_, index) => plannedOffsetOf(`t${index}`, 0))
-    expect(scopeText(manyPartitions, { isSelected: () => true, start: 'from 14:00' })).toBe(
+    const manyPartitions = Array.from({ length: 9 }, (_, index) => createPlannedOffset(`t${index}`, 0))
+    expect(describeResetScope(manyPartitions, { isSelected: () => true, start: 'from 14:00' })).toBe(
       't0, t1, t2 and 6 more from 14:00',
     )
   })
@@ -51,24 +51,24 @@ describe('scopeText', () => {
 
 describe('planNotices', () => {
   it('reports how many records were deleted if the new offset falls back to the log start', () => {
-    const rows = [plannedOffsetOf('orders', 4, { note: 'log-start', deletedCount: 5_083 })]
+    const rows = [createPlannedOffset('orders', 4, { note: 'log-start', deletedCount: 5_083 })]
     expect(planNotices(rows, false)).toEqual([
-      'orders-4: the new offset is the log start, because 5\u202f083 older records are deleted',
+      'orders-4: the new offset is the log start, because 5\u202f083 older records were deleted',
     ])
   })
 
   it('ignores partitions that are not selected', () => {
-    expect(planNotices([plannedOffsetOf('orders', 4, { note: 'log-end', isSelected: false })], true)).toEqual(
-      [],
-    )
+    expect(
+      planNotices([createPlannedOffset('orders', 4, { note: 'log-end', isSelected: false })], true),
+    ).toEqual([])
   })
 })
 
-describe('planRows', () => {
+describe('buildPlanRows', () => {
   it('returns a totals row for each topic, and omits the partitions of collapsed topics', () => {
-    const rows = planRows(partitions, {
+    const rows = buildPlanRows(partitions, {
       isSelected: ({ topic }) => topic === 'orders',
-      isFolded: (_, selectedCount) => selectedCount === 0,
+      isCollapsed: (_, selectedCount) => selectedCount === 0,
     })
     expect(rows.map((row) => (row.kind === 'topic' ? row.topic : partitionKey(row.plannedOffset)))).toEqual([
       'orders',
@@ -94,17 +94,17 @@ describe('withAppliedResult', () => {
       [null, 0, 'No leader.'],
       [null, 0, null],
     ])
-    expect(totalsOf(rows)).toEqual({ readAgainCount: 0, skippedCount: 2, changedCount: 1 })
+    expect(calculateTotals(rows)).toEqual({ readAgainCount: 0, skippedCount: 2, changedCount: 1 })
   })
 })
 
 describe('draft', () => {
   const draft = createDraft(1_700_000_000_000, { source: null, topics: [] })
 
-  it('returns no strategy until the user has entered the value that it needs', () => {
+  it('returns no strategy until the user has entered the value that the strategy needs', () => {
     const context = { timeZone: 'utc', nowMs: 0 } as const
-    expect(strategyOf({ ...draft, strategy: 'shift' }, context)).toBeNull()
-    expect(strategyOf({ ...draft, strategy: 'shift', shiftBy: -5 }, context)).toEqual({
+    expect(toResetStrategy({ ...draft, strategy: 'shift' }, context)).toBeNull()
+    expect(toResetStrategy({ ...draft, strategy: 'shift', shiftBy: -5 }, context)).toEqual({
       type: 'shift',
       by: -5,
     })
@@ -150,7 +150,10 @@ describe('parseOffsetsFile', () => {
     ['', 'The file has no offsets.'],
     ['orders,0', 'Line 1 of the file does not have the format topic,partition,offset: orders,0'],
     ['orders,x,5', 'Line 1 of the file does not have the format topic,partition,offset: orders,x,5'],
-    ['[{"topic":"a"}]', 'The JSON file needs a list of objects with topic, partition and offset.'],
+    [
+      '[{"topic":"a"}]',
+      'The JSON file must contain a list of objects with the fields topic, partition and offset.',
+    ],
     ['[{', 'The file is not valid JSON.'],
   ])('returns an error message for %j', (text, problem) => {
     expect(parseOffsetsFile(text)).toEqual({ problem })

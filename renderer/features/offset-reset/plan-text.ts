@@ -7,7 +7,7 @@ import { type PartitionId, partitionKey } from './draft.ts'
 const MAX_NAMES = 3
 
 /** Joins names and abbreviates a long list, for example `t0, t1, t2 and 6 more`. */
-export function listNames(names: readonly string[]): string {
+export function joinNames(names: readonly string[]): string {
   if (names.length <= MAX_NAMES) {
     const lastName = names.at(-1) ?? ''
     return names.length < 2 ? lastName : `${names.slice(0, -1).join(', ')} and ${lastName}`
@@ -16,7 +16,7 @@ export function listNames(names: readonly string[]): string {
 }
 
 /** Describes which topics are reset, for example `orders from 02:13:52; payments does not change`. */
-export function scopeText<Row extends PartitionId>(
+export function describeResetScope<Row extends PartitionId>(
   partitions: readonly Row[],
   { isSelected, start }: { readonly isSelected: (row: Row) => boolean; readonly start: string },
 ): string {
@@ -32,8 +32,8 @@ export function scopeText<Row extends PartitionId>(
   const unchangedSuffix =
     unchangedNames.length === 0
       ? ''
-      : `; ${listNames(unchangedNames)} ${unchangedNames.length === 1 ? 'does' : 'do'} not change`
-  return `${listNames(changedTopics)} ${start}${unchangedSuffix}`
+      : `; ${joinNames(unchangedNames)} ${unchangedNames.length === 1 ? 'does' : 'do'} not change`
+  return `${joinNames(changedTopics)} ${start}${unchangedSuffix}`
 }
 
 /**
@@ -42,17 +42,19 @@ export function scopeText<Row extends PartitionId>(
  */
 export function planNotices(partitions: readonly PlannedOffset[], isTimeBased: boolean): readonly string[] {
   const notices: string[] = []
-  const withNote = (note: PlannedOffset['note']) =>
+  const partitionsWithNote = (note: PlannedOffset['note']) =>
     partitions.filter((plannedOffset) => plannedOffset.isSelected && plannedOffset.note === note)
   const failedPartitions = partitions.filter(({ isSelected, error }) => isSelected && error !== null)
-  const clampedToLogStart = withNote('log-start')
-  const clampedToLogEnd = withNote('log-end')
-  const partitionsWithoutMatch = withNote('no-match')
-  const partitionsWithoutCommit = withNote('no-commit')
+  const clampedToLogStart = partitionsWithNote('log-start')
+  const clampedToLogEnd = partitionsWithNote('log-end')
+  const partitionsWithoutMatch = partitionsWithNote('no-match')
+  const partitionsWithoutCommit = partitionsWithNote('no-commit')
   if (failedPartitions.length > 0)
     notices.push(`${partitionNamesText(failedPartitions)}: ${failedPartitions[0]?.error}`)
   if (clampedToLogStart.length > 0)
-    notices.push(`${partitionNamesText(clampedToLogStart)}: ${logStartText(clampedToLogStart, isTimeBased)}`)
+    notices.push(
+      `${partitionNamesText(clampedToLogStart)}: ${explainLogStartClamp(clampedToLogStart, isTimeBased)}`,
+    )
   if (clampedToLogEnd.length > 0)
     notices.push(
       isTimeBased
@@ -67,7 +69,7 @@ export function planNotices(partitions: readonly PlannedOffset[], isTimeBased: b
     notices.push(
       `${partitionNamesText(partitionsWithoutCommit)}: no offset to start from, so ${partitionsWithoutCommit.length === 1 ? 'it does' : 'they do'} not change`,
     )
-  const partitionsWithoutTimestamps = withNote('no-timestamps')
+  const partitionsWithoutTimestamps = partitionsWithNote('no-timestamps')
   if (partitionsWithoutTimestamps.length > 0)
     notices.push(
       `${partitionNamesText(partitionsWithoutTimestamps)}: the records have no timestamps, so the offset${partitionsWithoutTimestamps.length === 1 ? ' does' : 's do'} not change`,
@@ -75,18 +77,18 @@ export function planNotices(partitions: readonly PlannedOffset[], isTimeBased: b
   return notices
 }
 
-function logStartText(partitions: readonly PlannedOffset[], isTimeBased: boolean): string {
+function explainLogStartClamp(partitions: readonly PlannedOffset[], isTimeBased: boolean): string {
   const deletedCount = partitions.reduce((sum, plannedOffset) => sum + plannedOffset.deletedCount, 0)
   const start = 'the new offset is the log start'
   if (deletedCount > 0)
-    return `${start}, because ${plural(deletedCount, 'older record')} ${deletedCount === 1 ? 'is' : 'are'} deleted`
+    return `${start}, because ${plural(deletedCount, 'older record')} ${deletedCount === 1 ? 'was' : 'were'} deleted`
   return isTimeBased
-    ? `${start}, because older records are deleted`
+    ? `${start}, because older records were deleted`
     : `${start}, because the log has no older records`
 }
 
 function partitionNamesText(partitions: readonly PlannedOffset[]): string {
-  return listNames(partitions.map(partitionKey))
+  return joinNames(partitions.map(partitionKey))
 }
 
 /** A short note for the row of a partition. */

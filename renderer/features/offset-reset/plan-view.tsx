@@ -15,19 +15,19 @@ import { StatusBarText } from '../../ui/slots.tsx'
 import { AddTopic } from './add-topic.tsx'
 import { estimateCatchUpMs } from './catch-up.ts'
 import { CommandBar } from './command-bar.tsx'
-import { missingValueText, partitionKey, type ResetDraft, startText } from './draft.ts'
-import { LanesPanel } from './lanes-panel.tsx'
+import { describeStartPosition, missingValueText, partitionKey, type ResetDraft } from './draft.ts'
 import { NearbyRecordsPanel } from './nearby-records.tsx'
-import { lagAfterReset, planRows, totalsOf } from './plan-rows.ts'
+import { buildPlanRows, calculateTotals, lagAfterReset } from './plan-rows.ts'
 import { PlanSummary } from './plan-summary.tsx'
-import { planNotices, scopeText } from './plan-text.ts'
+import { describeResetScope, planNotices } from './plan-text.ts'
 import { AxisRange } from './time-axis.ts'
+import { TimelinesPanel } from './timelines-panel.tsx'
 import { clientsJoinedAt, useResetHistory } from './use-history.ts'
-import { useAxisWindow } from './use-lanes.ts'
 import type { ResetPlan } from './use-plan.ts'
+import { useAxisWindow } from './use-timelines.ts'
 
-const TALL_WINDOW = '(min-height: 900px)'
-const FoldedTopics = z.record(z.string(), z.boolean())
+const TALL_WINDOW_MEDIA_QUERY = '(min-height: 900px)'
+const CollapsedTopics = z.record(z.string(), z.boolean())
 
 export interface PlanViewProps {
   readonly groupId: string
@@ -37,7 +37,7 @@ export interface PlanViewProps {
   readonly isDragging: boolean
   readonly isApplied: boolean
   /** False until the user has entered the value that the reset strategy needs, such as an offset. */
-  readonly isComplete: boolean
+  readonly isDraftComplete: boolean
   readonly isOutdated: boolean
   readonly problem: Error | null
   /** The plan from which the CLI command is built. */
@@ -47,18 +47,19 @@ export interface PlanViewProps {
 }
 
 export function PlanView(props: PlanViewProps) {
-  const { partitions, draft, isApplied, isDragging, isOutdated, isComplete, problem, plan, onChange } = props
+  const { partitions, draft, isApplied, isDragging, isOutdated, isDraftComplete, problem, plan, onChange } =
+    props
   const { timeZone } = useSettings().settings
-  const isTallWindow = useMediaQuery(TALL_WINDOW, undefined, { getInitialValueInEffect: false })
+  const isTallWindow = useMediaQuery(TALL_WINDOW_MEDIA_QUERY, undefined, { getInitialValueInEffect: false })
   const [range, setRange] = usePageState<AxisRange>(
     'reset.range',
     'fit',
     (value) => AxisRange.safeParse(value).data ?? null,
   )
-  const [foldedTopics, setFoldedTopics] = usePageState<z.infer<typeof FoldedTopics>>(
+  const [collapsedTopics, setCollapsedTopics] = usePageState<z.infer<typeof CollapsedTopics>>(
     'reset.folded',
     {},
-    (value) => FoldedTopics.safeParse(value).data ?? null,
+    (value) => CollapsedTopics.safeParse(value).data ?? null,
   )
   const [activeKey, setActiveKey] = usePageState('reset.active', '', (value) =>
     typeof value === 'string' ? value : null,
@@ -66,12 +67,13 @@ export function PlanView(props: PlanViewProps) {
   const isSelected = useMemo(() => createSelectionPredicate(draft, isApplied), [draft, isApplied])
   const rows = useMemo(
     () =>
-      planRows(partitions, {
+      buildPlanRows(partitions, {
         isSelected,
         // If the window is not tall, topics without selected partitions are collapsed by default.
-        isFolded: (topic, selectedCount) => foldedTopics[topic] ?? (!isTallWindow && selectedCount === 0),
+        isCollapsed: (topic, selectedCount) =>
+          collapsedTopics[topic] ?? (!isTallWindow && selectedCount === 0),
       }),
-    [partitions, isSelected, foldedTopics, isTallWindow],
+    [partitions, isSelected, collapsedTopics, isTallWindow],
   )
   const axisWindow = useAxisWindow({ draft, range, partitions, isDragging })
   const history = useResetHistory(props.groupId, axisWindow.window)
@@ -93,12 +95,12 @@ export function PlanView(props: PlanViewProps) {
   return (
     <>
       <PlanSummary
-        totals={totalsOf(partitions)}
+        totals={calculateTotals(partitions)}
         scope={
-          isComplete
-            ? scopeText(partitions, {
+          isDraftComplete
+            ? describeResetScope(partitions, {
                 isSelected,
-                start: `${startText(draft, timeZone, axisWindow.nowMs)}${joinedClientsText === null ? '' : `, when ${joinedClientsText} joined`}`,
+                start: `${describeStartPosition(draft, timeZone, axisWindow.nowMs)}${joinedClientsText === null ? '' : `, when ${joinedClientsText} joined`}`,
               })
             : missingValueText(draft)
         }
@@ -110,7 +112,7 @@ export function PlanView(props: PlanViewProps) {
         }
         isOutdated={isOutdated}
       />
-      <LanesPanel
+      <TimelinesPanel
         partitions={partitions}
         rows={rows}
         draft={draft}
@@ -123,7 +125,7 @@ export function PlanView(props: PlanViewProps) {
         activeKey={activePartition === undefined ? null : partitionKey(activePartition)}
         onRangeChange={setRange}
         onActivate={setActiveKey}
-        onFold={(topic, isFolded) => setFoldedTopics({ ...foldedTopics, [topic]: isFolded })}
+        onCollapse={(topic, isCollapsed) => setCollapsedTopics({ ...collapsedTopics, [topic]: isCollapsed })}
         onChange={onChange}
         onPreview={props.onPreview}
       />
@@ -134,10 +136,10 @@ export function PlanView(props: PlanViewProps) {
             : { topic: activePartition.topic, partition: activePartition.partition, offset: Number(offset) }
         }
         isDragging={isDragging}
-        isNew={activePartition !== undefined && activePartition.newOffset !== null}
+        isNewOffset={activePartition !== undefined && activePartition.newOffset !== null}
         counts={isTallWindow ? { before: 4, after: 5 } : { before: 2, after: 3 }}
       />
-      {plan !== undefined && isComplete && <CommandBar command={plan.command} fileContent={plan.file} />}
+      {plan !== undefined && isDraftComplete && <CommandBar command={plan.command} fileContent={plan.file} />}
       <StatusBarText>
         <span>
           {formatInteger(selectedPartitions.length)} of {plural(partitions.length, 'partition')} selected

@@ -10,9 +10,9 @@ export interface ResetHeaderProps {
 }
 
 export function ResetHeader({ groupId, memberCount, reset, onLeave }: ResetHeaderProps) {
-  const { applied, finish } = reset
+  const { applied, clearResult } = reset
   const close = () => {
-    if (applied !== null) finish()
+    if (applied !== null) clearResult()
     onLeave()
   }
   return (
@@ -40,7 +40,7 @@ function MainAction({ reset, memberCount }: Pick<ResetHeaderProps, 'reset' | 'me
         icon={<Undo2 size={13} />}
         isBusy={isBusy}
         disabledReason={
-          memberCount > 0 ? 'Kafka rejects changes while the group has members.' : disabledReason
+          memberCount > 0 ? 'Kafka rejects offset changes while the group has members.' : disabledReason
         }
         onClick={reset.undo}
       >

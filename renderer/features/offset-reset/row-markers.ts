@@ -1,12 +1,12 @@
 import type { PlannedOffset } from '#contract/offsets'
 import { type PartitionId, partitionKey, type ResetDraft } from './draft.ts'
-import type { LaneMarkers } from './lane.tsx'
-import { type Lane, offsetAt, timeAtOffset } from './lane-shape.ts'
+import { offsetAt, type PartitionTimeline, timeAtOffset } from './partition-timeline.ts'
+import type { TimelineMarkers } from './timeline-drawing.tsx'
 
 export interface MarkerInput {
-  readonly planned: PlannedOffset
+  readonly plannedOffset: PlannedOffset
   readonly isSelected: boolean
-  readonly moved: ResetDraft['moved']
+  readonly manualOffsets: ResetDraft['moved']
   readonly commonTimeMs: number | null
   readonly isApplied: boolean
 }
@@ -15,20 +15,21 @@ export interface MarkerInput {
  * Returns the timestamps at which a partition's offset markers are drawn. The new offset marker uses the user's input
  * directly, so it moves before the plan has reloaded.
  */
-export function markersOf(lane: Lane, input: MarkerInput): LaneMarkers {
-  const { planned, isSelected, moved, commonTimeMs, isApplied } = input
+export function getMarkerTimes(timeline: PartitionTimeline, input: MarkerInput): TimelineMarkers {
+  const { plannedOffset, isSelected, manualOffsets, commonTimeMs, isApplied } = input
   const timeOfOffset = (offset: number | string | null) => {
     if (offset === null) return null
-    return Math.max(timeAtOffset(lane, Number(offset)), lane.startMs ?? lane.fromMs)
+    return Math.max(timeAtOffset(timeline, Number(offset)), timeline.startMs ?? timeline.fromMs)
   }
-  const committedMs = timeOfOffset(planned.committedOffset)
+  const committedMs = timeOfOffset(plannedOffset.committedOffset)
   if (!isSelected) return { committedMs, newMs: null, commonTimeMs }
-  if (isApplied) return { committedMs, newMs: timeOfOffset(planned.newOffset), commonTimeMs }
-  const manualOffset = moved.find((row) => partitionKey(row) === partitionKey(planned))
+  if (isApplied) return { committedMs, newMs: timeOfOffset(plannedOffset.newOffset), commonTimeMs }
+  const manualOffset = manualOffsets.find((row) => partitionKey(row) === partitionKey(plannedOffset))
   if (manualOffset !== undefined)
     return { committedMs, newMs: timeOfOffset(manualOffset.offset), commonTimeMs }
-  if (commonTimeMs === null) return { committedMs, newMs: timeOfOffset(planned.newOffset), commonTimeMs }
-  const newMs = Math.min(lane.toMs, Math.max(commonTimeMs, lane.startMs ?? lane.toMs))
+  if (commonTimeMs === null)
+    return { committedMs, newMs: timeOfOffset(plannedOffset.newOffset), commonTimeMs }
+  const newMs = Math.min(timeline.toMs, Math.max(commonTimeMs, timeline.startMs ?? timeline.toMs))
   return { committedMs, newMs, commonTimeMs }
 }
 
@@ -36,11 +37,11 @@ export function markersOf(lane: Lane, input: MarkerInput): LaneMarkers {
  * Moves an offset by a time step. The offset changes by at least 1, even if no records were written in that time, but
  * it stays within the log.
  */
-export function stepOffset(lane: Lane, offset: number, stepMs: number): number {
-  const offsetAfterStep = offsetAt(lane, timeAtOffset(lane, offset) + stepMs)
+export function stepOffset(timeline: PartitionTimeline, offset: number, stepMs: number): number {
+  const offsetAfterStep = offsetAt(timeline, timeAtOffset(timeline, offset) + stepMs)
   const nextOffset =
     stepMs > 0 ? Math.max(offsetAfterStep, offset + 1) : Math.min(offsetAfterStep, offset - 1)
-  return Math.min(lane.endOffset, Math.max(lane.startOffset, nextOffset))
+  return Math.min(timeline.endOffset, Math.max(timeline.startOffset, nextOffset))
 }
 
 /** Returns the next or previous partition row. At the start or end of the list, returns the same row. */

@@ -5,7 +5,7 @@ import { formatDuration, parseDuration } from '../../lib/format-duration.ts'
 import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { Segmented, type SegmentedOption } from '../../ui/segmented.tsx'
-import { CommitField } from './commit-field.tsx'
+import { DeferredTextField } from './deferred-text-field.tsx'
 import type { ResetDraft, StrategyName } from './draft.ts'
 import { MatchField } from './match-field.tsx'
 import { SnapshotField, SourceGroupField } from './source-fields.tsx'
@@ -32,7 +32,7 @@ export interface StrategyBarProps {
 /** The toolbar that selects the reset strategy and its value. */
 export function StrategyBar({ groupId, draft, isDisabled, onChange }: StrategyBarProps) {
   const bar = useRef<HTMLDivElement>(null)
-  // The button that opened this page no longer exists, so move the focus here.
+  // The button that opened this page no longer exists, so move the focus to the selected strategy.
   useEffect(() => bar.current?.querySelector<HTMLElement>('[aria-checked="true"]')?.focus(), [])
   return (
     <div className="reset-bar" ref={bar} inert={isDisabled}>
@@ -59,11 +59,11 @@ function StrategyField(props: FieldProps) {
       return <TimeField {...props} />
     case 'ago':
       return (
-        <CommitField
+        <DeferredTextField
           label="Duration"
           width={120}
           text={formatDuration(draft.agoMs)}
-          onCommit={(text) => {
+          onApply={(text) => {
             const agoMs = parseDuration(text)
             if (agoMs === null) return 'Enter a duration such as 50 m or 1 h 30 m.'
             onChange({ ...draft, agoMs, moved: [] })
@@ -104,12 +104,12 @@ function TimeField({ draft, onChange }: FieldProps) {
   const { timeZone } = useSettings().settings
   const text = formatDateTime(draft.timestampMs, timeZone).replace(/[.]000$/, '')
   return (
-    <CommitField
+    <DeferredTextField
       label="Date and time"
       width={222}
       text={text}
       unit={<span className="muted">{zoneLabel(timeZone, draft.timestampMs)}</span>}
-      onCommit={(enteredText) => {
+      onApply={(enteredText) => {
         const timestampMs = parseTime(enteredText, { timeZone, nowMs: nowMs() })
         if (typeof timestampMs !== 'number')
           return 'Enter a time such as 14:30, yesterday 9:00 or 2026-03-01 09:15.'
@@ -134,13 +134,13 @@ function NumberStrategyField(props: {
 }) {
   const { label, placeholder, unit, value, onChange } = props
   return (
-    <CommitField
+    <DeferredTextField
       label={label}
       placeholder={placeholder}
       width={190}
       text={value === null ? '' : String(value)}
       unit={<span className="muted">{unit}</span>}
-      onCommit={(enteredText) => {
+      onApply={(enteredText) => {
         const digits = enteredText.replaceAll(/[\s\u202f]/g, '').replace('\u2212', '-')
         const parsedNumber = Number(digits)
         if (!/^([+-]?\d+)?$/.test(digits) || !Number.isSafeInteger(parsedNumber))

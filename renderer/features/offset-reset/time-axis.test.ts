@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest'
-import { fitWindow, positionOf, rangeWindow, snapTime, timeAt } from './time-axis.ts'
+import { fitWindow, pxToTime, snapTime, timeToPx, windowForRange } from './time-axis.ts'
 
 const MINUTE_MS = 60_000
 const axis = { fromMs: 1_000_000, toMs: 2_000_000, widthPx: 500 }
 
-describe('positionOf and timeAt', () => {
+describe('timeToPx and pxToTime', () => {
   it('convert a pixel position to a time and back', () => {
-    for (let px = 0; px <= axis.widthPx; px += 25) expect(positionOf(timeAt(px, axis), axis)).toBeCloseTo(px)
+    for (let px = 0; px <= axis.widthPx; px += 25) expect(timeToPx(pxToTime(px, axis), axis)).toBeCloseTo(px)
   })
 
   it('clamp positions and times to the axis', () => {
-    expect(positionOf(0, axis)).toBe(0)
-    expect(positionOf(Number.NEGATIVE_INFINITY, axis)).toBe(0)
-    expect(positionOf(Number.POSITIVE_INFINITY, axis)).toBe(500)
-    expect(timeAt(-20, axis)).toBe(1_000_000)
-    expect(timeAt(900, axis)).toBe(2_000_000)
+    expect(timeToPx(0, axis)).toBe(0)
+    expect(timeToPx(Number.NEGATIVE_INFINITY, axis)).toBe(0)
+    expect(timeToPx(Number.POSITIVE_INFINITY, axis)).toBe(500)
+    expect(pxToTime(-20, axis)).toBe(1_000_000)
+    expect(pxToTime(900, axis)).toBe(2_000_000)
   })
 
   it('return finite values for an axis without width', () => {
-    expect(timeAt(10, { ...axis, widthPx: 0 })).toBe(2_000_000)
-    expect(positionOf(5, { fromMs: 5, toMs: 5, widthPx: 100 })).toBe(0)
+    expect(pxToTime(10, { ...axis, widthPx: 0 })).toBe(2_000_000)
+    expect(timeToPx(5, { fromMs: 5, toMs: 5, widthPx: 100 })).toBe(0)
   })
 })
 
 describe('snapTime', () => {
-  it('returns the nearest point within the tolerance', () => {
+  it('returns the nearest snap point within the tolerance', () => {
     expect(snapTime(1_040, [1_000, 1_050], 50)).toBe(1_050)
   })
 
@@ -73,10 +73,10 @@ describe('fitWindow', () => {
   })
 })
 
-describe('rangeWindow', () => {
+describe('windowForRange', () => {
   it('returns the last 6 hours for `6h`, and the whole log for `all`', () => {
     const times = { earliestMs: 5 * MINUTE_MS, nowMs: 600 * MINUTE_MS }
-    expect(rangeWindow('6h', times)).toEqual({ fromMs: 240 * MINUTE_MS, toMs: 600 * MINUTE_MS })
-    expect(rangeWindow('all', times)).toEqual({ fromMs: 5 * MINUTE_MS, toMs: 600 * MINUTE_MS })
+    expect(windowForRange('6h', times)).toEqual({ fromMs: 240 * MINUTE_MS, toMs: 600 * MINUTE_MS })
+    expect(windowForRange('all', times)).toEqual({ fromMs: 5 * MINUTE_MS, toMs: 600 * MINUTE_MS })
   })
 })

@@ -17,7 +17,7 @@ export type AxisRange = z.infer<typeof AxisRange>
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS
 
-/** Margin before the first marker, as a fraction of the time from that marker to the end of the axis. */
+/** Margin before the earliest offset marker, as a fraction of the time from that marker to the end of the axis. */
 const MARGIN_BEFORE_FRACTION = 0.35
 
 /** The axis zooms in when the offset markers span less than this fraction of the visible time window. */
@@ -25,7 +25,7 @@ const MIN_USED_FRACTION = 0.3
 
 /**
  * Maximum fraction of the time window that may lie before the oldest record. The initial window can exceed this limit,
- * because it is chosen before that record's timestamp has loaded.
+ * because it is chosen before the timestamp of the oldest record is known.
  */
 const MAX_EMPTY_FRACTION = 0.1
 
@@ -33,12 +33,12 @@ const MAX_EMPTY_FRACTION = 0.1
 const MIN_SPAN_MS = MINUTE_MS
 
 /** Converts a timestamp to its distance in px from the start of the axis. Times outside the axis are clamped. */
-export function positionOf(timeMs: number, { fromMs, toMs, widthPx }: TimeAxis): number {
+export function timeToPx(timeMs: number, { fromMs, toMs, widthPx }: TimeAxis): number {
   const fraction = (timeMs - fromMs) / Math.max(1, toMs - fromMs)
   return Math.min(1, Math.max(0, fraction)) * widthPx
 }
 
-export function timeAt(positionPx: number, { fromMs, toMs, widthPx }: TimeAxis): number {
+export function pxToTime(positionPx: number, { fromMs, toMs, widthPx }: TimeAxis): number {
   const fraction = Math.min(1, Math.max(0, positionPx / Math.max(1, widthPx)))
   return Math.round(fromMs + fraction * (toMs - fromMs))
 }
@@ -85,7 +85,7 @@ export function fitWindow(current: TimeWindow | null, { firstMs, earliestMs, now
 }
 
 /** Returns the time window for a fixed axis range: the last 6 hours, the last 24 hours, or the whole log. */
-export function rangeWindow(
+export function windowForRange(
   range: Exclude<AxisRange, 'fit'>,
   { earliestMs, nowMs }: Pick<FitInput, 'earliestMs' | 'nowMs'>,
 ): TimeWindow {

@@ -8,12 +8,12 @@ import { type MemberSegment, memberSegments, membershipChangeTimes } from '../..
 import { historyQueries } from '../../domain/queries.ts'
 import type { TimeWindow } from './time-axis.ts'
 
-/** The group's highest read rate is taken from this much recent history. */
+/** Length of the recent period in which to look for the group's highest read rate. */
 const RATES_SPAN_MS = 24 * 3_600_000
 
 export interface ResetHistory {
   readonly segments: readonly MemberSegment[]
-  /** Times at which clients started or stopped reading. */
+  /** Times at which clients joined or left the group. */
   readonly membershipChangeTimesMs: readonly number[]
   readonly points: readonly GroupHistoryPoint[]
 }
@@ -24,13 +24,13 @@ const NO_POINTS: readonly GroupHistoryPoint[] = []
 export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): ResetHistory {
   const client = useClient()
   const connectionId = useConnectionId()
-  const members = useQuery({
+  const membersQuery = useQuery({
     queryKey: [...historyQueries.all(connectionId), 'reset-members', groupId, fromMs, toMs],
     queryFn: ({ signal }) => client.history.members({ connectionId, groupId, fromMs, toMs }, { signal }),
     retry: false,
     placeholderData: keepPreviousData,
   })
-  const rates = useQuery({
+  const ratesQuery = useQuery({
     ...historyQueries.group(client, connectionId, {
       groupId,
       partition: null,
@@ -40,14 +40,14 @@ export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): 
     retry: false,
   })
   return useMemo(() => {
-    const spans = members.data ?? []
+    const spans = membersQuery.data ?? []
     const segments = memberSegments(spans)
     return {
       segments,
       membershipChangeTimesMs: membershipChangeTimes(spans, segments),
-      points: rates.data?.points ?? NO_POINTS,
+      points: ratesQuery.data?.points ?? NO_POINTS,
     }
-  }, [members.data, rates.data])
+  }, [membersQuery.data, ratesQuery.data])
 }
 
 /**

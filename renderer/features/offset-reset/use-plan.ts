@@ -8,7 +8,7 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { groupQueries } from '../../domain/queries.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { nowMs } from '../../lib/now.ts'
-import { type ResetDraft, strategyOf } from './draft.ts'
+import { type ResetDraft, toResetStrategy } from './draft.ts'
 import type { MatchContext } from './match-strategy.ts'
 
 export type PlanInput = Parameters<AppClient['offsets']['plan']>[0] & { readonly connectionId: ConnectionId }
@@ -25,7 +25,7 @@ const PLAN_REFRESH_INTERVAL_MS = 5_000
 /**
  * A plan request that changes no offset. It loads the group's current offsets while the strategy still lacks a value.
  */
-const NO_CHANGE: Pick<PlanInput, 'strategy' | 'selected' | 'moved'> = {
+const NO_CHANGE_INPUT: Pick<PlanInput, 'strategy' | 'selected' | 'moved'> = {
   strategy: { type: 'latest' },
   selected: [],
   moved: [],
@@ -52,7 +52,7 @@ export function useResetPlan(groupId: string, draft: ResetDraft, isEnabled: bool
     [connectionId, groupId, draft, timeZone],
   )
   const requestedInput = useMemo(
-    () => input ?? { connectionId, groupId, topics: draft.topics, ...NO_CHANGE },
+    () => input ?? { connectionId, groupId, topics: draft.topics, ...NO_CHANGE_INPUT },
     [input, connectionId, groupId, draft.topics],
   )
   const throttledInput = useThrottled(requestedInput, MIN_REQUEST_INTERVAL_MS)
@@ -85,7 +85,7 @@ export function planInput(
   draft: ResetDraft,
   context: MatchContext,
 ): PlanInput | null {
-  const strategy = strategyOf(draft, context)
+  const strategy = toResetStrategy(draft, context)
   const { topics, selected, moved } = draft
   return strategy === null ? null : { ...group, strategy, topics, selected, moved }
 }

@@ -7,7 +7,7 @@ import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
-import { HAS_RECORDS } from '../../domain/use-masking.ts'
+import { HAS_RECORDS_META } from '../../domain/use-masking.ts'
 import { type PartitionId, partitionKey } from './draft.ts'
 
 /** Segments of the React Query cache keys. */
@@ -32,7 +32,7 @@ export function useFirstRecords(positions: readonly Position[], isEnabled: boole
   const requestedPositions = positions.slice(0, MAX_FIRST_RECORDS)
   const { data } = useQuery({
     queryKey: [...connectionKey(connectionId), FIRST_RECORDS_KEY, requestedPositions],
-    meta: HAS_RECORDS,
+    meta: HAS_RECORDS_META,
     queryFn: async ({ signal }) => {
       const records = await client.offsets.firstRecords(
         { connectionId, positions: requestedPositions },
@@ -66,7 +66,7 @@ export function useNearbyRecords(
   const connectionId = useConnectionId()
   return useQuery({
     queryKey: [...connectionKey(connectionId), NEARBY_RECORDS_KEY, position, counts],
-    meta: HAS_RECORDS,
+    meta: HAS_RECORDS_META,
     queryFn: async ({ signal }): Promise<NearbyRecords> => {
       if (position === null) return { before: [], after: [] }
       const source = { client, connectionId, position, signal }
@@ -92,7 +92,7 @@ export function useNearbyRecords(
 }
 
 /** Returns the records that the reset page has already loaded. The filter field uses them for autocompletion. */
-export function cachedRecords(
+export function getCachedRecords(
   queryClient: QueryClient,
   connectionId: ConnectionId,
 ): readonly RecordPreview[] {

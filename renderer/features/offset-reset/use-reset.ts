@@ -15,8 +15,8 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { describeReset, missingValueText, partitionKey, type ResetDraft } from './draft.ts'
-import { totalsOf } from './plan-rows.ts'
-import { listNames } from './plan-text.ts'
+import { calculateTotals } from './plan-rows.ts'
+import { joinNames } from './plan-text.ts'
 import { type PlanQuery, planQuery } from './use-plan.ts'
 
 /** The result of an applied reset, together with the plan that it was based on. */
@@ -41,11 +41,11 @@ export interface Reset {
   readonly stopWaiting: () => void
   readonly undo: () => void
   /** Clears the result of the applied reset, so that the user can start another one. */
-  readonly finish: () => void
+  readonly clearResult: () => void
   readonly isBusy: boolean
   readonly problem: ResetProblem | null
   /** Clears the error of the last action. */
-  readonly dismiss: () => void
+  readonly dismissProblem: () => void
   /** The reason why the plan cannot be applied, or null. */
   readonly disabledReason: string | null
 }
@@ -84,52 +84,59 @@ export function useReset(input: ResetInput): Reset {
     if (query.input === null || query.plan === undefined) return null
     const plan = await queryClient.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
     // Only an immediate reset checks whether the committed offsets have changed. While a scheduled reset waits, the
-    // members keep committing, so its plan is computed again when it runs.
-    if (when === 'now') assertSameCommits(query.plan.partitions, plan.partitions)
-    const mutations = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
+    // members keep committing, so the plan is computed again when the reset runs.
+    if (when === 'now') assertCommittedOffsetsUnchanged(query.plan.partitions, plan.partitions)
+    const changes = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
         ? []
         : [{ topic, partition, expectedOffset: committedOffset, offset: newOffset }],
     )
-    if (mutations.length === 0) throw new AppError('invalid-input', 'This plan does not change any offsets.')
-    const { readAgainCount, skippedCount } = totalsOf(plan.partitions)
-    const answer = await confirm({
+    if (changes.length === 0) throw new AppError('invalid-input', 'This plan does not change any offsets.')
+    const { readAgainCount, skippedCount } = calculateTotals(plan.partitions)
+    const confirmationResult = await confirm({
       title: 'Reset offsets',
-      description: `${groupId} on ${name} reads ${formatRecordCount(readAgainCount)} again and skips ${formatRecordCount(skippedCount)}. The offsets of ${plural(mutations.length, 'partition')} change.`,
+      description: `${groupId} on ${name} will read ${formatRecordCount(readAgainCount)} again and skip ${formatRecordCount(skippedCount)}. The offsets of ${plural(changes.length, 'partition')} will change.`,
       confirmLabel: 'Apply',
       objectName: groupId,
     })
-    return answer === null ? null : { input: query.input, plan, changes: mutations, answer }
+    return confirmationResult === null
+      ? null
+      : { input: query.input, plan, changes, answer: confirmationResult }
   }
   const applyMutation = useMutation({
     mutationFn: async () => {
-      const change = await confirmPlan('now')
-      if (change === null) return
-      const offsets = change.changes
-      const result = await client.offsets.apply({ ...group, offsets, reason, ...change.answer })
-      setApplied({ result, planned: change.plan.partitions })
+      const confirmedPlan = await confirmPlan('now')
+      if (confirmedPlan === null) return
+      const offsets = confirmedPlan.changes
+      const result = await client.offsets.apply({ ...group, offsets, reason, ...confirmedPlan.answer })
+      setApplied({ result, planned: confirmedPlan.plan.partitions })
       void refresh()
     },
   })
   const scheduleMutation = useMutation({
     mutationFn: async () => {
-      const change = await confirmPlan('when-empty')
-      if (change === null) return
-      await client.offsets.applyWhenEmpty({ ...change.input, reason, ...change.answer })
+      const confirmedPlan = await confirmPlan('when-empty')
+      if (confirmedPlan === null) return
+      await client.offsets.applyWhenEmpty({ ...confirmedPlan.input, reason, ...confirmedPlan.answer })
       scheduledReset.expectResult()
     },
   })
   const undoMutation = useMutation({
     mutationFn: async ({ snapshotId, partitions }: OffsetsResult) => {
-      const answer = await confirm({
+      const confirmationResult = await confirm({
         title: 'Undo reset',
         description: `Restores the offsets and metadata of ${groupId} on ${name} from before the reset.`,
         confirmLabel: 'Undo',
         objectName: groupId,
       })
-      if (answer === null) return
+      if (confirmationResult === null) return
       const expected = partitions.filter(({ error }) => error === null)
-      const restoreResult = await client.offsets.restore({ ...group, snapshotId, expected, ...answer })
+      const restoreResult = await client.offsets.restore({
+        ...group,
+        snapshotId,
+        expected,
+        ...confirmationResult,
+      })
       void refresh()
       assertAllChanged(restoreResult)
       setApplied(null)
@@ -139,26 +146,26 @@ export function useReset(input: ResetInput): Reset {
   const failedMutation = mutations.find(({ isError }) => isError)
   const title = failedMutation === undoMutation ? 'Not restored:' : 'Not changed:'
   const text = failedMutation === undefined ? scheduledReset.problem : errorMessage(failedMutation.error)
-  const dismiss = () => {
-    for (const change of mutations) if (change.isError) change.reset()
+  const dismissProblem = () => {
+    for (const mutation of mutations) if (mutation.isError) mutation.reset()
   }
-  const start = (run: () => void) => {
-    dismiss()
+  const startAction = (run: () => void) => {
+    dismissProblem()
     run()
   }
   return {
     applied,
     membersToWaitFor: scheduledReset.memberCount,
-    apply: () => start(() => applyMutation.mutate()),
-    applyWhenEmpty: () => start(() => scheduleMutation.mutate()),
+    apply: () => startAction(() => applyMutation.mutate()),
+    applyWhenEmpty: () => startAction(() => scheduleMutation.mutate()),
     stopWaiting: scheduledReset.stop,
     undo: () => {
-      if (applied !== null) start(() => undoMutation.mutate(applied.result))
+      if (applied !== null) startAction(() => undoMutation.mutate(applied.result))
     },
-    finish: () => setApplied(null),
+    clearResult: () => setApplied(null),
     isBusy: mutations.some(({ isPending }) => isPending),
     problem: text === null ? null : { title, text },
-    dismiss,
+    dismissProblem,
     disabledReason: readOnlyReason ?? (applied === null ? planProblem(input) : null),
   }
 }
@@ -167,11 +174,11 @@ export function useReset(input: ResetInput): Reset {
 function planProblem({ draft, query, fieldProblem }: ResetInput): string | null {
   if (fieldProblem !== null) return fieldProblem
   if (query.input === null) return missingValueText(draft)
-  return query.isOutdated ? 'Wait for the plan, and check it.' : null
+  return query.isOutdated ? 'The plan is loading. Review it before you apply it.' : null
 }
 
 /** @throws AppError with code `invalid-input` if the committed offsets have changed since the page showed its plan. */
-function assertSameCommits(
+function assertCommittedOffsetsUnchanged(
   displayedPlan: readonly PlannedOffset[],
   currentPlan: readonly PlannedOffset[],
 ): void {
@@ -182,7 +189,7 @@ function assertSameCommits(
   if (changedPartitions.length === 0) return
   throw new AppError(
     'invalid-input',
-    `The plan for ${listNames(changedPartitions.map(partitionKey))} was out of date. Check the new plan, and apply it again.`,
+    `The plan for ${joinNames(changedPartitions.map(partitionKey))} was out of date. Check the new plan, and apply it again.`,
   )
 }
 
@@ -209,7 +216,7 @@ function useScheduledReset(
     [client, connectionId, groupId],
   )
   const { latest } = useLatest(openStream)
-  const [pendingReset, setExpected] = usePageState<z.infer<typeof ScheduledReset> | null>(
+  const [pendingReset, setPendingReset] = usePageState<z.infer<typeof ScheduledReset> | null>(
     'reset.waiting',
     null,
     parseScheduledReset,
@@ -218,14 +225,14 @@ function useScheduledReset(
     const result = latest?.state === 'applied' ? latest.result : null
     if (pendingReset === null || result === null || result.snapshotId === pendingReset.previousSnapshotId)
       return
-    if (onApplied(result)) setExpected(null)
-  }, [latest, pendingReset, setExpected, onApplied])
+    if (onApplied(result)) setPendingReset(null)
+  }, [latest, pendingReset, setPendingReset, onApplied])
   return {
     memberCount: latest?.state === 'waiting' ? (latest.memberCount ?? 0) : null,
     problem: pendingReset !== null && latest?.state === 'failed' ? latest.error : null,
-    expectResult: () => setExpected({ previousSnapshotId: latest?.result?.snapshotId ?? null }),
+    expectResult: () => setPendingReset({ previousSnapshotId: latest?.result?.snapshotId ?? null }),
     stop: () => {
-      setExpected(null)
+      setPendingReset(null)
       void client.offsets.stopWaiting({ connectionId, groupId })
     },
   }

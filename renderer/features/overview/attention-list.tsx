@@ -25,7 +25,7 @@ export function AttentionList({ items }: { readonly items: readonly AttentionIte
       <h2 id="attention">Needs attention</h2>
       <ul className="attention">
         {visibleItems.map(({ id, tone, title, reason, since, destination }) => {
-          const { label, target } = linkOf(destination, connectionId)
+          const { label, target } = getDestinationLink(destination, connectionId)
           return (
             <li key={id}>
               <StateDot tone={tone} label={tone === 'bad' ? 'Problem' : 'Notice'} isLabelHidden />
@@ -64,7 +64,7 @@ function SinceText({ since, timeZone }: { readonly since: Since; readonly timeZo
   )
 }
 
-function linkOf(
+function getDestinationLink(
   destination: AttentionItem['destination'],
   connectionId: string,
 ): { readonly label: string; readonly target: Target } {

@@ -3,7 +3,7 @@ import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
-import { attentionItems, type ClusterFacts, joinNames, partitionsText } from './attention.ts'
+import { type ClusterFacts, describePartitionHealth, findAttentionItems, joinNames } from './attention.ts'
 
 const broker = (id: number, overrides: Partial<Broker> = {}): Broker => ({
   id,
@@ -38,10 +38,10 @@ const group = (overrides: Partial<GroupStats> = {}): GroupStats => ({
   memberCount: 3,
   topics: ['orders'],
   lagRecords: 371_152,
-  behind: { seconds: 150, isMinimum: false },
+  lagAge: { seconds: 150, isLowerBound: false },
   readPerSecond: 3_500,
   writtenPerSecond: 2_480,
-  zeroInSeconds: 364,
+  secondsUntilCaughtUp: 364,
   sampledAtMs: 0,
   ...overrides,
 })
@@ -61,7 +61,7 @@ const createClusterMap = (inSync: number[], leaderId = 1): ClusterMap => ({
 })
 
 const attentionItemsWith = (overrides: Partial<ClusterFacts>) =>
-  attentionItems({
+  findAttentionItems({
     summary: summary(),
     map: undefined,
     nodes: [],
@@ -72,10 +72,12 @@ const attentionItemsWith = (overrides: Partial<ClusterFacts>) =>
     ...overrides,
   })
 
-describe('attentionItems', () => {
+describe('findAttentionItems', () => {
   it('returns nothing for a healthy cluster', () => {
     expect(
-      attentionItemsWith({ groups: [group({ lagRecords: 12, behind: { seconds: 3, isMinimum: false } })] }),
+      attentionItemsWith({
+        groups: [group({ lagRecords: 12, lagAge: { seconds: 3, isLowerBound: false } })],
+      }),
     ).toEqual([])
   })
 
@@ -120,21 +122,24 @@ describe('attentionItems', () => {
   })
 
   it('explains the lag of a group that temporarily lost members', () => {
-    const absence = { fromMs: 0, toMs: 22 * 60_000, memberCount: 2, usualCount: 3, isOver: true }
+    const absence = { fromMs: 0, toMs: 22 * 60_000, memberCount: 2, usualMemberCount: 3, isOver: true }
     const since = { timeMs: 5, isBeforeHistory: false }
     const [item] = attentionItemsWith({
       groups: [group()],
       lagHistories: new Map([['billing', { since, absence }]]),
     })
     expect(item).toMatchObject({
-      reason: '1 of 3 members was away for 22 m, catches up in about 6 m',
+      reason: '1 of 3 members was absent for 22 m, catches up in about 6 m',
       since,
     })
   })
 
   it.each([
-    [{ memberCount: 0, zeroInSeconds: null }, 'No member reads'],
-    [{ zeroInSeconds: null, readPerSecond: 20 }, 'Reads 20 rec/s, 2\u202f480 rec/s are written'],
+    [{ memberCount: 0, secondsUntilCaughtUp: null }, 'Has no members'],
+    [
+      { secondsUntilCaughtUp: null, readPerSecond: 20 },
+      'Consumes 20 rec/s while producers write 2\u202f480 rec/s',
+    ],
   ])('explains the lag of a group with %j', (overrides, reason) => {
     expect(attentionItemsWith({ groups: [group(overrides)] })[0]?.reason).toBe(reason)
   })
@@ -142,20 +147,22 @@ describe('attentionItems', () => {
   it('ignores a small lag if the samples are too sparse to measure the delay', () => {
     expect(
       attentionItemsWith({
-        groups: [group({ lagRecords: 5, writtenPerSecond: 3, behind: { seconds: 90, isMinimum: false } })],
+        groups: [group({ lagRecords: 5, writtenPerSecond: 3, lagAge: { seconds: 90, isLowerBound: false } })],
       }),
     ).toEqual([])
   })
 
   it('ignores a lagging group until at least one minute of history has been recorded', () => {
-    expect(attentionItemsWith({ groups: [group({ behind: { seconds: 10, isMinimum: true } })] })).toEqual([])
+    expect(attentionItemsWith({ groups: [group({ lagAge: { seconds: 10, isLowerBound: true } })] })).toEqual(
+      [],
+    )
     expect(
-      attentionItemsWith({ groups: [group({ behind: { seconds: 60, isMinimum: true } })] }),
+      attentionItemsWith({ groups: [group({ lagAge: { seconds: 60, isLowerBound: true } })] }),
     ).toHaveLength(1)
   })
 
-  it('ignores the lag of a group that has no members if no new records are written', () => {
-    const idleGroup = group({ behind: null, memberCount: 0, writtenPerSecond: 0 })
+  it('ignores the lag of an empty group while no new records are written', () => {
+    const idleGroup = group({ lagAge: null, memberCount: 0, writtenPerSecond: 0 })
     expect(attentionItemsWith({ groups: [idleGroup] })).toEqual([])
   })
 
@@ -169,14 +176,14 @@ describe('attentionItems', () => {
   })
 })
 
-describe('partitionsText', () => {
+describe('describePartitionHealth', () => {
   it.each<[Partial<ClusterSummary>, string]>([
     [{}, 'All 12 partitions have a leader, all replicas in sync'],
     [{ underReplicatedCount: 2 }, 'All 12 partitions have a leader'],
     [{ leaderlessCount: 2, underReplicatedCount: 2 }, '10 of 12 partitions have a leader'],
     [{ partitionCount: 0 }, '2 brokers up, no partitions yet'],
   ])('describes a cluster with %j', (overrides, text) => {
-    expect(partitionsText(summary(overrides))).toBe(text)
+    expect(describePartitionHealth(summary(overrides))).toBe(text)
   })
 })
 

@@ -9,7 +9,7 @@ import { formatInteger, formatPercent, plural } from '../../lib/format-number.ts
 import type { Absence, Since } from './lag-history.ts'
 
 /** A group is reported as lagging if its oldest unread record is older than this. */
-const MIN_DELAY_SECONDS = 60
+const MIN_LAG_AGE_SECONDS = 60
 
 const DISK_NOTICE_RATIO = 0.85
 const DISK_CRITICAL_RATIO = 0.95
@@ -54,7 +54,7 @@ export interface ClusterFacts {
 }
 
 /** Returns the problems of a cluster, the most serious problem first. */
-export function attentionItems(facts: ClusterFacts): readonly AttentionItem[] {
+export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[] {
   const items = [
     ...controllerItems(facts),
     ...leaderlessItems(facts),
@@ -66,26 +66,30 @@ export function attentionItems(facts: ClusterFacts): readonly AttentionItem[] {
   return [...items.filter(({ tone }) => tone === 'bad'), ...items.filter(({ tone }) => tone === 'notice')]
 }
 
-/** Returns whether a group is so far behind that the overview reports it. */
-export function isBehind({ lagRecords, behind, memberCount, writtenPerSecond }: GroupStats): boolean {
-  // If the write rate is unknown, a long gap between two samples could be mistaken for a long delay, so report nothing.
+/** Returns whether a group lags enough for the overview to report it. */
+export function isLagging({ lagRecords, lagAge, memberCount, writtenPerSecond }: GroupStats): boolean {
+  // If the write rate is unknown, a long gap between two samples could be mistaken for old unread records, so do not
+  // report the group.
   if (lagRecords === null || lagRecords === 0 || writtenPerSecond === null) return false
-  if (behind !== null && behind.seconds < MIN_DELAY_SECONDS) return false
-  if (behind !== null && !behind.isMinimum) return lagRecords >= writtenPerSecond * MIN_DELAY_SECONDS
+  if (lagAge !== null && lagAge.seconds < MIN_LAG_AGE_SECONDS) return false
+  if (lagAge !== null && !lagAge.isLowerBound) return lagRecords >= writtenPerSecond * MIN_LAG_AGE_SECONDS
   // The lag began before the recorded history starts. Ignore the group if it has no members and its topics receive no
   // records.
   return (memberCount ?? 0) > 0 || writtenPerSecond > 0
 }
 
 function controllerItems({ lostControllers }: ClusterFacts): AttentionItem[] {
-  const [first] = lostControllers
-  if (first === undefined) return []
+  const [firstController] = lostControllers
+  if (firstController === undefined) return []
   const ids = lostControllers.map(({ id }) => id)
   return [
     {
       id: 'controllers',
       tone: 'bad',
-      title: ids.length === 1 ? `Controller ${first.id} is down` : `Controllers ${joinNames(ids)} are down`,
+      title:
+        ids.length === 1
+          ? `Controller ${firstController.id} is down`
+          : `Controllers ${joinNames(ids)} are down`,
       reason: 'Topics cannot be created or changed, and no leaders are elected',
       since: toSince(Math.min(...lostControllers.map(({ sinceMs }) => sinceMs))),
       destination: { page: 'localCluster' },
@@ -140,7 +144,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
   const names = partitionNames(map, ({ replicas, inSync }) =>
     replicas.some((id) => laggingBrokerIds.has(id) && !inSync.includes(id)),
   )
-  const brokers = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${joinNames([...laggingBrokerIds])}`
+  const brokersText = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${joinNames([...laggingBrokerIds])}`
   const title =
     names.length === 0
       ? `${plural(replicaCount, 'replica is', 'replicas are')} out of sync`
@@ -150,7 +154,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
       id: 'out-of-sync',
       tone: 'notice',
       title,
-      reason: names.length === 0 ? capitalize(brokers) : `${joinNames(names)}, ${brokers}`,
+      reason: names.length === 0 ? capitalize(brokersText) : `${joinNames(names)}, ${brokersText}`,
       since: toSince(outOfSyncSinceMs),
       destination: { page: 'partitions' },
     },
@@ -158,7 +162,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
 }
 
 function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
-  return groups.filter(isBehind).map((group) => {
+  return groups.filter(isLagging).map((group) => {
     const lagHistory = lagHistories.get(group.groupId)
     return {
       id: `group-${group.groupId}`,
@@ -177,17 +181,22 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
 
 function absenceReason(absence: Absence | null): string {
   if (absence === null || !absence.isOver) return ''
-  const { memberCount, usualCount, fromMs, toMs } = absence
-  const missingCount = usualCount - memberCount
+  const { memberCount, usualMemberCount, fromMs, toMs } = absence
+  const missingCount = usualMemberCount - memberCount
   const duration = formatDuration(Math.round((toMs - fromMs) / 1_000) * 1_000)
   if (memberCount === 0) return `had no members for ${duration}`
-  return `${missingCount} of ${plural(usualCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} away for ${duration}`
+  return `${missingCount} of ${plural(usualMemberCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} absent for ${duration}`
 }
 
-function catchUpReason({ memberCount, zeroInSeconds, readPerSecond, writtenPerSecond }: GroupStats): string {
-  if (memberCount === 0) return 'no member reads'
-  if (zeroInSeconds !== null) return `catches up in about ${roughDuration(zeroInSeconds)}`
-  return `reads ${formatRate(readPerSecond ?? 0)}, ${formatRate(writtenPerSecond ?? 0)} are written`
+function catchUpReason({
+  memberCount,
+  secondsUntilCaughtUp,
+  readPerSecond,
+  writtenPerSecond,
+}: GroupStats): string {
+  if (memberCount === 0) return 'has no members'
+  if (secondsUntilCaughtUp !== null) return `catches up in about ${formatRoughDuration(secondsUntilCaughtUp)}`
+  return `consumes ${formatRate(readPerSecond ?? 0)} while producers write ${formatRate(writtenPerSecond ?? 0)}`
 }
 
 /**
@@ -197,21 +206,21 @@ function catchUpReason({ memberCount, zeroInSeconds, readPerSecond, writtenPerSe
 function diskItems(brokers: readonly Broker[]): AttentionItem[] {
   const byDisk = new Map<
     string,
-    { readonly ids: number[]; readonly usableBytes: number; readonly ratio: number }
+    { readonly ids: number[]; readonly usableBytes: number; readonly usedRatio: number }
   >()
   for (const { id, host, diskTotalBytes, diskUsableBytes } of brokers) {
     if (diskTotalBytes === null || diskUsableBytes === null || diskTotalBytes === 0) continue
-    const ratio = 1 - diskUsableBytes / diskTotalBytes
-    if (ratio < DISK_NOTICE_RATIO) continue
+    const usedRatio = 1 - diskUsableBytes / diskTotalBytes
+    if (usedRatio < DISK_NOTICE_RATIO) continue
     const key = `${host}/${diskTotalBytes}`
     const disk = byDisk.get(key)
-    if (disk === undefined) byDisk.set(key, { ids: [id], usableBytes: diskUsableBytes, ratio })
+    if (disk === undefined) byDisk.set(key, { ids: [id], usableBytes: diskUsableBytes, usedRatio })
     else disk.ids.push(id)
   }
-  return [...byDisk.values()].map(({ ids, usableBytes, ratio }) => ({
+  return [...byDisk.values()].map(({ ids, usableBytes, usedRatio }) => ({
     id: `disk-${ids[0]}`,
-    tone: ratio >= DISK_CRITICAL_RATIO ? 'bad' : 'notice',
-    title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${joinNames(ids)} is ${formatPercent(ratio)} full`,
+    tone: usedRatio >= DISK_CRITICAL_RATIO ? 'bad' : 'notice',
+    title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${joinNames(ids)} is ${formatPercent(usedRatio)} full`,
     reason: `${formatBytes(usableBytes)} free`,
     since: null,
     destination: ids.length === 1 ? { page: 'broker', brokerId: ids[0] ?? 0 } : { page: 'brokers' },
@@ -235,7 +244,7 @@ function partitionNames(
 }
 
 /** Describes the state of all partitions in one sentence. */
-export function partitionsText({
+export function describePartitionHealth({
   brokers,
   partitionCount,
   leaderlessCount,
@@ -260,9 +269,9 @@ export function joinNames(names: readonly (string | number)[]): string {
 }
 
 /** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 m` instead of `6 m 12 s`. */
-export function roughDuration(seconds: number): string {
-  const unit = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
-  return formatDuration(Math.max(1, Math.round(seconds / unit)) * unit * 1_000)
+export function formatRoughDuration(seconds: number): string {
+  const unitSeconds = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
+  return formatDuration(Math.max(1, Math.round(seconds / unitSeconds)) * unitSeconds * 1_000)
 }
 
 function toSince(timeMs: number | null): Since | null {

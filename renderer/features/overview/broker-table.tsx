@@ -1,7 +1,7 @@
 import type { Broker } from '#contract/brokers'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Bytes, Count, Missing } from '../../domain/values.tsx'
+import { Bytes, Count, MissingValue } from '../../domain/values.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatPercent } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -88,15 +88,15 @@ function BrokerRow({ broker }: { readonly broker: Broker }) {
 function DiskUsage({ broker }: { readonly broker: Broker }) {
   const { diskTotalBytes, diskUsableBytes, logDirError } = broker
   if (diskTotalBytes === null || diskUsableBytes === null || diskTotalBytes === 0)
-    return <Missing reason={logDirError ?? 'the broker does not report the size of its disk'} />
-  const ratio = 1 - diskUsableBytes / diskTotalBytes
+    return <MissingValue reason={logDirError ?? 'the broker does not report the size of its disk'} />
+  const usedRatio = 1 - diskUsableBytes / diskTotalBytes
   return (
     <span
       className="overview-disk"
       title={`${formatBytes(diskUsableBytes)} of ${formatBytes(diskTotalBytes)} free`}
     >
-      {formatPercent(ratio)}
-      <RatioBar ratio={ratio} {...(ratio >= DISK_NOTICE_RATIO ? { color: 'var(--notice)' } : {})} />
+      {formatPercent(usedRatio)}
+      <RatioBar ratio={usedRatio} {...(usedRatio >= DISK_NOTICE_RATIO ? { color: 'var(--notice)' } : {})} />
     </span>
   )
 }

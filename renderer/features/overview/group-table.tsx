@@ -5,15 +5,17 @@ import { errorMessage } from '../../domain/describe-error.tsx'
 import { LagAge } from '../../domain/lag-age.tsx'
 import { missingGroupsText } from '../../domain/missing-groups-text.ts'
 import { GroupLink } from '../../domain/topic-link.tsx'
-import { Count, Missing } from '../../domain/values.tsx'
+import { Count, MissingValue } from '../../domain/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { isBehind, roughDuration } from './attention.ts'
+import { formatRoughDuration, isLagging } from './attention.ts'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
-  /** The statistics of each group from the latest history sample. Empty until Loupe has taken the first sample. */
+  /**
+   * The statistics of each group, taken from the latest history sample. Empty until Loupe has taken the first sample.
+   */
   readonly stats: readonly GroupStats[] | undefined
   readonly error: unknown
   /** The groups of the cluster. Undefined while they load. */
@@ -70,7 +72,7 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows
 }
 
 function GroupRow({ group }: { readonly group: GroupStats }) {
-  const { groupId, memberCount, lagRecords, behind, zeroInSeconds } = group
+  const { groupId, memberCount, lagRecords, lagAge, secondsUntilCaughtUp } = group
   return (
     <tr>
       <td>
@@ -79,17 +81,17 @@ function GroupRow({ group }: { readonly group: GroupStats }) {
       <td>
         <Count value={memberCount} />
       </td>
-      <td className={isBehind(group) ? 'overview-strong' : undefined}>
+      <td className={isLagging(group) ? 'overview-strong' : undefined}>
         <Count value={lagRecords} />
       </td>
       <td>
-        <LagAge age={behind} />
+        <LagAge age={lagAge} />
       </td>
       <td>
-        {zeroInSeconds === null || lagRecords === 0 ? (
-          <Missing reason={lagRecords === 0 ? 'no lag' : 'the lag is not decreasing'} />
+        {secondsUntilCaughtUp === null || lagRecords === 0 ? (
+          <MissingValue reason={lagRecords === 0 ? 'no lag' : 'the lag is not decreasing'} />
         ) : (
-          roughDuration(zeroInSeconds)
+          formatRoughDuration(secondsUntilCaughtUp)
         )}
       </td>
     </tr>

@@ -13,7 +13,7 @@ import { type ClusterPoint, lagTrendText } from './lag-trend.ts'
 import { useClusterHistory } from './use-history.ts'
 
 /** A chart shows a gap if two samples are further apart than this. */
-const GAP_MS = 180_000
+const GAP_THRESHOLD_MS = 180_000
 
 const THROUGHPUT_COLORS = ['var(--text-secondary)', 'var(--cat-5)']
 const LAG_COLORS = ['var(--cat-5)']
@@ -37,10 +37,12 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
     () => toChartData(points, [{ name: 'Lag', valueOf: ({ lagRecords }) => lagRecords }]),
     [points],
   )
-  const currentValue = ({ timesMs, series }: typeof lag) =>
-    (timesMs.at(-1) ?? 0) < (data?.range.toMs ?? 0) - GAP_MS ? null : (series[0]?.values.at(-1) ?? null)
-  const producedRate = currentValue(throughput)
-  const lagRecords = currentValue(lag)
+  const getCurrentValue = ({ timesMs, series }: typeof lag) =>
+    (timesMs.at(-1) ?? 0) < (data?.range.toMs ?? 0) - GAP_THRESHOLD_MS
+      ? null
+      : (series[0]?.values.at(-1) ?? null)
+  const producedRate = getCurrentValue(throughput)
+  const lagRecords = getCurrentValue(lag)
   const [absenceHighlight] = [...lagHistories].flatMap(([groupId, { absence }]) =>
     absence === null ? [] : [{ text: absenceText(groupId, absence), span: absence }],
   )
@@ -51,7 +53,7 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
       ? 'The first values appear about 20 seconds after Loupe connects.'
       : errorMessage(error)
   const commonChartProps = {
-    gapMs: GAP_MS,
+    gapMs: GAP_THRESHOLD_MS,
     emptyText,
     crosshair,
     ...(data === undefined ? {} : { range: data.range }),
@@ -141,9 +143,9 @@ function HourChart({ highlight, showsHighlightText = false, ...chart }: HourChar
 }
 
 function highlightStyle(span: TimeRange, range: TimeRange): CSSProperties {
-  const fractionOf = (timeMs: number) =>
+  const toAxisFraction = (timeMs: number) =>
     Math.min(1, Math.max(0, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
-  return { left: `${fractionOf(span.fromMs) * 100}%`, right: `${(1 - fractionOf(span.toMs)) * 100}%` }
+  return { left: `${toAxisFraction(span.fromMs) * 100}%`, right: `${(1 - toAxisFraction(span.toMs)) * 100}%` }
 }
 
 interface SeriesSource {
@@ -153,7 +155,7 @@ interface SeriesSource {
 
 /**
  * Converts history points to chart series, and omits points that have no values. The chart draws a gap where values are
- * missing for longer than `GAP_MS`.
+ * missing for longer than `GAP_THRESHOLD_MS`.
  */
 function toChartData(points: readonly ClusterPoint[], sources: readonly SeriesSource[]) {
   const pointsWithValues = points.filter((point) => sources.some(({ valueOf }) => valueOf(point) !== null))

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { absenceText, findAbsence, lagSince } from './lag-history.ts'
+import { absenceText, findAbsence, findLagStart } from './lag-history.ts'
 import { lagTrendText } from './lag-trend.ts'
 
 const MINUTE_MS = 60_000
 const RANGE = { fromMs: 0, toMs: 60 * MINUTE_MS }
 
-const pointsOf = (lags: readonly (number | null)[]) =>
+const toPoints = (lags: readonly (number | null)[]) =>
   lags.map((lagRecords, index) => ({
     timeMs: index * MINUTE_MS,
     lagRecords,
@@ -22,21 +22,21 @@ const span = (fromMinute: number, toMinute: number, memberCount: number) => ({
   })),
 })
 
-describe('lagSince', () => {
-  it('returns the first sample after the lag was last zero', () => {
-    expect(lagSince(pointsOf([0, 900, 3, null, 500, 1_000]))).toEqual({
+describe('findLagStart', () => {
+  it('returns the time of the first sample after the lag was last close to zero', () => {
+    expect(findLagStart(toPoints([0, 900, 3, null, 500, 1_000]))).toEqual({
       timeMs: 4 * MINUTE_MS,
       isBeforeHistory: false,
     })
   })
 
   it('sets `isBeforeHistory` if the group already lagged at the first sample', () => {
-    expect(lagSince(pointsOf([null, 500, 1_000]))).toEqual({ timeMs: MINUTE_MS, isBeforeHistory: true })
+    expect(findLagStart(toPoints([null, 500, 1_000]))).toEqual({ timeMs: MINUTE_MS, isBeforeHistory: true })
   })
 
   it('returns null if the group has no lag', () => {
-    expect(lagSince(pointsOf([900, 0]))).toBeNull()
-    expect(lagSince([])).toBeNull()
+    expect(findLagStart(toPoints([900, 0]))).toBeNull()
+    expect(findLagStart([])).toBeNull()
   })
 })
 
@@ -47,7 +47,7 @@ describe('findAbsence', () => {
       fromMs: 28 * MINUTE_MS,
       toMs: 50 * MINUTE_MS,
       memberCount: 2,
-      usualCount: 3,
+      usualMemberCount: 3,
       isOver: true,
     })
     expect(absence && absenceText('billing', absence)).toBe('billing had 2 of 3 members')
@@ -78,6 +78,6 @@ describe('lagTrendText', () => {
     [[500], ''],
     [[], ''],
   ])('describes the trend of the lag samples %j', (lags, text) => {
-    expect(lagTrendText(pointsOf(lags))).toBe(text)
+    expect(lagTrendText(toPoints(lags))).toBe(text)
   })
 })

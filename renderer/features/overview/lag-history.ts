@@ -6,8 +6,8 @@ import type { TimeRange } from '../../ui/charts/time-series.ts'
 const NO_LAG_FRACTION = 0.05
 
 /**
- * Minimum time that members must be missing. A shorter drop in the member count can be caused by a rebalance or a late
- * sample.
+ * Minimum time that members must be missing to count as an absence. A shorter drop in the member count can be caused by
+ * a rebalance or a late sample.
  */
 const MIN_ABSENCE_MS = 30_000
 
@@ -22,12 +22,14 @@ export interface Since {
 export interface Absence extends TimeRange {
   /** Number of members in this period; 0 if the group was empty. */
   readonly memberCount: number
-  readonly usualCount: number
+  readonly usualMemberCount: number
   readonly isOver: boolean
 }
 
 /** Returns when the group started to lag, or null if the group has no lag. */
-export function lagSince(points: readonly Pick<GroupHistoryPoint, 'timeMs' | 'lagRecords'>[]): Since | null {
+export function findLagStart(
+  points: readonly Pick<GroupHistoryPoint, 'timeMs' | 'lagRecords'>[],
+): Since | null {
   const lagPoints = points.flatMap(({ timeMs, lagRecords }) =>
     lagRecords === null ? [] : [{ timeMs, lagRecords }],
   )
@@ -47,16 +49,16 @@ export function findAbsence(spans: readonly MemberSpan[], range: TimeRange): Abs
     const previousPeriod = periods[index - 1]
     // Without samples before the period, the usual number of members is unknown.
     if (period === undefined || previousPeriod?.toMs !== period.fromMs) continue
-    const usualCount = previousPeriod.memberCount
-    if (period.memberCount >= usualCount) continue
-    const recoveryPeriod = periods.slice(index).find(({ memberCount }) => memberCount >= usualCount)
+    const usualMemberCount = previousPeriod.memberCount
+    if (period.memberCount >= usualMemberCount) continue
+    const recoveryPeriod = periods.slice(index).find(({ memberCount }) => memberCount >= usualMemberCount)
     const toMs = recoveryPeriod?.fromMs ?? range.toMs
     if (toMs - period.fromMs < MIN_ABSENCE_MS || toMs <= range.fromMs) continue
     return {
       fromMs: Math.max(range.fromMs, period.fromMs),
       toMs,
       memberCount: period.memberCount,
-      usualCount,
+      usualMemberCount,
       isOver: recoveryPeriod !== undefined,
     }
   }
@@ -64,9 +66,9 @@ export function findAbsence(spans: readonly MemberSpan[], range: TimeRange): Abs
 }
 
 /** Describes how many members a group had during an absence: `click-analytics had 2 of 3 members`. */
-export function absenceText(groupId: string, { memberCount, usualCount, isOver }: Absence): string {
+export function absenceText(groupId: string, { memberCount, usualMemberCount, isOver }: Absence): string {
   const verb = isOver ? 'had' : 'has'
   return memberCount === 0
     ? `${groupId} ${verb} no members`
-    : `${groupId} ${verb} ${memberCount} of ${usualCount} members`
+    : `${groupId} ${verb} ${memberCount} of ${usualMemberCount} members`
 }

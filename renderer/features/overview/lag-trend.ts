@@ -1,5 +1,5 @@
 import type { AppClient } from '#contract'
-import { roughDuration } from './attention.ts'
+import { formatRoughDuration } from './attention.ts'
 
 export type ClusterPoint = Awaited<ReturnType<AppClient['history']['cluster']>>[number]
 
@@ -26,5 +26,5 @@ export function lagTrendText(points: readonly ClusterPoint[]): string {
     return 'steady'
   if (change > 0) return 'rising'
   const decreasePerSecond = (-change * 1_000) / (latestPoint.timeMs - firstPoint.timeMs)
-  return `falling, zero in about ${roughDuration(latestPoint.lagRecords / decreasePerSecond)}`
+  return `falling, zero in about ${formatRoughDuration(latestPoint.lagRecords / decreasePerSecond)}`
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
-import { outOfSyncSince } from './out-of-sync-since.ts'
+import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
 
 const createClusterMap = (inSync: number[], downBrokerIds: readonly number[] = []): ClusterMap => ({
   atMs: 0,
@@ -22,7 +22,7 @@ const isrChange = (timeMs: number, from: number[], to: number[]): ClusterEvent =
   what: { kind: 'inSync', topic: 'orders', partition: 0, from, to },
 })
 
-describe('outOfSyncSince', () => {
+describe('findOutOfSyncStartMs', () => {
   const events = [
     isrChange(1, [1, 2, 3], [1, 2]),
     isrChange(2, [1, 2], [1, 2, 3]),
@@ -30,14 +30,14 @@ describe('outOfSyncSince', () => {
   ]
 
   it('returns the time of the latest event that removed the replica from the ISR', () => {
-    expect(outOfSyncSince(createClusterMap([1, 2]), events)).toBe(5)
+    expect(findOutOfSyncStartMs(createClusterMap([1, 2]), events)).toBe(5)
   })
 
   it('ignores replicas on a broker that is down', () => {
-    expect(outOfSyncSince(createClusterMap([1, 2], [3]), events)).toBeNull()
+    expect(findOutOfSyncStartMs(createClusterMap([1, 2], [3]), events)).toBeNull()
   })
 
   it('returns null if no recorded event removed the replica from the ISR', () => {
-    expect(outOfSyncSince(createClusterMap([1, 3]), events)).toBeNull()
+    expect(findOutOfSyncStartMs(createClusterMap([1, 3]), events)).toBeNull()
   })
 })

@@ -4,7 +4,7 @@ import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
  * Returns the earliest time at which a replica that is still out of sync left the ISR. Ignores replicas on brokers that
  * are down. Returns null if `events` does not contain such an ISR change.
  */
-export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[]): number | null {
+export function findOutOfSyncStartMs(map: ClusterMap, events: readonly ClusterEvent[]): number | null {
   const downBrokerIds = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
   const outOfSyncReplicas = new Set(
     map.topics.flatMap(({ name, partitions }) =>

@@ -6,7 +6,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useStream } from '../../bridge/use-stream.ts'
 import { Age } from '../../domain/age.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
 import { UnsavedSamplesBanner } from '../../domain/unsaved-samples.tsx'
 import { useClusterMap } from '../../domain/use-cluster-map.ts'
@@ -18,12 +18,12 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { type AttentionItem, attentionItems, partitionsText } from './attention.ts'
+import { type AttentionItem, describePartitionHealth, findAttentionItems } from './attention.ts'
 import { AttentionList } from './attention-list.tsx'
 import { BrokerTable } from './broker-table.tsx'
 import { GroupTable } from './group-table.tsx'
 import { HistoryCharts } from './history-charts.tsx'
-import { outOfSyncSince } from './out-of-sync-since.ts'
+import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
 import { TopicTable } from './topic-table.tsx'
 import { useGroupStats, useLagHistories } from './use-history.ts'
 import './overview.css'
@@ -32,7 +32,7 @@ import './overview.css'
 const MAX_RANKED_TOPICS = 2_000
 
 /** Maximum number of topics whose statistics are refreshed every few seconds. */
-const MAX_LIVE_TOPICS = 100
+const MAX_REFRESHED_TOPICS = 100
 
 /** The group table has as many rows as the broker table next to it, but never fewer than this. */
 const MIN_GROUP_ROWS = 5
@@ -42,27 +42,30 @@ const NO_BROKERS: readonly number[] = []
 export function OverviewPage() {
   const client = useClient()
   const connection = useConnection()
-  const { query, summary, lostControllers } = useClusterSummary()
-  const topics = useQuery(topicQueries.list(client, connection.id))
-  const groups = useQuery(groupQueries.list(client, connection.id))
+  const { summaryQuery, summary, lostControllers } = useClusterSummary()
+  const topicsQuery = useQuery(topicQueries.list(client, connection.id))
+  const groupsQuery = useQuery(groupQueries.list(client, connection.id))
   const groupStats = useGroupStats()
   const lagHistories = useLagHistories(groupStats.data ?? [])
   const nodes = useLocalNodes()
   const replicaProblems = useReplicaProblems(summary)
-  const visibleTopics = useMemo(() => topics.data?.filter(({ isInternal }) => !isInternal), [topics.data])
-  const names = useMemo(() => (visibleTopics ?? []).map(({ name }) => name), [visibleTopics])
+  const nonInternalTopics = useMemo(
+    () => topicsQuery.data?.filter(({ isInternal }) => !isInternal),
+    [topicsQuery.data],
+  )
+  const names = useMemo(() => (nonInternalTopics ?? []).map(({ name }) => name), [nonInternalTopics])
   const rankedNames = useMemo(() => names.slice(0, MAX_RANKED_TOPICS), [names])
-  const refreshedNames = useMemo(() => names.slice(0, MAX_LIVE_TOPICS), [names])
-  const { byName } = useTopicStats({
+  const refreshedNames = useMemo(() => names.slice(0, MAX_REFRESHED_TOPICS), [names])
+  const { statsByName } = useTopicStats({
     visibleNames: refreshedNames,
     allNames: rankedNames,
     needsAllRows: true,
   })
-  const loadedTopicCount = rankedNames.filter((name) => byName.has(name)).length
+  const loadedTopicCount = rankedNames.filter((name) => statsByName.has(name)).length
   const items =
     summary === undefined
       ? []
-      : attentionItems({
+      : findAttentionItems({
           summary,
           nodes,
           lostControllers,
@@ -73,18 +76,18 @@ export function OverviewPage() {
   return (
     <Page
       title="Overview"
-      readAtMs={query.dataUpdatedAt}
-      summary={<HealthStatus summary={summary} items={items} isFailed={query.isError} />}
+      readAtMs={summaryQuery.dataUpdatedAt}
+      summary={<HealthStatus summary={summary} items={items} isFailed={summaryQuery.isError} />}
     >
       <UnsavedSamplesBanner />
       <PageScroll>
         <div className="overview">
           <HistoryCharts lagHistories={lagHistories} />
-          {query.isError && summary === undefined ? (
-            <Failure
+          {summaryQuery.isError && summary === undefined ? (
+            <LoadFailure
               what="Brokers, groups and topics"
-              error={query.error}
-              onRetry={() => void query.refetch()}
+              error={summaryQuery.error}
+              onRetry={() => void summaryQuery.refetch()}
             />
           ) : (
             <>
@@ -94,12 +97,12 @@ export function OverviewPage() {
                 <GroupTable
                   stats={groupStats.data}
                   error={groupStats.error}
-                  groups={groups.data?.groups}
-                  unreachableBrokerIds={groups.data?.unreachable ?? NO_BROKERS}
+                  groups={groupsQuery.data?.groups}
+                  unreachableBrokerIds={groupsQuery.data?.unreachable ?? NO_BROKERS}
                   maxRows={Math.max(MIN_GROUP_ROWS, summary?.brokers.length ?? 0)}
                 />
               </div>
-              <TopicTable topics={visibleTopics} byName={byName} />
+              <TopicTable topics={nonInternalTopics} statsByName={statsByName} />
             </>
           )}
         </div>
@@ -108,10 +111,10 @@ export function OverviewPage() {
         <StatusBarText>
           {loadedTopicCount < names.length && (
             <span>
-              Rates of {formatInteger(loadedTopicCount)} of {formatInteger(names.length)} topics
+              Rates loaded for {formatInteger(loadedTopicCount)} of {formatInteger(names.length)} topics
             </span>
           )}
-          <Age atMs={query.dataUpdatedAt} />
+          <Age atMs={summaryQuery.dataUpdatedAt} />
         </StatusBarText>
       )}
     </Page>
@@ -127,7 +130,7 @@ function HealthStatus(props: {
   const { summary, items } = props
   if (summary === undefined) return props.isFailed ? null : <Skeleton width={280} />
   const [mostSeriousItem] = items
-  const text = partitionsText(summary)
+  const text = describePartitionHealth(summary)
   if (mostSeriousItem === undefined) return <StateDot tone="good" label={text} />
   const problemCountText = plural(items.length, 'thing needs attention', 'things need attention')
   return (
@@ -160,11 +163,11 @@ function useReplicaProblems(summary: ClusterSummary | undefined): {
     [client, connectionId],
   )
   const { latest } = useClusterMap(connectionId, hasProblem)
-  const { items } = useStream(openStream, {
+  const { items: clusterEvents } = useStream(openStream, {
     capacity: MAX_RETAINED_EVENTS,
     isEnabled: hasProblem,
     shouldReopen: true,
   })
   const map = hasProblem ? latest : undefined
-  return { map, outOfSyncSinceMs: map === undefined ? null : outOfSyncSince(map, items) }
+  return { map, outOfSyncSinceMs: map === undefined ? null : findOutOfSyncStartMs(map, clusterEvents) }
 }

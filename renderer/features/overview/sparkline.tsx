@@ -19,18 +19,18 @@ export function Sparkline({ values }: { readonly values: readonly (number | null
 export function sparklinePath(values: readonly (number | null)[]): string {
   const max = Math.max(0, ...values.map((value) => value ?? 0))
   const step = WIDTH / Math.max(1, values.length - 1)
-  let isDrawing = false
+  let hasPreviousValue = false
   let path = ''
   for (const [index, value] of values.entries()) {
     if (value !== null) {
       const y = max === 0 ? HEIGHT - 1 : HEIGHT - 1 - (value / max) * (HEIGHT - 2)
-      path += `${isDrawing ? 'L' : 'M'}${round(index * step)} ${round(y)}`
+      path += `${hasPreviousValue ? 'L' : 'M'}${roundToTenth(index * step)} ${roundToTenth(y)}`
     }
-    isDrawing = value !== null
+    hasPreviousValue = value !== null
   }
   return path
 }
 
-function round(value: number): number {
+function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10
 }

@@ -21,17 +21,17 @@ const SORT_INTERVAL_MS = 60_000
 export interface TopicTableProps {
   /** All topics that are not internal. Undefined while they load. */
   readonly topics: readonly TopicSummary[] | undefined
-  readonly byName: LoadedStatsByName<TopicStats>
+  readonly statsByName: LoadedStatsByName<TopicStats>
 }
 
 /** Lists the busiest topics, sorted by produce rate and then by size. */
-export function TopicTable({ topics, byName }: TopicTableProps) {
+export function TopicTable({ topics, statsByName }: TopicTableProps) {
   const connectionId = useConnectionId()
-  const names = useBusiestTopics({ topics, byName })
+  const names = useBusiestTopics({ topics, statsByName })
   const topicByName = useMemo(() => new Map(topics?.map((topic) => [topic.name, topic])), [topics])
   const rows = names.flatMap((name) => {
     const topic = topicByName.get(name)
-    return topic === undefined ? [] : [{ topic, stats: byName.get(name)?.stats }]
+    return topic === undefined ? [] : [{ topic, stats: statsByName.get(name)?.stats }]
   })
   const history = useTopicHistory(names)
   return (
@@ -93,18 +93,18 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
 }
 
 /**
- * Returns the names of the busiest topics. Sorts them only once a minute, so that rows do not keep moving. Also sorts
- * when the topic list or the number of loaded statistics changes.
+ * Returns the names of the busiest topics. So that rows do not keep moving, the topics are sorted only once a minute,
+ * and whenever the topic list or the number of loaded statistics changes.
  */
-function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[] {
+function useBusiestTopics({ topics, statsByName }: TopicTableProps): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([])
-  const latestStats = useRef(byName)
+  const latestStats = useRef(statsByName)
   useEffect(() => {
-    latestStats.current = byName
+    latestStats.current = statsByName
   })
-  const loadedCount = byName.size
+  const loadedCount = statsByName.size
   useEffect(() => {
-    const sort = () => setNames(busiestTopics(topics ?? [], latestStats.current))
+    const sort = () => setNames(findBusiestTopics(topics ?? [], latestStats.current))
     sort()
     const timer = setInterval(sort, SORT_INTERVAL_MS)
     return () => clearInterval(timer)
@@ -112,17 +112,17 @@ function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[
   return names
 }
 
-function busiestTopics(
+function findBusiestTopics(
   topics: readonly TopicSummary[],
-  byName: LoadedStatsByName<TopicStats>,
+  statsByName: LoadedStatsByName<TopicStats>,
 ): readonly string[] {
-  const statsOf = (name: string) => byName.get(name)?.stats
+  const getStats = (name: string) => statsByName.get(name)?.stats
   return topics
     .map(({ name }) => name)
     .sort(
       (left, right) =>
-        (statsOf(right)?.recordsPerSec ?? 0) - (statsOf(left)?.recordsPerSec ?? 0) ||
-        (statsOf(right)?.sizeBytes ?? 0) - (statsOf(left)?.sizeBytes ?? 0),
+        (getStats(right)?.recordsPerSec ?? 0) - (getStats(left)?.recordsPerSec ?? 0) ||
+        (getStats(right)?.sizeBytes ?? 0) - (getStats(left)?.sizeBytes ?? 0),
     )
     .slice(0, MAX_ROWS)
 }

@@ -9,13 +9,13 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
-import { isBehind, type LagHistory } from './attention.ts'
-import { findAbsence, lagSince } from './lag-history.ts'
+import { isLagging, type LagHistory } from './attention.ts'
+import { findAbsence, findLagStart } from './lag-history.ts'
 
 const HOUR_MS = 3_600_000
 const SAMPLE_INTERVAL_MS = 10_000
-const CHART_POINTS = 180
-const SPARKLINE_POINTS = 60
+const CHART_POINT_COUNT = 180
+const SPARKLINE_POINT_COUNT = 60
 
 /** Maximum number of groups whose history is loaded. */
 const MAX_LAG_HISTORIES = 5
@@ -36,7 +36,7 @@ export function useClusterHistory() {
     queryFn: async ({ signal }) => {
       const range = lastHour()
       const points = await client.history.cluster(
-        { connectionId, ...range, pointCount: CHART_POINTS },
+        { connectionId, ...range, pointCount: CHART_POINT_COUNT },
         { signal },
       )
       return { range, points }
@@ -66,7 +66,7 @@ export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, 
   const { data } = useQuery({
     queryKey: [...historyKey(connectionId), 'topics', names],
     queryFn: async ({ signal }) => {
-      const input = { connectionId, ...lastHour(), pointCount: SPARKLINE_POINTS, topics: names }
+      const input = { connectionId, ...lastHour(), pointCount: SPARKLINE_POINT_COUNT, topics: names }
       const series = await client.history.topics(input, { signal })
       return new Map(names.map((name, index) => [name, series[index] ?? []]))
     },
@@ -84,7 +84,7 @@ export function useLagHistories(groups: readonly GroupStats[]): ReadonlyMap<stri
   const client = useClient()
   const connectionId = useConnectionId()
   const laggingGroupIds = groups
-    .filter(isBehind)
+    .filter(isLagging)
     .slice(0, MAX_LAG_HISTORIES)
     .map(({ groupId }) => groupId)
   return useQueries({
@@ -98,12 +98,12 @@ function lagHistoryQuery(client: AppClient, connectionId: ConnectionId, groupId:
     queryKey: [...historyKey(connectionId), 'story', groupId],
     queryFn: async ({ signal }) => {
       const range = lastHour()
-      const input = { connectionId, groupId, partition: null, ...range, pointCount: CHART_POINTS }
+      const input = { connectionId, groupId, partition: null, ...range, pointCount: CHART_POINT_COUNT }
       const { points } = await client.history.group(input, { signal })
       const spans = await client.history.members({ connectionId, groupId, ...range }, { signal })
       return {
         groupId,
-        since: lagSince(points),
+        since: findLagStart(points),
         absence: findAbsence(spans, range),
       }
     },

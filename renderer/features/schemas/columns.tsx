@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { SubjectDetails } from '#contract/schemas'
 import { SubjectLink, TopicLink } from '../../domain/topic-link.tsx'
-import { Missing } from '../../domain/values.tsx'
+import { MissingValue } from '../../domain/values.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -16,7 +16,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     width: 300,
     minWidth: 180,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ subject }) => subject,
     cell: ({ subject, match, details }) => (
       <span className="row">
@@ -68,7 +68,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
     sortBy: ({ details }) => details?.latestId ?? null,
     cell: (row) => (
       <DetailsCell row={row}>
-        {({ latestId }) => (latestId > 0 ? <span className="mono">{latestId}</span> : <Missing />)}
+        {({ latestId }) => (latestId > 0 ? <span className="mono">{latestId}</span> : <MissingValue />)}
       </DetailsCell>
     ),
   },
@@ -106,9 +106,9 @@ const MAX_LISTED_TOPICS = 2
 function UsageCell({ details: { topics, referencedByCount } }: { readonly details: SubjectDetails }) {
   if (topics.length === 0) {
     return referencedByCount > 0 ? (
-      <span className="muted">Used by {plural(referencedByCount, 'schema')}</span>
+      <span className="muted">Referenced by {plural(referencedByCount, 'schema')}</span>
     ) : (
-      <Missing reason="no topic with a matching name" />
+      <MissingValue reason="no topic with a matching name" />
     )
   }
   return (

@@ -9,7 +9,7 @@ export interface CompatibilityDialogProps {
   readonly subjects: readonly string[] | null
   /** The effective compatibility level. Null if the subjects have different levels. */
   readonly level: CompatibilityLevel | null
-  /** True if all subjects use the default of the registry. */
+  /** True if all subjects use the registry's default level. */
   readonly isInherited: boolean
   readonly onClose: () => void
 }
@@ -38,7 +38,7 @@ export function CompatibilityDialog({ subjects, level, isInherited, onClose }: C
           'Applies to all subjects without a level of their own.'
         ) : (
           <>
-            The registry refuses new versions of <SubjectNames subjects={subjects} /> that violate this
+            The registry rejects new versions of <SubjectNames subjects={subjects} /> that violate this
             compatibility level.
           </>
         )}

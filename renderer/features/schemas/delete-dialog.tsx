@@ -23,8 +23,8 @@ export interface DeleteDialogProps {
 }
 
 /**
- * Shows where subjects are used, and deletes them. Active subjects are soft-deleted; soft-deleted ones are deleted
- * permanently.
+ * Shows where subjects are used, and deletes them. An active subject is soft-deleted. A subject that is already
+ * soft-deleted is deleted permanently.
  */
 export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDialogProps) {
   const activeSubjects = subjects.filter(({ isDeleted }) => !isDeleted)
@@ -81,16 +81,16 @@ export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDi
 
 /** Lists the topics and schemas that still use a subject, and the consumer groups that have unread records. */
 function SubjectUsageList({ subject }: { readonly subject: string }) {
-  const usage = useQuery(subjectQueries.usage(useClient(), useConnectionId(), subject))
-  if (usage.isError)
+  const usageQuery = useQuery(subjectQueries.usage(useClient(), useConnectionId(), subject))
+  if (usageQuery.isError)
     return (
       <StateDot
         tone="unknown"
-        label={`Could not check where the subject is used: ${errorMessage(usage.error)}`}
+        label={`Could not check where the subject is used: ${errorMessage(usageQuery.error)}`}
       />
     )
-  if (usage.data === undefined) return <Skeleton width={240} />
-  const { topics, groups, referencedBy } = usage.data
+  if (usageQuery.data === undefined) return <Skeleton width={240} />
+  const { topics, groups, referencedBy } = usageQuery.data
   return (
     <UsageList
       topics={topics}
@@ -113,7 +113,7 @@ function UsageList({ topics, references, groups }: UsageListProps) {
     <ul className="schema-users" aria-label="Still used by">
       {references.length > 0 && (
         <UsageItem tone="bad" names={references}>
-          Used by other schemas. The registry refuses to delete these versions.
+          Referenced by other schemas. The registry does not delete a referenced version.
         </UsageItem>
       )}
       {topics.length > 0 && (

@@ -15,7 +15,7 @@ it('stores one draft for each subject and connection', () => {
 })
 
 it('removes the oldest draft when there are more than 50', () => {
-  for (let number = 1; number <= 50; number++) startDraftFor(`subject-${number}`)
+  for (let subjectNumber = 1; subjectNumber <= 50; subjectNumber++) startDraftFor(`subject-${subjectNumber}`)
   expect(readStored('schema-draft.local/orders-value', (value) => value)).toBeNull()
   expect(readStored('schema-draft.local/subject-50', (value) => value)).toEqual(draft)
 })

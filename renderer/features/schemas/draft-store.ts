@@ -10,7 +10,7 @@ import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 /** Maximum number of drafts. The oldest draft is removed first. */
 const MAX_DRAFTS = 50
 
-const INDEX_KEY = 'schema-drafts'
+const DRAFT_KEYS_STORAGE_KEY = 'schema-drafts'
 
 /** The drafts of this window, by storage key. Null means that there is no draft. */
 const drafts = createStore<ReadonlyMap<string, SchemaText | null>>(new Map())
@@ -23,7 +23,7 @@ export interface StoredDraft {
 }
 
 export function useSchemaDraft(connectionId: ConnectionId, subject: string): StoredDraft {
-  const key = storageKeyOf(connectionId, subject)
+  const key = getStorageKey(connectionId, subject)
   const cachedDraft = useStore(drafts).get(key)
   const draft = useMemo(() => (cachedDraft === undefined ? readDraft(key) : cachedDraft), [cachedDraft, key])
   const setDraft = useCallback((next: SchemaText) => writeDraft(key, next), [key])
@@ -32,16 +32,16 @@ export function useSchemaDraft(connectionId: ConnectionId, subject: string): Sto
 }
 
 export function hasDraft(connectionId: ConnectionId, subject: string): boolean {
-  const key = storageKeyOf(connectionId, subject)
+  const key = getStorageKey(connectionId, subject)
   return (drafts.get().get(key) ?? readDraft(key)) !== null
 }
 
 /** Stores a draft for a subject. The subject does not have to exist yet. Replaces the previous draft. */
 export function saveDraft(connectionId: ConnectionId, subject: string, draft: SchemaText): void {
-  writeDraft(storageKeyOf(connectionId, subject), draft)
+  writeDraft(getStorageKey(connectionId, subject), draft)
 }
 
-function storageKeyOf(connectionId: ConnectionId, subject: string): string {
+function getStorageKey(connectionId: ConnectionId, subject: string): string {
   return `schema-draft.${connectionId}/${subject}`
 }
 
@@ -52,9 +52,10 @@ function readDraft(key: string): SchemaText | null {
 function writeDraft(key: string, draft: SchemaText | null): void {
   drafts.update((current) => new Map(current).set(key, draft))
   writeStored(key, draft ?? undefined)
-  const index = readStored(INDEX_KEY, asStringList) ?? []
-  if (index.includes(key) === (draft !== null)) return
-  const nextIndex = draft === null ? index.filter((storedKey) => storedKey !== key) : [...index, key]
-  for (const evictedKey of nextIndex.slice(0, -MAX_DRAFTS)) writeStored(evictedKey, undefined)
-  writeStored(INDEX_KEY, nextIndex.slice(-MAX_DRAFTS))
+  const draftKeys = readStored(DRAFT_KEYS_STORAGE_KEY, asStringList) ?? []
+  if (draftKeys.includes(key) === (draft !== null)) return
+  const nextDraftKeys =
+    draft === null ? draftKeys.filter((storedKey) => storedKey !== key) : [...draftKeys, key]
+  for (const evictedKey of nextDraftKeys.slice(0, -MAX_DRAFTS)) writeStored(evictedKey, undefined)
+  writeStored(DRAFT_KEYS_STORAGE_KEY, nextDraftKeys.slice(-MAX_DRAFTS))
 }

@@ -1,9 +1,12 @@
 /** The initial text of a new schema. */
 import type { SchemaText, SchemaType } from '#contract/schemas'
 
-/** Returns a valid schema with one field. The name of the record comes from the subject: `order-items-value` gives `OrderItems`. */
-export function exampleSchema(type: SchemaType, subject: string): SchemaText {
-  return { type, text: TEMPLATES[type](recordName(subject)), references: [] }
+/**
+ * Returns a valid schema with one field. The type name is derived from the subject: `order-items-value` becomes
+ * `OrderItems`.
+ */
+export function createExampleSchema(type: SchemaType, subject: string): SchemaText {
+  return { type, text: TEMPLATES[type](deriveTypeName(subject)), references: [] }
 }
 
 const TEMPLATES: Readonly<Record<SchemaType, (name: string) => string>> = {
@@ -31,7 +34,7 @@ message ${name} {
 `,
 }
 
-function recordName(subject: string): string {
+function deriveTypeName(subject: string): string {
   const words = subject.replace(/-(?:key|value)$/, '').match(/[a-z0-9]+/gi) ?? []
   const name = words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')
   return /^[a-z]/i.test(name) ? name : `Record${name}`

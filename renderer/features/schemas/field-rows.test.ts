@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { fieldRows } from './field-rows.ts'
+import { buildFieldRows } from './field-rows.ts'
 
 const field = (path: string, type: string) => ({ path, type, doc: null, defaultValue: null })
 
-it('fieldRows returns the fields with their changes, and then the removed fields', () => {
+it('`buildFieldRows` returns the fields with their changes, and then the removed fields', () => {
   const addition = { path: 'total', change: 'added', before: null, after: 'long' } as const
   const removal = { path: 'sum', change: 'removed', before: 'int', after: null } as const
-  const rows = fieldRows([field('id', 'long'), field('total', 'long')], [removal, addition])
+  const rows = buildFieldRows([field('id', 'long'), field('total', 'long')], [removal, addition])
   expect(rows.map(({ path, type, isRemoved }) => [path, type, isRemoved])).toEqual([
     ['id', 'long', false],
     ['total', 'long', false],

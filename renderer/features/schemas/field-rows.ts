@@ -12,7 +12,7 @@ export interface FieldRow {
 }
 
 /** Returns one row per field, followed by one row per removed field. */
-export function fieldRows(
+export function buildFieldRows(
   fields: readonly SchemaField[],
   changes: readonly FieldChange[],
 ): readonly FieldRow[] {

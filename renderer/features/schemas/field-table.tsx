@@ -2,12 +2,12 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
-import { Missing } from '../../domain/values.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
+import { MissingValue } from '../../domain/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { type FieldRow, fieldRows } from './field-rows.ts'
+import { buildFieldRows, type FieldRow } from './field-rows.ts'
 import { subjectQueries } from './queries.ts'
 import { changeLabel } from './schema-text.ts'
 import type { VersionChangesProps } from './version-changes.tsx'
@@ -19,7 +19,7 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     width: 200,
     minWidth: 120,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ path }) => path,
     cell: ({ path, isRemoved }) => (
       <span className={isRemoved ? 'mono truncate muted' : 'mono truncate'} title={path}>
@@ -56,7 +56,7 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     width: 90,
     cell: ({ defaultValue }) =>
       defaultValue === null ? (
-        <Missing reason="none" />
+        <MissingValue reason="none" />
       ) : (
         <span className="mono truncate">{defaultValue}</span>
       ),
@@ -75,23 +75,23 @@ const fieldColumns: readonly Column<FieldRow>[] = [
 ]
 
 const fieldKey = ({ path, isRemoved }: FieldRow) => `${isRemoved ? '-' : ''}${path}`
-const toneOf = ({ isRemoved, changes }: FieldRow) =>
+const getRowTone = ({ isRemoved, changes }: FieldRow) =>
   !isRemoved && changes.some(({ change }) => change === 'added') ? ('good' as const) : undefined
 
 /** Lists the fields of schema version `to`, and shows how each one changed since version `from`. */
 export function FieldTable({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const comparison = useQuery({
+  const comparisonQuery = useQuery({
     ...subjectQueries.compare(client, connectionId, { subject, from, to }),
-    placeholderData: (before) => before,
+    placeholderData: (previousData) => previousData,
   })
   const rows = useMemo(
     () =>
-      comparison.data === undefined
+      comparisonQuery.data === undefined
         ? []
-        : fieldRows(comparison.data.fields, from === null ? [] : comparison.data.changes),
-    [comparison.data, from],
+        : buildFieldRows(comparisonQuery.data.fields, from === null ? [] : comparisonQuery.data.changes),
+    [comparisonQuery.data, from],
   )
   return (
     <DataTable
@@ -100,11 +100,15 @@ export function FieldTable({ subject, from, to }: VersionChangesProps) {
       rowKey={fieldKey}
       columns={fieldColumns}
       storageKey="schema-fields"
-      rowTone={toneOf}
-      isLoading={comparison.isPending}
+      rowTone={getRowTone}
+      isLoading={comparisonQuery.isPending}
       error={
-        comparison.isError && comparison.data === undefined ? (
-          <Failure what="The fields" error={comparison.error} onRetry={() => void comparison.refetch()} />
+        comparisonQuery.isError && comparisonQuery.data === undefined ? (
+          <LoadFailure
+            what="The fields"
+            error={comparisonQuery.error}
+            onRetry={() => void comparisonQuery.refetch()}
+          />
         ) : undefined
       }
       empty={<EmptyState title="This schema has no fields" />}

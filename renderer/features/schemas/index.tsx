@@ -2,7 +2,7 @@ import { Braces } from 'lucide-react'
 import type { AppClient } from '#contract'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { schemaQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, usePaletteTargetsOf } from '../../domain/use-palette-targets.ts'
+import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
 import type { Command, CommandContext, Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { SchemasPage } from './schemas-page.tsx'
@@ -55,5 +55,5 @@ const SUBJECT_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppClient['schemas
 }
 
 function usePaletteTargets(): readonly PaletteTarget[] {
-  return usePaletteTargetsOf(SUBJECT_TARGETS)
+  return useResourcePaletteTargets(SUBJECT_TARGETS)
 }

@@ -12,7 +12,7 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { hasDraft, saveDraft } from './draft-store.ts'
-import { exampleSchema } from './example-schema.ts'
+import { createExampleSchema } from './example-schema.ts'
 import { TYPE_LABELS } from './schema-text.ts'
 
 export interface NewSchemaDialogProps {
@@ -28,19 +28,19 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const topics = useQuery(topicQueries.list(client, connectionId))
+  const topicsQuery = useQuery(topicQueries.list(client, connectionId))
   const [topic, setTopic] = useState(NO_TOPIC)
   const [enteredSubject, setEnteredSubject] = useState<string | null>(null)
   const [type, setType] = useState<SchemaType>('AVRO')
   const [problem, setProblem] = useState<string | null>(null)
-  const [isReplaceConfirmed, setMayReplace] = useState(false)
+  const [isReplaceConfirmed, setIsReplaceConfirmed] = useState(false)
   const subject = (enteredSubject ?? (topic === NO_TOPIC ? '' : `${topic}-value`)).trim()
   const openSubject = () => openPage(routes.schema(connectionId, subject, { tab: 'evolve' }))
   const createDraftMutation = useMutation({
     mutationFn: async () => {
       const draft =
         topic === NO_TOPIC
-          ? exampleSchema(type, subject)
+          ? createExampleSchema(type, subject)
           : await client.schemas.inferSchema({ connectionId, topic, type })
       saveDraft(connectionId, subject, draft)
     },
@@ -52,13 +52,13 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
   const submit = () => {
     if (subject === '') setProblem('Enter a name.')
     else if (subjectExists) openSubject()
-    else if (needsReplaceConfirmation) setMayReplace(true)
+    else if (needsReplaceConfirmation) setIsReplaceConfirmed(true)
     else createDraftMutation.mutate()
   }
   const applyEdit = (apply: () => void) => {
     apply()
     setProblem(null)
-    setMayReplace(false)
+    setIsReplaceConfirmed(false)
   }
   return (
     <Dialog
@@ -99,14 +99,17 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
         onChange={(next) => applyEdit(() => setTopic(next))}
         options={[
           { value: NO_TOPIC, label: 'None, start with an example' },
-          ...(topics.data ?? [])
+          ...(topicsQuery.data ?? [])
             .filter(({ isInternal }) => !isInternal)
             .map(({ name }) => ({ value: name, label: name })),
         ]}
       />
       <TextField
         label="Subject"
-        help={subjectHelpText({ subjectExists, isDraft: needsReplaceConfirmation || isReplaceConfirmed })}
+        help={subjectHelpText({
+          subjectExists,
+          hasExistingDraft: needsReplaceConfirmation || isReplaceConfirmed,
+        })}
         error={problem}
         isData
         autoFocus
@@ -127,12 +130,12 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
 
 function subjectHelpText({
   subjectExists,
-  isDraft,
+  hasExistingDraft,
 }: {
   readonly subjectExists: boolean
-  readonly isDraft: boolean
+  readonly hasExistingDraft: boolean
 }): string {
   if (subjectExists) return 'This subject exists. Open it to add a version.'
-  if (isDraft) return 'This subject has a draft on this machine. A new draft replaces it.'
+  if (hasExistingDraft) return 'This subject has a draft on this machine. A new draft replaces it.'
   return 'Producers use TOPIC-value and TOPIC-key by default.'
 }

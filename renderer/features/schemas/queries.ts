@@ -8,8 +8,8 @@ import { schemaQueries } from '../../domain/queries.ts'
  * How often a subject's usage is refreshed. The interval is long, because usage changes slowly and each request samples
  * records.
  */
-const USAGE_INTERVAL_MS = 15_000
-const VERSIONS_INTERVAL_MS = 10_000
+const USAGE_REFRESH_INTERVAL_MS = 15_000
+const DETAILS_REFRESH_INTERVAL_MS = 10_000
 /** Cache compatibility check results only briefly: schema texts are large, and each edit makes the result obsolete. */
 const CHECK_CACHE_TTL_MS = 10_000
 
@@ -35,7 +35,7 @@ export const subjectQueries = {
         const [details] = await client.schemas.details({ connectionId: id, subjects: [subject] }, { signal })
         return details ?? null
       },
-      refetchInterval: VERSIONS_INTERVAL_MS,
+      refetchInterval: DETAILS_REFRESH_INTERVAL_MS,
     }),
   versions: schemaQueries.versions,
   /**
@@ -56,8 +56,8 @@ export const subjectQueries = {
     queryOptions({
       queryKey: [...schemaQueries.all(id), 'usage', subject],
       queryFn: ({ signal }) => client.schemas.usage({ connectionId: id, subject }, { signal }),
-      staleTime: USAGE_INTERVAL_MS,
-      refetchInterval: USAGE_INTERVAL_MS,
+      staleTime: USAGE_REFRESH_INTERVAL_MS,
+      refetchInterval: USAGE_REFRESH_INTERVAL_MS,
     }),
   /**
    * Checks a draft for compatibility. The query key includes `latest`, the latest version number, so the check runs

@@ -1,6 +1,6 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { SubjectLink } from '../../domain/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
@@ -13,7 +13,7 @@ export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<Subjec
   return (
     <PageScroll>
       <div className="usage-columns">
-        <UsageList title="Uses" empty="This schema does not use other schemas.">
+        <UsageList title="Uses" emptyText="This schema does not reference other schemas.">
           {references.map(({ name, subject, version }) => (
             <tr key={name}>
               <th scope="row">
@@ -26,7 +26,7 @@ export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<Subjec
             </tr>
           ))}
         </UsageList>
-        <UsageList title="Used by schemas" empty="No other schema uses this subject.">
+        <UsageList title="Referenced by" emptyText="No other schema references this subject.">
           {referencedBy.map(({ subject, version }) => (
             <tr key={`${subject} ${version}`}>
               <th scope="row">
@@ -48,7 +48,8 @@ export interface UsagePlaceholderProps {
 
 /** Shown until the usage of a subject is loaded. */
 export function UsagePlaceholder({ usage, what }: UsagePlaceholderProps) {
-  if (usage.isError) return <Failure what={what} error={usage.error} onRetry={() => void usage.refetch()} />
+  if (usage.isError)
+    return <LoadFailure what={what} error={usage.error} onRetry={() => void usage.refetch()} />
   return (
     <PageScroll>
       <Skeleton width={240} />
@@ -59,17 +60,17 @@ export function UsagePlaceholder({ usage, what }: UsagePlaceholderProps) {
 export interface UsageListProps {
   readonly title: string
   /** Shown if there are no rows. */
-  readonly empty: string
+  readonly emptyText: string
   /** The table rows (`<tr>` elements). */
   readonly children: readonly ReactNode[]
 }
 
-export function UsageList({ title, empty, children }: UsageListProps) {
+export function UsageList({ title, emptyText, children }: UsageListProps) {
   return (
     <section className="usage-list" aria-label={title}>
       <h2>{title}</h2>
       {children.length === 0 ? (
-        <p className="secondary">{empty}</p>
+        <p className="secondary">{emptyText}</p>
       ) : (
         <table>
           <tbody>{children}</tbody>

@@ -2,7 +2,7 @@ import { AppError } from '#contract/errors'
 import { Age } from '../../domain/age.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
-import { errorMessage, Failure } from '../../domain/describe-error.tsx'
+import { errorMessage, LoadFailure } from '../../domain/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -23,7 +23,7 @@ export function RegistryFailure({
   readonly onRetry: () => void
 }) {
   const { profile } = useConnection()
-  if (!isNoRegistryError(error)) return <Failure what="Schemas" error={error} onRetry={onRetry} />
+  if (!isNoRegistryError(error)) return <LoadFailure what="Schemas" error={error} onRetry={onRetry} />
   if (profile?.kind === 'local') {
     return (
       <EmptyState

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { FieldChange } from '#contract/schemas'
-import { changeLabel, changesInWords } from './schema-text.ts'
+import { changeLabel, summarizeChanges } from './schema-text.ts'
 
 const change = (kind: FieldChange['change'], before: string | null = null): FieldChange => ({
   path: 'amount',
@@ -10,9 +10,9 @@ const change = (kind: FieldChange['change'], before: string | null = null): Fiel
 })
 
 it('counts the changes of each kind', () => {
-  expect(changesInWords([])).toBe('Same fields')
-  expect(changesInWords([change('added')])).toBe('1 field added')
-  expect(changesInWords([change('type'), change('added'), change('removed'), change('added')])).toBe(
+  expect(summarizeChanges([])).toBe('Same fields')
+  expect(summarizeChanges([change('added')])).toBe('1 field added')
+  expect(summarizeChanges([change('type'), change('added'), change('removed'), change('added')])).toBe(
     '2 fields added, 1 removed, 1 type changed',
   )
 })

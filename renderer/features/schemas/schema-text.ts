@@ -9,7 +9,7 @@ export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {
 }
 
 /** The editor language for each schema type. */
-export const LANGUAGES = { AVRO: 'json', JSON: 'json', PROTOBUF: 'protobuf' } as const
+export const EDITOR_LANGUAGES = { AVRO: 'json', JSON: 'json', PROTOBUF: 'protobuf' } as const
 
 export const LEVEL_LABELS: Readonly<Record<CompatibilityLevel, string>> = {
   NONE: 'None',
@@ -64,13 +64,13 @@ const CHANGE_WORDS = [
 ] as const satisfies readonly (readonly [FieldChange['change'], noun: string, verb: string])[]
 
 /** Returns text such as `2 fields added, 1 removed, 1 type changed`. */
-export function changesInWords(changes: readonly FieldChange[]): string {
-  let lastNoun = ''
+export function summarizeChanges(changes: readonly FieldChange[]): string {
+  let previousNoun = ''
   const phrases = CHANGE_WORDS.flatMap(([change, noun, verb]) => {
     const count = changes.filter((fieldChange) => fieldChange.change === change).length
     if (count === 0) return []
-    const text = noun === lastNoun ? formatInteger(count) : plural(count, noun)
-    lastNoun = noun
+    const text = noun === previousNoun ? formatInteger(count) : plural(count, noun)
+    previousNoun = noun
     return [`${text} ${verb}`]
   })
   return phrases.length === 0 ? 'Same fields' : phrases.join(', ')

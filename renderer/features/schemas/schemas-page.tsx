@@ -32,23 +32,23 @@ import './schemas.css'
 const NO_NAMES: readonly string[] = []
 const NO_SELECTION: ReadonlySet<string> = new Set()
 
-const Search = z.object({ dialog: z.enum(['create']).optional().catch(undefined) })
+const SearchParams = z.object({ dialog: z.enum(['create']).optional().catch(undefined) })
 
-const asBooleanState = (value: unknown) => (typeof value === 'boolean' ? value : null)
-const asType = (value: unknown) => SchemaType.safeParse(value).data ?? null
+const parseStoredBoolean = (value: unknown) => (typeof value === 'boolean' ? value : null)
+const parseStoredSchemaType = (value: unknown) => SchemaType.safeParse(value).data ?? null
 
 export function SchemasPage() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const [{ dialog }, setSearch] = useSearchState(Search)
-  const [withDeleted, setWithDeleted] = usePageState('withDeleted', false, asBooleanState)
+  const [{ dialog }, setSearch] = useSearchState(SearchParams)
+  const [showsDeleted, setShowsDeleted] = usePageState('withDeleted', false, parseStoredBoolean)
   const subjectsQuery = useQuery({
-    ...schemaQueries.list(client, connectionId, withDeleted),
-    placeholderData: (before) => before,
+    ...schemaQueries.list(client, connectionId, showsDeleted),
+    placeholderData: (previousData) => previousData,
   })
   const subjects = subjectsQuery.data?.subjects ?? NO_NAMES
   const [filterText, setFilterText] = useFilterText()
-  const [type, setType] = usePageState<SchemaType | null>('type', null, asType)
+  const [type, setType] = usePageState<SchemaType | null>('type', null, parseStoredSchemaType)
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_NAMES)
   const [activeSubject, setActiveSubject] = usePageState<string | null>('active', null)
   const [selected, setSelected] = usePageState('selected', NO_SELECTION)
@@ -97,8 +97,8 @@ export function SchemasPage() {
                 {
                   id: 'deleted',
                   label: 'Show deleted subjects',
-                  isChecked: withDeleted,
-                  onSelect: () => setWithDeleted(!withDeleted),
+                  isChecked: showsDeleted,
+                  onSelect: () => setShowsDeleted(!showsDeleted),
                 },
               ]}
             >
@@ -139,7 +139,7 @@ export function SchemasPage() {
             isSorted
             rowKey={subjectRowKey}
             columns={subjectColumns}
-            reusesRows
+            shouldReuseRowElements
             storageKey="schemas"
             preferences={preferences}
             isLoading={subjectsQuery.isPending}

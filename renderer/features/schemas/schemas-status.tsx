@@ -26,7 +26,9 @@ export function SchemasStatusBar({ shownCount, totalCount, url, updatedAtMs, err
           : `${formatInteger(shownCount)} of ${plural(totalCount, 'subject')}`}
       </span>
       {url !== null && <span>{url}</span>}
-      {error !== null && <span title={errorMessage(error)}>Out of date: the registry does not respond</span>}
+      {error !== null && (
+        <span title={errorMessage(error)}>Out of date: the last request to the registry failed</span>
+      )}
       <Age atMs={updatedAtMs} />
     </StatusBarText>
   )

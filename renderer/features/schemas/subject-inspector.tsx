@@ -12,7 +12,7 @@ import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Properties } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
-import { fieldRows } from './field-rows.ts'
+import { buildFieldRows } from './field-rows.ts'
 import { subjectQueries } from './queries.ts'
 import { changeLabel, LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
 import type { SubjectRow } from './subject-row.ts'
@@ -55,7 +55,7 @@ export function SubjectInspector({ row, actions }: SubjectInspectorProps) {
           ))}
         </div>
         {details !== undefined && <DetailProperties details={details} actions={actions} />}
-        <Versions key={subject} subject={subject} />
+        <VersionsSection key={subject} subject={subject} />
         <UsageSection key={`users of ${subject}`} subject={subject} />
       </div>
     </Inspector>
@@ -81,7 +81,7 @@ function DetailProperties(props: { readonly details: SubjectDetails; readonly ac
           </span>,
         ],
         [
-          'Used by schemas',
+          'Referenced by',
           details.referencedByCount === 0 ? 'None' : plural(details.referencedByCount, 'schema'),
         ],
       ]}
@@ -89,17 +89,17 @@ function DetailProperties(props: { readonly details: SubjectDetails; readonly ac
   )
 }
 
-function Versions({ subject }: { readonly subject: string }) {
-  const versions = useQuery(subjectQueries.versions(useClient(), useConnectionId(), subject))
-  if (versions.isError && versions.data === undefined)
-    return <p className="secondary">{errorMessage(versions.error)}</p>
-  if (versions.data === undefined) return <Skeleton width="80%" />
-  const [latest, previous] = versions.data
-  const hiddenCount = versions.data.length - MAX_LISTED_VERSIONS
+function VersionsSection({ subject }: { readonly subject: string }) {
+  const versionsQuery = useQuery(subjectQueries.versions(useClient(), useConnectionId(), subject))
+  if (versionsQuery.isError && versionsQuery.data === undefined)
+    return <p className="secondary">{errorMessage(versionsQuery.error)}</p>
+  if (versionsQuery.data === undefined) return <Skeleton width="80%" />
+  const [latest, previous] = versionsQuery.data
+  const hiddenCount = versionsQuery.data.length - MAX_LISTED_VERSIONS
   return (
     <>
       <Section title="Versions">
-        {versions.data.slice(0, MAX_LISTED_VERSIONS).map(({ version, id }, index) => (
+        {versionsQuery.data.slice(0, MAX_LISTED_VERSIONS).map(({ version, id }, index) => (
           <tr key={version}>
             <th scope="row" className="nowrap">
               {version}
@@ -108,7 +108,7 @@ function Versions({ subject }: { readonly subject: string }) {
             <td className="fill-cell">
               <VersionChanges
                 subject={subject}
-                from={versions.data[index + 1]?.version ?? null}
+                from={versionsQuery.data[index + 1]?.version ?? null}
                 to={version}
               />
             </td>
@@ -116,24 +116,24 @@ function Versions({ subject }: { readonly subject: string }) {
         ))}
       </Section>
       {hiddenCount > 0 && <p className="muted">{plural(hiddenCount, 'older version')}</p>}
-      {latest !== undefined && <Fields subject={subject} latest={latest} previous={previous} />}
+      {latest !== undefined && <FieldsSection subject={subject} latest={latest} previous={previous} />}
     </>
   )
 }
 
-interface FieldsProps {
+interface FieldsSectionProps {
   readonly subject: string
   readonly latest: SchemaVersion
   readonly previous: SchemaVersion | undefined
 }
 
-function Fields({ subject, latest, previous }: FieldsProps) {
+function FieldsSection({ subject, latest, previous }: FieldsSectionProps) {
   const from = previous?.version ?? null
   const input = { subject, from, to: latest.version }
-  const comparison = useQuery(subjectQueries.compare(useClient(), useConnectionId(), input))
-  if (comparison.isError) return <p className="secondary">{errorMessage(comparison.error)}</p>
-  if (comparison.data === undefined) return null
-  const rows = fieldRows(comparison.data.fields, from === null ? [] : comparison.data.changes)
+  const comparisonQuery = useQuery(subjectQueries.compare(useClient(), useConnectionId(), input))
+  if (comparisonQuery.isError) return <p className="secondary">{errorMessage(comparisonQuery.error)}</p>
+  if (comparisonQuery.data === undefined) return null
+  const rows = buildFieldRows(comparisonQuery.data.fields, from === null ? [] : comparisonQuery.data.changes)
   return (
     <Section
       title={`Fields of version ${latest.version}`}
@@ -162,9 +162,9 @@ function Fields({ subject, latest, previous }: FieldsProps) {
 }
 
 function UsageSection({ subject }: { readonly subject: string }) {
-  const usage = useQuery(subjectQueries.usage(useClient(), useConnectionId(), subject))
-  if (usage.data === undefined) return null
-  const { topics, groups } = usage.data
+  const usageQuery = useQuery(subjectQueries.usage(useClient(), useConnectionId(), subject))
+  if (usageQuery.data === undefined) return null
+  const { topics, groups } = usageQuery.data
   if (topics.length + groups.length === 0) return null
   return (
     <Section title="Used by" note={groups.length > 0 ? 'Unread records' : undefined}>

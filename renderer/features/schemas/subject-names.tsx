@@ -2,9 +2,9 @@ import { plural } from '../../lib/format-number.ts'
 
 /** Shows the subject's name if there is only one subject. Otherwise shows the number of subjects. */
 export function SubjectNames({ subjects }: { readonly subjects: readonly string[] }) {
-  const [first] = subjects
+  const [firstSubject] = subjects
   return subjects.length === 1 ? (
-    <span className="mono">{first}</span>
+    <span className="mono">{firstSubject}</span>
   ) : (
     <span title={subjects.join('\n')}>{plural(subjects.length, 'subject')}</span>
   )

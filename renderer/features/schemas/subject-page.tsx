@@ -11,7 +11,7 @@ import { Badge } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { MiddleText } from '../../ui/middle-text.tsx'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { type TabOption, TabPanel, Tabs } from '../../ui/tabs.tsx'
@@ -27,7 +27,7 @@ import { type SubjectActions, useSubjectActions } from './use-subject-actions.ts
 import { VersionsTab } from './versions-tab.tsx'
 import './schemas.css'
 
-const Search = z.object({
+const SearchParams = z.object({
   tab: z.enum(['versions', 'evolve', 'references', 'usage']).catch('versions'),
   version: z.number().int().optional().catch(undefined),
 })
@@ -44,35 +44,35 @@ export function SubjectPage() {
 function SubjectContent({ subject }: { readonly subject: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const versions = useQuery(subjectQueries.versions(client, connectionId, subject))
+  const versionsQuery = useQuery(subjectQueries.versions(client, connectionId, subject))
   const details = useQuery(subjectQueries.details(client, connectionId, subject)).data ?? undefined
-  const usage = useQuery(subjectQueries.usage(client, connectionId, subject))
-  const [{ tab: chosenTab, version }, setSearch] = useSearchState(Search)
+  const usageQuery = useQuery(subjectQueries.usage(client, connectionId, subject))
+  const [{ tab: chosenTab, version }, setSearch] = useSearchState(SearchParams)
   const openPage = useOpenPage()
   const actions = useSubjectActions((isPermanent) => {
     if (isPermanent) openPage(routes.schemas(connectionId), { replaces: true })
   })
-  const isNotFound = versions.error instanceof AppError && versions.error.code === 'not-found'
-  const loadedVersions = isNotFound ? NO_VERSIONS : versions.data
+  const isNotFound = versionsQuery.error instanceof AppError && versionsQuery.error.code === 'not-found'
+  const loadedVersions = isNotFound ? NO_VERSIONS : versionsQuery.data
   const draftState = useDraftState({
     subject,
     versions: loadedVersions,
     level: details?.compatibility,
     isCheckEnabled: chosenTab === 'evolve' || isNotFound,
   })
-  const isNew = isNotFound && draftState !== null
-  const tab = isNew ? 'evolve' : chosenTab
-  const isUnavailable = versions.isError && !isNew && (loadedVersions === undefined || isNotFound)
+  const isNewSubject = isNotFound && draftState !== null
+  const tab = isNewSubject ? 'evolve' : chosenTab
+  const isUnavailable = versionsQuery.isError && !isNewSubject && (loadedVersions === undefined || isNotFound)
   const setTab = (next: SchemaTab) => setSearch({ tab: next, version: undefined })
   const referenceCount = loadedVersions?.find(({ isDeleted }) => !isDeleted)?.references.length
   return (
     <Page
-      title={<MiddleText text={subject} />}
+      title={<MiddleTruncatedText text={subject} />}
       isTitleMonospaced
       summary={
         !isUnavailable && (
           <Summary
-            isNew={isNew}
+            isNewSubject={isNewSubject}
             versions={loadedVersions}
             details={details}
             draftState={draftState}
@@ -88,7 +88,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
             ) : (
               <Button onClick={() => setTab('evolve')}>Evolve</Button>
             )}
-            {details !== undefined && !isNew && (
+            {details !== undefined && !isNewSubject && (
               <MenuButton
                 position="bottom-end"
                 label="Schema actions"
@@ -108,20 +108,20 @@ function SubjectContent({ subject }: { readonly subject: string }) {
             value={tab}
             onChange={setTab}
             options={
-              isNew
+              isNewSubject
                 ? [{ value: 'evolve', label: 'New schema' }]
                 : [
                     withCount({ value: 'versions', label: 'Versions' }, loadedVersions?.length),
                     { value: 'evolve', label: 'Evolve' },
                     withCount(
                       { value: 'references', label: 'References' },
-                      referenceCount === undefined || usage.data === undefined
+                      referenceCount === undefined || usageQuery.data === undefined
                         ? undefined
-                        : referenceCount + usage.data.referencedBy.length,
+                        : referenceCount + usageQuery.data.referencedBy.length,
                     ),
                     withCount(
                       { value: 'usage', label: 'Used by' },
-                      usage.data && usage.data.topics.length + usage.data.groups.length,
+                      usageQuery.data && usageQuery.data.topics.length + usageQuery.data.groups.length,
                     ),
                   ]
             }
@@ -130,14 +130,18 @@ function SubjectContent({ subject }: { readonly subject: string }) {
       }
     >
       {isUnavailable ? (
-        <SubjectFailure subject={subject} error={versions.error} onRetry={() => void versions.refetch()} />
+        <SubjectFailure
+          subject={subject}
+          error={versionsQuery.error}
+          onRetry={() => void versionsQuery.refetch()}
+        />
       ) : (
         <>
-          {versions.isError && !isNotFound && (
+          {versionsQuery.isError && !isNotFound && (
             <OutOfDate
-              error={versions.error}
-              updatedAtMs={versions.dataUpdatedAt}
-              onRetry={() => void versions.refetch()}
+              error={versionsQuery.error}
+              updatedAtMs={versionsQuery.dataUpdatedAt}
+              onRetry={() => void versionsQuery.refetch()}
             />
           )}
           <TabPanel id="schema" value={tab}>
@@ -156,11 +160,11 @@ function SubjectContent({ subject }: { readonly subject: string }) {
                 subject={subject}
                 versions={loadedVersions}
                 draftState={draftState}
-                usage={usage.data}
+                usage={usageQuery.data}
               />
             )}
-            {tab === 'references' && <ReferencesTab usage={usage} />}
-            {tab === 'usage' && <UsageTab usage={usage} />}
+            {tab === 'references' && <ReferencesTab usage={usageQuery} />}
+            {tab === 'usage' && <UsageTab usage={usageQuery} />}
           </TabPanel>
         </>
       )}
@@ -174,7 +178,7 @@ function withCount(option: TabOption<SchemaTab>, count: number | undefined): Tab
 }
 
 interface SummaryProps {
-  readonly isNew: boolean
+  readonly isNewSubject: boolean
   readonly versions: readonly SchemaVersion[] | undefined
   readonly details: SubjectDetails | undefined
   readonly draftState: DraftState | null
@@ -182,14 +186,14 @@ interface SummaryProps {
 }
 
 /** The header summary of a subject: its schema type, latest version and compatibility level. */
-function Summary({ isNew, versions, details, draftState, actions }: SummaryProps) {
+function Summary({ isNewSubject, versions, details, draftState, actions }: SummaryProps) {
   if (versions === undefined) return <Skeleton width={200} />
   const latest = versions.find(({ isDeleted }) => !isDeleted)
   const type = latest?.type ?? versions[0]?.type ?? draftState?.draft.type
   return (
     <>
       {type !== undefined && <Badge>{TYPE_LABELS[type]}</Badge>}
-      {isNew ? (
+      {isNewSubject ? (
         <span>Not registered</span>
       ) : latest === undefined ? (
         <Badge title="Consumers can still decode records">deleted</Badge>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SubjectDetails } from '#contract/schemas'
-import { matchingRows, type SubjectRow, typeCounts } from './subject-row.ts'
+import { countSubjectsByType, filterSubjectRows, type SubjectRow } from './subject-row.ts'
 
 const row = (subject: string, type: SubjectDetails['type'], error: string | null = null): SubjectRow => ({
   subject,
@@ -26,24 +26,24 @@ const rows = [
 ]
 const subjectNames = (resultRows: readonly SubjectRow[]) => resultRows.map(({ subject }) => subject)
 
-describe('matchingRows', () => {
+describe('filterSubjectRows', () => {
   it('returns subjects whose name contains all search words, and subjects with a matching field', () => {
     const matches = [{ subject: 'carts-value', match: 'field events' }]
-    const resultRows = matchingRows(rows, { text: 'VALUE events', type: null, matches })
+    const resultRows = filterSubjectRows(rows, { text: 'VALUE events', type: null, matches })
     expect(subjectNames(resultRows)).toEqual(['order-events-value', 'carts-value'])
     expect(resultRows.map(({ match }) => match)).toEqual([undefined, 'field events'])
   })
 
   it('returns only subjects of the selected schema type', () => {
-    expect(subjectNames(matchingRows(rows, { text: '', type: 'JSON', matches: [] }))).toEqual([
+    expect(subjectNames(filterSubjectRows(rows, { text: '', type: 'JSON', matches: [] }))).toEqual([
       'order-events-value',
     ])
   })
 })
 
-describe('typeCounts', () => {
+describe('countSubjectsByType', () => {
   it('counts types, versions and errors', () => {
-    expect(typeCounts(rows)).toEqual({
+    expect(countSubjectsByType(rows)).toEqual({
       types: { AVRO: 2, JSON: 1, PROTOBUF: 0 },
       versionCount: 6,
       errorCount: 1,
@@ -51,6 +51,6 @@ describe('typeCounts', () => {
   })
 
   it('returns null until the details of all subjects are loaded', () => {
-    expect(typeCounts([...rows, { subject: 'late-value', details: undefined }])).toBeNull()
+    expect(countSubjectsByType([...rows, { subject: 'late-value', details: undefined }])).toBeNull()
   })
 })

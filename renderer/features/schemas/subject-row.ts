@@ -21,7 +21,7 @@ export interface SubjectSearch {
  * Filters the rows by schema type and text. A row matches the text if its subject name contains every word, or if
  * `matches` lists its subject.
  */
-export function matchingRows(
+export function filterSubjectRows(
   rows: readonly SubjectRow[],
   { text, type, matches }: SubjectSearch,
 ): readonly SubjectRow[] {
@@ -44,7 +44,7 @@ export interface TypeCounts {
 }
 
 /** Counts the subjects of each schema type, and their versions. Returns null until all subject details are loaded. */
-export function typeCounts(rows: readonly SubjectRow[]): TypeCounts | null {
+export function countSubjectsByType(rows: readonly SubjectRow[]): TypeCounts | null {
   const types = { AVRO: 0, JSON: 0, PROTOBUF: 0 }
   let versionCount = 0
   let errorCount = 0

@@ -7,7 +7,7 @@ import type { TextRange } from '../../ui/code-editor/code-editor-props.ts'
 
 /** Returns the range of the word or quoted string at a position. */
 export function tokenRangeAt(text: string, position: TextPosition): TextRange {
-  const start = offsetAt(text, position)
+  const start = toCharIndex(text, position)
   const [token = ''] =
     /^(?:"(?:[^"\\\n]|\\.)*"|[\w.]+)/.exec(text.slice(start, start + MAX_TOKEN_LENGTH)) ?? []
   return { start, end: start + Math.max(1, token.length) }
@@ -17,10 +17,10 @@ const MAX_TOKEN_LENGTH = 500
 
 /** Returns the range of text that an edit replaces. */
 export function editedRange(text: string, { start, end }: TextEdit): TextRange {
-  return { start: offsetAt(text, start), end: offsetAt(text, end) }
+  return { start: toCharIndex(text, start), end: toCharIndex(text, end) }
 }
 
-/** Maps a range in an earlier text to the current text. Null if the user has changed the text in this range. */
+/** Maps a range in an earlier text to the current text. Returns null if the user has changed the text in this range. */
 export function mapRangeToCurrentText(
   { start, end }: TextRange,
   earlierText: string,
@@ -45,7 +45,7 @@ export function mapRangeToCurrentText(
   return start >= earlierText.length - commonSuffixLength ? { start: start + shift, end: end + shift } : null
 }
 
-function offsetAt(text: string, { line, column }: TextPosition): number {
+function toCharIndex(text: string, { line, column }: TextPosition): number {
   let start = 0
   for (let lineNumber = 1; lineNumber < line; lineNumber++) {
     const end = text.indexOf('\n', start)

@@ -15,7 +15,7 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
       <div className="usage-columns">
         <UsageList
           title="Topics"
-          empty={`No topic was found. Loupe looks for a topic name in the subject name. If the subject is named after a record type, Loupe searches the newest records of up to ${MAX_SAMPLED_TOPICS} topics.`}
+          emptyText={`No topic was found. Loupe looks for a topic name in the subject name. If the subject is named after a record type, Loupe searches the newest records of up to ${MAX_SAMPLED_TOPICS} topics.`}
         >
           {topics.map((name) => (
             <tr key={name}>
@@ -30,7 +30,7 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
           {groups.length === 0 ? (
             <p className="secondary">No group has unread records in these topics.</p>
           ) : (
-            <GroupImpact title="Group" groups={groups} />
+            <GroupImpact firstColumnHeader="Group" groups={groups} />
           )}
         </section>
       </div>

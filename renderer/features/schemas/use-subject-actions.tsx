@@ -39,8 +39,8 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
     version: DeleteDialogProps['version'] = null,
   ) => setDialogState({ dialog: 'delete', subjects, version, onDeleted })
   const openLevelDialog = (subjects: readonly SubjectDetails[]) =>
-    setDialogState({ dialog: 'compatibility', ...compatibilityDialogPropsOf(subjects) })
-  const restoreEntry = (subject: string, version: number | null): MenuEntry => ({
+    setDialogState({ dialog: 'compatibility', ...createCompatibilityDialogProps(subjects) })
+  const createRestoreEntry = (subject: string, version: number | null): MenuEntry => ({
     id: 'restore',
     label: version === null ? 'Restore…' : 'Restore version…',
     icon: <History size={14} />,
@@ -49,17 +49,17 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
   const unlessReadOnly = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
     readOnlyReason === null ? entries : [{ caption: readOnlyReason }]
   const actionMenuItems: SubjectActions['actionMenuItems'] = (details) => [
-    copyEntry('Copy name', details.subject),
+    createCopyEntry('Copy name', details.subject),
     'divider',
     ...unlessReadOnly([
-      ...(details.isDeleted ? [restoreEntry(details.subject, null)] : []),
+      ...(details.isDeleted ? [createRestoreEntry(details.subject, null)] : []),
       {
         id: 'level',
         label: 'Change compatibility…',
         icon: <Scale size={14} />,
         onSelect: () => openLevelDialog([details]),
       },
-      deleteEntry(details.isDeleted ? 'Delete permanently…' : 'Delete subject…', () =>
+      createDeleteEntry(details.isDeleted ? 'Delete permanently…' : 'Delete subject…', () =>
         openDeleteDialog([details]),
       ),
     ]),
@@ -79,11 +79,11 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
     ],
     actionMenuItems,
     versionMenuItems: (details, version) => [
-      copyEntry('Copy schema', version.text),
+      createCopyEntry('Copy schema', version.text),
       'divider',
       ...unlessReadOnly([
-        ...(version.isDeleted ? [restoreEntry(details.subject, version.version)] : []),
-        deleteEntry(version.isDeleted ? 'Delete version permanently…' : 'Delete version…', () =>
+        ...(version.isDeleted ? [createRestoreEntry(details.subject, version.version)] : []),
+        createDeleteEntry(version.isDeleted ? 'Delete version permanently…' : 'Delete version…', () =>
           openDeleteDialog([details], version),
         ),
       ]),
@@ -98,16 +98,16 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
   }
 }
 
-function copyEntry(label: string, text: string): MenuEntry {
+function createCopyEntry(label: string, text: string): MenuEntry {
   return { id: 'copy', label, icon: <Copy size={14} />, onSelect: () => void copyText(text) }
 }
 
-function deleteEntry(label: string, onSelect: () => void): MenuEntry {
+function createDeleteEntry(label: string, onSelect: () => void): MenuEntry {
   return { id: 'delete', label, icon: <Trash2 size={14} />, isDanger: true, onSelect }
 }
 
 /** Builds the props of the compatibility dialog. `level` is null if the subjects have different levels. */
-function compatibilityDialogPropsOf(
+function createCompatibilityDialogProps(
   subjects: readonly SubjectDetails[],
 ): Omit<CompatibilityDialogProps, 'onClose'> {
   const levels = new Set(subjects.map(({ compatibility }) => compatibility))

@@ -11,7 +11,7 @@ import type { Sort } from '../../ui/data-table/columns.ts'
 import { useSortedRows } from '../../ui/data-table/use-sorted-rows.ts'
 import { subjectColumns } from './columns.tsx'
 import { subjectQueries } from './queries.ts'
-import { matchingRows, type SubjectRow, type TypeCounts, typeCounts } from './subject-row.ts'
+import { countSubjectsByType, filterSubjectRows, type SubjectRow, type TypeCounts } from './subject-row.ts'
 
 /** Maximum number of subjects in one request for details. */
 const MAX_SUBJECTS_PER_REQUEST = 200
@@ -64,17 +64,18 @@ export function useSubjectRows(options: {
   const stats = useBatchedStats(source, { visibleNames, allNames: subjects, needsAllRows })
   const text = filter.text.trim()
   const [debouncedText] = useDebouncedValue(text, SEARCH_DELAY_MS)
-  const search = useQuery(subjectQueries.search(client, connectionId, debouncedText))
-  const matches = debouncedText === text ? search.data : undefined
+  const searchQuery = useQuery(subjectQueries.search(client, connectionId, debouncedText))
+  const matches = debouncedText === text ? searchQuery.data : undefined
   const allRows = useMemo(
-    () => subjects.map((subject): SubjectRow => ({ subject, details: stats.byName.get(subject)?.stats })),
-    [subjects, stats.byName],
+    () =>
+      subjects.map((subject): SubjectRow => ({ subject, details: stats.statsByName.get(subject)?.stats })),
+    [subjects, stats.statsByName],
   )
   const sortedRows = useSortedRows(allRows, subjectColumns, sort)
   const rows = useMemo(
-    () => matchingRows(sortedRows, { text, type: filter.type, matches: matches ?? [] }),
+    () => filterSubjectRows(sortedRows, { text, type: filter.type, matches: matches ?? [] }),
     [sortedRows, text, filter.type, matches],
   )
-  const counts = useMemo(() => typeCounts(allRows), [allRows])
-  return { rows, counts, stats, isSearching: text !== '' && matches === undefined && !search.isError }
+  const counts = useMemo(() => countSubjectsByType(allRows), [allRows])
+  return { rows, counts, stats, isSearching: text !== '' && matches === undefined && !searchQuery.isError }
 }

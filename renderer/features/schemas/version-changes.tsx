@@ -4,7 +4,7 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { subjectQueries } from './queries.ts'
-import { changesInWords } from './schema-text.ts'
+import { summarizeChanges } from './schema-text.ts'
 
 export interface VersionChangesProps {
   readonly subject: string
@@ -17,14 +17,15 @@ export interface VersionChangesProps {
 export function VersionChanges({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const comparison = useQuery({
+  const comparisonQuery = useQuery({
     ...subjectQueries.compare(client, connectionId, { subject, from, to }),
     enabled: from !== null,
   })
   if (from === null) return <span className="muted">First version</span>
-  if (comparison.isError) return <span className="muted truncate">{errorMessage(comparison.error)}</span>
-  if (comparison.data === undefined) return <Skeleton width={80} height={8} />
-  const summary = changesInWords(comparison.data.changes)
+  if (comparisonQuery.isError)
+    return <span className="muted truncate">{errorMessage(comparisonQuery.error)}</span>
+  if (comparisonQuery.data === undefined) return <Skeleton width={80} height={8} />
+  const summary = summarizeChanges(comparisonQuery.data.changes)
   return (
     <span className="truncate" title={summary}>
       {summary}

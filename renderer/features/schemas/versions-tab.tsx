@@ -12,8 +12,8 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { FieldTable } from './field-table.tsx'
-import { readableText } from './readable-text.ts'
-import { LANGUAGES } from './schema-text.ts'
+import { prettyPrintSchema } from './pretty-print-schema.ts'
+import { EDITOR_LANGUAGES } from './schema-text.ts'
 import type { SubjectActions } from './use-subject-actions.tsx'
 import { VersionChanges } from './version-changes.tsx'
 
@@ -62,7 +62,7 @@ export function VersionsTab(props: VersionsTabProps) {
       }
       main={
         selectedVersion !== undefined && (
-          <Comparison {...props} versions={versions} selectedVersion={selectedVersion} />
+          <VersionComparison {...props} versions={versions} selectedVersion={selectedVersion} />
         )
       }
     />
@@ -79,7 +79,7 @@ function versionColumns(
       header: 'Version',
       width: 76,
       isNumeric: true,
-      isPinned: true,
+      isAlwaysVisible: true,
       cell: ({ version }) => version,
     },
     {
@@ -110,25 +110,30 @@ function versionColumns(
 
 type View = 'fields' | 'text'
 
-const asView = (value: unknown): View | null => (value === 'fields' || value === 'text' ? value : null)
-const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
+const parseStoredView = (value: unknown): View | null =>
+  value === 'fields' || value === 'text' ? value : null
+const parseStoredVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 
-interface ComparisonProps extends VersionsTabProps {
+interface VersionComparisonProps extends VersionsTabProps {
   readonly versions: readonly SchemaVersion[]
   readonly selectedVersion: SchemaVersion
 }
 
 /** Shows a schema version as a field table or as text, and highlights how it differs from another version. */
-function Comparison({ subject, versions, selectedVersion, details, actions }: ComparisonProps) {
-  const [view, setView] = usePageState<View>('view', 'fields', asView)
+function VersionComparison({ subject, versions, selectedVersion, details, actions }: VersionComparisonProps) {
+  const [view, setView] = usePageState<View>('view', 'fields', parseStoredView)
   // The version to compare with. Null means the previous version.
-  const [baseVersionNumber, setBaseVersionNumber] = usePageState<number | null>('since', null, asVersion)
+  const [baseVersionNumber, setBaseVersionNumber] = usePageState<number | null>(
+    'since',
+    null,
+    parseStoredVersion,
+  )
   const otherVersions = versions.filter((candidate) => candidate !== selectedVersion)
   const baseVersion =
     otherVersions.find(({ version }) => version === baseVersionNumber) ??
     versions[versions.indexOf(selectedVersion) + 1]
   const baseVersionText =
-    baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)
+    baseVersion === undefined ? undefined : prettyPrintSchema(baseVersion.type, baseVersion.text)
   return (
     <>
       <div className="schema-bar">
@@ -176,9 +181,9 @@ function Comparison({ subject, versions, selectedVersion, details, actions }: Co
       ) : (
         <CodeEditor
           label={`Schema of version ${selectedVersion.version}`}
-          language={LANGUAGES[selectedVersion.type]}
-          value={readableText(selectedVersion.type, selectedVersion.text)}
-          earlierValue={baseVersionText}
+          language={EDITOR_LANGUAGES[selectedVersion.type]}
+          value={prettyPrintSchema(selectedVersion.type, selectedVersion.text)}
+          diffBaseText={baseVersionText}
           wrapsLines
         />
       )}

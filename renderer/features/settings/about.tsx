@@ -8,17 +8,17 @@ import { Properties } from '../../ui/page.tsx'
 /** Shows the version of Loupe, its runtime environment and the changelog. */
 export function About() {
   const client = useClient()
-  const info = useQuery({
+  const infoQuery = useQuery({
     queryKey: ['system', 'info'],
     queryFn: ({ signal }) => client.system.info({}, { signal }),
   })
-  const releaseNotes = useQuery({
+  const releaseNotesQuery = useQuery({
     queryKey: ['system', 'whatsNew'],
     queryFn: ({ signal }) => client.system.whatsNew({}, { signal }),
     staleTime: Number.POSITIVE_INFINITY,
   })
-  if (info.isError) return <p className="secondary">{errorMessage(info.error)}</p>
-  if (info.data === undefined) return null
+  if (infoQuery.isError) return <p className="secondary">{errorMessage(infoQuery.error)}</p>
+  if (infoQuery.data === undefined) return null
   const {
     version,
     host,
@@ -29,7 +29,7 @@ export function About() {
     memoryBytes,
     notice,
     hasZstd,
-  } = info.data
+  } = infoQuery.data
   return (
     <div className="stack">
       <Properties
@@ -57,7 +57,7 @@ export function About() {
           ...(notice === null ? [] : [['Notice', notice] as const]),
         ]}
       />
-      {(releaseNotes.data ?? []).map((release) => (
+      {(releaseNotesQuery.data ?? []).map((release) => (
         <div key={release.version}>
           <h3 className="settings-release">{release.version}</h3>
           <ul className="settings-news">

@@ -27,7 +27,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
   const { maskingRules } = useSettings().settings
   const [fields, setFields] = useState(maskingRules.fields.join(', '))
   const [patterns, setPatterns] = useState(maskingRules.patterns.join('\n'))
-  const save = useMutation({
+  const saveMutation = useMutation({
     mutationFn: () =>
       client.settings.update({
         maskingRules: { fields: parseRules(fields, /[,\n]/), patterns: parseRules(patterns, /\n/) },
@@ -38,14 +38,14 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title="Masking rules"
       confirmLabel="Save"
-      isBusy={save.isPending}
-      problem={save.isError ? errorMessage(save.error) : null}
+      isBusy={saveMutation.isPending}
+      problem={saveMutation.isError ? errorMessage(saveMutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => save.mutate()}
+      onConfirm={() => saveMutation.mutate()}
     >
       <TextArea
         label="Fields and headers"
-        help="Comma-separated names, without a path. A name matches at any nesting level. * matches any characters."
+        help="Comma-separated names, without a path. A name matches at any nesting level. Use * as a wildcard."
         isData
         autoFocus
         rows={4}

@@ -17,7 +17,7 @@ import { Page, PageScroll } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField, Switch } from '../../ui/text-field.tsx'
 import { About } from './about.tsx'
-import { DuplicateButton, TransferButtons } from './connection-transfer.tsx'
+import { DuplicateButton, ImportExportButtons } from './connection-buttons.tsx'
 import { MaskingControls } from './masking-controls.tsx'
 import { SETTING_LABELS } from './settings-list.ts'
 import './settings.css'
@@ -80,7 +80,7 @@ export function SettingsPage() {
             <Setting
               id="localBrokerCount"
               label={SETTING_LABELS['Local cluster'].localBrokerCount}
-              help="Applies at the next start of the local cluster. Brokers with data are not removed."
+              help="Takes effect the next time the local cluster starts. Brokers that hold data are not removed."
             >
               <NumberField
                 ariaLabel="Brokers"
@@ -96,7 +96,7 @@ export function SettingsPage() {
             <Setting
               id="demoData"
               label={SETTING_LABELS['Local cluster'].demoData}
-              help="Producers and consumers write and read the data of a demo shop in the local cluster."
+              help="Runs the producers and consumers of a demo shop in the local cluster."
             >
               <Switch
                 ariaLabel="Demo data"
@@ -222,7 +222,7 @@ function ConnectionList() {
       })}
       <div className="settings-more row">
         <Button onClick={() => openConnectionDialog(null)}>Add connection</Button>
-        <TransferButtons />
+        <ImportExportButtons />
       </div>
     </>
   )

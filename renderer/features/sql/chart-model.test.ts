@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { buildChartModel, defaultAxes } from './chart-model.ts'
+import { buildChartModel, chooseDefaultAxes } from './chart-model.ts'
 
 it('builds one series per value of the series column, sorts the points by time, and adds a note if rows were summed', () => {
   const columns = [
@@ -14,7 +14,7 @@ it('builds one series per value of the series column, sorts the points by time, 
     ['1970-01-01 00:00:01', 'Wien', '2'],
     [null, 'Graz', '9'],
   ]
-  expect(defaultAxes(columns)).toEqual(axes)
+  expect(chooseDefaultAxes(columns)).toEqual(axes)
   expect(buildChartModel(columns, rows, axes)).toMatchObject({
     series: ['Gent', 'Wien'],
     points: [

@@ -9,7 +9,7 @@ const MAX_LINE_POINTS = 1_000
 const MAX_BARS = 40
 const MAX_SERIES = 6
 
-/** The names of the result columns to plot. `series` is empty if the chart has a single series. */
+/** The names of the result columns to plot. `series` is an empty string if the chart has a single series. */
 export interface ChartAxes {
   readonly x: string
   readonly y: string
@@ -24,23 +24,26 @@ export interface ChartModel {
     readonly atMs: number
     readonly values: (number | undefined)[]
   }[]
-  /** A note for the user that says which data the chart omits or sums up. */
+  /** A note for the user that says which data the chart omits or adds together. */
   readonly note: string
 }
 
-/** Links the hovered point of the chart to the active row of the grid. Both are identified by their x-axis label. */
+/**
+ * Links the hovered point of the chart to the active row of the grid. The x-axis label identifies both the point and
+ * the row.
+ */
 export interface Crosshair {
   readonly highlightedLabel: string | undefined
   readonly onPointHover: (label: string) => void
 }
 
-export function numberColumns(columns: readonly SqlColumn[]): SqlColumn[] {
+export function getNumericColumns(columns: readonly SqlColumn[]): SqlColumn[] {
   return columns.filter(({ type }) => classifySqlType(type) === 'number')
 }
 
 /** Chooses the columns to plot by default. Returns null if there is no numeric column. */
-export function defaultAxes(columns: readonly SqlColumn[]): ChartAxes | null {
-  const numericColumns = numberColumns(columns)
+export function chooseDefaultAxes(columns: readonly SqlColumn[]): ChartAxes | null {
+  const numericColumns = getNumericColumns(columns)
   const y = numericColumns.findLast(({ name }) => !name.startsWith('_')) ?? numericColumns.at(-1)
   const timeColumn = columns.find(({ type }) => classifySqlType(type) === 'time')
   const textColumn = columns.find(({ type }) => classifySqlType(type) === 'text')
@@ -70,27 +73,28 @@ export function buildChartModel(
       value: Number(row[yIndex] ?? Number.NaN),
     }))
     .filter(({ value, atMs }) => Number.isFinite(value + atMs))
-  const totals = new Map<string, number>()
-  for (const { name, value } of cells) totals.set(name, (totals.get(name) ?? 0) + Math.abs(value))
-  const series = [...totals]
+  const totalBySeries = new Map<string, number>()
+  for (const { name, value } of cells)
+    totalBySeries.set(name, (totalBySeries.get(name) ?? 0) + Math.abs(value))
+  const series = [...totalBySeries]
     .sort((a, b) => b[1] - a[1])
     .slice(0, MAX_SERIES)
     .map(([name]) => name)
   const points = new Map<string, ChartModel['points'][number]>()
-  let hasSums = false
+  let hasSummedRows = false
   for (const { label, atMs, name, value } of cells) {
     const index = series.indexOf(name)
     if (index < 0) continue
     const point = points.get(label) ?? { label, atMs, values: [] }
-    hasSums ||= point.values[index] !== undefined
+    hasSummedRows ||= point.values[index] !== undefined
     point.values[index] = (point.values[index] ?? 0) + value
     points.set(label, point)
   }
   const maxPoints = hasTimeAxis ? MAX_LINE_POINTS : MAX_BARS
   const notes = [
-    totals.size > MAX_SERIES && `Shows the largest ${MAX_SERIES} of ${totals.size} series.`,
+    totalBySeries.size > MAX_SERIES && `Shows the largest ${MAX_SERIES} of ${totalBySeries.size} series.`,
     points.size > maxPoints && `Shows the first ${maxPoints} of ${points.size} values of ${axes.x}.`,
-    hasSums && `Adds up rows with the same ${axes.x}.`,
+    hasSummedRows && `Adds up rows with the same ${axes.x}.`,
   ]
   return {
     hasTimeAxis,

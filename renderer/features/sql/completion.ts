@@ -1,6 +1,6 @@
 /** Code completion and hover text for the SQL editor (DuckDB dialect). */
 import type { SqlColumn, SqlFunction } from '#contract/sql'
-import { quoteIdentifier, sqlTokens } from '#contract/sql-text'
+import { quoteIdentifier, tokenizeSql } from '#contract/sql-text'
 import type { Suggestion, Suggestions } from '../../ui/code-editor/code-editor-props.ts'
 
 /** Reserved words. They must be quoted when used as table or column names. */
@@ -21,7 +21,7 @@ const KEYWORDS =
   )
 
 const RECORD_COLUMN_DESCRIPTIONS = new Map([
-  ['_key', 'The key as text. A condition with = or IN can limit the partitions that are read.'],
+  ['_key', 'The key as text. An = or IN condition on this column can limit the partitions that are read.'],
   [
     '_partition',
     'The partition of the record. A condition on this column limits the partitions that are read.',
@@ -49,7 +49,7 @@ export function quoteIfNeeded(name: string): string {
   return /^[a-z_]\w*$/i.test(name) && !RESERVED_WORDS.has(name.toLowerCase()) ? name : quoteIdentifier(name)
 }
 
-export function shortType(type: string): string {
+export function shortTypeName(type: string): string {
   if (type.endsWith(']')) return 'list'
   return (
     { VARCHAR: 'text', BIGINT: 'int64', INTEGER: 'int32' }[type] ?? type.replace(/[( ].*/s, '').toLowerCase()
@@ -58,7 +58,7 @@ export function shortType(type: string): string {
 
 /** Finds the tables after FROM and JOIN. Unlike DuckDB's parser, this function accepts an incomplete statement. */
 export function findReferencedTables(text: string): ReferencedTable[] {
-  const tokens = sqlTokens(text).map((token) => token.text)
+  const tokens = tokenizeSql(text).map((token) => token.text)
   const nameAt = (index: number) => {
     const token = tokens[index] ?? ''
     return /^["\p{L}_]/u.test(token) && !RESERVED_WORDS.has(token.toLowerCase())
@@ -88,7 +88,7 @@ export function suggest(
 ): Suggestions {
   const textBeforeCaret = line.slice(0, caret)
   const toSuggestion = (label: string, detail: string): Suggestion => ({ label, detail, insertText: label })
-  const tableItems = tables.map(([name, kind]) => toSuggestion(name, kind))
+  const tableSuggestions = tables.map(([name, kind]) => toSuggestion(name, kind))
   const tableMatch = /\b(?:from|join|describe|summarize)\s+((?:"[^"]*"|[\w.])*("[^"]*)?)$/i.exec(
     textBeforeCaret,
   )
@@ -97,7 +97,7 @@ export function suggest(
     return {
       start: caret - (tableMatch[1]?.length ?? 0),
       end: caret + Number(tableMatch[2] !== undefined && line[caret] === '"'),
-      items: tableItems,
+      items: tableSuggestions,
     }
   const [, qualifier, word = ''] = /(?:(\w+)\.)?(\w*)$/.exec(textBeforeCaret) ?? []
   const tablesInScope = referencedTables.filter(
@@ -106,7 +106,7 @@ export function suggest(
   const columns = new Map(
     tablesInScope.flatMap((referencedTable) =>
       referencedTable.columns.map(
-        ({ name, type }) => [name, toSuggestion(quoteIfNeeded(name), shortType(type))] as const,
+        ({ name, type }) => [name, toSuggestion(quoteIfNeeded(name), shortTypeName(type))] as const,
       ),
     ),
   )
@@ -120,7 +120,7 @@ export function suggest(
       ? [
           ...keywords,
           ...functions.map(({ name, signature }) => toSuggestion(name, signature.slice(name.length))),
-          ...tableItems,
+          ...tableSuggestions,
         ]
       : []
   return {

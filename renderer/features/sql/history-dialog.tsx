@@ -121,7 +121,9 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }) {
           rowTone={({ error }) => (error === null ? undefined : 'bad')}
           onOpen={openRun}
           onActiveChange={setActiveRun}
-          empty={<EmptyState title="No runs">Each run on this connection appears here.</EmptyState>}
+          empty={
+            <EmptyState title="No runs">Each query that you run on this connection appears here.</EmptyState>
+          }
         />
       </div>
     </Dialog>

@@ -25,7 +25,7 @@ export interface TreeRow {
    * Returns the context menu actions. Pressing Enter or double-clicking runs the first action. For a `link` row, a
    * single click runs it.
    */
-  readonly actions?: () => readonly MenuAction[]
+  readonly getActions?: () => readonly MenuAction[]
 }
 
 export function NameTree({
@@ -35,9 +35,9 @@ export function NameTree({
 }: {
   readonly label: string
   readonly rows: readonly TreeRow[]
-  readonly onToggle: (id: string) => void
+  readonly onToggle: (treeId: string) => void
 }) {
-  const id = useId()
+  const treeId = useId()
   const element = useRef<HTMLDivElement>(null)
   const [activeId, setActiveId] = useState('')
   const [menuPosition, setMenuPosition] = useState<{ x: number; y: number } | null>(null)
@@ -53,7 +53,7 @@ export function NameTree({
     .flatMap((item) => rows[item.index]?.topic ?? [])
     .join(' ')
   const visibleNames = useMemo(() => visibleTopicsKey.split(' ').filter(Boolean), [visibleTopicsKey])
-  const stats = useTopicStats({ visibleNames, allNames: visibleNames, needsAllRows: false }).byName
+  const stats = useTopicStats({ visibleNames, allNames: visibleNames, needsAllRows: false }).statsByName
   const activeIndex = Math.max(
     0,
     rows.findIndex((row) => row.id === activeId),
@@ -76,7 +76,7 @@ export function NameTree({
       [' ', activeRow.isOpen ? 'ArrowLeft' : 'ArrowRight'].includes(event.key)
     )
       onToggle(activeRow.id)
-    else if (event.key === 'Enter') activeRow.actions?.()[0]?.onSelect()
+    else if (event.key === 'Enter') activeRow.getActions?.()[0]?.onSelect()
     else if (nextIndex !== undefined && rows[nextIndex] !== undefined) {
       setActiveId(rows[nextIndex].id)
       virtualizer.scrollToIndex(nextIndex)
@@ -91,11 +91,11 @@ export function NameTree({
         role="tree"
         aria-label={label}
         tabIndex={0}
-        aria-activedescendant={`${id}-${activeIndex}`}
+        aria-activedescendant={`${treeId}-${activeIndex}`}
         onKeyDown={onKeyDown}
         onContextMenu={(event) => {
           event.preventDefault()
-          if (activeRow?.actions !== undefined) setMenuPosition({ x: event.clientX, y: event.clientY })
+          if (activeRow?.getActions !== undefined) setMenuPosition({ x: event.clientX, y: event.clientY })
         }}
       >
         <div style={{ height: virtualizer.getTotalSize() }}>
@@ -107,7 +107,7 @@ export function NameTree({
             return (
               <div
                 key={row.id}
-                id={`${id}-${rowIndex}`}
+                id={`${treeId}-${rowIndex}`}
                 role="treeitem"
                 aria-level={row.depth + 1}
                 aria-expanded={row.isOpen}
@@ -117,7 +117,7 @@ export function NameTree({
                 onPointerDown={() => setActiveId(row.id)}
                 onClick={({ detail: clickCount }) => {
                   if (row.isOpen !== undefined) onToggle(row.id)
-                  if (clickCount === (row.kind === 'link' ? 1 : 2)) row.actions?.()[0]?.onSelect()
+                  if (clickCount === (row.kind === 'link' ? 1 : 2)) row.getActions?.()[0]?.onSelect()
                 }}
               >
                 <Chevron size={12} visibility={row.isOpen === undefined ? 'hidden' : 'visible'} />
@@ -141,7 +141,7 @@ export function NameTree({
       <ContextMenu
         at={menuPosition}
         label={activeRow?.label ?? label}
-        entries={activeRow?.actions?.() ?? []}
+        entries={activeRow?.getActions?.() ?? []}
         onClose={() => setMenuPosition(null)}
       />
     </>

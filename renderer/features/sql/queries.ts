@@ -2,14 +2,14 @@ import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { SqlStatement } from '#contract/sql'
 import type { ConnectionId } from '#contract/values'
-import { HAS_RECORDS } from '../../domain/use-masking.ts'
+import { HAS_RECORDS_META } from '../../domain/use-masking.ts'
 
 const COLUMNS_STALE_TIME_MS = 60_000
 /**
- * A topic without fields may have no records yet, so the query for its columns is retried. The retry delay grows by
- * this amount with each attempt.
+ * If no fields are found in a topic, the topic might still be empty, so its columns are requested again. The retry
+ * delay grows by this amount with each attempt.
  */
-const COLUMNS_RETRY_MS = 1_000
+const COLUMNS_RETRY_STEP_MS = 1_000
 const MAX_COLUMNS_ATTEMPTS = 10
 const EXPLAIN_REFETCH_INTERVAL_MS = 30_000
 
@@ -23,7 +23,7 @@ export const sqlQueries = {
   history: (client: AppClient) =>
     queryOptions({
       queryKey: ['sql', 'changing', 'history'],
-      meta: HAS_RECORDS,
+      meta: HAS_RECORDS_META,
       queryFn: () => client.sql.history({}),
     }),
   explain: (client: AppClient, statement: SqlStatement) =>
@@ -47,7 +47,9 @@ export const sqlQueries = {
       refetchInterval: ({ state: { data, dataUpdateCount, errorUpdateCount } }) => {
         const attemptCount = dataUpdateCount + errorUpdateCount
         const hasFields = data?.some(({ name }) => !name.startsWith('_')) === true
-        return hasFields || attemptCount >= MAX_COLUMNS_ATTEMPTS ? false : attemptCount * COLUMNS_RETRY_MS
+        return hasFields || attemptCount >= MAX_COLUMNS_ATTEMPTS
+          ? false
+          : attemptCount * COLUMNS_RETRY_STEP_MS
       },
     }),
 }

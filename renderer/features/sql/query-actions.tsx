@@ -38,7 +38,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
   const [name, setName] = useState(savedName ?? '')
   const mutation = useSqlMutation((task: () => Promise<unknown>) => task().then(() => setDialog(null)))
   const problem = mutation.error && errorMessage(mutation.error)
-  const close = () => {
+  const closeDialog = () => {
     setDialog(null)
     mutation.reset()
   }
@@ -81,7 +81,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
     confirmLabel: 'Delete',
     isBusy: mutation.isPending,
     problem,
-    onCancel: close,
+    onCancel: closeDialog,
   }
   return (
     <>
@@ -123,12 +123,12 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
       >
         <IconButton label="More actions" icon={<Ellipsis size={16} />} />
       </MenuButton>
-      {dialog === 'history' && <HistoryDialog onClose={close} />}
+      {dialog === 'history' && <HistoryDialog onClose={closeDialog} />}
       {dialog === 'save' && (
         <Dialog
           isOpen
           title="Save query"
-          onClose={close}
+          onClose={closeDialog}
           onSubmit={() => mutation.mutate(() => saveAs(newName))}
           result={problem && <DialogProblem>{problem}</DialogProblem>}
           footer={
@@ -137,7 +137,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
               isDanger={isNameTaken}
               isBusy={mutation.isPending}
               disabledReason={nameProblem}
-              onCancel={close}
+              onCancel={closeDialog}
             />
           }
         >
@@ -158,7 +158,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
           title="Delete the saved query"
           onConfirm={() => mutation.mutate(deleteSavedQuery)}
         >
-          Loupe deletes {savedName}.sql. The text stays in this tab.
+          Loupe deletes {savedName}.sql. The query text stays in this tab.
         </ConfirmDialog>
       )}
       {dialog === 'snapshots' && (
@@ -167,8 +167,8 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
           title="Delete all snapshots"
           onConfirm={() => mutation.mutate(() => client.sql.deleteSnapshots({}))}
         >
-          Loupe deletes its copies of topics from this machine. The next query reads its topics from Kafka
-          again.
+          Loupe deletes the topic snapshots that are stored on this machine. The next query reads its topics
+          from Kafka again.
         </ConfirmDialog>
       )}
     </>

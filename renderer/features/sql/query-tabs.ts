@@ -17,10 +17,10 @@ export const sqlRoute: PageRoute = { name: 'sql', path: '/c/$connectionId/sql' }
 export const queryRoute: PageRoute = { name: 'sqlQuery', path: '/c/$connectionId/sql/$name' }
 
 const QueryState = z.object({
-  /** The edited SQL text. If it is null, the tab shows the saved query. */
+  /** The edited SQL text. Null if the tab shows the saved query unchanged. */
   draft: z.string().nullable(),
   parameters: z.record(z.string(), z.string()),
-  /** Which records of each topic the query reads. Null until the user chooses. */
+  /** Which records of each topic the query reads. Null until the user chooses a scope. */
   scope: SqlScope.nullable(),
   /** The ids of the latest runs, one per statement. */
   runIds: z.array(z.string()),
@@ -98,9 +98,9 @@ export function initializeTabState(path: string, name: string | undefined): void
 
 export function newQueryLink(connectionId: string, state: Partial<QueryState> = {}): Target {
   const names = new Set(tabStore.get().tabs.map(({ params }) => params['name']))
-  let number = 1
-  while (names.has(`~${number}`)) number += 1
-  return queryLink(connectionId, `~${number}`, { ...INITIAL_STATE, ...state })
+  let queryNumber = 1
+  while (names.has(`~${queryNumber}`)) queryNumber += 1
+  return queryLink(connectionId, `~${queryNumber}`, { ...INITIAL_STATE, ...state })
 }
 
 export function queryTabTitle(name: string | undefined): string {

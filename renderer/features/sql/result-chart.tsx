@@ -7,7 +7,13 @@ import { Button } from '../../ui/button.tsx'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { buildChartModel, type ChartAxes, type Crosshair, defaultAxes, numberColumns } from './chart-model.ts'
+import {
+  buildChartModel,
+  type ChartAxes,
+  type Crosshair,
+  chooseDefaultAxes,
+  getNumericColumns,
+} from './chart-model.ts'
 import { ResultGrid } from './result-grid.tsx'
 
 const Plot = lazy(async () => ({ default: (await import('./result-plot.tsx')).ResultPlot }))
@@ -23,7 +29,7 @@ interface ChartProps {
  * Shows a query result as a chart, optionally with the result grid. Hovering over a point highlights its rows in the
  * grid, and selecting a row moves the chart's crosshair.
  */
-export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasGrid: boolean }) {
+export function ResultChart({ showsGrid, ...result }: ChartProps & { readonly showsGrid: boolean }) {
   const { columns, rows } = result
   const { chart, setSelectedAxes } = useChart(result)
   const grid = useRef<DataTableHandle>(null)
@@ -36,7 +42,7 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
   )
   return (
     <>
-      {hasGrid && (
+      {showsGrid && (
         <ResultGrid
           {...result}
           ref={grid}
@@ -52,7 +58,7 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
         columns={columns}
         chart={chart}
         setSelectedAxes={setSelectedAxes}
-        highlightedLabel={hasGrid ? highlightedLabel : undefined}
+        highlightedLabel={showsGrid ? highlightedLabel : undefined}
         onPointHover={onPointHover}
       />
     </>
@@ -71,7 +77,7 @@ function useChart({ columns, rows }: ChartProps) {
       Object.values(selectedAxes).every(
         (name) => name === '' || columns.some((column) => column.name === name),
       )
-    const axes = areAxesValid ? selectedAxes : defaultAxes(columns)
+    const axes = areAxesValid ? selectedAxes : chooseDefaultAxes(columns)
     return axes && { axes, model: buildChartModel(columns, rows, axes) }
   }, [selectedAxes, columns, rows])
   return { chart, setSelectedAxes }
@@ -84,7 +90,7 @@ function ChartFrame({
   ...crosshair
 }: Pick<ChartProps, 'columns'> & ReturnType<typeof useChart> & Crosshair) {
   if (chart === null)
-    return <EmptyState title="No numbers to draw">Add a column with numbers, such as count(*).</EmptyState>
+    return <EmptyState title="No numeric column to plot">Add a numeric column, such as count(*).</EmptyState>
   const { axes, model } = chart
   const renderAxisPicker = (axis: keyof ChartAxes, options: readonly { readonly name: string }[]) => (
     <MenuButton
@@ -104,7 +110,7 @@ function ChartFrame({
   return (
     <figure className="sql-chart sql-column" aria-label={label}>
       <div className="sql-axes secondary">
-        {renderAxisPicker('y', numberColumns(columns))} by {renderAxisPicker('x', columns)} split by{' '}
+        {renderAxisPicker('y', getNumericColumns(columns))} by {renderAxisPicker('x', columns)} split by{' '}
         {renderAxisPicker('series', [{ name: '' }, ...columns])}
       </div>
       <div className="sql-plot">

@@ -82,7 +82,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const { mutate, isPending, error } = useSqlMutation(async () => {
     const confirmation = await confirm({
       title: 'Produce records',
-      description: `Loupe writes ${recordCountText} to ${topic}.`,
+      description: `Loupe will produce ${recordCountText} to ${topic}.`,
       confirmLabel: 'Produce',
       objectName: topic,
     })

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { classifySqlType, rowJson } from '#contract/sql-text'
+import { classifySqlType, formatRowAsJson } from '#contract/sql-text'
 import { JsonTree } from '../../domain/json-tree.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -31,7 +31,7 @@ export function ResultGrid({
           id: name,
           header: name,
           hint: type,
-          isPinned: true,
+          isAlwaysVisible: true,
           isNumeric: classifySqlType(type) === 'number',
           width: Math.min(
             MAX_COLUMN_WIDTH,
@@ -59,7 +59,7 @@ export function ResultGrid({
       ),
     [columns, rows],
   )
-  const jsonOf = (index: number) => rowJson(columns, rows[index] ?? [])
+  const getRowJson = (index: number) => formatRowAsJson(columns, rows[index] ?? [])
   return (
     <div
       className="sql-grid sql-column"
@@ -72,7 +72,7 @@ export function ResultGrid({
         rowKey={String}
         columns={gridColumns}
         {...tableProps}
-        copyText={jsonOf}
+        copyText={getRowJson}
         onOpen={setOpenRowIndex}
         empty={<EmptyState title="No rows">The statement ran and returned no rows.</EmptyState>}
         rowMenu={(index, clickedCell) => [
@@ -89,7 +89,7 @@ export function ResultGrid({
                     ),
                 },
               ]),
-          { id: 'row', label: 'Copy the row as JSON', onSelect: () => void copyText(jsonOf(index)) },
+          { id: 'row', label: 'Copy the row as JSON', onSelect: () => void copyText(getRowJson(index)) },
         ]}
       />
       {openRowIndex !== null && (
@@ -100,7 +100,7 @@ export function ResultGrid({
           title={`Row ${openRowIndex + 1}`}
           onClose={() => setOpenRowIndex(null)}
         >
-          <JsonTree text={jsonOf(openRowIndex)} />
+          <JsonTree text={getRowJson(openRowIndex)} />
         </Dialog>
       )}
     </div>

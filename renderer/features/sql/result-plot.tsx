@@ -28,7 +28,7 @@ const MAX_POINTS_WITH_DOTS = 30
 const MAX_HORIZONTAL_LABELS = 4
 const MAX_LABEL_LENGTH = 14
 const SLANTED_LABELS = { angle: -45, textAnchor: 'end', interval: 0, height: 64 } as const
-const shorten = (label: string) =>
+const truncateLabel = (label: string) =>
   label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label
 const compactFormat = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
 
@@ -75,7 +75,7 @@ export const ResultPlot = memo(function ResultPlot({
           <XAxis
             {...AXIS_PROPS}
             dataKey="label"
-            tickFormatter={shorten}
+            tickFormatter={truncateLabel}
             {...(points.length > MAX_HORIZONTAL_LABELS ? SLANTED_LABELS : {})}
           />
         )}

@@ -2,7 +2,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Download, Pin, PinOff } from 'lucide-react'
 import { memo, useMemo, useState } from 'react'
 import { SqlExportFormat, type SqlResult, type SqlRun } from '#contract/sql'
-import { rowJson } from '#contract/sql-text'
+import { formatRowAsJson } from '#contract/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
@@ -26,7 +26,7 @@ import { sqlQueries } from './queries.ts'
 import { ResultChart } from './result-chart.tsx'
 import { ExportDialog, FORMAT_NAMES, ProduceDialog } from './result-dialogs.tsx'
 import { ResultGrid } from './result-grid.tsx'
-import { snapshotTime } from './scan-text.ts'
+import { formatSnapshotTime } from './scan-text.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
 const VIEWS = ['Grid', 'Chart', 'Both', 'JSON'].map((label) => ({ value: label, label }))
@@ -44,11 +44,11 @@ interface ResultsProps {
 }
 
 export const Results = memo(function Results({ runIds, isOutdated, onQuery }: ResultsProps) {
-  const history = useQuery(sqlQueries.history(useClient()))
+  const historyQuery = useQuery(sqlQueries.history(useClient()))
   const [selectedRunId, setSelectedRunId] = usePageState('result', '', asText)
   const runId = runIds.includes(selectedRunId) ? selectedRunId : runIds.at(-1)
-  const run = history.data?.find(({ id }) => id === runId)
-  if (!run?.result) return history.isPending ? null : <Examples onQuery={onQuery} />
+  const run = historyQuery.data?.find(({ id }) => id === runId)
+  if (!run?.result) return historyQuery.isPending ? null : <Examples onQuery={onQuery} />
   return (
     <div className="sql-results sql-column" data-outdated={isOutdated}>
       {runIds.length > 1 && (
@@ -84,7 +84,7 @@ function Result({
   const [dialog, setDialog] = useState<SqlExportFormat | 'produce' | null>(null)
   const [message, setMessage] = useState('')
   const pinMutation = useSqlMutation(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
-  const pages = useInfiniteQuery({
+  const rowsQuery = useInfiniteQuery({
     queryKey: ['sql', 'rows', run.id, useMaskingKey()],
     queryFn: ({ pageParam, signal }) => client.sql.rows({ runId: run.id, offset: pageParam }, { signal }),
     initialPageParam: 0,
@@ -93,15 +93,16 @@ function Result({
     staleTime: 'static',
     gcTime: ROWS_CACHE_TTL_MS,
   })
-  const rows = useMemo(() => pages.data?.pages.flat() ?? [], [pages.data])
+  const rows = useMemo(() => rowsQuery.data?.pages.flat() ?? [], [rowsQuery.data])
   const json = useMemo(
-    () => (view === 'JSON' ? `[\n${rows.map((row) => `  ${rowJson(columns, row)}`).join(',\n')}\n]` : ''),
+    () =>
+      view === 'JSON' ? `[\n${rows.map((row) => `  ${formatRowAsJson(columns, row)}`).join(',\n')}\n]` : '',
     [view, rows, columns],
   )
   const snapshotNote =
     snapshotAtMs === null
       ? ''
-      : ` from the snapshot of ${snapshotTime(snapshotAtMs, run.startedAtMs, settings.timeZone)},`
+      : ` from the snapshot of ${formatSnapshotTime(snapshotAtMs, run.startedAtMs, settings.timeZone)},`
   const dialogProps = {
     runId: run.id,
     rowCount,
@@ -120,7 +121,7 @@ function Result({
           {plural(rowCount, 'row')}
           {snapshotNote} in {formatDuration(run.elapsedMs)}
         </span>
-        {result.isTruncated && <Badge tone="notice">Cut at the row limit</Badge>}
+        {result.isTruncated && <Badge tone="notice">Truncated at the row limit</Badge>}
         <span className="sql-grow" />
         <Button
           variant="quiet"
@@ -163,28 +164,28 @@ function Result({
           {pinMutation.error === null ? message : errorMessage(pinMutation.error)}
         </p>
       )}
-      {pages.error === null ? (
+      {rowsQuery.error === null ? (
         <div className="sql-views" data-view={view}>
-          {view === 'Grid' && <ResultGrid columns={columns} rows={rows} isLoading={pages.isPending} />}
+          {view === 'Grid' && <ResultGrid columns={columns} rows={rows} isLoading={rowsQuery.isPending} />}
           {(view === 'Chart' || view === 'Both') && (
             <ResultChart
               columns={columns}
               rows={rows}
-              isLoading={pages.isPending}
-              hasGrid={view === 'Both'}
+              isLoading={rowsQuery.isPending}
+              showsGrid={view === 'Both'}
             />
           )}
           {view === 'JSON' && <CodeEditor label="Result as JSON" language="json" value={json} />}
         </div>
       ) : (
-        <ErrorState title="The rows are not available" message={errorMessage(pages.error)} />
+        <ErrorState title="The rows are not available" message={errorMessage(rowsQuery.error)} />
       )}
-      {pages.isSuccess && rows.length < rowCount && (
+      {rowsQuery.isSuccess && rows.length < rowCount && (
         <div className="sql-bar sql-more secondary">
-          Shows the first {formatInteger(rows.length)} of {plural(rowCount, 'row')}. An export contains all
+          Showing the first {formatInteger(rows.length)} of {plural(rowCount, 'row')}. An export contains all
           rows.
-          {pages.hasNextPage && (
-            <Button isSmall isBusy={pages.isFetching} onClick={() => void pages.fetchNextPage()}>
+          {rowsQuery.hasNextPage && (
+            <Button isSmall isBusy={rowsQuery.isFetching} onClick={() => void rowsQuery.fetchNextPage()}>
               Show more
             </Button>
           )}

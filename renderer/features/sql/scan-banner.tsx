@@ -5,7 +5,7 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
-import { isLargeScan, scanText, scopeChoices } from './scan-text.ts'
+import { describeScans, isLargeScan, scopeChoices } from './scan-text.ts'
 import { type RunState, useProgress } from './use-query-runner.ts'
 
 export interface ScanBannerProps {
@@ -46,15 +46,15 @@ export function ScanBanner(props: ScanBannerProps) {
       </div>
     )
   }
-  const { title, detail } = scanText(scans)
-  const hasChoices =
+  const { title, detail } = describeScans(scans)
+  const hasScopeChoices =
     (props.scope ?? 'all') !== 'all' ||
     isLargeScan(scans) ||
     scans.some((scan) => scan.snapshot !== null || scan.recordCount > NEWEST_RECORD_COUNT)
   const hint =
     props.scans === undefined
       ? 'Each topic is a table. Queries run on this machine.'
-      : 'This statement reads no topic.'
+      : 'This statement does not read any topic.'
   return (
     <div className="sql-strip">
       {problem === undefined ? (
@@ -71,7 +71,7 @@ export function ScanBanner(props: ScanBannerProps) {
           {problem}
         </p>
       )}
-      {hasChoices && scans.length > 0 && <ScopeChoices {...props} scans={scans} />}
+      {hasScopeChoices && scans.length > 0 && <ScopeChoices {...props} scans={scans} />}
     </div>
   )
 }

@@ -14,8 +14,8 @@ const LARGE_SCAN_BYTES = 128 * 1024 * 1024
 
 type Scans = readonly TopicScan[]
 
-function sum(scans: Scans, value: (scan: TopicScan) => number | null | undefined): number {
-  return scans.reduce((total, scan) => total + (value(scan) ?? 0), 0)
+function sum(scans: Scans, getValue: (scan: TopicScan) => number | null | undefined): number {
+  return scans.reduce((total, scan) => total + (getValue(scan) ?? 0), 0)
 }
 
 export function isLargeScan(scans: Scans): boolean {
@@ -25,7 +25,7 @@ export function isLargeScan(scans: Scans): boolean {
   )
 }
 
-export function scanText(scans: Scans): { readonly title: string; readonly detail: string } {
+export function describeScans(scans: Scans): { readonly title: string; readonly detail: string } {
   const sizeBytes = sum(scans, (scan) => scan.sizeBytes)
   const skippedCount = sum(scans, (scan) => scan.skippedCount)
   return {
@@ -41,8 +41,8 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
 }
 
 /**
- * Inline editor hints that show how many records each condition skips. `statementStart` is the character offset of the
- * statement in the editor.
+ * Returns inline editor hints that show how many records each condition lets the scan skip. `statementStart` is the
+ * character offset of the statement in the editor.
  */
 export function conditionHints(scans: Scans, statementStart: number) {
   return scans.flatMap(({ textOffset, skippedCount }) =>
@@ -53,7 +53,7 @@ export function conditionHints(scans: Scans, statementStart: number) {
 }
 
 /** Formats the time of a snapshot. The date is included only if the snapshot was not taken today. */
-export function snapshotTime(atMs: number, nowMs: number, zone: TimeZone): string {
+export function formatSnapshotTime(atMs: number, nowMs: number, zone: TimeZone): string {
   const date = formatDate(atMs, zone)
   return `${date === formatDate(nowMs, zone) ? '' : `${date} `}${formatTimeOfDay(atMs, zone).slice(0, 5)}`
 }
@@ -71,14 +71,14 @@ export function scopeChoices(
   )
   const accuracy = scans.every(({ isExact }) => isExact) ? 'exact' : 'can miss records'
   const newerCount = sum(scans, (scan) => scan.snapshot?.newerCount)
-  const freshnessText = newerCount === 0 ? 'up to date' : `lacks ${plural(newerCount, 'record')}`
+  const freshnessText = newerCount === 0 ? 'up to date' : `missing ${plural(newerCount, 'record')}`
   return [
     ...(snapshotTimesMs.length === 0
       ? []
       : [
           {
             scope: 'snapshot',
-            title: `Snapshot of ${snapshotTime(Math.min(...snapshotTimesMs), nowMs, zone)}`,
+            title: `Snapshot of ${formatSnapshotTime(Math.min(...snapshotTimesMs), nowMs, zone)}`,
             detail: `${agePrefix(nowMs - Math.min(...snapshotTimesMs))}${freshnessText}`,
           } as const,
         ]),

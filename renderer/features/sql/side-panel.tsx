@@ -14,7 +14,7 @@ import { newQueryLink, queryLink, takeClosedDraft, useClosedDrafts } from './que
 import { type TableActions, TablesTree } from './tables-tree.tsx'
 
 /** The id of the “Closed drafts” folder. It is not a valid query name, so it cannot collide with a saved query. */
-const DRAFTS_FOLDER = '~drafts'
+const DRAFTS_FOLDER_ID = '~drafts'
 const MAX_DRAFT_LABEL_LENGTH = 200
 
 /**
@@ -68,7 +68,7 @@ function SavedQueryTree({ names, filter }: { readonly names: readonly string[]; 
   const rows = new Map<string, TreeRow>()
   for (const name of names) {
     const pathSegments = name.split('/')
-    const actions = () => [
+    const getActions = () => [
       { id: 'open', label: 'Open', onSelect: () => openPage(queryLink(connectionId, name)) },
     ]
     for (const [depth, label] of pathSegments.entries()) {
@@ -77,17 +77,17 @@ function SavedQueryTree({ names, filter }: { readonly names: readonly string[]; 
         id,
         depth,
         label,
-        ...(id === name ? { kind: 'link', actions } : { isOpen: !closedFolders.includes(id) }),
+        ...(id === name ? { kind: 'link', getActions } : { isOpen: !closedFolders.includes(id) }),
       })
       if (closedFolders.includes(id)) break
     }
   }
-  const isOpen = !closedFolders.includes(DRAFTS_FOLDER)
+  const isOpen = !closedFolders.includes(DRAFTS_FOLDER_ID)
   if (drafts.length > 0)
-    rows.set(DRAFTS_FOLDER, { id: DRAFTS_FOLDER, depth: 0, label: 'Closed drafts', isOpen })
+    rows.set(DRAFTS_FOLDER_ID, { id: DRAFTS_FOLDER_ID, depth: 0, label: 'Closed drafts', isOpen })
   for (const draft of isOpen ? drafts : []) {
     const hint = (draft.state.draft ?? '').trim().slice(0, MAX_DRAFT_LABEL_LENGTH)
-    const actions = () => [
+    const getActions = () => [
       {
         id: 'open',
         label: 'Open',
@@ -106,7 +106,7 @@ function SavedQueryTree({ names, filter }: { readonly names: readonly string[]; 
       label: /^--\s*(.+)/.exec(hint)?.[1] ?? hint,
       hint,
       kind: 'link',
-      actions,
+      getActions,
     })
   }
   return (

@@ -2,7 +2,7 @@ import { useCallbackRef, useDebouncedValue, useMediaQuery } from '@mantine/hooks
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { AppError } from '#contract/errors'
-import { type SqlSpan, sqlParameters, sqlStatements, sqlTokens } from '#contract/sql-text'
+import { findSqlParameters, type SqlSpan, splitSqlStatements, tokenizeSql } from '#contract/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
@@ -26,12 +26,12 @@ import { Results } from './results.tsx'
 import { ScanBanner } from './scan-banner.tsx'
 import { conditionHints } from './scan-text.ts'
 import { SidePanel } from './side-panel.tsx'
-import { buildStatement, statementsAt, useQueryRunner } from './use-query-runner.ts'
+import { buildStatement, findStatementsAt, useQueryRunner } from './use-query-runner.ts'
 import { useVocabulary } from './use-vocabulary.ts'
 import './sql.css'
 
 /** The current statement is validated when the user has stopped typing for this long. */
-const CHECK_DELAY_MS = 600
+const VALIDATION_DELAY_MS = 600
 
 export function SqlPage() {
   const { path, params } = useCurrentPage()
@@ -57,26 +57,26 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
   }, [appendedQuery])
   const isNarrow = useMediaQuery('(max-width: 1000px)')
   const runner = useQueryRunner(path)
-  const spans = statementsAt(text, selection)
+  const spans = findStatementsAt(text, selection)
   const [firstSpan] = spans
-  const vocabulary = useVocabulary(firstSpan?.text ?? '')
-  const check = useStatementCheck(runner.state.type === 'asking' ? runner.state.span : firstSpan)
+  const getVocabulary = useVocabulary(firstSpan?.text ?? '')
+  const validation = useStatementValidation(runner.state.type === 'asking' ? runner.state.span : firstSpan)
   const problem =
-    runner.state.type === 'failed' ? toTextProblem(runner.state.error, runner.state.span) : check.problem
+    runner.state.type === 'failed' ? toTextProblem(runner.state.error, runner.state.span) : validation.problem
 
   const onRun = () =>
     runner.start(
       runner.state.type === 'asking'
         ? runner.state.spans
-        : statementsAt(readQueryState(path).draft ?? savedQuery?.text ?? '', latestSelection.current),
+        : findStatementsAt(readQueryState(path).draft ?? savedQuery?.text ?? '', latestSelection.current),
     )
   const onInsert = useCallbackRef((insertedText: string) => editor.current?.insert(insertedText))
   const onQuery = useCallbackRef((query: string) => {
-    const endsWithSemicolon = (sqlTokens(text).at(-1)?.text ?? ';') === ';'
+    const endsWithSemicolon = (tokenizeSql(text).at(-1)?.text ?? ';') === ';'
     const nextText = `${text.trimEnd()}${endsWithSemicolon ? '' : '\n;'}\n\n${query}`.trimStart()
     changeQueryState(path, { draft: nextText })
     setAppendedQuery({ offset: nextText.length })
-    runner.start(sqlStatements(nextText).slice(-1))
+    runner.start(splitSqlStatements(nextText).slice(-1))
   })
   const editorPane = (
     <div className="sql-column">
@@ -96,14 +96,14 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         }}
         onSubmit={onRun}
         activeRange={firstSpan && { start: firstSpan.start, end: spans.at(-1)?.end ?? firstSpan.end }}
-        lineHints={check.hints}
+        lineHints={validation.hints}
         problems={problem !== undefined && problem.end > problem.start ? [problem] : []}
-        suggest={(line, caret) => suggest(vocabulary(), line, caret)}
-        describe={(word) => describeWord(vocabulary(), word)}
+        suggest={(line, caret) => suggest(getVocabulary(), line, caret)}
+        describe={(word) => describeWord(getVocabulary(), word)}
       />
       <Parameters path={path} text={text} onEdit={runner.dismiss} onRun={onRun} />
       <ScanBanner
-        {...check}
+        {...validation}
         runState={runner.state}
         problem={problem?.message}
         scope={scope}
@@ -131,7 +131,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
           savedName={savedQuery?.name}
           runLabel={selection.end > selection.start ? 'Run selection' : 'Run'}
           onRun={onRun}
-          onRunAll={() => runner.start(sqlStatements(text))}
+          onRunAll={() => runner.start(splitSqlStatements(text))}
         />
       }
     >
@@ -163,9 +163,9 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
 }
 
 /** While the user types, validates the statement and estimates how much data it will read. */
-function useStatementCheck(span: SqlSpan | undefined) {
-  const [text] = useDebouncedValue(span?.text ?? '', CHECK_DELAY_MS)
-  const [parameters] = useDebouncedValue(useQueryState().parameters, CHECK_DELAY_MS)
+function useStatementValidation(span: SqlSpan | undefined) {
+  const [text] = useDebouncedValue(span?.text ?? '', VALIDATION_DELAY_MS)
+  const [parameters] = useDebouncedValue(useQueryState().parameters, VALIDATION_DELAY_MS)
   const statement = buildStatement(useConnectionId(), text, parameters)
   const { data, error, dataUpdatedAt, isPlaceholderData } = useQuery({
     ...sqlQueries.explain(useClient(), statement),
@@ -185,7 +185,7 @@ function toTextProblem(error: unknown, span: SqlSpan): TextProblem {
   const offset = error instanceof AppError ? error.detail['offset'] : undefined
   const message = errorMessage(error)
   if (typeof offset !== 'number') return { message, start: 0, end: 0 }
-  const tokens = sqlTokens(span.text)
+  const tokens = tokenizeSql(span.text)
   const firstTokenIndex = tokens.findLastIndex(({ start }) => start <= offset)
   let lastTokenIndex = firstTokenIndex
   while (tokens[lastTokenIndex + 1]?.text === '.' && lastTokenIndex + 2 < tokens.length) lastTokenIndex += 2
@@ -208,7 +208,7 @@ function Parameters({
   readonly onRun: () => void
 }) {
   const { parameters } = useQueryState()
-  const names = [...new Set(sqlParameters(text).map((occurrence) => occurrence.text))]
+  const names = [...new Set(findSqlParameters(text).map((occurrence) => occurrence.text))]
   if (names.length === 0) return null
   return (
     <div className="sql-parameters" role="group" aria-label="Parameters">

@@ -8,7 +8,7 @@ import { topicQueries } from '../../domain/queries.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { asStringList } from '../../lib/local-store.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { quoteIfNeeded, shortType } from './completion.ts'
+import { quoteIfNeeded, shortTypeName } from './completion.ts'
 import { NameTree, type TreeRow } from './name-tree.tsx'
 import { sqlQueries } from './queries.ts'
 
@@ -47,17 +47,17 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
     queries: expandedTopics.map(({ id, topic }) => sqlQueries.columns(client, id, topic)),
   })
 
-  const insertAction = (name: string) => ({
+  const createInsertAction = (name: string) => ({
     id: 'insert',
     label: 'Insert the name',
     onSelect: () => onInsert(name),
   })
   const createTableActions = (name: string) => () => [
-    insertAction(name),
+    createInsertAction(name),
     { id: 'rows', label: 'Show 100 rows', onSelect: () => onQuery(`SELECT * FROM ${name} LIMIT 100;`) },
     { id: 'summary', label: 'Summarize the columns', onSelect: () => onQuery(`SUMMARIZE ${name};`) },
   ]
-  const tableRows = ({ name, columns, error, ...table }: Table): TreeRow[] => {
+  const createTableRows = ({ name, columns, error, ...table }: Table): TreeRow[] => {
     const isMatch = matchesFilter(table.label)
     const visibleColumns = (columns ?? []).filter((column) => isMatch || matchesFilter(column.name))
     if (!isMatch && visibleColumns.length === 0) return []
@@ -65,7 +65,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       ...table,
       kind: 'name',
       isOpen: isOpen(table.id) || !isMatch,
-      actions: createTableActions(name),
+      getActions: createTableActions(name),
     }
     if (!row.isOpen) return [row]
     if (columns === undefined) return [row, loadingOrErrorRow(row, error)]
@@ -77,9 +77,9 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
           depth: row.depth + 1,
           kind: 'name',
           label: column.name,
-          detail: shortType(column.type),
+          detail: shortTypeName(column.type),
           hint: `${column.name} ${column.type}`,
-          actions: () => [insertAction(quoteIfNeeded(column.name))],
+          getActions: () => [createInsertAction(quoteIfNeeded(column.name))],
         }),
       ),
     ]
@@ -107,7 +107,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
             columnQueries[
               expandedTopics.findIndex((candidate) => candidate.id === id && candidate.topic === topic.name)
             ]
-          return tableRows({
+          return createTableRows({
             id: `${id}/${topic.name}`,
             depth: 1,
             label: topic.name,
@@ -119,7 +119,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
         }),
       clusterStateRow,
       ...(clusterStateRow.isOpen ? (catalog?.kafkaTables ?? []) : []).flatMap((table) =>
-        tableRows({
+        createTableRows({
           id: `${clusterStateRow.id} ${table.name}`,
           depth: 2,
           label: table.name,
@@ -138,7 +138,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
         depth: 1,
         kind: 'name',
         label: name,
-        actions: createTableActions(quoteStringLiteral(name)),
+        getActions: createTableActions(quoteStringLiteral(name)),
       }),
     ),
     {
@@ -147,7 +147,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       kind: 'link',
       label: 'Copy the path of the folder',
       hint: `Queries can read Parquet, CSV and JSON files in ${folder}`,
-      actions: () => [{ id: 'copy', label: 'Copy the path', onSelect: () => void copyText(folder) }],
+      getActions: () => [{ id: 'copy', label: 'Copy the path', onSelect: () => void copyText(folder) }],
     },
   ]
   return (

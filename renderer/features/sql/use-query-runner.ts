@@ -4,7 +4,7 @@
  */
 import { useQueryClient } from '@tanstack/react-query'
 import type { SqlProgress, SqlScope, SqlStatement } from '#contract/sql'
-import { type SqlSpan, sqlParameters, sqlStatements } from '#contract/sql-text'
+import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#contract/sql-text'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
@@ -22,8 +22,8 @@ export type RunState =
 
 const IDLE: RunState = { type: 'idle' }
 const INITIAL_PROGRESS: SqlProgress = { step: 'Starting', doneRecords: 0, totalRecords: 0 }
-const controllers = new Map<string, AbortController>()
-onTabClosed((path) => controllers.get(path)?.abort())
+const abortControllersByPath = new Map<string, AbortController>()
+onTabClosed((path) => abortControllersByPath.get(path)?.abort())
 
 /**
  * Returns the progress of the current run. It is stored separately from `RunState`, so that its frequent updates
@@ -63,8 +63,8 @@ export function useQueryRunner(path: string) {
     if (span === undefined) return
     const controller = new AbortController()
     const { signal } = controller
-    controllers.get(path)?.abort()
-    controllers.set(path, controller)
+    abortControllersByPath.get(path)?.abort()
+    abortControllersByPath.set(path, controller)
     const { scope, parameters } = readQueryState(path)
     const runIds: string[] = []
     setProgress(INITIAL_PROGRESS)
@@ -72,8 +72,8 @@ export function useQueryRunner(path: string) {
     try {
       for (span of spans) {
         const statement = buildStatement(connectionId, span.text, parameters)
-        // Ignore an error from the scan estimate. The run then fails with the same error, and the history records that
-        // failure.
+        // Ignore an error from the scan estimate, because the run itself will fail with the same error, and the history
+        // records that failure.
         const scans =
           scope === null
             ? await queryClient.fetchQuery(sqlQueries.explain(client, statement)).catch(() => [])
@@ -86,7 +86,7 @@ export function useQueryRunner(path: string) {
     } catch (error) {
       if (!signal.aborted) setState({ type: 'failed', span, error })
     } finally {
-      if (controllers.get(path) === controller) controllers.delete(path)
+      if (abortControllersByPath.get(path) === controller) abortControllersByPath.delete(path)
       void queryClient.invalidateQueries({ queryKey: sqlQueries.mutableDataKey })
     }
   }
@@ -95,12 +95,12 @@ export function useQueryRunner(path: string) {
     state,
     start: (spans: readonly SqlSpan[]) => void start(spans),
     stop: () => {
-      controllers.get(path)?.abort()
+      abortControllersByPath.get(path)?.abort()
       setState({ type: 'stopped' })
     },
     /** Clears the error, or the prompt that asks which records to read. Call it after an edit. */
     dismiss: () => {
-      if (!controllers.has(path)) setState(IDLE)
+      if (!abortControllersByPath.has(path)) setState(IDLE)
     },
   }
 }
@@ -111,7 +111,7 @@ export function buildStatement(
   text: string,
   values: SqlStatement['parameters'],
 ): SqlStatement {
-  const names = sqlParameters(text).map((occurrence) => occurrence.text)
+  const names = findSqlParameters(text).map((occurrence) => occurrence.text)
   return {
     connectionId,
     text,
@@ -125,14 +125,14 @@ export function buildStatement(
  * Returns the selected statements, or the statement at the cursor. A comment above a statement counts as part of that
  * statement.
  */
-export function statementsAt(text: string, { start, end }: TextRange): SqlSpan[] {
+export function findStatementsAt(text: string, { start, end }: TextRange): SqlSpan[] {
   if (end > start)
-    return sqlStatements(text.slice(start, end)).map((span) => ({
+    return splitSqlStatements(text.slice(start, end)).map((span) => ({
       ...span,
       start: start + span.start,
       end: start + span.end,
     }))
-  const statements = sqlStatements(text)
+  const statements = splitSqlStatements(text)
   const index = statements.findLastIndex((span) => span.start <= start)
   const isCursorBelowStatement = index < 0 || text.slice(statements[index]?.end, start).includes('\n')
   const span = (isCursorBelowStatement ? statements[index + 1] : undefined) ?? statements[index]

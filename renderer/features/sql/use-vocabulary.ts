@@ -7,8 +7,8 @@ import { findReferencedTables, quoteIfNeeded, type Vocabulary } from './completi
 import { sqlQueries } from './queries.ts'
 
 /**
- * Loads the table, column and function names for code completion. Queries another connection only if the statement
- * names it.
+ * Loads the table, column and function names for code completion. Loads the names from another connection only if the
+ * statement refers to that connection.
  */
 export function useVocabulary(text: string): () => Vocabulary {
   const client = useClient()

@@ -14,23 +14,23 @@ export interface AddPartitionsDialogProps {
 }
 
 export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartitionsDialogProps) {
-  const [count, setCount] = useState<number | null>(partitionCount + 1)
+  const [newPartitionCount, setNewPartitionCount] = useState<number | null>(partitionCount + 1)
   const [problem, setProblem] = useState<string | null>(null)
   const addMutation = useApplyChanges()
   const { confirm } = useGuardedAction()
   const submit = async () => {
-    if (count === null || count <= partitionCount) {
-      setProblem(`Enter more than ${partitionCount}. Partitions cannot be removed.`)
+    if (newPartitionCount === null || newPartitionCount <= partitionCount) {
+      setProblem(`Enter a number greater than ${partitionCount}. Partitions cannot be removed.`)
       return
     }
     const confirmation = await confirm({
       title: 'Add partitions',
-      description: `Loupe increases ${name} from ${partitionCount} to ${plural(count, 'partition')}.`,
+      description: `Loupe will expand ${name} from ${partitionCount} to ${plural(newPartitionCount, 'partition')}.`,
       confirmLabel: 'Add partitions',
       objectName: name,
     })
     if (confirmation !== null) {
-      const change = { type: 'addPartitions', topic: name, partitionCount: count } as const
+      const change = { type: 'addPartitions', topic: name, partitionCount: newPartitionCount } as const
       addMutation.mutate({ changes: [change], ...confirmation }, { onSuccess: onClose })
     }
   }
@@ -49,9 +49,11 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
           onCancel={onClose}
           aside={
             <StageButton
-              changes={[{ type: 'addPartitions', topic: name, partitionCount: count ?? 0 }]}
+              changes={[{ type: 'addPartitions', topic: name, partitionCount: newPartitionCount ?? 0 }]}
               disabledReason={
-                count === null || count <= partitionCount ? `Enter more than ${partitionCount}` : null
+                newPartitionCount === null || newPartitionCount <= partitionCount
+                  ? `Enter a number greater than ${partitionCount}`
+                  : null
               }
               onStaged={onClose}
             />
@@ -66,9 +68,9 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
       </p>
       <NumberField
         label="Partitions in total"
-        value={count}
+        value={newPartitionCount}
         onChange={(value) => {
-          setCount(value)
+          setNewPartitionCount(value)
           setProblem(null)
         }}
         min={partitionCount + 1}

@@ -4,9 +4,9 @@ import { MAX_CHANGES } from '#contract/changes'
 import { useClient } from '../../bridge/client-context.tsx'
 import { conversionHint, toRawConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { errorMessage, Failure } from '../../domain/describe-error.tsx'
-import { usePlan } from '../../domain/plan-context.tsx'
+import { errorMessage, LoadFailure } from '../../domain/describe-error.tsx'
 import { topicQueries } from '../../domain/queries.ts'
+import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -26,12 +26,12 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
   const client = useClient()
   const connectionId = useConnectionId()
   // The list of config names is the same for all topics, so it is loaded from the first topic.
-  const configs = useQuery(topicQueries.configs(client, connectionId, topics[0] ?? ''))
+  const configsQuery = useQuery(topicQueries.configs(client, connectionId, topics[0] ?? ''))
   const [configName, setConfigName] = useState('retention.ms')
   const [action, setAction] = useState<'set' | 'reset'>('set')
   const [value, setValue] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
-  const { stage } = usePlan()
+  const { stage } = useStagedChanges()
   const stageMutation = useMutation({
     mutationFn: () =>
       stage(
@@ -48,8 +48,8 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
     if (action === 'set' && value.trim() === '') setProblem('Enter a value.')
     else stageMutation.mutate()
   }
-  const selectedConfig = configs.data?.find(({ name }) => name === configName)
-  const options = configs.data?.map(({ name }) => ({ value: name, label: name }))
+  const selectedConfig = configsQuery.data?.find(({ name }) => name === configName)
+  const options = configsQuery.data?.map(({ name }) => ({ value: name, label: name }))
   return (
     <Dialog
       isOpen
@@ -68,8 +68,12 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
         />
       }
     >
-      {configs.isError && (
-        <Failure what="The configuration" error={configs.error} onRetry={() => void configs.refetch()} />
+      {configsQuery.isError && (
+        <LoadFailure
+          what="The configuration"
+          error={configsQuery.error}
+          onRetry={() => void configsQuery.refetch()}
+        />
       )}
       <SelectField
         label="Config"

@@ -1,6 +1,6 @@
 import { AtLeast, RecordCount } from '../../domain/record-count.tsx'
 import { GroupLink, TopicLink } from '../../domain/topic-link.tsx'
-import { Bytes, Count, Duration, LagBadge, Missing, Timestamp } from '../../domain/values.tsx'
+import { Bytes, Count, Duration, LagBadge, MissingValue, Timestamp } from '../../domain/values.tsx'
 import { formatRateNumber } from '../../lib/format-bytes.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
@@ -8,7 +8,7 @@ import { Sparkline } from '../../ui/charts/sparkline.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { PartitionCount, StagedBadge } from './staged-badge.tsx'
-import { TopicHealth, topicHealth } from './topic-health.tsx'
+import { getTopicHealth, TopicHealth } from './topic-health.tsx'
 import type { TopicRow } from './topic-row.ts'
 
 export const topicColumns: readonly Column<TopicRow>[] = [
@@ -18,7 +18,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     width: 300,
     minWidth: 220,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ topic }) => topic.name,
     cell: ({ topic }) => (
       <span className="row fill">
@@ -35,7 +35,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     hint: 'Whether every partition has a leader and all replicas are in sync',
     width: 120,
     isHiddenByDefault: true,
-    sortBy: ({ topic }) => topicHealth(topic).rank,
+    sortBy: ({ topic }) => getTopicHealth(topic).rank,
     cell: ({ topic }) => <TopicHealth topic={topic} />,
   },
   {
@@ -76,7 +76,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
       <StatsCell row={row}>
         {(stats) =>
           stats.cleanupPolicy === null ? (
-            <Missing />
+            <MissingValue />
           ) : (
             <span className="secondary">{stats.cleanupPolicy.replace(',', ', ')}</span>
           )
@@ -87,7 +87,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'records',
     header: 'Records',
-    hint: 'End offsets minus start offsets. ≈: the topic is compacted or has transactions, so its offsets have gaps. ≥: some partitions could not be read.',
+    hint: 'End offsets minus start offsets. ≈ means that the topic is compacted or has transactions, so its offsets have gaps. ≥ means that some partitions could not be read.',
     width: 104,
     isNumeric: true,
     sortBy: ({ stats }) => stats?.recordCount ?? null,
@@ -124,7 +124,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
           <StatsCell row={row}>
             {({ recordsPerSec }) =>
               recordsPerSec === null ? (
-                <Missing reason="available after the second measurement" />
+                <MissingValue reason="available after the second measurement" />
               ) : (
                 <span className={recordsPerSec === 0 ? 'muted figure' : 'figure'}>
                   {formatRateNumber(recordsPerSec)}
@@ -147,7 +147,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
       lag === undefined ? (
         <Skeleton width={44} height={8} />
       ) : lag === null ? (
-        <Missing reason="no group reads this topic" />
+        <MissingValue reason="no group reads this topic" />
       ) : (
         <LagBadge value={lag.lagRecords} isPartial={lag.lagRecords === null} />
       ),
@@ -198,7 +198,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
 ]
 
 /** Sorting by one of these columns requires the statistics of all topics. */
-export const STATS_COLUMNS: ReadonlySet<string> = new Set([
+export const STATS_COLUMN_IDS: ReadonlySet<string> = new Set([
   'minisr',
   'cleanup',
   'records',

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import type { TopicConsumer } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
 import { MissingGroupsBanner } from '../../domain/missing-groups.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
@@ -26,7 +26,7 @@ const columns: readonly Column<TopicConsumer>[] = [
     width: 320,
     minWidth: 200,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: consumerKey,
     cell: ({ groupId }) => <GroupLink groupId={groupId} />,
   },
@@ -59,28 +59,28 @@ const columns: readonly Column<TopicConsumer>[] = [
 export function ConsumersTab({ name }: { readonly name: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const consumers = useQuery(topicQueries.consumers(client, connectionId, name))
-  const groups = useQuery(groupQueries.list(client, connectionId))
-  const unreachableBrokerIds = groups.data?.unreachable ?? []
+  const consumersQuery = useQuery(topicQueries.consumers(client, connectionId, name))
+  const groupsQuery = useQuery(groupQueries.list(client, connectionId))
+  const unreachableBrokerIds = groupsQuery.data?.unreachable ?? []
   const openPage = useOpenPage()
   return (
     <>
       <MissingGroupsBanner brokerIds={unreachableBrokerIds} />
       <DataTable
         label="Consumer groups of the topic"
-        rows={consumers.data ?? []}
+        rows={consumersQuery.data ?? []}
         rowKey={consumerKey}
         columns={columns}
         storageKey="topic-consumers"
         defaultSort={{ columnId: 'lag', isDescending: true }}
-        isLoading={consumers.isPending}
+        isLoading={consumersQuery.isPending}
         onOpen={({ groupId }) => openPage(routes.group(connectionId, groupId))}
         error={
-          consumers.isError && consumers.data === undefined ? (
-            <Failure
+          consumersQuery.isError && consumersQuery.data === undefined ? (
+            <LoadFailure
               what="Consumer groups"
-              error={consumers.error}
-              onRetry={() => void consumers.refetch()}
+              error={consumersQuery.error}
+              onRetry={() => void consumersQuery.refetch()}
             />
           ) : undefined
         }
@@ -97,9 +97,9 @@ export function ConsumersTab({ name }: { readonly name: string }) {
           </EmptyState>
         }
       />
-      {consumers.data !== undefined && (
+      {consumersQuery.data !== undefined && (
         <StatusBarText>
-          <span>{plural(consumers.data.length, 'group')}</span>
+          <span>{plural(consumersQuery.data.length, 'group')}</span>
         </StatusBarText>
       )}
     </>

@@ -77,7 +77,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
           value={draft.minInSyncReplicas}
           onChange={(minInSyncReplicas) => updateDraft({ minInSyncReplicas })}
           error={problems.minInSyncReplicas}
-          help="Empty: broker default"
+          help="If empty, uses the broker default"
           min={1}
         />
       </div>

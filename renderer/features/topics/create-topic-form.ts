@@ -1,4 +1,4 @@
-import { commandConfigArgs, shellCommand } from '#contract/shell-command'
+import { commandConfigArgs, formatShellCommand } from '#contract/shell-command'
 import { toRawConfigValue } from '../../domain/config-table/config-text.ts'
 import { plural } from '../../lib/format-number.ts'
 import { checkTopicName } from './topic-name.ts'
@@ -54,14 +54,14 @@ export function validateTopicDraft(
     problems.minInSyncReplicas =
       'Must not be larger than the replication factor: writes with acks=all would fail.'
   }
-  const invalidLine = configLines(draft.moreConfigs).find((line) => !/^[a-z][\w.]*\s*=/.test(line))
+  const invalidLine = parseConfigLines(draft.moreConfigs).find((line) => !/^[a-z][\w.]*\s*=/.test(line))
   if (invalidLine !== undefined) problems.moreConfigs = `“${invalidLine}” must have the form name=value.`
   return problems
 }
 
-/** Returns the config overrides of the new topic. Fields left at their default are omitted. */
+/** Returns the config overrides of the new topic. Omits the fields that still have their default value. */
 export function configOverrides(draft: TopicDraft): Record<string, string> {
-  const extraConfigs = configLines(draft.moreConfigs).map((line) => {
+  const extraConfigs = parseConfigLines(draft.moreConfigs).map((line) => {
     const separatorIndex = line.indexOf('=')
     const name = line.slice(0, separatorIndex).trim()
     return [name, toRawConfigValue(name, line.slice(separatorIndex + 1))] as const
@@ -80,7 +80,7 @@ export function createTopicCommand(
   bootstrapServers: string,
   securityFolder?: string,
 ): string {
-  return shellCommand([
+  return formatShellCommand([
     'kafka-topics.sh',
     '--bootstrap-server',
     bootstrapServers.split(',')[0] ?? '',
@@ -96,7 +96,7 @@ export function createTopicCommand(
   ])
 }
 
-function configLines(text: string): readonly string[] {
+function parseConfigLines(text: string): readonly string[] {
   return text
     .split('\n')
     .map((line) => line.trim())

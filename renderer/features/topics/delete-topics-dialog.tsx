@@ -73,7 +73,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
         {names.length === 1
           ? 'The topic, all its records and its configuration'
           : 'These topics, all their records and their configuration'}{' '}
-        are permanently deleted from <strong>{connection.name}</strong>.
+        will be permanently deleted from <strong>{connection.name}</strong>.
       </p>
       <TopicList names={names} outcomes={outcomes} />
     </ConfirmDialog>

@@ -2,7 +2,7 @@ import { Rows3 } from 'lucide-react'
 import type { TopicSummary } from '#contract/topics'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { topicQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, usePaletteTargetsOf } from '../../domain/use-palette-targets.ts'
+import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
 import type { Command, CommandContext, Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { TopicPage } from './topic-page.tsx'
@@ -86,5 +86,5 @@ const TOPIC_TARGETS: PaletteTargetSource<readonly TopicSummary[]> = {
 }
 
 function usePaletteTargets(): readonly PaletteTarget[] {
-  return usePaletteTargetsOf(TOPIC_TARGETS)
+  return useResourcePaletteTargets(TOPIC_TARGETS)
 }

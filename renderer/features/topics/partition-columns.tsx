@@ -1,6 +1,6 @@
 import type { PartitionDetail } from '#contract/topics'
 import { BrokerChip, ReplicaChips } from '../../domain/broker-chip.tsx'
-import { Bytes, Count, Missing, OffsetText } from '../../domain/values.tsx'
+import { Bytes, Count, MissingValue, OffsetText } from '../../domain/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { RatioBar } from '../../ui/progress.tsx'
 import { relativeSize } from './topic-totals.ts'
@@ -15,7 +15,7 @@ const perPartitionColumns: readonly Column<PartitionDetail>[] = [
     id: 'partition',
     header: 'Partition',
     width: 84,
-    isPinned: true,
+    isAlwaysVisible: true,
     sortBy: ({ partition }) => partition,
     cell: ({ partition }) => <span className="mono">{partition}</span>,
   },
@@ -66,8 +66,8 @@ const perPartitionColumns: readonly Column<PartitionDetail>[] = [
     hint: 'End offset minus start offset. With compaction or transactions, a partition has fewer records than offsets',
     width: 100,
     isNumeric: true,
-    sortBy: recordCountOf,
-    cell: (row) => <Count value={recordCountOf(row)} />,
+    sortBy: countOffsets,
+    cell: (row) => <Count value={countOffsets(row)} />,
   },
   {
     id: 'size',
@@ -88,17 +88,17 @@ function relativeSizeColumn(partitions: readonly PartitionDetail[]): Column<Part
     minWidth: 90,
     isFlexible: true,
     cell: ({ sizeBytes, error }) => {
-      if (sizeBytes === null) return <Missing reason={error ?? 'not known'} />
-      const { ratio, average } = relativeSize(sizeBytes, partitions)
+      if (sizeBytes === null) return <MissingValue reason={error ?? 'unknown'} />
+      const { ratio, averageRatio } = relativeSize(sizeBytes, partitions)
       return (
         <span className="skew">
-          <RatioBar ratio={ratio} markerRatio={average} />
+          <RatioBar ratio={ratio} markerRatio={averageRatio} />
         </span>
       )
     },
   }
 }
 
-function recordCountOf({ startOffset, endOffset }: PartitionDetail): number | null {
+function countOffsets({ startOffset, endOffset }: PartitionDetail): number | null {
   return startOffset === null || endOffset === null ? null : endOffset - startOffset
 }

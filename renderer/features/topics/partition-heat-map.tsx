@@ -50,7 +50,10 @@ export function PartitionHeatMap({ partitions }: { readonly partitions: readonly
           {brokerIds.map((brokerId) => (
             <tr key={brokerId}>
               <th scope="row">
-                <BrokerChip id={brokerId} state={isOffline(brokerId, partitions) ? 'offline' : 'inSync'} />{' '}
+                <BrokerChip
+                  id={brokerId}
+                  state={isBrokerOffline(brokerId, partitions) ? 'offline' : 'inSync'}
+                />{' '}
                 broker {brokerId}
               </th>
               {visiblePartitions.map((partition) => (
@@ -78,8 +81,8 @@ export function PartitionHeatMap({ partitions }: { readonly partitions: readonly
   )
 }
 
-/** Treats a broker as offline if all its replicas of these partitions are offline. */
-function isOffline(brokerId: number, partitions: readonly PartitionDetail[]): boolean {
+/** Returns true if every replica that the broker hosts for the given partitions is offline. */
+function isBrokerOffline(brokerId: number, partitions: readonly PartitionDetail[]): boolean {
   return partitions
     .filter(({ replicas }) => replicas.includes(brokerId))
     .every(({ offlineReplicas }) => offlineReplicas.includes(brokerId))
@@ -94,7 +97,7 @@ function HeatCell({
   readonly partition: PartitionDetail
   readonly maxSizeBytes: number
 }) {
-  const role = roleOf(brokerId, partition)
+  const role = getReplicaRole(brokerId, partition)
   const fillPercent = 22 + 48 * ((partition.sizeBytes ?? 0) / maxSizeBytes)
   const sizeSuffix = partition.sizeBytes === null ? '' : `, ${formatBytes(partition.sizeBytes)}`
   const description = `Partition ${partition.partition} on broker ${brokerId}: ${ROLE_LABELS[role]}${role === 'none' ? '' : sizeSuffix}`
@@ -111,7 +114,7 @@ function HeatCell({
   )
 }
 
-function roleOf(
+function getReplicaRole(
   brokerId: number,
   { replicas, inSyncReplicas, offlineReplicas, leaderId }: PartitionDetail,
 ): ReplicaRole {

@@ -7,7 +7,7 @@ import { brokerQueries, topicQueries } from '../../domain/queries.ts'
 /**
  * Returns a function that invalidates all cached topic and broker queries. Call that function after changing a topic.
  */
-function useRefresh(): () => Promise<unknown> {
+function useInvalidateQueries(): () => Promise<unknown> {
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   return () =>
@@ -20,11 +20,11 @@ function useRefresh(): () => Promise<unknown> {
 export function useCreateTopic() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const refresh = useRefresh()
+  const invalidateQueries = useInvalidateQueries()
   return useMutation({
     mutationFn: (input: Omit<CreateTopicInput, 'connectionId'>) =>
       client.topics.create({ ...input, connectionId }),
-    onSuccess: refresh,
+    onSuccess: invalidateQueries,
   })
 }
 
@@ -42,7 +42,7 @@ export function deleteConfirmationText(names: readonly string[]): string {
 export function useDeleteTopics() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const refresh = useRefresh()
+  const invalidateQueries = useInvalidateQueries()
   return useMutation({
     mutationFn: async (input: {
       readonly names: readonly string[]
@@ -56,13 +56,13 @@ export function useDeleteTopics() {
           changes: names.map((topic) => ({ change: { type: 'deleteTopic', topic } })),
           confirmation: deleteConfirmationText(names),
         })
-        const batch = results.map(({ error }, index) => ({ name: names[index] ?? '', error }))
-        outcomes.push(...batch)
-        input.onBatch(batch)
+        const batchOutcomes = results.map(({ error }, index) => ({ name: names[index] ?? '', error }))
+        outcomes.push(...batchOutcomes)
+        input.onBatch(batchOutcomes)
       }
       return outcomes
     },
-    onSettled: refresh,
+    onSettled: invalidateQueries,
   })
 }
 
@@ -73,7 +73,7 @@ export function useDeleteTopics() {
 export function useDeleteAllRecords() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const refresh = useRefresh()
+  const invalidateQueries = useInvalidateQueries()
   return useMutation({
     mutationFn: (input: {
       readonly name: string
@@ -87,6 +87,6 @@ export function useDeleteAllRecords() {
       }))
       return client.topics.deleteRecords({ connectionId, name, partitions, ...rest })
     },
-    onSuccess: refresh,
+    onSuccess: invalidateQueries,
   })
 }

@@ -1,6 +1,6 @@
 import { AppError } from '#contract/errors'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
@@ -16,7 +16,7 @@ export function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
   const connectionId = useConnectionId()
   if (!(error instanceof AppError) || error.code !== 'not-found')
     return (
-      <Failure
+      <LoadFailure
         what="The topic"
         error={error}
         onRetry={onRetry}

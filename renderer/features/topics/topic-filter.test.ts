@@ -103,7 +103,7 @@ describe('parseTopicFilter', () => {
     expect(matchesFilter('nope:3')).toBe(true)
   })
 
-  it('needs the statistics of all topics only for conditions on statistics', () => {
+  it('sets `needsStats` only if a condition uses topic statistics', () => {
     expect(parseTopicFilter('shop rf:3').needsStats).toBe(false)
     expect(parseTopicFilter('empty').needsStats).toBe(true)
   })

@@ -30,7 +30,7 @@ interface TopicCondition extends FilterCondition<TopicRow> {
 const WITHOUT_STATS = { needsStats: false } as const
 const WITH_STATS = { needsStats: true } as const
 
-const LANGUAGE: FilterLanguage<TopicRow, TopicCondition> = {
+const TOPIC_FILTER_LANGUAGE: FilterLanguage<TopicRow, TopicCondition> = {
   textOf: ({ topic }) => topic.name,
   keywords: {
     empty: { test: ({ stats }) => stats?.recordCount === 0 && !stats.isPartial, needsStats: true },
@@ -69,7 +69,7 @@ const LANGUAGE: FilterLanguage<TopicRow, TopicCondition> = {
 }
 
 export function parseTopicFilter(text: string): TopicFilter {
-  const { conditions, ...filter } = parseFilter(text, LANGUAGE)
+  const { conditions, ...filter } = parseFilter(text, TOPIC_FILTER_LANGUAGE)
   return {
     ...filter,
     // Names of internal topics start with an underscore.

@@ -8,7 +8,7 @@ interface Health {
   readonly rank: number
 }
 
-export function topicHealth({
+export function getTopicHealth({
   leaderlessCount,
   underReplicatedCount,
 }: Pick<TopicSummary, 'leaderlessCount' | 'underReplicatedCount'>): Health {
@@ -30,7 +30,7 @@ export function TopicHealth({
   readonly topic: TopicSummary
   readonly isLabelHidden?: boolean
 }) {
-  const health = topicHealth(topic)
+  const health = getTopicHealth(topic)
   return (
     <StateDot tone={health.tone} label={health.label} isLabelHidden={isLabelHidden && health.rank === 0} />
   )

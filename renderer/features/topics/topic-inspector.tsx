@@ -1,7 +1,7 @@
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { AtLeast, RecordCount } from '../../domain/record-count.tsx'
 import { SubjectLinks, useTopicSubjects } from '../../domain/topic-schemas.tsx'
-import { Bytes, Count, Duration, Missing, Rate, Timestamp } from '../../domain/values.tsx'
+import { Bytes, Count, Duration, MissingValue, Rate, Timestamp } from '../../domain/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Properties } from '../../ui/page.tsx'
@@ -35,7 +35,11 @@ export function TopicInspector({ row }: { readonly row: TopicRow | undefined }) 
             ],
             [
               'Records',
-              stats === undefined ? <Missing key="records" /> : <RecordCount key="records" stats={stats} />,
+              stats === undefined ? (
+                <MissingValue key="records" />
+              ) : (
+                <RecordCount key="records" stats={stats} />
+              ),
             ],
             [
               'Size of leader replicas',

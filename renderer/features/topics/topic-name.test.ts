@@ -9,9 +9,9 @@ describe('checkTopicName', () => {
   })
 
   it.each([
-    ['not a name', 'Only letters'],
-    ['größe', 'Only letters'],
-    ['a/b', 'Only letters'],
+    ['not a name', 'only letters'],
+    ['größe', 'only letters'],
+    ['a/b', 'only letters'],
     ['.', 'cannot be named'],
     ['..', 'cannot be named'],
     ['a'.repeat(250), '249'],

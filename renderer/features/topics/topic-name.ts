@@ -7,19 +7,21 @@ export interface NameCheck {
   readonly notice: string | null
 }
 
-const VALID: NameCheck = { problem: null, notice: null }
+const VALID_NAME: NameCheck = { problem: null, notice: null }
 
 /**
  * Checks a topic name against Kafka's rules and the existing topics. An empty name counts as valid here, because the
  * user has not typed anything yet.
  */
 export function checkTopicName(name: string, existingNames: readonly string[]): NameCheck {
-  if (name === '') return VALID
+  if (name === '') return VALID_NAME
   const parseResult = TopicName.safeParse(name)
   if (!parseResult.success)
-    return { problem: parseResult.error.issues[0]?.message ?? 'Not a topic name.', notice: null }
+    return { problem: parseResult.error.issues[0]?.message ?? 'Not a valid topic name.', notice: null }
   if (existingNames.includes(name)) return { problem: 'A topic with this name already exists.', notice: null }
-  const collidingName = existingNames.find((existingName) => metricName(existingName) === metricName(name))
+  const collidingName = existingNames.find(
+    (existingName) => unifyCollisionChars(existingName) === unifyCollisionChars(name),
+  )
   if (collidingName !== undefined) {
     return {
       problem: `The name collides with ${collidingName}: Kafka replaces “.” with “_” in metric names.`,
@@ -32,10 +34,10 @@ export function checkTopicName(name: string, existingNames: readonly string[]): 
       notice: 'Kafka replaces “.” with “_” in metric names. Use either periods or underscores, not both.',
     }
   }
-  return VALID
+  return VALID_NAME
 }
 
-/** Normalizes a name as Kafka's Topic.unifyCollisionChars does. */
-function metricName(name: string): string {
+/** Converts a topic name to the form used in metric names, like Kafka's `Topic.unifyCollisionChars`. */
+function unifyCollisionChars(name: string): string {
   return name.replaceAll('.', '_')
 }

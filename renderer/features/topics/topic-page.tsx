@@ -17,7 +17,7 @@ import { routes, type TopicTab } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { MiddleText } from '../../ui/middle-text.tsx'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
@@ -25,7 +25,7 @@ import { ConfigurationTab } from './configuration-tab.tsx'
 import { ConsumersTab } from './consumers-tab.tsx'
 import { PartitionsTab } from './partitions-tab.tsx'
 import { TopicFailure } from './topic-failure.tsx'
-import { healthSentence, type Total, topicTotals } from './topic-totals.ts'
+import { calculateTopicTotals, describeTopicHealth, type Total } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
 const SearchParams = z.object({
@@ -57,7 +57,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
   const hasLoadFailed = topicQuery.isError && detail === undefined
   return (
     <Page
-      title={<MiddleText text={name} />}
+      title={<MiddleTruncatedText text={name} />}
       isTitleMonospaced
       readAtMs={topicQuery.dataUpdatedAt}
       views={
@@ -168,7 +168,7 @@ function TabContent({
 
 /** Shows the health of the topic as an icon. The tooltip has the details. */
 function HealthIcon({ detail }: { readonly detail: TopicDetail }) {
-  const { tone, text } = healthSentence(detail)
+  const { tone, text } = describeTopicHealth(detail)
   return <StateDot tone={tone} label={text} isLabelHidden />
 }
 
@@ -181,11 +181,11 @@ function TopicSummaryLine({
 }) {
   const connectionId = useConnectionId()
   const subjects = useTopicSubjects(name)
-  const stats = useQuery(topicQueries.slowStats(useClient(), connectionId, name)).data?.[0]
+  const stats = useQuery(topicQueries.summaryStats(useClient(), connectionId, name)).data?.[0]
   if (detail === undefined) return <Skeleton width={140} />
   const hasOffsetGaps =
     detail.cleanupPolicy?.includes('compact') === true || stats?.isRecordCountExact === false
-  const totals = topicTotals(detail)
+  const totals = calculateTopicTotals(detail)
   return (
     <>
       {detail.isInternal && <Badge>internal</Badge>}
@@ -210,7 +210,10 @@ function isLowerBound({ isPartial, value }: Total): boolean {
   return isPartial && value !== null
 }
 
-/** The count is the size of the offset range. It is too high if the topic is compacted or has transaction markers. */
+/**
+ * Returns the label for a record count. The count is the size of the offset range, so it is only an upper bound if the
+ * topic is compacted or has transaction markers.
+ */
 function recordsLabel(count: number | null, hasOffsetGaps: boolean): string {
   const noun = count === 1 ? 'record' : 'records'
   return hasOffsetGaps ? `${noun} at most` : noun

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PartitionDetail, TopicDetail } from '#contract/topics'
-import { healthSentence, relativeSize, topicTotals } from './topic-totals.ts'
+import { calculateTopicTotals, describeTopicHealth, relativeSize } from './topic-totals.ts'
 
 const partition = (index: number, overrides: Partial<PartitionDetail> = {}): PartitionDetail => ({
   partition: index,
@@ -24,25 +24,25 @@ const topic = (...partitions: PartitionDetail[]): TopicDetail => ({
   partitions,
 })
 
-describe('topicTotals', () => {
+describe('calculateTopicTotals', () => {
   it('returns the sums over all partitions', () => {
-    expect(topicTotals(topic(partition(0), partition(1)))).toEqual({
+    expect(calculateTopicTotals(topic(partition(0), partition(1)))).toEqual({
       records: { value: 40, isPartial: false },
       bytes: { value: 200, isPartial: false },
     })
   })
 
   it('marks a sum as partial if the value for one partition is unknown', () => {
-    const totals = topicTotals(topic(partition(0), partition(1, { endOffset: null })))
+    const totals = calculateTopicTotals(topic(partition(0), partition(1, { endOffset: null })))
     expect(totals.records).toEqual({ value: 20, isPartial: true })
-    expect(topicTotals(topic(partition(0, { sizeBytes: null }))).bytes).toEqual({
+    expect(calculateTopicTotals(topic(partition(0, { sizeBytes: null }))).bytes).toEqual({
       value: null,
       isPartial: true,
     })
   })
 })
 
-describe('healthSentence', () => {
+describe('describeTopicHealth', () => {
   it.each([
     ['2/2 partitions have a leader, all replicas in sync', [partition(0), partition(1)]],
     [
@@ -54,13 +54,13 @@ describe('healthSentence', () => {
       [partition(0), partition(1, { leaderId: -1, inSyncReplicas: [] })],
     ],
   ])('returns "%s"', (text, partitions) => {
-    expect(healthSentence(topic(...partitions)).text).toBe(text)
+    expect(describeTopicHealth(topic(...partitions)).text).toBe(text)
   })
 })
 
 describe('relativeSize', () => {
   it('returns the partition size and the average size as fractions of the largest size', () => {
     const partitions = [partition(0, { sizeBytes: 300 }), partition(1, { sizeBytes: 100 })]
-    expect(relativeSize(100, partitions)).toEqual({ ratio: 1 / 3, average: 2 / 3 })
+    expect(relativeSize(100, partitions)).toEqual({ ratio: 1 / 3, averageRatio: 2 / 3 })
   })
 })

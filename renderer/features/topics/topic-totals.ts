@@ -2,7 +2,7 @@ import type { TopicDetail } from '#contract/topics'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 
-/** A sum over all partitions. `isPartial` is true if some values are unknown. The sum is then too low. */
+/** A sum over all partitions. `isPartial` is true if some values are unknown. The sum is then a lower bound. */
 export interface Total {
   /** Null if all values are unknown. */
   readonly value: number | null
@@ -14,19 +14,19 @@ export interface TopicTotals {
   readonly bytes: Total
 }
 
-export function topicTotals({ partitions }: TopicDetail): TopicTotals {
+export function calculateTopicTotals({ partitions }: TopicDetail): TopicTotals {
   return {
-    records: totalOf(
+    records: sumKnownValues(
       partitions.map(({ startOffset, endOffset }) =>
         startOffset === null || endOffset === null ? null : endOffset - startOffset,
       ),
     ),
-    bytes: totalOf(partitions.map(({ sizeBytes }) => sizeBytes)),
+    bytes: sumKnownValues(partitions.map(({ sizeBytes }) => sizeBytes)),
   }
 }
 
 /** Describes the state of all partitions in one sentence. */
-export function healthSentence({ partitions }: TopicDetail): {
+export function describeTopicHealth({ partitions }: TopicDetail): {
   readonly tone: StateTone
   readonly text: string
 } {
@@ -60,14 +60,14 @@ export function healthSentence({ partitions }: TopicDetail): {
 export function relativeSize(
   sizeBytes: number | null,
   partitions: readonly { readonly sizeBytes: number | null }[],
-): { readonly ratio: number; readonly average: number } {
+): { readonly ratio: number; readonly averageRatio: number } {
   const sizes = partitions.map((partition) => partition.sizeBytes ?? 0)
   const maxSizeBytes = Math.max(1, ...sizes)
   const meanSizeBytes = sizes.reduce((sum, size) => sum + size, 0) / Math.max(1, sizes.length)
-  return { ratio: (sizeBytes ?? 0) / maxSizeBytes, average: meanSizeBytes / maxSizeBytes }
+  return { ratio: (sizeBytes ?? 0) / maxSizeBytes, averageRatio: meanSizeBytes / maxSizeBytes }
 }
 
-function totalOf(values: readonly (number | null)[]): Total {
+function sumKnownValues(values: readonly (number | null)[]): Total {
   const knownValues = values.filter((value) => value !== null)
   return {
     value: knownValues.length === 0 ? null : knownValues.reduce((sum, value) => sum + value, 0),

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import type { TopicSummary } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
+import { LoadFailure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { ConditionCounts } from '../../domain/list-filter.tsx'
 import { topicQueries } from '../../domain/queries.ts'
@@ -23,7 +23,7 @@ import { useTablePreferences } from '../../ui/data-table/use-table-preferences.t
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page, Stat } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
-import { STATS_COLUMNS, topicColumns } from './columns.tsx'
+import { STATS_COLUMN_IDS, topicColumns } from './columns.tsx'
 import { CreateTopicDialog } from './create-topic-dialog.tsx'
 import { isUnhealthy, parseTopicFilter } from './topic-filter.ts'
 import { TopicInspector } from './topic-inspector.tsx'
@@ -63,7 +63,7 @@ export function TopicsPage() {
     () => (topicsQuery.data ?? []).filter(({ isInternal }) => includesInternal || !isInternal),
     [topicsQuery.data, includesInternal],
   )
-  const needsAllRows = filter.needsStats || STATS_COLUMNS.has(preferences.sort?.columnId ?? '')
+  const needsAllRows = filter.needsStats || STATS_COLUMN_IDS.has(preferences.sort?.columnId ?? '')
   const {
     rows: allRows,
     loadedCount,
@@ -117,13 +117,13 @@ export function TopicsPage() {
         isSorted
         rowKey={topicRowKey}
         columns={topicColumns}
-        reusesRows
+        shouldReuseRowElements
         storageKey="topics"
         preferences={preferences}
         isLoading={topicsQuery.isPending}
         error={
           topicsQuery.isError && topicsQuery.data === undefined ? (
-            <Failure what="Topics" error={topicsQuery.error} onRetry={() => void topicsQuery.refetch()} />
+            <LoadFailure what="Topics" error={topicsQuery.error} onRetry={() => void topicsQuery.refetch()} />
           ) : undefined
         }
         empty={
@@ -215,8 +215,8 @@ function TopicsEmptyState(props: TopicsEmptyStateProps) {
         </Button>
       }
     >
-      A topic is a named log of records, divided into partitions. Producers append to it, consumers read from
-      it.
+      A topic is a named log of records, divided into partitions. Producers append records to it, and
+      consumers read them.
       {hiddenInternalCount > 0 && ` ${plural(hiddenInternalCount, 'internal topic')} not shown.`}
     </EmptyState>
   )

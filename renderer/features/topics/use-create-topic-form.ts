@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { securityFolderOf } from '#contract/connections'
+import { getClientConfigFolder } from '#contract/connections'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
@@ -24,7 +24,7 @@ export interface TopicTemplate {
   readonly replicationFactor: number
 }
 
-const DEFAULT_PARTITIONS = 3
+const DEFAULT_PARTITION_COUNT = 3
 const DEFAULT_REPLICATION_FACTOR = 3
 
 const NO_NAMES: readonly string[] = []
@@ -36,7 +36,7 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   const brokerCount = useQuery(brokerQueries.summary(client, connection.id)).data?.brokers.length ?? null
   const [isReplicationFactorEdited, setIsReplicationFactorEdited] = useState(template !== undefined)
   const [wasSubmitted, setWasSubmitted] = useState(false)
-  const [enteredDraft, setEnteredDraft] = useState<TopicDraft>(() => initialDraft(template))
+  const [enteredDraft, setEnteredDraft] = useState<TopicDraft>(() => createInitialDraft(template))
   const templateConfigs = useTemplateConfigs(template)
   const draft: TopicDraft = {
     ...enteredDraft,
@@ -50,10 +50,10 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   const topics = useQuery(topicQueries.list(client, connection.id)).data
   const existingNames = useMemo(() => (topics ?? []).map(({ name }) => name), [topics])
   // Skip the duplicate check once creation has started, because the topic list may already contain the new topic.
-  const checksForDuplicates = createMutation.isIdle || createMutation.isError
+  const shouldCheckDuplicates = createMutation.isIdle || createMutation.isError
   const name = useMemo(
-    () => checkTopicName(enteredDraft.name, checksForDuplicates ? existingNames : NO_NAMES),
-    [enteredDraft.name, existingNames, checksForDuplicates],
+    () => checkTopicName(enteredDraft.name, shouldCheckDuplicates ? existingNames : NO_NAMES),
+    [enteredDraft.name, existingNames, shouldCheckDuplicates],
   )
   const submit = useSubmit(createMutation)
   return {
@@ -65,7 +65,7 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
     cliCommand: createTopicCommand(
       draft,
       connection.profile?.bootstrapServers ?? '',
-      securityFolderOf(connection.profile),
+      getClientConfigFolder(connection.profile),
     ),
     updateDraft: (changes: Partial<TopicDraft>) => {
       if (changes.replicationFactor !== undefined) setIsReplicationFactorEdited(true)
@@ -80,7 +80,10 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   }
 }
 
-/** Asks for confirmation if the connection requires it, creates the topic and opens its page. */
+/**
+ * Returns a function that creates the topic and opens its page. The function asks for confirmation first if the
+ * connection requires it.
+ */
 function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: TopicDraft) => Promise<void> {
   const connection = useConnection()
   const { confirm } = useGuardedAction()
@@ -119,10 +122,10 @@ function useTemplateConfigs(template: TopicTemplate | undefined): string {
     .join('\n')
 }
 
-function initialDraft(template: TopicTemplate | undefined): TopicDraft {
+function createInitialDraft(template: TopicTemplate | undefined): TopicDraft {
   return {
     name: '',
-    partitionCount: template?.partitionCount ?? DEFAULT_PARTITIONS,
+    partitionCount: template?.partitionCount ?? DEFAULT_PARTITION_COUNT,
     replicationFactor: template?.replicationFactor ?? DEFAULT_REPLICATION_FACTOR,
     cleanupPolicy: 'delete',
     retention: '',

@@ -20,8 +20,8 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { AddPartitionsDialog } from './add-partitions-dialog.tsx'
 import { ChangeConfigDialog } from './change-config-dialog.tsx'
 import { CreateTopicDialog } from './create-topic-dialog.tsx'
+import { DeleteAllRecordsDialog } from './delete-all-records-dialog.tsx'
 import { DeleteTopicsDialog } from './delete-topics-dialog.tsx'
-import { EmptyTopicDialog } from './empty-topic-dialog.tsx'
 
 /** Identifies the dialog that is open and the topics that it acts on. */
 type ActiveDialog =
@@ -56,7 +56,7 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
-  const close = () => setActiveDialog(null)
+  const closeDialog = () => setActiveDialog(null)
   const openDeleteDialog = (names: readonly string[]) => setActiveDialog({ dialog: 'delete', names })
 
   const tabLinkEntries = ({ name }: TargetTopic): readonly MenuEntry[] =>
@@ -75,7 +75,7 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
       onSelect: () => void copyText(topic.name),
     }
     if (readOnlyReason !== null) return [copyEntry, 'divider', { caption: readOnlyReason }]
-    const dialogOpener = (dialog: 'empty' | 'addPartitions' | 'clone') => () =>
+    const createDialogOpener = (dialog: 'empty' | 'addPartitions' | 'clone') => () =>
       setActiveDialog({ dialog, ...topic })
     const internalTopicReason = topic.isInternal ? 'Kafka stores its own state in this topic.' : null
     return [
@@ -84,14 +84,14 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
         id: 'clone',
         label: 'Create similar topic…',
         icon: <CopyPlus size={14} />,
-        onSelect: dialogOpener('clone'),
+        onSelect: createDialogOpener('clone'),
       },
       {
         id: 'add',
         label: 'Add partitions…',
         icon: <SplitSquareHorizontal size={14} />,
         disabledReason: internalTopicReason,
-        onSelect: dialogOpener('addPartitions'),
+        onSelect: createDialogOpener('addPartitions'),
       },
       'divider',
       {
@@ -99,8 +99,8 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
         label: 'Delete all records…',
         icon: <Eraser size={14} />,
         isDanger: true,
-        disabledReason: internalTopicReason ?? compactedReason(cleanupPolicy),
-        onSelect: dialogOpener('empty'),
+        disabledReason: internalTopicReason ?? deleteRecordsDisabledReason(cleanupPolicy),
+        onSelect: createDialogOpener('empty'),
       },
       {
         id: 'delete',
@@ -121,7 +121,7 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
     actionMenuItems,
     openDeleteDialog,
     openConfigDialog: (names) => setActiveDialog({ dialog: 'config', names }),
-    dialogs: <TopicDialogs activeDialog={activeDialog} onClose={close} onDeleted={onDeleted} />,
+    dialogs: <TopicDialogs activeDialog={activeDialog} onClose={closeDialog} onDeleted={onDeleted} />,
   }
 }
 
@@ -132,7 +132,7 @@ const TABS = [
   { tab: 'consumers', label: 'Consumers', icon: <Users size={14} /> },
 ] as const
 
-function compactedReason(cleanupPolicy: string | null): string | null {
+function deleteRecordsDisabledReason(cleanupPolicy: string | null): string | null {
   return cleanupPolicy !== null && !cleanupPolicy.includes('delete')
     ? 'Records can be deleted only if cleanup.policy includes “delete”.'
     : null
@@ -161,7 +161,7 @@ export function TopicDialogs({
       return <ChangeConfigDialog topics={activeDialog.names} onClose={onClose} />
     case 'empty':
       return (
-        <EmptyTopicDialog
+        <DeleteAllRecordsDialog
           name={activeDialog.name}
           partitionCount={activeDialog.partitionCount}
           onClose={onClose}

@@ -11,7 +11,7 @@ import { memoizeTopicRow, type TopicRow } from './topic-row.ts'
 /**
  * Rates are refreshed rarely, because each request needs many offset lookups, and an hour of history changes slowly.
  */
-const RATES_REFRESH_MS = 60_000
+const RATES_REFRESH_INTERVAL_MS = 60_000
 
 const NO_NAMES: readonly string[] = []
 
@@ -29,24 +29,24 @@ export function useTopicRows(
 ): TopicRows {
   const { visibleNames, needsAllRows } = options
   const allNames = useMemo(() => topics.map(({ name }) => name), [topics])
-  const { byName, error } = useTopicStats({ visibleNames, allNames, needsAllRows })
-  const { byName: ratesByName } = useTopicRates(visibleNames)
-  const lagOf = useTopicLags()
+  const { statsByName, error } = useTopicStats({ visibleNames, allNames, needsAllRows })
+  const { statsByName: ratesByName } = useTopicRates(visibleNames)
+  const getTopicLag = useTopicLags()
   const rows = useMemo(
     () =>
       topics.map((topic) =>
         memoizeTopicRow(topic, {
           topic,
-          stats: byName.get(topic.name)?.stats,
-          lag: lagOf(topic.name),
+          stats: statsByName.get(topic.name)?.stats,
+          lag: getTopicLag(topic.name),
           rates: ratesByName.get(topic.name)?.stats,
         }),
       ),
-    [topics, byName, lagOf, ratesByName],
+    [topics, statsByName, getTopicLag, ratesByName],
   )
   const loadedCount = useMemo(
-    () => (needsAllRows ? allNames.filter((name) => byName.has(name)).length : 0),
-    [needsAllRows, allNames, byName],
+    () => (needsAllRows ? allNames.filter((name) => statsByName.has(name)).length : 0),
+    [needsAllRows, allNames, statsByName],
   )
   return { rows, loadedCount, error }
 }
@@ -58,9 +58,9 @@ export function useTopicRows(
 function useTopicLags(): (topic: string) => TopicLag | null | undefined {
   const { data } = useQuery(topicQueries.lags(useClient(), useConnectionId()))
   return useMemo(() => {
-    const byTopic = new Map(data?.lags.map((lag) => [lag.topic, lag]))
+    const lagByTopic = new Map(data?.lags.map((lag) => [lag.topic, lag]))
     const fallback = data === undefined || data.isPartial ? undefined : null
-    return (topic) => byTopic.get(topic) ?? fallback
+    return (topic) => lagByTopic.get(topic) ?? fallback
   }, [data])
 }
 
@@ -71,7 +71,7 @@ function useTopicRates(visibleNames: readonly string[]): StatsView<TopicRates> {
     (): StatsSource<TopicRates> => ({
       queryKey: [...topicQueries.all(connectionId), 'rates'],
       maxBatchSize: MAX_RATES_TOPICS,
-      visibleMaxAgeMs: RATES_REFRESH_MS,
+      visibleMaxAgeMs: RATES_REFRESH_INTERVAL_MS,
       fetchStats: (names, signal) => client.topics.rates({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),

@@ -34,7 +34,7 @@ export function StartCard({ status, onOpen, onOpenLocalClusterPage }: StartCardP
       ) : (
         <ol className="welcome-steps">
           {status.nodes.map((node) => (
-            <Step key={node.id} {...nodeStep(node)} name={nodeName(node)} />
+            <Step key={node.id} {...describeNodeStartup(node)} name={nodeName(node)} />
           ))}
           <Step
             name="Cluster"
@@ -100,7 +100,7 @@ function Step({ name, tone, text }: StepProps) {
   )
 }
 
-function nodeStep(node: LocalNode): { readonly tone: StateTone; readonly text: string } {
+function describeNodeStartup(node: LocalNode): { readonly tone: StateTone; readonly text: string } {
   switch (node.state) {
     case 'running':
       return {

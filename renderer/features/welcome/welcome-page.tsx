@@ -62,7 +62,7 @@ export function WelcomePage() {
                 </li>
                 <li>{demoText(status)}</li>
                 <li>Kill a broker to see leader elections. Acknowledged records are not lost.</li>
-                <li>Loupe sends no data to other servers. It needs no account.</li>
+                <li>Loupe sends no data to other servers. You do not need an account.</li>
               </ul>
             ) : (
               <p>{summaryText(status)}</p>

@@ -13,7 +13,7 @@ function brokersText(count: number): string {
 
 /** Describes the local cluster to a user who has not started it yet. */
 export function introText(status: ClusterSettings | undefined): string {
-  const closingSentence = 'No installation or configuration, ready in a second or two.'
+  const closingSentence = 'The cluster needs no installation or configuration, and starts in a second or two.'
   if (status === undefined) return `A Kafka cluster inside Loupe. ${closingSentence}`
   const brokersLabel = brokersText(status.brokerCount).replace(' ', ' Kafka ')
   return `${brokersLabel} inside Loupe, ${status.demo.isEnabled ? 'with demo data' : 'empty'}. ${closingSentence}`
@@ -30,8 +30,8 @@ export function summaryText(status: ClusterSettings | undefined): string {
 
 /** Describes the demo data. */
 export function demoText(status: ClusterSettings | undefined): string {
-  const shop = 'a small shop with orders, payments and clicks. One consumer is slow on purpose.'
+  const shopDescription = 'a small shop with orders, payments and clicks. One consumer is slow on purpose.'
   return status?.demo.isEnabled === false
-    ? `Demo data is off. To turn it on, open the “Local cluster” page. The data comes from ${shop}`
-    : `Demo data comes from ${shop}`
+    ? `Demo data is off. To turn it on, open the “Local cluster” page. The data comes from ${shopDescription}`
+    : `Demo data comes from ${shopDescription}`
 }

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { roundUpAxisMax, timeTicks } from './axis.ts'
 
-const labels = (spanMs: number) => {
+const tickLabels = (spanMs: number) => {
   const { ticksMs, format } = timeTicks({ fromMs: 1_234, toMs: 1_234 + spanMs }, 'utc')
   return ticksMs.map(format)
 }
 
 describe('timeTicks', () => {
   it('returns labels at round times, and shows seconds only for short ranges', () => {
-    expect(labels(60_000)).toEqual(['00:00:10', '00:00:20', '00:00:30', '00:00:40', '00:00:50'])
-    expect(labels(30 * 60_000)).toEqual(['00:05', '00:10', '00:15', '00:20', '00:25'])
+    expect(tickLabels(60_000)).toEqual(['00:00:10', '00:00:20', '00:00:30', '00:00:40', '00:00:50'])
+    expect(tickLabels(30 * 60_000)).toEqual(['00:05', '00:10', '00:15', '00:20', '00:25'])
   })
 
   it('returns dates for a range of several weeks', () => {
-    expect(labels(20 * 24 * 3_600_000)).toEqual(['1970-01-05', '1970-01-09', '1970-01-13', '1970-01-17'])
+    expect(tickLabels(20 * 24 * 3_600_000)).toEqual(['1970-01-05', '1970-01-09', '1970-01-13', '1970-01-17'])
   })
 })
 

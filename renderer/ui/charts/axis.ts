@@ -7,21 +7,21 @@ export const VALUE_AXIS_WIDTH = 84
 export const TIME_AXIS_HEIGHT = 18
 export const PLOT_TOP = 7
 
-const SECOND = 1_000
-const MINUTE = 60 * SECOND
-const HOUR = 60 * MINUTE
-const DAY = 24 * HOUR
+const SECOND_MS = 1_000
+const MINUTE_MS = 60 * SECOND_MS
+const HOUR_MS = 60 * MINUTE_MS
+const DAY_MS = 24 * HOUR_MS
 
 const TIME_STEPS_MS = [
-  ...[5, 10, 15, 30].map((count) => count * SECOND),
-  ...[1, 2, 5, 10, 15, 30].map((count) => count * MINUTE),
-  ...[1, 2, 3, 6, 12].map((count) => count * HOUR),
+  ...[5, 10, 15, 30].map((count) => count * SECOND_MS),
+  ...[1, 2, 5, 10, 15, 30].map((count) => count * MINUTE_MS),
+  ...[1, 2, 3, 6, 12].map((count) => count * HOUR_MS),
 ]
 
 const MAX_TIME_TICKS = 6
 /**
- * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A closer label would be
- * clipped.
+ * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A label closer to the end
+ * would be clipped.
  */
 const TICK_MARGIN_RATIO = 0.05
 
@@ -34,21 +34,21 @@ export function timeTicks({ fromMs, toMs }: TimeRange, timeZone: TimeZone): Time
   const spanMs = toMs - fromMs
   const stepMs =
     TIME_STEPS_MS.find((step) => spanMs / step <= MAX_TIME_TICKS) ??
-    Math.ceil(spanMs / MAX_TIME_TICKS / DAY) * DAY
+    Math.ceil(spanMs / MAX_TIME_TICKS / DAY_MS) * DAY_MS
   const ticksMs: number[] = []
   const firstMs = fromMs + spanMs * TICK_MARGIN_RATIO
   const lastMs = toMs - spanMs * TICK_MARGIN_RATIO
   for (let atMs = Math.ceil(firstMs / stepMs) * stepMs; atMs <= lastMs; atMs += stepMs) ticksMs.push(atMs)
-  const labelLength = stepMs < MINUTE ? 'hh:mm:ss'.length : 'hh:mm'.length
+  const labelLength = stepMs < MINUTE_MS ? 'hh:mm:ss'.length : 'hh:mm'.length
   return {
     ticksMs,
     format: (atMs) =>
-      stepMs >= DAY ? formatDate(atMs, timeZone) : formatTimeOfDay(atMs, timeZone).slice(0, labelLength),
+      stepMs >= DAY_MS ? formatDate(atMs, timeZone) : formatTimeOfDay(atMs, timeZone).slice(0, labelLength),
   }
 }
 
-/** Returns the largest value of all series, at least 0. */
-export function maximumOf(series: readonly Series[]): number {
+/** Returns the largest value in any series, or 0 if no value is positive. */
+export function findMaxValue(series: readonly Series[]): number {
   let max = 0
   for (const { values } of series) {
     for (const value of values) max = Math.max(max, value ?? 0)

@@ -30,8 +30,8 @@ export function Crosshair({ store, data, colors, range, timeZone }: CrosshairPro
     const fraction = Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))
     store.set(range.fromMs + fraction * spanMs)
   }
-  const index = hoveredMs === null ? -1 : nearestIndex(data.timesMs, hoveredMs)
-  const atMs = data.timesMs[index]
+  const sampleIndex = hoveredMs === null ? -1 : nearestIndex(data.timesMs, hoveredMs)
+  const atMs = data.timesMs[sampleIndex]
   const fraction = atMs === undefined ? 0 : (atMs - range.fromMs) / spanMs
   return (
     <div
@@ -48,7 +48,7 @@ export function Crosshair({ store, data, colors, range, timeZone }: CrosshairPro
         >
           <div className="crosshair-values">
             {data.series.map(({ name, values }, seriesIndex) => {
-              const value = values[index] ?? null
+              const value = values[sampleIndex] ?? null
               return (
                 <div key={name}>
                   {data.series.length > 1 && (

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { linesPath } from './lines-path.ts'
 
-it('draws a line for each series, breaks it at missing values, and clamps it to the plot area', () => {
+it('draws a line for each series, interrupts a line at missing values, and clamps the points to the plot area', () => {
   const series = [
     { name: 'a', values: [0, 5, null, 10] },
     { name: 'b', values: [null, null, 10, 0] },

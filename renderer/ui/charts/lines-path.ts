@@ -13,17 +13,18 @@ export interface LineScale {
 
 /** Returns an SVG path with a line for each series. A line has a gap where a value is missing. */
 export function linesPath({ timesMs, series }: TimeSeries, { range, bottom, top, area }: LineScale): string {
-  const xs = timesMs.map((timeMs) => {
+  const xCoordinates = timesMs.map((timeMs) => {
     const fraction = Math.max(0, Math.min(1, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
     return Math.round(area.x + fraction * area.width)
   })
-  const yOf = (value: number) => (area.y + (area.height * (top - value)) / (top - bottom)).toFixed(1)
+  const toYCoordinate = (value: number) =>
+    (area.y + (area.height * (top - value)) / (top - bottom)).toFixed(1)
   return series
     .flatMap(({ values }) =>
       values.map((value, index) =>
         value === null
           ? ''
-          : `${typeof values[index - 1] === 'number' ? 'L' : 'M'}${xs[index]} ${yOf(value)}`,
+          : `${typeof values[index - 1] === 'number' ? 'L' : 'M'}${xCoordinates[index]} ${toYCoordinate(value)}`,
       ),
     )
     .join('')

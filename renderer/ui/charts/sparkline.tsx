@@ -6,10 +6,10 @@ const HEIGHT = 16
  * show the current value as text.
  */
 export function Sparkline({ values }: { readonly values: readonly number[] }) {
-  const largest = Math.max(...values)
+  const maxValue = Math.max(...values)
   const points = values.map((value, index) => {
     const x = (index / Math.max(1, values.length - 1)) * WIDTH
-    const y = HEIGHT - 1 - (largest === 0 ? 0 : (value / largest) * (HEIGHT - 2))
+    const y = HEIGHT - 1 - (maxValue === 0 ? 0 : (value / maxValue) * (HEIGHT - 2))
     return `${x.toFixed(1)},${y.toFixed(1)}`
   })
   return (

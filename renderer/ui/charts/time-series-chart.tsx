@@ -5,9 +5,9 @@ import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger } from '../../lib/format-number.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 import { IconButton } from '../button.tsx'
-import { maximumOf } from './axis.ts'
+import { findMaxValue } from './axis.ts'
 import { Crosshair, type CrosshairStore } from './crosshair.tsx'
-import { mergeSmallestSeries, type TimeRange, type TimeSeries, timeRangeOf } from './time-series.ts'
+import { getSampleTimeRange, mergeSmallestSeries, type TimeRange, type TimeSeries } from './time-series.ts'
 import { TimeSeriesTable } from './time-series-table.tsx'
 import './charts.css'
 
@@ -25,7 +25,7 @@ export interface TimeSeriesChartProps {
   readonly label: string
   /** Undefined while the data loads. Pass the same object until there are new samples. */
   readonly data: TimeSeries | undefined
-  /** The unit in the plural, for example `records`. */
+  /** The plural form of the unit, for example `records`. */
   readonly unit: string
   readonly timeZone: TimeZone
   /** The line has a gap between two samples that are further apart than this. */
@@ -35,13 +35,16 @@ export interface TimeSeriesChartProps {
   /** The text to show if there are no samples. */
   readonly emptyText: string
   /**
-   * The range of the time axis. By default from the first to the last sample. Pass the same range to charts that the
-   * user compares.
+   * The range of the time axis. By default, it extends from the first to the last sample. Pass the same range to charts
+   * that should be comparable.
    */
   readonly range?: TimeRange
   /** Charts that use the same store show their crosshairs at the same timestamp. */
   readonly crosshair?: CrosshairStore
-  /** One colour for each series. By default the categorical colours, or the accent colour for a single series. */
+  /**
+   * One colour for each series. Defaults to the categorical palette, or to the accent colour if there is only one
+   * series.
+   */
   readonly colors?: readonly string[]
 }
 
@@ -54,7 +57,7 @@ export function TimeSeriesChart(props: TimeSeriesChartProps) {
   const [isTableOpen, setIsTableOpen] = useState(false)
   const [ownCrosshair] = useState(() => createStore<number | null>(null))
   const data = useMemo(() => props.data && mergeSmallestSeries(props.data), [props.data])
-  const range = props.range ?? (data === undefined ? null : timeRangeOf(data.timesMs, MIN_SPAN_MS))
+  const range = props.range ?? (data === undefined ? null : getSampleTimeRange(data.timesMs, MIN_SPAN_MS))
   const isEmpty = data === undefined || data.timesMs.length === 0
   const colors =
     props.colors ?? (data?.series.length === 1 ? ['var(--accent)'] : [...COLORS, 'var(--text-muted)'])
@@ -115,5 +118,5 @@ interface SummaryOptions {
 
 function accessibleSummary(data: TimeSeries, { label, unit, range }: SummaryOptions): string {
   const seconds = Math.round((range.toMs - range.fromMs) / 1_000)
-  return `${label}, up to ${formatInteger(maximumOf(data.series))} ${unit} in ${formatDuration(seconds * 1_000)}`
+  return `${label}, up to ${formatInteger(findMaxValue(data.series))} ${unit} in ${formatDuration(seconds * 1_000)}`
 }

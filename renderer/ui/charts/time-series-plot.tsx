@@ -10,9 +10,16 @@ import {
 } from 'recharts'
 import { formatCompact } from '../../lib/format-number.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
-import { maximumOf, PLOT_TOP, roundUpAxisMax, TIME_AXIS_HEIGHT, timeTicks, VALUE_AXIS_WIDTH } from './axis.ts'
+import {
+  findMaxValue,
+  PLOT_TOP,
+  roundUpAxisMax,
+  TIME_AXIS_HEIGHT,
+  timeTicks,
+  VALUE_AXIS_WIDTH,
+} from './axis.ts'
 import { BackgroundLines } from './background-lines.tsx'
-import { type PlotRow, plotRows, type Series, type TimeRange, type TimeSeries } from './time-series.ts'
+import { type PlotRow, type Series, type TimeRange, type TimeSeries, toPlotRows } from './time-series.ts'
 
 export interface TimeSeriesPlotProps {
   readonly data: TimeSeries
@@ -47,8 +54,8 @@ const TICK_STYLE = { fill: 'var(--text-muted)', fontSize: 'var(--size-caption)' 
 export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   // Compute the rows with low priority, so that user input is not delayed.
   const data = useDeferredValue(props.data)
-  const rows = useMemo(() => plotRows(data, props.gapMs), [data, props.gapMs])
-  const axisMax = useMemo(() => roundUpAxisMax(maximumOf(data.series)), [data])
+  const rows = useMemo(() => toPlotRows(data, props.gapMs), [data, props.gapMs])
+  const axisMax = useMemo(() => roundUpAxisMax(findMaxValue(data.series)), [data])
   const { fromMs, toMs } = props.range
   const timeAxisTicks = timeTicks(props.range, props.timeZone)
   const { stackedAxis } = props
@@ -115,7 +122,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
             strokeLinecap="round"
             fill={props.colors[index] ?? 'none'}
             fillOpacity={isFilled && !isDashed ? 0.09 : 0}
-            dot={stackedAxis !== undefined && isolatedSampleDots(rows, index, props.colors[index])}
+            dot={stackedAxis !== undefined && createIsolatedDotRenderer(rows, index, props.colors[index])}
             activeDot={false}
             isAnimationActive={false}
           />
@@ -125,8 +132,11 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   )
 }
 
-/** Draws a dot for each sample that has no neighbouring value, because a line needs two points. */
-function isolatedSampleDots(rows: readonly PlotRow[], seriesIndex: number, color: string | undefined) {
+/**
+ * Returns a function that draws a dot for each sample that has no neighbouring value, because a line needs two points.
+ * Returns false if there is no such sample.
+ */
+function createIsolatedDotRenderer(rows: readonly PlotRow[], seriesIndex: number, color: string | undefined) {
   const hasValue = (index: number) => typeof rows[index]?.values[seriesIndex] === 'number'
   const isIsolated = (index: number) => hasValue(index) && !hasValue(index - 1) && !hasValue(index + 1)
   if (!rows.some((_, index) => isIsolated(index))) return false

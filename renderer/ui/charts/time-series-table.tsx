@@ -75,7 +75,7 @@ function buildColumns(
       id: 'time',
       header: 'Time',
       width: 190,
-      isPinned: true,
+      isAlwaysVisible: true,
       cell: (index) => <span className="mono">{formatDateTime(timesMs[index] ?? 0, timeZone)}</span>,
     },
     ...series.map(
@@ -84,7 +84,7 @@ function buildColumns(
         header: series.length === 1 ? capitalize(unit) : name,
         width: 130,
         isNumeric: true,
-        isPinned: true,
+        isAlwaysVisible: true,
         cell: (index) => numberCell(values[index] ?? null, false, format),
       }),
     ),
@@ -95,7 +95,7 @@ function buildColumns(
       header: 'Change',
       width: 110,
       isNumeric: true,
-      isPinned: true,
+      isAlwaysVisible: true,
       cell: (index) => numberCell(changeAt(onlySeries.values, index), true, format),
     })
   }

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest'
 import {
+  getSampleTimeRange,
   MAX_SAMPLES_DRAWN,
   MAX_SERIES,
   mergeSmallestSeries,
   nearestIndex,
-  plotRows,
   type TimeSeries,
-  timeRangeOf,
+  toPlotRows,
 } from './time-series.ts'
 
 const GAP_MS = 5_000
 
-const seriesOf = (values: readonly (number | null)[], stepMs = 1_000): TimeSeries => ({
+const toTimeSeries = (values: readonly (number | null)[], stepMs = 1_000): TimeSeries => ({
   timesMs: values.map((_, index) => index * stepMs),
   series: [{ name: 'lag', values }],
 })
 
-describe('plotRows', () => {
+describe('toPlotRows', () => {
   it('keeps every sample of a short series', () => {
-    expect(plotRows(seriesOf([3, null, 5]), GAP_MS)).toEqual([
+    expect(toPlotRows(toTimeSeries([3, null, 5]), GAP_MS)).toEqual([
       { atMs: 0, values: [3] },
       { atMs: 1_000, values: [null] },
       { atMs: 2_000, values: [5] },
@@ -27,16 +27,16 @@ describe('plotRows', () => {
 
   it('inserts a null value where samples are missing', () => {
     const data = { timesMs: [0, 1_000, 21_000], series: [{ name: 'lag', values: [1, 2, 3] }] }
-    expect(plotRows(data, GAP_MS).map(({ values }) => values[0])).toEqual([1, 2, null, 3])
+    expect(toPlotRows(data, GAP_MS).map(({ values }) => values[0])).toEqual([1, 2, null, 3])
   })
 
-  it('downsamples a long series and keeps its peaks, unknown values and gaps', () => {
+  it('downsamples a long series and keeps its peaks, null values and gaps', () => {
     const values: (number | null)[] = Array.from({ length: 20_000 }, (_, index) => index % 7)
     values[7_777] = 1_000
     values[12_345] = null
-    const data = seriesOf(values)
+    const data = toTimeSeries(values)
     const timesMs = data.timesMs.map((atMs, index) => (index < 15_000 ? atMs : atMs + 60_000))
-    const rows = plotRows({ ...data, timesMs }, GAP_MS)
+    const rows = toPlotRows({ ...data, timesMs }, GAP_MS)
     expect(rows.length).toBeLessThanOrEqual(MAX_SAMPLES_DRAWN + 1)
     expect(rows).toContainEqual({ atMs: 7_777_000, values: [1_000] })
     expect(rows).toContainEqual({ atMs: 12_345_000, values: [null] })
@@ -49,7 +49,7 @@ describe('plotRows', () => {
       name: `${seriesIndex}`,
       values: values.map((value) => (value * (seriesIndex + 1)) % 997),
     }))
-    const rows = plotRows({ timesMs: seriesOf(values).timesMs, series }, GAP_MS)
+    const rows = toPlotRows({ timesMs: toTimeSeries(values).timesMs, series }, GAP_MS)
     expect(rows.length).toBeGreaterThan(MAX_SAMPLES_DRAWN / 3)
     expect(rows.length).toBeLessThanOrEqual(MAX_SAMPLES_DRAWN)
   })
@@ -58,18 +58,18 @@ describe('plotRows', () => {
 describe('mergeSmallestSeries', () => {
   it('merges the smallest series into one “others” series', () => {
     const series = [5, 1, 9, 8, null, 7, 6, 4].map((value, index) => ({ name: `s${index}`, values: [value] }))
-    const resultSeries = mergeSmallestSeries({ timesMs: [0], series }).series
-    expect(resultSeries).toHaveLength(MAX_SERIES + 1)
-    expect(resultSeries.map(({ name }) => name)).toEqual(['s0', 's2', 's3', 's5', 's6', 's7', '2 others'])
-    expect(resultSeries.at(-1)?.values).toEqual([1])
+    const mergedSeries = mergeSmallestSeries({ timesMs: [0], series }).series
+    expect(mergedSeries).toHaveLength(MAX_SERIES + 1)
+    expect(mergedSeries.map(({ name }) => name)).toEqual(['s0', 's2', 's3', 's5', 's6', 's7', '2 others'])
+    expect(mergedSeries.at(-1)?.values).toEqual([1])
   })
 })
 
-describe('timeRangeOf', () => {
+describe('getSampleTimeRange', () => {
   it('returns a range of at least the minimum length that ends with the last sample', () => {
-    expect(timeRangeOf([90_000, 95_000], 60_000)).toEqual({ fromMs: 35_000, toMs: 95_000 })
-    expect(timeRangeOf([0, 95_000], 60_000)).toEqual({ fromMs: 0, toMs: 95_000 })
-    expect(timeRangeOf([], 60_000)).toBeNull()
+    expect(getSampleTimeRange([90_000, 95_000], 60_000)).toEqual({ fromMs: 35_000, toMs: 95_000 })
+    expect(getSampleTimeRange([0, 95_000], 60_000)).toEqual({ fromMs: 0, toMs: 95_000 })
+    expect(getSampleTimeRange([], 60_000)).toBeNull()
   })
 })
 

@@ -37,10 +37,10 @@ export const MAX_SAMPLES_DRAWN = 300
  */
 export function mergeSmallestSeries({ timesMs, series }: TimeSeries): TimeSeries {
   if (series.length <= MAX_SERIES) return { timesMs, series }
-  const latestValueOf = (candidate: Series) =>
+  const getLatestValue = (candidate: Series) =>
     candidate.values.findLast((value) => value !== null) ?? Number.NEGATIVE_INFINITY
   const largestSeries = new Set(
-    series.toSorted((a, b) => latestValueOf(b) - latestValueOf(a)).slice(0, MAX_SERIES),
+    series.toSorted((a, b) => getLatestValue(b) - getLatestValue(a)).slice(0, MAX_SERIES),
   )
   const otherSeries = series.filter((candidate) => !largestSeries.has(candidate))
   return {
@@ -62,11 +62,11 @@ function sumAt(series: readonly Series[], index: number): number | null {
 }
 
 /**
- * Returns the rows for the chart. If there are more than `MAX_SAMPLES_DRAWN` samples, they are divided into periods
- * of equal length. For each period, only the samples with the minimum, the maximum or the first null value of a series
+ * Returns the rows for the chart. If there are more than `MAX_SAMPLES_DRAWN` samples, they are divided into buckets of
+ * equal duration. For each bucket, only the samples with the minimum, the maximum or the first null value of a series
  * are kept. If two samples are more than `gapMs` apart, a row of nulls is inserted to leave a gap in the lines.
  */
-export function plotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] {
+export function toPlotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] {
   const { timesMs, series } = data
   const rows: PlotRow[] = []
   let hasGap = false
@@ -122,10 +122,10 @@ function extremeIndexes(values: readonly (number | null)[], start: number, end: 
 }
 
 /**
- * Returns the time range from the first to the last sample. The range is at least `minSpanMs` long, so that a new
- * sample does not change the scale of a short chart.
+ * Returns the time range from the first to the last sample. The range is at least `minSpanMs` long, so that a chart
+ * with few samples is not rescaled for each new sample.
  */
-export function timeRangeOf(timesMs: readonly number[], minSpanMs: number): TimeRange | null {
+export function getSampleTimeRange(timesMs: readonly number[], minSpanMs: number): TimeRange | null {
   const fromMs = timesMs.at(0)
   const toMs = timesMs.at(-1)
   if (fromMs === undefined || toMs === undefined) return null

@@ -35,7 +35,7 @@ export interface CodeEditorHandle {
 export interface CodeEditorProps {
   readonly ref?: Ref<CodeEditorHandle>
   readonly value: string
-  /** Omit it to make the editor read-only. */
+  /** Omit this prop to make the editor read-only. */
   readonly onChange?: (value: string) => void
   readonly language: 'json' | 'protobuf' | 'sql' | 'plaintext'
   /** The accessible name of the editor. */
@@ -59,8 +59,8 @@ export interface CodeEditorProps {
   /** If true, each problem's message is also shown inline, below the line that has the problem. */
   readonly showsInlineProblems?: boolean
   /** The text to diff against. The editor marks added lines and shows removed lines. */
-  readonly earlierValue?: string | undefined
-  /** Highlighted parts of the text, such as template expressions. */
+  readonly diffBaseText?: string | undefined
+  /** Highlighted parts of the text, such as template placeholders. */
   readonly highlights?: readonly TextRange[]
   /** A JSON schema for the text. The editor uses it to complete names and values, and shows descriptions on hover. */
   readonly textSchema?: string | undefined

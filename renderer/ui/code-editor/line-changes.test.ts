@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { lineChanges } from './line-changes.ts'
+import { diffLines } from './line-changes.ts'
 
-describe('lineChanges', () => {
+describe('diffLines', () => {
   it('returns the positions of added and removed lines', () => {
-    expect(lineChanges('a\nb\nc\nd', 'a\nx\nc\nd\ne')).toEqual({
+    expect(diffLines('a\nb\nc\nd', 'a\nx\nc\nd\ne')).toEqual({
       addedLineNumbers: [2, 5],
       removedBlocks: [{ afterLine: 1, lines: ['b'] }],
     })
   })
 
   it('returns lines that were removed from the start and from the end of the text', () => {
-    expect(lineChanges('a\nb\nc\nd', 'b')).toEqual({
+    expect(diffLines('a\nb\nc\nd', 'b')).toEqual({
       addedLineNumbers: [],
       removedBlocks: [
         { afterLine: 0, lines: ['a'] },
@@ -20,19 +20,19 @@ describe('lineChanges', () => {
   })
 
   it('ignores the trailing comma that is added when a JSON element is appended', () => {
-    expect(lineChanges('[\n  1\n]', '[\r\n  1,\r\n  2\r\n]')).toEqual({
+    expect(diffLines('[\n  1\n]', '[\r\n  1,\r\n  2\r\n]')).toEqual({
       addedLineNumbers: [3],
       removedBlocks: [],
     })
   })
 
   it('finds no changes if the texts are equal', () => {
-    expect(lineChanges('a\nb', 'a\nb')).toEqual({ addedLineNumbers: [], removedBlocks: [] })
+    expect(diffLines('a\nb', 'a\nb')).toEqual({ addedLineNumbers: [], removedBlocks: [] })
   })
 
   it('treats the whole changed region as replaced if the texts are too long to diff', () => {
     const lines = (prefix: string) => Array.from({ length: 3_000 }, (_, index) => `${prefix}${index}`)
-    const { addedLineNumbers, removedBlocks } = lineChanges(
+    const { addedLineNumbers, removedBlocks } = diffLines(
       ['same', ...lines('a')].join('\n'),
       ['same', ...lines('b')].join('\n'),
     )

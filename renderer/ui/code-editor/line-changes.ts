@@ -1,6 +1,6 @@
 /** Computes a line diff of two texts, so that the editor can highlight the changes. */
 
-/** Consecutive lines that exist only in the earlier text. */
+/** Consecutive lines that exist only in the old text. */
 export interface RemovedLines {
   /** The number of the line in the current text that precedes the removed lines. 0 means the start of the text. */
   readonly afterLine: number
@@ -17,13 +17,13 @@ export interface LineChanges {
  * Maximum size of the table for the longest common subsequence. If the table would be larger, the whole changed region
  * is reported as replaced.
  */
-const MAX_CELLS = 4_000_000
+const MAX_LCS_TABLE_CELLS = 4_000_000
 
 /**
  * Returns the added and removed lines. Trailing commas are ignored, because appending a JSON element adds a comma to
  * the previous line.
  */
-export function lineChanges(before: string, after: string): LineChanges {
+export function diffLines(before: string, after: string): LineChanges {
   const oldLines = before.split(/\r\n|\r|\n/)
   const currentLines = after.split(/\r\n|\r|\n/)
   const isSame = (oldIndex: number, currentIndex: number) =>
@@ -69,7 +69,7 @@ function findCommonLineIndexes(
   after: readonly string[],
 ): readonly (readonly [before: number, after: number])[] {
   const width = after.length + 1
-  if ((before.length + 1) * width > MAX_CELLS) return []
+  if ((before.length + 1) * width > MAX_LCS_TABLE_CELLS) return []
   // A cell stores the length of the longest common subsequence of `before.slice(row)` and `after.slice(column)`.
   const lengths = new Uint32Array((before.length + 1) * width)
   const lengthAt = (row: number, column: number) => lengths[row * width + column] ?? 0

@@ -14,7 +14,7 @@ const LINE_ENDING = /\r\n|\r|\n/g
 export class LineEndings {
   /** The line endings of all lines except the last line. */
   #endings: string[]
-  /** The line ending for inserted lines. It is the same as the ending of the first line. */
+  /** The line ending for inserted lines. It is copied from the first line. */
   readonly #defaultEnding: string
 
   constructor(text: string) {
@@ -33,7 +33,7 @@ export class LineEndings {
 
   /** Returns the text of the editor with the original line endings. */
   restore(text: string): string {
-    let line = 0
-    return text.replace(LINE_ENDING, (ending) => this.#endings[line++] ?? ending)
+    let lineIndex = 0
+    return text.replace(LINE_ENDING, (ending) => this.#endings[lineIndex++] ?? ending)
   }
 }

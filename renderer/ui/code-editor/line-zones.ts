@@ -5,7 +5,7 @@ import type { RemovedLines } from './line-changes.ts'
 
 type Editor = monaco.editor.IStandaloneCodeEditor
 
-/** A message below a line. */
+/** An error message that is shown below a line. */
 export interface LineNote {
   readonly line: number
   readonly message: string
@@ -38,14 +38,14 @@ export class LineZones {
     this.#editor.changeViewZones((zones) => {
       for (const id of this.#zoneIds) zones.removeZone(id)
       this.#zoneIds = [
-        ...notes.map((note) => zones.addZone(noteZone(note, width))),
-        ...removedBlocks.map((lines) => zones.addZone(removedZone(lines))),
+        ...notes.map((note) => zones.addZone(createNoteZone(note, width))),
+        ...removedBlocks.map((lines) => zones.addZone(createRemovedLinesZone(lines))),
       ]
     })
   }
 }
 
-function removedZone({ afterLine, lines }: RemovedLines): monaco.editor.IViewZone {
+function createRemovedLinesZone({ afterLine, lines }: RemovedLines): monaco.editor.IViewZone {
   return {
     afterLineNumber: afterLine,
     suppressMouseDown: true, // Monaco handles the click: it focuses the editor and moves the cursor
@@ -55,7 +55,7 @@ function removedZone({ afterLine, lines }: RemovedLines): monaco.editor.IViewZon
   }
 }
 
-function noteZone({ line, message, hasFix }: LineNote, width: number): monaco.editor.IViewZone {
+function createNoteZone({ line, message, hasFix }: LineNote, width: number): monaco.editor.IViewZone {
   const note = createDiv('code-note', '')
   note.style.width = `${width}px`
   note.append(createDiv('code-note-text', message))

@@ -1,7 +1,7 @@
 import { useEffect, useImperativeHandle, useRef } from 'react'
 import type { CodeEditorProps, TextProblem, TextRange } from './code-editor-props.ts'
 import { setEditorProviders } from './completion.ts'
-import { type LineChanges, lineChanges } from './line-changes.ts'
+import { diffLines, type LineChanges } from './line-changes.ts'
 import { LineEndings } from './line-endings.ts'
 import { LineZones } from './line-zones.ts'
 import { loadMonaco, setTextSchema } from './monaco.ts'
@@ -14,7 +14,7 @@ type Editor = ReturnType<ReturnType<typeof loadMonaco>['editor']['create']>
 interface Annotations {
   readonly decorations: ReturnType<Editor['createDecorationsCollection']>
   readonly zones: LineZones
-  /** The cached diff between `earlierValue` and `value`. */
+  /** The cached diff between `diffBaseText` and `value`. */
   changes: { readonly before: string | undefined; readonly after: string; readonly lines: LineChanges }
 }
 
@@ -29,7 +29,10 @@ function MonacoEditor(props: CodeEditorProps) {
   const annotations = useRef<Annotations | null>(null)
   const latestProps = useRef(props)
   const lineEndings = useRef(new LineEndings(props.value))
-  /** Recent values passed to `onChange`. When the parent passes one back as `value`, the older ones are removed. */
+  /**
+   * Recent values passed to `onChange`. When the parent passes one of them back as `value`, all older entries are
+   * removed.
+   */
   const reportedTexts = useRef<string[]>([])
   useEffect(() => {
     latestProps.current = props
@@ -68,7 +71,7 @@ function MonacoEditor(props: CodeEditorProps) {
     const refreshAnnotations = () => showAnnotations(newEditor, annotations.current, latestProps.current)
     refreshAnnotations()
     newEditor.onDidLayoutChange(refreshAnnotations)
-    const changes = newEditor.onDidChangeModelContent(({ changes: edits, isFlush }) => {
+    const contentSubscription = newEditor.onDidChangeModelContent(({ changes: edits, isFlush }) => {
       if (!isFlush) lineEndings.current.apply(edits)
       const value = lineEndings.current.restore(newEditor.getValue())
       if (value === latestProps.current.value && reportedTexts.current.length === 0) return
@@ -89,9 +92,9 @@ function MonacoEditor(props: CodeEditorProps) {
     })
     newEditor.addAction({
       id: 'loupe.fix',
-      label: 'Correct the problem',
+      label: 'Apply quick fix',
       keybindings: [monaco.KeyMod.CtrlCmd | monaco.KeyCode.Period],
-      run: () => fixProblem(newEditor, latestProps.current),
+      run: () => applyQuickFix(newEditor, latestProps.current),
     })
     const colorSchemeObserver = new MutationObserver(() => {
       defineLoupeTheme(monaco.editor)
@@ -100,7 +103,7 @@ function MonacoEditor(props: CodeEditorProps) {
     colorSchemeObserver.observe(document.documentElement, { attributeFilter: ['data-mantine-color-scheme'] })
     return () => {
       colorSchemeObserver.disconnect()
-      changes.dispose()
+      contentSubscription.dispose()
       const model = newEditor.getModel()
       if (model !== null) setTextSchema(model.uri.toString(), undefined)
       newEditor.dispose()
@@ -132,7 +135,7 @@ export default MonacoEditor
  * Applies the quick fix for the problem on the cursor's line. If that line has none, applies the first available quick
  * fix.
  */
-function fixProblem(editor: Editor, { value, problems = [] }: CodeEditorProps): void {
+function applyQuickFix(editor: Editor, { value, problems = [] }: CodeEditorProps): void {
   const line = editor.getPosition()?.lineNumber
   const fixableProblems = problems.filter(({ onFix }) => onFix !== undefined)
   const isOnCursorLine = ({ start }: TextProblem) => positionAt(value, start).lineNumber === line
@@ -204,10 +207,10 @@ function showAnnotations(editor: Editor, annotations: Annotations | null, props:
   setTextSchema(model.uri.toString(), props.textSchema)
 }
 
-function cachedLineChanges(annotations: Annotations, { earlierValue, value }: CodeEditorProps): LineChanges {
-  if (annotations.changes.before !== earlierValue || annotations.changes.after !== value) {
-    const lines = earlierValue === undefined ? NO_CHANGES : lineChanges(earlierValue, value)
-    annotations.changes = { before: earlierValue, after: value, lines }
+function cachedLineChanges(annotations: Annotations, { diffBaseText, value }: CodeEditorProps): LineChanges {
+  if (annotations.changes.before !== diffBaseText || annotations.changes.after !== value) {
+    const lines = diffBaseText === undefined ? NO_CHANGES : diffLines(diffBaseText, value)
+    annotations.changes = { before: diffBaseText, after: value, lines }
   }
   return annotations.changes.lines
 }

@@ -9,23 +9,26 @@ const BRACKET_COLOR_IDS = [
 export function defineLoupeTheme(editor: typeof monaco.editor): void {
   const isDark = document.documentElement.dataset['mantineColorScheme'] === 'dark'
   const resolveColor = createColorResolver()
-  const rule = (token: string, name: string) => ({ token, foreground: resolveColor(name).slice(1, 7) })
+  const createTokenRule = (token: string, name: string) => ({
+    token,
+    foreground: resolveColor(name).slice(1, 7),
+  })
   editor.defineTheme('loupe', {
     base: isDark ? 'vs-dark' : 'vs',
     inherit: true,
     rules: [
-      rule('string.key.json', '--code-key'),
-      rule('string.value.json', '--code-string'),
-      rule('string', '--code-string'),
-      rule('number', '--code-number'),
-      rule('keyword', '--code-word'),
-      rule('keyword.json', '--code-word'),
-      rule('string.sql', '--code-string'),
-      rule('operator.sql', '--code-word'),
-      rule('predefined.sql', '--code-key'),
-      rule('type', '--code-key'),
-      rule('delimiter', '--code-punctuation'),
-      rule('comment', '--text-muted'),
+      createTokenRule('string.key.json', '--code-key'),
+      createTokenRule('string.value.json', '--code-string'),
+      createTokenRule('string', '--code-string'),
+      createTokenRule('number', '--code-number'),
+      createTokenRule('keyword', '--code-word'),
+      createTokenRule('keyword.json', '--code-word'),
+      createTokenRule('string.sql', '--code-string'),
+      createTokenRule('operator.sql', '--code-word'),
+      createTokenRule('predefined.sql', '--code-key'),
+      createTokenRule('type', '--code-key'),
+      createTokenRule('delimiter', '--code-punctuation'),
+      createTokenRule('comment', '--text-muted'),
     ],
     colors: {
       'editor.background': resolveColor('--surface-input'),

@@ -5,12 +5,12 @@ import { type Column, DEFAULT_LAYOUT, isColumnVisible } from './columns.ts'
 import type { TablePreferences } from './use-table-preferences.ts'
 
 /** Menu entries that show and hide columns. */
-export function columnEntries<Row>(
+export function columnMenuEntries<Row>(
   columns: readonly Column<Row>[],
   preferences: TablePreferences,
 ): readonly MenuEntry[] {
   const visibilityToggles = columns
-    .filter((column) => column.isPinned !== true)
+    .filter((column) => column.isAlwaysVisible !== true)
     .map((column): MenuEntry => {
       const isChecked = isColumnVisible(column, preferences.layout)
       return {
@@ -38,7 +38,7 @@ export function ColumnsButton<Row>(props: {
 }) {
   return (
     <MenuButton
-      entries={columnEntries(props.columns, props.preferences)}
+      entries={columnMenuEntries(props.columns, props.preferences)}
       position="bottom-end"
       label="Columns"
     >

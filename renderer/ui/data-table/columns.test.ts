@@ -12,7 +12,7 @@ const columns: readonly Column<Item>[] = [
     header: 'Name',
     width: 200,
     isFlexible: true,
-    isPinned: true,
+    isAlwaysVisible: true,
     cell: (row) => row.name,
     sortBy: (row) => row.name,
   },
@@ -21,7 +21,7 @@ const columns: readonly Column<Item>[] = [
 ]
 
 describe('column layout', () => {
-  it('hides an `isHiddenByDefault` column until the user enables it, and always shows pinned columns', () => {
+  it('hides an `isHiddenByDefault` column until the user enables it, and never hides an `isAlwaysVisible` column', () => {
     const layout = { widths: {}, visibility: { name: false, note: true } }
     expect(visibleColumns(columns, DEFAULT_LAYOUT).map(({ id }) => id)).toEqual(['name', 'size'])
     expect(visibleColumns(columns, layout).map(({ id }) => id)).toEqual(['name', 'size', 'note'])

@@ -24,7 +24,7 @@ export interface Column<Row> {
   /** If true, the column is hidden until the user enables it in the Columns menu. */
   readonly isHiddenByDefault?: boolean
   /** If true, the user cannot hide the column. */
-  readonly isPinned?: boolean
+  readonly isAlwaysVisible?: boolean
 }
 
 export interface Sort {
@@ -42,7 +42,7 @@ export interface ColumnLayout {
 export const DEFAULT_LAYOUT: ColumnLayout = { widths: {}, visibility: {} }
 
 export const SELECT_COLUMN_WIDTH = 34
-const MIN_WIDTH = 44
+const MIN_COLUMN_WIDTH = 44
 /**
  * Maximum width of a flexible column. If a name column were wider, the other cells of a row would be too far from the
  * name.
@@ -57,12 +57,14 @@ export function visibleColumns<Row>(
 }
 
 export function isColumnVisible<Row>(column: Column<Row>, layout: ColumnLayout): boolean {
-  return column.isPinned === true || (layout.visibility[column.id] ?? column.isHiddenByDefault !== true)
+  return (
+    column.isAlwaysVisible === true || (layout.visibility[column.id] ?? column.isHiddenByDefault !== true)
+  )
 }
 
 /**
- * Returns the `grid-template-columns` and the minimum width of the table. If its container is narrower than that, the
- * table scrolls horizontally.
+ * Returns the CSS `grid-template-columns` value and the minimum width of the table. The table scrolls horizontally if
+ * its container is narrower than the minimum width.
  */
 export function gridTemplate<Row>(
   columns: readonly Column<Row>[],
@@ -74,7 +76,7 @@ export function gridTemplate<Row>(
   for (const column of columns) {
     const userWidth = layout.widths[column.id]
     const isFlexible = column.isFlexible === true && userWidth === undefined
-    const width = Math.max(column.minWidth ?? MIN_WIDTH, userWidth ?? column.width)
+    const width = Math.max(column.minWidth ?? MIN_COLUMN_WIDTH, userWidth ?? column.width)
     const minTrackWidth = isFlexible ? (column.minWidth ?? column.width) : width
     tracks.push(
       isFlexible ? `minmax(${minTrackWidth}px, ${column.maxWidth ?? MAX_FLEXIBLE_WIDTH}px)` : `${width}px`,

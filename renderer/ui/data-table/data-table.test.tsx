@@ -137,14 +137,14 @@ describe('a data table', () => {
   })
 
   it('restores its scroll position after the rows have loaded', async () => {
-    const positions = new Map<string, number>()
-    const memory: ScrollMemory = {
-      read: (name) => positions.get(name) ?? 0,
-      write: (name, scrollTop) => positions.set(name, scrollTop),
+    const scrollPositions = new Map<string, number>()
+    const scrollMemory: ScrollMemory = {
+      read: (name) => scrollPositions.get(name) ?? 0,
+      write: (name, scrollTop) => scrollPositions.set(name, scrollTop),
     }
     const rows = Array.from({ length: 200 }, (_, index) => ({ name: `topic-${index}`, recordCount: index }))
     const table = (tableRows: readonly Topic[]) => (
-      <ScrollMemoryContext value={memory}>
+      <ScrollMemoryContext value={scrollMemory}>
         <div style={{ display: 'flex', height: 400 }}>
           <DataTable
             label="Topics"
@@ -158,7 +158,7 @@ describe('a data table', () => {
     )
     const firstRender = await renderWidget(table(rows))
     firstRender.getByRole('grid').element().scrollTop = 2_000
-    await expect.poll(() => [...positions.values()]).toEqual([2_000])
+    await expect.poll(() => [...scrollPositions.values()]).toEqual([2_000])
     const secondRender = await renderWidget(table([]))
     expect(secondRender.getByRole('grid').element().scrollTop).toBe(0)
     await secondRender.rerender(<MantineProvider>{table(rows)}</MantineProvider>)

@@ -20,7 +20,7 @@ import {
 import { copyText } from '../../lib/clipboard.ts'
 import { ContextMenu, type MenuEntry } from '../menu.tsx'
 import { useScrollMemory } from '../scroll-memory.ts'
-import { columnEntries } from './column-menu.tsx'
+import { columnMenuEntries } from './column-menu.tsx'
 import { type Column, type ColumnLayout, gridTemplate, type Sort, visibleColumns } from './columns.ts'
 import { SelectAll } from './select-all.tsx'
 import { TableBody } from './table-body.tsx'
@@ -51,7 +51,7 @@ export interface DataTableProps<Row> {
   readonly isSorted?: boolean
   readonly rowKey: (row: Row) => string
   readonly columns: readonly Column<Row>[]
-  /** Widths, visibility and sort order are stored under this key. */
+  /** The column widths, the column visibility and the sort order are stored under this key. */
   readonly storageKey: string
   readonly defaultSort?: Sort
   /** The saved column layout and sort order. Pass this prop if a `ColumnsButton` must use the same preferences. */
@@ -70,7 +70,10 @@ export interface DataTableProps<Row> {
   readonly selection?: Selection
   /** The text that Ctrl/Cmd-C copies; the row key by default. */
   readonly copyText?: (row: Row) => string
-  /** Returns a row's background colour. Do not rely on colour alone: show the state as text in a cell too. */
+  /**
+   * Returns the tone that sets a row's background colour. Do not rely on colour alone: show the state as text in a cell
+   * too.
+   */
   readonly rowTone?: (row: Row) => RowTone | undefined
   /**
    * Returns a row's group heading. Consecutive rows with the same heading are grouped. Screen readers skip headings, so
@@ -81,7 +84,7 @@ export interface DataTableProps<Row> {
    * If true, rows that scroll into view reuse the components of rows that scroll out, which speeds up mouse scrolling.
    * Set it only if the cells are stateless.
    */
-  readonly reusesRows?: boolean
+  readonly shouldReuseRowElements?: boolean
   /** Shows a skeleton in place of rows. */
   readonly isLoading?: boolean
   /** An `ErrorState` that replaces the rows. */
@@ -128,8 +131,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     initialActiveKey: props.initialActiveKey ?? null,
   })
   const { sortedRows, activeIndex, virtualizer, activate, withRow } = grid
-  const shownColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
-  const { template, minWidth } = gridTemplate(shownColumns, layout, selection !== undefined)
+  const displayedColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
+  const { template, minWidth } = gridTemplate(displayedColumns, layout, selection !== undefined)
   const virtualItems = virtualizer.getVirtualItems()
   useVisibleRows(props.onVisibleRows, {
     rows: sortedRows,
@@ -171,7 +174,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     },
     onOpen: props.onOpen && withRow(props.onOpen),
     onPreview: props.onPreview && withRow(props.onPreview),
-    onToggle: selection && grid.toggle,
+    onToggle: selection && grid.toggleSelection,
     onSelectAll: selection && grid.selectAll,
     onClearSelection: (selection?.selected.size ?? 0) > 0 ? () => selection?.onChange(NO_KEYS) : undefined,
     onMenu: (index) => openMenu(index, keyboardMenuPosition(scroller.current, `${id}-row-${index}`)),
@@ -205,7 +208,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         style={{ '--columns': template, '--table-min': `${minWidth}px` } as CSSProperties}
       >
         <TableHeader
-          columns={shownColumns}
+          columns={displayedColumns}
           sort={sort}
           onSort={preferences.setSort}
           onResize={(columnId, width) =>
@@ -219,21 +222,21 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           onContextMenu={(event) => {
             event.preventDefault()
             const position = { x: event.clientX, y: event.clientY }
-            setMenu({ at: position, entries: columnEntries(columns, preferences), label: 'Columns' })
+            setMenu({ at: position, entries: columnMenuEntries(columns, preferences), label: 'Columns' })
           }}
         />
         {errorOrEmptyState === undefined && props.isLoading === true && (
-          <TableSkeleton columns={shownColumns} hasSelection={selection !== undefined} />
+          <TableSkeleton columns={displayedColumns} hasSelection={selection !== undefined} />
         )}
         {errorOrEmptyState === undefined && props.isLoading !== true && (
           <TableBody
             id={id}
             grid={grid}
             rowKey={rowKey}
-            columns={shownColumns}
+            columns={displayedColumns}
             selectedKeys={selection?.selected}
             rowTone={props.rowTone}
-            reusesRows={props.reusesRows === true}
+            shouldReuseRowElements={props.shouldReuseRowElements === true}
             actions={rowActions}
             onMouseDown={props.onOpen && preventTextSelection}
           />
@@ -285,12 +288,12 @@ function useRowActions<Row>({ grid, scroller, hasSelection, onOpen, openMenu }: 
     actions.current = {
       click: (index, event) => {
         if (event.shiftKey && hasSelection) grid.extendSelection(index)
-        else if ((event.ctrlKey || event.metaKey) && hasSelection) grid.toggle(index)
+        else if ((event.ctrlKey || event.metaKey) && hasSelection) grid.toggleSelection(index)
         grid.setActive(index)
       },
       open: grid.withRow(onOpen),
       toggle: (index) => {
-        grid.toggle(index)
+        grid.toggleSelection(index)
         // Return the focus from the check box to the grid, so that keyboard navigation keeps working.
         scroller.current?.focus({ preventScroll: true })
       },
@@ -298,14 +301,14 @@ function useRowActions<Row>({ grid, scroller, hasSelection, onOpen, openMenu }: 
         event.preventDefault()
         grid.setActive(index)
         const position = { x: event.clientX, y: event.clientY }
-        openMenu(index, position, cellPointOf(event.target, position))
+        openMenu(index, position, findClickedCell(event.target, position))
       },
     }
   })
   return actions
 }
 
-function cellPointOf(target: EventTarget, position: Point): CellPoint | null {
+function findClickedCell(target: EventTarget, position: Point): CellPoint | null {
   const cell = target instanceof Element ? target.closest<HTMLElement>('[data-column]') : null
   const columnId = cell?.dataset['column']
   return cell === null || columnId === undefined ? null : { columnId, cell, ...position }
@@ -319,7 +322,7 @@ function withWidth(layout: ColumnLayout, columnId: string, width: number | null)
   }
 }
 
-function keyboardMenuPosition(scroller: HTMLElement | null, rowId: string): Point {
-  const box = (document.getElementById(rowId) ?? scroller)?.getBoundingClientRect()
+function keyboardMenuPosition(scrollContainer: HTMLElement | null, rowId: string): Point {
+  const box = (document.getElementById(rowId) ?? scrollContainer)?.getBoundingClientRect()
   return { x: (box?.left ?? 0) + 48, y: box?.bottom ?? 0 }
 }

@@ -14,7 +14,7 @@ export interface TableBodyProps<Row> {
   /** Undefined if the table does not support row selection. */
   readonly selectedKeys: ReadonlySet<string> | undefined
   readonly rowTone: ((row: Row) => RowTone | undefined) | undefined
-  readonly reusesRows: boolean
+  readonly shouldReuseRowElements: boolean
   readonly actions: RefObject<RowActions | null>
   readonly onMouseDown: ((event: MouseEvent) => void) | undefined
 }
@@ -24,12 +24,14 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
   const { sortedRows, activeIndex, virtualizer, headings, rowHeight } = props.grid
   const [assignSlots] = useState(createRowSlots)
   const { isScrolling, scrollElement } = virtualizer
-  const isWheelUsed = useRef(false)
+  const isWheelScrolling = useRef(false)
   useEffect(() => {
-    if (!isScrolling) isWheelUsed.current = false
+    if (!isScrolling) isWheelScrolling.current = false
   }, [isScrolling])
-  // Row elements must not be reordered while a mouse button is down, because the browser would cancel the click.
-  const isMouseInUse = (isScrolling && isWheelUsed.current) || scrollElement?.matches(':active') === true
+  // Reuse row elements without reordering them during wheel scrolling or a mouse press. The browser cancels a click if
+  // the pressed element moves in the DOM.
+  const isWheelScrollingOrMouseDown =
+    (isScrolling && isWheelScrolling.current) || scrollElement?.matches(':active') === true
   const virtualItems = virtualizer.getVirtualItems()
   const renderedRows = new Map<string, { readonly row: Row; readonly index: number; readonly top: number }>()
   for (const { index, end } of virtualItems) {
@@ -43,7 +45,10 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
       top: end - rowHeight - HEADER_HEIGHT,
     })
   }
-  const slots = assignSlots([...renderedRows.keys()], props.reusesRows && isMouseInUse)
+  const slots = assignSlots(
+    [...renderedRows.keys()],
+    props.shouldReuseRowElements && isWheelScrollingOrMouseDown,
+  )
   return (
     <InGridContext value={true}>
       <div
@@ -52,7 +57,7 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
         style={{ height: virtualizer.getTotalSize() }}
         onMouseDown={props.onMouseDown}
         onWheel={() => {
-          isWheelUsed.current = true
+          isWheelScrolling.current = true
         }}
       >
         {[...slots].map(([key, slot]) => {

@@ -19,7 +19,7 @@ export interface TableRowProps<Row> {
   readonly actions: RefObject<RowActions | null>
 }
 
-/** Row handlers; they receive the row index. */
+/** Event handlers for rows. Each handler receives the row index. */
 export interface RowActions {
   readonly click: (index: number, event: MouseEvent) => void
   readonly open: (index: number) => void

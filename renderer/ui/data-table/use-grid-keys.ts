@@ -5,7 +5,7 @@ export interface GridKeysOptions {
   readonly pageSize: number
   /** -1 if no row is active. */
   readonly activeIndex: number
-  readonly onMove: (index: number, isExtending: boolean) => void
+  readonly onMove: (index: number, extendsSelection: boolean) => void
   readonly onOpen?: ((index: number) => void) | undefined
   readonly onPreview?: ((index: number) => void) | undefined
   readonly onToggle?: ((index: number) => void) | undefined
@@ -32,13 +32,13 @@ export function createGridKeyHandler(options: GridKeysOptions): (event: Keyboard
 function handleNavigationKey(event: KeyboardEvent, options: GridKeysOptions): boolean {
   const { rowCount, pageSize, activeIndex, onMove } = options
   if (rowCount === 0 || event.altKey || event.ctrlKey || event.metaKey) return false
-  const target = targetIndex(event.key, { rowCount, pageSize, activeIndex })
+  const target = getTargetIndex(event.key, { rowCount, pageSize, activeIndex })
   if (target === null) return false
   onMove(Math.min(rowCount - 1, Math.max(0, target)), event.shiftKey)
   return true
 }
 
-function targetIndex(
+function getTargetIndex(
   key: string,
   gridState: { readonly rowCount: number; readonly pageSize: number; readonly activeIndex: number },
 ): number | null {

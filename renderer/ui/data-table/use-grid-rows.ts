@@ -77,7 +77,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
       setActive(index)
       virtualizer.scrollToIndex(index, { align: 'auto' })
     },
-    toggle: withRow((row) => {
+    toggleSelection: withRow((row) => {
       if (selection === undefined) return
       const nextSelection = new Set(selection.selected)
       if (!nextSelection.delete(rowKey(row))) nextSelection.add(rowKey(row))
@@ -98,7 +98,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
 
 const NO_HEADINGS: ReadonlyMap<number, string> = new Map()
 
-/** Maps the index of each group's first row to the group's heading. */
+/** Maps each row index at which a new heading starts to the text of that heading. */
 function headingsByRowIndex<Row>(
   rows: readonly Row[],
   headingOf: ((row: Row) => string) | undefined,

@@ -37,17 +37,17 @@ describe('createRowSorter', () => {
   })
 
   it('reuses the previous order until a sort key changes', () => {
-    const compare = vi.spyOn(Intl.Collator.prototype, 'compare', 'get')
+    const compareSpy = vi.spyOn(Intl.Collator.prototype, 'compare', 'get')
     const sortRows = createRowSorter<Item>()
     const sort = { columnId: 'name', isDescending: false }
     sortRows(rows, columns, sort)
-    const initialCallCount = compare.mock.calls.length
+    const initialCallCount = compareSpy.mock.calls.length
     expect(initialCallCount).toBeGreaterThan(0)
     const rowsWithNewSizes = rows.map((row) => ({ ...row, size: 1 }))
     expect(sortRows(rowsWithNewSizes, columns, sort).map(({ size }) => size)).toEqual([1, 1, 1])
-    expect(compare.mock.calls.length).toBe(initialCallCount)
+    expect(compareSpy.mock.calls.length).toBe(initialCallCount)
     const rowsWithNewName = rows.map((row) => (row.name === 'part-2' ? { ...row, name: 'part-20' } : row))
     expect(names(sortRows(rowsWithNewName, columns, sort)).at(-1)).toBe('part-20')
-    compare.mockRestore()
+    compareSpy.mockRestore()
   })
 })

@@ -23,7 +23,7 @@ type SortRows<Row> = (
 /** Returns a function that sorts rows and reuses the previous order while the sort keys are unchanged. */
 export function createRowSorter<Row>(): SortRows<Row> {
   let lastSort: { readonly values: readonly SortValue[]; readonly isDescending: boolean } | null = null
-  let order: readonly number[] = []
+  let sortedRowIndexes: readonly number[] = []
   return (rows, columns, sort) => {
     const sortBy = columns.find((column) => column.id === sort?.columnId)?.sortBy
     if (sort === null || sortBy === undefined) return rows
@@ -31,9 +31,9 @@ export function createRowSorter<Row>(): SortRows<Row> {
     const values = rows.map(sortBy)
     if (lastSort === null || lastSort.isDescending !== isDescending || !isSameList(lastSort.values, values)) {
       lastSort = { values, isDescending }
-      order = sortedIndexes(values, isDescending)
+      sortedRowIndexes = sortedIndexes(values, isDescending)
     }
-    return order.flatMap((index) => rows[index] ?? [])
+    return sortedRowIndexes.flatMap((index) => rows[index] ?? [])
   }
 }
 

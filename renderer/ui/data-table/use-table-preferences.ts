@@ -11,13 +11,13 @@ export interface TablePreferences {
 
 /** Column widths, visibility and sort order of a table, stored under `storageKey`. */
 export function useTablePreferences(storageKey: string, defaultSort: Sort | null): TablePreferences {
-  const [layout, replaceLayout] = useState(
+  const [layout, setLayoutState] = useState(
     () => readStored(`table.${storageKey}`, asLayout) ?? DEFAULT_LAYOUT,
   )
-  const [sort, replaceSort] = useState(() => readStored(`sort.${storageKey}`, asSort) ?? defaultSort)
+  const [sort, setSortState] = useState(() => readStored(`sort.${storageKey}`, asSort) ?? defaultSort)
   const setLayout = useCallback(
     (change: (layout: ColumnLayout) => ColumnLayout) => {
-      replaceLayout((current) => {
+      setLayoutState((current) => {
         const nextLayout = change(current)
         writeStored(`table.${storageKey}`, nextLayout)
         return nextLayout
@@ -27,7 +27,7 @@ export function useTablePreferences(storageKey: string, defaultSort: Sort | null
   )
   const setSort = useCallback(
     (nextSort: Sort | null) => {
-      replaceSort(nextSort)
+      setSortState(nextSort)
       writeStored(`sort.${storageKey}`, nextSort)
     },
     [storageKey],
@@ -37,8 +37,10 @@ export function useTablePreferences(storageKey: string, defaultSort: Sort | null
 
 function asLayout(value: unknown): ColumnLayout | null {
   if (typeof value !== 'object' || value === null) return null
-  const widths = Object.entries(objectAt(value, 'widths')).filter(([, width]) => typeof width === 'number')
-  const visibility = Object.entries(objectAt(value, 'visibility')).filter(
+  const widths = Object.entries(getObjectProperty(value, 'widths')).filter(
+    ([, width]) => typeof width === 'number',
+  )
+  const visibility = Object.entries(getObjectProperty(value, 'visibility')).filter(
     ([, isVisible]) => typeof isVisible === 'boolean',
   )
   // The cast is safe, because the filters above checked the value types.
@@ -53,7 +55,7 @@ function asSort(value: unknown): Sort | null {
     : null
 }
 
-function objectAt(value: object, key: string): object {
+function getObjectProperty(value: object, key: string): object {
   const property: unknown = Reflect.get(value, key)
   return typeof property === 'object' && property !== null ? property : {}
 }

@@ -2,7 +2,7 @@
 import type { Uuid } from '../../../wire/reader.ts'
 import type { Assignment } from '../assignment.ts'
 
-/** A member in the input of an assignor. */
+/** What an assignor needs to know about a group member. */
 export interface AssignorMember {
   readonly instanceId: string | null
   /** The ids of the topics that the member subscribes to. Topics that do not exist are not included. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../../base/random.ts'
-import { testSeeds } from '../../../testing/run-counts.ts'
+import { testSeeds } from '../../../testing/case-counts.ts'
 import type { Uuid } from '../../../wire/reader.ts'
 import { type Assignment, hasPartition, NO_PARTITIONS, partitionCount } from '../assignment.ts'
 import type { Assignor, AssignorInput, AssignorMember } from './assignor.ts'
@@ -12,11 +12,11 @@ const ASSIGNORS: readonly (readonly [string, Assignor])[] = [
   ['range', assignRanges],
 ]
 
-function member(topicIds: readonly Uuid[], options: Partial<AssignorMember> = {}): AssignorMember {
+function createMember(topicIds: readonly Uuid[], options: Partial<AssignorMember> = {}): AssignorMember {
   return { instanceId: null, topicIds: new Set(topicIds), previousAssignment: NO_PARTITIONS, ...options }
 }
 
-function inputOf(
+function createInput(
   members: Readonly<Record<string, AssignorMember>>,
   partitionCounts: Readonly<Record<Uuid, number>>,
 ): AssignorInput {
@@ -26,8 +26,10 @@ function inputOf(
   }
 }
 
-/** Converts assignments to lists of partitions by member and topic. */
-function asLists(assignments: ReadonlyMap<string, Assignment>): Record<string, Record<string, number[]>> {
+/** Converts assignments to plain objects: member id, then topic id, then a list of partitions. */
+function toPartitionLists(
+  assignments: ReadonlyMap<string, Assignment>,
+): Record<string, Record<string, number[]>> {
   return Object.fromEntries(
     [...assignments].map(([memberId, assignment]) => [
       memberId,
@@ -82,12 +84,16 @@ function checkAllPartitionsAssigned(
 }
 
 describe('the range assignor', () => {
-  it('divides topics with equal partition counts in the same way, and assigns to static members first', () => {
-    const input = inputOf(
-      { b: member(['t1', 't2']), a: member(['t1', 't2']), z: member(['t1', 't2'], { instanceId: 'i' }) },
+  it('co-partitions topics that have the same partition count, and assigns partitions to static members first', () => {
+    const input = createInput(
+      {
+        b: createMember(['t1', 't2']),
+        a: createMember(['t1', 't2']),
+        z: createMember(['t1', 't2'], { instanceId: 'i' }),
+      },
       { t1: 4, t2: 4 },
     )
-    expect(asLists(assignRanges(input))).toEqual({
+    expect(toPartitionLists(assignRanges(input))).toEqual({
       z: { t1: [0, 1], t2: [0, 1] },
       a: { t1: [2], t2: [2] },
       b: { t1: [3], t2: [3] },
@@ -95,12 +101,15 @@ describe('the range assignor', () => {
   })
 
   it('divides the partitions of each topic among the subscribers of the topic', () => {
-    const input = inputOf({ a: member(['t1']), b: member(['t1', 't2']) }, { t1: 3, t2: 2 })
-    expect(asLists(assignRanges(input))).toEqual({ a: { t1: [0, 1] }, b: { t1: [2], t2: [0, 1] } })
+    const input = createInput({ a: createMember(['t1']), b: createMember(['t1', 't2']) }, { t1: 3, t2: 2 })
+    expect(toPartitionLists(assignRanges(input))).toEqual({ a: { t1: [0, 1] }, b: { t1: [2], t2: [0, 1] } })
   })
 
   it('leaves some members without partitions when there are more members than partitions', () => {
-    const input = inputOf({ a: member(['t']), b: member(['t']), c: member(['t']) }, { t: 2 })
+    const input = createInput(
+      { a: createMember(['t']), b: createMember(['t']), c: createMember(['t']) },
+      { t: 2 },
+    )
     expect(partitionCountsByMember(assignRanges(input))).toEqual([1, 1, 0])
   })
 })
@@ -108,23 +117,26 @@ describe('the range assignor', () => {
 describe('the uniform assignor', () => {
   it('revokes partitions only from members that have too many partitions', () => {
     const previousAssignment = new Map([['t', new Set([0, 1, 2, 3])]])
-    const input = inputOf({ a: member(['t'], { previousAssignment }), b: member(['t']) }, { t: 4 })
-    expect(asLists(assignUniformly(input))).toEqual({ a: { t: [0, 1] }, b: { t: [2, 3] } })
+    const input = createInput(
+      { a: createMember(['t'], { previousAssignment }), b: createMember(['t']) },
+      { t: 4 },
+    )
+    expect(toPartitionLists(assignUniformly(input))).toEqual({ a: { t: [0, 1] }, b: { t: [2, 3] } })
   })
 
   it('leaves the extra partition with its current owner if the partitions cannot be divided evenly', () => {
-    const input = inputOf(
+    const input = createInput(
       {
-        a: member(['t'], { previousAssignment: new Map([['t', new Set([0])]]) }),
-        b: member(['t'], { previousAssignment: new Map([['t', new Set([1, 2])]]) }),
+        a: createMember(['t'], { previousAssignment: new Map([['t', new Set([0])]]) }),
+        b: createMember(['t'], { previousAssignment: new Map([['t', new Set([1, 2])]]) }),
       },
       { t: 3 },
     )
-    expect(asLists(assignUniformly(input))).toEqual({ a: { t: [0] }, b: { t: [1, 2] } })
+    expect(toPartitionLists(assignUniformly(input))).toEqual({ a: { t: [0] }, b: { t: [1, 2] } })
   })
 
   it('balances members with different subscriptions', () => {
-    const input = inputOf({ a: member(['t1', 't2']), b: member(['t2']) }, { t1: 2, t2: 4 })
+    const input = createInput({ a: createMember(['t1', 't2']), b: createMember(['t2']) }, { t1: 2, t2: 4 })
     expect(partitionCountsByMember(assignUniformly(input))).toEqual([3, 3])
   })
 
@@ -133,8 +145,8 @@ describe('the uniform assignor', () => {
       ['gone', new Set([0])],
       ['t', new Set([0, 7])],
     ])
-    const input = inputOf({ a: member(['t'], { previousAssignment }) }, { t: 1 })
-    expect(asLists(assignUniformly(input))).toEqual({ a: { t: [0] } })
+    const input = createInput({ a: createMember(['t'], { previousAssignment }) }, { t: 1 })
+    expect(toPartitionLists(assignUniformly(input))).toEqual({ a: { t: [0] } })
   })
 })
 
@@ -200,11 +212,13 @@ describe.each(ASSIGNORS)('%s under random changes', (_, assign) => {
 /** Checks that the owner of a partition has at most one partition more than any other subscriber of that topic. */
 function checkBalanced(input: AssignorInput, assignments: ReadonlyMap<string, Assignment>): void {
   for (const [memberId, assignment] of assignments) {
-    const load = partitionCount(assignment)
+    const ownedPartitionCount = partitionCount(assignment)
     for (const topicId of assignment.keys()) {
       for (const [otherId, otherMember] of input.members) {
         if (otherId === memberId || !otherMember.topicIds.has(topicId)) continue
-        expect(partitionCount(assignments.get(otherId) ?? NO_PARTITIONS)).toBeGreaterThanOrEqual(load - 1)
+        expect(partitionCount(assignments.get(otherId) ?? NO_PARTITIONS)).toBeGreaterThanOrEqual(
+          ownedPartitionCount - 1,
+        )
       }
     }
   }
@@ -218,15 +232,15 @@ describe('the uniform assignor with random groups', () => {
     const memberIds = Array.from({ length: 2 + random.below(6) }, (_, index) => `m${index}`)
     const topics = ['t1', 't2']
     const initialAssignments = assignUniformly(
-      inputOf(Object.fromEntries(memberIds.map((id) => [id, member(topics)])), partitionCounts),
+      createInput(Object.fromEntries(memberIds.map((id) => [id, createMember(topics)])), partitionCounts),
     )
     const largerGroup = Object.fromEntries(
       [...memberIds, `n${random.below(100)}`].map((id) => [
         id,
-        member(topics, { previousAssignment: initialAssignments.get(id) ?? NO_PARTITIONS }),
+        createMember(topics, { previousAssignment: initialAssignments.get(id) ?? NO_PARTITIONS }),
       ]),
     )
-    const assignmentsAfterJoin = assignUniformly(inputOf(largerGroup, partitionCounts))
+    const assignmentsAfterJoin = assignUniformly(createInput(largerGroup, partitionCounts))
     expect(countMovedPartitions(initialAssignments, assignmentsAfterJoin)).toBeLessThanOrEqual(
       Math.ceil(totalCount / (memberIds.length + 1)),
     )

@@ -27,7 +27,7 @@ function assignHomogeneous(input: AssignorInput): Map<string, Assignment> {
   const memberIds = sortedMemberIds(input.members)
   const draft = new AssignmentDraft(memberIds)
   const topicIds = [...subscribersByTopic(input, memberIds).keys()]
-  const allPartitions = topicIds.flatMap((topicId) => partitionsOf(input, topicId))
+  const allPartitions = topicIds.flatMap((topicId) => listTopicPartitions(input, topicId))
   const minPartitionsPerMember = Math.floor(allPartitions.length / memberIds.length)
   let extraPartitionCount = allPartitions.length % memberIds.length
   const assignedKeys = new Set<string>()
@@ -40,16 +40,17 @@ function assignHomogeneous(input: AssignorInput): Map<string, Assignment> {
       assignedKeys.add(partitionKey(partition))
     }
   }
-  const freePartitions = allPartitions.filter((partition) => !assignedKeys.has(partitionKey(partition)))
-  let nextFreeIndex = 0
+  const unassignedPartitions = allPartitions.filter((partition) => !assignedKeys.has(partitionKey(partition)))
+  let nextUnassignedIndex = 0
   for (const memberId of memberIds) {
     const assignedCount = draft.assignedCount(memberId)
     const getsExtraPartition = assignedCount <= minPartitionsPerMember && extraPartitionCount > 0
     if (getsExtraPartition) extraPartitionCount -= 1
     const end =
-      nextFreeIndex + Math.max(0, minPartitionsPerMember + (getsExtraPartition ? 1 : 0) - assignedCount)
-    for (const partition of freePartitions.slice(nextFreeIndex, end)) draft.add(memberId, partition)
-    nextFreeIndex = end
+      nextUnassignedIndex + Math.max(0, minPartitionsPerMember + (getsExtraPartition ? 1 : 0) - assignedCount)
+    for (const partition of unassignedPartitions.slice(nextUnassignedIndex, end))
+      draft.add(memberId, partition)
+    nextUnassignedIndex = end
   }
   return draft.toAssignments()
 }
@@ -69,12 +70,12 @@ function assignHeterogeneous(input: AssignorInput): Map<string, Assignment> {
     }
   }
   for (const [topicId, subscribers] of topics) {
-    for (const partition of partitionsOf(input, topicId)) {
+    for (const partition of listTopicPartitions(input, topicId)) {
       if (!assignedKeys.has(partitionKey(partition)))
         draft.add(findLeastLoaded(draft, subscribers), partition)
     }
   }
-  // Each move reduces the sum of the squared counts, so the loop ends.
+  // The loop terminates, because each move reduces the sum of the members' squared partition counts.
   let hasMoved = true
   while (hasMoved) {
     hasMoved = false
@@ -112,7 +113,7 @@ function findLeastLoaded(draft: AssignmentDraft, memberIds: readonly string[]): 
   return leastLoadedId
 }
 
-/** The partitions of the previous assignment that a member can keep, in order. */
+/** The partitions of the previous assignment that a member can keep, sorted by topic id and partition. */
 function partitionsToKeep(
   input: AssignorInput,
   memberId: string,
@@ -134,7 +135,7 @@ function partitionsToKeep(
   return keptPartitions
 }
 
-function partitionsOf(input: AssignorInput, topicId: Uuid): TopicPartition[] {
+function listTopicPartitions(input: AssignorInput, topicId: Uuid): TopicPartition[] {
   return Array.from({ length: input.partitionCount(topicId) }, (_, partition) => ({ topicId, partition }))
 }
 

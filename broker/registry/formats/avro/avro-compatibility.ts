@@ -84,7 +84,7 @@ class Comparison {
       const writerField = findWriterField(writer, field)
       if (writerField !== undefined) return this.compare(field.type, writerField.type, `${fieldPath}/type`)
       if (field.defaultValue !== undefined) return []
-      const message = `The field ${field.name} has no default, and the data does not contain it.`
+      const message = `The field ${field.name} has no default value, and it is missing from the writer schema.`
       return [{ type: 'READER_FIELD_MISSING_DEFAULT_VALUE', path: fieldPath, message }]
     })
   }

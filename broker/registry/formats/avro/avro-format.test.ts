@@ -19,22 +19,27 @@ function compatibilitySummary(oldSchema: JsonValue, newSchema: JsonValue): strin
 type Schema = JsonValue
 type CompatibilityCase = readonly [rule: string, old: Schema, next: Schema, backwardAndForward: string]
 
-const record = (fields: Schema, overrides = {}): Schema => ({
+const recordSchema = (fields: Schema, overrides = {}): Schema => ({
   type: 'record',
   name: 'R',
   fields,
   ...overrides,
 })
 const field = (type: Schema, overrides = {}): Schema => ({ name: 'f', type, ...overrides })
-const enumOf = (symbols: readonly string[], overrides = {}): Schema => ({
+const enumSchema = (symbols: readonly string[], overrides = {}): Schema => ({
   type: 'enum',
   name: 'E',
   symbols,
   ...overrides,
 })
-const fixedOf = (size: number, overrides = {}): Schema => ({ type: 'fixed', name: 'F', size, ...overrides })
-const array = (items: Schema): Schema => ({ type: 'array', items })
-const map = (values: Schema): Schema => ({ type: 'map', values })
+const fixedSchema = (size: number, overrides = {}): Schema => ({
+  type: 'fixed',
+  name: 'F',
+  size,
+  ...overrides,
+})
+const arraySchema = (items: Schema): Schema => ({ type: 'array', items })
+const mapSchema = (values: Schema): Schema => ({ type: 'map', values })
 
 /**
  * For each reader type, the other writer types that it can read. Source: "Schema Resolution" in the Avro specification.
@@ -66,12 +71,12 @@ const PROMOTION_CASES: readonly CompatibilityCase[] = PRIMITIVES.flatMap((oldSch
 /** The promotion rules also apply to array items, map values and record fields. */
 const NESTED_CASES: readonly CompatibilityCase[] = PROMOTION_CASES.flatMap(
   ([, oldSchema, newSchema, expected]): CompatibilityCase[] => [
-    ['arrays match if their item types match', array(oldSchema), array(newSchema), expected],
-    ['maps match if their value types match', map(oldSchema), map(newSchema), expected],
+    ['arrays match if their item types match', arraySchema(oldSchema), arraySchema(newSchema), expected],
+    ['maps match if their value types match', mapSchema(oldSchema), mapSchema(newSchema), expected],
     [
       'fields with the same name match if their types match',
-      record([field(oldSchema)]),
-      record([field(newSchema)]),
+      recordSchema([field(oldSchema)]),
+      recordSchema([field(newSchema)]),
       expected,
     ],
   ],
@@ -106,21 +111,26 @@ const OTHER_CASES: readonly CompatibilityCase[] = [
   ],
   [
     'a reader field without a default must exist in the writer schema',
-    record([]),
-    record([field('int')]),
+    recordSchema([]),
+    recordSchema([field('int')]),
     FIELD_ADDED_RESULT,
   ],
   [
     'a reader field with a default can be missing from the writer schema',
-    record([]),
-    record([field('int', { default: 0 })]),
+    recordSchema([]),
+    recordSchema([field('int', { default: 0 })]),
     'ok | ok',
   ],
-  ['null is a valid default', record([]), record([field(['null', 'int'], { default: null })]), 'ok | ok'],
   [
-    'the default of a record can set a nullable field to null',
-    record([]),
-    record([
+    'null is a valid default',
+    recordSchema([]),
+    recordSchema([field(['null', 'int'], { default: null })]),
+    'ok | ok',
+  ],
+  [
+    'the default of a record-typed field can contain null for a nullable field',
+    recordSchema([]),
+    recordSchema([
       field(
         { type: 'record', name: 'Inner', fields: [{ name: 'a', type: ['null', 'int'] }] },
         { default: { a: null } },
@@ -128,72 +138,77 @@ const OTHER_CASES: readonly CompatibilityCase[] = [
     ]),
     'ok | ok',
   ],
-  ['a nullable field needs a default, too', record([]), record([field(['null', 'int'])]), FIELD_ADDED_RESULT],
-  ['the reader ignores unknown fields', record([field('int')]), record([]), FIELD_REMOVED_RESULT],
+  [
+    'a new nullable field must have a default',
+    recordSchema([]),
+    recordSchema([field(['null', 'int'])]),
+    FIELD_ADDED_RESULT,
+  ],
+  ['the reader ignores unknown fields', recordSchema([field('int')]), recordSchema([]), FIELD_REMOVED_RESULT],
   [
     'an alias renames a field',
-    record([field('int')]),
-    record([{ name: 'g', type: 'int', aliases: ['f'] }]),
+    recordSchema([field('int')]),
+    recordSchema([{ name: 'g', type: 'int', aliases: ['f'] }]),
     `ok | READER_FIELD_MISSING_DEFAULT_VALUE`,
   ],
   [
     'a field renamed without an alias counts as a new field',
-    record([field('int')]),
-    record([{ name: 'g', type: 'int' }]),
+    recordSchema([field('int')]),
+    recordSchema([{ name: 'g', type: 'int' }]),
     'READER_FIELD_MISSING_DEFAULT_VALUE | READER_FIELD_MISSING_DEFAULT_VALUE',
   ],
   [
     'the order of fields does not matter',
-    record([field('int'), { name: 'g', type: 'int' }]),
-    record([{ name: 'g', type: 'int' }, field('int')]),
+    recordSchema([field('int'), { name: 'g', type: 'int' }]),
+    recordSchema([{ name: 'g', type: 'int' }, field('int')]),
     'ok | ok',
   ],
-  ['documentation does not matter', record([]), record([], { doc: 'A record.' }), 'ok | ok'],
-  ['names must match', record([]), record([], { name: 'S' }), 'NAME_MISMATCH | NAME_MISMATCH'],
+  ['documentation does not matter', recordSchema([]), recordSchema([], { doc: 'A record.' }), 'ok | ok'],
+  ['names must match', recordSchema([]), recordSchema([], { name: 'S' }), 'NAME_MISMATCH | NAME_MISMATCH'],
   [
     'an alias matches the old name',
-    record([]),
-    record([], { name: 'S', aliases: ['R'] }),
+    recordSchema([]),
+    recordSchema([], { name: 'S', aliases: ['R'] }),
     'ok | NAME_MISMATCH',
   ],
-  ['namespaces may differ', record([]), record([], { namespace: 'shop' }), 'ok | ok'],
-  ['a record is not a map', record([]), map('int'), 'TYPE_MISMATCH | TYPE_MISMATCH'],
-  ['an array is not a map', array('int'), map('int'), 'TYPE_MISMATCH | TYPE_MISMATCH'],
-  ['an enum is not a string', enumOf(['A']), 'string', 'TYPE_MISMATCH | TYPE_MISMATCH'],
-  ['the type `fixed` does not match `bytes`', fixedOf(4), 'bytes', 'TYPE_MISMATCH | TYPE_MISMATCH'],
+  ['namespaces may differ', recordSchema([]), recordSchema([], { namespace: 'shop' }), 'ok | ok'],
+  ['a record is not a map', recordSchema([]), mapSchema('int'), 'TYPE_MISMATCH | TYPE_MISMATCH'],
+  ['an array is not a map', arraySchema('int'), mapSchema('int'), 'TYPE_MISMATCH | TYPE_MISMATCH'],
+  ['an enum is not a string', enumSchema(['A']), 'string', 'TYPE_MISMATCH | TYPE_MISMATCH'],
+  ['the type `fixed` does not match `bytes`', fixedSchema(4), 'bytes', 'TYPE_MISMATCH | TYPE_MISMATCH'],
   [
     'the reader’s enum must have all symbols of the writer’s enum',
-    enumOf(['A', 'B']),
-    enumOf(['A']),
+    enumSchema(['A', 'B']),
+    enumSchema(['A']),
     'MISSING_ENUM_SYMBOLS | ok',
   ],
-  ['symbols can be added', enumOf(['A']), enumOf(['A', 'B']), 'ok | MISSING_ENUM_SYMBOLS'],
-  ['the order of symbols does not matter', enumOf(['A', 'B']), enumOf(['B', 'A']), 'ok | ok'],
+  ['symbols can be added', enumSchema(['A']), enumSchema(['A', 'B']), 'ok | MISSING_ENUM_SYMBOLS'],
+  ['the order of symbols does not matter', enumSchema(['A', 'B']), enumSchema(['B', 'A']), 'ok | ok'],
   [
-    'the default replaces unknown symbols',
-    enumOf(['A', 'B'], { default: 'A' }),
-    enumOf(['A'], { default: 'A' }),
+    'the enum default replaces symbols that the reader does not know',
+    enumSchema(['A', 'B'], { default: 'A' }),
+    enumSchema(['A'], { default: 'A' }),
     'ok | ok',
   ],
   [
     'the sizes of `fixed` types must match',
-    fixedOf(4),
-    fixedOf(8),
+    fixedSchema(4),
+    fixedSchema(8),
     'FIXED_SIZE_MISMATCH | FIXED_SIZE_MISMATCH',
   ],
   ['logical types do not matter', 'long', { type: 'long', logicalType: 'timestamp-millis' }, 'ok | ok'],
-  ['names must match', fixedOf(4), fixedOf(4, { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
-  ['names must match', enumOf(['A']), enumOf(['A'], { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
+  ['names must match', fixedSchema(4), fixedSchema(4, { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
+  ['names must match', enumSchema(['A']), enumSchema(['A'], { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
   [
     'all differences are found',
-    record([field('int')]),
-    record([field('string'), { name: 'g', type: 'int' }]),
+    recordSchema([field('int')]),
+    recordSchema([field('string'), { name: 'g', type: 'int' }]),
     'READER_FIELD_MISSING_DEFAULT_VALUE TYPE_MISMATCH | TYPE_MISMATCH',
   ],
   [
     'recursive types are compared once',
-    record([field(['null', 'R'], { default: null })]),
-    record([field(['null', 'R'], { default: null }), { name: 'g', type: 'int' }]),
+    recordSchema([field(['null', 'R'], { default: null })]),
+    recordSchema([field(['null', 'R'], { default: null }), { name: 'g', type: 'int' }]),
     // The nested record repeats the same pair of types, so its differences are not reported again.
     'READER_FIELD_MISSING_DEFAULT_VALUE | ok',
   ],
@@ -217,22 +232,22 @@ describe('the compatibility of Avro schemas', () => {
   })
 
   it('reports the path and the reason of an incompatibility', () => {
-    const oldSchema = record([field(record([], { name: 'Inner' }))])
-    const newSchema = record([field(record([{ name: 'zip', type: 'int' }], { name: 'Inner' }))])
+    const oldSchema = recordSchema([field(recordSchema([], { name: 'Inner' }))])
+    const newSchema = recordSchema([field(recordSchema([{ name: 'zip', type: 'int' }], { name: 'Inner' }))])
     expect(avroFormat.findIncompatibilities(parse(oldSchema), parse(newSchema))).toEqual([
       {
         type: 'READER_FIELD_MISSING_DEFAULT_VALUE',
         path: '/fields/0/type/fields/0',
-        message: 'The field zip has no default, and the data does not contain it.',
+        message: 'The field zip has no default value, and it is missing from the writer schema.',
       },
     ])
   })
 
-  it('quickly compares schemas in which types occur many times', () => {
+  it('compares schemas quickly even if the same named types are referenced many times', () => {
     const typeNames = Array.from({ length: 60 }, (_, level) => `L${level}`)
     const schema = typeNames.reduce<Schema>((inner, name, level) => {
       const newSchema = level === 0 ? 'int' : `L${level - 1}`
-      return record(
+      return recordSchema(
         [
           { name: 'a', type: inner },
           { name: 'b', type: newSchema },
@@ -248,32 +263,43 @@ describe('an Avro schema', () => {
   it.each<[string, Schema]>([
     ['The type Missing is not defined.', 'Missing'],
     ['The type is missing.', { name: 'x' }],
-    ['/fields/0: Field f needs a type.', record([{ name: 'f' }])],
-    ['/fields/0/default: The default is "x", but the type is int.', record([field('int', { default: 'x' })])],
-    ['/fields/1: Record R has the field f twice.', record([field('int'), field('int')])],
+    ['/fields/0: Field f needs a type.', recordSchema([{ name: 'f' }])],
+    [
+      '/fields/0/default: The default is "x", but the type is int.',
+      recordSchema([field('int', { default: 'x' })]),
+    ],
+    ['/fields/1: Record R has the field f twice.', recordSchema([field('int'), field('int')])],
     ['A union cannot contain a union.', [['int'], 'null']],
-    ['The union has int twice.', ['int', 'int']],
-    ['The type R is defined twice.', record([field(record([]))])],
-    ['"a b" is not a valid symbol.', enumOf(['a b'])],
-    ['The default "C" is not a symbol of E.', enumOf(['A'], { default: 'C' })],
-    ['Fixed F needs a size in bytes.', fixedOf(-1)],
-    ['int is the name of a primitive type.', record([], { name: 'int' })],
+    ['The union contains the type int twice.', ['int', 'int']],
+    ['The type R is defined twice.', recordSchema([field(recordSchema([]))])],
+    ['"a b" is not a valid symbol.', enumSchema(['a b'])],
+    ['The default "C" is not a symbol of E.', enumSchema(['A'], { default: 'C' })],
+    ['Fixed F needs a size in bytes.', fixedSchema(-1)],
+    ['int is the name of a primitive type.', recordSchema([], { name: 'int' })],
   ])('is rejected with the message: %s', (message, schema) => {
     expect(() => parse(schema)).toThrow(message)
   })
 
   it('has the same `canonicalKey` if only white space changes, but not if a digit of a number changes', () => {
-    const text = (value: string, space = '') =>
-      `{"type":"record",${space}"name":"R","fields":[{"name":"f","type":"long","default":${value}}]}`
-    const original = avroFormat.parse(text('9223372036854775807'), [])
+    const schemaText = (defaultValue: string, space = '') =>
+      `{"type":"record",${space}"name":"R","fields":[{"name":"f","type":"long","default":${defaultValue}}]}`
+    const original = avroFormat.parse(schemaText('9223372036854775807'), [])
     expect(original.text).toContain('9223372036854775807')
-    expect(avroFormat.parse(text('9223372036854775807', '\n  '), []).canonicalKey).toBe(original.canonicalKey)
-    expect(avroFormat.parse(text('9223372036854775806'), []).normalizedKey).not.toBe(original.normalizedKey)
+    expect(avroFormat.parse(schemaText('9223372036854775807', '\n  '), []).canonicalKey).toBe(
+      original.canonicalKey,
+    )
+    expect(avroFormat.parse(schemaText('9223372036854775806'), []).normalizedKey).not.toBe(
+      original.normalizedKey,
+    )
   })
 
   it('can use types that its referenced schemas define', () => {
-    const references = [{ name: 'shop.Address', text: JSON.stringify(record([], { name: 'shop.Address' })) }]
-    expect(() => parse(record([field('shop.Address')]), references)).not.toThrow()
-    expect(() => parse(record([field('shop.Address')]))).toThrow('The type shop.Address is not defined.')
+    const references = [
+      { name: 'shop.Address', text: JSON.stringify(recordSchema([], { name: 'shop.Address' })) },
+    ]
+    expect(() => parse(recordSchema([field('shop.Address')]), references)).not.toThrow()
+    expect(() => parse(recordSchema([field('shop.Address')]))).toThrow(
+      'The type shop.Address is not defined.',
+    )
   })
 })

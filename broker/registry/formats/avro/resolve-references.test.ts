@@ -2,7 +2,7 @@ import avro from 'avsc'
 import { expect, it } from 'vitest'
 import { resolveReferences } from './resolve-references.ts'
 
-const record = (name: string, fields: object) =>
+const recordSchemaText = (name: string, fields: object) =>
   JSON.stringify({
     type: 'record',
     name,
@@ -10,8 +10,10 @@ const record = (name: string, fields: object) =>
   })
 
 it('defines each referenced type once, in its own namespace', () => {
-  const money = record('bank.Money', { currency: { type: 'enum', name: 'Currency', symbols: ['EUR'] } })
-  const order = record('shop.Order', {
+  const money = recordSchemaText('bank.Money', {
+    currency: { type: 'enum', name: 'Currency', symbols: ['EUR'] },
+  })
+  const order = recordSchemaText('shop.Order', {
     currency: 'bank.Currency',
     prices: { type: 'array', items: 'bank.Money' },
     total: 'bank.Money',

@@ -1,18 +1,18 @@
-import { type JsonNode, memberOf, parseJsonNode } from '../../../serde/json-node.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
 import type { ReferencedSchema } from '../../../serde/schema-source.ts'
 import { applyEdits, type TextEdit } from '../../text-edit.ts'
-import { avroOutline, namespaceOf } from './avro-outline.ts'
+import { namespaceOf, walkAvroNames } from './avro-outline.ts'
 
 /** Inlines the referenced types into an Avro schema (`format=resolved`). Each type is defined at its first use. */
 export function resolveReferences(schema: string, references: readonly ReferencedSchema[]): string {
   const definitions = new Map<string, string>()
   for (const { text } of references)
-    for (const { role, fullName, node } of avroOutline(parseJsonNode(text)))
+    for (const { role, fullName, node } of walkAvroNames(parseJsonNode(text)))
       if (role !== 'use' && role !== 'field') definitions.set(fullName, withNamespace(text, node, fullName))
   const definedNames = new Set<string>()
-  const resolve = (text: string): string => {
+  const inlineTypes = (text: string): string => {
     const edits: TextEdit[] = []
-    for (const { role, fullName, node } of avroOutline(parseJsonNode(text))) {
+    for (const { role, fullName, node } of walkAvroNames(parseJsonNode(text))) {
       const { start, end } = node
       if (role === 'field' || start < (edits.at(-1)?.end ?? 0)) continue
       if (role === 'use') {
@@ -21,13 +21,13 @@ export function resolveReferences(schema: string, references: readonly Reference
         const name = isKnown || node.kind !== 'string' ? fullName : node.value
         const definition = definitions.get(name)
         if (definition !== undefined && !definedNames.has(name))
-          edits.push({ start, end, text: resolve(definition) })
+          edits.push({ start, end, text: inlineTypes(definition) })
       } else if (definedNames.has(fullName)) edits.push({ start, end, text: JSON.stringify(fullName) })
       else definedNames.add(fullName)
     }
     return applyEdits(text, edits)
   }
-  return resolve(schema)
+  return inlineTypes(schema)
 }
 
 /**
@@ -35,6 +35,7 @@ export function resolveReferences(schema: string, references: readonly Reference
  * namespace of the schema into which it is inlined.
  */
 function withNamespace(text: string, node: JsonNode, fullName: string): string {
-  const namespace = memberOf(node, 'namespace') === undefined ? `,"namespace":"${namespaceOf(fullName)}"` : ''
-  return `${text.slice(node.start, node.end - 1)}${namespace}}`
+  const namespaceProperty =
+    getJsonProperty(node, 'namespace') === undefined ? `,"namespace":"${namespaceOf(fullName)}"` : ''
+  return `${text.slice(node.start, node.end - 1)}${namespaceProperty}}`
 }

@@ -6,8 +6,13 @@
 import type { RuleContext } from './compatibility-rules.ts'
 import { pointerTo } from './json-reader.ts'
 import { ARRAY_LIMITS, compareLimit, compareLimits, type LimitRule } from './limit-rules.ts'
-import { compareAdditional, compareUnevaluated, isOpen, schemaForUnlistedValues } from './remainder-rules.ts'
 import type { ArrayShape, SchemaNode } from './schema-node.ts'
+import {
+  compareAdditional,
+  compareUnevaluated,
+  isOpen,
+  schemaForUnlistedValues,
+} from './unlisted-value-rules.ts'
 
 const ADDITIONAL_ITEMS_ERRORS = {
   removed: 'ADDITIONAL_ITEMS_REMOVED',
@@ -44,7 +49,7 @@ export function compareArrays(context: RuleContext, pair: ArrayPair): void {
   const { previous, next, previousShape, nextShape } = pair
   const { pointer } = next
   if (nextShape.items !== null) {
-    if (previousShape.items !== null) context.include(previousShape.items, nextShape.items)
+    if (previousShape.items !== null) context.requireCompatible(previousShape.items, nextShape.items)
     else
       context.report(
         'SCHEMA_ADDED',
@@ -87,7 +92,8 @@ function comparePrefixItems(context: RuleContext, { next, previousShape, nextSha
   const length = Math.max(previousShape.prefixItems.length, nextShape.prefixItems.length)
   for (let index = 0; index < length; index++) {
     const [previousItem, nextItem] = [previousShape.prefixItems[index], nextShape.prefixItems[index]]
-    if (previousItem !== undefined && nextItem !== undefined) context.include(previousItem, nextItem)
+    if (previousItem !== undefined && nextItem !== undefined)
+      context.requireCompatible(previousItem, nextItem)
     else if (previousItem !== undefined) {
       compareRemovedItem(
         context,
@@ -114,9 +120,9 @@ function compareRemovedItem(
   if (isOpen(nextShape.additionalItems, nextShape.unevaluatedItems)) return
   const additionalItemsSchema = schemaForUnlistedValues(nextShape.additionalItems, nextShape.unevaluatedItems)
   if (additionalItemsSchema !== null) {
-    context.include(item, additionalItemsSchema)
+    context.requireCompatible(item, additionalItemsSchema)
     if (context.accepts(item, additionalItemsSchema)) return
-    const message = `The schema of item ${index} is removed, and the schema of additional items does not accept its values.`
+    const message = `The schema of item ${index} is removed, and the schema for additional items does not accept that item’s values.`
     context.report('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
   } else if (item.shape.kind !== 'never') {
     const message = `The schema of item ${index} is removed, and the new schema does not allow additional items.`
@@ -140,7 +146,7 @@ function compareAddedItem(
     previousShape.unevaluatedItems,
   )
   if (additionalItemsSchema === null) return
-  context.include(additionalItemsSchema, item)
+  context.requireCompatible(additionalItemsSchema, item)
   if (context.accepts(additionalItemsSchema, item)) return
   const message = `The schema of item ${index} is new, and does not accept all values that the old schema allows at this position.`
   context.report('ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)

@@ -6,8 +6,8 @@ import type { SchemaNode } from './schema-node.ts'
 export interface RuleContext {
   /** Reports a reason why data written with the old schema does not match the new schema. */
   report(type: IncompatibilityType, pointer: string, message: string): void
-  /** Compares two subschemas, and includes their incompatibilities in the result. */
-  include(previous: SchemaNode, next: SchemaNode): void
+  /** Compares two subschemas, and reports their incompatibilities. */
+  requireCompatible(previous: SchemaNode, next: SchemaNode): void
   /** Returns true if `next` accepts all data that is valid for `previous`. */
   accepts(previous: SchemaNode, next: SchemaNode): boolean
 }

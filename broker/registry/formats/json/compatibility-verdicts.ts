@@ -1,6 +1,6 @@
 /**
  * Decides which pairs of schemas are compatible. A pair is compatible if the rules report no incompatibility for it.
- * Every subschema pair that the rules pass to `include` must be compatible too.
+ * Every subschema pair that the rules pass to `requireCompatible` must be compatible too.
  *
  * References can make the graph of pairs cyclic. Therefore each pair counts as compatible until the rules find an
  * incompatibility. When a pair becomes incompatible, the pairs that depend on it are compared again. An incompatible
@@ -84,7 +84,7 @@ export class CompatibilityVerdicts {
     }
     const context: RuleContext = {
       accepts,
-      include: (previous, next) => {
+      requireCompatible: (previous, next) => {
         if (!accepts(previous, next)) isAccepted = false
       },
       report: () => {

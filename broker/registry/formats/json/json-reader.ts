@@ -12,7 +12,7 @@ export function isJsonObject(value: JsonValue | undefined): value is JsonObject 
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Returns the members of an object, or an empty list for other values. */
+/** Returns the properties of an object, or an empty list for other values. */
 export function entriesOf(value: JsonValue | undefined): [string, JsonValue][] {
   return isJsonObject(value) ? Object.entries(value) : []
 }

@@ -21,14 +21,14 @@ const CASES_BY_CATEGORY = [
 const parse = (schema: Schema) => jsonSchemaFormat.parse(JSON.stringify(schema), [])
 
 it('covers at least `MIN_PAIR_COUNT` pairs of JSON Schemas', () => {
-  expect(CASES_BY_CATEGORY.flatMap(([, pairs]) => pairs).length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
+  expect(CASES_BY_CATEGORY.flatMap(([, cases]) => cases).length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
 })
 
-describe.each(CASES_BY_CATEGORY)('the compatibility of JSON Schemas: %s', (_category, pairs) => {
-  it.each(pairs)('%s', (_rule, previous, next, backward, forward) => {
+describe.each(CASES_BY_CATEGORY)('the compatibility of JSON Schemas: %s', (_category, cases) => {
+  it.each(cases)('%s', (_rule, previous, next, backward, forward) => {
     const actualTypes = {
-      backward: incompatibilityTypesOf(previous, next),
-      forward: incompatibilityTypesOf(next, previous),
+      backward: findIncompatibilityTypes(previous, next),
+      forward: findIncompatibilityTypes(next, previous),
     }
     expect(actualTypes).toEqual({ backward, forward })
     expectCompatibilityLevels(jsonSchemaFormat, {
@@ -41,7 +41,7 @@ describe.each(CASES_BY_CATEGORY)('the compatibility of JSON Schemas: %s', (_cate
 })
 
 /** Returns the distinct incompatibility types in alphabetical order. */
-function incompatibilityTypesOf(previous: Schema, next: Schema): string {
+function findIncompatibilityTypes(previous: Schema, next: Schema): string {
   const types = jsonSchemaFormat.findIncompatibilities(parse(previous), parse(next)).map(({ type }) => type)
   return [...new Set(types)].toSorted().join(' ')
 }

@@ -14,7 +14,7 @@ function parse(schema: unknown, references: Record<string, unknown> = {}) {
   return jsonSchemaFormat.parse(JSON.stringify(schema), referencedSchemas)
 }
 
-function incompatibilities(previous: unknown, next: unknown, references?: Record<string, unknown>) {
+function findIncompatibilities(previous: unknown, next: unknown, references?: Record<string, unknown>) {
   return jsonSchemaFormat.findIncompatibilities(parse(previous, references), parse(next, references))
 }
 
@@ -127,15 +127,15 @@ describe('a reference to another JSON Schema', () => {
     ],
     ['another reference', 'a.json', { 'address.json': ADDRESS, 'a.json': { $ref: 'address.json' } }],
   ])('is resolved through %s', (_resolvedThrough, reference, references) => {
-    expect(incompatibilities(inlinedSchema, orderSchema(reference), references)).toEqual([])
-    expect(incompatibilities(orderSchema(reference), inlinedSchema, references)).toEqual([])
+    expect(findIncompatibilities(inlinedSchema, orderSchema(reference), references)).toEqual([])
+    expect(findIncompatibilities(orderSchema(reference), inlinedSchema, references)).toEqual([])
   })
 
   it('is relative to the $id of the schema', () => {
     const schema = { $id: 'https://shop.test/order.json', ...orderSchema('address.json') }
-    expect(incompatibilities(inlinedSchema, schema, { 'https://shop.test/address.json': ADDRESS })).toEqual(
-      [],
-    )
+    expect(
+      findIncompatibilities(inlinedSchema, schema, { 'https://shop.test/address.json': ADDRESS }),
+    ).toEqual([])
   })
 
   it('can refer to the meta-schema', () => {
@@ -150,7 +150,7 @@ describe('a reference to another JSON Schema', () => {
       'a.json': { properties: { b: { $ref: 'b.json' } } },
       'b.json': { properties: { a: { $ref: 'a.json' } } },
     }
-    expect(incompatibilities({ $ref: 'a.json' }, { $ref: 'a.json' }, references)).toEqual([])
+    expect(findIncompatibilities({ $ref: 'a.json' }, { $ref: 'a.json' }, references)).toEqual([])
   })
 })
 
@@ -158,7 +158,7 @@ describe('an incompatibility of JSON Schemas', () => {
   it('contains the location in the new schema, the old value and the new value', () => {
     const previous = { properties: { 'a/b': { type: 'string', maxLength: 10 } } }
     const next = { properties: { 'a/b': { type: 'string', maxLength: 5 } } }
-    expect(incompatibilities(previous, next)).toEqual([
+    expect(findIncompatibilities(previous, next)).toEqual([
       {
         type: 'MAX_LENGTH_DECREASED',
         path: '/properties/a~1b/maxLength',
@@ -170,7 +170,7 @@ describe('an incompatibility of JSON Schemas', () => {
   it('includes the reference name in its location', () => {
     const previous = { properties: { to: { type: 'object', properties: { zip: { type: 'integer' } } } } }
     const next = { properties: { to: { $ref: 'address.json' } } }
-    const problems = incompatibilities(previous, next, { 'address.json': ADDRESS })
+    const problems = findIncompatibilities(previous, next, { 'address.json': ADDRESS })
     expect(problems.map(({ path }) => path)).toEqual([
       'address.json#/additionalProperties',
       'address.json#/properties/zip',
@@ -182,9 +182,9 @@ describe('an incompatibility of JSON Schemas', () => {
       properties: { from: { $ref: '#/definitions/city' }, to: { $ref: '#/definitions/city' } },
       definitions: { city: { type } },
     })
-    expect(incompatibilities(orderSchema('string'), orderSchema('number')).map(({ path }) => path)).toEqual([
-      '/definitions/city',
-    ])
+    expect(
+      findIncompatibilities(orderSchema('string'), orderSchema('number')).map(({ path }) => path),
+    ).toEqual(['/definitions/city'])
   })
 
   it('is detected between integer limits above Number.MAX_SAFE_INTEGER', () => {

@@ -1,6 +1,6 @@
 /** JSON Schema for the schema registry: drafts 4, 6, 7, 2019-09 and 2020-12. */
 import { compactJson, parseExactJson, sortedJson } from '../../../serde/exact-json.ts'
-import { assertMatchesMetaSchema, draftOf } from '../../../serde/json/schema-draft.ts'
+import { assertMatchesMetaSchema, detectDraft } from '../../../serde/json/schema-draft.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../../../serde/schema-source.ts'
 import type { CompatibilityPolicy, Incompatibility, ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { compareNodes } from './schema-comparison.ts'
@@ -26,7 +26,7 @@ export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
       assertLimitedNesting(schema)
     const json = parseExactJson(text)
     // The meta-schema needs plain numbers, but `parseExactJson` returns large numbers as strings.
-    assertMatchesMetaSchema(JSON.parse(text), draftOf(json))
+    assertMatchesMetaSchema(JSON.parse(text), detectDraft(json))
     const root = new SchemaLoader(new SchemaDocuments(json, references)).load()
     const compactText = compactJson(text)
     return { text: compactText, canonicalKey: compactText, normalizedKey: sortedJson(json), root }

@@ -52,7 +52,7 @@ const GROUP_OF_TYPE: ReadonlyMap<string, KeywordGroup> = new Map([
 ])
 
 /** Returns each group whose keywords appear in the schema but whose type is not in `types`. */
-export function untypedGroups(
+export function findUndeclaredGroups(
   schema: JsonObject,
   types: readonly string[],
   draft: SchemaDraft,

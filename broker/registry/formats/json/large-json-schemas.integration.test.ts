@@ -5,8 +5,11 @@ const STRING_SCHEMA = { type: 'string' }
 const NUMBER_SCHEMA = { type: 'number' }
 
 /** Returns an object with `count` members. */
-function buildObject(count: number, member: (index: number) => readonly [name: string, schema: unknown]) {
-  return Object.fromEntries(Array.from({ length: count }, (_, index) => member(index)))
+function buildObject(
+  count: number,
+  buildMember: (index: number) => readonly [name: string, schema: unknown],
+) {
+  return Object.fromEntries(Array.from({ length: count }, (_, index) => buildMember(index)))
 }
 
 /** Returns an object schema with many properties. The last property has the schema `lastSchema`. */
@@ -37,21 +40,25 @@ function referenceCycle(count: number, lastSchema: object) {
  * `idSchema` is the schema of the first definition's `id` property.
  */
 function recursiveUnions(count: number, idSchema: object) {
-  const anyType = {
+  const unionOfAllDefinitions = {
     oneOf: Array.from({ length: count }, (_, index) => ({ $ref: `#/definitions/t${index}` })),
   }
   const definitions = buildObject(count, (index) => {
-    const properties = { id: index === 0 ? idSchema : STRING_SCHEMA, parent: anyType, related: anyType }
+    const properties = {
+      id: index === 0 ? idSchema : STRING_SCHEMA,
+      parent: unionOfAllDefinitions,
+      related: unionOfAllDefinitions,
+    }
     return [`t${index}`, { type: 'object', properties }]
   })
-  return { ...anyType, definitions }
+  return { ...unionOfAllDefinitions, definitions }
 }
 
-function enumeration(start: number) {
+function largeEnum(start: number) {
   return { enum: Array.from({ length: 60_000 }, (_, index) => `value ${start + index}`) }
 }
 
-function union(kind: string) {
+function largeUnion(kind: string) {
   return {
     oneOf: Array.from({ length: 15_000 }, (_, index) => ({
       properties: { kind: { const: `${kind}${index}` } },
@@ -66,7 +73,7 @@ function referenceChain(lastSchema: object) {
   return { $ref: '#/definitions/d0', definitions: { ...definitions, [`d${count}`]: lastSchema } }
 }
 
-// Each schema is about 1 MB. A comparison in quadratic time would exceed the time limit of the tests.
+// Each schema is about 1 MB. A comparison in quadratic time would exceed the test timeout.
 describe('a large JSON Schema', () => {
   it.each([
     [
@@ -90,8 +97,8 @@ describe('a large JSON Schema', () => {
       'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
       '',
     ],
-    ['values', enumeration(0), enumeration(1), 'ENUM_ARRAY_CHANGED', ''],
-    ['members of a union', union('a'), union('b'), 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', ''],
+    ['values', largeEnum(0), largeEnum(1), 'ENUM_ARRAY_CHANGED', ''],
+    ['members of a union', largeUnion('a'), largeUnion('b'), 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', ''],
     [
       'references to references',
       referenceChain(STRING_SCHEMA),
@@ -99,7 +106,7 @@ describe('a large JSON Schema', () => {
       'TYPE_CHANGED',
       '/definitions/d30000',
     ],
-  ])('is compared within the time limit if it has many %s', (_parts, previous, next, type, path) => {
+  ])('is compared within the test timeout if it has many %s', (_parts, previous, next, type, path) => {
     const [from, to] = [parse(previous), parse(next)]
     expect(jsonSchemaFormat.findIncompatibilities(from, from)).toEqual([])
     expect(jsonSchemaFormat.findIncompatibilities(from, to)).toMatchObject([{ type, path }])

@@ -35,7 +35,10 @@ export const STRING_LIMITS: readonly LimitRule[] = [
   },
 ]
 
-/** As in Confluent's registry, the boolean `exclusiveMinimum` and `exclusiveMaximum` of draft 4 are ignored. */
+/**
+ * The rules for the limits of numbers. As in Confluent's registry, the boolean `exclusiveMinimum` and
+ * `exclusiveMaximum` of draft 4 are ignored.
+ */
 export const NUMBER_LIMITS: readonly LimitRule[] = [
   { keyword: 'maximum', isMaximum: true, addedError: 'MAXIMUM_ADDED', tightenedError: 'MAXIMUM_DECREASED' },
   { keyword: 'minimum', isMaximum: false, addedError: 'MINIMUM_ADDED', tightenedError: 'MINIMUM_INCREASED' },

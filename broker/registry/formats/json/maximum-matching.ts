@@ -1,6 +1,6 @@
-/** Bipartite matching: pairs each member of one union with a compatible member of another union. */
+/** Bipartite matching: matches the members of an old union with compatible members of a new union. */
 
-/** If two unions form more member pairs than this, only members with identical JSON are matched. */
+/** If the number of possible member pairs exceeds this limit, only members with identical JSON are matched. */
 const MAX_MEMBER_PAIRS = 100_000
 
 /**
@@ -22,7 +22,7 @@ export function maximumMatchingSize<Member>(
   if (previous.size * next.size > MAX_MEMBER_PAIRS) return previousPartnerByNext.size
 
   const candidates = new Map<string, readonly string[]>()
-  const candidatesOf = (text: string, member: Member): readonly string[] => {
+  const findCandidates = (text: string, member: Member): readonly string[] => {
     const cachedCandidates = candidates.get(text)
     if (cachedCandidates !== undefined) return cachedCandidates
     const compatibleMembers = [...next]
@@ -32,21 +32,21 @@ export function maximumMatchingSize<Member>(
     return compatibleMembers
   }
   /** Finds a partner for a member. If necessary, reassigns other members (an augmenting path). */
-  const assign = (text: string, visited: Set<string>): boolean => {
+  const findPartner = (text: string, visitedCandidates: Set<string>): boolean => {
     const member = previous.get(text)
     if (member === undefined) return false
-    for (const candidate of candidatesOf(text, member)) {
-      if (visited.has(candidate)) continue
-      visited.add(candidate)
+    for (const candidate of findCandidates(text, member)) {
+      if (visitedCandidates.has(candidate)) continue
+      visitedCandidates.add(candidate)
       const currentPartner = previousPartnerByNext.get(candidate)
-      if (currentPartner !== undefined && !assign(currentPartner, visited)) continue
+      if (currentPartner !== undefined && !findPartner(currentPartner, visitedCandidates)) continue
       previousPartnerByNext.set(candidate, text)
       return true
     }
     return false
   }
   for (const text of previous.keys()) {
-    if (previousPartnerByNext.get(text) !== text) assign(text, new Set())
+    if (previousPartnerByNext.get(text) !== text) findPartner(text, new Set())
   }
   return previousPartnerByNext.size
 }

@@ -8,8 +8,13 @@ import type { RuleContext } from './compatibility-rules.ts'
 import { pointerTo } from './json-reader.ts'
 import { compareLimits, OBJECT_LIMITS } from './limit-rules.ts'
 import { compilePattern } from './property-pattern.ts'
-import { compareAdditional, compareUnevaluated, isOpen, schemaForUnlistedValues } from './remainder-rules.ts'
 import type { ObjectShape, SchemaNode } from './schema-node.ts'
+import {
+  compareAdditional,
+  compareUnevaluated,
+  isOpen,
+  schemaForUnlistedValues,
+} from './unlisted-value-rules.ts'
 
 const ADDITIONAL_PROPERTIES_ERRORS = {
   removed: 'ADDITIONAL_PROPERTIES_REMOVED',
@@ -56,7 +61,7 @@ function compareProperties(context: RuleContext, { next, previousShape, nextShap
     const property: Property = { name, schema, path: pointerTo(next.pointer, 'properties', name) }
     if (nextSchema === undefined) compareRemovedProperty(context, property, nextModel)
     else
-      compareSharedProperty(
+      compareRetainedProperty(
         context,
         { ...property, schema: nextSchema },
         { previous: schema, previousShape, nextShape },
@@ -79,7 +84,7 @@ interface Property {
   readonly path: string
 }
 
-function compareSharedProperty(
+function compareRetainedProperty(
   context: RuleContext,
   { name, schema, path }: Property,
   {
@@ -95,7 +100,7 @@ function compareSharedProperty(
       `The property ${name} becomes required, but has no default value.`,
     )
   }
-  context.include(previous, schema)
+  context.requireCompatible(previous, schema)
 }
 
 function compareRemovedProperty(
@@ -106,9 +111,9 @@ function compareRemovedProperty(
   if (nextModel.isOpen) return
   const additionalPropertySchema = nextModel.schemaFor(name)
   if (additionalPropertySchema !== null) {
-    context.include(schema, additionalPropertySchema)
+    context.requireCompatible(schema, additionalPropertySchema)
     if (context.accepts(schema, additionalPropertySchema)) return
-    const message = `The property ${name} is removed, and the schema of additional properties does not accept its values.`
+    const message = `The property ${name} is removed, and the schema for additional properties does not accept that property’s values.`
     context.report('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
   } else if (schema.shape.kind !== 'never') {
     const message = `The property ${name} is removed, and the new schema does not allow additional properties.`
@@ -135,7 +140,7 @@ function compareAddedProperty(
   }
   const additionalPropertySchema = previousModel.schemaFor(name)
   if (additionalPropertySchema !== null) {
-    context.include(additionalPropertySchema, schema)
+    context.requireCompatible(additionalPropertySchema, schema)
     if (!context.accepts(additionalPropertySchema, schema)) {
       const message = `The property ${name} is new, and does not accept all values that the old schema allows for it.`
       context.report('PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
@@ -147,25 +152,25 @@ function compareAddedProperty(
 }
 
 function compareDependencies(context: RuleContext, { next, previousShape, nextShape }: ObjectPair): void {
-  for (const [name, requiredNames] of nextShape.requiredByProperty) {
-    const previous = previousShape.requiredByProperty.get(name)
+  for (const [name, requiredNames] of nextShape.dependentRequired) {
+    const previous = previousShape.dependentRequired.get(name)
     const addedNames = [...requiredNames].filter((requiredName) => !previous?.has(requiredName))
     if (addedNames.length === 0) continue
     const isExtended =
       previous !== undefined && [...previous].every((requiredName) => requiredNames.has(requiredName))
     const type = isExtended ? 'DEPENDENCY_ARRAY_EXTENDED' : 'DEPENDENCY_ARRAY_CHANGED'
-    const message = `Objects with the property ${name} also need ${addedNames.join(', ')}.`
+    const message = `Objects with the property ${name} must also have the properties ${addedNames.join(', ')}.`
     const path = pointerTo(next.pointer, 'dependencies', name)
     context.report(previous === undefined ? 'DEPENDENCY_ARRAY_ADDED' : type, path, message)
   }
-  for (const [name, schema] of nextShape.schemaByProperty) {
-    const previous = previousShape.schemaByProperty.get(name)
-    if (previous !== undefined) context.include(previous, schema)
+  for (const [name, schema] of nextShape.dependentSchemas) {
+    const previous = previousShape.dependentSchemas.get(name)
+    if (previous !== undefined) context.requireCompatible(previous, schema)
     else
       context.report(
         'DEPENDENCY_SCHEMA_ADDED',
         schema.pointer,
-        `Objects with the property ${name} need to match a new schema.`,
+        `Objects with the property ${name} must match a new schema.`,
       )
   }
 }

@@ -25,7 +25,7 @@ export function compareNodes(
     const context = {
       report: (type: string, path: string, message: string) =>
         incompatibilities.push({ type, path, message }),
-      include: (...nestedPair: SchemaNodePair) => nestedPairs.push(nestedPair),
+      requireCompatible: (...nestedPair: SchemaNodePair) => nestedPairs.push(nestedPair),
       accepts: (...nestedPair: SchemaNodePair) => verdicts.isCompatible(...nestedPair),
     }
     rules(context, previousNode, nextNode)
@@ -35,7 +35,7 @@ export function compareNodes(
 }
 
 function tooComplexIncompatibility({ pointer }: SchemaNode): Incompatibility {
-  const limit = MAX_PAIRS.toLocaleString('en')
-  const message = `The schemas are too complex to compare: they have more than ${limit} subschema pairs.`
+  const formattedLimit = MAX_PAIRS.toLocaleString('en')
+  const message = `The schemas are too complex to compare: they have more than ${formattedLimit} subschema pairs.`
   return { type: 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', path: pointer, message }
 }

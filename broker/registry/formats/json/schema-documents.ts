@@ -1,6 +1,6 @@
 /** Finds the targets of `$ref`: in the schema itself, in the referenced schemas and in the meta-schemas. */
 import { type JsonValue, parseExactJson } from '../../../serde/exact-json.ts'
-import { draftOf, metaSchemaOf, type SchemaDraft } from '../../../serde/json/schema-draft.ts'
+import { detectDraft, findMetaSchema, type SchemaDraft } from '../../../serde/json/schema-draft.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../../../serde/schema-source.ts'
 import { isJsonObject, type JsonObject, pointerTo } from './json-reader.ts'
 
@@ -47,7 +47,7 @@ export class SchemaDocuments {
   constructor(json: JsonValue, references: readonly ReferencedSchema[]) {
     const document = this.#addDocument({
       json,
-      draft: draftOf(json),
+      draft: detectDraft(json),
       pointerPrefix: '',
       base: DEFAULT_BASE_URI,
     })
@@ -55,7 +55,7 @@ export class SchemaDocuments {
     for (const { name, text } of references) {
       const referencedJson = parseExactJson(text)
       const base = absoluteUri(name, document.base)
-      const draft = draftOf(referencedJson, document.draft)
+      const draft = detectDraft(referencedJson, document.draft)
       this.#documentByName.set(
         name,
         this.#addDocument({ json: referencedJson, draft, pointerPrefix: `${name}#`, base }),
@@ -77,35 +77,38 @@ export class SchemaDocuments {
 
   #resolvePointer(reference: string, from: SchemaLocation): SchemaLocation | undefined {
     const [uri = '', fragment = ''] = splitOnce(reference, '#')
-    const keys = pointerKeys(fragment)
+    const keys = parsePointerKeys(fragment)
     if (keys === undefined) return undefined
     if (uri !== '') {
-      const start = this.#findDocument(uri, from)
-      return start && followPointer(start, keys)
+      const startLocation = this.#findDocument(uri, from)
+      return startLocation && followPointer(startLocation, keys)
     }
-    const start = this.#findByUri(from.base)
+    const startLocation = this.#findByUri(from.base)
     // Fall back to the document root: some generators give every subschema an `$id`, but still write pointers relative
     // to the root.
-    return (start && followPointer(start, keys)) ?? followPointer(rootLocation(from.document), keys)
+    return (
+      (startLocation && followPointer(startLocation, keys)) ??
+      followPointer(rootLocation(from.document), keys)
+    )
   }
 
   #findDocument(uri: string, from: SchemaLocation): SchemaLocation | undefined {
     const namedDocument = this.#documentByName.get(uri)
     if (namedDocument !== undefined) return rootLocation(namedDocument)
     const resolvedUri = absoluteUri(uri, from.base)
-    const identifiedSchema = this.#findByUri(resolvedUri)
-    const metaSchema = identifiedSchema === undefined ? metaSchemaOf(resolvedUri) : undefined
-    if (metaSchema === undefined) return identifiedSchema
+    const schemaLocation = this.#findByUri(resolvedUri)
+    const metaSchema = schemaLocation === undefined ? findMetaSchema(resolvedUri) : undefined
+    if (metaSchema === undefined) return schemaLocation
     // The cast is safe, because a meta-schema is a JSON object.
     const json = metaSchema as JsonObject
     return rootLocation(
-      this.#addDocument({ json, draft: draftOf(json), pointerPrefix: `${uri}#`, base: resolvedUri }),
+      this.#addDocument({ json, draft: detectDraft(json), pointerPrefix: `${uri}#`, base: resolvedUri }),
     )
   }
 
   #findByUri(uri: string): SchemaLocation | undefined {
-    const identifiedSchema = this.#locationByUri.get(uri)
-    if (identifiedSchema !== undefined) return identifiedSchema
+    const schemaLocation = this.#locationByUri.get(uri)
+    if (schemaLocation !== undefined) return schemaLocation
     for (const document of this.#unscannedDocuments.splice(0)) this.#registerIdentifiers(document)
     return this.#locationByUri.get(uri)
   }
@@ -127,7 +130,7 @@ export class SchemaDocuments {
   }
 }
 
-/** Returns the schema or value under `key`. */
+/** Returns the location of the schema or value under `key`. */
 export function childAt(
   { json, pointer, base, document }: SchemaLocation,
   key: string,
@@ -166,13 +169,13 @@ function rootLocation(document: SchemaDocument): SchemaLocation {
   return { json: document.json, pointer: document.pointerPrefix, base: document.base, document }
 }
 
-function followPointer(start: SchemaLocation, keys: readonly string[]): SchemaLocation | undefined {
-  let location: SchemaLocation | undefined = start
+function followPointer(startLocation: SchemaLocation, keys: readonly string[]): SchemaLocation | undefined {
+  let location: SchemaLocation | undefined = startLocation
   for (const key of keys) {
     // As in Confluent's registry, `#/$defs/x` falls back to `#/definitions/x`.
-    const alternative: SchemaLocation | undefined =
+    const fallbackLocation: SchemaLocation | undefined =
       key === '$defs' ? childAt(location, 'definitions') : undefined
-    location = childAt(location, key) ?? alternative
+    location = childAt(location, key) ?? fallbackLocation
     if (location === undefined) return undefined
   }
   return location
@@ -195,7 +198,7 @@ function withoutEmptyFragment(uri: string): string {
   return uri.endsWith('#') ? uri.slice(0, -1) : uri
 }
 
-function pointerKeys(fragment: string): string[] | undefined {
+function parsePointerKeys(fragment: string): string[] | undefined {
   if (fragment === '') return []
   if (!fragment.startsWith('/')) return undefined
   try {

@@ -32,7 +32,7 @@ export class SchemaLoader {
 
   /** @throws InvalidSchemaError for an unresolved reference, a reference cycle or an invalid pattern. */
   load(): SchemaNode {
-    const root = this.#nodeAt(this.#documents.root)
+    const root = this.#getOrCreateNode(this.#documents.root)
     for (
       let pendingNode = this.#pendingNodes.pop();
       pendingNode !== undefined;
@@ -45,7 +45,7 @@ export class SchemaLoader {
     return root
   }
 
-  readonly #nodeAt = (location: SchemaLocation): SchemaNode => {
+  readonly #getOrCreateNode = (location: SchemaLocation): SchemaNode => {
     const { json, pointer } = location
     if (!isJsonObject(json)) return createPart(pointer, {}, { kind: json === false ? 'never' : 'any' })
     const cachedNode = this.#nodes.get(json)
@@ -58,13 +58,13 @@ export class SchemaLoader {
 
   #setShape(node: MutableNode, location: SchemaLocation): void {
     const { draft } = location.document
-    const reader = new SubschemaReader(location, this.#nodeAt)
-    const references = this.#referenceParts(node, location)
+    const reader = new SubschemaReader(location, this.#getOrCreateNode)
+    const referenceParts = this.#referenceParts(node, location)
     // Before draft 2019-09, the sibling keywords of `$ref` have no effect.
-    const usesOtherKeywords = references.length === 0 || reader.isModernDraft
+    const usesOtherKeywords = referenceParts.length === 0 || reader.isModernDraft
     const parts = usesOtherKeywords
-      ? [...references, ...splitIntoParts({ ...node, draft, reader })]
-      : references
+      ? [...referenceParts, ...splitIntoParts({ ...node, draft, reader })]
+      : referenceParts
     const [firstPart] = parts
     if (firstPart === undefined) return
     node.shape =
@@ -82,7 +82,7 @@ export class SchemaLoader {
     return (isModern ? MODERN_REFERENCE_KEYWORDS : REFERENCE_KEYWORDS).flatMap((keyword) => {
       const reference = keywords[keyword]
       if (typeof reference !== 'string') return []
-      const target = this.#nodeAt(this.#documents.resolve(reference, location))
+      const target = this.#getOrCreateNode(this.#documents.resolve(reference, location))
       return [createPart(pointer, { [keyword]: reference }, { kind: 'reference', target })]
     })
   }
@@ -102,20 +102,20 @@ function assertValidPatterns({ pointer, keywords }: SchemaNode): void {
 /** Points each reference directly at its final target. */
 function shortenReferenceChains(nodes: Iterable<MutableNode>): void {
   const shortenedNodes = new Set<SchemaNode>()
-  for (const start of nodes) {
-    if (start.shape.kind !== 'reference') continue
+  for (const chainStart of nodes) {
+    if (chainStart.shape.kind !== 'reference') continue
     const chain = new Set<MutableNode>()
-    let end: MutableNode = start
-    while (end.shape.kind === 'reference' && !shortenedNodes.has(end)) {
-      if (chain.has(end)) {
+    let chainEnd: MutableNode = chainStart
+    while (chainEnd.shape.kind === 'reference' && !shortenedNodes.has(chainEnd)) {
+      if (chain.has(chainEnd)) {
         throw new InvalidSchemaError(
-          `${end.pointer || 'The schema'} refers to itself: its references form a loop.`,
+          `${chainEnd.pointer || 'The schema'} refers to itself: its references form a cycle.`,
         )
       }
-      chain.add(end)
-      end = end.shape.target
+      chain.add(chainEnd)
+      chainEnd = chainEnd.shape.target
     }
-    const target = end.shape.kind === 'reference' ? end.shape.target : end
+    const target = chainEnd.shape.kind === 'reference' ? chainEnd.shape.target : chainEnd
     for (const node of chain) {
       node.shape = { kind: 'reference', target }
       shortenedNodes.add(node)

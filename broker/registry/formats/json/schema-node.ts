@@ -56,14 +56,14 @@ export interface ObjectShape {
    */
   readonly additionalProperties: SchemaNode | boolean
   readonly unevaluatedProperties: SchemaNode | null
-  readonly requiredByProperty: ReadonlyMap<string, ReadonlySet<string>>
-  readonly schemaByProperty: ReadonlyMap<string, SchemaNode>
+  readonly dependentRequired: ReadonlyMap<string, ReadonlySet<string>>
+  readonly dependentSchemas: ReadonlyMap<string, SchemaNode>
 }
 
 /** The parsed keywords of an array or tuple schema. */
 export interface ArrayShape {
   readonly kind: 'array'
-  /** The schema of all items. */
+  /** The schema that every item must match, or null if there is none. */
   readonly items: SchemaNode | null
   /** The schemas of the leading items of a tuple, by position. */
   readonly prefixItems: readonly SchemaNode[]

@@ -5,9 +5,9 @@
 import { sortedJson } from '../../../serde/exact-json.ts'
 import type { SchemaDraft } from '../../../serde/json/schema-draft.ts'
 import { itemsOf, type JsonObject, stringsOf } from './json-reader.ts'
-import { keywordsOfGroup, keywordsOfType, untypedGroups } from './keyword-groups.ts'
+import { findUndeclaredGroups, keywordsOfGroup, keywordsOfType } from './keyword-groups.ts'
 import type { CombinedCriterion, SchemaNode, SchemaShape } from './schema-node.ts'
-import { arrayShape, objectShape } from './structure-shapes.ts'
+import { parseArrayShape, parseObjectShape } from './structure-shapes.ts'
 import type { SubschemaReader } from './subschema-reader.ts'
 
 const CRITERIA: readonly CombinedCriterion[] = ['allOf', 'anyOf', 'oneOf']
@@ -69,7 +69,7 @@ function typeParts(source: SchemaSource): SchemaNode[] {
   const declaredTypeParts = types.map((type) =>
     createPart(pointer, { type, ...keywordsOfType(keywords, type, draft) }, shapeOfType(type, source)),
   )
-  const impliedTypeParts = untypedGroups(keywords, types, draft).map((group) =>
+  const impliedTypeParts = findUndeclaredGroups(keywords, types, draft).map((group) =>
     createPart(pointer, keywordsOfGroup(keywords, group, draft), shapeOfType(group, source)),
   )
   if (!Array.isArray(keywords.type) || declaredTypeParts.length === 0)
@@ -87,9 +87,9 @@ function conditionParts({ pointer, keywords, draft }: SchemaSource): SchemaNode[
 function shapeOfType(type: string, { keywords, reader }: SchemaSource): SchemaShape {
   switch (type) {
     case 'object':
-      return objectShape(keywords, reader)
+      return parseObjectShape(keywords, reader)
     case 'array':
-      return arrayShape(keywords, reader)
+      return parseArrayShape(keywords, reader)
     case 'number':
     case 'integer':
       return { kind: 'number', isInteger: type === 'integer' }

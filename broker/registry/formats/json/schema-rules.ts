@@ -63,13 +63,13 @@ function compareKinds(context: RuleContext, previous: SchemaNode, next: SchemaNo
   if (previous.shape.kind === 'never' || next.shape.kind === 'any') return
   // Kafka Connect encodes decimals as numbers or as strings, depending on the Connect version.
   if (isConnectBytes(previous) && isConnectBytes(next)) return
-  const change = `from ${kindName(previous)} to ${kindName(next)}`
+  const change = `from ${describeSchemaType(previous)} to ${describeSchemaType(next)}`
   context.report('TYPE_CHANGED', next.pointer, `The type changes ${change}.`)
 }
 
 /**
  * True if exactly one of the schemas is combined (`allOf`, `anyOf` or `oneOf`), and one of its members is compatible
- * with the other schema. Only the members from `candidateMembers` are checked.
+ * with the other schema. Checks only the members that `candidateMembers` returns.
  */
 function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: SchemaNode): boolean {
   const [previousShape, nextShape] = [previous.shape, next.shape]
@@ -102,9 +102,9 @@ function isConnectBytes({ keywords }: SchemaNode): boolean {
  * Returns the name of the schema's type, for use in messages. If the keywords of the schema belong to several types,
  * joins their names.
  */
-function kindName({ shape, keywords }: SchemaNode): string {
+function describeSchemaType({ shape, keywords }: SchemaNode): string {
   if (shape.kind === 'number' && shape.isInteger) return 'integer'
   if (shape.kind !== 'combined') return shape.kind
   if (shape.criterion in keywords) return shape.criterion
-  return shape.members.map(kindName).join(shape.criterion === 'allOf' ? ' with ' : ' or ')
+  return shape.members.map(describeSchemaType).join(shape.criterion === 'allOf' ? ' with ' : ' or ')
 }

@@ -4,7 +4,7 @@ import type { ArrayShape, ObjectShape } from './schema-node.ts'
 import type { SubschemaReader } from './subschema-reader.ts'
 
 /** Parses the object keywords of a schema, such as `properties` and `required`. */
-export function objectShape(keywords: JsonObject, reader: SubschemaReader): ObjectShape {
+export function parseObjectShape(keywords: JsonObject, reader: SubschemaReader): ObjectShape {
   const { isModernDraft } = reader
   const dependencies = entriesOf(isModernDraft ? keywords.dependentRequired : keywords.dependencies)
   return {
@@ -14,17 +14,17 @@ export function objectShape(keywords: JsonObject, reader: SubschemaReader): Obje
     required: stringsOf(keywords.required),
     additionalProperties: reader.additionalSchema('additionalProperties'),
     unevaluatedProperties: isModernDraft ? reader.schema('unevaluatedProperties') : null,
-    requiredByProperty: new Map(
+    dependentRequired: new Map(
       dependencies
         .map(([name, names]) => [name, stringsOf(names)] as const)
         .filter(([, names]) => names.size > 0),
     ),
-    schemaByProperty: new Map(reader.schemas(isModernDraft ? 'dependentSchemas' : 'dependencies')),
+    dependentSchemas: new Map(reader.schemas(isModernDraft ? 'dependentSchemas' : 'dependencies')),
   }
 }
 
 /** Parses the array keywords of a schema, such as `items` and `contains`. */
-export function arrayShape(keywords: JsonObject, reader: SubschemaReader): ArrayShape {
+export function parseArrayShape(keywords: JsonObject, reader: SubschemaReader): ArrayShape {
   const { minContains, maxContains } = keywords
   const hasContains = !reader.isModernDraft || keywords.contains !== undefined
   const commonFields = {

@@ -9,18 +9,18 @@ import type { SchemaNode } from './schema-node.ts'
 export class SubschemaReader {
   readonly isModernDraft: boolean
   readonly #location: SchemaLocation
-  readonly #nodeAt: (location: SchemaLocation) => SchemaNode
+  readonly #getOrCreateNode: (location: SchemaLocation) => SchemaNode
 
-  constructor(location: SchemaLocation, nodeAt: (location: SchemaLocation) => SchemaNode) {
+  constructor(location: SchemaLocation, getOrCreateNode: (location: SchemaLocation) => SchemaNode) {
     this.isModernDraft = isModernDraft(location.document.draft)
     this.#location = location
-    this.#nodeAt = nodeAt
+    this.#getOrCreateNode = getOrCreateNode
   }
 
   /** Returns the schema that is the value of a keyword, or null. */
   schema(keyword: string): SchemaNode | null {
     const child = childAt(this.#location, keyword)
-    return child === undefined ? null : this.#nodeAt(child)
+    return child === undefined ? null : this.#getOrCreateNode(child)
   }
 
   /**
@@ -30,7 +30,7 @@ export class SubschemaReader {
   additionalSchema(keyword: string): SchemaNode | boolean {
     const child = childAt(this.#location, keyword)
     if (child === undefined) return true
-    return typeof child.json === 'boolean' ? child.json : this.#nodeAt(child)
+    return typeof child.json === 'boolean' ? child.json : this.#getOrCreateNode(child)
   }
 
   /** Returns the subschemas of a keyword whose value is an object or an array, each with its key or index. */
@@ -40,7 +40,7 @@ export class SubschemaReader {
     return Object.keys(parent.json).flatMap((key) => {
       const child = childAt(parent, key)
       const isSchema = child !== undefined && (isJsonObject(child.json) || typeof child.json === 'boolean')
-      return isSchema ? [[key, this.#nodeAt(child)] as [string, SchemaNode]] : []
+      return isSchema ? [[key, this.#getOrCreateNode(child)] as [string, SchemaNode]] : []
     })
   }
 }

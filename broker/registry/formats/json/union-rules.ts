@@ -31,7 +31,7 @@ export function compareCombined(
   const previousMembers = distinctMembers(previousShape)
   const nextMembers = distinctMembers(nextShape)
   if (previousMembers.size < nextMembers.size && nextShape.criterion === 'allOf') {
-    const message = `allOf has ${nextMembers.size} schemas instead of ${previousMembers.size}. Data needs to match all of them.`
+    const message = `allOf has ${nextMembers.size} schemas instead of ${previousMembers.size}. Data must match all of them.`
     context.report('PRODUCT_TYPE_EXTENDED', pointer, message)
   } else if (previousMembers.size > nextMembers.size && previousShape.criterion !== 'allOf') {
     const message = `${nextShape.criterion} has ${nextMembers.size} schemas instead of ${previousMembers.size}.`
@@ -47,7 +47,8 @@ export function compareCombined(
 }
 
 /**
- * Returns the subschemas. Replaces each implicit `allOf` (`isImplicit`) with its members, as Confluent's registry does.
+ * Returns the members of a combined schema. Replaces each implicit `allOf` (`isImplicit`) with its members, as
+ * Confluent's registry does.
  */
 export function membersOf({ members }: CombinedShape): readonly SchemaNode[] {
   return members.flatMap((member) =>

@@ -59,8 +59,8 @@ export function compareEnums(
   const type = [...next].every((value) => previous.has(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED'
   const overflowText =
     removedValues.length > MAX_LISTED_VALUES ? ` and ${removedValues.length - MAX_LISTED_VALUES} more` : ''
-  const values = `${removedValues.slice(0, MAX_LISTED_VALUES).join(', ')}${overflowText}`
-  context.report(type, pointer, `The new schema does not allow ${values}.`)
+  const valueListText = `${removedValues.slice(0, MAX_LISTED_VALUES).join(', ')}${overflowText}`
+  context.report(type, pointer, `The new schema does not allow ${valueListText}.`)
 }
 
 function isInteger({ shape }: SchemaNode): boolean {

@@ -18,7 +18,7 @@ import { InvalidSchemaError } from '../../../serde/schema-source.ts'
  * The scalar type names by `FieldDescriptorProto.Type` number. Message, group and enum fields use their `typeName`
  * instead.
  */
-const SCALARS: Readonly<Record<number, string>> = {
+const SCALAR_TYPE_NAMES: Readonly<Record<number, string>> = {
   1: 'double',
   2: 'float',
   3: 'int64',
@@ -36,7 +36,7 @@ const SCALARS: Readonly<Record<number, string>> = {
   18: 'sint64',
 }
 const LABELS: Readonly<Record<number, string>> = { 1: 'optional ', 2: 'required ', 3: 'repeated ' }
-const REPEATED = 3
+const LABEL_REPEATED = 3
 
 /**
  * True if the text is a Base64-encoded descriptor. A `.proto` file never matches, because it always contains a space or
@@ -46,7 +46,7 @@ export function isFileDescriptor(text: string): boolean {
   return text.length > 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(text)
 }
 
-/** @throws InvalidSchemaError. */
+/** Converts a Base64-encoded descriptor to `.proto` text. @throws InvalidSchemaError. */
 export function descriptorToText(base64: string): string {
   let file: IFileDescriptorProto
   try {
@@ -58,25 +58,25 @@ export function descriptorToText(base64: string): string {
     })
   }
   const syntax = file.syntax || 'proto2'
-  const writer = new ProtoWriter(syntax === 'proto3')
+  const formatter = new ProtoFormatter(syntax === 'proto3')
   const parts = [
     `syntax = "${syntax}";`,
     file.package ? `package ${file.package};` : '',
     (file.dependency ?? []).map((name: string) => `import "${name}";`).join('\n'),
-    ...(file.messageType ?? []).map((message) => writer.message(message, '')),
-    ...(file.enumType ?? []).map((type) => writer.enumType(type, '')),
+    ...(file.messageType ?? []).map((message) => formatter.formatMessage(message, '')),
+    ...(file.enumType ?? []).map((type) => formatter.formatEnum(type, '')),
   ]
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`
 }
 
-class ProtoWriter {
+class ProtoFormatter {
   readonly #isProto3: boolean
 
   constructor(isProto3: boolean) {
     this.#isProto3 = isProto3
   }
 
-  message(message: IDescriptorProto, indent: string): string {
+  formatMessage(message: IDescriptorProto, indent: string): string {
     const innerIndent = `${indent}  `
     const nestedTypes = message.nestedType ?? []
     const mapEntryTypes = new Map(
@@ -92,8 +92,8 @@ class ProtoWriter {
     const lines = [
       ...nestedTypes
         .filter(({ name }) => !mapEntryTypes.has(name))
-        .map((type) => this.message(type, innerIndent)),
-      ...(message.enumType ?? []).map((type) => this.enumType(type, innerIndent)),
+        .map((type) => this.formatMessage(type, innerIndent)),
+      ...(message.enumType ?? []).map((type) => this.formatEnum(type, innerIndent)),
       ...fields
         .filter((field) => !isInOneof(field))
         .map((field) => `${innerIndent}${this.#formatField(field, mapEntryTypes, this.#labelOf(field))}`),
@@ -105,7 +105,7 @@ class ProtoWriter {
     return `${indent}message ${message.name} {\n${lines.map((line) => `${line}\n`).join('')}${indent}}`
   }
 
-  enumType({ name, value }: IEnumDescriptorProto, indent: string): string {
+  formatEnum({ name, value }: IEnumDescriptorProto, indent: string): string {
     const numbers = (value ?? []).map((enumValue) => enumValue.number ?? 0)
     const aliasOption =
       new Set(numbers).size < numbers.length ? `${indent}  option allow_alias = true;\n` : ''
@@ -116,7 +116,7 @@ class ProtoWriter {
   }
 
   #labelOf({ label, proto3Optional }: IFieldDescriptorProto): string {
-    if (this.#isProto3 && Number(label) !== REPEATED) return proto3Optional ? 'optional ' : ''
+    if (this.#isProto3 && Number(label) !== LABEL_REPEATED) return proto3Optional ? 'optional ' : ''
     return LABELS[Number(label)] ?? ''
   }
 
@@ -149,7 +149,7 @@ function isInOneof(field: IFieldDescriptorProto): boolean {
 }
 
 function typeName({ type, typeName: name }: IFieldDescriptorProto): string {
-  return SCALARS[Number(type)] ?? name ?? ''
+  return SCALAR_TYPE_NAMES[Number(type)] ?? name ?? ''
 }
 
 /** Returns the descriptor of a `.proto` file in Base64. */
@@ -161,7 +161,7 @@ export function textToDescriptor(text: string, { packageName, isProto2, types }:
     package: packageName,
     dependency: imports.map(([, name]) => name),
     messageType: types.flatMap((type) =>
-      type instanceof protobuf.Type ? [withMapEntryNames(type.toDescriptor(syntax))] : [],
+      type instanceof protobuf.Type ? [normalizeDescriptor(type.toDescriptor(syntax))] : [],
     ),
     enumType: types.flatMap((type) => (type instanceof protobuf.Enum ? [type.toDescriptor()] : [])),
     syntax,
@@ -191,8 +191,11 @@ function withSortedOneofs(message: IDescriptorProto): IDescriptorProto {
   }
 }
 
-/** Renames the entry type of each map field as descriptors require: the field `prices` has the type `PricesEntry`. */
-function withMapEntryNames(source: IDescriptorProto): IDescriptorProto {
+/**
+ * Sorts the oneofs, and renames the entry type of each map field as descriptors require: the field `prices` has the
+ * type `PricesEntry`.
+ */
+function normalizeDescriptor(source: IDescriptorProto): IDescriptorProto {
   const message = withSortedOneofs(source)
   const entryNamesByType = new Map<string, string>()
   for (const { name, typeName: type } of message.field ?? []) {
@@ -211,7 +214,7 @@ function withMapEntryNames(source: IDescriptorProto): IDescriptorProto {
     }),
     nestedType: (message.nestedType ?? []).map((nested) => {
       const entryName = nested.options?.mapEntry === true ? entryNameOf(nested.name) : undefined
-      return entryName === undefined ? withMapEntryNames(nested) : { ...nested, name: entryName }
+      return entryName === undefined ? normalizeDescriptor(nested) : { ...nested, name: entryName }
     }),
   }
 }

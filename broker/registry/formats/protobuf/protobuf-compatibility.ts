@@ -9,7 +9,7 @@ import type { ProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
 import type { Incompatibility } from '../schema-format.ts'
 
 /** The wire encoding of each scalar type. A field can change to another type that has the same encoding. */
-const ENCODING: Readonly<Record<string, string>> = {
+const ENCODING_BY_TYPE: Readonly<Record<string, string>> = {
   int32: 'varint',
   int64: 'varint',
   uint32: 'varint',
@@ -31,7 +31,7 @@ const ENCODING: Readonly<Record<string, string>> = {
 type Label = 'optional' | 'required' | 'repeated' | null
 
 /** Returns the incompatible changes from `previous` to `next`. The list is empty if there are none. */
-export function findChangesThatLoseData(previous: ProtoFile, next: ProtoFile): readonly Incompatibility[] {
+export function findBreakingChanges(previous: ProtoFile, next: ProtoFile): readonly Incompatibility[] {
   const packageChange =
     previous.packageName === next.packageName
       ? []
@@ -142,8 +142,8 @@ class Comparison {
   }
 
   /**
-   * Compares the labels of numeric fields, because a packed list of numbers is encoded differently from a single
-   * number. Ignores fields without a label.
+   * Compares the labels (`optional`, `required`, `repeated`) of numeric fields, because a packed list of numbers is
+   * encoded differently from a single number. Ignores fields without a label.
    */
   #compareLabels(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
     const previousLabel = labelOf(previous, this.#previousFile)
@@ -172,12 +172,13 @@ function checkRemovedField(
 ): readonly Incompatibility[] {
   if (field.required)
     return [incompatibility('REQUIRED_FIELD_REMOVED', path, `The required field ${field.name} was removed.`)]
-  const oneof = oneofOf(field)
-  // Removing a whole oneof is like removing an optional field.
+  const oneof = declaredOneofOf(field)
+  // Removing a whole oneof is compatible, like removing an optional field.
   const hasRemainingFields = oneof !== null && oneof.fieldsArray.some(({ id }) => nextFields.has(id))
-  const isOneofKept =
-    oneof !== null && [...nextFields.values()].some((nextField) => oneofOf(nextField)?.name === oneof.name)
-  if (!hasRemainingFields && !isOneofKept) return []
+  const oneofStillExists =
+    oneof !== null &&
+    [...nextFields.values()].some((nextField) => declaredOneofOf(nextField)?.name === oneof.name)
+  if (!hasRemainingFields && !oneofStillExists) return []
   return [
     incompatibility(
       'ONEOF_FIELD_REMOVED',
@@ -196,9 +197,11 @@ function compareOneofs(
   const previousFieldsById = new Map(previous.fieldsArray.map((field) => [field.id, field]))
   return next.oneofsArray.flatMap((oneof) => {
     const previousFields = oneof.fieldsArray.flatMap(({ id }) => previousFieldsById.get(id) ?? [])
-    const movedFields = previousFields.filter((field) => oneofOf(field) === null)
-    const origins = new Set(previousFields.map((field) => oneofOf(field)?.name ?? field.id))
-    if (origins.size <= 1) return []
+    const movedFields = previousFields.filter((field) => declaredOneofOf(field) === null)
+    const previousOneofsAndFields = new Set(
+      previousFields.map((field) => declaredOneofOf(field)?.name ?? field.id),
+    )
+    if (previousOneofsAndFields.size <= 1) return []
     const type = movedFields.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF'
     const names = previousFields.map(({ name }) => name).join(', ')
     return [
@@ -215,7 +218,7 @@ function compareOneofs(
  * Returns the declared oneof of a field, or null. Ignores the synthetic oneof that the parser adds for each `optional`
  * field in proto3.
  */
-function oneofOf({ partOf }: protobuf.Field): protobuf.OneOf | null {
+function declaredOneofOf({ partOf }: protobuf.Field): protobuf.OneOf | null {
   return partOf === null || partOf === undefined || partOf.isProto3Optional ? null : partOf
 }
 
@@ -227,7 +230,7 @@ function kindOf(field: protobuf.Field): 'map' | 'message' | 'scalar' {
 function encodingOf({ resolvedType, type }: protobuf.Field): string {
   // The schema can use the qualified or the short message name.
   if (resolvedType instanceof protobuf.Type) return resolvedType.name
-  return ENCODING[resolvedType instanceof protobuf.Enum ? 'enum' : type] ?? type
+  return ENCODING_BY_TYPE[resolvedType instanceof protobuf.Enum ? 'enum' : type] ?? type
 }
 
 function compareEncodings(
@@ -237,7 +240,7 @@ function compareEncodings(
 ): readonly Incompatibility[] {
   const hasSameKeyEncoding =
     !(previous instanceof protobuf.MapField && next instanceof protobuf.MapField) ||
-    ENCODING[previous.keyType] === ENCODING[next.keyType]
+    ENCODING_BY_TYPE[previous.keyType] === ENCODING_BY_TYPE[next.keyType]
   if (hasSameKeyEncoding && encodingOf(previous) === encodingOf(next)) return []
   const message = `The type of ${next.name} was changed from ${previous.type} to ${next.type}, which has a different encoding.`
   return [incompatibility('FIELD_SCALAR_KIND_CHANGED', path, message)]

@@ -3,12 +3,12 @@ import type { ReferencedSchema } from '../../../serde/schema-source.ts'
 import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { protobufFormat } from './protobuf-format.ts'
 
-const file = (body: string, header = 'syntax = "proto3";') => `${header}\n${body}`
-const message = (fields: string) => file(`message M { ${fields} }`)
-const proto2 = (fields: string) => file(`message M { ${fields} }`, 'syntax = "proto2";')
+const protoFile = (body: string, header = 'syntax = "proto3";') => `${header}\n${body}`
+const proto3Message = (fields: string) => protoFile(`message M { ${fields} }`)
+const proto2Message = (fields: string) => protoFile(`message M { ${fields} }`, 'syntax = "proto2";')
 
-function compareBothDirections(old: string, next: string): string {
-  const [parsedOld, parsedNew] = [protobufFormat.parse(old, []), protobufFormat.parse(next, [])]
+function compareBothDirections(previous: string, next: string): string {
+  const [parsedOld, parsedNew] = [protobufFormat.parse(previous, []), protobufFormat.parse(next, [])]
   const incompatibilityTypes = (from: typeof parsedOld, to: typeof parsedOld) =>
     [...new Set(protobufFormat.findIncompatibilities(from, to).map(({ type }) => type))].sort().join(' ') ||
     'ok'
@@ -33,15 +33,15 @@ const SCALARS = ENCODING_GROUPS.flat()
 
 const SCALAR_KIND_CHANGED_RESULT = 'FIELD_SCALAR_KIND_CHANGED | FIELD_SCALAR_KIND_CHANGED'
 
-const TYPE_CHANGE_CASES: readonly CompatibilityCase[] = SCALARS.flatMap((old) =>
+const TYPE_CHANGE_CASES: readonly CompatibilityCase[] = SCALARS.flatMap((previous) =>
   SCALARS.map((next): CompatibilityCase => {
     const hasSameEncoding = ENCODING_GROUPS.some((group) =>
-      [old, next].every((type) => (group as readonly string[]).includes(type)),
+      [previous, next].every((type) => (group as readonly string[]).includes(type)),
     )
     return [
       'a field can change to a type with the same encoding',
-      message(`${old} f = 1;`),
-      message(`${next} f = 1;`),
+      proto3Message(`${previous} f = 1;`),
+      proto3Message(`${next} f = 1;`),
       hasSameEncoding ? 'ok | ok' : SCALAR_KIND_CHANGED_RESULT,
     ]
   }),
@@ -50,37 +50,37 @@ const TYPE_CHANGE_CASES: readonly CompatibilityCase[] = SCALARS.flatMap((old) =>
 const SCALAR_FIELD_CASES: readonly CompatibilityCase[] = SCALARS.flatMap((type): CompatibilityCase[] => [
   [
     'a scalar field cannot become a message field',
-    message(`${type} f = 1;`),
-    message('N f = 1; message N {}'),
-    // In the other direction, the message N is removed, too.
+    proto3Message(`${type} f = 1;`),
+    proto3Message('N f = 1; message N {}'),
+    // The forward check also reports that the message `N` was removed.
     'FIELD_KIND_CHANGED | FIELD_KIND_CHANGED MESSAGE_REMOVED',
   ],
   [
     'a scalar field cannot become a map field',
-    message(`${type} f = 1;`),
-    message('map<string, string> f = 1;'),
+    proto3Message(`${type} f = 1;`),
+    proto3Message('map<string, string> f = 1;'),
     'FIELD_KIND_CHANGED | FIELD_KIND_CHANGED',
   ],
-  ['fields can be added and removed', message(''), message(`${type} f = 1;`), 'ok | ok'],
-  ['fields can be renamed', message(`${type} f = 1;`), message(`${type} g = 1;`), 'ok | ok'],
+  ['fields can be added and removed', proto3Message(''), proto3Message(`${type} f = 1;`), 'ok | ok'],
+  ['fields can be renamed', proto3Message(`${type} f = 1;`), proto3Message(`${type} g = 1;`), 'ok | ok'],
   [
     'optional fields can become repeated fields only if they are strings or bytes',
-    proto2(`optional ${type} f = 1;`),
-    proto2(`repeated ${type} f = 1;`),
+    proto2Message(`optional ${type} f = 1;`),
+    proto2Message(`repeated ${type} f = 1;`),
     type === 'string' || type === 'bytes'
       ? 'ok | ok'
       : 'FIELD_NUMERIC_LABEL_CHANGED | FIELD_NUMERIC_LABEL_CHANGED',
   ],
   [
     'required fields cannot be added or removed',
-    proto2(''),
-    proto2(`required ${type} f = 1;`),
+    proto2Message(''),
+    proto2Message(`required ${type} f = 1;`),
     'REQUIRED_FIELD_ADDED | REQUIRED_FIELD_REMOVED',
   ],
   [
     'map values follow the same rules as fields',
-    message('map<string, int32> f = 1;'),
-    message(`map<string, ${type}> f = 1;`),
+    proto3Message('map<string, int32> f = 1;'),
+    proto3Message(`map<string, ${type}> f = 1;`),
     ENCODING_GROUPS[0].some((compatibleType) => compatibleType === type)
       ? 'ok | ok'
       : SCALAR_KIND_CHANGED_RESULT,
@@ -92,90 +92,95 @@ const ONEOF = 'oneof x { int32 a = 1; string b = 2; }'
 const OTHER_CASES: readonly CompatibilityCase[] = [
   [
     'the package must not change',
-    file('package a;'),
-    file('package b;'),
+    protoFile('package a;'),
+    protoFile('package b;'),
     'PACKAGE_CHANGED | PACKAGE_CHANGED',
   ],
   [
     'messages can be added, not removed',
-    file('message A {}'),
-    file('message A {} message B {}'),
+    protoFile('message A {}'),
+    protoFile('message A {} message B {}'),
     'ok | MESSAGE_REMOVED',
   ],
   [
     'messages can be reordered',
-    file('message A {} message B {}'),
-    file('message B {} message A {}'),
+    protoFile('message A {} message B {}'),
+    protoFile('message B {} message A {}'),
     'ok | ok',
   ],
-  ['enums can be removed', file('enum E { Z = 0; }'), file(''), 'ok | ok'],
-  ['enum values can be added', file('enum E { Z = 0; }'), file('enum E { Z = 0; Y = 1; }'), 'ok | ok'],
+  ['enums can be removed', protoFile('enum E { Z = 0; }'), protoFile(''), 'ok | ok'],
+  [
+    'enum values can be added',
+    protoFile('enum E { Z = 0; }'),
+    protoFile('enum E { Z = 0; Y = 1; }'),
+    'ok | ok',
+  ],
   [
     'an enum is compatible with int32',
-    message('E f = 1; enum E { Z = 0; }'),
-    message('int32 f = 1;'),
+    proto3Message('E f = 1; enum E { Z = 0; }'),
+    proto3Message('int32 f = 1;'),
     'ok | ok',
   ],
   [
     'an enum field cannot become a string field',
-    message('E f = 1; enum E { Z = 0; }'),
-    message('string f = 1;'),
+    proto3Message('E f = 1; enum E { Z = 0; }'),
+    proto3Message('string f = 1;'),
     SCALAR_KIND_CHANGED_RESULT,
   ],
   [
     'the name of a message type must not change',
-    message('A f = 1; message A {} message B {}'),
-    message('B f = 1; message A {} message B {}'),
+    proto3Message('A f = 1; message A {} message B {}'),
+    proto3Message('B f = 1; message A {} message B {}'),
     'FIELD_NAMED_TYPE_CHANGED | FIELD_NAMED_TYPE_CHANGED',
   ],
   [
     'one field can move to a new oneof',
-    message('int32 a = 1;'),
-    message('oneof x { int32 a = 1; }'),
+    proto3Message('int32 a = 1;'),
+    proto3Message('oneof x { int32 a = 1; }'),
     'ok | ok',
   ],
   [
     'several fields cannot move to a oneof',
-    message('int32 a = 1; string b = 2;'),
-    message(ONEOF),
+    proto3Message('int32 a = 1; string b = 2;'),
+    proto3Message(ONEOF),
     'MULTIPLE_FIELDS_MOVED_TO_ONEOF | ok',
   ],
   [
     'a field cannot move to an existing oneof',
-    message('oneof x { int32 a = 1; } string b = 2;'),
-    message(ONEOF),
+    proto3Message('oneof x { int32 a = 1; } string b = 2;'),
+    proto3Message(ONEOF),
     'FIELD_MOVED_TO_EXISTING_ONEOF | ok',
   ],
   [
     'a field can be added to a oneof, but not removed',
-    message('oneof x { int32 a = 1; }'),
-    message(ONEOF),
+    proto3Message('oneof x { int32 a = 1; }'),
+    proto3Message(ONEOF),
     'ok | ONEOF_FIELD_REMOVED',
   ],
-  ['a whole oneof can be removed', message(ONEOF), message(''), 'ok | ok'],
-  ['a oneof can be renamed', message(ONEOF), message(ONEOF.replace('x', 'y')), 'ok | ok'],
+  ['a whole oneof can be removed', proto3Message(ONEOF), proto3Message(''), 'ok | ok'],
+  ['a oneof can be renamed', proto3Message(ONEOF), proto3Message(ONEOF.replace('x', 'y')), 'ok | ok'],
   [
     'a type change inside a oneof is found',
-    message(ONEOF),
-    message(ONEOF.replace('int32', 'double')),
+    proto3Message(ONEOF),
+    proto3Message(ONEOF.replace('int32', 'double')),
     SCALAR_KIND_CHANGED_RESULT,
   ],
   [
     'nested messages are compared',
-    message('message N { int32 a = 1; }'),
-    message('message N { string a = 1; }'),
+    proto3Message('message N { int32 a = 1; }'),
+    proto3Message('message N { string a = 1; }'),
     SCALAR_KIND_CHANGED_RESULT,
   ],
   [
     'recursive messages are compared',
-    message('M next = 1; int32 a = 2;'),
-    message('M next = 1; double a = 2;'),
+    proto3Message('M next = 1; int32 a = 2;'),
+    proto3Message('M next = 1; double a = 2;'),
     SCALAR_KIND_CHANGED_RESULT,
   ],
   [
     'the `optional` label can be added and removed in proto3',
-    message('optional int32 a = 1;'),
-    message('int32 a = 1;'),
+    proto3Message('optional int32 a = 1;'),
+    proto3Message('int32 a = 1;'),
     'ok | ok',
   ],
 ]
@@ -187,10 +192,10 @@ describe('the compatibility of Protobuf schemas', () => {
     expect(ALL_CASES.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
   })
 
-  it.each(ALL_CASES)('%s: %s -> %s is %s', (_rule, old, next, expected) => {
-    expect(compareBothDirections(old, next)).toBe(expected)
+  it.each(ALL_CASES)('%s: %s -> %s is %s', (_rule, previous, next, expected) => {
+    expect(compareBothDirections(previous, next)).toBe(expected)
     expectCompatibilityLevels(protobufFormat, {
-      previous: protobufFormat.parse(old, []),
+      previous: protobufFormat.parse(previous, []),
       next: protobufFormat.parse(next, []),
       isBackward: expected.startsWith('ok |'),
       isForward: expected.endsWith('| ok'),
@@ -198,11 +203,11 @@ describe('the compatibility of Protobuf schemas', () => {
   })
 
   it('reports the location and the reason of an incompatibility', () => {
-    const [old, next] = [message('int32 a = 7;'), message('string a = 7;')].map((text) =>
+    const [previous, next] = [proto3Message('int32 a = 7;'), proto3Message('string a = 7;')].map((text) =>
       protobufFormat.parse(text, []),
     )
-    if (old === undefined || next === undefined) throw new TypeError('expected two parsed schemas')
-    expect(protobufFormat.findIncompatibilities(old, next)).toEqual([
+    if (previous === undefined || next === undefined) throw new TypeError('expected two parsed schemas')
+    expect(protobufFormat.findIncompatibilities(previous, next)).toEqual([
       {
         type: 'FIELD_SCALAR_KIND_CHANGED',
         path: '#/M/7',
@@ -213,44 +218,44 @@ describe('the compatibility of Protobuf schemas', () => {
 })
 
 describe('a Protobuf schema', () => {
-  const address: ReferencedSchema = {
+  const addressSchema: ReferencedSchema = {
     name: 'address.proto',
-    text: file(
+    text: protoFile(
       'package shop; import "google/protobuf/timestamp.proto"; message Address { google.protobuf.Timestamp since = 1; }',
     ),
   }
 
   it.each([
     ['illegal type name', 'message {'],
-    ['The import address.proto has no reference.', file('import "address.proto";')],
-    ['no such Type or Enum', message('Missing f = 1;')],
-    ['duplicate id 1', message('int32 a = 1; int32 b = 1;')],
+    ['The import address.proto has no reference.', protoFile('import "address.proto";')],
+    ['no such Type or Enum', proto3Message('Missing f = 1;')],
+    ['duplicate id 1', proto3Message('int32 a = 1; int32 b = 1;')],
   ])('is rejected with the message: %s', (text, schema) => {
     expect(() => protobufFormat.parse(schema, [])).toThrow(text)
   })
 
   it('can use its imports and the well-known types', () => {
-    const text = file(
+    const text = protoFile(
       'import "address.proto"; import "google/protobuf/any.proto"; message M { shop.Address a = 1; google.protobuf.Any b = 2; }',
     )
-    expect(protobufFormat.parse(text, [address]).file.types.map(({ name }) => name)).toEqual(['M'])
+    expect(protobufFormat.parse(text, [addressSchema]).file.types.map(({ name }) => name)).toEqual(['M'])
   })
 
   it('has the same `canonicalKey` when comments or white space change', () => {
     const [plainSchema, commentedSchema] = [
-      message('int32 a = 1;'),
-      message('\n  // The number.\n  int32 a = 1;\n'),
+      proto3Message('int32 a = 1;'),
+      proto3Message('\n  // The number.\n  int32 a = 1;\n'),
     ]
     expect(protobufFormat.parse(commentedSchema ?? '', []).canonicalKey).toBe(
       protobufFormat.parse(plainSchema ?? '', []).canonicalKey,
     )
-    expect(protobufFormat.parse(message('int32 b = 1;'), []).canonicalKey).not.toBe(
+    expect(protobufFormat.parse(proto3Message('int32 b = 1;'), []).canonicalKey).not.toBe(
       protobufFormat.parse(plainSchema ?? '', []).canonicalKey,
     )
   })
 
   it('can be registered and returned as a serialized descriptor', () => {
-    const text = file(`package shop; import "google/protobuf/timestamp.proto";
+    const text = protoFile(`package shop; import "google/protobuf/timestamp.proto";
       message Order {
         int64 id = 1; repeated Line lines = 2; map<string, Line> by_sku = 3; optional string note = 4;
         google.protobuf.Timestamp since = 7; State state = 8;

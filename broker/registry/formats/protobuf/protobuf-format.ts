@@ -6,7 +6,7 @@ import { type ProtoFile, parseProtoFile } from '../../../serde/protobuf/parse-pr
 import { InvalidSchemaError } from '../../../serde/schema-source.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { descriptorToText, isFileDescriptor, textToDescriptor } from './file-descriptor.ts'
-import { findChangesThatLoseData } from './protobuf-compatibility.ts'
+import { findBreakingChanges } from './protobuf-compatibility.ts'
 
 /** A parsed `.proto` file. */
 export interface ProtobufSchema extends ParsedSchema {
@@ -34,7 +34,7 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
       },
     }
   },
-  findIncompatibilities: (previous, next) => findChangesThatLoseData(previous.file, next.file),
+  findIncompatibilities: (previous, next) => findBreakingChanges(previous.file, next.file),
 }
 
 const MAX_FIELD_NUMBER = 2 ** 29 - 1

@@ -23,7 +23,7 @@ export const consumerGroupMemberMetadataValue = message({
       {
         sessionTimeoutMs: int32(
           '0+',
-          'Session timeout, in ms. The coordinator removes a member that sends no heartbeat for this time.',
+          'Session timeout, in ms. The coordinator removes a member that sends no heartbeat within this time.',
         ),
         supportedProtocols: array(
           struct({

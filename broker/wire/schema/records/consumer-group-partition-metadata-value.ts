@@ -1,9 +1,9 @@
 import { array, int32, message, string, struct, uuid } from '../schema-dsl.ts'
 
-/** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write it. */
+/** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write this record. */
 export const consumerGroupPartitionMetadataValue = message({
   name: 'ConsumerGroupPartitionMetadataValue',
-  doc: 'The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write it.',
+  doc: 'The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write this record.',
   versions: '0',
   flexible: '0+',
   fields: {

@@ -1,9 +1,9 @@
 import { array, clampedInt64, message, string } from '../schema-dsl.ts'
 
-/** The topics that match a regular expression of a group (consumer protocol). */
+/** The topics that match a regex subscription of a consumer group (KIP-848). */
 export const consumerGroupRegularExpressionValue = message({
   name: 'ConsumerGroupRegularExpressionValue',
-  doc: 'The topics that match a regular expression of a group (consumer protocol).',
+  doc: 'The topics that match a regex subscription of a consumer group (KIP-848).',
   versions: '0',
   flexible: '0+',
   fields: {

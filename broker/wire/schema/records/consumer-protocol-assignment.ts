@@ -1,9 +1,9 @@
 import { array, bytes, int32, message, string, struct } from '../schema-dsl.ts'
 
-/** The assignment of a consumer, which the group leader creates. */
+/** The assignment that the group leader creates for a consumer. */
 export const consumerProtocolAssignment = message({
   name: 'ConsumerProtocolAssignment',
-  doc: 'The assignment of a consumer, which the group leader creates.',
+  doc: 'The assignment that the group leader creates for a consumer.',
   versions: '0-3',
   flexible: 'none',
   fields: {

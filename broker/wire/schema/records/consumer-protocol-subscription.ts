@@ -1,9 +1,9 @@
 import { array, bytes, int32, message, string, struct } from '../schema-dsl.ts'
 
-/** The subscription of a consumer, which it sends to the group leader. */
+/** The subscription that a consumer sends to the group leader. */
 export const consumerProtocolSubscription = message({
   name: 'ConsumerProtocolSubscription',
-  doc: 'The subscription of a consumer, which it sends to the group leader.',
+  doc: 'The subscription that a consumer sends to the group leader.',
   versions: '0-3',
   flexible: 'none',
   notes: {

@@ -39,7 +39,7 @@ export const groupMetadataValue = message({
         }),
         sessionTimeout: int32(
           '0+',
-          'Session timeout, in ms. The coordinator removes a member that sends no heartbeat for this time.',
+          'Session timeout, in ms. The coordinator removes a member that sends no heartbeat within this time.',
         ),
         subscription: bytes('0+', 'Metadata of the member, such as its subscription.'),
         assignment: bytes('0+', 'Assignment of the member.'),

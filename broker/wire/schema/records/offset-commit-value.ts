@@ -28,6 +28,6 @@ export const offsetCommitValue = message({
         ignorable: true,
       },
     ),
-    topicId: uuid('4+', 'The topic id, or the zero id if it is unknown.', { tag: 0, ignorable: true }),
+    topicId: uuid('4+', 'The topic id, or the zero UUID if it is unknown.', { tag: 0, ignorable: true }),
   },
 })

@@ -20,7 +20,7 @@ export const partitionChangeRecord = message({
       tag: 1,
       default: -2,
     }),
-    replicas: array(int32(), '0+', 'Ids of the brokers with a replica.', {
+    replicas: array(int32(), '0+', 'Broker ids of the assigned replicas.', {
       tag: 2,
       nullable: '0+',
       default: null,

@@ -14,7 +14,7 @@ export const partitionRecord = message({
     replicas: array(
       int32(),
       '0+',
-      'Ids of the brokers with a replica. The first broker is the preferred leader.',
+      'Broker ids of the assigned replicas. The first broker is the preferred leader.',
     ),
     isr: array(int32(), '0+', 'Broker ids of the in-sync replicas.'),
     removingReplicas: array(int32(), '0+', 'Broker ids of the replicas that are being removed.', {
@@ -29,14 +29,10 @@ export const partitionRecord = message({
       default: -1,
     }),
     directories: array(uuid(), '1+', 'Log directory id of each replica.'),
-    leaderRecoveryState: int8(
-      '0+',
-      'Whether the leader is recovering from an unclean election: 0 no, 1 yes.',
-      {
-        tag: 0,
-        default: 0,
-      },
-    ),
+    leaderRecoveryState: int8('0+', '1 if the leader is recovering from an unclean election, otherwise 0.', {
+      tag: 0,
+      default: 0,
+    }),
     eligibleLeaderReplicas: array(
       int32(),
       '2+',

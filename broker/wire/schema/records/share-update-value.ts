@@ -8,9 +8,12 @@ export const shareUpdateValue = message({
   versions: '0',
   flexible: '0+',
   fields: {
-    snapshotEpoch: int32('0+', 'The snapshot epoch, which increases with every snapshot.'),
+    snapshotEpoch: int32('0+', 'Epoch of the snapshot that this update applies to.'),
     leaderEpoch: int32('0+', 'Leader epoch of the partition.'),
-    startOffset: clampedInt64('0+', 'Start offset of the share partition, or -1 if there is none.'),
+    startOffset: clampedInt64(
+      '0+',
+      'The new start offset of the share partition, or -1 if it has not changed.',
+    ),
     stateBatches,
     deliveryCompleteCount: int32(
       '0+',

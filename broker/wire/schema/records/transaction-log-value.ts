@@ -14,7 +14,7 @@ export const transactionLogValue = message({
     producerEpoch: int16('0+', 'The producer epoch.'),
     transactionTimeoutMs: int32(
       '0+',
-      'Transaction timeout, in ms. The coordinator aborts transactions that are open for longer.',
+      'Transaction timeout, in ms. The coordinator aborts a transaction that stays open longer than this.',
     ),
     transactionStatus: int8(
       '0+',

@@ -1,8 +1,8 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
-import { jsonText, plainText } from './exact-text.ts'
-import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS, unionText } from './field-list.ts'
+import { toJsonText, toPlainText } from './exact-text.ts'
+import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 const NAMED_KINDS: readonly string[] = ['record', 'error', 'enum', 'fixed']
 
@@ -15,7 +15,7 @@ type JsonObject = { readonly [key: string]: JsonValue }
 interface TypeInfo {
   readonly text: string
   readonly signature: string
-  readonly records: readonly NamedType[]
+  readonly recordTypes: readonly NamedType[]
 }
 
 interface NamedType {
@@ -35,14 +35,14 @@ export function listAvroFields(
   text: string,
   references: readonly ReferencedSchema[],
 ): readonly ListedField[] {
-  const list = new AvroFieldList()
-  for (const reference of references) list.registerNamedTypes(parseExactJson(reference.text), '')
+  const lister = new AvroFieldLister()
+  for (const reference of references) lister.registerNamedTypes(parseExactJson(reference.text), '')
   const json = /^[a-z]+$/.test(text.trim()) ? text.trim() : parseExactJson(text)
-  list.registerNamedTypes(json, '')
-  return list.read(json)
+  lister.registerNamedTypes(json, '')
+  return lister.listFields(json)
 }
 
-class AvroFieldList {
+class AvroFieldLister {
   readonly #namedTypes = new Map<string, NamedType>()
   readonly #fields: ListedField[] = []
 
@@ -50,7 +50,7 @@ class AvroFieldList {
   registerNamedTypes(schema: JsonValue, namespace: string): void {
     if (Array.isArray(schema)) for (const branch of schema) this.registerNamedTypes(branch, namespace)
     if (!isObject(schema)) return
-    const fullName = fullNameOf(schema, namespace)
+    const fullName = resolveFullName(schema, namespace)
     if (fullName !== null) this.#namedTypes.set(fullName, { schema, fullName })
     const innerNamespace = fullName === null ? namespace : namespaceOf(fullName)
     for (const key of ['type', 'items', 'values'])
@@ -59,10 +59,10 @@ class AvroFieldList {
       if (isObject(field)) this.registerNamedTypes(field['type'] ?? null, innerNamespace)
   }
 
-  read(schema: JsonValue): readonly ListedField[] {
-    const { text, signature, records } = this.#describeType(schema, '')
-    const [root] = records
-    if (root === undefined || records.length > 1 || text !== shortName(root.fullName)) {
+  listFields(schema: JsonValue): readonly ListedField[] {
+    const { text, signature, recordTypes } = this.#describeType(schema, '')
+    const [root] = recordTypes
+    if (root === undefined || recordTypes.length > 1 || text !== shortName(root.fullName)) {
       const doc = isObject(schema) ? stringOrNull(schema['doc']) : null
       this.#fields.push({
         path: '',
@@ -74,7 +74,7 @@ class AvroFieldList {
         isRequired: true,
       })
     }
-    for (const record of records) this.#addFields(record, { path: '', namespace: '', ancestors: [] })
+    for (const record of recordTypes) this.#addFields(record, { path: '', namespace: '', ancestors: [] })
     return this.#fields
   }
 
@@ -83,19 +83,19 @@ class AvroFieldList {
     const namespace = namespaceOf(fullName)
     for (const field of arrayOrEmpty(schema['fields'])) {
       if (!isObject(field) || this.#fields.length >= MAX_FIELDS) return
-      const { text, signature, records } = this.#describeType(field['type'] ?? null, namespace)
-      const fieldPath = path + plainText(field['name'])
+      const { text, signature, recordTypes } = this.#describeType(field['type'] ?? null, namespace)
+      const fieldPath = path + toPlainText(field['name'])
       const defaultValue = field['default']
       this.#fields.push({
         path: fieldPath,
         type: text,
         signature,
         doc: stringOrNull(field['doc']),
-        defaultValue: defaultValue === undefined ? null : jsonText(defaultValue),
-        aliases: arrayOrEmpty(field['aliases']).map((alias) => path + plainText(alias)),
+        defaultValue: defaultValue === undefined ? null : toJsonText(defaultValue),
+        aliases: arrayOrEmpty(field['aliases']).map((alias) => path + toPlainText(alias)),
         isRequired: defaultValue === undefined,
       })
-      for (const record of records)
+      for (const record of recordTypes)
         this.#addFields(record, { path: `${fieldPath}.`, namespace, ancestors: [...ancestors, fullName] })
     }
   }
@@ -104,9 +104,9 @@ class AvroFieldList {
     if (Array.isArray(schema)) {
       const branches = schema.map((branch: JsonValue) => this.#describeType(branch, namespace))
       return {
-        text: unionText(branches.map(({ text }) => text)),
+        text: formatUnionType(branches.map(({ text }) => text)),
         signature: branches.map(({ signature }) => signature).join(' or '),
-        records: branches.flatMap(({ records }) => records),
+        recordTypes: branches.flatMap(({ recordTypes }) => recordTypes),
       }
     }
     if (typeof schema === 'string') {
@@ -115,7 +115,7 @@ class AvroFieldList {
     }
     if (!isObject(schema)) return scalarType('unknown')
     const { type } = schema
-    const fullName = fullNameOf(schema, namespace)
+    const fullName = resolveFullName(schema, namespace)
     if (fullName !== null) return this.#describeNamedType({ schema, fullName })
     if (type === 'array' || type === 'map') {
       const elementType = this.#describeType(schema[type === 'array' ? 'items' : 'values'] ?? null, namespace)
@@ -125,40 +125,40 @@ class AvroFieldList {
         signature: `${type} of ${elementType.signature}`,
       }
     }
-    const logicalType = logicalTypeOf(schema)
+    const logicalType = formatLogicalType(schema)
     return logicalType === null ? this.#describeType(type ?? null, namespace) : scalarType(logicalType)
   }
 
   #describeNamedType(namedType: NamedType): TypeInfo {
     const { schema, fullName } = namedType
-    const logicalType = logicalTypeOf(schema)
+    const logicalType = formatLogicalType(schema)
     if (schema['type'] === 'enum') {
       const symbols = arrayOrEmpty(schema['symbols'])
       return {
         ...scalarType(`enum of ${symbols.length}`),
-        signature: `enum ${symbols.map(plainText).join(', ')}`,
+        signature: `enum ${symbols.map(toPlainText).join(', ')}`,
       }
     }
     if (schema['type'] === 'fixed')
-      return scalarType(logicalType ?? `fixed of ${plainText(schema['size'])} bytes`)
-    return { ...scalarType(shortName(fullName)), records: [namedType] }
+      return scalarType(logicalType ?? `fixed of ${toPlainText(schema['size'])} bytes`)
+    return { ...scalarType(shortName(fullName)), recordTypes: [namedType] }
   }
 }
 
 function scalarType(text: string): TypeInfo {
-  return { text, signature: text, records: [] }
+  return { text, signature: text, recordTypes: [] }
 }
 
 /** Returns the logical type as text, or null if the type has no logical type. */
-function logicalTypeOf({ logicalType, precision, scale }: JsonObject): string | null {
+function formatLogicalType({ logicalType, precision, scale }: JsonObject): string | null {
   if (typeof logicalType !== 'string') return null
   return logicalType === 'decimal'
-    ? `decimal(${plainText(precision)}, ${plainText(scale ?? 0)})`
+    ? `decimal(${toPlainText(precision)}, ${toPlainText(scale ?? 0)})`
     : logicalType
 }
 
 /** Returns the full name of a named type, or null for other types. */
-function fullNameOf({ type, name, namespace }: JsonObject, enclosingNamespace: string): string | null {
+function resolveFullName({ type, name, namespace }: JsonObject, enclosingNamespace: string): string | null {
   if (typeof name !== 'string' || typeof type !== 'string' || !NAMED_KINDS.includes(type)) return null
   return qualify(name, typeof namespace === 'string' ? namespace : enclosingNamespace)
 }

@@ -45,7 +45,7 @@ export function compareFields(
       ...(renamedField === undefined
         ? []
         : [{ path, change: 'renamed' as const, before: renamedField.path, after: path }]),
-      ...comparePair(oldField, field),
+      ...compareFieldPair(oldField, field),
     ]
   })
   const removals = oldFields
@@ -68,21 +68,21 @@ function findRenamedField(
     .find((field) => field !== undefined && !fieldIndex.newPaths.has(field.path))
 }
 
-function comparePair(oldField: ListedField, field: ListedField): readonly FieldChange[] {
-  const { path } = field
+function compareFieldPair(oldField: ListedField, newField: ListedField): readonly FieldChange[] {
+  const { path } = newField
   const changes: FieldChange[] = []
-  if (oldField.signature !== field.signature) {
-    const hasDifferentTypeName = oldField.type !== field.type
+  if (oldField.signature !== newField.signature) {
+    const hasDifferentTypeName = oldField.type !== newField.type
     changes.push({
       path,
       change: 'type',
       before: hasDifferentTypeName ? oldField.type : oldField.signature,
-      after: hasDifferentTypeName ? field.type : field.signature,
+      after: hasDifferentTypeName ? newField.type : newField.signature,
     })
   }
-  if (oldField.defaultValue !== field.defaultValue)
-    changes.push({ path, change: 'default', before: oldField.defaultValue, after: field.defaultValue })
-  if (oldField.doc !== field.doc)
-    changes.push({ path, change: 'doc', before: oldField.doc, after: field.doc })
+  if (oldField.defaultValue !== newField.defaultValue)
+    changes.push({ path, change: 'default', before: oldField.defaultValue, after: newField.defaultValue })
+  if (oldField.doc !== newField.doc)
+    changes.push({ path, change: 'doc', before: oldField.doc, after: newField.doc })
   return changes
 }

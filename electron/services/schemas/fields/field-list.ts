@@ -16,12 +16,12 @@ export interface ListedField extends SchemaField {
    * numbers.
    */
   readonly aliases: readonly string[]
-  /** True if data without the field cannot be read. */
+  /** True if a record must contain the field to be valid for the schema. */
   readonly isRequired: boolean
 }
 
 /** Formats the types of a union with `null` last, for example `string or null`. */
-export function unionText(types: readonly string[]): string {
+export function formatUnionType(types: readonly string[]): string {
   const nonNullTypes = types.filter((type) => type !== 'null')
   return [...nonNullTypes, ...(nonNullTypes.length < types.length ? ['null'] : [])].join(' or ')
 }

@@ -1,9 +1,9 @@
 /** Lists the properties of a JSON Schema. Assumes that the schema is valid. */
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
-import { pointerSteps } from '../json-text.ts'
-import { jsonText } from './exact-text.ts'
-import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS, unionText } from './field-list.ts'
+import { splitJsonPointer } from '../json-text.ts'
+import { toJsonText } from './exact-text.ts'
+import { formatUnionType, type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 type JsonObject = { readonly [key: string]: JsonValue }
 
@@ -17,8 +17,8 @@ interface TypeInfo {
   readonly text: string
   /** The full type, which is used for comparison. Unlike `text`, it lists the values of an enum. */
   readonly signature: string
-  /** The objects whose properties are nested fields. */
-  readonly objects: readonly SchemaWithDocument[]
+  /** The object schemas inside the type. Their properties are listed as nested fields. */
+  readonly objectSchemas: readonly SchemaWithDocument[]
 }
 
 export function listJsonSchemaFields(
@@ -26,11 +26,11 @@ export function listJsonSchemaFields(
   references: readonly ReferencedSchema[],
 ): readonly ListedField[] {
   const document = parseExactJson(text)
-  const list = new PropertyList(references)
-  return list.read({ schema: isObject(document) ? document : {}, document })
+  const collector = new PropertyCollector(references)
+  return collector.collect({ schema: isObject(document) ? document : {}, document })
 }
 
-class PropertyList {
+class PropertyCollector {
   readonly #referencedTextByName: ReadonlyMap<string, string>
   readonly #fields: ListedField[] = []
 
@@ -38,15 +38,15 @@ class PropertyList {
     this.#referencedTextByName = new Map(references.map(({ name, text }) => [name, text]))
   }
 
-  read(root: SchemaWithDocument): readonly ListedField[] {
-    const { text, signature, objects } = this.#describeType(root, 0)
-    for (const object of objects) this.#addProperties(object, '', [])
+  collect(root: SchemaWithDocument): readonly ListedField[] {
+    const { text, signature, objectSchemas } = this.#describeType(root, 0)
+    for (const objectSchema of objectSchemas) this.#addProperties(objectSchema, '', [])
     if (this.#fields.length === 0)
       this.#fields.push({
         path: '',
         type: text,
         signature,
-        doc: docOf(root.schema),
+        doc: readDescription(root.schema),
         defaultValue: null,
         aliases: [],
         isRequired: true,
@@ -64,51 +64,54 @@ class PropertyList {
     for (const [name, value] of Object.entries(properties)) {
       if (this.#fields.length >= MAX_FIELDS) return
       const property = isObject(value) ? value : {}
-      const { text, signature, objects } = this.#describeType({ schema: property, document }, 0)
+      const { text, signature, objectSchemas } = this.#describeType({ schema: property, document }, 0)
       const isRequired = Array.isArray(required) && required.includes(name)
       const defaultValue = property['default']
       this.#fields.push({
         path: prefix + name,
         type: isRequired ? `${text}, required` : text,
         signature: isRequired ? `${signature}, required` : signature,
-        doc: docOf(property),
-        defaultValue: defaultValue === undefined ? null : jsonText(defaultValue),
+        doc: readDescription(property),
+        defaultValue: defaultValue === undefined ? null : toJsonText(defaultValue),
         aliases: [],
         isRequired,
       })
-      for (const object of objects) this.#addProperties(object, `${prefix}${name}.`, [...ancestors, schema])
+      for (const objectSchema of objectSchemas)
+        this.#addProperties(objectSchema, `${prefix}${name}.`, [...ancestors, schema])
     }
   }
 
   #describeType(schemaWithDocument: SchemaWithDocument, depth: number): TypeInfo {
-    if (depth > MAX_FIELD_DEPTH) return scalarType('any')
+    if (depth > MAX_FIELD_DEPTH) return typeInfoFromText('any')
     const { schema, document } = this.#resolveRef(schemaWithDocument)
-    const nestedTypeOf = (value: JsonValue | undefined) =>
+    const describeNestedType = (value: JsonValue | undefined) =>
       this.#describeType({ schema: isObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
-      const values = schema['enum'].map(jsonText)
-      return { ...scalarType(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
+      const values = schema['enum'].map(toJsonText)
+      return { ...typeInfoFromText(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
     }
-    if (schema['const'] !== undefined) return scalarType(`always ${jsonText(schema['const'])}`)
+    if (schema['const'] !== undefined) return typeInfoFromText(`always ${toJsonText(schema['const'])}`)
     const members = schema['oneOf'] ?? schema['anyOf']
-    if (Array.isArray(members)) return unionType(members.map(nestedTypeOf))
-    const allOfTypes = Array.isArray(schema['allOf']) ? schema['allOf'].map(nestedTypeOf) : []
-    const objects = [
+    if (Array.isArray(members)) return unionType(members.map(describeNestedType))
+    const allOfTypes = Array.isArray(schema['allOf']) ? schema['allOf'].map(describeNestedType) : []
+    const objectSchemas = [
       ...(isObject(schema['properties']) ? [{ schema, document }] : []),
-      ...allOfTypes.flatMap((part) => part.objects),
+      ...allOfTypes.flatMap((part) => part.objectSchemas),
     ]
     const { type } = schema
     if (type === 'array' || (type === undefined && schema['items'] !== undefined)) {
-      const items = nestedTypeOf(schema['items'])
-      return { ...items, text: `array of ${items.text}`, signature: `array of ${items.signature}` }
+      const itemType = describeNestedType(schema['items'])
+      return { ...itemType, text: `array of ${itemType.text}`, signature: `array of ${itemType.signature}` }
     }
     const typeNames = Array.isArray(type) ? type.map(String) : typeof type === 'string' ? [type] : []
     const format = typeof schema['format'] === 'string' ? schema['format'] : null
-    const text = unionText(typeNames.map((name) => (name === 'string' && format !== null ? format : name)))
-    return { ...scalarType(text || (objects.length > 0 ? 'object' : 'any')), objects }
+    const text = formatUnionType(
+      typeNames.map((name) => (name === 'string' && format !== null ? format : name)),
+    )
+    return { ...typeInfoFromText(text || (objectSchemas.length > 0 ? 'object' : 'any')), objectSchemas }
   }
 
-  /** Follows `$ref` to a schema with a type. Treats an unresolved reference as `any`. */
+  /** Follows `$ref` until it reaches a schema without `$ref`. Treats an unresolved reference as `any`. */
   #resolveRef(start: SchemaWithDocument): SchemaWithDocument {
     let schemaWithDocument = start
     for (let depth = 0; depth < MAX_FIELD_DEPTH; depth += 1) {
@@ -118,8 +121,8 @@ class PropertyList {
       const text = this.#referencedTextByName.get(name)
       const document =
         name === '' ? schemaWithDocument.document : text === undefined ? null : parseExactJson(text)
-      const target = pointerSteps(decodeURIComponent(pointer)).reduce<JsonValue>(
-        (value, step) => (isObject(value) ? (value[step] ?? null) : null),
+      const target = splitJsonPointer(decodeURIComponent(pointer)).reduce<JsonValue>(
+        (value, segment) => (isObject(value) ? (value[segment] ?? null) : null),
         document,
       )
       if (!isObject(target)) break
@@ -131,17 +134,17 @@ class PropertyList {
 
 function unionType(members: readonly TypeInfo[]): TypeInfo {
   return {
-    text: unionText([...new Set(members.map(({ text }) => text))]),
+    text: formatUnionType([...new Set(members.map(({ text }) => text))]),
     signature: members.map(({ signature }) => signature).join(' or '),
-    objects: members.flatMap(({ objects }) => objects),
+    objectSchemas: members.flatMap(({ objectSchemas }) => objectSchemas),
   }
 }
 
-function scalarType(text: string): TypeInfo {
-  return { text, signature: text, objects: [] }
+function typeInfoFromText(text: string): TypeInfo {
+  return { text, signature: text, objectSchemas: [] }
 }
 
-function docOf({ description, title }: JsonObject): string | null {
+function readDescription({ description, title }: JsonObject): string | null {
   const text = description ?? title
   return typeof text === 'string' ? text : null
 }

@@ -5,7 +5,7 @@ import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 /**
- * The field paths of the first message have no prefix, because records usually contain this message. Any other
+ * The field paths of the first message have no prefix, because it is usually the message type of the records. Any other
  * top-level message is listed with its name as the prefix, unless an earlier message references it.
  */
 export function listProtobufFields(
@@ -64,13 +64,13 @@ function describeType(field: protobuf.Field): { readonly text: string; readonly 
   const { resolvedType } = field
   const symbols = resolvedType instanceof protobuf.Enum ? Object.keys(resolvedType.values) : null
   const name = symbols === null ? (resolvedType?.name ?? field.type) : `enum of ${symbols.length}`
-  const addCardinality = (type: string) => {
+  const withCardinality = (type: string) => {
     if (field instanceof protobuf.MapField) return `map of ${type}`
     if (field.repeated) return `array of ${type}`
     return field.required ? `${type}, required` : type
   }
   return {
-    text: addCardinality(name),
-    signature: addCardinality(symbols === null ? name : `enum ${symbols.join(', ')}`),
+    text: withCardinality(name),
+    signature: withCardinality(symbols === null ? name : `enum ${symbols.join(', ')}`),
   }
 }

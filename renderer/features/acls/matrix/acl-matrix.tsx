@@ -5,7 +5,7 @@ import { z } from 'zod'
 import {
   ACL_WILDCARD,
   type Acl,
-  CLUSTER_RESOURCE,
+  CLUSTER_RESOURCE_NAME,
   type ListedAcls,
   listPrincipals,
   MAX_MATRIX_CELLS,
@@ -14,7 +14,7 @@ import {
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acl-queries.ts'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
-import { Failure } from '../../../domain/describe-error.tsx'
+import { LoadFailure } from '../../../domain/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../../domain/queries.ts'
 import { plural } from '../../../lib/format-number.ts'
 import { useSearchState } from '../../../navigation/navigation.tsx'
@@ -30,9 +30,11 @@ import './matrix.css'
 
 const MAX_COLUMNS = 30
 const MAX_ROWS = MAX_MATRIX_CELLS / MAX_COLUMNS
-const TYPING_DELAY_MS = 200
+const DEBOUNCE_MS = 200
 
-const Search = z.object({ type: z.enum(['TOPIC', 'GROUP', 'TRANSACTIONAL_ID', 'CLUSTER']).catch('TOPIC') })
+const SearchParams = z.object({
+  type: z.enum(['TOPIC', 'GROUP', 'TRANSACTIONAL_ID', 'CLUSTER']).catch('TOPIC'),
+})
 
 export interface AclMatrixProps extends Pick<MatrixGridProps, 'draft' | 'onCheck'> {
   readonly listing: ListedAcls
@@ -43,10 +45,10 @@ export interface AclMatrixProps extends Pick<MatrixGridProps, 'draft' | 'onCheck
 export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const [{ type }, setSearch] = useSearchState(Search)
+  const [{ type }, setSearch] = useSearchState(SearchParams)
   const [filter, setFilter] = useFilterText()
-  const [appliedFilter] = useDebouncedValue(filter, TYPING_DELAY_MS)
-  const [host] = useDebouncedValue(draft.host.trim() || ACL_WILDCARD, TYPING_DELAY_MS)
+  const [appliedFilter] = useDebouncedValue(filter, DEBOUNCE_MS)
+  const [host] = useDebouncedValue(draft.host.trim() || ACL_WILDCARD, DEBOUNCE_MS)
   const { data: topics } = useQuery({
     ...topicQueries.list(client, connectionId),
     select: (allTopics) => allTopics.map(({ name }) => name),
@@ -62,7 +64,7 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
     const namesByResourceType = {
       TOPIC: topics,
       GROUP: groups?.map(({ groupId }) => groupId),
-      CLUSTER: [CLUSTER_RESOURCE],
+      CLUSTER: [CLUSTER_RESOURCE_NAME],
       TRANSACTIONAL_ID: listing.acls
         .filter(({ resourceType }) => resourceType === type)
         .map(({ resourceName }) => resourceName),
@@ -115,7 +117,11 @@ export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps)
       )}
       {matrixQuery.data === undefined ? (
         matrixQuery.isError ? (
-          <Failure what="The matrix" error={matrixQuery.error} onRetry={() => void matrixQuery.refetch()} />
+          <LoadFailure
+            what="The matrix"
+            error={matrixQuery.error}
+            onRetry={() => void matrixQuery.refetch()}
+          />
         ) : (
           <p className="acl-legend">
             <Skeleton width={320} />

@@ -27,15 +27,15 @@ it.each<[string, Partial<Acl>[], string[]]>([
     ['Too wide', 'Too wide'],
   ],
   ['a missing topic and user', [{ resourceName: 'carts' }, { principal: 'User:b' }], ['Unused', 'Unused']],
-])('returns the expected findings for %s', (_, changes, kinds) => {
-  const acls = changes.map((change) => ({ ...READ_ACL, ...change }))
+])('returns the expected findings for %s', (_, aclOverrides, expectedKinds) => {
+  const acls = aclOverrides.map((overrides) => ({ ...READ_ACL, ...overrides }))
   expect(findAclProblems({ acls, allowsWithoutAcl: false }, existingNames).map(({ kind }) => kind)).toEqual(
-    kinds,
+    expectedKinds,
   )
 })
 
 it('lists the topics without ACLs if `allow.everyone.if.no.acl.found` is true', () => {
   expect(findAclProblems({ acls: [READ_ACL], allowsWithoutAcl: true }, existingNames)[0]?.text).toMatch(
-    /everybody: clicks$/,
+    /all users: clicks$/,
   )
 })

@@ -36,20 +36,20 @@ export function findAclProblems(
   const topicNames = new Set(topics)
   const userNames = new Set(users?.map((name) => `User:${name}`))
   const operationText = (acl: Acl) => `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}`
-  const fullText = (acl: Acl) => `${acl.principal} ${operationText(acl)}`
-  const candidateFindings: readonly (Finding & { readonly nameOf: (acl: Acl) => string })[] = [
+  const principalAndOperationText = (acl: Acl) => `${acl.principal} ${operationText(acl)}`
+  const candidateFindings: readonly (Finding & { readonly describeAcl: (acl: Acl) => string })[] = [
     {
       kind: 'Too wide',
       text: 'Allowed for every user',
-      nameOf: operationText,
+      describeAcl: operationText,
       acls: allowAcls.filter(
         ({ principal, operation }) => principal === ALL_USERS && !operation.startsWith('DESCRIBE'),
       ),
     },
     {
       kind: 'Too wide',
-      text: 'May change all resources of a type',
-      nameOf: fullText,
+      text: 'Allowed to modify all resources of a type',
+      describeAcl: principalAndOperationText,
       acls: allowAcls.filter(
         (acl) => acl.principal !== ALL_USERS && isWildcard(acl) && MODIFYING_OPERATIONS.has(acl.operation),
       ),
@@ -57,13 +57,13 @@ export function findAclProblems(
     {
       kind: 'Contradicting',
       text: 'Allowed, but always denied by another ACL',
-      nameOf: fullText,
+      describeAcl: principalAndOperationText,
       acls: allowAcls.filter((allow) => denyAcls.some((deny) => fullyOverrides(deny, allow))),
     },
     {
       kind: 'Unused',
       text: 'Topics that do not exist, or that you are not authorized to describe',
-      nameOf: ({ resourceName }) => resourceName,
+      describeAcl: ({ resourceName }) => resourceName,
       acls:
         topics === undefined
           ? []
@@ -78,7 +78,7 @@ export function findAclProblems(
     {
       kind: 'Unused',
       text: 'Principals without a SCRAM user (they might use another mechanism)',
-      nameOf: ({ principal }) => principal,
+      describeAcl: ({ principal }) => principal,
       acls:
         userNames.size === 0
           ? []
@@ -91,9 +91,9 @@ export function findAclProblems(
     ...(allowsWithoutAcl === true ? findUnprotectedTopics(topics ?? [], topicAcls) : []),
     ...candidateFindings
       .filter((finding) => finding.acls.length > 0)
-      .map(({ nameOf, ...finding }) => ({
+      .map(({ describeAcl, ...finding }) => ({
         ...finding,
-        text: `${finding.text}: ${listText(finding.acls.map(nameOf))}`,
+        text: `${finding.text}: ${formatNameList(finding.acls.map(describeAcl))}`,
       })),
   ]
 }
@@ -109,7 +109,7 @@ function findUnprotectedTopics(topics: readonly string[], acls: readonly Acl[]):
     : [
         {
           kind: 'Too wide',
-          text: `Topics without ACLs are open to everybody: ${listText(unprotectedTopics)}`,
+          text: `Topics without ACLs are open to all users: ${formatNameList(unprotectedTopics)}`,
           acls: [],
         },
       ]
@@ -139,7 +139,7 @@ export function fullyOverrides(deny: Acl, allow: Acl): boolean {
   )
 }
 
-function listText(texts: readonly string[]): string {
+function formatNameList(texts: readonly string[]): string {
   const names = [...new Set(texts)]
   const namesText = names.slice(0, MAX_LISTED_NAMES).join(', ')
   return names.length > MAX_LISTED_NAMES

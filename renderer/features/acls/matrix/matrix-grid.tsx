@@ -2,17 +2,18 @@ import { type KeyboardEvent, useState } from 'react'
 import {
   ACL_WILDCARD,
   type AclOperation,
-  type Grant,
   type MatrixRequest,
   type MatrixRow,
   OPERATIONS_BY_RESOURCE_TYPE,
+  type OperationDecision,
   toKafkaCliName,
 } from '#contract/acls'
 import { grantReason } from '../../../domain/resource-access.tsx'
 import type { PermissionCheckForm } from '../permission-check.ts'
 
 /**
- * The operations that a cell shows as a letter. If the ACLs allow or deny only other operations, the cell shows a dot.
+ * The operations that a cell shows as a letter. If all allowed or denied operations of a cell are outside this list,
+ * the cell shows a dot.
  */
 const OPERATIONS_WITH_LETTER: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
 const STEP_BY_ARROW_KEY: Readonly<Record<string, readonly [number, number]>> = {
@@ -161,7 +162,7 @@ function OperationLetters({
   grants,
 }: {
   readonly letterOperations: readonly AclOperation[]
-  readonly grants: readonly Grant[]
+  readonly grants: readonly OperationDecision[]
 }) {
   const visibleGrants = grants.filter(({ operation }) => letterOperations.includes(operation))
   if (visibleGrants.length === 0)
@@ -191,7 +192,7 @@ function OperationLetters({
   ))
 }
 
-function grantKind({ isAllowed, acl }: Grant): string {
+function grantKind({ isAllowed, acl }: OperationDecision): string {
   if (!isAllowed) return 'denied'
   if (acl !== null && acl.host !== ACL_WILDCARD) return 'host'
   return acl?.pattern === 'LITERAL' && acl.resourceName !== ACL_WILDCARD && acl.principal !== 'User:*'
@@ -199,7 +200,7 @@ function grantKind({ isAllowed, acl }: Grant): string {
     : 'pattern'
 }
 
-function grantsText(grants: readonly Grant[]): string {
+function grantsText(grants: readonly OperationDecision[]): string {
   return (
     grants
       .map(({ operation, isAllowed }) => toKafkaCliName(operation) + (isAllowed ? '' : ' denied'))

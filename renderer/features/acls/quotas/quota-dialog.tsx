@@ -1,9 +1,15 @@
 import { useState } from 'react'
-import { type EntityQuotas, entityKey, entityText, type QuotaEntity, QuotaName } from '#contract/quotas'
+import {
+  type EntityQuotas,
+  entityKey,
+  formatQuotaEntity,
+  type QuotaEntity,
+  QuotaName,
+} from '#contract/quotas'
 import { ChangeDialog } from '../../../domain/change-dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
-import { appliesTo, formatQuotaForInput, parseQuota, QUOTA_TEXTS } from './quota-values.ts'
+import { formatQuotaForInput, parseQuota, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'
 
 const ENTITY_TYPES_BY_KIND = {
   user: ['user'],
@@ -11,7 +17,7 @@ const ENTITY_TYPES_BY_KIND = {
   both: ['user', 'client-id'],
   ip: ['ip'],
 } as const
-const LABELS = { user: 'User', 'client-id': 'Client id', ip: 'IP address' } as const
+const ENTITY_TYPE_LABELS = { user: 'User', 'client-id': 'Client id', ip: 'IP address' } as const
 
 export interface QuotaDialogProps {
   readonly quotas: readonly EntityQuotas[]
@@ -23,17 +29,20 @@ export interface QuotaDialogProps {
 /** Sets and removes the quotas of one entity. */
 export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps) {
   const [kind, setKind] = useState<keyof typeof ENTITY_TYPES_BY_KIND>('user')
-  const [names, setNames] = useState({ user: '', 'client-id': '', ip: '' })
+  const [entityNames, setEntityNames] = useState({ user: '', 'client-id': '', ip: '' })
   const [inputTexts, setInputTexts] = useState<Partial<Record<QuotaName, string>>>({})
   const entity: QuotaEntity =
     editedEntity ??
     Object.fromEntries(
-      ENTITY_TYPES_BY_KIND[kind].map((type) => [type, names[type].trim().replace(/^User:/, '') || null]),
+      ENTITY_TYPES_BY_KIND[kind].map((type) => [
+        type,
+        entityNames[type].trim().replace(/^User:/, '') || null,
+      ]),
     )
   const currentValues =
     quotas.find((entityQuotas) => entityKey(entityQuotas.entity) === entityKey(entity))?.values ?? {}
   const fields = QuotaName.options
-    .filter((quota) => appliesTo(quota, entity))
+    .filter((quota) => quotaAppliesToEntity(quota, entity))
     .map((quota) => {
       const text = inputTexts[quota] ?? formatQuotaForInput(quota, currentValues[quota])
       return { quota, text, value: parseQuota(quota, text) }
@@ -67,22 +76,22 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
             value={kind}
             onChange={setKind}
             options={[
-              { value: 'user', label: LABELS.user },
-              { value: 'client', label: LABELS['client-id'] },
+              { value: 'user', label: ENTITY_TYPE_LABELS.user },
+              { value: 'client', label: ENTITY_TYPE_LABELS['client-id'] },
               { value: 'both', label: 'Both' },
-              { value: 'ip', label: LABELS.ip },
+              { value: 'ip', label: ENTITY_TYPE_LABELS.ip },
             ]}
           />
           {ENTITY_TYPES_BY_KIND[kind].map((type) => (
             <TextField
               key={type}
-              label={LABELS[type]}
+              label={ENTITY_TYPE_LABELS[type]}
               placeholder="Empty for the default"
               isData
               autoFocus={type === 'user'}
               maxLength={1_000}
-              value={names[type]}
-              onChange={(name) => setNames({ ...names, [type]: name })}
+              value={entityNames[type]}
+              onChange={(name) => setEntityNames({ ...entityNames, [type]: name })}
             />
           ))}
         </>
@@ -99,7 +108,7 @@ export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps)
         ))}
       </div>
       <p className="secondary">
-        Each broker applies these limits to the <strong>{entityText(entity)}</strong>.
+        Each broker applies these limits to the <strong>{formatQuotaEntity(entity)}</strong>.
       </p>
     </ChangeDialog>
   )

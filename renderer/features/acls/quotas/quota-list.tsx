@@ -1,11 +1,17 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
-import { type EntityQuotas, entityKey, entityText, type QuotaEntity, QuotaName } from '#contract/quotas'
+import {
+  type EntityQuotas,
+  entityKey,
+  formatQuotaEntity,
+  type QuotaEntity,
+  QuotaName,
+} from '#contract/quotas'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { aclQueries } from '../../../domain/acl-queries.ts'
 import { ChangeDialog } from '../../../domain/change-dialog.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
-import { Failure } from '../../../domain/describe-error.tsx'
+import { LoadFailure } from '../../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../../domain/guarded-action.tsx'
 import { asText } from '../../../lib/local-store.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -17,11 +23,11 @@ import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { menuColumn } from '../menu-column.tsx'
 import { QuotaDialog } from './quota-dialog.tsx'
 import {
-  appliesTo,
   createQuotaResolver,
   formatQuota,
   QUOTA_TEXTS,
   type QuotaResolver,
+  quotaAppliesToEntity,
 } from './quota-values.ts'
 
 const NO_QUOTAS: readonly EntityQuotas[] = []
@@ -42,7 +48,7 @@ export function QuotaList({
   const [quotasToRemove, setQuotasToRemove] = useState<EntityQuotas | null>(null)
   const { readOnlyReason: disabledReason } = useGuardedAction()
   if (quotasQuery.data === undefined && quotasQuery.isError)
-    return <Failure what="Quotas" error={quotasQuery.error} onRetry={() => void quotasQuery.refetch()} />
+    return <LoadFailure what="Quotas" error={quotasQuery.error} onRetry={() => void quotasQuery.refetch()} />
   const menuEntriesOf = (row: EntityQuotas): readonly MenuEntry[] => [
     { id: 'edit', label: 'Edit…', disabledReason, onSelect: () => setEditedEntity(row.entity) },
     'divider',
@@ -61,7 +67,7 @@ export function QuotaList({
         label="Quotas"
         rows={quotas}
         rowKey={({ entity }) => entityKey(entity)}
-        columns={[...columns, menuColumn(({ entity }) => entityText(entity), menuEntriesOf)]}
+        columns={[...columns, menuColumn(({ entity }) => formatQuotaEntity(entity), menuEntriesOf)]}
         storageKey="quotas"
         defaultSort={{ columnId: 'entity', isDescending: false }}
         isLoading={quotasQuery.isPending}
@@ -87,8 +93,8 @@ export function QuotaList({
           onClose={() => setQuotasToRemove(null)}
         >
           <p className="secondary">
-            Removes all quotas of the {entityText(quotasToRemove.entity)}. Less specific quotas still apply.
-            You can undo this change.
+            Removes all quotas of the {formatQuotaEntity(quotasToRemove.entity)}. Less specific quotas still
+            apply. You can undo this change.
           </p>
         </ChangeDialog>
       )}
@@ -106,7 +112,7 @@ function ClientLimits({
   const [user, setUser] = usePageState('quota.user', '', asText)
   const [clientId, setClientId] = usePageState('quota.clientId', '', asText)
   const client = { user: user.trim().replace(/^User:/, ''), 'client-id': clientId.trim() }
-  const namesOf = (type: keyof typeof client) => [
+  const entityNamesOfType = (type: keyof typeof client) => [
     ...new Set(quotas.flatMap(({ entity }) => entity[type] ?? [])),
   ]
   return (
@@ -119,7 +125,7 @@ function ClientLimits({
           width={180}
           value={user}
           onChange={setUser}
-          suggestions={namesOf('user')}
+          suggestions={entityNamesOfType('user')}
         />
         with client id
         <SuggestField
@@ -128,13 +134,13 @@ function ClientLimits({
           width={180}
           value={clientId}
           onChange={setClientId}
-          suggestions={namesOf('client-id')}
+          suggestions={entityNamesOfType('client-id')}
         />
         ?
       </div>
       <dl className="quota-limits" aria-live="polite">
         {QuotaName.options
-          .filter((name) => appliesTo(name, client))
+          .filter((name) => quotaAppliesToEntity(name, client))
           .map((name) => {
             const limit = resolveQuota(client, name)
             return (
@@ -144,7 +150,7 @@ function ClientLimits({
                   {limit === null ? 'Unlimited' : formatQuota(name, limit.value)}
                 </dd>
                 <dd className="muted">
-                  {limit === null ? 'no quota applies' : `from ${entityText(limit.source)}`}
+                  {limit === null ? 'no quota applies' : `from ${formatQuotaEntity(limit.source)}`}
                 </dd>
               </div>
             )
@@ -161,15 +167,15 @@ function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuota
       header: 'Entity',
       width: 260,
       isFlexible: true,
-      isPinned: true,
-      sortBy: ({ entity }) => entityText(entity),
-      cell: ({ entity }) => <span className="truncate">{entityText(entity)}</span>,
+      isAlwaysVisible: true,
+      sortBy: ({ entity }) => formatQuotaEntity(entity),
+      cell: ({ entity }) => <span className="truncate">{formatQuotaEntity(entity)}</span>,
     },
     ...QuotaName.options.map(
       (name): Column<EntityQuotas> => ({
         id: name,
         header: QUOTA_TEXTS[name].label,
-        hint: `${name} on each broker. A value in parentheses is set on another entity`,
+        hint: `${name} on each broker. A value in parentheses comes from the quota of another entity`,
         width: 140,
         isNumeric: true,
         sortBy: ({ entity }) => resolveQuota(entity, name)?.value ?? null,
@@ -182,9 +188,9 @@ function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuota
           const precedenceNote =
             configuredValue === undefined
               ? ''
-              : `, which has priority over ${formatQuota(name, configuredValue)}`
+              : `; it takes precedence over the configured value ${formatQuota(name, configuredValue)}`
           return (
-            <span className="muted" title={`From ${entityText(limit.source)}${precedenceNote}`}>
+            <span className="muted" title={`From ${formatQuotaEntity(limit.source)}${precedenceNote}`}>
               ({text})
             </span>
           )

@@ -12,7 +12,7 @@ export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; r
 
 const isByteRate = (name: QuotaName) => name.endsWith('byte_rate')
 
-export function appliesTo(name: QuotaName, entity: QuotaEntity): boolean {
+export function quotaAppliesToEntity(name: QuotaName, entity: QuotaEntity): boolean {
   return (name === 'connection_creation_rate') === (entity.ip !== undefined)
 }
 

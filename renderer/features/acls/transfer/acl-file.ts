@@ -1,8 +1,8 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
 import Papa from 'papaparse'
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
-import { shellCommand } from '#contract/shell-command'
-import { readCommands } from './read-commands.ts'
+import { formatShellCommand } from '#contract/shell-command'
+import { parseAclCommands } from './parse-acl-commands.ts'
 
 export type AclFormat = 'csv' | 'json' | 'sh'
 
@@ -18,7 +18,7 @@ const COLUMNS = [
 ] as const
 
 /** Names that other tools use for the fields, in lower case. */
-const ALIASES: Readonly<Record<string, keyof Acl>> = {
+const FIELD_ALIASES: Readonly<Record<string, keyof Acl>> = {
   kafkaprincipal: 'principal',
   patterntype: 'pattern',
   permissiontype: 'permission',
@@ -34,7 +34,7 @@ export function formatAcls(acls: readonly Acl[], format: AclFormat): string {
       return [
         '#!/bin/sh -e',
         '# Arguments: --bootstrap-server HOST:PORT [--command-config FILE]',
-        ...acls.map((acl) => `${shellCommand(aclCommand('--add', acl))} "$@"`),
+        ...acls.map((acl) => `${formatShellCommand(aclCommand('--add', acl))} "$@"`),
         '',
       ].join('\n')
   }
@@ -52,7 +52,7 @@ export function parseAcls(text: string): { readonly acls: readonly Acl[]; readon
 
 function parseRows(text: string): readonly unknown[] {
   if (/^[[{]/.test(text)) return [JSON.parse(text)].flat()
-  if (/^[^\s,]*kafka-acls(\.\w+)?\s/m.test(text)) return readCommands(text)
+  if (/^[^\s,]*kafka-acls(\.\w+)?\s/m.test(text)) return parseAclCommands(text)
   return Papa.parse(text, { header: true, skipEmptyLines: 'greedy' }).data
 }
 
@@ -63,7 +63,8 @@ function parseRows(text: string): readonly unknown[] {
 function toAcl(row: unknown, index: number): Acl {
   const fields = Object.entries(row ?? {}).map(([key, value]: [string, unknown]) => {
     const normalizedKey = key.toLowerCase().replace(/[\s_]/g, '')
-    const name = COLUMNS.find((column) => column.toLowerCase() === normalizedKey) ?? ALIASES[normalizedKey]
+    const name =
+      COLUMNS.find((column) => column.toLowerCase() === normalizedKey) ?? FIELD_ALIASES[normalizedKey]
     // Reject unknown fields: if a misspelled `host` were ignored, the ACL would apply to all hosts.
     if (name === undefined)
       throw new SyntaxError(

@@ -17,7 +17,7 @@ import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
 export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
   const [isImporting, setIsImporting] = useState(false)
   const { readOnlyReason } = useGuardedAction()
-  const exportMenuEntry = (format: AclFormat, name: string): MenuEntry => ({
+  const createExportEntry = (format: AclFormat, name: string): MenuEntry => ({
     id: format,
     label: `Export as ${name}`,
     disabledReason: acls.length === 0 ? 'The cluster has no ACLs.' : null,
@@ -36,9 +36,9 @@ export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
             onSelect: () => setIsImporting(true),
           },
           'divider',
-          exportMenuEntry('csv', 'CSV'),
-          exportMenuEntry('json', 'JSON'),
-          exportMenuEntry('sh', 'kafka-acls commands'),
+          createExportEntry('csv', 'CSV'),
+          createExportEntry('json', 'JSON'),
+          createExportEntry('sh', 'kafka-acls commands'),
         ]}
       >
         <IconButton label="Import and export" icon={<Ellipsis size={16} />} />
@@ -59,13 +59,13 @@ function ImportDialog({
   const { acls, problem } = useMemo(() => parseAcls(text), [text])
   const existingKeys = new Set(existingAcls.map(aclKey))
   const missingAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
-  const newAcls = missingAcls.slice(0, MAX_CHANGES)
+  const aclsToAdd = missingAcls.slice(0, MAX_CHANGES)
   return (
     <ChangeDialog
       title="Import ACLs"
-      confirmLabel={newAcls.length === 0 ? 'Add' : `Add ${plural(newAcls.length, 'ACL')}`}
-      changes={newAcls.map((acl) => ({ type: 'createAcl', acl }))}
-      problem={newAcls.length === 0 ? 'The text contains no ACLs to add.' : null}
+      confirmLabel={aclsToAdd.length === 0 ? 'Add' : `Add ${plural(aclsToAdd.length, 'ACL')}`}
+      changes={aclsToAdd.map((acl) => ({ type: 'createAcl', acl }))}
+      problem={aclsToAdd.length === 0 ? 'The text contains no ACLs to add.' : null}
       onClose={onClose}
     >
       <TextArea
@@ -86,7 +86,7 @@ function ImportDialog({
             ` One import adds at most ${MAX_CHANGES} ACLs. Import the text again to add the rest.`}
         </p>
       )}
-      {newAcls.length > 0 && <AclPreview label="ACLs to add" acls={newAcls} />}
+      {aclsToAdd.length > 0 && <AclPreview label="ACLs to add" acls={aclsToAdd} />}
     </ChangeDialog>
   )
 }

@@ -3,9 +3,9 @@ import type { ConfigEntries } from './read-entries.ts'
 const LOCALHOST_PATTERN = /^(localhost|127\.0\.0\.1):/
 
 /**
- * Derives client settings from broker configs, such as those in a Docker Compose file. The settings are for a client on
- * this machine. Returns null if the entries contain no broker config. Ignores the client settings of other services in
- * the file, because their addresses and paths exist only inside containers.
+ * Derives the settings for a client on this machine from broker configs, such as those in a Docker Compose file.
+ * Returns null if the entries contain no broker config. Ignores the client settings of other services in the file,
+ * because their addresses and paths exist only inside containers.
  */
 export function clientEntriesFromBrokerConfig(entries: ConfigEntries): ConfigEntries | null {
   const valuesBySuffix = (suffix: string) =>

@@ -15,9 +15,9 @@ const MAX_DEPTH = 20
 
 /** Returns the entries; an empty list if the text has none. */
 export function readEntries(text: string): ConfigEntries {
-  const readers = [readCommand, readYaml, readQuotedPairs, readProperties]
-  for (const reader of readers) {
-    const entries = reader(text)
+  const parsers = [readCommand, readYaml, readQuotedPairs, readProperties]
+  for (const parser of parsers) {
+    const entries = parser(text)
     if (entries.length > 0)
       return entries.map(([name, value]) => [normalizeName(name), substituteVariableDefaults(value.trim())])
   }
@@ -108,7 +108,7 @@ function flatten(value: unknown, path: string, depth: number): ConfigEntries {
       : items.flatMap((item) => flatten(item, path, depth + 1))
   }
   if (typeof value === 'object') {
-    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // rpk's `tls: {}`
+    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // in an rpk config, `tls: {}` enables TLS
     return Object.entries(value).flatMap(([name, childValue]) =>
       flatten(childValue, path === '' ? name : `${path}.${name}`, depth + 1),
     )

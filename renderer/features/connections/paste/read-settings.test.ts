@@ -183,11 +183,11 @@ basic.auth.user.info=RKEY:RSECRET`)
   })
 
   it('reads OAuth client credentials and the login module of Amazon MSK', () => {
-    const oauth = readSettings(`security.protocol=SASL_SSL
+    const oauthSettings = readSettings(`security.protocol=SASL_SSL
 sasl.mechanism=OAUTHBEARER
 sasl.oauthbearer.token.endpoint.url=https://idp.example/token
 sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId="app" clientSecret="s" scope="kafka";`)
-    expect(oauth).toMatchObject({
+    expect(oauthSettings).toMatchObject({
       security: {
         mechanism: 'OAUTHBEARER',
         username: 'app',
@@ -196,9 +196,9 @@ sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginMo
       },
       secrets: { password: 's' },
     })
-    const msk = readSettings(`security.protocol=SASL_SSL
+    const mskSettings = readSettings(`security.protocol=SASL_SSL
 sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;`)
-    expect(msk?.security.mechanism).toBe('AWS_MSK_IAM')
+    expect(mskSettings?.security.mechanism).toBe('AWS_MSK_IAM')
   })
 
   it.each([

@@ -9,7 +9,7 @@ import { clientEntriesFromBrokerConfig } from './broker-entries.ts'
 import { type ConfigEntries, readEntries } from './read-entries.ts'
 
 /** The reason shown for ignored producer and consumer settings, such as `acks`. */
-export const NOT_NEEDED = 'not needed for a connection'
+export const NOT_NEEDED_REASON = 'not needed for a connection'
 
 /** A pasted setting that Loupe does not use. */
 interface UnusedSetting {
@@ -59,7 +59,8 @@ export function readSettings(text: string): PastedSettings | null {
     const settingName = SETTING_NAMES.find(
       (knownName) => name === knownName || name.endsWith(`.${knownName}`),
     )
-    const reason = settingName === undefined ? unusedReasonFor(name) : readValue(settingName, value, settings)
+    const reason =
+      settingName === undefined ? unusedReasonFor(name) : applySetting(settingName, value, settings)
     if (reason !== undefined) unused.push({ name, reason })
   }
   if (!entries.some(([name]) => name.includes('.'))) settings.bootstrapServers ??= readServers(text)
@@ -71,13 +72,13 @@ export function readSettings(text: string): PastedSettings | null {
 /** Matches a placeholder such as `{{ API_KEY }}` or `<password>`, even if it is quoted inside a longer value. */
 const PLACEHOLDER = /(?<=^|["':])(\$\{[\w.-]+\}|\{\{[\w -]+\}\}|<[\w -]+>)(?=$|["':])/g
 
-function readValue(settingName: string, value: string, settings: CollectedSettings): string | undefined {
+function applySetting(settingName: string, value: string, settings: CollectedSettings): string | undefined {
   const withoutPlaceholders = value.replaceAll(PLACEHOLDER, '')
   const reason = READERS[settingName]?.(restorePemLineBreaks(withoutPlaceholders), settings)
   return withoutPlaceholders === value ? reason : 'has a placeholder. Enter the value below'
 }
 
-/** Restores the line breaks of PEM text, because a properties file removes or escapes them. */
+/** Restores the line breaks of PEM text. In a properties file, they are removed or escaped. */
 function restorePemLineBreaks(value: string): string {
   if (!value.startsWith('-----BEGIN ') || value.includes('\n')) return value
   return (
@@ -153,7 +154,8 @@ const secretReader =
   }
 
 /**
- * Appends PEM text to `clientKey`, which holds both the key and the certificate. Clients configure the two separately.
+ * Appends PEM text to `clientKey`, which holds both the key and the certificate. Kafka clients have a separate setting
+ * for each.
  */
 const readClientKeyPem: SettingReader = (value, { secrets }) => {
   secrets.clientKey = `${secrets.clientKey ?? ''}${value}\n`
@@ -171,7 +173,7 @@ const readSaslMechanism: SettingReader = (value, { security }) => {
  * Maps JAAS login modules to SASL mechanisms. ScramLoginModule maps to null, because it is used for both SCRAM-SHA-256
  * and SCRAM-SHA-512.
  */
-const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
+const MECHANISM_BY_LOGIN_MODULE: readonly (readonly [RegExp, SaslMechanism | null])[] = [
   [/ScramLoginModule/, null],
   [/PlainLoginModule/, 'PLAIN'],
   [/OAuthBearerLoginModule/, 'OAUTHBEARER'],
@@ -180,7 +182,7 @@ const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
 ]
 
 const readJaasConfig: SettingReader = (value, { security, secrets }) => {
-  const loginModule = LOGIN_MODULES.find(([pattern]) => pattern.test(value))
+  const loginModule = MECHANISM_BY_LOGIN_MODULE.find(([pattern]) => pattern.test(value))
   if (loginModule === undefined) return 'Loupe does not support this login module'
   security.mechanism ??= loginModule[1] ?? 'SCRAM-SHA-256'
   const jaasOption = (name: string) =>
@@ -294,5 +296,5 @@ function unusedReasonFor(name: string): string {
   if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'
   return SECURITY_OR_NETWORK_SETTINGS.test(name) && !AUTO_DETECTED_SETTINGS.test(name)
     ? 'Loupe does not support this setting'
-    : NOT_NEEDED
+    : NOT_NEEDED_REASON
 }

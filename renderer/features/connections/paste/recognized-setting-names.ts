@@ -2,7 +2,8 @@ import { plural } from '../../../lib/format-number.ts'
 import type { PastedSettings } from './read-settings.ts'
 
 /**
- * Lists the settings that Loupe recognized in the pasted text. For secrets, it lists only the name, never the value.
+ * Lists the settings that Loupe recognized in the pasted text. Secrets are listed by name only, never with their
+ * values.
  */
 export function recognizedSettingNames({
   bootstrapServers,

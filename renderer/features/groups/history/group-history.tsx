@@ -27,7 +27,7 @@ const LOADING_SPAN_MS = 3_600_000
 
 /** Shows the lag history of a group as a chart, with a selector for the time range. */
 export function GroupHistory({ view, partition, onShowAll, menu }: GroupHistoryProps) {
-  const { history, error, range, setRange, segments, changesMs } = view
+  const { history, error, range, setRange, segments, membershipChangeTimesMs } = view
   const visibleData = useMemo(() => {
     const now = nowMs()
     if (history === undefined)
@@ -44,7 +44,7 @@ export function GroupHistory({ view, partition, onShowAll, menu }: GroupHistoryP
       points={visibleData.points}
       range={visibleData.range}
       segments={segments}
-      changesMs={changesMs}
+      membershipChangeTimesMs={membershipChangeTimesMs}
       menu={menu}
       message={chartMessage(view, error)}
       controls={

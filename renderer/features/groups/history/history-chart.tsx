@@ -2,7 +2,7 @@ import { Table2 } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react'
 import type { GroupHistoryPoint } from '#contract/history'
 import type { MemberSegment } from '../../../domain/member-segments.ts'
-import { MembersBand } from '../../../domain/members-band.tsx'
+import { MembershipTimeline } from '../../../domain/membership-timeline.tsx'
 import { useSettings } from '../../../domain/settings-context.tsx'
 import { IconButton } from '../../../ui/button.tsx'
 import { roundUpAxisMax, timeTicks } from '../../../ui/charts/axis.ts'
@@ -22,7 +22,7 @@ export interface HistoryChartProps {
   readonly range: TimeRange
   readonly segments: readonly MemberSegment[]
   /** Times at which the membership of the group changed. */
-  readonly changesMs: readonly number[]
+  readonly membershipChangeTimesMs: readonly number[]
   readonly menu: PointInTimeMenu
   /** The text to show instead of the chart if there is no data to plot. */
   readonly message: string | null
@@ -34,7 +34,7 @@ const NO_POINTS: readonly GroupHistoryPoint[] = []
 
 /** Plots the lag, the read and write rates, and the members of a group on a shared time axis. */
 export function HistoryChart(props: HistoryChartProps) {
-  const { partitionName, range, segments, changesMs, menu, message } = props
+  const { partitionName, range, segments, membershipChangeTimesMs, menu, message } = props
   const points = props.points ?? NO_POINTS
   const [isTableOpen, setTableOpen] = useState(false)
   const { timeZone } = useSettings().settings
@@ -54,11 +54,11 @@ export function HistoryChart(props: HistoryChartProps) {
         {props.controls}
       </header>
       <div className="history-body">
-        <HistoryLines points={points} range={range} changesMs={changesMs} />
-        <MembersBand segments={segments} range={range} />
+        <HistoryLines points={points} range={range} membershipChangeTimesMs={membershipChangeTimesMs} />
+        <MembershipTimeline segments={segments} range={range} />
         <TimeAxisTicks range={range} />
         {message === null ? (
-          <HistoryCursor {...{ points, range, changesMs, menu }} />
+          <HistoryCursor {...{ points, range, membershipChangeTimesMs, menu }} />
         ) : (
           <p className="history-message">{message}</p>
         )}
@@ -86,19 +86,21 @@ export function HistoryChart(props: HistoryChartProps) {
 function HistoryLines({
   points,
   range,
-  changesMs,
-}: Pick<HistoryChartProps, 'range' | 'changesMs'> & { readonly points: readonly GroupHistoryPoint[] }) {
+  membershipChangeTimesMs,
+}: Pick<HistoryChartProps, 'range' | 'membershipChangeTimesMs'> & {
+  readonly points: readonly GroupHistoryPoint[]
+}) {
   const paths = useMemo(() => {
-    const lagSeries = seriesOf(points, 'lagRecords')
-    const readRateSeries = seriesOf(points, 'readPerSecond')
-    const writeRateSeries = seriesOf(points, 'writtenPerSecond')
+    const lagSeries = toLinePoints(points, 'lagRecords')
+    const readRateSeries = toLinePoints(points, 'readPerSecond')
+    const writeRateSeries = toLinePoints(points, 'writtenPerSecond')
     const lagAxisMax = axisMaximumOf(lagSeries)
     const rateAxisMax = axisMaximumOf([...readRateSeries, ...writeRateSeries])
-    const lagScale = { ...range, top: lagAxisMax ?? 1 }
-    const rateScale = { ...range, top: rateAxisMax ?? 1 }
+    const lagScale = { ...range, axisMax: lagAxisMax ?? 1 }
+    const rateScale = { ...range, axisMax: rateAxisMax ?? 1 }
     return {
-      lagTop: lagAxisMax,
-      rateTop: rateAxisMax,
+      lagAxisMax,
+      rateAxisMax,
       lag: linePath(lagSeries, lagScale),
       lagArea: areaPath(lagSeries, lagScale),
       read: linePath(readRateSeries, rateScale),
@@ -107,7 +109,12 @@ function HistoryLines({
   }, [points, range])
   return (
     <>
-      <HistoryPlot className="history-lag" range={range} top={paths.lagTop} changesMs={changesMs}>
+      <HistoryPlot
+        className="history-lag"
+        range={range}
+        axisMax={paths.lagAxisMax}
+        membershipChangeTimesMs={membershipChangeTimesMs}
+      >
         <path className="history-area" d={paths.lagArea} />
         <path className="history-line" d={paths.lag} />
       </HistoryPlot>
@@ -117,9 +124,9 @@ function HistoryLines({
       <HistoryPlot
         className="history-rates"
         range={range}
-        top={paths.rateTop}
+        axisMax={paths.rateAxisMax}
         unit="/s"
-        changesMs={changesMs}
+        membershipChangeTimesMs={membershipChangeTimesMs}
       >
         <path className="history-written" d={paths.written} />
         <path className="history-line" d={paths.read} />
@@ -128,7 +135,7 @@ function HistoryLines({
   )
 }
 
-function seriesOf(
+function toLinePoints(
   points: readonly GroupHistoryPoint[],
   name: Exclude<keyof GroupHistoryPoint, 'timeMs'>,
 ): readonly LinePoint[] {

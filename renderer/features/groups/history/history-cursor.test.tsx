@@ -21,7 +21,7 @@ async function renderCursor() {
       <HistoryCursor
         points={points}
         range={range}
-        changesMs={[START_MS + 2 * MINUTE_MS + 500]}
+        membershipChangeTimesMs={[START_MS + 2 * MINUTE_MS + 500]}
         menu={{ open, element: null }}
       />
     </div>,
@@ -40,7 +40,7 @@ describe('HistoryCursor', () => {
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + MINUTE_MS }))
   })
 
-  it('snaps a right-click to the time of a nearby group change, and opens the menu for that time', async () => {
+  it('snaps a right-click to the time of a nearby membership change, and opens the menu for that time', async () => {
     const { open, slider } = await renderCursor()
     await slider.click({ button: 'right', position: { x: 203, y: 50 } })
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + 2 * MINUTE_MS + 500 }))

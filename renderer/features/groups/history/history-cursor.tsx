@@ -11,11 +11,11 @@ export interface HistoryCursorProps {
   readonly points: readonly GroupHistoryPoint[]
   readonly range: TimeRange
   /** The times at which the membership of the group changed. The cursor snaps to them. */
-  readonly changesMs: readonly number[]
+  readonly membershipChangeTimesMs: readonly number[]
   readonly menu: PointInTimeMenu
 }
 
-/** The cursor snaps to the time of a membership change if the pointer is within this many pixels of that time. */
+/** The cursor snaps to a membership change if the pointer is within this many pixels of it. */
 const SNAP_PX = 6
 
 /** An arrow key moves the cursor by this many data points while Shift is held down. */
@@ -24,19 +24,23 @@ const LARGE_STEP = 10
 /**
  * An overlay on the charts. Shows the values at the time that the user selects with the pointer or the arrow keys.
  */
-export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorProps) {
+export function HistoryCursor({ points, range, membershipChangeTimesMs, menu }: HistoryCursorProps) {
   const { timeZone } = useSettings().settings
-  const [selectedMs, setSelectedMs] = useState<number | null>(null)
+  const [selectedTimeMs, setSelectedTimeMs] = useState<number | null>(null)
   const spanMs = range.toMs - range.fromMs
   const timeAt = (event: MouseEvent): number => {
     const { left, width } = event.currentTarget.getBoundingClientRect()
     const axisFraction = Math.min(1, Math.max(0, (event.clientX - left) / Math.max(1, width)))
-    const pointedMs = range.fromMs + axisFraction * spanMs
-    const snapMs = (SNAP_PX / Math.max(1, width)) * spanMs
-    return changesMs.find((changeMs) => Math.abs(changeMs - pointedMs) <= snapMs) ?? pointedMs
+    const pointerTimeMs = range.fromMs + axisFraction * spanMs
+    const snapDistanceMs = (SNAP_PX / Math.max(1, width)) * spanMs
+    return (
+      membershipChangeTimesMs.find(
+        (changeTimeMs) => Math.abs(changeTimeMs - pointerTimeMs) <= snapDistanceMs,
+      ) ?? pointerTimeMs
+    )
   }
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {
-    const index = selectedMs === null ? points.length - 1 : nearestIndex(timesOf(points), selectedMs)
+    const index = selectedTimeMs === null ? points.length - 1 : nearestIndex(timesOf(points), selectedTimeMs)
     const step = event.shiftKey ? LARGE_STEP : 1
     const nextIndex = { ArrowLeft: index - step, ArrowRight: index + step, Home: 0, End: points.length - 1 }[
       event.key
@@ -45,19 +49,23 @@ export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorP
       event.key === 'Enter' || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)
     if (nextIndex !== undefined) {
       event.preventDefault()
-      setSelectedMs(points[Math.min(points.length - 1, Math.max(0, nextIndex))]?.timeMs ?? null)
-    } else if (isMenuKey && selectedMs !== null) {
+      setSelectedTimeMs(points[Math.min(points.length - 1, Math.max(0, nextIndex))]?.timeMs ?? null)
+    } else if (isMenuKey && selectedTimeMs !== null) {
       event.preventDefault()
       const { left, top, width } = event.currentTarget.getBoundingClientRect()
-      menu.open({ timeMs: selectedMs, x: left + ((selectedMs - range.fromMs) / spanMs) * width, y: top + 24 })
-    } else if (event.key === 'Escape') setSelectedMs(null)
+      menu.open({
+        timeMs: selectedTimeMs,
+        x: left + ((selectedTimeMs - range.fromMs) / spanMs) * width,
+        y: top + 24,
+      })
+    } else if (event.key === 'Escape') setSelectedTimeMs(null)
   }
-  const point = selectedMs === null ? undefined : points[nearestIndex(timesOf(points), selectedMs)]
+  const point = selectedTimeMs === null ? undefined : points[nearestIndex(timesOf(points), selectedTimeMs)]
   const text =
-    selectedMs === null || point === undefined
+    selectedTimeMs === null || point === undefined
       ? 'No time selected'
-      : `${formatTimeOfDay(selectedMs, timeZone).slice(0, 'hh:mm:ss'.length)}\u2002${valuesText(point)}`
-  const axisFraction = selectedMs === null ? 0 : (selectedMs - range.fromMs) / spanMs
+      : `${formatTimeOfDay(selectedTimeMs, timeZone).slice(0, 'hh:mm:ss'.length)}\u2002${valuesText(point)}`
+  const axisFraction = selectedTimeMs === null ? 0 : (selectedTimeMs - range.fromMs) / spanMs
   return (
     <div
       className="history-cursor"
@@ -66,11 +74,11 @@ export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorP
       aria-label="Selected time in the lag history"
       aria-valuemin={range.fromMs}
       aria-valuemax={range.toMs}
-      aria-valuenow={selectedMs ?? range.toMs}
+      aria-valuenow={selectedTimeMs ?? range.toMs}
       aria-valuetext={text}
-      onPointerMove={(event: PointerEvent<HTMLDivElement>) => setSelectedMs(timeAt(event))}
-      onPointerLeave={() => setSelectedMs(null)}
-      onBlur={() => setSelectedMs(null)}
+      onPointerMove={(event: PointerEvent<HTMLDivElement>) => setSelectedTimeMs(timeAt(event))}
+      onPointerLeave={() => setSelectedTimeMs(null)}
+      onBlur={() => setSelectedTimeMs(null)}
       onKeyDown={onKeyDown}
       onContextMenu={(event) => {
         event.preventDefault()

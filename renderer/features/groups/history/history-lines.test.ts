@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { areaPath, linePath, sampledRange } from './history-lines.ts'
 
-const SCALE = { fromMs: 0, toMs: 100, top: 50 }
+const SCALE = { fromMs: 0, toMs: 100, axisMax: 50 }
 const points = [0, 25, null, 50, null, 10, 10].map((value, index) => ({ timeMs: index * 10, value }))
 
 describe('linePath', () => {
@@ -11,7 +11,7 @@ describe('linePath', () => {
 })
 
 describe('areaPath', () => {
-  it('closes each part of the area at the bottom', () => {
+  it('closes each area segment along the bottom edge of the chart', () => {
     expect(areaPath(points.slice(0, 3), SCALE)).toBe('M0 100L0 100L100 50L100 100Z')
   })
 })

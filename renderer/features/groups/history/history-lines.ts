@@ -17,7 +17,7 @@ export interface Scale {
   readonly fromMs: number
   readonly toMs: number
   /** The value at the top of the drawing area. */
-  readonly top: number
+  readonly axisMax: number
 }
 
 /** The time axis spans at least this duration. */
@@ -34,26 +34,26 @@ export function sampledRange(points: readonly GroupHistoryPoint[], { fromMs, toM
 
 /** Returns the path of a line. */
 export function linePath(points: readonly LinePoint[], scale: Scale): string {
-  return segmentsOf(points, scale)
+  return toCoordinateSegments(points, scale)
     .map((segment) => `M${segment.join('L')}${segment.length === 1 ? 'h0' : ''}`)
     .join('')
 }
 
 /** Returns the path of the area below a line. */
 export function areaPath(points: readonly LinePoint[], scale: Scale): string {
-  return segmentsOf(points, scale)
+  return toCoordinateSegments(points, scale)
     .map((segment) => {
-      const [start = ''] = (segment[0] ?? '').split(' ')
-      const [end = ''] = (segment.at(-1) ?? '').split(' ')
-      return `M${start} ${PLOT_HEIGHT}L${segment.join('L')}L${end} ${PLOT_HEIGHT}Z`
+      const [startX = ''] = (segment[0] ?? '').split(' ')
+      const [endX = ''] = (segment.at(-1) ?? '').split(' ')
+      return `M${startX} ${PLOT_HEIGHT}L${segment.join('L')}L${endX} ${PLOT_HEIGHT}Z`
     })
     .join('')
 }
 
 /** Splits the points into segments wherever a value is null, and returns the SVG coordinates of each segment. */
-function segmentsOf(
+function toCoordinateSegments(
   points: readonly LinePoint[],
-  { fromMs, toMs, top }: Scale,
+  { fromMs, toMs, axisMax }: Scale,
 ): readonly (readonly string[])[] {
   const segments: string[][] = []
   let segment: string[] = []
@@ -64,7 +64,7 @@ function segmentsOf(
     }
     if (segment.length === 0) segments.push(segment)
     const x = ((timeMs - fromMs) / (toMs - fromMs)) * PLOT_WIDTH
-    const y = PLOT_HEIGHT - (value / top) * PLOT_HEIGHT
+    const y = PLOT_HEIGHT - (value / axisMax) * PLOT_HEIGHT
     segment.push(`${roundToTwoDecimals(x)} ${roundToTwoDecimals(y)}`)
   }
   return segments

@@ -7,32 +7,39 @@ export interface HistoryPlotProps {
   readonly className: string
   readonly range: TimeRange
   /** The upper bound of the y-axis, or null if there are no values. */
-  readonly top: number | null
+  readonly axisMax: number | null
   /** The unit for the top label of the y-axis, for example `/s`. */
   readonly unit?: string
-  /** The times at which the plot shows a dashed vertical line. */
-  readonly changesMs: readonly number[]
+  /** The times at which the membership of the group changed. The plot marks each with a dashed vertical line. */
+  readonly membershipChangeTimesMs: readonly number[]
   /** SVG paths. */
   readonly children?: ReactNode
 }
 
-/** The drawing area of one chart, with y-axis labels for 0 and `top` on the right. */
-export function HistoryPlot({ className, range, top, unit = '', changesMs, children }: HistoryPlotProps) {
+/** The drawing area of one chart, with y-axis labels for 0 and `axisMax` on the right. */
+export function HistoryPlot({
+  className,
+  range,
+  axisMax,
+  unit = '',
+  membershipChangeTimesMs,
+  children,
+}: HistoryPlotProps) {
   const xOf = (timeMs: number) => ((timeMs - range.fromMs) / (range.toMs - range.fromMs)) * PLOT_WIDTH
   return (
     <div className={`history-plot ${className}`} aria-hidden="true">
       <svg viewBox={`0 0 ${PLOT_WIDTH} ${PLOT_HEIGHT}`} preserveAspectRatio="none">
-        {changesMs
+        {membershipChangeTimesMs
           .filter((timeMs) => timeMs > range.fromMs && timeMs < range.toMs)
           .map((timeMs) => (
             <path key={timeMs} className="history-change" d={`M${xOf(timeMs)} 0V${PLOT_HEIGHT}`} />
           ))}
         {children}
       </svg>
-      {top !== null && (
+      {axisMax !== null && (
         <>
           <span className="history-top">
-            {axisText(top)}
+            {axisText(axisMax)}
             {unit}
           </span>
           <span className="history-zero">0</span>

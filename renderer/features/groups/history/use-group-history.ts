@@ -23,7 +23,7 @@ const SPANS_MS: Readonly<Record<HistoryRange, number>> = {
   '7d': 7 * DAY_MS,
 }
 
-/** Members and events are always loaded for the longest range. */
+/** Members and events are always loaded for the longest selectable time range. */
 const EVENTS_SPAN_MS = SPANS_MS['7d']
 
 const POINT_COUNT = 360
@@ -42,11 +42,11 @@ export function useGroupHistory(groupId: string, partition: PartitionId | null) 
   const connectionId = useConnectionId()
   const [range, setRange] = usePageState<HistoryRange>('history-range', '1h', parseRange)
   const request = { groupId, partition, pointCount: POINT_COUNT, spanMs: SPANS_MS[range] }
-  const history = useQuery({
+  const historyQuery = useQuery({
     ...historyQueries.group(client, connectionId, request),
     placeholderData: keepPreviousData,
   })
-  const members = useQuery(historyQueries.members(client, connectionId, groupId, EVENTS_SPAN_MS))
+  const membersQuery = useQuery(historyQueries.members(client, connectionId, groupId, EVENTS_SPAN_MS))
   const [sinceMs] = useState(() => nowMs() - EVENTS_SPAN_MS)
   const watchActivity = useCallback(
     (signal: AbortSignal) =>
@@ -57,17 +57,17 @@ export function useGroupHistory(groupId: string, partition: PartitionId | null) 
   return {
     range,
     setRange,
-    history: history.data,
-    error: history.error,
+    history: historyQuery.data,
+    error: historyQuery.error,
     ...useMemo(() => {
-      const spans = members.data ?? []
+      const spans = membersQuery.data ?? []
       const segments = memberSegments(spans)
       return {
         segments,
-        changesMs: membershipChangeTimes(spans, segments),
+        membershipChangeTimesMs: membershipChangeTimes(spans, segments),
         events: groupEvents(groupId, spans, activity?.entries ?? []),
       }
-    }, [groupId, members.data, activity]),
+    }, [groupId, membersQuery.data, activity]),
   }
 }
 

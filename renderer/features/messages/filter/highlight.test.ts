@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { type Condition, parseCondition, textCondition } from '../../../domain/record-filter/condition.ts'
-import { createHighlighter, previewStart } from './highlight.ts'
+import { createHighlighter, previewStartIndex } from './highlight.ts'
 
 const highlightedTexts = (conditions: readonly Condition[], text: string, part: 'key' | 'value' = 'value') =>
   createHighlighter(conditions, false)(text, part).map(({ start, end }) => text.slice(start, end))
-// Every text in these tests is a complete condition.
+// The cast is safe, because every text in these tests is a complete condition.
 const condition = (text: string) => parseCondition(text) as Condition
 
 describe('highlighted matches', () => {
@@ -39,7 +39,7 @@ describe('the start of a preview', () => {
   const text = '{"orderId":108047,"customer":"c-1","voucher":"STAFF-40","lines":[]}'
   const previewFor = (searchText: string) => {
     const start = text.indexOf(searchText)
-    return text.slice(previewStart(text, { start, end: start + searchText.length }))
+    return text.slice(previewStartIndex(text, { start, end: start + searchText.length }))
   }
 
   it('is the start of the JSON property that contains the match', () => {
@@ -49,12 +49,12 @@ describe('the start of a preview', () => {
 
   it('is the start of the text if the first property matches or if there is no match', () => {
     expect(previewFor('108047')).toBe(text)
-    expect(previewStart(text, undefined)).toBe(0)
+    expect(previewStartIndex(text, undefined)).toBe(0)
   })
 
   it('is a few characters before the match if the text is long', () => {
     const longText = `${'x '.repeat(200)}needle`
-    expect(longText.slice(previewStart(longText, { start: 400, end: 406 }))).toMatch(/^(x ){6}needle$/)
+    expect(longText.slice(previewStartIndex(longText, { start: 400, end: 406 }))).toMatch(/^(x ){6}needle$/)
   })
 })
 

@@ -1,5 +1,5 @@
 /** Finds the filter matches to highlight in record keys and values. */
-import { escapedTextPattern } from '#contract/escaped-text'
+import { buildEscapedTextPattern } from '#contract/escaped-text'
 import type { Condition } from '../../../domain/record-filter/condition.ts'
 
 /** The range of a match in the text: `start` is inclusive, `end` is exclusive. */
@@ -19,8 +19,8 @@ export const NO_HIGHLIGHT: Highlighter = () => []
 /** Creates a highlighter from the free-text searches and from the conditions that target the record key or value. */
 export function createHighlighter(conditions: readonly Condition[], isCaseSensitive: boolean): Highlighter {
   const patterns = {
-    key: patternFor(conditions, 'key', isCaseSensitive),
-    value: patternFor(conditions, 'value', isCaseSensitive),
+    key: buildHighlightPattern(conditions, 'key', isCaseSensitive),
+    value: buildHighlightPattern(conditions, 'value', isCaseSensitive),
   }
   if (patterns.key === null && patterns.value === null) return NO_HIGHLIGHT
   return (text, part) => {
@@ -35,7 +35,7 @@ export function createHighlighter(conditions: readonly Condition[], isCaseSensit
   }
 }
 
-function patternFor(
+function buildHighlightPattern(
   conditions: readonly Condition[],
   part: 'key' | 'value',
   isCaseSensitive: boolean,
@@ -54,7 +54,7 @@ function patternFor(
 function regexSourcesOf({ operator, value }: Condition, isCaseSensitive: boolean): readonly string[] {
   if (value === '') return []
   if (operator === 'contains' || operator === 'equals')
-    return [escapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)]
+    return [buildEscapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)]
   return operator === 'matches' && isSafePattern(value) ? [`(?:${value})`] : []
 }
 
@@ -77,7 +77,7 @@ const MAX_CHARS_BEFORE_MATCH = 48
  * Returns the index at which a cell's text should start so that the match is visible: the start of the enclosing JSON
  * property, or a few characters before the match.
  */
-export function previewStart(text: string, match: Match | undefined): number {
+export function previewStartIndex(text: string, match: Match | undefined): number {
   if (match === undefined) return 0
   const lookbackStart = Math.max(0, match.start - MAX_CHARS_BEFORE_MATCH)
   const textBeforeMatch = text.slice(lookbackStart, match.start)

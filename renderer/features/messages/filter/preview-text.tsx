@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
 import type { PayloadPreview } from '#contract/messages'
-import { type Highlighter, type Match, previewStart } from './highlight.ts'
+import { type Highlighter, type Match, previewStartIndex } from './highlight.ts'
 
 /** Maximum number of characters in a cell. More characters would not be visible. */
 const MAX_CELL_CHARACTERS = 280
@@ -25,7 +25,7 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
   const isExcerpt = excerpt !== undefined
   const text = excerpt ?? payload.text
   const matches = isExcerpt ? highlight(text, part) : matchesInPreview
-  const start = previewStart(text, matches[0])
+  const start = previewStartIndex(text, matches[0])
   const end = Math.min(text.length, start + MAX_CELL_CHARACTERS)
   const showsTrailingEllipsis = end < text.length || (isTruncated && !isExcerpt)
   return (
@@ -34,7 +34,7 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
         <Placeholder>{payload.undecodedReason === undefined ? 'binary ' : 'not decoded '}</Placeholder>
       )}
       {(start > 0 || isExcerpt) && <Placeholder>…</Placeholder>}
-      {/* The context menu uses `data-start` to find the clicked JSON field. An excerpt's start is unknown. */}
+      {/* The context menu uses `data-start` to find the clicked JSON field. It is not set for an excerpt, whose start index is unknown. */}
       <span data-start={isExcerpt ? undefined : start}>
         {renderWithMatches(text, { start, end }, { matches, isJson: kind === 'json' })}
       </span>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { PayloadPreview } from '#contract/messages'
-import { changeBetween } from './field-changes.ts'
+import { compareRecordValues } from './field-changes.ts'
 
-const json = (text: string): PayloadPreview => ({
+const jsonPreview = (text: string): PayloadPreview => ({
   kind: 'json',
   sizeBytes: text.length,
   text,
@@ -12,9 +12,9 @@ const tombstone: PayloadPreview = { kind: 'null', sizeBytes: -1, text: '', isTru
 
 describe('the change between two records with the same key', () => {
   it('lists the fields that differ and does not round large numbers', () => {
-    const before = json('{"id":9007199254740992,"state":{"name":"new"},"old":1,"same":[1,2]}')
-    const after = json('{"id":9007199254740993,"state":{"name":"paid"},"added":true,"same":[1,2]}')
-    expect(changeBetween(before, after)).toEqual({
+    const before = jsonPreview('{"id":9007199254740992,"state":{"name":"new"},"old":1,"same":[1,2]}')
+    const after = jsonPreview('{"id":9007199254740993,"state":{"name":"paid"},"added":true,"same":[1,2]}')
+    expect(compareRecordValues(before, after)).toEqual({
       type: 'fields',
       fields: [
         { path: ['id'], before: '9007199254740992', after: '9007199254740993' },
@@ -26,12 +26,12 @@ describe('the change between two records with the same key', () => {
   })
 
   it('contains only a type, such as `deleted`, if the fields cannot be compared', () => {
-    const value = json('{"a":1}')
-    expect(changeBetween(value, tombstone).type).toBe('deleted')
-    expect(changeBetween(tombstone, value).type).toBe('created')
-    expect(changeBetween(null, value).type).toBe('created')
-    expect(changeBetween(value, json('{"a": 1}')).type).toBe('same')
-    expect(changeBetween(value, { ...json('x'), kind: 'text' }).type).toBe('replaced')
-    expect(changeBetween(value, { ...value, isTruncated: true }).type).toBe('replaced')
+    const value = jsonPreview('{"a":1}')
+    expect(compareRecordValues(value, tombstone).type).toBe('deleted')
+    expect(compareRecordValues(tombstone, value).type).toBe('created')
+    expect(compareRecordValues(null, value).type).toBe('created')
+    expect(compareRecordValues(value, jsonPreview('{"a": 1}')).type).toBe('same')
+    expect(compareRecordValues(value, { ...jsonPreview('x'), kind: 'text' }).type).toBe('replaced')
+    expect(compareRecordValues(value, { ...value, isTruncated: true }).type).toBe('replaced')
   })
 })

@@ -1,5 +1,5 @@
 /** Finds the differences between two records with the same key. */
-import { type JsonSpan, jsonChildren, jsonRoot, jsonScalarText } from '#contract/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/json-outline'
 import type { PayloadPreview } from '#contract/messages'
 
 export interface FieldChange {
@@ -14,7 +14,7 @@ export interface FieldChange {
  * How the value of a key changed. The type `fields` lists the differences between two JSON values. The type `replaced`
  * means that the values cannot be compared, because one of them is truncated or is not JSON.
  */
-export type Change =
+export type RecordValueChange =
   | { readonly type: 'fields'; readonly fields: readonly FieldChange[] }
   | { readonly type: 'deleted' | 'created' | 'replaced' | 'same' }
 
@@ -22,7 +22,7 @@ const MAX_DEPTH = 4
 const MAX_FIELDS = 500
 
 /** Compares the values of two records. `before` is null if there is no earlier record with this key. */
-export function changeBetween(before: PayloadPreview | null, after: PayloadPreview): Change {
+export function compareRecordValues(before: PayloadPreview | null, after: PayloadPreview): RecordValueChange {
   if (after.kind === 'null') return { type: 'deleted' }
   if (before === null || before.kind === 'null') return { type: 'created' }
   if (before.text === after.text && before.sizeBytes === after.sizeBytes && !after.isTruncated)
@@ -34,7 +34,7 @@ export function changeBetween(before: PayloadPreview | null, after: PayloadPrevi
   const pathKeys = new Set([...newFields.keys(), ...oldFields.keys()])
   const fields = [...pathKeys].flatMap((pathKey) => {
     const [from = null, to = null] = [oldFields.get(pathKey), newFields.get(pathKey)]
-    return from === to ? [] : [{ path: JSON.parse(pathKey) as string[], before: from, after: to }] // written by `collectFields`
+    return from === to ? [] : [{ path: JSON.parse(pathKey) as string[], before: from, after: to }] // the cast is safe, because `collectFields` created this key
   })
   return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields }
 }
@@ -42,7 +42,7 @@ export function changeBetween(before: PayloadPreview | null, after: PayloadPrevi
 /** Returns the values of a JSON document by path. Large numbers do not lose precision. An array counts as one value. */
 function flattenJson(text: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>()
-  collectFields(text, { span: jsonRoot(text), path: [] }, fields)
+  collectFields(text, { span: findJsonRoot(text), path: [] }, fields)
   return fields
 }
 
@@ -52,8 +52,8 @@ function collectFields(
   fields: Map<string, string>,
 ): void {
   if (span.type === 'object' && path.length < MAX_DEPTH) {
-    for (const child of jsonChildren(text, span, MAX_FIELDS).children) {
+    for (const child of listJsonChildren(text, span, MAX_FIELDS).children) {
       collectFields(text, { span: child, path: [...path, child.name] }, fields)
     }
-  } else fields.set(JSON.stringify(path), jsonScalarText(text, span))
+  } else fields.set(JSON.stringify(path), readJsonScalar(text, span))
 }

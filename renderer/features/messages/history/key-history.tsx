@@ -6,7 +6,7 @@ import { pathText } from '../../../domain/record-filter/condition.ts'
 import { Timestamp } from '../../../domain/values.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { useFilterActions } from '../filter-actions.ts'
-import { type Change, changeBetween, type FieldChange } from './field-changes.ts'
+import { compareRecordValues, type FieldChange, type RecordValueChange } from './field-changes.ts'
 import { useKeyHistory } from './use-key-history.ts'
 import './key-history.css'
 
@@ -14,14 +14,14 @@ import './key-history.css'
 export function KeyHistory({ record }: { readonly record: RecordDetail }) {
   const { rows, state, error, hasMore } = useKeyHistory(record)
   const { select } = useFilterActions()
-  const section = useRef<HTMLElement>(null)
+  const sectionRef = useRef<HTMLElement>(null)
   const hasRows = rows.length > 0
   useEffect(() => {
-    if (hasRows) section.current?.scrollIntoView({ block: 'start' })
+    if (hasRows) sectionRef.current?.scrollIntoView({ block: 'start' })
   }, [hasRows])
   const recordCountText = plural(rows.length, 'record')
   return (
-    <section ref={section} className="key-history" aria-label="Records with this key">
+    <section ref={sectionRef} className="key-history" aria-label="Records with this key">
       <h3>
         Same key, newest first
         <span className="muted" role="status">
@@ -59,11 +59,11 @@ function changeFromOlderRow(
   rows: readonly RecordPreview[],
   index: number,
   { hasOldestRecord }: { readonly hasOldestRecord: boolean },
-): Change | null {
+): RecordValueChange | null {
   const row = rows[index]
   const olderRow = rows[index + 1]
   if (row === undefined || (olderRow === undefined && !hasOldestRecord)) return null
-  return changeBetween(olderRow?.value ?? null, row.value)
+  return compareRecordValues(olderRow?.value ?? null, row.value)
 }
 
 const CHANGE_LABELS = {
@@ -76,7 +76,7 @@ const CHANGE_LABELS = {
 /** Maximum number of changed fields to list. The rest appear as a count. */
 const MAX_FIELDS = 3
 
-function ChangeText({ change }: { readonly change: Change | null }) {
+function ChangeText({ change }: { readonly change: RecordValueChange | null }) {
   if (change === null) return null
   if (change.type !== 'fields') return <span className="payload-word">{CHANGE_LABELS[change.type]}</span>
   const moreCount = change.fields.length - MAX_FIELDS

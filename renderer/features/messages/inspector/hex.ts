@@ -37,9 +37,9 @@ export function hexRowStarts(sizeBytes: number, bytesPerRow = BYTES_PER_ROW): re
 
 /** Formats the bytes of one row, which starts at the offset `start`. */
 export function hexRow(bytes: Uint8Array, start: number, bytesPerRow = BYTES_PER_ROW): HexRow {
-  const slice = [...bytes.subarray(0, bytesPerRow)]
-  const pairs = slice.map((byte) => byte.toString(16).padStart(2, '0'))
-  const halves = [pairs.slice(0, HALF_ROW_BYTES), pairs.slice(HALF_ROW_BYTES)].filter(
+  const rowBytes = [...bytes.subarray(0, bytesPerRow)]
+  const hexBytes = rowBytes.map((byte) => byte.toString(16).padStart(2, '0'))
+  const halves = [hexBytes.slice(0, HALF_ROW_BYTES), hexBytes.slice(HALF_ROW_BYTES)].filter(
     ({ length }) => length > 0,
   )
   return {
@@ -48,6 +48,6 @@ export function hexRow(bytes: Uint8Array, start: number, bytesPerRow = BYTES_PER
       .map((half) => half.join(' '))
       .join('  ')
       .padEnd(bytesPerRow * 3),
-    ascii: slice.map((byte) => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·')).join(''),
+    ascii: rowBytes.map((byte) => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·')).join(''),
   }
 }

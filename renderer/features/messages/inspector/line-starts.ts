@@ -2,7 +2,7 @@
  * Returns the start index of each line. Lines longer than `maxCharacters` are wrapped, but never inside a surrogate
  * pair.
  */
-export function lineStarts(text: string, maxCharacters: number): readonly number[] {
+export function findLineStarts(text: string, maxCharacters: number): readonly number[] {
   const starts: number[] = []
   let start = 0
   let lineEnd = 0

@@ -2,7 +2,7 @@
 import { Download } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { MAX_UNTRUNCATED_VALUE_BYTES, type Payload } from '#contract/messages'
-import { JsonTree, type ScalarActions } from '../../../domain/json-tree.tsx'
+import { JsonTree, type RenderScalarActions } from '../../../domain/json-tree.tsx'
 import { PayloadText } from '../../../domain/payload-text.tsx'
 import { Bytes } from '../../../domain/values.tsx'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
@@ -15,7 +15,7 @@ import { useFilterActions } from '../filter-actions.ts'
 import { FieldActions } from './field-actions.tsx'
 import { BYTES_PER_ROW, decodeBase64, decodeBase64Range, type HexRow, hexRow, hexRowStarts } from './hex.ts'
 import { HighlightedText } from './highlighted-text.tsx'
-import { lineStarts } from './line-starts.ts'
+import { findLineStarts } from './line-starts.ts'
 
 type View = 'tree' | 'text' | 'hex'
 
@@ -124,7 +124,9 @@ function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
     return (
       <JsonTree
         text={text}
-        {...(partLabel === 'value' ? { actions: fieldActions, renderScalar: renderHighlightedScalar } : {})}
+        {...(partLabel === 'value'
+          ? { actions: renderFieldActions, renderScalar: renderHighlightedScalar }
+          : {})}
       />
     )
   return isLarge ? (
@@ -136,7 +138,7 @@ function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
 
 const renderHighlightedScalar = (source: string) => <HighlightedText text={source} />
 
-const fieldActions: ScalarActions = (path, value) => <FieldActions path={path} value={value} />
+const renderFieldActions: RenderScalarActions = (path, value) => <FieldActions path={path} value={value} />
 
 function ShortText({ payload, text }: { readonly payload: Payload; readonly text: string }) {
   const [isPretty, setPretty] = useState(true)
@@ -164,7 +166,7 @@ function ShortText({ payload, text }: { readonly payload: Payload; readonly text
   )
 }
 
-/** In pixels: the width of one character, and the horizontal space that the padding and the scroll bar use. */
+/** The width of one character, and the total width of the padding and the scroll bar. Both are in pixels. */
 const CHARACTER_WIDTH = 6.6
 const LINE_PADDING = 34
 const MIN_LINE_CHARACTERS = 20
@@ -175,7 +177,7 @@ function LongText({ text, partLabel }: { readonly text: string; readonly partLab
   const width = useWidth(container)
   const maxCharacters = Math.max(MIN_LINE_CHARACTERS, Math.floor((width - LINE_PADDING) / CHARACTER_WIDTH))
   const lineStartIndexes = useMemo(
-    () => (width === 0 ? [] : lineStarts(text, maxCharacters)),
+    () => (width === 0 ? [] : findLineStarts(text, maxCharacters)),
     [text, width, maxCharacters],
   )
   return (
@@ -184,7 +186,7 @@ function LongText({ text, partLabel }: { readonly text: string; readonly partLab
         label={`Text of the ${partLabel}`}
         items={lineStartIndexes}
         rowHeight={LINE_HEIGHT}
-        keyOf={(start) => start}
+        getKey={(start) => start}
         render={(start, index) => (
           <div className="payload-line mono">
             <HighlightedText text={text.slice(start, lineStartIndexes[index + 1]).replace(/\r?\n$/, '')} />
@@ -223,7 +225,7 @@ function HexView({ payload, partLabel }: { readonly payload: Payload; readonly p
           label={`Bytes of the ${partLabel}`}
           items={rowStarts}
           rowHeight={LINE_HEIGHT}
-          keyOf={(start) => start}
+          getKey={(start) => start}
           render={(start) => (
             <HexLine row={hexRow(decodeBase64Range(base64, start, bytesPerRow), start, bytesPerRow)} />
           )}

@@ -22,14 +22,14 @@ async function renderInspector(
   width = 1_000,
   readValue: AppClient['messages']['readValue'] | null = null,
 ) {
-  const fake = createFakeClient({ latencyMs: 0 })
+  const fakeClient = createFakeClient({ latencyMs: 0 })
   const address = { topicId: null, partition: 2, offset }
   const row = { ...address } as RecordPreview // the inspector uses only the address
   const client: AppClient = {
-    ...fake,
+    ...fakeClient,
     messages: {
-      ...fake.messages,
-      get: async (input) => ({ ...(await fake.messages.get(input)), ...overrides }),
+      ...fakeClient.messages,
+      get: async (input) => ({ ...(await fakeClient.messages.get(input)), ...overrides }),
       ...(readValue === null ? {} : { readValue }),
     },
   }
@@ -69,20 +69,20 @@ describe('the record inspector', () => {
   })
 
   it('stops showing a record after its topic was deleted and created again', async () => {
-    const fake = createFakeClient({ latencyMs: 0 })
+    const fakeClient = createFakeClient({ latencyMs: 0 })
     let currentTopicId = 'old'
     const client: AppClient = {
-      ...fake,
+      ...fakeClient,
       topics: {
-        ...fake.topics,
-        get: async (input) => ({ ...(await fake.topics.get(input)), topicId: currentTopicId }),
+        ...fakeClient.topics,
+        get: async (input) => ({ ...(await fakeClient.topics.get(input)), topicId: currentTopicId }),
       },
       messages: {
-        ...fake.messages,
+        ...fakeClient.messages,
         get: async (input) => {
           if (input.topicId !== currentTopicId)
             throw new AppError('not-found', 'The topic was created again.')
-          return fake.messages.get(input)
+          return fakeClient.messages.get(input)
         },
       },
     }
@@ -119,7 +119,7 @@ describe('the record inspector', () => {
     writeText.mockRestore()
   })
 
-  it('passes a tombstone to the editor for new records', async () => {
+  it('allows "Edit as new" for a tombstone', async () => {
     const { screen, onEditAsNew } = await renderInspector(3, { value: payload('null', null, null) })
     await expect.element(screen.getByText(/Tombstone/)).toBeVisible()
     await screen.getByRole('button', { name: 'Edit as new' }).click()
@@ -128,7 +128,7 @@ describe('the record inspector', () => {
 
   it('shows the beginning of a large value, and enables "Edit as new" when the whole value has arrived', async () => {
     const valueChunks = ['first\n'.repeat(100_000), 'last\n']
-    const arrival = Promise.withResolvers<null>()
+    const valueArrival = Promise.withResolvers<null>()
     const partialValue: Payload = {
       ...payload('text', valueChunks[0] ?? '', btoa(valueChunks[0] ?? '')),
       sizeBytes: 600_005,
@@ -139,7 +139,7 @@ describe('the record inspector', () => {
       { value: partialValue },
       1_000,
       async function* () {
-        await arrival.promise
+        await valueArrival.promise
         for (const text of valueChunks)
           yield { kind: 'text', text, base64: btoa(text), undecodedReason: null }
       },
@@ -147,7 +147,7 @@ describe('the record inspector', () => {
     await expect.element(screen.getByText('first').first()).toBeVisible()
     const editAsNewButton = screen.getByRole('button', { name: 'Edit as new' })
     await expect.element(editAsNewButton).toHaveAttribute('aria-disabled', 'true')
-    arrival.resolve(null)
+    valueArrival.resolve(null)
     await expect.element(editAsNewButton).toHaveAttribute('aria-disabled', 'false')
     await editAsNewButton.click()
     expect(onEditAsNew.mock.lastCall?.[0].value.text === valueChunks.join('')).toBe(true)
@@ -159,14 +159,14 @@ describe('the record inspector', () => {
       sizeBytes: 100_000_000,
       isPartial: true,
     }
-    let attempts = 0
+    let attemptCount = 0
     const { screen } = await renderInspector(6, { value: partialValue }, 1_000, async function* () {
-      attempts += 1
-      if (attempts === 1) throw new AppError('timeout', 'The broker did not respond.')
+      attemptCount += 1
+      if (attemptCount === 1) throw new AppError('timeout', 'The broker did not respond.')
       yield { kind: 'text', text: 'first and last', base64: btoa('first and last'), undecodedReason: null }
     })
     await expect.element(screen.getByRole('note')).toBeVisible()
-    expect(attempts).toBe(0)
+    expect(attemptCount).toBe(0)
     await screen.getByRole('button', { name: 'Load all 95.4 MiB' }).click()
     await expect.element(screen.getByText(/The broker did not respond/)).toBeVisible()
     await expect.element(screen.getByText('first', { exact: true })).toBeVisible()

@@ -5,14 +5,14 @@ import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
-import { errorMessage, Failure } from '../../../domain/describe-error.tsx'
+import { errorMessage, LoadFailure } from '../../../domain/describe-error.tsx'
 import { topicQueries } from '../../../domain/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { timestampAsText } from '../../../lib/record-time.ts'
 import { Button } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
-import { Skeleton, useDelayed } from '../../../ui/skeleton.tsx'
+import { Skeleton, useDelayedFlag } from '../../../ui/skeleton.tsx'
 import { Inspector } from '../../../ui/slots.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { copyAsEntries, useCopyAs } from '../use-copy-as.ts'
@@ -55,8 +55,8 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
 const MAX_AUTO_LOAD_BYTES = MAX_VALUE_BYTES
 
 /**
- * Loads the record again if the id of its topic differs from the current id. The request then reports that the topic was
- * deleted. The current id is polled and can be outdated, so a difference alone does not prove this.
+ * Reloads the record if its topic id differs from the topic's current id. If the topic was deleted, the reload reports
+ * that error. Different ids alone do not prove a deletion, because the current id is polled and can be outdated.
  */
 function useRefetchIfTopicReplaced({ topic, topicId }: RecordAddress, refetch: () => unknown): void {
   const currentTopicId =
@@ -83,10 +83,10 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
     ...recordQuery(client, connectionId, address),
     enabled: isPartial && shouldLoadFullValue,
   })
-  const showsSkeleton = useDelayed(partialQuery.isPending)
+  const showsSkeleton = useDelayedFlag(partialQuery.isPending)
   if (partialQuery.isError) {
     return (
-      <Failure what="The record" error={partialQuery.error} onRetry={() => void partialQuery.refetch()} />
+      <LoadFailure what="The record" error={partialQuery.error} onRetry={() => void partialQuery.refetch()} />
     )
   }
   if (partialQuery.data === undefined)
@@ -100,7 +100,7 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
         <div className="record-value">
           {isIncomplete && !shouldLoadFullValue && (
             <p className="record-notice" role="note">
-              This is the beginning of the value.
+              Only the beginning of the value is shown.
               <Button isSmall onClick={() => setFullValueRequested(true)}>
                 Load all {formatBytes(record.value.sizeBytes)}
               </Button>
@@ -123,7 +123,7 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
                 <MenuButton
                   position="bottom-end"
                   label="Copy"
-                  entries={copyMenu(record, copyAsEntries(row, copyAs))}
+                  entries={copyMenuEntries(record, copyAsEntries(row, copyAs))}
                 >
                   <Button isSmall disabledReason={incompleteReason}>
                     Copy <ChevronDown size={12} />
@@ -151,7 +151,7 @@ function fileNameOf({ topic, partition, offset }: RecordDetail): string {
   return `${topic}-${partition}-${offset}`
 }
 
-function copyMenu(record: RecordDetail, formatEntries: readonly MenuEntry[]): readonly MenuEntry[] {
+function copyMenuEntries(record: RecordDetail, formatEntries: readonly MenuEntry[]): readonly MenuEntry[] {
   const { topic, partition, offset, key, value, timestampMs } = record
   const copyEntry = (id: string, label: string, text: string | null): MenuEntry => ({
     id,

@@ -68,11 +68,11 @@ function PropertyRow({ label, children }: { readonly label: string; readonly chi
   )
 }
 
-/** Shows how the value was decoded. A click shows the reason. */
+/** Shows the format in which the value was decoded. The "why" button explains the choice of format. */
 function DecodingRow({ payload }: { readonly payload: Payload }) {
   const [isOpen, setOpen] = useState(false)
   const { formats } = useFilterActions()
-  const decoding = DECODINGS[payload.kind]
+  const decoding = DECODING_BY_KIND[payload.kind]
   if (decoding === null) return null
   if (formats.value !== 'auto') {
     return (
@@ -121,7 +121,7 @@ function SchemaRow({ label, payload: { schema } }: { readonly label: string; rea
   )
 }
 
-const DECODINGS = {
+const DECODING_BY_KIND = {
   null: null,
   empty: null,
   json: { name: 'JSON', reason: 'The bytes are UTF-8 text, and the text is valid JSON.' },

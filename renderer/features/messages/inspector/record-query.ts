@@ -3,7 +3,7 @@ import type { AppClient } from '#contract'
 import type { Payload, PayloadFormats, RecordDetail, ValueChunk } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../domain/queries.ts'
-import { HAS_RECORDS } from '../../../domain/use-masking.ts'
+import { HAS_RECORDS_META } from '../../../domain/use-masking.ts'
 import { nextFrame } from '../../../lib/next-frame.ts'
 
 export interface RecordAddress {
@@ -22,7 +22,7 @@ const RECORD_QUERY_OPTIONS = {
   staleTime: Number.POSITIVE_INFINITY,
   gcTime: 60_000,
   retry: false,
-  meta: HAS_RECORDS,
+  meta: HAS_RECORDS_META,
 } as const
 
 /** Query for one record. If the value is large, the result contains only its beginning. */
@@ -66,7 +66,7 @@ function joinChunks({ sizeBytes, schema }: Payload, chunks: readonly ValueChunk[
     undecodedReason: firstChunk?.undecodedReason ?? null,
     text:
       firstChunk === undefined || firstChunk.text === null ? null : chunks.map(({ text }) => text).join(''),
-    // Unlike `join`, `+` does not copy the chunks until the text is used.
+    // Unlike `join`, the `+` operator does not copy the chunks until the text is used.
     base64: chunks.reduce((text, { base64 }) => text + base64, ''),
   }
 }

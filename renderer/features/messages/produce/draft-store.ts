@@ -38,7 +38,7 @@ const StoredPayload = z.object({
     .optional(),
 })
 
-/** The schema that validates a persisted draft. */
+/** The Zod schema that validates a persisted draft. */
 export const StoredDraft = z.object({
   key: StoredPayload,
   value: StoredPayload,
@@ -56,7 +56,7 @@ export const StoredDraft = z.object({
 /** The drafts by `draftKey`. The most recently changed draft is last. */
 type Drafts = ReadonlyMap<string, ProduceDraft>
 
-const drafts = createStore<Drafts>(readDrafts())
+const draftsStore = createStore<Drafts>(readDrafts())
 
 /** The last sent version of each draft, by `draftKey`. */
 const sentDrafts = new Map<string, ProduceDraft>()
@@ -73,11 +73,11 @@ export interface DraftState {
 /** Returns the draft for a topic, and functions to update it. */
 export function useDraft(connectionId: ConnectionId, topic: string): DraftState {
   const key = draftKey(connectionId, topic)
-  const draft = useStore(drafts).get(key) ?? EMPTY_DRAFT
+  const draft = useStore(draftsStore).get(key) ?? EMPTY_DRAFT
   const setDraft = useCallback((nextDraft: ProduceDraft) => saveDraft(key, nextDraft), [key])
   const markSent = useCallback(
     (sentDraft: ProduceDraft) => {
-      const current = drafts.get().get(key) ?? EMPTY_DRAFT
+      const current = draftsStore.get().get(key) ?? EMPTY_DRAFT
       const nextDraft = { ...current, sentCount: current.sentCount + 1 }
       sentDrafts.set(key, sentDraft)
       saveDraft(key, nextDraft)
@@ -94,7 +94,7 @@ function draftKey(connectionId: ConnectionId, topic: string): string {
 }
 
 function saveDraft(key: string, draft: ProduceDraft): void {
-  drafts.update((current) => {
+  draftsStore.update((current) => {
     const otherDrafts = [...current].filter(([otherKey]) => otherKey !== key).slice(-MAX_DRAFTS + 1)
     return new Map([...otherDrafts, [key, draft]])
   })
@@ -120,7 +120,7 @@ function writeDrafts(): void {
   if (writeTimer !== null) clearTimeout(writeTimer)
   writeTimer = null
   removeEventListener('pagehide', writeDrafts)
-  const changedDrafts = [...drafts.get()].filter(([key]) => changedKeys.has(key))
+  const changedDrafts = [...draftsStore.get()].filter(([key]) => changedKeys.has(key))
   const otherDrafts = [...readDrafts()].filter(([key]) => !changedKeys.has(key))
   const storableDrafts = changedDrafts.filter(([, draft]) => sizeInCharacters(draft) <= MAX_STORED_CHARACTERS)
   writeStored(STORAGE_KEY, [...otherDrafts, ...storableDrafts].slice(-MAX_DRAFTS))

@@ -4,11 +4,11 @@ import {
   draftFromRecord,
   EMPTY_DRAFT,
   EMPTY_PAYLOAD,
-  MAX_EDITED_BYTES,
+  MAX_EDITABLE_BYTES,
   type ProduceDraft,
   withMode,
 } from './draft.ts'
-import { templateProblem } from './json-problem.ts'
+import { findTemplateProblem } from './json-problem.ts'
 import { prepareRecord } from './prepare-record.ts'
 
 const textPayload = (text: string): Payload => ({
@@ -104,19 +104,19 @@ describe('a draft', () => {
   })
 
   it('uses the `file` mode for a payload that is too large to edit', () => {
-    const text = 'x'.repeat(MAX_EDITED_BYTES + 1)
+    const text = 'x'.repeat(MAX_EDITABLE_BYTES + 1)
     const draft = draftFromRecord(createRecord({ value: textPayload(text) }))
     expect(draft.value).toMatchObject({ mode: 'file', text: '', file: { name: 'orders-1 @ 7' } })
     expect(prepare(draft).record.value).toEqual({ type: 'base64', base64: btoa(text) })
   })
 
   it('fills in template values, with different random values in the key, value and headers', () => {
-    const uuid = { ...EMPTY_PAYLOAD, text: '{{uuid}}' }
+    const uuidPayload = { ...EMPTY_PAYLOAD, text: '{{uuid}}' }
     const { record } = prepare({
       ...EMPTY_DRAFT,
-      key: uuid,
-      value: uuid,
-      headers: [{ id: 0, key: 'h', value: uuid }],
+      key: uuidPayload,
+      value: uuidPayload,
+      headers: [{ id: 0, key: 'h', value: uuidPayload }],
     })
     const texts = [record.key, record.value, record.headers[0]?.value].map(
       (payload) => payload?.type === 'text' && payload.text,
@@ -156,9 +156,9 @@ describe('a draft', () => {
 describe('switching the input mode of a payload', () => {
   it('converts the content to the new mode, and remembers the content of the previous mode', () => {
     const text = { ...EMPTY_PAYLOAD, text: 'ü\n' }
-    const hex = withMode(text, 'hex')
-    expect(hex).toMatchObject({ mode: 'hex', hex: 'c3 bc 0a', text: 'ü\n' })
-    expect(withMode({ ...hex, text: '' }, 'text').text).toBe('ü\n')
+    const hexPayload = withMode(text, 'hex')
+    expect(hexPayload).toMatchObject({ mode: 'hex', hex: 'c3 bc 0a', text: 'ü\n' })
+    expect(withMode({ ...hexPayload, text: '' }, 'text').text).toBe('ü\n')
     expect(withMode({ ...EMPTY_PAYLOAD, mode: 'hex', hex: 'ff' }, 'text')).toMatchObject({
       text: '',
       hex: 'ff',
@@ -169,7 +169,7 @@ describe('switching the input mode of a payload', () => {
 describe('a JSON syntax error in a template', () => {
   it('is reported at its position in the unexpanded template', () => {
     const text = '{"a": {{seq 1}}, "b": "{{uuid}}", "c": }'
-    expect(templateProblem(text)?.offset).toBe(text.length - 1)
-    expect(templateProblem(text.replace(', "c": ', ''))).toBeNull()
+    expect(findTemplateProblem(text)?.offset).toBe(text.length - 1)
+    expect(findTemplateProblem(text.replace(', "c": ', ''))).toBeNull()
   })
 })

@@ -3,7 +3,7 @@
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { ProtoSchema } from '#contract/proto-schema'
-import { hasTemplate } from '#contract/template'
+import { hasTemplateExpression } from '#contract/template'
 import { bytesToHex, decodeUtf8 } from './bytes.ts'
 
 /** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */
@@ -84,9 +84,9 @@ export const EMPTY_DRAFT: ProduceDraft = {
 }
 
 /**
- * The editor opens a copied key, value or header only up to this size. Editing a larger one would block the UI.
+ * Maximum size of a copied key, value or header that the editor opens. Editing a larger payload would block the UI.
  */
-export const MAX_EDITED_BYTES = 512 * 1024
+export const MAX_EDITABLE_BYTES = 512 * 1024
 
 /** Returns the draft with the given key and value schemas filled in. */
 export function withSchemas(
@@ -142,12 +142,12 @@ function schemaKeyOf({ schema }: PayloadDraft): number | string | null {
 /** Creates a draft from a record. Sending the draft unchanged produces the same bytes as the record. */
 export function draftFromRecord(record: RecordDetail): ProduceDraft {
   const name = `${record.topic}-${record.partition} @ ${record.offset}`
-  const key = payloadDraft(record.key, `${name} key`)
-  const value = payloadDraft(record.value, name)
+  const key = toPayloadDraft(record.key, `${name} key`)
+  const value = toPayloadDraft(record.value, name)
   const headers = record.headers.map((header, id) => ({
     id,
     key: header.key,
-    value: payloadDraft(header.value, `${name} ${header.key}`),
+    value: toPayloadDraft(header.value, `${name} ${header.key}`),
   }))
   const texts = [key, value, ...headers.map((header) => header.value)].map(({ text }) => text)
   return {
@@ -156,14 +156,14 @@ export function draftFromRecord(record: RecordDetail): ProduceDraft {
     value,
     headers,
     compression: record.compression,
-    fillsTemplates: !texts.some(hasTemplate),
+    fillsTemplates: !texts.some(hasTemplateExpression),
   }
 }
 
-function payloadDraft(payload: Payload, name: string): PayloadDraft {
+function toPayloadDraft(payload: Payload, name: string): PayloadDraft {
   const { kind, text, base64, sizeBytes } = payload
   if (kind === 'null' || kind === 'empty') return { ...EMPTY_PAYLOAD, mode: kind }
-  if (sizeBytes > MAX_EDITED_BYTES) {
+  if (sizeBytes > MAX_EDITABLE_BYTES) {
     return { ...EMPTY_PAYLOAD, mode: 'file', file: { name, sizeBytes, base64: base64 ?? '' } }
   }
   const schema = draftSchemaOf(payload)

@@ -15,14 +15,14 @@ export interface HeaderTableProps {
 }
 
 export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubmit }: HeaderTableProps) {
-  const table = useRef<HTMLDivElement>(null)
+  const tableRef = useRef<HTMLDivElement>(null)
   const updateHeader = (id: number, changes: Partial<HeaderDraft>) =>
     onChange(headers.map((header) => (header.id === id ? { ...header, ...changes } : header)))
   const addHeader = () => {
     const id = headers.reduce((highest, header) => Math.max(highest, header.id + 1), 0)
     onChange([...headers, { id, key: '', value: EMPTY_PAYLOAD }])
     requestAnimationFrame(() =>
-      table.current?.querySelector<HTMLInputElement>('.header-row:last-child input')?.focus(),
+      tableRef.current?.querySelector<HTMLInputElement>('.header-row:last-child input')?.focus(),
     )
   }
   return (
@@ -34,7 +34,7 @@ export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubm
         </Button>
       </header>
       {headers.length > 0 && (
-        <div className="header-table" ref={table}>
+        <div className="header-table" ref={tableRef}>
           {headers.map(({ id, key, value }, index) => (
             <div key={id} className="header-row" role="group" aria-label={`Header ${key || index + 1}`}>
               <input
@@ -59,7 +59,7 @@ export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubm
               <MenuButton
                 position="bottom-end"
                 label="Header"
-                entries={headerMenu(value.mode, {
+                entries={headerMenuEntries(value.mode, {
                   setMode: (mode) => updateHeader(id, { value: withMode(value, mode) }),
                   remove: () => onChange(headers.filter((header) => header.id !== id)),
                 })}
@@ -86,7 +86,7 @@ const MODE_LABELS = {
   null: 'Null',
 } as const
 
-function headerMenu(
+function headerMenuEntries(
   mode: PayloadMode,
   actions: { readonly setMode: (mode: PayloadMode) => void; readonly remove: () => void },
 ): readonly MenuEntry[] {

@@ -13,18 +13,18 @@ export function looksLikeJson(text: string): boolean {
  * Returns the syntax error of a text that starts like JSON. Returns null if the text is valid, does not start like
  * JSON, or is too long to check.
  */
-export function jsonProblem(text: string): JsonProblem | null {
+export function findJsonProblem(text: string): JsonProblem | null {
   if (!looksLikeJson(text) || text.length > MAX_CHECKED_CHARACTERS) return null
   const parseResult = parseJson(text)
   return parseResult.isOk ? null : parseResult.problem
 }
 
 /** Returns the JSON syntax error in a template, or null. The error position refers to the unexpanded template. */
-export function templateProblem(
+export function findTemplateProblem(
   text: string,
   expressions: readonly TemplateExpression[] = parseTemplate(text),
 ): JsonProblem | null {
-  if (expressions.length === 0) return jsonProblem(text)
+  if (expressions.length === 0) return findJsonProblem(text)
   const segments: string[] = []
   let position = 0
   for (const { start, end, isInString } of expressions) {
@@ -32,5 +32,5 @@ export function templateProblem(
     segments.push(text.slice(position, start), (isInString ? 'x' : '1').repeat(end - start))
     position = end
   }
-  return looksLikeJson(text) ? jsonProblem(segments.join('') + text.slice(position)) : null
+  return looksLikeJson(text) ? findJsonProblem(segments.join('') + text.slice(position)) : null
 }

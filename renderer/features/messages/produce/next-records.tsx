@@ -26,7 +26,7 @@ export interface NextRecordsProps {
 
 /** Previews the next three records of a bulk run: a table with the value that each `{{…}}` placeholder expands to. */
 export function NextRecords({ topic, partition, keySettings, seed, index, template }: NextRecordsProps) {
-  const columns = useMemo(() => columnsOf(template), [template])
+  const columns = useMemo(() => createPlaceholderColumns(template), [template])
   const records = Array.from({ length: RECORD_COUNT }, (_, rowIndex) => {
     const context = { seed, index: index + rowIndex }
     return { ...context, key: generateRunKey(keySettings, context) }
@@ -41,21 +41,21 @@ export function NextRecords({ topic, partition, keySettings, seed, index, templa
         <tr>
           <th scope="col">Next three</th>
           <th scope="col">Key</th>
-          {columns.map(({ name, tag }) => (
-            <th key={tag.start} scope="col">
+          {columns.map(({ name, placeholder }) => (
+            <th key={placeholder.start} scope="col">
               {name}
             </th>
           ))}
         </tr>
       </thead>
       <tbody>
-        {records.map(({ key, ...context }, row) => (
+        {records.map(({ key, ...context }, rowIndex) => (
           <tr key={context.index}>
-            <td>{partitionText(partition ?? partitions?.[row] ?? null)}</td>
+            <td>{formatPartition(partition ?? partitions?.[rowIndex] ?? null)}</td>
             <td className="mono truncate">{key ?? <span className="payload-word">null</span>}</td>
-            {columns.map(({ tag, isTime }) => (
-              <td key={tag.start} className={isTime ? 'muted' : 'mono truncate'}>
-                {isTime ? 'when sent' : tag.fill({ ...context, key: key ?? '', nowMs: 0 })}
+            {columns.map(({ placeholder, isTime }) => (
+              <td key={placeholder.start} className={isTime ? 'muted' : 'mono truncate'}>
+                {isTime ? 'when sent' : placeholder.fill({ ...context, key: key ?? '', nowMs: 0 })}
               </td>
             ))}
           </tr>
@@ -65,13 +65,13 @@ export function NextRecords({ topic, partition, keySettings, seed, index, templa
   )
 }
 
-function partitionText(partition: number | null): string {
+function formatPartition(partition: number | null): string {
   return partition === null ? 'Any partition' : `Partition ${partition}`
 }
 
-interface ExpressionColumn {
+interface PlaceholderColumn {
   readonly name: string
-  readonly tag: TemplateExpression
+  readonly placeholder: TemplateExpression
   readonly isTime: boolean
 }
 
@@ -79,14 +79,14 @@ interface ExpressionColumn {
  * Returns one column per valid placeholder except `{{key}}`, up to `MAX_COLUMNS`. Each column is named after the JSON
  * field that contains the placeholder.
  */
-function columnsOf(template: string): readonly ExpressionColumn[] {
+function createPlaceholderColumns(template: string): readonly PlaceholderColumn[] {
   return parseTemplate(template)
     .filter(({ problem, start, end }) => problem === null && template.slice(start, end) !== '{{key}}')
     .slice(0, MAX_COLUMNS)
-    .map((tag) => {
-      const expressionText = template.slice(tag.start + 2, tag.end - 2).trim()
-      const field = /"([^"\\]+)"\s*:\s*"?$/.exec(template.slice(0, tag.start))?.[1]
-      return { name: field ?? expressionText, tag, isTime: /^now\b/.test(expressionText) }
+    .map((placeholder) => {
+      const expressionText = template.slice(placeholder.start + 2, placeholder.end - 2).trim()
+      const field = /"([^"\\]+)"\s*:\s*"?$/.exec(template.slice(0, placeholder.start))?.[1]
+      return { name: field ?? expressionText, placeholder, isTime: /^now\b/.test(expressionText) }
     })
 }
 

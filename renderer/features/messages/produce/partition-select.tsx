@@ -27,7 +27,7 @@ export interface PartitionSelectProps {
  */
 export function PartitionSelect(props: PartitionSelectProps) {
   const { partitionCount, value, onChange } = props
-  const keyPartition = usePartitionOfKey(props)
+  const keyPartition = usePartitionForKey(props)
   const defaultOptionLabel =
     props.keyInput.type === 'null'
       ? 'Any partition'
@@ -50,7 +50,7 @@ export function PartitionSelect(props: PartitionSelectProps) {
   )
 }
 
-function usePartitionOfKey({
+function usePartitionForKey({
   topic,
   partitionCount,
   keyInput,

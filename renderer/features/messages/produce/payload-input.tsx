@@ -111,7 +111,7 @@ function readBase64(file: File): Promise<string> {
     const reader = new FileReader()
     reader.onload = () =>
       resolve(typeof reader.result === 'string' ? reader.result.replace(/^data:[^,]*,/, '') : '')
-    reader.onerror = () => reject(reader.error ?? new TypeError('The file was not read.'))
+    reader.onerror = () => reject(reader.error ?? new TypeError('The file could not be read.'))
     reader.readAsDataURL(file)
   })
 }

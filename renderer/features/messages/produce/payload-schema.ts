@@ -25,7 +25,7 @@ const CACHE_TTL_MS = 10_000
 export interface PayloadSchemaState {
   /** Null if the text is sent without a schema, or while the schema is loading. */
   readonly schema: DraftSchema | null
-  /** Waits until the schema has loaded, and returns it. Rejects with an AppError if the registry does not respond. */
+  /** Waits for the schema to load and returns it. Rejects with an AppError if the registry does not respond. */
   readonly load: () => Promise<DraftSchema | null>
 }
 
@@ -92,7 +92,7 @@ function latestSchemaQuery(
 }
 
 /** Infers the subject name strategy from the name of a subject. */
-export function subjectNameStrategyOf(subject: string, topic: string, part: SchemaPart): string {
+export function inferSubjectNameStrategy(subject: string, topic: string, part: SchemaPart): string {
   if (subject === defaultSubject(topic, part)) return 'TopicNameStrategy'
   return subject.startsWith(`${topic}-`) ? 'TopicRecordNameStrategy' : 'RecordNameStrategy'
 }

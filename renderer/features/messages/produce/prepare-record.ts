@@ -9,7 +9,7 @@ import { MAX_VALUE_BYTES } from '#contract/values'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { bytesToBase64, parseHex, utf8Size } from './bytes.ts'
 import { type PayloadDraft, type ProduceDraft, toEncodingSchema } from './draft.ts'
-import { jsonProblem } from './json-problem.ts'
+import { findJsonProblem } from './json-problem.ts'
 
 /** A record that is ready to send. It does not include the connection or the topic. */
 export type PreparedRecord = Pick<
@@ -19,7 +19,7 @@ export type PreparedRecord = Pick<
 
 export interface PreparedPayload {
   readonly input: PayloadInput
-  /** Size in bytes; -1 for null. */
+  /** Size in bytes, or -1 if the payload is null. */
   readonly sizeBytes: number
 }
 
@@ -27,7 +27,7 @@ export interface Problem {
   /** The invalid part of the record: `key`, `value` or the index of a header. */
   readonly part: 'key' | 'value' | number
   readonly message: string
-  /** True if the only problem is invalid JSON. The value can then be sent as text. */
+  /** True if the problem is invalid JSON in a value that has no schema. The value can then be sent as plain text. */
   readonly canSendAsText: boolean
 }
 
@@ -52,7 +52,7 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
   const prepare = (payload: PayloadDraft, part: Problem['part'], context: TemplateContext) => {
     const partIndex = part === 'key' ? 0 : part === 'value' ? 1 : part + 2
     const preparedPayload = preparePayload(payload, {
-      part: partIndex,
+      partIndex,
       context: fillsTemplates ? context : null,
     })
     if (preparedPayload.problem !== null)
@@ -68,7 +68,7 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
   const value = prepare(draft.value, 'value', { ...context, key: keyText })
   const hasSchema = value.input.type === 'text' && value.input.schema !== undefined
   if (value.problem === null && value.input.type === 'text') {
-    const problem = jsonProblem(value.input.text)
+    const problem = findJsonProblem(value.input.text)
     if (problem !== null)
       problems.push({
         part: 'value',
@@ -99,13 +99,13 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
 }
 
 /** Returns the content of a payload without expanding its `{{…}}` placeholders. */
-export function unexpandedInputOf(draft: PayloadDraft): PayloadInput {
-  return preparePayload(draft, { part: 1, context: null }).input
+export function toUnexpandedInput(draft: PayloadDraft): PayloadInput {
+  return preparePayload(draft, { partIndex: 1, context: null }).input
 }
 
 function preparePayload(
   draft: PayloadDraft,
-  { part, context }: { readonly part: number; readonly context: TemplateContext | null },
+  { partIndex, context }: { readonly partIndex: number; readonly context: TemplateContext | null },
 ): PreparedPayload & { readonly problem: string | null } {
   switch (draft.mode) {
     case 'null':
@@ -115,16 +115,16 @@ function preparePayload(
     case 'file':
       return prepareFilePayload(draft)
     case 'hex': {
-      const bytes = parseHex(draft.hex)
-      if (typeof bytes === 'string') return { ...NO_BYTES, problem: bytes }
+      const bytesOrError = parseHex(draft.hex)
+      if (typeof bytesOrError === 'string') return { ...NO_BYTES, problem: bytesOrError }
       return {
-        input: { type: 'base64', base64: bytesToBase64(bytes) },
-        sizeBytes: bytes.length,
+        input: { type: 'base64', base64: bytesToBase64(bytesOrError) },
+        sizeBytes: bytesOrError.length,
         problem: null,
       }
     }
     case 'text': {
-      const expressions = context === null ? [] : parseTemplate(draft.text, part)
+      const expressions = context === null ? [] : parseTemplate(draft.text, partIndex)
       const text = context === null ? draft.text : fillTemplate(draft.text, expressions, context)
       if (text === '') return NO_BYTES
       const problem = expressions.find((expression) => expression.problem !== null)?.problem ?? null

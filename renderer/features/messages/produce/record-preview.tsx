@@ -29,7 +29,8 @@ export function RecordPreviewPane({ prepareResult }: { readonly prepareResult: P
         ))}
         <dt>Size</dt>
         <dd>
-          <Bytes value={sizeBytes} /> <span className="muted">with key and headers, before compression</span>
+          <Bytes value={sizeBytes} />{' '}
+          <span className="muted">including key and headers, before compression</span>
         </dd>
       </dl>
       <PreviewPayload input={record.value} />

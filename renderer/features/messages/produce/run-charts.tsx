@@ -41,7 +41,7 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
     crosshair,
     gapMs: intervalMs * GAP_THRESHOLD_INTERVALS,
     height: CHART_HEIGHT,
-    emptyText: 'The chart starts after the first second.',
+    emptyText: 'The chart appears after the first second of the run.',
   }
   return (
     <>
@@ -51,8 +51,8 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
         </h3>
         <TimeSeriesChart label="Rate" unit="rec/s" data={rate} {...chartProps} />
         <h3>
-          Latency <span className="muted">p50</span> {latencyText(run.latencyP50Ms)}{' '}
-          <span className="muted">p99</span> {latencyText(run.latencyP99Ms)}
+          Latency <span className="muted">p50</span> {formatLatency(run.latencyP50Ms)}{' '}
+          <span className="muted">p99</span> {formatLatency(run.latencyP99Ms)}
         </h3>
         <TimeSeriesChart label="Latency" unit="ms" data={latency} {...chartProps} />
       </section>
@@ -61,7 +61,7 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
   )
 }
 
-function latencyText(ms: number | null): string {
+function formatLatency(ms: number | null): string {
   return ms === null ? '–' : formatDuration(Math.max(1, Math.round(ms)))
 }
 

@@ -7,7 +7,12 @@ import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import type { DraftSchema } from './draft.ts'
-import { defaultSubject, type SchemaPart, subjectNameStrategyOf, useProtoSchema } from './payload-schema.ts'
+import {
+  defaultSubject,
+  inferSubjectNameStrategy,
+  type SchemaPart,
+  useProtoSchema,
+} from './payload-schema.ts'
 import { useSchemaDescription } from './schema-text.ts'
 
 export interface SchemaPickerProps {
@@ -65,24 +70,24 @@ function SchemaForm(
   const protoSchema = usesProtoFiles ? schema : topicProtoSchema
   const registrySchema = usesProtoFiles ? null : schema
   const subject = registrySchema?.subject ?? NO_SUBJECT
-  const versions = useQuery({
+  const versionsQuery = useQuery({
     ...schemaQueries.versions(client, connectionId, subject),
     enabled: subject !== NO_SUBJECT,
   })
   const schemaDescription = useSchemaDescription(schema)
-  const selectSubject = async (next: string) => {
-    if (next === NO_SUBJECT) return onChange(null)
-    if (next === PROTO_FILES_OPTION) return onChange(protoSchema ?? null)
-    const [latest] = await client.schemas.versions({ connectionId, subject: next })
+  const selectSubject = async (selectedOption: string) => {
+    if (selectedOption === NO_SUBJECT) return onChange(null)
+    if (selectedOption === PROTO_FILES_OPTION) return onChange(protoSchema ?? null)
+    const [latest] = await client.schemas.versions({ connectionId, subject: selectedOption })
     if (latest !== undefined)
-      onChange({ subject: next, version: latest.version, id: latest.id, message: null })
+      onChange({ subject: selectedOption, version: latest.version, id: latest.id, message: null })
   }
   const topicSubjects = subjects.filter(
     (name) => name.startsWith(`${topic}-`) || name === defaultSubject(topic, part),
   )
   const sortedSubjects = [...topicSubjects, ...subjects.filter((name) => !topicSubjects.includes(name))]
   return (
-    // Focus the panel instead of the field, because focusing the field would open the subject list.
+    // Focus the popover, because focusing the Subject field would open its dropdown.
     <div className="schema-picker" data-autofocus tabIndex={-1}>
       <SelectField
         label="Subject"
@@ -92,8 +97,8 @@ function SchemaForm(
           schema === null
             ? 'The text is sent unchanged.'
             : usesProtoFiles
-              ? 'The message is sent without a schema id.'
-              : `Serializers find this subject with ${subjectNameStrategyOf(subject, topic, part)}.`
+              ? 'The Protobuf message is sent without a schema id.'
+              : `Serializers find this subject with ${inferSubjectNameStrategy(subject, topic, part)}.`
         }
         options={[
           { value: NO_SUBJECT, label: 'Without a schema' },
@@ -106,12 +111,12 @@ function SchemaForm(
         <SelectField
           label="Version"
           value={String(registrySchema.version)}
-          options={(versions.data ?? [registrySchema]).map(({ version, id }) => ({
+          options={(versionsQuery.data ?? [registrySchema]).map(({ version, id }) => ({
             value: String(version),
             label: `${version} (id ${id})`,
           }))}
           onChange={(next) => {
-            const selectedVersion = versions.data?.find(({ version }) => String(version) === next)
+            const selectedVersion = versionsQuery.data?.find(({ version }) => String(version) === next)
             if (selectedVersion !== undefined)
               onChange({ ...registrySchema, version: selectedVersion.version, id: selectedVersion.id })
           }}

@@ -12,13 +12,13 @@ import type { TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
 import { type DraftSchema, toEncodingSchema } from './draft.ts'
 
 /** Debounce delay between the last edit and the schema validation. */
-const CHECK_DELAY_MS = 300
+const VALIDATION_DELAY_MS = 300
 
 /** Validation results are cached only briefly: payloads are large, and each edit makes the result obsolete. */
-const CHECK_CACHE_TTL_MS = 5_000
+const VALIDATION_CACHE_TTL_MS = 5_000
 
 /** Maximum text length that is validated while the user types. A longer text is validated only when it is sent. */
-const MAX_CHECKED_CHARACTERS = 200_000
+const MAX_VALIDATED_CHARACTERS = 200_000
 
 export function useSchemaDescription(schema: DraftSchema | null) {
   const client = useClient()
@@ -46,10 +46,10 @@ export function useSchemaProblem(
 ): TextProblem | null {
   const client = useClient()
   const connectionId = useConnectionId()
-  const [debouncedText] = useDebouncedValue(text, CHECK_DELAY_MS)
-  const canCheck =
+  const [debouncedText] = useDebouncedValue(text, VALIDATION_DELAY_MS)
+  const canValidate =
     debouncedText.trim() !== '' &&
-    debouncedText.length <= MAX_CHECKED_CHARACTERS &&
+    debouncedText.length <= MAX_VALIDATED_CHARACTERS &&
     !(fillsTemplates && parseTemplate(debouncedText).length > 0)
   const { data } = useQuery({
     queryKey: [...schemaQueries.all(connectionId), 'check', schema, debouncedText],
@@ -60,9 +60,9 @@ export function useSchemaProblem(
         { signal },
       )
     },
-    enabled: schema !== null && canCheck,
-    gcTime: CHECK_CACHE_TTL_MS,
+    enabled: schema !== null && canValidate,
+    gcTime: VALIDATION_CACHE_TTL_MS,
     retry: false,
   })
-  return schema !== null && canCheck && debouncedText === text ? (data?.problem ?? null) : null
+  return schema !== null && canValidate && debouncedText === text ? (data?.problem ?? null) : null
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { entriesToPersist, type SentEntry } from './sent-store.ts'
+import { type SentEntry, selectEntriesToPersist } from './sent-store.ts'
 
 const entry = (id: number, text: string): SentEntry => ({
   id,
@@ -20,11 +20,11 @@ const entry = (id: number, text: string): SentEntry => ({
   draft: null,
 })
 
-describe('the stored list of sent messages', () => {
+describe('the stored list of sent records', () => {
   it('stores the entry for a large record but omits the record’s content', () => {
     const smallEntry = entry(2, 'small')
     const largeEntry = entry(1, 'x'.repeat(600_000))
-    expect(entriesToPersist(new Map([['local/orders', [smallEntry, largeEntry]]]))).toEqual([
+    expect(selectEntriesToPersist(new Map([['local/orders', [smallEntry, largeEntry]]]))).toEqual([
       ['local/orders', [smallEntry, { ...largeEntry, record: null }]],
     ])
   })
@@ -32,7 +32,7 @@ describe('the stored list of sent messages', () => {
   it('stores content only for the newest entries of the most recently used topic if the size limit is reached', () => {
     const entries = Array.from({ length: 5 }, (_, index) => entry(9 - index, 'x'.repeat(200_000)))
     const entriesByTopic = new Map(
-      entriesToPersist(
+      selectEntriesToPersist(
         new Map([
           ['local/old', entries],
           ['local/new', entries],

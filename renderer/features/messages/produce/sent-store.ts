@@ -39,11 +39,11 @@ const MAX_RETAINED_BYTES = 64 * 1024 * 1024
  * Maximum total size of the persisted entries, in characters. The size is limited because each change rewrites all
  * entries.
  */
-const MAX_STORED_CHARACTERS = 500_000
+const MAX_PERSISTED_CHARACTERS = 500_000
 
 const STORAGE_KEY = 'produce.sent'
 
-const StoredEntries = z.array(
+const PersistedEntries = z.array(
   z.tuple([
     z.string(),
     z.array(
@@ -65,7 +65,7 @@ const StoredEntries = z.array(
 /** The entries by connection and topic. The most recently changed topic is last. */
 type SentEntries = ReadonlyMap<string, readonly SentEntry[]>
 
-const store = createStore<SentEntries>(readEntries())
+const store = createStore<SentEntries>(readPersistedEntries())
 
 const NO_ENTRIES: readonly SentEntry[] = []
 
@@ -97,25 +97,27 @@ function replaceEntries(topicKey: string, entries: readonly SentEntry[]): void {
     return new Map([...otherTopics, [topicKey, entries]])
   })
   // Reread the storage first, so that entries written by other windows are not overwritten.
-  const otherTopics = [...readEntries()].filter(([otherKey]) => otherKey !== topicKey).slice(1 - MAX_TOPICS)
-  writeStored(STORAGE_KEY, entriesToPersist(new Map([...otherTopics, [topicKey, entries]])))
+  const otherTopics = [...readPersistedEntries()]
+    .filter(([otherKey]) => otherKey !== topicKey)
+    .slice(1 - MAX_TOPICS)
+  writeStored(STORAGE_KEY, selectEntriesToPersist(new Map([...otherTopics, [topicKey, entries]])))
 }
 
-function readEntries(): SentEntries {
-  return new Map(readStored(STORAGE_KEY, (value) => StoredEntries.safeParse(value).data ?? null) ?? [])
+function readPersistedEntries(): SentEntries {
+  return new Map(readStored(STORAGE_KEY, (value) => PersistedEntries.safeParse(value).data ?? null) ?? [])
 }
 
 /**
- * Returns the entries to persist: the newest ones that fit in `MAX_STORED_CHARACTERS`. If an entry is too large, its
+ * Returns the entries to persist: the newest ones that fit in `MAX_PERSISTED_CHARACTERS`. If an entry is too large, its
  * record content is omitted.
  */
-export function entriesToPersist(
+export function selectEntriesToPersist(
   entriesByTopic: SentEntries,
 ): readonly (readonly [string, readonly SentEntry[]])[] {
   let usedCharacters = 0
   const tryReserveSpace = (entry: SentEntry) => {
     const { length } = JSON.stringify(entry)
-    if (usedCharacters + length > MAX_STORED_CHARACTERS) return false
+    if (usedCharacters + length > MAX_PERSISTED_CHARACTERS) return false
     usedCharacters += length
     return true
   }
@@ -125,7 +127,7 @@ export function entriesToPersist(
       const persistedEntries = entries.flatMap((entry) => {
         const entryWithoutContent = { ...entry, record: null, draft: null }
         // Check `sizeBytes` first, because `tryReserveSpace` serializes the entry, which is slow for a large record.
-        const isLarge = entry.sizeBytes > MAX_STORED_CHARACTERS
+        const isLarge = entry.sizeBytes > MAX_PERSISTED_CHARACTERS
         return !isLarge && tryReserveSpace(entry)
           ? [entry]
           : tryReserveSpace(entryWithoutContent)
@@ -138,8 +140,8 @@ export function entriesToPersist(
 }
 
 /**
- * Adds an entry at the front and keeps at most `MAX_ENTRIES`. If the total size exceeds `MAX_RETAINED_BYTES`, removes
- * the record content from the oldest entries.
+ * Inserts an entry at the start of the list and keeps at most `MAX_ENTRIES`. If the total size exceeds
+ * `MAX_RETAINED_BYTES`, removes the record content from the oldest entries.
  */
 export function prependEntry(entries: readonly SentEntry[], entry: SentEntry): readonly SentEntry[] {
   let totalBytes = 0

@@ -2,7 +2,7 @@ import { useId, useRef, useState } from 'react'
 import { cx } from '../../../lib/cx.ts'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
-import { matchingSuggestions } from './template-suggestions.ts'
+import { filterSuggestions } from './template-suggestions.ts'
 
 export interface TemplateInputProps {
   readonly label: string
@@ -70,7 +70,7 @@ function LineInput(props: TemplateInputProps) {
         onPaste={(event) => {
           const text = event.clipboardData.getData('text/plain')
           if (!LINE_BREAK.test(text)) return
-          event.preventDefault() // the input would remove the line breaks
+          event.preventDefault() // the default paste would remove the line breaks
           const { selectionStart, selectionEnd } = event.currentTarget
           onChange(value.slice(0, selectionStart ?? 0) + text + value.slice(selectionEnd ?? 0))
         }}
@@ -130,7 +130,7 @@ function useCompletion(
     const line = element.value
     const isInBraces = /\{\{[^{}]*$/.test(line.slice(0, caret))
     const allSuggestions = isInBraces || isTriggeredManually ? (suggest?.(line, caret) ?? null) : null
-    const matchingItems = allSuggestions === null ? [] : matchingSuggestions(line, caret, allSuggestions)
+    const matchingItems = allSuggestions === null ? [] : filterSuggestions(line, caret, allSuggestions)
     setSuggestions(
       allSuggestions === null || matchingItems.length === 0
         ? null

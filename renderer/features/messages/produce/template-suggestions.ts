@@ -1,5 +1,10 @@
 /** Autocompletion for template placeholders such as `{{uuid}}`. Each suggestion includes an example result. */
-import { fillTemplate, parseTemplate, TEMPLATE_VALUES, type TemplateContext } from '#contract/template'
+import {
+  fillTemplate,
+  parseTemplate,
+  TEMPLATE_EXPRESSION_HELP,
+  type TemplateContext,
+} from '#contract/template'
 import { nowMs } from '../../../lib/now.ts'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 
@@ -7,7 +12,7 @@ import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
  * Returns one suggestion per placeholder, and the text range that an accepted suggestion replaces. If there is no
  * unclosed `{{` before the caret, the suggestions include the braces.
  */
-export function templateSuggestions(
+export function getTemplateSuggestions(
   line: string,
   caret: number,
   context: Omit<TemplateContext, 'nowMs'>,
@@ -20,7 +25,7 @@ export function templateSuggestions(
   if (typedText !== null && /[{}]/.test(typedText)) return null
   const start = typedText === null ? caret : openBracesIndex + 2
   const closingBraceCount = /^\}{0,2}/.exec(line.slice(caret))?.[0].length ?? 0
-  const items = TEMPLATE_VALUES.map(({ sample }) => {
+  const items = TEMPLATE_EXPRESSION_HELP.map(({ sample }) => {
     const expression = `{{${sample}}}`
     return {
       label: sample,
@@ -35,7 +40,7 @@ export function templateSuggestions(
  * Returns the suggestions in which any word starts with the typed text. Matches on the first word are
  * listed first.
  */
-export function matchingSuggestions(
+export function filterSuggestions(
   line: string,
   caret: number,
   { start, items }: Suggestions,

@@ -15,24 +15,24 @@ export interface CopyToDraft {
 /** Implements the "Edit as new" action, which copies an existing record to the Produce panel. */
 export function useCopyToDraft(topic: string, openProducePanel: () => void): CopyToDraft {
   const { setDraft, isUnsent } = useDraft(useConnectionId(), topic)
-  const [replacement, setReplacement] = useState<ProduceDraft | null>(null)
+  const [pendingDraft, setPendingDraft] = useState<ProduceDraft | null>(null)
   const editAsNew = useCallback(
     (record: RecordDetail) => {
       const copiedDraft = draftFromRecord(record)
       openProducePanel()
-      if (isUnsent) setReplacement(copiedDraft)
+      if (isUnsent) setPendingDraft(copiedDraft)
       else setDraft(copiedDraft)
     },
     [isUnsent, setDraft, openProducePanel],
   )
-  const dialog = replacement !== null && (
+  const dialog = pendingDraft !== null && (
     <ConfirmDialog
       title="Replace your draft?"
       confirmLabel="Replace"
-      onCancel={() => setReplacement(null)}
+      onCancel={() => setPendingDraft(null)}
       onConfirm={() => {
-        setDraft(replacement)
-        setReplacement(null)
+        setDraft(pendingDraft)
+        setPendingDraft(null)
       }}
     >
       You have an unsent message for {topic}. Replace it with a copy of this record?

@@ -13,13 +13,13 @@ export function useFocusOnOpen(isOpen: boolean): RefObject<HTMLElement | null> {
   useEffect(() => {
     if (!isSettled || isOpen === wasOpen) return
     setWasOpen(isOpen)
-    if (isOpen) firstControl(panel.current)?.focus()
+    if (isOpen) findElementToFocus(panel.current)?.focus()
   }, [isSettled, isOpen, wasOpen, setWasOpen])
   return panel
 }
 
 /** Returns the element to focus: the Key field or, if there is none, the "One" / "Many" switch. */
-function firstControl(panel: HTMLElement | null): HTMLElement | null | undefined {
+function findElementToFocus(panel: HTMLElement | null): HTMLElement | null | undefined {
   return (
     panel?.querySelector<HTMLElement>('input[aria-label="Key"]') ??
     panel?.querySelector<HTMLElement>('[role="radio"][aria-checked="true"]')

@@ -44,7 +44,7 @@ export interface Sender {
 export function useSend(topic: string, sentList: SentList): Sender {
   const connectionId = useConnectionId()
   const confirm = useTopicConfirmation(connectionId, topic)
-  const produce = useProduce()
+  const produceMutation = useProduce()
   const [outcome, setOutcome] = useState<Outcome>(NO_OUTCOME)
   const inFlightRequest = useRef<AbortController | null>(null)
   const send = async ({ prepared, draft }: SendRequest) => {
@@ -56,7 +56,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
       const confirmation = await confirm()
       if (confirmation === null) return null
       const input = { ...prepared.record, connectionId, topic, ...confirmation }
-      const producedRecord = await produce.mutateAsync({ input, signal: abortController.signal })
+      const producedRecord = await produceMutation.mutateAsync({ input, signal: abortController.signal })
       sentList.add(
         createSentEntry(prepared, { atMs: nowMs(), stored: producedRecord, problem: null, draft: null }),
       )
@@ -76,7 +76,7 @@ export function useSend(topic: string, sentList: SentList): Sender {
     ...outcome,
     send,
     cancel: () => inFlightRequest.current?.abort(),
-    isBusy: produce.isPending,
+    isBusy: produceMutation.isPending,
     setProblem: (problem) => setOutcome({ producedRecord: null, problem }),
   }
 }
@@ -94,14 +94,14 @@ function useTopicConfirmation(connectionId: ConnectionId, topic: string) {
   const topicKey = `${connectionId}/${topic}`
   return async (): Promise<Pick<ProduceInput, 'confirmation'> | null> => {
     if (!confirmations.has(topicKey)) {
-      const answer = await confirm({
+      const confirmationResult = await confirm({
         title: 'Produce records',
-        description: `Messages that you send are written to ${topic}. This cannot be undone. Loupe asks once per topic and session.`,
+        description: `Messages that you send are written to ${topic}. This cannot be undone. Loupe asks only once per topic in each session.`,
         confirmLabel: 'Produce',
         objectName: topic,
       })
-      if (answer === null) return null
-      confirmations.set(topicKey, answer.confirmation)
+      if (confirmationResult === null) return null
+      confirmations.set(topicKey, confirmationResult.confirmation)
     }
     const confirmation = confirmations.get(topicKey)
     return confirmation === undefined ? {} : { confirmation }

@@ -7,7 +7,7 @@ import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorProps, TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
 import { type DraftSchema, type PayloadDraft, withMode } from './draft.ts'
 import { ValueForm } from './form/value-form.tsx'
-import { looksLikeJson, templateProblem } from './json-problem.ts'
+import { findTemplateProblem, looksLikeJson } from './json-problem.ts'
 import { FileInput } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
 import { SchemaPicker } from './schema-picker.tsx'
@@ -105,7 +105,7 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
   const schemaProblem = useSchemaProblem(schema, draft.text, fillsTemplates)
   const decorations = useMemo(() => {
     if (draft.mode !== 'text') return {}
-    const { problems = [], ...otherDecorations } = decorationsOf(draft.text, fillsTemplates)
+    const { problems = [], ...otherDecorations } = computeDecorations(draft.text, fillsTemplates)
     return {
       ...otherDecorations,
       problems: problems.length === 0 && schemaProblem !== null ? [schemaProblem] : problems,
@@ -132,8 +132,8 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
           wrapsLines
           placeholder={
             schema === null
-              ? 'JSON or any text. Ctrl+Space offers template values.'
-              : 'JSON that matches the schema. Select Form to start with a sample.'
+              ? 'JSON or any text. Press Ctrl+Space to list the template values.'
+              : 'JSON that matches the schema. Select “Form” to start with a sample.'
           }
           {...decorations}
           {...(suggest === undefined ? {} : { suggest })}
@@ -167,12 +167,12 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
 }
 
 /** Returns the text ranges that the editor decorates: errors and `{{…}}` placeholders. */
-function decorationsOf(
+function computeDecorations(
   text: string,
   fillsTemplates: boolean,
 ): Pick<CodeEditorProps, 'problems' | 'highlights'> {
   const placeholders = fillsTemplates ? parseTemplate(text) : []
-  const jsonError = templateProblem(text, placeholders)
+  const jsonError = findTemplateProblem(text, placeholders)
   const problems: TextProblem[] = placeholders.flatMap(({ start, end, problem }) =>
     problem === null ? [] : [{ start, end, message: problem }],
   )

@@ -21,7 +21,7 @@ export interface RangeButtonProps {
 }
 
 /**
- * Selects the part of the topic to read: a predefined range, or a start and an end. Each bound can be a time or an
+ * Selects the part of the topic to read: a preset range, or a start and an end. Each bound can be a time or an
  * offset. The start can also be the committed offsets of a consumer group.
  */
 export function RangeButton({ topic, range, isLive, onChange }: RangeButtonProps) {
@@ -101,7 +101,7 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
         value={from}
         placeholder="the beginning"
         onChange={setFrom}
-        help={timeHelp(start, timeZone)}
+        help={boundHelpText(start, timeZone)}
         error={typeof start === 'string' && start}
       />
       <TextField
@@ -110,7 +110,7 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
         value={to}
         placeholder="the end"
         onChange={setTo}
-        help={timeHelp(end, timeZone)}
+        help={boundHelpText(end, timeZone)}
         error={typeof end === 'string' ? end : isEndNotAfterStart && disabledReason}
       />
       <GroupStartButtons topic={topic} onChoose={(groupId) => setFrom(`group ${groupId}`)} />
@@ -125,13 +125,13 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
  * Returns the help text of a field: the absolute time that the input resolves to, a note for an offset, or examples if
  * the From field is empty.
  */
-function timeHelp(
+function boundHelpText(
   bound: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
   timeZone: 'local' | 'utc',
 ): string | undefined {
   if (typeof bound === 'string') return undefined
   if (bound.type === 'earliest') return 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200'
-  if (bound.type === 'offset') return 'Includes this offset, in each partition'
+  if (bound.type === 'offset') return 'Inclusive. Applies to each partition.'
   if (bound.type !== 'timestamp') return undefined
   const timestampMs = Number(bound.timestampMs)
   return timestampMs < 253_402_300_800_000 ? formatDateTime(timestampMs, timeZone) : String(bound.timestampMs)

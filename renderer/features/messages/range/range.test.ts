@@ -4,7 +4,7 @@ import { parseEnd, parseStart, rangeLabel } from './range.ts'
 const context = { timeZone: 'utc', nowMs: Date.UTC(2026, 2, 1, 12) } as const
 
 describe('a range that the user enters', () => {
-  it('starts at a time, an offset, the offsets of a group, or the beginning', () => {
+  it('starts at a time, an offset, the committed offsets of a group, or the beginning of the log', () => {
     expect(parseStart('', context)).toEqual({ type: 'earliest' })
     expect(parseStart('2 h ago', context)).toEqual({
       type: 'timestamp',

@@ -27,7 +27,7 @@ export const RANGE_PRESETS: readonly RangePreset[] = [
   { label: 'Last 30 days', from: '30 d ago', to: '' },
 ]
 
-const TIME_HELP = 'Enter yesterday, 2 h ago, 14:30, 2026-03-01 09:15, or an offset such as offset 1200.'
+const TIME_HELP = 'Examples: “yesterday”, “2 h ago”, “14:30”, “2026-03-01 09:15” or “offset 1200”.'
 
 /**
  * Offsets above `Number.MAX_SAFE_INTEGER` are valid in Kafka, but a JavaScript number cannot represent them exactly.

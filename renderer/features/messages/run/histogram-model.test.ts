@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { barIndexAt, countMatchesPerBar, estimateScannedBars, timeRangeOf } from './histogram-model.ts'
+import {
+  barIndexAt,
+  countMatchesPerBar,
+  estimateScannedBars,
+  getSelectedTimeRange,
+} from './histogram-model.ts'
 
 const bars = { fromMs: 1_000, toMs: 2_000, counts: [10, 0, 10, 30, 10] }
 
@@ -37,8 +42,8 @@ describe('the time histogram', () => {
   })
 
   it('returns the same time range whether the user selects left to right or right to left', () => {
-    expect(timeRangeOf(bars, [1, 2])).toEqual({ fromMs: 1_200, toMs: 1_600 })
-    expect(timeRangeOf(bars, [2, 1])).toEqual({ fromMs: 1_200, toMs: 1_600 })
+    expect(getSelectedTimeRange(bars, [1, 2])).toEqual({ fromMs: 1_200, toMs: 1_600 })
+    expect(getSelectedTimeRange(bars, [2, 1])).toEqual({ fromMs: 1_200, toMs: 1_600 })
     expect(barIndexAt({ ...bars, counts: [] }, 1_500)).toBeNull()
   })
 })

@@ -12,22 +12,22 @@ export interface TimeBars {
 }
 
 /**
- * Estimates for each bar whether the scan has covered it. A scan proceeds in time order, so the covered bars are
+ * Estimates for each bar whether its records have been scanned. A scan proceeds in time order, so the scanned bars are
  * contiguous and start at the oldest or newest bar.
  */
 export function estimateScannedBars(
   { counts }: TimeBars,
   { readCount, order }: { readonly readCount: number; readonly order: 'newest' | 'oldest' },
 ): readonly boolean[] {
-  const isBarScanned = counts.map(() => false)
+  const scannedFlags = counts.map(() => false)
   let remainingCount = readCount
   for (let step = 0; step < counts.length && remainingCount > 0; step += 1) {
     const barIndex = order === 'newest' ? counts.length - 1 - step : step
     const count = counts[barIndex] ?? 0
-    if (count > 0) isBarScanned[barIndex] = remainingCount >= count / 2
+    if (count > 0) scannedFlags[barIndex] = remainingCount >= count / 2
     remainingCount -= count
   }
-  return isBarScanned
+  return scannedFlags
 }
 
 /** Returns the number of matches in each bar. */
@@ -50,7 +50,7 @@ export function barIndexAt({ fromMs, toMs, counts }: TimeBars, atMs: number): nu
 }
 
 /** Returns the time range that a selection of bars covers. The two bar indexes can be in either order. */
-export function timeRangeOf(
+export function getSelectedTimeRange(
   { fromMs, toMs, counts }: TimeBars,
   [first, last]: readonly [number, number],
 ): { readonly fromMs: number; readonly toMs: number } {
@@ -63,13 +63,13 @@ export function timeRangeOf(
 }
 
 /** Distance from the start of one bar to the start of the next, in SVG units. */
-export const BAR_STEP = 5
+export const BAR_PITCH = 5
 const BAR_WIDTH = 4
 /** The bars for all records are drawn above this y position. The bars for filter matches are drawn below it. */
 const BASELINE_Y = 17
-const MAX_HEIGHT = 16
-const MAX_MATCH_HEIGHT = 9
-const MIN_MATCH_HEIGHT = 4
+const MAX_RECORD_BAR_HEIGHT = 16
+const MAX_MATCH_BAR_HEIGHT = 9
+const MIN_MATCH_BAR_HEIGHT = 4
 
 /**
  * Returns the SVG path for the record bars that `isIncluded` selects. The bars are drawn above the baseline. A bar with
@@ -80,7 +80,11 @@ export function recordBarsPath(counts: readonly number[], isIncluded: (barIndex:
   return counts
     .map((count, barIndex) => {
       if (count <= 0 || !isIncluded(barIndex)) return ''
-      return rectangle(barIndex, BASELINE_Y, -Math.max(1, Math.round((count / maxCount) * MAX_HEIGHT)))
+      return barPath(
+        barIndex,
+        BASELINE_Y,
+        -Math.max(1, Math.round((count / maxCount) * MAX_RECORD_BAR_HEIGHT)),
+      )
     })
     .join('')
 }
@@ -91,12 +95,13 @@ export function matchBarsPath(matchCounts: readonly number[]): string {
   return matchCounts
     .map((count, barIndex) => {
       if (count <= 0) return ''
-      const height = Math.round((count / maxCount) * (MAX_MATCH_HEIGHT - MIN_MATCH_HEIGHT)) + MIN_MATCH_HEIGHT
-      return rectangle(barIndex, BASELINE_Y + 1, height)
+      const height =
+        Math.round((count / maxCount) * (MAX_MATCH_BAR_HEIGHT - MIN_MATCH_BAR_HEIGHT)) + MIN_MATCH_BAR_HEIGHT
+      return barPath(barIndex, BASELINE_Y + 1, height)
     })
     .join('')
 }
 
-function rectangle(barIndex: number, top: number, height: number): string {
-  return `M${barIndex * BAR_STEP} ${top}v${height}h${BAR_WIDTH}v${-height}z`
+function barPath(barIndex: number, top: number, height: number): string {
+  return `M${barIndex * BAR_PITCH} ${top}v${height}h${BAR_WIDTH}v${-height}z`
 }

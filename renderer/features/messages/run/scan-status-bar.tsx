@@ -13,8 +13,8 @@ import { formatDuration } from '../../../lib/format-duration.ts'
 import { formatInteger, plural } from '../../../lib/format-number.ts'
 import { Button } from '../../../ui/button.tsx'
 import { liveBars, recentRate } from '../scan/live-series.ts'
-import { failedPartitions, recordsBehind, type ScanModel } from '../scan/scan-model.ts'
-import { countText } from '../scan/scan-text.ts'
+import { calculateLag, failedPartitions, type ScanModel } from '../scan/scan-model.ts'
+import { formatResultCount } from '../scan/scan-text.ts'
 import type { Scan } from '../scan/use-scan.ts'
 import { countMatchesPerBar, estimateScannedBars, type TimeBars } from './histogram-model.ts'
 import { TimeHistogram } from './time-histogram.tsx'
@@ -32,15 +32,15 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
   return (
-    <div className="run-row" role="region" aria-label="Progress">
-      <strong role="status" className="run-count">
-        {countText(scan, isFiltered)}
+    <div className="scan-status-bar" role="region" aria-label="Progress">
+      <strong role="status" className="scan-count">
+        {formatResultCount(scan, isFiltered)}
       </strong>
       {isLive ? <LiveHistogram {...props} /> : <RangeHistogram {...props} />}
       <span className="secondary nowrap">
         {isLive ? <LiveProgress scan={scan} /> : <ReadProgress {...props} />}
       </span>
-      <span className="run-buttons">
+      <span className="scan-buttons">
         {state === 'running' && (
           <Button icon={<Pause size={13} />} onClick={scan.pause}>
             Pause
@@ -62,7 +62,7 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
   )
 }
 
-/** Continues a scan after the user has stopped it or it has reached its limit. */
+/** A button that continues a scan that the user stopped or that reached its limit. */
 function ReadMoreButton({ scan, isFiltered, histogram }: ScanStatusBarProps) {
   const { model, input } = scan
   const remainingCount = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)
@@ -85,7 +85,7 @@ function RangeHistogram({ scan, histogram, isFiltered, onSelectTimeRange }: Scan
   const { model, input } = scan
   const order = input?.order ?? 'newest'
   const readCount = model.scannedRecords
-  const isBarScanned = useMemo(
+  const scannedFlags = useMemo(
     () => (histogram === null ? [] : estimateScannedBars(histogram, { readCount, order })),
     [histogram, readCount, order],
   )
@@ -97,24 +97,24 @@ function RangeHistogram({ scan, histogram, isFiltered, onSelectTimeRange }: Scan
   return (
     <TimeHistogram
       bars={histogram}
-      isBarScanned={isBarScanned}
+      scannedFlags={scannedFlags}
       matchCounts={matchCounts}
       onSelectTimeRange={onSelectTimeRange}
     />
   )
 }
 
-const NO_BARS: readonly boolean[] = []
+const NO_SCANNED_FLAGS: readonly boolean[] = []
 
 function LiveHistogram({ scan, isFiltered }: ScanStatusBarProps) {
   const bars = useMemo(() => liveBars(scan.samples), [scan.samples])
-  const isBarScanned = useMemo(() => bars?.counts.map(() => true) ?? NO_BARS, [bars])
+  const scannedFlags = useMemo(() => bars?.counts.map(() => true) ?? NO_SCANNED_FLAGS, [bars])
   if (bars === null) return <span className="fill" />
   const visibleBars: TimeBars = bars
   return (
     <TimeHistogram
       bars={visibleBars}
-      isBarScanned={isBarScanned}
+      scannedFlags={scannedFlags}
       matchCounts={isFiltered ? bars.matches : []}
       onSelectTimeRange={null}
     />
@@ -131,7 +131,7 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
   const lag =
     failedCount > 0
       ? `${plural(failedCount, 'partition')} not readable`
-      : lagText(recordsBehind(model.partitions))
+      : formatLag(calculateLag(model.partitions))
   const rate = recentRate(samples)
   return (
     <span title="Recent read rate, and the number of records that have not been read yet">
@@ -147,16 +147,16 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
 function PausedProgress({ model, input }: { readonly model: ScanModel; readonly input: ScanInput }) {
   const { data } = useQuery(topicQueries.get(useClient(), input.connectionId, input.topic))
   const endOffsets = new Map(data?.partitions.map(({ partition, endOffset }) => [partition, endOffset]))
-  const lagRecords = recordsBehind(
+  const lagRecords = calculateLag(
     model.partitions.map(({ partition, position, toOffset }) => ({
       position,
       toOffset: Math.max(toOffset, endOffsets.get(partition) ?? 0),
     })),
   )
-  return `Paused, ${lagText(lagRecords)}`
+  return `Paused, ${formatLag(lagRecords)}`
 }
 
-function lagText(lagRecords: number): string {
+function formatLag(lagRecords: number): string {
   return lagRecords === 0 ? 'up to date' : `${plural(lagRecords, 'record')} behind`
 }
 
@@ -181,11 +181,12 @@ function ReadProgress({ scan, histogram }: ScanStatusBarProps) {
   const progress = `${readCountText} of ${formatInteger(recordsToRead)} read`
   const remainingMs =
     (model.elapsedMs * (recordsToRead - model.scannedRecords)) / Math.max(1, model.scannedRecords)
-  const showsTimeLeft = state === 'running' && model.elapsedMs > MIN_ESTIMATE_MS && remainingMs >= 1_000
+  const showsTimeLeft =
+    state === 'running' && model.elapsedMs > MIN_ELAPSED_MS_FOR_ESTIMATE && remainingMs >= 1_000
   return showsTimeLeft
     ? `${progress} · ${formatDuration(Math.round(remainingMs / 1_000) * 1_000)} left`
     : progress
 }
 
 /** Minimum scan duration before the remaining time is shown, because earlier estimates are unreliable. */
-const MIN_ESTIMATE_MS = 500
+const MIN_ELAPSED_MS_FOR_ESTIMATE = 500

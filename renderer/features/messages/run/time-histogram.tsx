@@ -7,41 +7,51 @@ import { useSettings } from '../../../domain/settings-context.tsx'
 import { formatInteger, plural } from '../../../lib/format-number.ts'
 import { formatDateTime, type TimeZone } from '../../../lib/format-time.ts'
 import { timeTicks } from '../../../ui/charts/axis.ts'
-import { BAR_STEP, matchBarsPath, recordBarsPath, type TimeBars, timeRangeOf } from './histogram-model.ts'
+import {
+  BAR_PITCH,
+  getSelectedTimeRange,
+  matchBarsPath,
+  recordBarsPath,
+  type TimeBars,
+} from './histogram-model.ts'
 
 export interface TimeHistogramProps {
   readonly bars: TimeBars
-  readonly isBarScanned: readonly boolean[]
+  readonly scannedFlags: readonly boolean[]
   readonly matchCounts: readonly number[]
   /** Called with the time range that the user selected. Null during a live tail, where selection is disabled. */
   readonly onSelectTimeRange: ((timeRange: { readonly fromMs: number; readonly toMs: number }) => void) | null
 }
 
 /**
- * Indexes of the bar where the selection started and the bar where it ended. The second can be smaller than the first.
+ * Indexes of the bar where the selection started and the bar where it ended. The end index can be smaller than the
+ * start index.
  */
 type Selection = readonly [number, number]
 
-export function TimeHistogram({ bars, isBarScanned, matchCounts, onSelectTimeRange }: TimeHistogramProps) {
+export function TimeHistogram({ bars, scannedFlags, matchCounts, onSelectTimeRange }: TimeHistogramProps) {
   const { timeZone } = useSettings().settings
   const [selection, setSelection] = useState<Selection | null>(null)
   const containerRef = useRef<HTMLDivElement>(null)
-  const lastBar = bars.counts.length - 1
-  const barAtPointer = (event: PointerEvent) => {
+  const lastBarIndex = bars.counts.length - 1
+  const barIndexAtPointer = (event: PointerEvent) => {
     const box = containerRef.current?.getBoundingClientRect()
     if (box === undefined || box.width === 0) return 0
-    return clampBarIndex(Math.floor(((event.clientX - box.left) / box.width) * bars.counts.length), lastBar)
+    return clampBarIndex(
+      Math.floor(((event.clientX - box.left) / box.width) * bars.counts.length),
+      lastBarIndex,
+    )
   }
   const applySelection = (selectedBars: Selection) => {
     setSelection(null)
-    onSelectTimeRange?.(timeRangeOf(bars, selectedBars))
+    onSelectTimeRange?.(getSelectedTimeRange(bars, selectedBars))
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0
     if (step !== 0) {
-      const [from, to] = selection ?? [lastBar + 1, lastBar + 1]
-      const nextBar = clampBarIndex(to + step, lastBar)
-      setSelection(event.shiftKey && selection !== null ? [from, nextBar] : [nextBar, nextBar])
+      const [from, to] = selection ?? [lastBarIndex + 1, lastBarIndex + 1]
+      const nextBarIndex = clampBarIndex(to + step, lastBarIndex)
+      setSelection(event.shiftKey && selection !== null ? [from, nextBarIndex] : [nextBarIndex, nextBarIndex])
     } else if (event.key === 'Enter' && selection !== null) applySelection(selection)
     else if (event.key === 'Escape' && selection !== null) {
       event.stopPropagation()
@@ -49,7 +59,7 @@ export function TimeHistogram({ bars, isBarScanned, matchCounts, onSelectTimeRan
     } else return
     event.preventDefault()
   }
-  const effectiveSelection = selection ?? [lastBar, lastBar]
+  const effectiveSelection = selection ?? [lastBarIndex, lastBarIndex]
   return (
     <div
       ref={containerRef}
@@ -58,7 +68,7 @@ export function TimeHistogram({ bars, isBarScanned, matchCounts, onSelectTimeRan
       tabIndex={0}
       aria-label="Records over time. The arrow keys select a time, Shift extends the selection, and Enter applies it as the time range."
       aria-valuemin={0}
-      aria-valuemax={lastBar}
+      aria-valuemax={lastBarIndex}
       aria-valuenow={effectiveSelection[1]}
       aria-valuetext={describeBars({ bars, matchCounts, selection: effectiveSelection, timeZone })}
       title={selection === null ? undefined : describeBars({ bars, matchCounts, selection, timeZone })}
@@ -67,17 +77,17 @@ export function TimeHistogram({ bars, isBarScanned, matchCounts, onSelectTimeRan
       onPointerDown={(event) => {
         if (event.button !== 0 || onSelectTimeRange === null) return
         event.currentTarget.setPointerCapture(event.pointerId)
-        const bar = barAtPointer(event)
-        setSelection([bar, bar])
+        const barIndex = barIndexAtPointer(event)
+        setSelection([barIndex, barIndex])
       }}
       onPointerMove={(event) => {
         if (event.currentTarget.hasPointerCapture(event.pointerId) && selection !== null)
-          setSelection([selection[0], barAtPointer(event)])
+          setSelection([selection[0], barIndexAtPointer(event)])
       }}
       onPointerUp={() => selection !== null && applySelection(selection)}
       onPointerCancel={() => setSelection(null)}
     >
-      <HistogramSvg bars={bars} isBarScanned={isBarScanned} matchCounts={matchCounts} />
+      <HistogramSvg bars={bars} scannedFlags={scannedFlags} matchCounts={matchCounts} />
       {selection !== null && <SelectedBars selection={selection} barCount={bars.counts.length} />}
       <TimeLabels bars={bars} timeZone={timeZone} />
     </div>
@@ -86,20 +96,20 @@ export function TimeHistogram({ bars, isBarScanned, matchCounts, onSelectTimeRan
 
 const HistogramSvg = memo(function HistogramSvg({
   bars,
-  isBarScanned,
+  scannedFlags,
   matchCounts,
 }: Omit<TimeHistogramProps, 'onSelectTimeRange'>) {
   const { counts } = bars
   const paths = useMemo(
     () => ({
-      read: recordBarsPath(counts, (bar) => isBarScanned[bar] === true),
-      unread: recordBarsPath(counts, (bar) => isBarScanned[bar] !== true),
+      read: recordBarsPath(counts, (barIndex) => scannedFlags[barIndex] === true),
+      unread: recordBarsPath(counts, (barIndex) => scannedFlags[barIndex] !== true),
     }),
-    [counts, isBarScanned],
+    [counts, scannedFlags],
   )
   const matchesPath = useMemo(() => matchBarsPath(matchCounts), [matchCounts])
   return (
-    <svg viewBox={`0 0 ${counts.length * BAR_STEP} 27`} preserveAspectRatio="none" aria-hidden="true">
+    <svg viewBox={`0 0 ${counts.length * BAR_PITCH} 27`} preserveAspectRatio="none" aria-hidden="true">
       <path className="time-strip-unread" d={paths.unread} />
       <path className="time-strip-read" d={paths.read} />
       <path className="time-strip-matches" d={matchesPath} />
@@ -108,12 +118,12 @@ const HistogramSvg = memo(function HistogramSvg({
 })
 
 function SelectedBars({ selection, barCount }: { readonly selection: Selection; readonly barCount: number }) {
-  const firstBar = Math.min(...selection)
-  const count = Math.max(...selection) - firstBar + 1
+  const firstBarIndex = Math.min(...selection)
+  const count = Math.max(...selection) - firstBarIndex + 1
   return (
     <span
       className="time-strip-selection"
-      style={{ left: `${(firstBar / barCount) * 100}%`, width: `${(count / barCount) * 100}%` }}
+      style={{ left: `${(firstBarIndex / barCount) * 100}%`, width: `${(count / barCount) * 100}%` }}
     />
   )
 }
@@ -144,15 +154,15 @@ function describeBars({
   readonly selection: Selection
   readonly timeZone: TimeZone
 }): string {
-  const { fromMs, toMs } = timeRangeOf(bars, selection)
-  const [firstBar, lastBar] = [Math.min(...selection), Math.max(...selection)]
+  const { fromMs, toMs } = getSelectedTimeRange(bars, selection)
+  const [firstBarIndex, lastBarIndex] = [Math.min(...selection), Math.max(...selection)]
   const sum = (values: readonly number[]) =>
-    values.slice(firstBar, lastBar + 1).reduce((total, value) => total + value, 0)
+    values.slice(firstBarIndex, lastBarIndex + 1).reduce((total, value) => total + value, 0)
   const matchCount = sum(matchCounts)
   const timeRangeText = `${formatDateTime(fromMs, timeZone)} to ${formatDateTime(toMs, timeZone)}`
   return `${timeRangeText}: about ${plural(sum(bars.counts), 'record')}${matchCount > 0 ? `, ${formatInteger(matchCount)} found` : ''}`
 }
 
-function clampBarIndex(bar: number, lastBar: number): number {
-  return Math.min(lastBar, Math.max(0, bar))
+function clampBarIndex(barIndex: number, lastBarIndex: number): number {
+  return Math.min(lastBarIndex, Math.max(0, barIndex))
 }

@@ -7,7 +7,7 @@ export interface LiveSample {
   readonly matched: number
 }
 
-/** Time between two samples, and maximum number of samples. */
+/** Time between two samples. */
 export const SAMPLE_INTERVAL_MS = 1_000
 const MAX_SAMPLES = 181
 
@@ -15,14 +15,14 @@ const MAX_SAMPLES = 181
 const RATE_WINDOW_MS = 4_000
 
 /**
- * The rate ignores this much time at the start of a live tail, because the tail first reads a backlog of existing
- * records.
+ * Samples from this period at the start of a live tail are not used for the rate, because the tail first reads a
+ * backlog of existing records.
  */
 const WARM_UP_MS = 1_000
 
 /**
- * Appends a sample. If it is less than `SAMPLE_INTERVAL_MS` newer than the second-to-last sample, replaces the last
- * sample instead. `elapsedMs` is the time since the live tail started.
+ * Appends a sample. If less than `SAMPLE_INTERVAL_MS` has passed since the second-to-last sample, the new sample
+ * replaces the last one. `elapsedMs` is the time since the live tail started.
  */
 export function addSample(
   samples: readonly LiveSample[],

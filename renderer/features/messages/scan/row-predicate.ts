@@ -2,7 +2,7 @@
  * Evaluates a filter against rows that are already loaded. A row contains only a preview of its record, so the result
  * can be unknown.
  */
-import { findJsonValue, jsonScalarText } from '#contract/json-outline'
+import { findJsonValue, readJsonScalar } from '#contract/json-outline'
 import type { FilterTarget, PayloadPreview, RecordFilter, RecordPreview } from '#contract/messages'
 import { compileTextPredicate } from '#contract/text-predicate'
 
@@ -10,13 +10,14 @@ import { compileTextPredicate } from '#contract/text-predicate'
 export type RowPredicate = (row: RecordPreview) => boolean | null
 
 export function compileRowPredicate(filter: RecordFilter): RowPredicate {
-  // Leave regular expressions to the back end, which enforces a time limit. Here they could freeze the UI.
+  // Leave regular expressions to the back end, which enforces a time limit. In the renderer, a slow regular expression
+  // could freeze the UI.
   if (filter.operator === 'matches') return () => null
-  const test = compileTextPredicate(filter)
+  const textPredicate = compileTextPredicate(filter)
   const isSubstringSearch = filter.operator === 'contains'
   return (row) => {
-    const { texts, isComplete } = textsOf(row, filter.target, isSubstringSearch)
-    const isMatch = texts.some(test) ? true : isComplete ? false : null
+    const { texts, isComplete } = getFilterInput(row, filter.target, isSubstringSearch)
+    const isMatch = texts.some(textPredicate) ? true : isComplete ? false : null
     return isMatch === null ? null : isMatch !== filter.isNegated
   }
 }
@@ -37,7 +38,7 @@ const UNKNOWN: FilterInput = { texts: [], isComplete: false }
  * Returns the texts of a row that a filter compares. If `isSubstringSearch` is true (the `contains` operator), truncated
  * previews are included, because they can contain the search text.
  */
-function textsOf(row: RecordPreview, target: FilterTarget, isSubstringSearch: boolean): FilterInput {
+function getFilterInput(row: RecordPreview, target: FilterTarget, isSubstringSearch: boolean): FilterInput {
   const completeText = (text: string | number): FilterInput => ({ texts: [String(text)], isComplete: true })
   switch (target.type) {
     case 'partition':
@@ -78,6 +79,6 @@ function fieldTexts({ kind, text, isTruncated }: PayloadPreview, path: readonly 
   if (kind === 'binary') return UNKNOWN
   const span = findJsonValue(text, path)
   if (span !== null && (span.end < text.length || !isTruncated))
-    return { texts: [jsonScalarText(text, span)], isComplete: true }
+    return { texts: [readJsonScalar(text, span)], isComplete: true }
   return isTruncated ? UNKNOWN : NO_TEXTS
 }

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { RecordPreview } from '#contract/messages'
 import {
   applyEvents,
+  calculateLag,
   EMPTY_SCAN,
   failedPartitions,
+  getSkippedPartitions,
   MAX_LIVE_ROWS,
   modelForResuming,
-  recordsBehind,
-  skippedBatches,
 } from './scan-model.ts'
 
 const payload = { kind: 'text', sizeBytes: 1, text: 'x', isTruncated: false } as const
@@ -26,7 +26,7 @@ function row(partition: number, offset: number, timestampMs: number): RecordPrev
   }
 }
 
-const addressesOf = (rows: readonly RecordPreview[]) =>
+const recordAddresses = (rows: readonly RecordPreview[]) =>
   rows.map(({ partition, offset }) => `${partition}@${offset}`)
 const recordsEvent = (...rows: RecordPreview[]) => ({ type: 'records', records: rows }) as const
 
@@ -35,10 +35,10 @@ describe('a scan', () => {
     const input = { from: { type: 'earliest' } } as const
     const firstModel = applyEvents(EMPTY_SCAN, [recordsEvent(row(0, 5, 50), row(0, 6, 40))], input)
     const secondModel = applyEvents(firstModel, [recordsEvent(row(1, 2, 45))], input)
-    expect(addressesOf(secondModel.rows)).toEqual(['0@5', '0@6', '1@2'])
+    expect(recordAddresses(secondModel.rows)).toEqual(['0@5', '0@6', '1@2'])
   })
 
-  it('keeps its rows, counters and partition errors when it resumes from the limit', () => {
+  it('keeps its rows, counters and partition errors when it resumes after it has reached the row limit', () => {
     const input = { from: { type: 'earliest' } } as const
     const counters = { matchedRecords: 2, restScannedRecords: 0, scannedBytes: 10, elapsedMs: 5, rest: [] }
     const healthyPartition = {
@@ -82,7 +82,7 @@ describe('a scan', () => {
       ],
       input,
     )
-    expect(addressesOf(nextModel.rows)).toEqual(['0@3', '0@2', '0@1', '0@0'])
+    expect(recordAddresses(nextModel.rows)).toEqual(['0@3', '0@2', '0@1', '0@0'])
     expect(nextModel).toMatchObject({ end: 'end', rest: [], scannedRecords: 5, elapsedMs: 10 })
     expect(failedPartitions(nextModel)).toEqual([failedPartition])
   })
@@ -109,7 +109,7 @@ describe('a scan', () => {
       input,
     )
     expect(stoppedModel).toMatchObject({ end: null, rest })
-    expect(addressesOf(modelForResuming(stoppedModel).rows)).toEqual(['0@0', '0@1'])
+    expect(recordAddresses(modelForResuming(stoppedModel).rows)).toEqual(['0@0', '0@1'])
     expect(modelForResuming(stoppedModel).previousTotals).toMatchObject({
       scannedRecords: 2,
       matchedRecords: 2,
@@ -162,11 +162,11 @@ describe('a scan', () => {
       ],
       input,
     )
-    expect(skippedBatches(nextModel)).toEqual([
+    expect(getSkippedPartitions(nextModel)).toEqual([
       { partition: 0, offset: 3, batchCount: 1, reason: 'r' },
       { partition: 1, offset: 5, batchCount: 3, reason: 'r' },
     ])
-    expect(skippedBatches(modelForResuming(nextModel))).toEqual(skippedBatches(nextModel))
+    expect(getSkippedPartitions(modelForResuming(nextModel))).toEqual(getSkippedPartitions(nextModel))
   })
 })
 
@@ -176,5 +176,5 @@ it('counts how many records a live tail is behind', () => {
     { ...partition, partition: 0, position: 70, toOffset: 100 },
     { ...partition, partition: 1, position: 5, toOffset: 5 },
   ]
-  expect(recordsBehind(partitions)).toBe(30)
+  expect(calculateLag(partitions)).toBe(30)
 })

@@ -11,10 +11,10 @@ import type {
   SkippedBatches,
 } from '#contract/messages'
 
-/** Maximum number of rows of a live tail; the oldest are dropped. */
+/** Maximum number of rows that a live tail keeps. The oldest rows are dropped first. */
 export const MAX_LIVE_ROWS = 20_000
 
-/** The sums of all previous runs. The counters of the current run are added to them. */
+/** The totals of all previous runs of a scan. The counters of the current run are added to these totals. */
 interface Totals {
   readonly rowCount: number
   readonly scannedRecords: number
@@ -79,7 +79,7 @@ export function applyEvents(
   input: Pick<ScanInput, 'from'>,
 ): ScanModel {
   const newRows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
-  let nextModel = newRows.length === 0 ? model : withRows(model, newRows, input)
+  let nextModel = newRows.length === 0 ? model : addRows(model, newRows, input)
   let rowCount = model.rows.length
   for (const event of events) {
     if (event.type === 'records') rowCount += event.records.length
@@ -116,7 +116,7 @@ export function modelForResuming(model: ScanModel): ScanModel {
     scannedRecords: model.scannedRecords - model.restScannedRecords,
     matchedRecords: rows.length,
   }
-  const skipped = skippedBatches(model)
+  const skipped = getSkippedPartitions(model)
   const previousTotals = { rowCount: rows.length, ...counts, scannedBytes, elapsedMs, skipped }
   const partitions = model.partitions.map((partitionState) => ({ ...partitionState, skipped: null }))
   return {
@@ -132,14 +132,14 @@ export function modelForResuming(model: ScanModel): ScanModel {
 }
 
 /** Returns the number of records that a live tail has not read yet. */
-export function recordsBehind(
+export function calculateLag(
   partitions: readonly Pick<PartitionProgress, 'position' | 'toOffset'>[],
 ): number {
   return partitions.reduce((sum, { position, toOffset }) => sum + Math.max(0, toOffset - position), 0)
 }
 
 /** Returns the batches that could not be decoded, summed per partition over all runs of the scan. */
-export function skippedBatches({ partitions, previousTotals }: ScanModel): readonly SkippedPartition[] {
+export function getSkippedPartitions({ partitions, previousTotals }: ScanModel): readonly SkippedPartition[] {
   const skippedByPartition = new Map(
     previousTotals.skipped.map((partitionState) => [partitionState.partition, partitionState]),
   )
@@ -161,7 +161,7 @@ export function failedPartitions({ partitions }: ScanModel): readonly PartitionP
   return partitions.filter(({ error }) => error !== null).sort((a, b) => a.partition - b.partition)
 }
 
-function withRows(
+function addRows(
   model: ScanModel,
   newRows: readonly RecordPreview[],
   { from }: Pick<ScanInput, 'from'>,

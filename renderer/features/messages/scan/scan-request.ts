@@ -7,8 +7,8 @@ import type { TimeZone } from '../../../lib/format-time.ts'
 import { parseEnd, parseStart } from '../range/range.ts'
 import { isFiltered, type MessagesView } from '../view.ts'
 
-/** Number of records that a search reads, unless the user chooses to search the whole range. */
-export const NEWEST_RECORDS = 10_000
+/** Maximum number of records that a search reads, unless the user chooses to search the whole range. */
+export const SEARCH_READ_LIMIT = 10_000
 
 /** A search stops after this many matches. The user can then continue it. */
 const MAX_MATCHES = 10_000
@@ -26,12 +26,12 @@ export interface RequestContext {
   readonly formats: PayloadFormats
 }
 
-export type ScanRequest =
+export type ScanRequestResult =
   | { readonly isReady: true; readonly input: ScanInput }
   /** The filter or range settings are invalid. */
   | { readonly isReady: false; readonly problem: string }
 
-export function buildScanRequest(view: MessagesView, context: RequestContext): ScanRequest {
+export function buildScanRequest(view: MessagesView, context: RequestContext): ScanRequestResult {
   const from = view.isLive ? ({ type: 'live' } as const) : parseStart(view.range.from, context)
   const to = view.isLive ? ({ type: 'latest' } as const) : parseEnd(view.range.to, context)
   const partitions = partitionsToRead(view, context)
@@ -58,7 +58,7 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
       order: view.order,
       partitions: [...partitions],
       limit: hasConditions ? MAX_MATCHES : context.rowLimit,
-      readLimit: hasConditions && view.scope === 'newest' ? NEWEST_RECORDS : null,
+      readLimit: hasConditions && view.scope === 'newest' ? SEARCH_READ_LIMIT : null,
       filters: filters as RecordFilter[], // safe: any error string caused an early return above
       predicate: view.predicate,
       isolation: view.hasUncommitted ? 'readUncommitted' : 'readCommitted',

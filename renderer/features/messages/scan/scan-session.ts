@@ -8,8 +8,13 @@ import { AppError } from '#contract/errors'
 import type { RecordPreview, ScanEvent, ScanInput } from '#contract/messages'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { nowMs } from '../../../lib/now.ts'
+import {
+  type Continuation,
+  continueLiveTail,
+  continueWithAddedFilters,
+  filterLoadedRows,
+} from './filter-loaded-rows.ts'
 import { addSample, type LiveSample } from './live-series.ts'
-import { type Continuation, continueLiveTail, continueWithAddedFilters, matchingRows } from './narrow.ts'
 import { applyEvents, EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
 
 /** Minimum time between two updates of the page. */
@@ -23,13 +28,14 @@ export interface ScanSnapshot {
   /** Rows of the previous scan. The table shows them until this scan returns its own rows. */
   readonly staleRows: readonly RecordPreview[]
   /**
-   * True if the stale rows match the new filter. They stay visible until this scan has found at least as many rows.
+   * True if the stale rows match the new filter. In that case, the stale rows stay visible until this scan has found at
+   * least as many rows.
    */
   readonly staleRowsMatchFilter: boolean
   readonly samples: readonly LiveSample[]
 }
 
-const IDLE: ScanSnapshot = {
+const IDLE_SNAPSHOT: ScanSnapshot = {
   input: null,
   model: EMPTY_SCAN,
   state: 'idle',
@@ -48,7 +54,7 @@ export interface ScanRequest {
 }
 
 export class ScanSession {
-  readonly store: Store<ScanSnapshot> = createStore<ScanSnapshot>(IDLE)
+  readonly store: Store<ScanSnapshot> = createStore<ScanSnapshot>(IDLE_SNAPSHOT)
   #key: string | null = null
   #rangeKey: string | null = null
   /**
@@ -61,7 +67,7 @@ export class ScanSession {
 
   /**
    * Starts a scan, unless the current scan has the same key. If only the filter has changed, the loaded rows that match
-   * it are shown immediately.
+   * the new filter are shown immediately.
    */
   ensureStarted(client: AppClient, { key, rangeKey, input }: ScanRequest): void {
     if (key === this.#key) return
@@ -73,7 +79,11 @@ export class ScanSession {
       this.#lastLoadedRows = { rows: model.rows, input: previousInput }
     if (!isSameRange || previousInput === null || this.#lastLoadedRows === null) {
       this.#lastLoadedRows = null
-      this.#startRun(client, { ...IDLE, input, staleRows: model.rows.length > 0 ? model.rows : staleRows })
+      this.#startRun(client, {
+        ...IDLE_SNAPSHOT,
+        input,
+        staleRows: model.rows.length > 0 ? model.rows : staleRows,
+      })
       return
     }
     const continueScan = input.from.type === 'live' ? continueLiveTail : continueWithAddedFilters
@@ -82,9 +92,9 @@ export class ScanSession {
       this.#continueWithNewFilters(client, input, continuation)
       return
     }
-    const matchResult = matchingRows(this.#lastLoadedRows.rows, this.#lastLoadedRows.input, input)
+    const matchResult = filterLoadedRows(this.#lastLoadedRows.rows, this.#lastLoadedRows.input, input)
     this.#startRun(client, {
-      ...IDLE,
+      ...IDLE_SNAPSHOT,
       input,
       staleRows: matchResult?.rows ?? this.#lastLoadedRows.rows,
       staleRowsMatchFilter: matchResult !== null,
@@ -96,7 +106,7 @@ export class ScanSession {
     const { input, model } = this.store.get()
     if (input === null || model.rest.length === 0) return
     const remainingRanges = [...model.rest]
-    const initialSnapshot = { ...IDLE, input, model: modelForResuming(model) }
+    const initialSnapshot = { ...IDLE_SNAPSHOT, input, model: modelForResuming(model) }
     this.#startRun(client, initialSnapshot, { ...input, readLimit: null, ranges: remainingRanges })
   }
 
@@ -126,7 +136,7 @@ export class ScanSession {
     this.stop()
     this.#key = null
     this.#lastLoadedRows = null
-    this.store.set(IDLE)
+    this.store.set(IDLE_SNAPSHOT)
   }
 
   /**
@@ -138,12 +148,12 @@ export class ScanSession {
     if (isFinished || (input.readLimit !== null && input.from.type !== 'live')) {
       this.stop()
       this.store.set({
-        ...IDLE,
+        ...IDLE_SNAPSHOT,
         input,
         model: { ...model, end: isFinished ? 'end' : 'limit', rest: ranges },
         state: 'ended',
       })
-    } else this.#startRun(client, { ...IDLE, input, model }, { ...input, ranges: [...ranges] })
+    } else this.#startRun(client, { ...IDLE_SNAPSHOT, input, model }, { ...input, ranges: [...ranges] })
   }
 
   #startRun(
@@ -173,7 +183,10 @@ export class ScanSession {
       if (run.signal.aborted) return
       const eventBatch = pendingEvents
       pendingEvents = []
-      this.store.update((current) => ({ ...withEvents(current, eventBatch, run.input), ...change }))
+      this.store.update((current) => ({
+        ...applyEventsToSnapshot(current, eventBatch, run.input),
+        ...change,
+      }))
     }
     try {
       for await (const event of events) {
@@ -190,13 +203,17 @@ export class ScanSession {
   }
 }
 
-function withEvents(snapshot: ScanSnapshot, events: readonly ScanEvent[], input: ScanInput): ScanSnapshot {
+function applyEventsToSnapshot(
+  snapshot: ScanSnapshot,
+  events: readonly ScanEvent[],
+  input: ScanInput,
+): ScanSnapshot {
   const model = applyEvents(snapshot.model, events, input)
   const hasLiveProgress = input.from.type === 'live' && events.some(({ type }) => type === 'progress')
   return {
     ...snapshot,
     model,
-    staleRows: hasReplacedStaleRows(snapshot, model.rows.length) ? [] : snapshot.staleRows,
+    staleRows: canDropStaleRows(snapshot, model.rows.length) ? [] : snapshot.staleRows,
     samples: hasLiveProgress
       ? addSample(
           snapshot.samples,
@@ -207,7 +224,7 @@ function withEvents(snapshot: ScanSnapshot, events: readonly ScanEvent[], input:
   }
 }
 
-function hasReplacedStaleRows({ staleRows, staleRowsMatchFilter }: ScanSnapshot, rowCount: number): boolean {
+function canDropStaleRows({ staleRows, staleRowsMatchFilter }: ScanSnapshot, rowCount: number): boolean {
   return rowCount > 0 && (!staleRowsMatchFilter || rowCount >= staleRows.length)
 }
 

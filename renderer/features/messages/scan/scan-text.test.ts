@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
 import { EMPTY_SCAN } from './scan-model.ts'
-import { abbreviatePartitions, countText, failedPartitionsText, skippedBatchesText } from './scan-text.ts'
+import {
+  abbreviatePartitions,
+  failedPartitionsText,
+  formatResultCount,
+  skippedBatchesText,
+} from './scan-text.ts'
 
 const failedPartition = (partition: number, error = 'It has no leader.') => ({
   partition,
@@ -67,15 +72,15 @@ describe('the record count shown for an incomplete scan', () => {
   } as const
 
   it('counts the loaded rows that the list shows', () => {
-    expect(countText(scan, true)).toBe('2 loaded matches')
-    expect(countText(scan, false)).toBe('2 loaded records')
+    expect(formatResultCount(scan, true)).toBe('2 loaded matches')
+    expect(formatResultCount(scan, false)).toBe('2 loaded records')
   })
 
   it('does not count the previous rows after a stop, because the list no longer shows them', () => {
-    expect(countText({ ...scan, state: 'ended', error: null }, true)).toBe('0 matches')
+    expect(formatResultCount({ ...scan, state: 'ended', error: null }, true)).toBe('0 matches')
   })
 
   it('does not count rows that the filter was not applied to', () => {
-    expect(countText({ ...scan, staleRowsMatchFilter: false }, true)).toBe('Not searched')
+    expect(formatResultCount({ ...scan, staleRowsMatchFilter: false }, true)).toBe('Not searched')
   })
 })

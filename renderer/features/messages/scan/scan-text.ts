@@ -5,14 +5,14 @@ import { formatInteger, plural } from '../../../lib/format-number.ts'
 import type { SkippedPartition } from './scan-model.ts'
 import type { ScanSnapshot } from './scan-session.ts'
 
-/** Maximum number of partitions to list. The rest appear as a count. */
+/** Maximum number of partitions to list. Any further partitions are shown as a count. */
 const MAX_LISTED_PARTITIONS = 5
 
 /**
  * Formats the number of records or matches. If the scan failed, counts the previously loaded rows that the table still
  * shows.
  */
-export function countText(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boolean): string {
+export function formatResultCount(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boolean): string {
   const { model, state, staleRows, staleRowsMatchFilter } = scan
   if (state === 'failed' && scan.error?.code === 'invalid-input') return 'Not searched'
   if (state === 'failed' && staleRows.length > 0) {

@@ -26,10 +26,10 @@ export function getOrCreateSession(path: string, maskingKey: string): ScanSessio
   const session = sessions.get(path) ?? new ScanSession()
   sessions.delete(path)
   sessions.set(path, session)
-  const [oldest] = sessions
-  if (sessions.size > MAX_SESSIONS && oldest !== undefined) {
-    oldest[1].clear()
-    sessions.delete(oldest[0])
+  const [leastRecentlyUsed] = sessions
+  if (sessions.size > MAX_SESSIONS && leastRecentlyUsed !== undefined) {
+    leastRecentlyUsed[1].clear()
+    sessions.delete(leastRecentlyUsed[0])
   }
   return session
 }

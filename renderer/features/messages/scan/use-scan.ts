@@ -16,7 +16,7 @@ export interface Scan extends ScanSnapshot {
 
 /**
  * Runs the scan for the current tab, and returns its state and controls.
- * @param request The scan to run; it restarts when `request.key` changes. Pass null to keep the current records.
+ * @param request The scan to run. The scan restarts when `request.key` changes. Pass null to keep the current records.
  */
 export function useScan(request: ScanRequest | null): Scan {
   const client = useClient()

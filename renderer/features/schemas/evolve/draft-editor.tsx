@@ -6,10 +6,10 @@ import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorHandle } from '../../../ui/code-editor/code-editor-props.ts'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
-import { readableText } from '../readable-text.ts'
-import { changesInWords, LANGUAGES } from '../schema-text.ts'
-import { draftProblems } from './draft-problems.ts'
-import { type DraftState, validCheckOf } from './use-draft-state.ts'
+import { prettyPrintSchema } from '../pretty-print-schema.ts'
+import { EDITOR_LANGUAGES, summarizeChanges } from '../schema-text.ts'
+import { getEditorProblems } from './draft-problems.ts'
+import { type DraftState, getValidCheckResult } from './use-draft-state.ts'
 
 export interface DraftEditorProps {
   readonly ref: Ref<CodeEditorHandle>
@@ -23,7 +23,7 @@ const MAX_LISTED_VERSIONS = 20
 /** A sentinel version number that turns off the diff. */
 const NO_DIFF = 0
 
-const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
+const parseStoredVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 
 /**
  * The editor for a new schema version. It marks errors, and highlights the differences from a registered version.
@@ -33,18 +33,18 @@ export function DraftEditor({ ref, versions, draftState }: DraftEditorProps) {
   const [selectedBaseVersion, setSelectedBaseVersion] = usePageState<number | null>(
     'changes-since',
     null,
-    asVersion,
+    parseStoredVersion,
   )
   const baseVersion =
     selectedBaseVersion === NO_DIFF
       ? undefined
       : (versions.find(({ version }) => version === selectedBaseVersion) ?? latestVersion)
   const baseVersionText = useMemo(
-    () => (baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)),
+    () => (baseVersion === undefined ? undefined : prettyPrintSchema(baseVersion.type, baseVersion.text)),
     [baseVersion],
   )
-  const problems = useMemo(() => draftProblems(draftState), [draftState])
-  const changes = validCheckOf(draftState)?.changes
+  const problems = useMemo(() => getEditorProblems(draftState), [draftState])
+  const changes = getValidCheckResult(draftState)?.changes
   const menuEntries: readonly MenuEntry[] = [
     ...versions.slice(0, MAX_LISTED_VERSIONS).map(({ version }) => ({
       id: String(version),
@@ -69,7 +69,7 @@ export function DraftEditor({ ref, versions, draftState }: DraftEditorProps) {
             : `Version ${latestVersion?.version ?? 1}`}
         </h2>
         {latestVersion !== undefined && draftState.hasSavedDraft && changes !== undefined && (
-          <span className="muted truncate">{changesInWords(changes)}</span>
+          <span className="muted truncate">{summarizeChanges(changes)}</span>
         )}
         <span className="fill" />
         {versions.length > 0 && (
@@ -84,13 +84,13 @@ export function DraftEditor({ ref, versions, draftState }: DraftEditorProps) {
       <CodeEditor
         ref={ref}
         label="Draft of the schema"
-        language={LANGUAGES[draft.type]}
+        language={EDITOR_LANGUAGES[draft.type]}
         value={draft.text}
         onChange={setText}
         problems={problems}
         showsInlineProblems
         wrapsLines
-        earlierValue={baseVersionText}
+        diffBaseText={baseVersionText}
       />
     </>
   )

@@ -9,7 +9,7 @@ import { problemsAtEffectiveLevel } from './verdict-text.ts'
  * Returns the errors to underline in the editor: a syntax error, or the violations of the effective compatibility
  * level.
  */
-export function draftProblems(draftState: DraftState): readonly TextProblem[] {
+export function getEditorProblems(draftState: DraftState): readonly TextProblem[] {
   const { check } = draftState
   if (check === undefined) return []
   if (check.result.type === 'invalid') {
@@ -19,7 +19,7 @@ export function draftProblems(draftState: DraftState): readonly TextProblem[] {
     return range === null ? [] : [{ ...range, message }]
   }
   return problemsAtEffectiveLevel(draftState).flatMap((problem) => {
-    const range = rangeOfProblem(draftState, problem)
+    const range = findProblemRange(draftState, problem)
     if (range === null) return []
     const onFix = createQuickFix(draftState, problem)
     return [{ ...range, message: problem.message, ...(onFix === null ? {} : { onFix }) }]
@@ -30,7 +30,7 @@ export function draftProblems(draftState: DraftState): readonly TextProblem[] {
  * Returns the range of a compatibility problem in the current editor text. Returns null if the user has edited that
  * range since the check. Also returns null if the problem refers only to a registered version.
  */
-export function rangeOfProblem(
+export function findProblemRange(
   draftState: DraftState,
   { position }: Pick<CompatibilityProblem, 'position'>,
 ): TextRange | null {

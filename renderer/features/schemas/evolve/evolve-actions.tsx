@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { useGuardedAction } from '../../../domain/guarded-action.tsx'
-import { usePlan } from '../../../domain/plan-context.tsx'
+import { useStagedChanges } from '../../../domain/staged-changes-context.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { Badge } from '../../../ui/badge.tsx'
@@ -17,13 +17,14 @@ export function EvolveActions(props: { readonly subject: string; readonly draftS
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
-  const { changes, setOpen } = usePlan()
+  const { changes, setOpen } = useStagedChanges()
   const isStaged = changes.some((change) => change.type === 'registerSchema' && change.subject === subject)
-  const isNew = draftState.latestVersion === undefined
+  const hasNoActiveVersion = draftState.latestVersion === undefined
   const discard = () => {
     setDialog(null)
     draftState.discard()
-    if (isNew && draftState.nextVersion === 1) openPage(routes.schemas(connectionId), { replaces: true })
+    if (hasNoActiveVersion && draftState.nextVersion === 1)
+      openPage(routes.schemas(connectionId), { replaces: true })
   }
   return (
     <>

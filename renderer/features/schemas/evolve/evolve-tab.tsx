@@ -44,8 +44,8 @@ export function EvolveTab({ subject, versions, draftState, usage }: EvolveTabPro
         main={<DraftEditor ref={editor} versions={versions} draftState={draftState} />}
         side={
           <section className="evolve-results" aria-label="Effect of the draft" tabIndex={0}>
-            <Verdict draftState={draftState} goTo={moveCursorTo} />
-            <LevelTable draftState={draftState} goTo={moveCursorTo} />
+            <Verdict draftState={draftState} moveCursorTo={moveCursorTo} />
+            <LevelTable draftState={draftState} moveCursorTo={moveCursorTo} />
             <Impact subject={subject} draftState={draftState} usage={usage} />
           </section>
         }

@@ -7,18 +7,18 @@ import './evolve.css'
 
 export interface GroupImpactProps {
   /** The header of the first column. */
-  readonly title: string
+  readonly firstColumnHeader: string
   readonly groups: readonly LaggingGroup[]
 }
 
 /** A table of each consumer group's unread records, broken down by schema version. */
-export function GroupImpact({ title, groups }: GroupImpactProps) {
+export function GroupImpact({ firstColumnHeader, groups }: GroupImpactProps) {
   const columns = unreadRecordColumns(groups)
   return (
     <table className="result-table">
       <thead>
         <tr>
-          <th>{title}</th>
+          <th>{firstColumnHeader}</th>
           {columns.map(({ label }) => (
             <th key={label} className="ahead-column">
               {label}
@@ -32,8 +32,8 @@ export function GroupImpact({ title, groups }: GroupImpactProps) {
             <th scope="row">
               <GroupLink groupId={group.groupId} />
             </th>
-            {columns.map(({ label, countOf }) => {
-              const count = countOf(group)
+            {columns.map(({ label, countUnreadRecords }) => {
+              const count = countUnreadRecords(group)
               return (
                 <td key={label} className={cx('ahead-column', count === 0 && 'muted')}>
                   {formatInteger(count)}

@@ -12,8 +12,8 @@ import type { SubjectUsage } from '../queries.ts'
 import { GroupImpact } from './group-impact.tsx'
 import type { DraftState } from './use-draft-state.ts'
 
-/** Number of recent records that are decoded with the edited schema to test it. */
-const RECORD_COUNT = 500
+/** Number of recent records that Loupe decodes to test the edited schema. */
+const SAMPLE_RECORD_COUNT = 500
 
 export interface ImpactProps {
   readonly subject: string
@@ -29,7 +29,9 @@ export function Impact({ subject, draftState, usage }: ImpactProps) {
   return (
     <>
       <RecordImpact subject={subject} draftState={draftState} />
-      {usage.groups.length > 0 && <GroupImpact title="Groups with unread records" groups={usage.groups} />}
+      {usage.groups.length > 0 && (
+        <GroupImpact firstColumnHeader="Groups with unread records" groups={usage.groups} />
+      )}
     </>
   )
 }
@@ -43,7 +45,10 @@ function RecordImpact({ subject, draftState }: Omit<ImpactProps, 'usage'>) {
     (signal: AbortSignal) =>
       draft === undefined
         ? emptyStream()
-        : client.schemas.impact({ connectionId, subject, draft, recordCount: RECORD_COUNT }, { signal }),
+        : client.schemas.impact(
+            { connectionId, subject, draft, recordCount: SAMPLE_RECORD_COUNT },
+            { signal },
+          ),
     [client, connectionId, subject, draft],
   )
   const isValid = check?.result.type === 'valid'
@@ -55,7 +60,7 @@ function RecordImpact({ subject, draftState }: Omit<ImpactProps, 'usage'>) {
       <thead>
         <tr>
           <th className="level-column">Impact on fields</th>
-          <th>{latest === undefined ? 'Reading records' : scopeText(latest)}</th>
+          <th>{latest === undefined ? 'Reading records' : describeSample(latest)}</th>
           <th className="number-column">Records</th>
         </tr>
       </thead>
@@ -69,7 +74,7 @@ function RecordImpact({ subject, draftState }: Omit<ImpactProps, 'usage'>) {
 
 async function* emptyStream(): AsyncGenerator<DraftImpact> {}
 
-function scopeText({ readCount }: DraftImpact): string {
+function describeSample({ readCount }: DraftImpact): string {
   return `Newest ${plural(readCount, 'record')}, read with this draft`
 }
 

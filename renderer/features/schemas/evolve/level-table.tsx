@@ -2,7 +2,7 @@ import type { CompatibilityLevelCheck } from '#contract/schemas'
 import { cx } from '../../../lib/cx.ts'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
 import { LEVEL_LABELS, LEVELS_IN_DISPLAY_ORDER } from '../schema-text.ts'
-import { rangeOfProblem } from './draft-problems.ts'
+import { findProblemRange } from './draft-problems.ts'
 import type { DraftState } from './use-draft-state.ts'
 import type { VerdictProps } from './verdict.tsx'
 import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
@@ -11,7 +11,7 @@ import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
  * Shows whether the edited schema satisfies each compatibility level. Clicking a violation moves the editor's cursor to
  * the line that causes it.
  */
-export function LevelTable({ draftState, goTo }: VerdictProps) {
+export function LevelTable({ draftState, moveCursorTo }: VerdictProps) {
   const { check, latestVersion, level } = draftState
   if (latestVersion === undefined || !draftState.hasSavedDraft || check?.result.type !== 'valid') return null
   const { levels } = check.result
@@ -20,7 +20,7 @@ export function LevelTable({ draftState, goTo }: VerdictProps) {
       <thead>
         <tr>
           <th className="level-column">Level</th>
-          <th>Place and reason</th>
+          <th>Location and reason</th>
           <th className="version-column">Version</th>
         </tr>
       </thead>
@@ -34,7 +34,7 @@ export function LevelTable({ draftState, goTo }: VerdictProps) {
                 levelCheck={levelCheck}
                 isEffectiveLevel={name === level}
                 draftState={draftState}
-                goTo={goTo}
+                moveCursorTo={moveCursorTo}
               />
             )
           )
@@ -49,10 +49,10 @@ interface LevelRowProps extends VerdictProps {
   readonly isEffectiveLevel: boolean
 }
 
-function LevelRow({ levelCheck, isEffectiveLevel, draftState, goTo }: LevelRowProps) {
-  const isViolated = levelCheck.problemCount > 0
+function LevelRow({ levelCheck, isEffectiveLevel, draftState, moveCursorTo }: LevelRowProps) {
+  const hasViolations = levelCheck.problemCount > 0
   const isCompared = levelCheck.level !== 'NONE'
-  const tone = isViolated ? 'bad' : isCompared ? 'good' : 'unknown'
+  const tone = hasViolations ? 'bad' : isCompared ? 'good' : 'unknown'
   return (
     <tr aria-current={isEffectiveLevel}>
       <th scope="row">
@@ -62,8 +62,8 @@ function LevelRow({ levelCheck, isEffectiveLevel, draftState, goTo }: LevelRowPr
         </span>
       </th>
       <td>
-        {isViolated ? (
-          <Reason levelCheck={levelCheck} draftState={draftState} goTo={goTo} />
+        {hasViolations ? (
+          <ViolationReason levelCheck={levelCheck} draftState={draftState} moveCursorTo={moveCursorTo} />
         ) : (
           <span className="muted">{isCompared ? 'Compatible' : 'Nothing is compared'}</span>
         )}
@@ -73,14 +73,14 @@ function LevelRow({ levelCheck, isEffectiveLevel, draftState, goTo }: LevelRowPr
   )
 }
 
-function Reason(
+function ViolationReason(
   props: { readonly levelCheck: CompatibilityLevelCheck; readonly draftState: DraftState } & VerdictProps,
 ) {
-  const { levelCheck, draftState, goTo } = props
+  const { levelCheck, draftState, moveCursorTo } = props
   const reason = violationSummary(levelCheck)
   const title = [...new Set(levelCheck.problems.map(({ message }) => message))].join('\n')
   const problemRange = levelCheck.problems
-    .map((problem) => rangeOfProblem(draftState, problem))
+    .map((problem) => findProblemRange(draftState, problem))
     .find((range) => range !== null)
   if (problemRange === undefined || problemRange === null) {
     return (
@@ -94,7 +94,7 @@ function Reason(
       type="button"
       className="result-reason result-link"
       title={title}
-      onClick={() => goTo(problemRange.start)}
+      onClick={() => moveCursorTo(problemRange.start)}
     >
       {reason}
     </button>

@@ -4,9 +4,9 @@ import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Dialog, DialogFooter } from '../../../ui/dialog.tsx'
-import { changesInWords, LEVEL_LABELS } from '../schema-text.ts'
-import { type DraftState, validCheckOf } from './use-draft-state.ts'
-import { verdictOf } from './verdict-text.ts'
+import { LEVEL_LABELS, summarizeChanges } from '../schema-text.ts'
+import { type DraftState, getValidCheckResult } from './use-draft-state.ts'
+import { getVerdict } from './verdict-text.ts'
 
 export interface RegisterDialogProps {
   readonly subject: string
@@ -22,8 +22,8 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { nextVersion, draft, level, discard } = draftState
-  const check = validCheckOf(draftState)
-  const verdict = verdictOf(draftState)
+  const check = getValidCheckResult(draftState)
+  const verdict = getVerdict(draftState)
   const isRejected = verdict.tone === 'bad'
   if (isRejected) {
     return (
@@ -35,7 +35,7 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
       >
         <p className="secondary">{verdict.text}</p>
         <p className="secondary">
-          Correct the draft, or change the compatibility of the subject. Your draft is saved locally.
+          Correct the draft, or change the compatibility level of the subject. Your draft is saved locally.
         </p>
       </Dialog>
     )
@@ -59,7 +59,7 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
       {check !== null && (
         <StateDot
           tone="good"
-          label={`${changesInWords(check.changes)}. Compatibility: ${LEVEL_LABELS[level]}.`}
+          label={`${summarizeChanges(check.changes)}. Compatibility: ${LEVEL_LABELS[level]}.`}
         />
       )}
     </ChangeDialog>

@@ -10,16 +10,19 @@ const group = (lagRecords: number, versions: LaggingGroup['versions']): LaggingG
   versions,
 })
 
-const tableOf = (groups: readonly LaggingGroup[]) =>
-  unreadRecordColumns(groups).map(({ label, countOf }) => [label, ...groups.map(countOf)])
+const columnLabelsAndCounts = (groups: readonly LaggingGroup[]) =>
+  unreadRecordColumns(groups).map(({ label, countUnreadRecords }) => [
+    label,
+    ...groups.map(countUnreadRecords),
+  ])
 
 it('has a column for each of the latest versions, and one for all older versions', () => {
-  const first = group(
+  const firstGroup = group(
     60,
     [1, 2, 3, 4].map((version) => ({ version, records: version * 10 })),
   )
-  const second = group(5, [{ version: 4, records: 5 }])
-  expect(tableOf([first, second])).toEqual([
+  const secondGroup = group(5, [{ version: 4, records: 5 }])
+  expect(columnLabelsAndCounts([firstGroup, secondGroup])).toEqual([
     ['Older', 30, 0],
     ['Version 3', 30, 0],
     ['Version 4', 40, 5],
@@ -27,5 +30,5 @@ it('has a column for each of the latest versions, and one for all older versions
 })
 
 it('shows the total lag in one column if the schema versions of the records are unknown', () => {
-  expect(tableOf([group(12, [])])).toEqual([['Records', 12]])
+  expect(columnLabelsAndCounts([group(12, [])])).toEqual([['Records', 12]])
 })

@@ -3,7 +3,7 @@ import type { LaggingGroup } from '#contract/schemas'
 
 export interface UnreadRecordColumn {
   readonly label: string
-  readonly countOf: (group: LaggingGroup) => number
+  readonly countUnreadRecords: (group: LaggingGroup) => number
 }
 
 /** Number of recent versions that get their own column. All older versions are combined in one column. */
@@ -14,18 +14,18 @@ export function unreadRecordColumns(groups: readonly LaggingGroup[]): readonly U
   const versions = [...new Set(groups.flatMap((group) => group.versions.map(({ version }) => version)))].sort(
     (a, b) => a - b,
   )
-  if (versions.length === 0) return [{ label: 'Records', countOf: ({ lagRecords }) => lagRecords }]
+  if (versions.length === 0) return [{ label: 'Records', countUnreadRecords: ({ lagRecords }) => lagRecords }]
   const olderVersions = versions.slice(0, -MAX_VERSION_COLUMNS)
   const columns = versions.slice(-MAX_VERSION_COLUMNS).map((version) => ({
     label: `Version ${version}`,
-    countOf: createCounter([version]),
+    countUnreadRecords: createCounter([version]),
   }))
   return olderVersions.length === 0
     ? columns
-    : [{ label: 'Older', countOf: createCounter(olderVersions) }, ...columns]
+    : [{ label: 'Older', countUnreadRecords: createCounter(olderVersions) }, ...columns]
 }
 
-function createCounter(includedVersions: readonly number[]): UnreadRecordColumn['countOf'] {
+function createCounter(includedVersions: readonly number[]): UnreadRecordColumn['countUnreadRecords'] {
   return ({ versions }) =>
     versions.reduce(
       (sum, { version, records }) => (includedVersions.includes(version) ? sum + records : sum),

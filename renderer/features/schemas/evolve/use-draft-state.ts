@@ -9,13 +9,13 @@ import type { CompatibilityLevel, DraftCheck, SchemaText, SchemaVersion } from '
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { useSchemaDraft } from '../draft-store.ts'
+import { prettyPrintSchema } from '../pretty-print-schema.ts'
 import { type CheckedDraft, subjectQueries } from '../queries.ts'
-import { readableText } from '../readable-text.ts'
 
-/** The draft is checked when the user has stopped typing for this time. */
+/** Debounce delay between the last edit and the compatibility check. */
 const CHECK_DELAY_MS = 200
 
-type ValidDraft = Extract<DraftCheck, { type: 'valid' }>
+type ValidCheckResult = Extract<DraftCheck, { type: 'valid' }>
 
 export interface DraftState {
   /** The saved draft or, if there is none, the latest registered version. */
@@ -64,14 +64,14 @@ export function useDraftState(options: {
         ? null
         : {
             type: latest.type,
-            text: readableText(latest.type, latest.text),
+            text: prettyPrintSchema(latest.type, latest.text),
             references: latest.references,
           },
     [latest],
   )
   const draft = draftStore.draft ?? latestAsDraft
   const [debouncedDraft] = useDebouncedValue(draft, CHECK_DELAY_MS)
-  const check = useQuery({
+  const checkQuery = useQuery({
     ...subjectQueries.check(client, connectionId, {
       subject,
       draft: debouncedDraft,
@@ -81,7 +81,7 @@ export function useDraftState(options: {
   })
   // The last result stays visible while the next draft is checked, and while the registry is unreachable.
   const [lastCheck, setLastCheck] = useState<CheckedDraft>()
-  if (check.data !== undefined && check.data !== lastCheck) setLastCheck(check.data)
+  if (checkQuery.data !== undefined && checkQuery.data !== lastCheck) setLastCheck(checkQuery.data)
   if (draft === null || versions === undefined) return null
   return {
     draft,
@@ -91,16 +91,16 @@ export function useDraftState(options: {
     nextVersion: Math.max(0, ...versions.map(({ version }) => version)) + 1,
     latestVersion: latest?.isDeleted === true ? undefined : latest,
     level,
-    check: check.data ?? lastCheck,
-    isCheckCurrent: check.data?.draft.text === draft.text,
-    error: check.error,
-    retry: () => void check.refetch(),
+    check: checkQuery.data ?? lastCheck,
+    isCheckCurrent: checkQuery.data?.draft.text === draft.text,
+    error: checkQuery.error,
+    retry: () => void checkQuery.refetch(),
   }
 }
 
 /**
  * Returns the check result for the current draft. Returns null while the check is running, or if the schema is invalid.
  */
-export function validCheckOf({ check, isCheckCurrent }: DraftState): ValidDraft | null {
+export function getValidCheckResult({ check, isCheckCurrent }: DraftState): ValidCheckResult | null {
   return isCheckCurrent && check?.result.type === 'valid' ? check.result : null
 }

@@ -7,10 +7,10 @@ import {
 } from '#contract/schemas'
 import type { DraftState } from './use-draft-state.ts'
 import {
+  getVerdict,
   incompatibleVersionsText,
   problemsAtEffectiveLevel,
-  shortReason,
-  verdictOf,
+  shortenReason,
   violationSummary,
 } from './verdict-text.ts'
 
@@ -55,38 +55,40 @@ const createDraftState = (result: DraftCheck, overrides: Partial<DraftState> = {
   ...overrides,
 })
 
-describe('verdictOf', () => {
+describe('getVerdict', () => {
   it('says whether the registry accepts the draft', () => {
-    expect(verdictOf(createDraftState(validCheck([])))).toMatchObject({
+    expect(getVerdict(createDraftState(validCheck([])))).toMatchObject({
       tone: 'good',
       title: 'Version 3 can be registered',
     })
-    expect(verdictOf(createDraftState(validCheck([problem(2, 'No.')])))).toMatchObject({
+    expect(getVerdict(createDraftState(validCheck([problem(2, 'No.')])))).toMatchObject({
       tone: 'bad',
       title: 'Version 3 breaks Backward',
     })
-    expect(verdictOf(createDraftState(validCheck([problem(2, 'No.')]), { level: 'FORWARD' }))).toMatchObject({
-      tone: 'good',
-    })
+    expect(getVerdict(createDraftState(validCheck([problem(2, 'No.')]), { level: 'FORWARD' }))).toMatchObject(
+      {
+        tone: 'good',
+      },
+    )
   })
 
   it('explains an invalid schema, an unchanged schema, and the first version of a subject', () => {
     const invalidCheck: DraftCheck = { type: 'invalid', message: 'A comma is missing.', position: null }
-    expect(verdictOf(createDraftState(invalidCheck))).toMatchObject({
+    expect(getVerdict(createDraftState(invalidCheck))).toMatchObject({
       tone: 'bad',
       text: 'A comma is missing.',
     })
-    expect(verdictOf(createDraftState(validCheck([], 1))).title).toBe('Same schema as version 1')
-    expect(verdictOf(createDraftState(validCheck([], 2), { hasSavedDraft: false })).title).toBe(
+    expect(getVerdict(createDraftState(validCheck([], 1))).title).toBe('Same schema as version 1')
+    expect(getVerdict(createDraftState(validCheck([], 2), { hasSavedDraft: false })).title).toBe(
       'No changes yet',
     )
-    expect(verdictOf(createDraftState(validCheck([]), { latestVersion: undefined }))).toMatchObject({
+    expect(getVerdict(createDraftState(validCheck([]), { latestVersion: undefined }))).toMatchObject({
       title: 'Valid schema',
     })
   })
 })
 
-it('problemsAtEffectiveLevel reports a problem once if several versions share it', () => {
+it('problemsAtEffectiveLevel reports a problem once if it occurs for several versions', () => {
   const problems = [problem(2, 'Same.'), problem(1, 'Same.'), problem(1, 'Other.')]
   expect(
     problemsAtEffectiveLevel(createDraftState(validCheck(problems))).map(({ message }) => message),
@@ -94,11 +96,14 @@ it('problemsAtEffectiveLevel reports a problem once if several versions share it
 })
 
 it.each([
-  ['The field customerId has no default, and the data does not contain it.', 'customerId has no default'],
+  [
+    'The field customerId has no default value, and it is missing from the writer schema.',
+    'customerId has no default value',
+  ],
   ['The property zip is new and required, but has no default value.', 'zip is new and required'],
   ['int cannot read data of the type string.', 'int cannot read data of the type string'],
-])('shortReason shortens %j', (message, expected) => {
-  expect(shortReason(message)).toBe(expected)
+])('`shortenReason` shortens %j', (message, expected) => {
+  expect(shortenReason(message)).toBe(expected)
 })
 
 it('violationSummary counts distinct reasons, or all problems if the list is truncated', () => {

@@ -10,7 +10,7 @@ export interface Verdict {
   readonly text: string
 }
 
-export function verdictOf(draftState: DraftState): Verdict {
+export function getVerdict(draftState: DraftState): Verdict {
   const { check, level, latestVersion, nextVersion, hasSavedDraft } = draftState
   if (!hasSavedDraft) {
     const text = 'Edit the schema to see the effect of a new version. Your draft is saved locally.'
@@ -33,7 +33,7 @@ export function verdictOf(draftState: DraftState): Verdict {
   const problemCount = result.levels.find((levelCheck) => levelCheck.level === level)?.problemCount ?? 0
   const version = `Version ${nextVersion}`
   if (problemCount > 0) {
-    const text = `${violationText(level)} The registry refuses this version.`
+    const text = `${violationText(level)} The registry would reject this version.`
     return { tone: 'bad', title: `${version} breaks ${LEVEL_LABELS[level]}`, text }
   }
   return { tone: 'good', title: `${version} can be registered`, text: LEVEL_EXPLANATIONS[level] }
@@ -52,10 +52,10 @@ export function problemsAtEffectiveLevel({ check, level }: DraftState): readonly
 }
 
 /**
- * Shortens a message for a narrow column. For example, `The field customerId has no default, and the data does not
- * contain it.` becomes `customerId has no default`.
+ * Shortens a message for a narrow column. For example, `The field customerId has no default value, and it is
+ * missing from the writer schema.` becomes `customerId has no default value`.
  */
-export function shortReason(message: string): string {
+export function shortenReason(message: string): string {
   return message
     .replace(/^The (?:field|property|name|enum) /, '')
     .replace(/(?:, and |, but |\. ).*$|\.$/s, '')
@@ -63,12 +63,12 @@ export function shortReason(message: string): string {
 
 /** Returns the first reason why a draft violates a compatibility level, followed by the number of other problems. */
 export function violationSummary({ problems, problemCount }: CompatibilityLevelCheck): string {
-  const reasons = new Set(problems.map(({ message }) => shortReason(message)))
-  const [first = ''] = reasons
-  // Count distinct reasons if the list is complete, because the draft often has the same conflict with several
-  // versions.
+  const reasons = new Set(problems.map(({ message }) => shortenReason(message)))
+  const [firstReason = ''] = reasons
+  // If `problems` is not truncated, count only distinct reasons, because the draft often has the same conflict with
+  // several versions.
   const moreCount = problemCount > problems.length ? problemCount - 1 : reasons.size - 1
-  return moreCount > 0 ? `${first} (+${moreCount})` : first
+  return moreCount > 0 ? `${firstReason} (+${moreCount})` : firstReason
 }
 
 /** Returns the versions that a draft is incompatible with, for example `1, 2` or `12 versions`. */

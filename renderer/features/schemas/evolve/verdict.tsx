@@ -5,18 +5,18 @@ import { KeyHint } from '../../../ui/key-hint.tsx'
 import { tokenRangeAt } from '../text-range.ts'
 import { createQuickFix } from './draft-problems.ts'
 import type { DraftState } from './use-draft-state.ts'
-import { problemsAtEffectiveLevel, verdictOf } from './verdict-text.ts'
+import { getVerdict, problemsAtEffectiveLevel } from './verdict-text.ts'
 
 export interface VerdictProps {
   readonly draftState: DraftState
   /** Moves the editor's cursor to a character offset. */
-  readonly goTo: (offset: number) => void
+  readonly moveCursorTo: (offset: number) => void
 }
 
 const MAX_FIXES = 3
 
 /** Shows whether the registry would accept the draft, and suggests fixes. */
-export function Verdict({ draftState, goTo }: VerdictProps) {
+export function Verdict({ draftState, moveCursorTo }: VerdictProps) {
   const { check, error, retry } = draftState
   if (error !== null) {
     return (
@@ -33,7 +33,7 @@ export function Verdict({ draftState, goTo }: VerdictProps) {
       </div>
     )
   }
-  const { tone, title, text } = verdictOf(draftState)
+  const { tone, title, text } = getVerdict(draftState)
   const syntaxErrorPosition = check?.result.type === 'invalid' ? check.result.position : null
   const fixes = problemsAtEffectiveLevel(draftState).flatMap((problem) => {
     const apply = createQuickFix(draftState, problem)
@@ -49,7 +49,7 @@ export function Verdict({ draftState, goTo }: VerdictProps) {
         <div className="row">
           <Button
             isSmall
-            onClick={() => goTo(tokenRangeAt(draftState.draft.text, syntaxErrorPosition).start)}
+            onClick={() => moveCursorTo(tokenRangeAt(draftState.draft.text, syntaxErrorPosition).start)}
           >
             Go to line {syntaxErrorPosition.line}
           </Button>

@@ -69,7 +69,7 @@ export const ARRAY_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     '',
     'MIN_ITEMS_INCREASED',
   ],
-  ['rejects adding uniqueItems', ANY_ARRAY, { type: 'array', uniqueItems: true }, 'UNIQUE_ITEMS_ADDED', ''],
+  ['rejects adding `uniqueItems`', ANY_ARRAY, { type: 'array', uniqueItems: true }, 'UNIQUE_ITEMS_ADDED', ''],
   ['accepts adding `uniqueItems: false`', ANY_ARRAY, { type: 'array', uniqueItems: false }, '', ''],
   ['ignores the `contains` keyword', ANY_ARRAY, { type: 'array', contains: TEXT }, '', ''],
   [
@@ -159,14 +159,14 @@ export const ARRAY_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'TYPE_NARROWED',
   ],
   [
-    'accepts a new item that matches additionalItems',
+    'accepts a new item that matches `additionalItems`',
     arraySchema([TEXT], { additionalItems: NUMBER }),
     arraySchema([TEXT, NUMBER], { additionalItems: NUMBER }),
     '',
     '',
   ],
   [
-    'rejects a new item that does not match additionalItems',
+    'rejects a new item that does not match `additionalItems`',
     arraySchema([TEXT], { additionalItems: NUMBER }),
     arraySchema([TEXT, TEXT], { additionalItems: NUMBER }),
     'ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',

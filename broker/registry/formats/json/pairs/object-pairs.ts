@@ -155,7 +155,7 @@ export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
-    'accepts null as a default value',
+    'accepts `null` as a default value',
     closedObject({}),
     closedObject({ note: { type: ['string', 'null'], default: null } }, { required: ['note'] }),
     '',
@@ -190,7 +190,7 @@ export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
-    'reports a removed and a changed property',
+    'reports both a removed property and a changed property',
     closedObject({ a: TEXT, b: TEXT }),
     closedObject({ b: NUMBER }),
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL TYPE_CHANGED',
@@ -269,7 +269,7 @@ export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'TYPE_CHANGED',
   ],
   [
-    'accepts a new property that matches additionalProperties',
+    'accepts a new property that matches `additionalProperties`',
     partiallyOpenObject({}, TEXT),
     partiallyOpenObject({ note: TEXT }, TEXT),
     '',
@@ -318,21 +318,21 @@ export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
   ],
   [
-    'accepts a removed property that matches additionalProperties',
+    'accepts removing a property that matches `additionalProperties`',
     partiallyOpenObject({ note: SHORT_TEXT }, TEXT),
     partiallyOpenObject({}, TEXT),
     '',
     'MAX_LENGTH_ADDED PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL',
   ],
   [
-    'rejects a removed property that does not match additionalProperties',
+    'rejects removing a property that does not match `additionalProperties`',
     partiallyOpenObject({ count: NUMBER }, TEXT),
     partiallyOpenObject({}, TEXT),
     'PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
     'PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
   ],
   [
-    'accepts removing an integer property if additionalProperties allows numbers',
+    'accepts removing an integer property if `additionalProperties` allows numbers',
     partiallyOpenObject({ count: INTEGER }, NUMBER),
     partiallyOpenObject({}, NUMBER),
     '',
@@ -368,7 +368,7 @@ export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     '',
   ],
   [
-    'rejects a removed property that no pattern matches',
+    'rejects removing a property that no pattern matches',
     openObject({ a: TEXT }, { patternProperties: { '^x-': TEXT } }),
     openObject({}, { patternProperties: { '^x-': TEXT } }),
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
@@ -496,7 +496,7 @@ export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'MIN_PROPERTIES_INCREASED',
   ],
   [
-    'ignores propertyNames',
+    'ignores `propertyNames`',
     openObject({}),
     openObject({}, { propertyNames: { pattern: '^[a-z]+$' } }),
     '',

@@ -73,7 +73,7 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     '',
   ],
   [
-    'finds definitions by $id',
+    'finds definitions by `$id`',
     openObject({ a: TEXT }),
     openObject({ a: { $ref: '#amount' } }, { definitions: { a: { $id: '#amount', ...NUMBER } } }),
     'TYPE_CHANGED',
@@ -129,7 +129,7 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     '',
   ],
   [
-    'compares references in allOf',
+    'compares references in `allOf`',
     openObject({ a: { allOf: [ref('a')] } }, { definitions: { a: TEXT } }),
     openObject({ a: { allOf: [ref('a')] } }, { definitions: { a: SHORT_TEXT } }),
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
@@ -187,7 +187,7 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     '',
   ],
   [
-    'accepts an unrolled recursive schema',
+    'accepts a recursive schema whose recursion is expanded by one level',
     treeSchema(TEXT),
     closedObject(
       { name: TEXT, children: { type: 'array', items: ref('a') } },

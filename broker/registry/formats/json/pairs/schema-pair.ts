@@ -1,4 +1,4 @@
-/** The row type of the compatibility test tables, and shorthands to build their schemas. */
+/** The row type of the compatibility test tables, and helpers that build the schemas in these tables. */
 
 /**
  * A test case: its name, the old schema, the new schema, the expected backward incompatibilities, and the expected

@@ -28,7 +28,7 @@ export const VALUE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts adding `examples`', TEXT, stringSchema({ examples: ['a'] }), '', ''],
   ['ignores the format of strings', TEXT, stringSchema({ format: 'email' }), '', ''],
   ['ignores the encoding of strings', TEXT, stringSchema({ contentEncoding: 'base64' }), '', ''],
-  ['ignores readOnly', TEXT, stringSchema({ readOnly: true }), '', ''],
+  ['ignores `readOnly`', TEXT, stringSchema({ readOnly: true }), '', ''],
 
   ['rejects a new maximum length', TEXT, stringSchema({ maxLength: 10 }), 'MAX_LENGTH_ADDED', ''],
   [
@@ -92,7 +92,7 @@ export const VALUE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     '',
   ],
   [
-    'accepts adding `type: string` to a schema with maxLength',
+    'accepts adding `type: string` to a schema with `maxLength`',
     { maxLength: 10 },
     stringSchema({ maxLength: 10 }),
     '',
@@ -151,7 +151,7 @@ export const VALUE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'EXCLUSIVE_MAXIMUM_ADDED',
     'MAXIMUM_ADDED',
   ],
-  ['rejects a new multipleOf', NUMBER, numberSchema({ multipleOf: 5 }), 'MULTIPLE_OF_ADDED', ''],
+  ['rejects adding `multipleOf`', NUMBER, numberSchema({ multipleOf: 5 }), 'MULTIPLE_OF_ADDED', ''],
   [
     'accepts changing `multipleOf` to a divisor of the old value, but not to a multiple',
     numberSchema({ multipleOf: 10 }),
@@ -160,21 +160,21 @@ export const VALUE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
     'MULTIPLE_OF_EXPANDED',
   ],
   [
-    'rejects a changed multipleOf if neither value divides the other',
+    'rejects a changed `multipleOf` if neither value divides the other',
     numberSchema({ multipleOf: 4 }),
     numberSchema({ multipleOf: 6 }),
     'MULTIPLE_OF_CHANGED',
     'MULTIPLE_OF_CHANGED',
   ],
   [
-    'compares multipleOf with decimals',
+    'compares decimal values of `multipleOf`',
     numberSchema({ multipleOf: 0.3 }),
     numberSchema({ multipleOf: 0.1 }),
     '',
     'MULTIPLE_OF_EXPANDED',
   ],
   [
-    'compares small values of multipleOf',
+    'compares small values of `multipleOf`',
     numberSchema({ multipleOf: 0.01 }),
     numberSchema({ multipleOf: 0.05 }),
     'MULTIPLE_OF_EXPANDED',

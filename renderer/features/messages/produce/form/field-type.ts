@@ -43,10 +43,13 @@ export function resolveFieldTypes(schema: unknown, rootSchema: unknown, depth = 
     const pointerSegments = reference
       .split('/')
       .map((segment) => segment.replaceAll('~1', '/').replaceAll('~0', '~'))
-    const target = pointerSegments.reduce<unknown>((value, segment) => Reflect.get(Object(value), segment), {
-      '#': rootSchema,
-    })
-    const types = resolveFieldTypes(target, rootSchema, depth + 1)
+    const referencedSchema = pointerSegments.reduce<unknown>(
+      (value, segment) => Reflect.get(Object(value), segment),
+      {
+        '#': rootSchema,
+      },
+    )
+    const types = resolveFieldTypes(referencedSchema, rootSchema, depth + 1)
     return types.length === 1
       ? types.map((fieldType) => ({ title: pointerSegments.at(-1)?.split('.').at(-1), ...fieldType }))
       : types

@@ -13,7 +13,7 @@ import { branchLabel, type FieldType, hasType, initialValueJson, resolveFieldTyp
 import { ScalarInput } from './scalar-input.tsx'
 
 interface ValueProps {
-  /** The root schema and the first validation error in the JSON document. */
+  /** Shared by all fields of the form: the root schema, and the first validation error in the JSON document. */
   readonly form: { readonly root: unknown; readonly problem: TextProblem | null }
   /** The path of the field, for example `value.items[0].price`. */
   readonly path: string
@@ -193,7 +193,7 @@ function ArrayItems({ form, path, type, node: { items }, onChange }: NestedProps
   return (
     <>
       {items.map((item, index) => (
-        // The React key includes the length, so removing an item resets the selected union branches.
+        // The React key includes the array length, so removing an item resets the selected union branches.
         <FormField
           key={`${index} of ${items.length}`}
           form={form}

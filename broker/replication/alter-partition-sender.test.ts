@@ -1,0 +1,43 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { describe, expect, it } from 'vitest'
+import { ManualClock } from '../base/clock.ts'
+import { silentLogger } from '../base/logger.ts'
+import { AlterPartitionSender } from './alter-partition-sender.ts'
+import type { Partition } from './partition.ts'
+
+const PROPOSAL = { leaderEpoch: 0, partitionEpoch: 0, inSyncReplicas: [] }
+
+/** Creates a fake partition with only the members that `AlterPartitionSender` uses. */
+const fakePartition = (partition: number) =>
+  ({
+    topicId: 'id',
+    partition,
+    isPendingProposal: () => true,
+    handleRejectedIsrProposal: () => {},
+  }) as unknown as Partition
+
+describe('AlterPartitionSender', () => {
+  it.each([0, 1, 2, 3, 4, 5, 6, 7, 8])(
+    'sends both proposals if the second is made %i microtasks after the first',
+    async (microtaskCount) => {
+      const sentPartitions: number[] = []
+      const sender = new AlterPartitionSender({
+        brokerId: 1,
+        brokerEpoch: () => 1,
+        clock: new ManualClock(),
+        logger: silentLogger,
+        onFatal: () => expect.unreachable(),
+        send: async ({ topics }) => {
+          for (const { partitions } of topics)
+            sentPartitions.push(...partitions.map((partitionRequest) => partitionRequest.partitionIndex))
+          return { throttleTimeMs: 0, errorCode: 0, topics: [] }
+        },
+      })
+      sender.propose(fakePartition(0), PROPOSAL)
+      for (let index = 0; index < microtaskCount; index += 1) await Promise.resolve()
+      sender.propose(fakePartition(1), PROPOSAL)
+      await nextTurn()
+      expect(sentPartitions).toEqual([0, 1])
+    },
+  )
+})

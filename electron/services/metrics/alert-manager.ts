@@ -1,0 +1,167 @@
+/** Checks alert rules, stores the alert history, and sends notifications. */
+import { type Clock, delay } from '#broker/base/clock'
+import { describeError, type Logger } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
+import type { AppServices } from '#contract'
+import type { Alert, AlertRule } from '#contract/metrics'
+import type { ConnectionId } from '#contract/values'
+import type { Platform } from '../../platform/platform.ts'
+import { AlertChecker } from './alert-checker.ts'
+import { requestText } from './http-text.ts'
+import type { MetricsSettings } from './metrics-settings.ts'
+import { toPrometheusRuleFile } from './promql.ts'
+import { getMetricDefinition, type Sample } from './sample.ts'
+
+const WEBHOOK_RETRY_DELAYS_MS = [2_000, 5_000] as const
+
+export interface AlertManagerOptions {
+  readonly settings: MetricsSettings
+  readonly platform: Pick<Platform, 'secretCipher' | 'notify'>
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly connectionNameOf: (id: ConnectionId) => string
+  readonly signal: AbortSignal
+}
+
+export class AlertManager {
+  readonly #options: AlertManagerOptions
+  readonly #checkers = new Map<ConnectionId, AlertChecker>()
+  readonly #webhookProblems = new Map<ConnectionId, string>()
+
+  constructor(options: AlertManagerOptions) {
+    this.#options = options
+  }
+
+  readonly service: Pick<
+    AppServices['metrics'],
+    'listAlerts' | 'saveRule' | 'deleteRule' | 'setWebhook' | 'exportRules'
+  > = {
+    listAlerts: async ({ connectionId }) => {
+      const { rules, webhook } = this.#options.settings.get(connectionId)
+      const checker = this.#getOrCreateChecker(connectionId)
+      return {
+        rules: rules.map((rule) => ({ ...rule, state: checker.stateOf(rule) })),
+        history: checker.history,
+        webhook: webhook && { host: webhook.host, problem: this.#webhookProblems.get(connectionId) ?? null },
+        hasDesktopNotifications: this.#options.platform.notify !== null,
+      }
+    },
+    saveRule: async ({ connectionId, rule }) => {
+      const { settings } = this.#options
+      const { rules } = settings.get(connectionId)
+      const existingRule = rules.find(({ id }) => id === rule.id)
+      settings.update(connectionId, {
+        rules:
+          existingRule === undefined
+            ? [...rules, rule]
+            : rules.map((storedRule) => (storedRule === existingRule ? rule : storedRule)),
+      })
+      if (existingRule !== undefined && conditionKey(existingRule) !== conditionKey(rule))
+        this.#resetRule(connectionId, rule.id)
+      return {}
+    },
+    deleteRule: async ({ connectionId, id }) => {
+      const { settings } = this.#options
+      settings.update(connectionId, {
+        rules: settings.get(connectionId).rules.filter((rule) => rule.id !== id),
+      })
+      this.#resetRule(connectionId, id)
+      return {}
+    },
+    setWebhook: async ({ connectionId, url }) => {
+      const { settings, platform, connectionNameOf } = this.#options
+      if (url !== null)
+        await this.#post(url, {
+          status: 'test',
+          text: `Loupe will send the alerts of ${connectionNameOf(connectionId)} here.`,
+        })
+      const webhook =
+        url === null
+          ? null
+          : { host: new URL(url).host, encryptedUrl: await platform.secretCipher.encrypt(url) }
+      settings.update(connectionId, { webhook })
+      this.#webhookProblems.delete(connectionId)
+      return {}
+    },
+    exportRules: async ({ connectionId }) => ({
+      yaml: toPrometheusRuleFile(this.#options.settings.get(connectionId).rules),
+    }),
+  }
+
+  /**
+   * Evaluates the rules of a connection. Notifications are sent before the history is saved, so that alerts work even
+   * if the disk is full.
+   */
+  check(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
+    const { settings, platform, connectionNameOf } = this.#options
+    const checker = this.#getOrCreateChecker(id)
+    const { history } = checker
+    for (const alert of checker.check(settings.get(id).rules, samples, timeMs)) {
+      const clusterName = connectionNameOf(id)
+      const { title, body } = formatNotification(alert, clusterName)
+      platform.notify?.({ title, body })
+      const status = alert.endedAtMs === null ? 'firing' : 'resolved'
+      this.#sendToWebhook(id, { status, text: `${title}. ${body}`, cluster: clusterName, ...alert }).then(
+        () => this.#webhookProblems.delete(id),
+        (error: unknown) => this.#webhookProblems.set(id, describeError(error)),
+      )
+    }
+    if (checker.history !== history) this.#saveHistory(id)
+  }
+
+  #resetRule(id: ConnectionId, ruleId: string): void {
+    this.#getOrCreateChecker(id).reset(ruleId, this.#options.clock.nowMs())
+    this.#saveHistory(id)
+  }
+
+  #saveHistory(id: ConnectionId): void {
+    try {
+      this.#options.settings.update(id, { history: this.#getOrCreateChecker(id).history })
+    } catch (error) {
+      this.#options.logger.warn('failed to save the alert history', { error: describeError(error) })
+    }
+  }
+
+  #getOrCreateChecker(id: ConnectionId): AlertChecker {
+    const checker = this.#checkers.get(id) ?? new AlertChecker(this.#options.settings.get(id).history)
+    this.#checkers.set(id, checker)
+    return checker
+  }
+
+  async #sendToWebhook(id: ConnectionId, message: object): Promise<void> {
+    const { settings, platform, clock, signal } = this.#options
+    const { webhook } = settings.get(id)
+    if (webhook === null) return
+    const url = await platform.secretCipher.decrypt(webhook.encryptedUrl)
+    for (const delayMs of WEBHOOK_RETRY_DELAYS_MS) {
+      try {
+        return await this.#post(url, message)
+      } catch {
+        await delay(clock, delayMs, signal) // only the error of the last attempt is reported
+      }
+    }
+    await this.#post(url, message)
+  }
+
+  #post(url: string, json: object): Promise<void> {
+    return requestText({ url, json, maxBytes: MIB, signal: this.#options.signal }, () => {})
+  }
+}
+
+function conditionKey({ metric, item, comparison, threshold, isEnabled }: AlertRule): string {
+  return JSON.stringify([metric, item, comparison, threshold, isEnabled])
+}
+
+function formatNotification(
+  { name, metric, severity, subject, value, endedAtMs }: Alert,
+  clusterName: string,
+) {
+  if (endedAtMs !== null)
+    return { title: `Resolved: ${name}`, body: `${clusterName} is within the threshold again.` }
+  const { unit } = getMetricDefinition(metric)
+  const amount = `${Number(value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}`
+  return {
+    title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
+    body: `${[clusterName, subject].filter(Boolean).join(', ')}: ${amount}`,
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * Stores snapshots of group offsets in the embedded database. Recent snapshots are also kept in memory, so that a
+ * change can be undone when the database is not available.
+ */
+import { randomUUID } from 'node:crypto'
+import type { Clock } from '#broker/base/clock'
+import { type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
+import { describeError, type Logger } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import type { OffsetSnapshot } from '#contract/offsets'
+import type { ConnectionId } from '#contract/values'
+import type { Database, SqlRow } from '../../store/database.ts'
+import type { TopicPartition } from './group-positions.ts'
+
+/** Table of the snapshots. */
+export const SNAPSHOTS_SCHEMA = `
+  CREATE TABLE IF NOT EXISTS offset_snapshots (
+    id VARCHAR PRIMARY KEY, time TIMESTAMP, connection VARCHAR, consumer_group VARCHAR, reason VARCHAR,
+    partitions INTEGER, offsets VARCHAR
+  );`
+
+/** Maximum number of snapshots of a group. The oldest snapshots are deleted first. */
+export const MAX_SNAPSHOTS_PER_GROUP = 100
+
+/** Maximum number of snapshots in memory. */
+const MAX_SNAPSHOTS_IN_MEMORY = 200
+
+export interface SavedOffset extends TopicPartition {
+  /** Null for a partition without an offset. */
+  readonly offset: Int64 | null
+  readonly metadata: string
+}
+
+interface GroupKey {
+  readonly connectionId: ConnectionId
+  readonly groupId: string
+}
+
+interface SnapshotEntry extends GroupKey, OffsetSnapshot {
+  readonly offsets: readonly SavedOffset[]
+}
+
+export class SnapshotStore {
+  readonly #database: Database
+  readonly #clock: Clock
+  readonly #logger: Logger
+  #recentSnapshots: readonly SnapshotEntry[] = []
+
+  constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
+    this.#database = options.database
+    this.#clock = options.clock
+    this.#logger = options.logger
+  }
+
+  /** Saves offsets. A snapshot that cannot be written to the disk is kept only in memory. */
+  async save(
+    group: GroupKey,
+    { reason, offsets }: { readonly reason: string; readonly offsets: readonly SavedOffset[] },
+  ): Promise<OffsetSnapshot> {
+    const savedAtMs = this.#clock.nowMs()
+    const entry: SnapshotEntry = {
+      ...group,
+      id: randomUUID(),
+      savedAtMs,
+      reason,
+      partitionCount: offsets.length,
+      offsets,
+    }
+    this.#recentSnapshots = [entry, ...this.#recentSnapshots].slice(0, MAX_SNAPSHOTS_IN_MEMORY)
+    await this.#write(entry).catch((error: unknown) =>
+      this.#logger.warn('failed to store an offset snapshot; it is kept only in memory', {
+        error: describeError(error),
+      }),
+    )
+    return toSummary(entry)
+  }
+
+  /**
+   * Returns the snapshots of a group, newest first. If the database is unavailable, returns only the snapshots that are
+   * in memory.
+   */
+  async list({ connectionId, groupId }: GroupKey): Promise<OffsetSnapshot[]> {
+    const recentSnapshots = this.#recentSnapshots.filter(
+      (snapshot) => snapshot.connectionId === connectionId && snapshot.groupId === groupId,
+    )
+    const storedRows = await this.#database
+      .run(
+        `SELECT id, epoch_ms(time)::DOUBLE AS savedAtMs, reason, partitions FROM offset_snapshots
+         WHERE connection = $1 AND consumer_group = $2 ORDER BY time DESC LIMIT ${MAX_SNAPSHOTS_PER_GROUP}`,
+        [connectionId, groupId],
+      )
+      .catch(() => [])
+    const recentIds = new Set(recentSnapshots.map(({ id }) => id))
+    return [
+      ...recentSnapshots.map(toSummary),
+      ...storedRows.map(rowToSummary).filter(({ id }) => !recentIds.has(id)),
+    ].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
+  }
+
+  /** @throws AppError with code `not-found` if the group has no snapshot with this id. */
+  async loadOffsets({ connectionId, groupId }: GroupKey, id: string): Promise<readonly SavedOffset[]> {
+    const recentSnapshot = this.#recentSnapshots.find((snapshot) => snapshot.id === id)
+    if (recentSnapshot?.connectionId === connectionId && recentSnapshot.groupId === groupId)
+      return recentSnapshot.offsets
+    const [row] = await this.#database.run(
+      'SELECT offsets FROM offset_snapshots WHERE id = $1 AND connection = $2 AND consumer_group = $3',
+      [id, connectionId, groupId],
+    )
+    if (row === undefined) throw new AppError('not-found', 'This snapshot no longer exists.')
+    return parseOffsets(String(row['offsets']))
+  }
+
+  async #write({ id, savedAtMs, connectionId, groupId, reason, offsets }: SnapshotEntry): Promise<void> {
+    const text = JSON.stringify(
+      offsets.map(({ topic, partition, offset, metadata }) => [
+        topic,
+        partition,
+        offset === null ? null : int64ToJson(offset),
+        metadata,
+      ]),
+    )
+    await this.#database.run(
+      'INSERT INTO offset_snapshots VALUES ($1, make_timestamp($2::BIGINT * 1000), $3, $4, $5, $6, $7)',
+      [id, savedAtMs, connectionId, groupId, reason, offsets.length, text],
+    )
+    await this.#database.run(
+      `DELETE FROM offset_snapshots WHERE connection = $1 AND consumer_group = $2 AND id NOT IN (
+         SELECT id FROM offset_snapshots WHERE connection = $1 AND consumer_group = $2
+         ORDER BY time DESC LIMIT ${MAX_SNAPSHOTS_PER_GROUP})`,
+      [connectionId, groupId],
+    )
+  }
+}
+
+function toSummary({ id, savedAtMs, reason, partitionCount }: SnapshotEntry): OffsetSnapshot {
+  return { id, savedAtMs, reason, partitionCount }
+}
+
+function rowToSummary(row: SqlRow): OffsetSnapshot {
+  return {
+    id: String(row['id']),
+    savedAtMs: Number(row['savedAtMs']),
+    reason: String(row['reason']),
+    partitionCount: Number(row['partitions']),
+  }
+}
+
+function parseOffsets(text: string): readonly SavedOffset[] {
+  // The cast is safe, because only `SnapshotStore` writes this text.
+  const rows = JSON.parse(text) as readonly [string, number, number | string | null, string][]
+  return rows.map(([topic, partition, offset, metadata]) => ({
+    topic,
+    partition,
+    offset: offset === null ? null : int64FromJson(offset),
+    metadata,
+  }))
+}

@@ -1,0 +1,147 @@
+/**
+ * Merges a registered schema into a `Shape`, which holds the column types inferred from the records. Decimal, map and
+ * int64 types cannot be inferred from the decoded JSON alone.
+ */
+import protobuf from 'protobufjs'
+import { z } from 'zod'
+import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
+import { type AvroType, nameOfType } from '#broker/serde/avro/avro-type'
+import { hasWrappers } from '#broker/serde/avro/union-text'
+import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
+import type { SchemaText } from '#broker/serde/schema-codec'
+import type { ProtoSchema } from '#contract/proto-schema'
+import type { SchemaDecoders } from '../schema-decoders.ts'
+import { findOrAddField, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+
+/**
+ * Adds the fields of `schema` to `shape`. `messageName` is the full name of a Protobuf message, or null for the first
+ * message. Does nothing for a JSON Schema, because its column types are inferred from the values.
+ */
+export function addSchemaFields(shape: Shape, schema: SchemaText, messageName: string | null): void {
+  if (schema.type === 'AVRO') {
+    const type = parseAvroSchema(schema)
+    if (type.kind === 'record') addAvroFields(shape, type, [])
+  } else if (schema.type === 'PROTOBUF')
+    addProtobufFields(shape, parseProtoFile(schema.text, schema.references).types, messageName)
+}
+
+/** Adds the fields of the user's `.proto` files. @throws InvalidSchemaError. */
+export function addProtoFileFields(shape: Shape, { files, message }: ProtoSchema): void {
+  addProtobufFields(shape, parseProtoFiles(files), message)
+}
+
+/** Adds the fields of the latest version of a subject. Does nothing if the subject or the registry is not available. */
+export async function addSubjectFields(
+  shape: Shape,
+  subject: string,
+  schemas: SchemaDecoders,
+): Promise<void> {
+  const path = `subjects/${encodeURIComponent(subject)}/versions/latest`
+  const latest = await schemas.registry.request(z.object({ id: z.int() }), { path }).catch(() => null)
+  const decoder = latest && (await schemas.load(latest.id))
+  if (decoder === null || 'reason' in decoder) return
+  if (decoder.schema.type === 'JSON') addJsonSchemaFields(shape, JSON.parse(decoder.schema.text), 0)
+  else addSchemaFields(shape, decoder.schema, null)
+}
+
+const JsonSchema = z
+  .object({
+    type: z.string().or(z.array(z.string())),
+    format: z.string(),
+    properties: z.record(z.string(), z.unknown()),
+    items: z.unknown(),
+  })
+  .partial()
+
+/**
+ * Adds the fields of a JSON Schema. Does not resolve `$ref` or keywords such as `oneOf`. A field that uses them gets
+ * the type VARCHAR.
+ */
+function addJsonSchemaFields(shape: Shape | null, schema: unknown, depth: number): void {
+  if (shape === null || depth >= MAX_TYPED_DEPTH) return
+  const { type, format, properties, items } = JsonSchema.safeParse(schema).data ?? {}
+  const name = [type].flat().find((typeName) => typeName !== 'null')
+  if (properties !== undefined || name === 'object') {
+    shape.kinds |= Kind.object
+    for (const [field, value] of Object.entries(properties ?? {}))
+      addJsonSchemaFields(findOrAddField(shape, field), value, depth + 1)
+  } else if (name === 'array') addJsonSchemaFields(markAsCollection(shape, false), items, depth + 1)
+  else if (format === 'date' || format === 'date-time')
+    shape.kinds |= format === 'date' ? Kind.date : Kind.timestamp
+  else if (name !== undefined) addScalarType(shape, name)
+}
+
+function addProtobufFields(
+  shape: Shape,
+  types: readonly protobuf.ReflectionObject[],
+  messageName: string | null,
+): void {
+  const firstMessage = types.find((type) => type instanceof protobuf.Type)
+  if (firstMessage !== undefined)
+    addMessageFields(
+      shape,
+      messageName === null ? firstMessage : firstMessage.root.lookupType(messageName),
+      [],
+    )
+}
+
+const SCALAR_KIND_PATTERNS: readonly (readonly [RegExp, number])[] = [
+  [/^bool/, Kind.boolean],
+  [/^(float|double|number)$/, Kind.fraction],
+  [/^(long|int|integer|[su]?int\d\d|s?fixed\d\d)$/, Kind.integer],
+]
+
+function addScalarType(shape: Shape, name: string): void {
+  const kind = SCALAR_KIND_PATTERNS.find(([pattern]) => pattern.test(name))?.[1] ?? Kind.text
+  shape.kinds |= kind
+  if (kind === Kind.fraction || name.endsWith('64')) shape.hint = 'number'
+}
+
+function markAsCollection(shape: Shape, isMap: boolean): Shape {
+  shape.kinds |= isMap ? Kind.object : Kind.list
+  if (isMap) shape.hint = 'map'
+  return getOrCreateItemShape(shape)
+}
+
+function addAvroFields(shape: Shape | null, type: AvroType, parents: readonly AvroType[]): void {
+  if (shape === null || type.kind === 'null' || parents.includes(type) || parents.length >= MAX_TYPED_DEPTH)
+    return
+  const nestedParents = [...parents, type]
+  const logicalType = 'logical' in type ? type.logical : undefined
+  if (type.kind === 'record') {
+    shape.kinds |= Kind.object
+    for (const field of type.fields)
+      addAvroFields(findOrAddField(shape, field.name), field.type, nestedParents)
+  } else if (type.kind === 'union') {
+    for (const branch of type.branches.filter(({ kind }) => kind !== 'null'))
+      addAvroFields(hasWrappers(type) ? findOrAddField(shape, nameOfType(branch)) : shape, branch, parents)
+  } else if (type.kind === 'array') addAvroFields(markAsCollection(shape, false), type.items, nestedParents)
+  else if (type.kind === 'map') addAvroFields(markAsCollection(shape, true), type.values, nestedParents)
+  else if (logicalType?.name === 'decimal') {
+    shape.kinds |= Kind.fraction | Kind.exact
+    shape.scale = Math.max(shape.scale, logicalType.scale)
+  } else if (logicalType?.name === 'time')
+    shape.kinds |= { date: Kind.date, time: Kind.text, timestamp: Kind.timestamp, local: Kind.timestamp }[
+      logicalType.kind
+    ]
+  else addScalarType(shape, type.kind)
+}
+
+function addMessageFields(shape: Shape, type: protobuf.Type, parents: readonly protobuf.Type[]): void {
+  if (type.fullName.startsWith('.google.protobuf.')) {
+    // These well-known Protobuf types have a special JSON mapping.
+    if (type.name === 'Timestamp') shape.kinds |= Kind.timestamp
+    if (type.name.endsWith('Int64Value')) addScalarType(shape, 'int64')
+    return
+  }
+  if (parents.includes(type) || parents.length >= MAX_TYPED_DEPTH / 2) return
+  shape.kinds |= Kind.object
+  for (const field of type.fieldsArray) {
+    const column = findOrAddField(shape, field.jsonName)
+    if (column === null) continue
+    const valueShape = field.map || field.repeated ? markAsCollection(column, field.map) : column
+    if (field.resolvedType instanceof protobuf.Type)
+      addMessageFields(valueShape, field.resolvedType, [...parents, type])
+    else addScalarType(valueShape, field.resolvedType === null ? field.type : 'enum')
+  }
+}

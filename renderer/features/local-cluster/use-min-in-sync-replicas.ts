@@ -1,0 +1,35 @@
+import { useQuery } from '@tanstack/react-query'
+import { useCallback, useMemo } from 'react'
+import type { ClusterMap } from '#contract/cluster-map'
+import { MAX_STATS_TOPICS } from '#contract/topics'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { topicQueries } from '../../domain/queries.ts'
+
+const REFRESH_MS = 30_000
+
+/** Kafka's default. Also used for topics whose configs are not loaded. */
+const DEFAULT_MIN_IN_SYNC_REPLICAS = 1
+
+/** Returns a function that looks up `min.insync.replicas` for a topic in the local cluster. */
+export function useMinInSyncReplicas(map: ClusterMap | undefined): (topic: string) => number {
+  const client = useClient()
+  const topicNames = useMemo(
+    () => (map?.topics ?? []).slice(0, MAX_STATS_TOPICS).map(({ name }) => name),
+    [map],
+  )
+  const { data } = useQuery({
+    queryKey: [...topicQueries.all(LOCAL_CONNECTION_ID), 'min-in-sync', topicNames],
+    queryFn: async ({ signal }) => {
+      const stats = await client.topics.stats(
+        { connectionId: LOCAL_CONNECTION_ID, names: topicNames },
+        { signal },
+      )
+      return new Map(stats.map(({ name, minInSyncReplicas }) => [name, minInSyncReplicas]))
+    },
+    enabled: topicNames.length > 0,
+    placeholderData: (previous) => previous,
+    refetchInterval: REFRESH_MS,
+  })
+  return useCallback((topic: string) => data?.get(topic) ?? DEFAULT_MIN_IN_SYNC_REPLICAS, [data])
+}

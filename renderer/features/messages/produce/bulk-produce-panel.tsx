@@ -1,0 +1,226 @@
+import { Pause, Play, Square, X } from 'lucide-react'
+import { type ReactNode, useMemo, useState } from 'react'
+import type { RunStatus } from '#contract/producing'
+import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { formatBytes } from '../../../lib/format-bytes.ts'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatInteger } from '../../../lib/format-number.ts'
+import { nowMs } from '../../../lib/now.ts'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { KeyHint } from '../../../ui/key-hint.tsx'
+import { Progress } from '../../../ui/progress.tsx'
+import { BulkSettingsForm } from './bulk-settings-form.tsx'
+import {
+  type BulkSettings,
+  EMPTY_PAYLOAD,
+  type PayloadDraft,
+  type ProduceDraft,
+  withSchemas,
+} from './draft.ts'
+import { useDraft } from './draft-store.ts'
+import { NextRecords } from './next-records.tsx'
+import { usePayloadSchema } from './payload-schema.ts'
+import { prepareRecord } from './prepare-record.ts'
+import type { ProducePanelProps } from './produce-panel-props.ts'
+import { RecordPreviewPane } from './record-preview.tsx'
+import { RunCharts } from './run-charts.tsx'
+import { getTemplateSuggestions } from './template-suggestions.ts'
+import { type RunControl, useBulkRun } from './use-bulk-run.ts'
+import { ValueEditor } from './value-editor.tsx'
+
+/**
+ * The Produce panel in bulk mode. A run produces many records from one template. The panel shows a summary before the
+ * run starts, and charts afterwards.
+ */
+export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitch: ReactNode }) {
+  const { topic, onClose, onFollowRun } = props
+  const { draft, setDraft } = useDraft(useConnectionId(), topic)
+  const control = useBulkRun(topic)
+  const { run, isActive } = control
+  const [isPreview, setPreview] = useState(false)
+  const settings = effectiveSettings(draft, isActive ? run : null)
+  const { schema, load } = usePayloadSchema(topic, 'value', draft.value)
+  const draftWithSchema = useMemo(() => withSchemas(draft, { key: null, value: schema }), [draft, schema])
+  const preparedRecord = useMemo(
+    () => prepareRecord(draftWithSchema, { seed: draft.many.seed, nowMs: nowMs() }),
+    [draftWithSchema, draft.many.seed],
+  )
+  const start = async () => {
+    const id = await control.start(async () => withSchemas(draft, { key: null, value: await load() }))
+    if (id !== null) onFollowRun(id)
+  }
+  const updateSettings = (next: BulkSettings) => {
+    setDraft({ ...draft, many: next })
+    if (isActive) control.change({ ratePerSecond: next.ratePerSecond, total: next.total })
+  }
+  return (
+    <section
+      ref={props.panelRef}
+      className="produce"
+      aria-label={`Produce to ${topic}`}
+      onKeyDown={(event) => {
+        if (!(event.ctrlKey || event.metaKey)) return
+        if (event.key === 'Enter' && !isActive) void start()
+        if (event.key === '.' && isActive) {
+          event.preventDefault()
+          event.stopPropagation()
+          control.stop()
+        }
+      }}
+    >
+      <header className="produce-bar">
+        <h2>Produce</h2>
+        {props.modeSwitch}
+        <RunProgress run={run} />
+        <RunButtons control={control} onStart={() => void start()} />
+        <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />
+      </header>
+      {control.problem !== null && (
+        <div className="produce-notice produce-notice--bad" role="alert">
+          {control.problem}
+        </div>
+      )}
+      <div className="produce-body">
+        <div className="produce-main">
+          <BulkSettingsForm settings={settings} isRunning={isActive} onChange={updateSettings} />
+          <ValueEditor
+            topic={topic}
+            schema={schema}
+            draft={isActive && run !== null ? payloadOfRun(run) : draft.value}
+            isLocked={isActive}
+            sizeBytes={preparedRecord.value.sizeBytes}
+            fillsTemplates={draft.fillsTemplates}
+            suggest={(line, caret) =>
+              getTemplateSuggestions(line, caret, { seed: draft.many.seed, index: 0, key: 'key-1' })
+            }
+            isPreview={isPreview}
+            preview={<RecordPreviewPane prepareResult={preparedRecord} />}
+            onPreviewChange={setPreview}
+            onChange={(value) => setDraft({ ...draft, value })}
+            onSubmit={() => void start()}
+          />
+          <NextRecords
+            topic={topic}
+            partition={draft.partition}
+            keySettings={settings}
+            seed={settings.seed}
+            index={isActive ? (run?.sentCount ?? 0) : 0}
+            template={valueTemplateText(draft, isActive ? run : null)}
+          />
+        </div>
+        <div className="produce-side">
+          {!isActive && <RunSummary draft={draft} valueBytes={Math.max(0, preparedRecord.value.sizeBytes)} />}
+          {run !== null && <RunCharts run={run} />}
+        </div>
+      </div>
+    </section>
+  )
+}
+
+/** Returns the settings of the active run. If `run` is null, returns the settings in the draft. */
+function effectiveSettings({ many }: ProduceDraft, run: RunStatus | null): BulkSettings {
+  if (run === null) return many
+  const { keys, ratePerSecond, total, seed } = run.input
+  return { ...keys, ratePerSecond, total, seed }
+}
+
+/** Converts the value template of an active run to a draft, so that the editor can display it. */
+function payloadOfRun({ input: { value } }: RunStatus): PayloadDraft {
+  switch (value.type) {
+    case 'text':
+      return { ...EMPTY_PAYLOAD, text: value.text }
+    case 'base64': {
+      const sizeBytes = Math.floor((value.base64.length * 3) / 4)
+      return { ...EMPTY_PAYLOAD, mode: 'file', file: { name: 'Bytes', sizeBytes, base64: value.base64 } }
+    }
+    default:
+      return { ...EMPTY_PAYLOAD, mode: value.type }
+  }
+}
+
+function valueTemplateText({ value, fillsTemplates }: ProduceDraft, run: RunStatus | null): string {
+  if (run !== null)
+    return run.input.fillsTemplates && run.input.value.type === 'text' ? run.input.value.text : ''
+  return fillsTemplates && value.mode === 'text' ? value.text : ''
+}
+
+const STATE_LABELS: Readonly<Record<RunStatus['state'], string>> = {
+  running: 'sent',
+  paused: 'sent, paused',
+  done: 'stored',
+  stopped: 'stored, stopped',
+  failed: 'stored, failed',
+}
+
+function RunProgress({ run }: { readonly run: RunStatus | null }) {
+  if (run === null) return <span className="fill" />
+  const { state, storedCount, input } = run
+  const remainingMs = ((input.total - storedCount) / input.ratePerSecond) * 1_000
+  return (
+    <>
+      <span className="nowrap" role="status">
+        <b className="figure">{formatInteger(storedCount)}</b> of {formatInteger(input.total)}{' '}
+        {STATE_LABELS[state]}
+      </span>
+      <span className="run-progress">
+        <Progress ratio={storedCount / input.total} label="Produced records" />
+      </span>
+      {state === 'running' && (
+        <span className="muted nowrap">{formatDuration(Math.ceil(remainingMs / 1_000) * 1_000)} left</span>
+      )}
+    </>
+  )
+}
+
+function RunButtons({ control, onStart }: { readonly control: RunControl; readonly onStart: () => void }) {
+  const { readOnlyReason } = useGuardedAction()
+  const { run, isActive, isStarting, change, stop } = control
+  if (!isActive) {
+    return (
+      <Button variant="primary" isBusy={isStarting} disabledReason={readOnlyReason} onClick={onStart}>
+        Start <KeyHint keys="mod+Enter" />
+      </Button>
+    )
+  }
+  const isPaused = run?.state === 'paused'
+  return (
+    <>
+      <Button
+        icon={isPaused ? <Play size={13} /> : <Pause size={13} />}
+        onClick={() => change({ isPaused: !isPaused })}
+      >
+        {isPaused ? 'Continue' : 'Pause'}
+      </Button>
+      <Button variant="primary" icon={<Square size={13} />} onClick={stop}>
+        Stop <KeyHint keys="mod+." />
+      </Button>
+    </>
+  )
+}
+
+/** Shows the expected record count, size and duration before a bulk run starts. */
+function RunSummary({ draft, valueBytes }: { readonly draft: ProduceDraft; readonly valueBytes: number }) {
+  const { total, ratePerSecond, distribution, count, prefix } = draft.many
+  return (
+    <section className="produce-section run-plan" aria-label="Plan">
+      <h3>Plan</h3>
+      <dl>
+        <dt>Records</dt>
+        <dd>{formatInteger(total)}</dd>
+        <dt>Values</dt>
+        <dd>{valueBytes === 0 ? 'empty' : `about ${formatBytes(total * valueBytes)}, before compression`}</dd>
+        <dt>Duration</dt>
+        <dd>{formatDuration(Math.ceil(total / ratePerSecond) * 1_000)}</dd>
+        <dt>Keys</dt>
+        <dd>
+          {distribution === 'none'
+            ? 'null'
+            : `${formatInteger(count)}, starting with ${prefix === '' ? 'a number' : prefix}`}
+        </dd>
+        <dt>Headers</dt>
+        <dd>{draft.headers.map(({ key }) => `${key}, `)}run</dd>
+      </dl>
+    </section>
+  )
+}

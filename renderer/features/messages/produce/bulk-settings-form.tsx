@@ -1,0 +1,107 @@
+import { useState } from 'react'
+import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/producing'
+import { formatInteger } from '../../../lib/format-number.ts'
+import { SelectField } from '../../../ui/select-field.tsx'
+import { TextField } from '../../../ui/text-field.tsx'
+import type { BulkSettings } from './draft.ts'
+
+export interface BulkSettingsFormProps {
+  readonly settings: BulkSettings
+  /**
+   * True while Loupe is producing records in bulk. During that time, only the rate and the total number of records can
+   * be changed.
+   */
+  readonly isRunning: boolean
+  readonly onChange: (settings: BulkSettings) => void
+}
+
+const DISTRIBUTIONS = [
+  { value: 'zipf', label: 'A few hot keys (Zipf)' },
+  { value: 'even', label: 'Uniform (random)' },
+  { value: 'inTurn', label: 'Round-robin' },
+  { value: 'none', label: 'No key' },
+] as const
+
+export function BulkSettingsForm({ settings, isRunning, onChange }: BulkSettingsFormProps) {
+  const numberInputProps = (name: 'ratePerSecond' | 'total' | 'count' | 'seed') => ({
+    value: settings[name],
+    onChange: (value: number) => onChange({ ...settings, [name]: value }),
+  })
+  return (
+    <div className="bulk-settings">
+      <NumberInput
+        label="Records/s"
+        width={84}
+        min={1}
+        max={MAX_RUN_RATE}
+        {...numberInputProps('ratePerSecond')}
+      />
+      <NumberInput label="Total" width={84} min={1} max={MAX_RUN_RECORDS} {...numberInputProps('total')} />
+      <fieldset disabled={isRunning} title={isRunning ? 'Stop the run to change the keys.' : undefined}>
+        <SelectField
+          label="Keys"
+          width={184}
+          value={settings.distribution}
+          options={DISTRIBUTIONS}
+          onChange={(distribution) => onChange({ ...settings, distribution })}
+        />
+        <NumberInput
+          label="Number of keys"
+          width={92}
+          min={1}
+          max={MAX_RUN_KEYS}
+          {...numberInputProps('count')}
+        />
+        <div style={{ width: 70 }}>
+          <TextField
+            label="Prefix"
+            isData
+            value={settings.prefix}
+            onChange={(prefix) => onChange({ ...settings, prefix })}
+          />
+        </div>
+        <NumberInput label="Seed" width={56} min={0} max={4_294_967_295} {...numberInputProps('seed')} />
+      </fieldset>
+    </div>
+  )
+}
+
+interface NumberInputProps {
+  readonly label: string
+  readonly width: number
+  readonly min: number
+  readonly max: number
+  readonly value: number
+  readonly onChange: (value: number) => void
+}
+
+/**
+ * A number field. It calls `onChange` only on blur or Enter, so that an active bulk run never uses a partly typed
+ * number.
+ */
+function NumberInput({ label, width, min, max, value, onChange }: NumberInputProps) {
+  const [pendingText, setPendingText] = useState<string | null>(null)
+  const text = pendingText ?? formatInteger(value)
+  const number = Number(text.replace(/\s/g, ''))
+  const isValid = text.trim() !== '' && Number.isInteger(number) && number >= min && number <= max
+  const commit = () => {
+    if (!isValid) return
+    setPendingText(null)
+    if (number !== value) onChange(number)
+  }
+  return (
+    <div style={{ width }}>
+      <TextField
+        label={label}
+        isData
+        value={text}
+        error={isValid ? null : `${formatInteger(min)} to ${formatInteger(max)}`}
+        onChange={setPendingText}
+        onBlur={commit}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') commit()
+        }}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,323 @@
+import { X } from 'lucide-react'
+import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
+import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { errorMessage } from '../../../domain/describe-error.tsx'
+import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { nowMs } from '../../../lib/now.ts'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { KeyHint } from '../../../ui/key-hint.tsx'
+import { MenuButton } from '../../../ui/menu.tsx'
+import { Segmented } from '../../../ui/segmented.tsx'
+import { BulkProducePanel } from './bulk-produce-panel.tsx'
+import { type ProduceDraft, withMode, withSchemas } from './draft.ts'
+import { useDraft } from './draft-store.ts'
+import { HeaderTable } from './header-table.tsx'
+import { PartitionSelect } from './partition-select.tsx'
+import { PayloadLineEditor } from './payload-input.tsx'
+import { PayloadModes } from './payload-modes.tsx'
+import { usePayloadSchema } from './payload-schema.ts'
+import { type Problem, prepareRecord } from './prepare-record.ts'
+import type { ProducePanelProps } from './produce-panel-props.ts'
+import { RecordPreviewPane } from './record-preview.tsx'
+import { SchemaPicker } from './schema-picker.tsx'
+import { SentList } from './sent-list.tsx'
+import { createSentRow } from './sent-row.ts'
+import { useSentList } from './sent-store.ts'
+import { getTemplateSuggestions } from './template-suggestions.ts'
+import { type Sender, useSend } from './use-send.ts'
+import { ValueEditor } from './value-editor.tsx'
+import './produce.css'
+
+/** The Produce panel. Sends one record, or many from a template. */
+export function ProducePanel(props: ProducePanelProps) {
+  const { draft, setDraft } = useDraft(useConnectionId(), props.topic)
+  const modeSwitch = (
+    <Segmented
+      label="Produce"
+      value={draft.isMany ? 'many' : 'one'}
+      options={[
+        { value: 'one', label: 'One' },
+        { value: 'many', label: 'Many' },
+      ]}
+      onChange={(mode) => setDraft({ ...draft, isMany: mode === 'many' })}
+    />
+  )
+  return draft.isMany ? (
+    <BulkProducePanel {...props} modeSwitch={modeSwitch} />
+  ) : (
+    <SingleRecordPanel {...props} modeSwitch={modeSwitch} />
+  )
+}
+
+function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: ReactNode }) {
+  const { topic, partitionCount, onClose } = props
+  const { readOnlyReason } = useGuardedAction()
+  const form = useRecordForm(props)
+  const { draft, setDraft, prepared, sender, sentList, suggest, submit } = form
+  const [isPreview, setPreview] = useState(false)
+  const invalidParts = new Set(prepared.problems.map(({ part }) => part))
+  return (
+    <section
+      ref={props.panelRef}
+      className="produce"
+      aria-label={`Produce to ${topic}`}
+      onKeyDown={(event) => {
+        const isSendShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
+        if (isSendShortcut && !event.defaultPrevented) submit()
+      }}
+    >
+      <header className="produce-bar">
+        <h2>Produce</h2>
+        {props.modeSwitch}
+        <span className="fill" />
+        <SendResult sender={sender} />
+        {sender.isBusy && <Button onClick={sender.cancel}>Cancel</Button>}
+        <Button
+          variant="primary"
+          isBusy={sender.isBusy}
+          disabledReason={readOnlyReason}
+          onClick={() => submit()}
+        >
+          Send <KeyHint keys="mod+Enter" />
+        </Button>
+        <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />
+      </header>
+      <Notices readOnlyReason={readOnlyReason} form={form} />
+      <div className="produce-body">
+        <div className="produce-main">
+          <div className="produce-row">
+            <span className="produce-label">Key</span>
+            <PayloadModes
+              partLabel="Key"
+              mode={draft.key.mode}
+              onChange={(mode) => setDraft({ ...draft, key: withMode(draft.key, mode) })}
+            />
+            <PayloadLineEditor
+              label="Key"
+              draft={draft.key}
+              isInvalid={invalidParts.has('key')}
+              suggest={suggest}
+              onChange={(key) => setDraft({ ...draft, key })}
+              onSubmit={submit}
+            />
+            {draft.key.mode === 'text' && form.keySchema !== null && (
+              <SchemaPicker
+                topic={topic}
+                part="key"
+                schema={form.keySchema}
+                onChange={(schema) => setDraft({ ...draft, key: { ...draft.key, schema } })}
+                onInsertSample={(text) => setDraft({ ...draft, key: { ...draft.key, text } })}
+              />
+            )}
+            <PartitionSelect
+              topic={topic}
+              partitionCount={partitionCount}
+              keyInput={prepared.record.key}
+              value={draft.partition}
+              onChange={(partition) => setDraft({ ...draft, partition })}
+            />
+          </div>
+          <ValueEditor
+            topic={topic}
+            draft={draft.value}
+            schema={form.valueSchema}
+            sizeBytes={prepared.value.sizeBytes}
+            fillsTemplates={draft.fillsTemplates}
+            suggest={suggest}
+            isPreview={isPreview}
+            preview={<RecordPreviewPane prepareResult={prepared} />}
+            onPreviewChange={setPreview}
+            onChange={(value) => setDraft({ ...draft, value })}
+            onSubmit={submit}
+          />
+        </div>
+        <div className="produce-side">
+          <HeaderTable
+            headers={draft.headers}
+            invalidIndexes={new Set([...invalidParts].filter((part) => typeof part === 'number'))}
+            suggest={suggest}
+            onChange={(headers) => setDraft({ ...draft, headers })}
+            onSubmit={submit}
+          />
+          <CompressionSelector draft={draft} onChange={setDraft} />
+          <SentList
+            topic={topic}
+            entries={sentList.entries}
+            disabledReason={readOnlyReason}
+            onShow={({ stored }) => stored !== null && props.onShow(stored)}
+            onSendAgain={form.sendAgain}
+            onEdit={(entry) => entry.draft !== null && setDraft(entry.draft)}
+            onClear={sentList.clear}
+          />
+        </div>
+      </div>
+    </section>
+  )
+}
+
+/** Returns a new seed, so that the templates generate different random values for each record. */
+function createSeed(): number {
+  return crypto.getRandomValues(new Uint32Array(1))[0] ?? 0
+}
+
+/**
+ * Returns the state of the form for a single record: the draft, the prepared record, and the function that sends the
+ * record.
+ */
+function useRecordForm({ topic, onSent }: ProducePanelProps) {
+  const connectionId = useConnectionId()
+  const { readOnlyReason } = useGuardedAction()
+  const { draft, setDraft, markSent } = useDraft(connectionId, topic)
+  const keySchema = usePayloadSchema(topic, 'key', draft.key)
+  const valueSchema = usePayloadSchema(topic, 'value', draft.value)
+  const sentList = useSentList(connectionId, topic)
+  const sender = useSend(topic, sentList)
+  const [seed, setSeed] = useState(createSeed)
+  const [blockingProblems, setBlockingProblems] = useState<readonly Problem[]>([])
+  // Preparing a large value takes a few milliseconds. Deferring this work keeps typing responsive.
+  const deferredDraft = useDeferredValue(draft)
+  const prepared = useMemo(
+    () =>
+      prepareRecord(withSchemas(deferredDraft, { key: keySchema.schema, value: valueSchema.schema }), {
+        seed,
+        nowMs: nowMs(),
+      }),
+    [deferredDraft, seed, keySchema.schema, valueSchema.schema],
+  )
+  const submit = async (allowsInvalidJson = false) => {
+    if (readOnlyReason !== null || sender.isBusy) return
+    const schemas = await Promise.all([keySchema.load(), valueSchema.load()]).catch((error: unknown) => {
+      sender.setProblem(errorMessage(error))
+      return null
+    })
+    if (schemas === null) return
+    const [key, value] = schemas
+    const finalRecord = prepareRecord(withSchemas(draft, { key, value }), { seed, nowMs: nowMs() })
+    const problems = finalRecord.problems.filter((problem) => !(problem.canSendAsText && allowsInvalidJson))
+    setBlockingProblems(problems)
+    sender.setProblem(problems[0]?.message ?? null)
+    if (problems.length > 0) return
+    const producedRecord = await sender.send({ prepared: finalRecord, draft })
+    if (producedRecord === null) return
+    markSent(draft)
+    setSeed(createSeed())
+    onSent(createSentRow(finalRecord.record, producedRecord))
+  }
+  const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
+  return {
+    draft,
+    setDraft: (next: typeof draft) => {
+      // Clear the validation error, which refers to the previous draft.
+      if (blockingProblems.length > 0) sender.setProblem(null)
+      setBlockingProblems([])
+      setDraft(next)
+    },
+    prepared,
+    keySchema: keySchema.schema,
+    valueSchema: valueSchema.schema,
+    sender,
+    sentList,
+    isBlockedByJson:
+      blockingProblems.length > 0 && blockingProblems.every(({ canSendAsText }) => canSendAsText),
+    submit: (allowsInvalidJson?: boolean) => void submit(allowsInvalidJson),
+    sendAgain: async ({ record, sizeBytes }: (typeof sentList.entries)[number]) => {
+      const producedRecord =
+        record === null ? null : await sender.send({ prepared: { record, sizeBytes }, draft: null })
+      if (producedRecord !== null && record !== null) onSent(createSentRow(record, producedRecord))
+    },
+    suggest: draft.fillsTemplates
+      ? (line: string, caret: number) =>
+          getTemplateSuggestions(line, caret, { seed, index: draft.sentCount, key: keyText })
+      : undefined,
+  }
+}
+
+type RecordForm = ReturnType<typeof useRecordForm>
+
+/** Shows the result of the last produce request next to the Send button. */
+function SendResult({ sender }: { readonly sender: Sender }) {
+  const { producedRecord } = sender
+  return (
+    <span className="produce-outcome" role="status">
+      {producedRecord !== null && (
+        <>
+          <span className="produce-dot" aria-hidden="true" />
+          Acknowledged by all in-sync replicas in {formatDuration(Math.round(producedRecord.elapsedMs))}
+        </>
+      )}
+    </span>
+  )
+}
+
+function Notices({
+  readOnlyReason,
+  form,
+}: {
+  readonly readOnlyReason: string | null
+  readonly form: RecordForm
+}) {
+  const { draft, setDraft, sender, isBlockedByJson, submit } = form
+  return (
+    <>
+      {readOnlyReason !== null && (
+        <p className="produce-notice" role="note">
+          {readOnlyReason}
+        </p>
+      )}
+      {sender.problem !== null && (
+        <div className="produce-notice produce-notice--bad" role="alert">
+          <span>{sender.problem}</span>
+          {isBlockedByJson && (
+            <Button isSmall onClick={() => submit(true)}>
+              Send as text
+            </Button>
+          )}
+        </div>
+      )}
+      {!draft.fillsTemplates && (
+        <p className="produce-notice" role="note">
+          <span>The copied record contains {'{{…}}'}. It is sent literally, not as a template.</span>
+          <Button isSmall onClick={() => setDraft({ ...draft, fillsTemplates: true })}>
+            Fill in template values
+          </Button>
+        </p>
+      )}
+    </>
+  )
+}
+
+const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
+
+function CompressionSelector({
+  draft,
+  onChange,
+}: {
+  readonly draft: ProduceDraft
+  readonly onChange: (draft: ProduceDraft) => void
+}) {
+  return (
+    <p className="produce-options">
+      <span className="muted">
+        Timestamp set on send, {draft.compression === 'none' ? 'no compression' : draft.compression}
+      </span>
+      <MenuButton
+        position="bottom-end"
+        label="Compression"
+        entries={[
+          { caption: 'Compression' },
+          ...CODECS.map((compression) => ({
+            id: compression,
+            label: compression,
+            disabledReason: compression === draft.compression ? 'Selected' : null,
+            onSelect: () => onChange({ ...draft, compression }),
+          })),
+        ]}
+      >
+        <Button variant="quiet" isSmall>
+          Change
+        </Button>
+      </MenuButton>
+    </p>
+  )
+}

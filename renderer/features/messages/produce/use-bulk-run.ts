@@ -1,0 +1,103 @@
+import { useMutation } from '@tanstack/react-query'
+import { useCallback, useState } from 'react'
+import { MAX_UNCONFIRMED_RECORDS, type RunStatus } from '#contract/producing'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useLatest } from '../../../bridge/use-stream.ts'
+import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { errorMessage } from '../../../domain/describe-error.tsx'
+import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatInteger } from '../../../lib/format-number.ts'
+import { nowMs } from '../../../lib/now.ts'
+import type { ProduceDraft } from './draft.ts'
+import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
+
+export interface RunControl {
+  /** The most recent bulk produce run for the topic, or null if there is none. */
+  readonly run: RunStatus | null
+  readonly isActive: boolean
+  readonly isStarting: boolean
+  readonly problem: string | null
+  /** Returns the id of the run, or null if the run did not start. */
+  readonly start: (loadDraft: () => Promise<ProduceDraft>) => Promise<string | null>
+  readonly change: (change: { ratePerSecond?: number; total?: number; isPaused?: boolean }) => void
+  readonly stop: () => void
+}
+
+/**
+ * Starts and controls a run: a background job that produces many records to a topic. The run continues when the Produce
+ * panel closes.
+ */
+export function useBulkRun(topic: string): RunControl {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const { confirm } = useGuardedAction()
+  const [problem, setProblem] = useState<string | null>(null)
+  const openStream = useCallback(
+    (signal: AbortSignal) => client.producing.watchRun({ connectionId, topic }, { signal }),
+    [client, connectionId, topic],
+  )
+  const run = useLatest(openStream).latest ?? null
+  const startMutation = useMutation({
+    mutationFn: (input: Parameters<typeof client.producing.startRun>[0]) => client.producing.startRun(input),
+  })
+  const callAndShowError = async <T>(task: () => Promise<T>): Promise<T | null> => {
+    setProblem(null)
+    try {
+      return await task()
+    } catch (error) {
+      setProblem(errorMessage(error))
+      return null
+    }
+  }
+  const start = async (loadDraft: () => Promise<ProduceDraft>) => {
+    const draft = await callAndShowError(loadDraft)
+    if (draft === null) return null
+    const { ratePerSecond, total, seed, ...keys } = draft.many
+    const [firstProblem] = prepareRecord(draft, { seed, nowMs: nowMs() }).problems.filter(
+      ({ part }) => part !== 'key',
+    )
+    if (firstProblem !== undefined) {
+      setProblem(firstProblem.message)
+      return null
+    }
+    const confirmationResult = await confirm({
+      title: `Produce ${formatInteger(total)} records`,
+      description: `The records will be written to ${topic} in about ${formatDuration((total / ratePerSecond) * 1_000)}. This cannot be undone.`,
+      confirmLabel: 'Start',
+      objectName: topic,
+      alwaysNeedsConfirmation: total > MAX_UNCONFIRMED_RECORDS,
+    })
+    if (confirmationResult === null) return null
+    const startedRun = await callAndShowError(() =>
+      startMutation.mutateAsync({
+        connectionId,
+        topic,
+        ratePerSecond,
+        total,
+        keys,
+        seed,
+        partition: draft.partition,
+        value: toUnexpandedInput(draft.value),
+        headers: draft.headers.map(({ key, value }) => ({ key, value: toUnexpandedInput(value) })),
+        fillsTemplates: draft.fillsTemplates,
+        compression: draft.compression,
+        ...confirmationResult,
+      }),
+    )
+    return startedRun?.id ?? null
+  }
+  return {
+    run,
+    isActive: run?.state === 'running' || run?.state === 'paused',
+    isStarting: startMutation.isPending,
+    problem,
+    start,
+    change: (change) => {
+      if (run !== null) void callAndShowError(() => client.producing.changeRun({ id: run.id, ...change }))
+    },
+    stop: () => {
+      if (run !== null) void callAndShowError(() => client.jobs.cancel({ id: run.jobId }))
+    },
+  }
+}

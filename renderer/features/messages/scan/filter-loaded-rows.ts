@@ -1,0 +1,103 @@
+/** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
+import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
+import { compileRowPredicate } from './row-predicate.ts'
+import { EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
+import { SEARCH_READ_LIMIT } from './scan-request.ts'
+
+/** The loaded rows that satisfy the conditions of the next scan. */
+interface MatchingRows {
+  readonly rows: readonly RecordPreview[]
+  /** True if `rows` contains every match in the offsets read so far. */
+  readonly isComplete: boolean
+}
+
+/**
+ * Applies the filters of the next scan to the loaded rows. Returns null if there is a new JavaScript predicate, which
+ * only the back end can evaluate.
+ */
+export function filterLoadedRows(
+  rows: readonly RecordPreview[],
+  previousInput: ScanInput,
+  nextInput: ScanInput,
+): MatchingRows | null {
+  if (nextInput.predicate !== previousInput.predicate && nextInput.predicate !== '') return null
+  const previousFilters = new Set(previousInput.filters.map((filter) => JSON.stringify(filter)))
+  const nextFilters = new Set(nextInput.filters.map((filter) => JSON.stringify(filter)))
+  const addedFilterPredicates = nextInput.filters
+    .filter((filter) => !previousFilters.has(JSON.stringify(filter)))
+    .map(compileRowPredicate)
+  let isComplete =
+    nextInput.predicate === previousInput.predicate &&
+    [...previousFilters].every((filter) => nextFilters.has(filter))
+  const keptRows = rows.filter((row) => {
+    const filterResults = addedFilterPredicates.map((test) => test(row))
+    if (filterResults.includes(false)) return false
+    if (filterResults.includes(null)) isComplete = false
+    return !filterResults.includes(null)
+  })
+  return { rows: keptRows, isComplete }
+}
+
+/** The state for continuing a scan with added conditions: the matches so far, and the unread ranges. */
+export interface Continuation {
+  readonly model: ScanModel
+  readonly ranges: readonly ScanRange[]
+}
+
+/**
+ * Returns the state from which a long scan can continue after the user has added filter conditions. Returns null if all
+ * records must be read again. A short scan always restarts, so that it also finds new records.
+ */
+export function continueWithAddedFilters(
+  model: ScanModel,
+  previousInput: ScanInput,
+  nextInput: ScanInput,
+): Continuation | null {
+  if (model.scannedRecords <= SEARCH_READ_LIMIT) return null
+  const resumedModel = modelForResuming(model)
+  const matchResult = filterLoadedRows(resumedModel.rows, previousInput, nextInput)
+  if (matchResult?.isComplete !== true) return null
+  const { rows } = matchResult
+  const isPartitionSelected = (partition: number) =>
+    nextInput.partitions.length === 0 || nextInput.partitions.includes(partition)
+  const ranges = model.rest.filter(({ partition }) => isPartitionSelected(partition))
+  return {
+    model: {
+      ...resumedModel,
+      rest: ranges,
+      rows,
+      matchedRecords: rows.length,
+      confirmedRowCount: rows.length,
+      previousTotals: { ...resumedModel.previousTotals, rowCount: rows.length, matchedRecords: rows.length },
+    },
+    ranges,
+  }
+}
+
+/**
+ * Returns the state from which a live tail can continue with new filters, or null if it must restart. The live tail
+ * resumes at its current offsets, so it does not miss any records.
+ */
+export function continueLiveTail(
+  model: ScanModel,
+  previousInput: ScanInput,
+  nextInput: ScanInput,
+): Continuation | null {
+  const nextOffsets = new Map(model.rest.map(({ partition, from }) => [partition, from]))
+  // Drop rows at or after the resume offset: the next scan reads them again.
+  const rowsBeforeResumeOffset = model.rows.filter(
+    ({ partition, offset }) => offset < (nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY),
+  )
+  const matchResult = filterLoadedRows(rowsBeforeResumeOffset, previousInput, nextInput)
+  if (matchResult === null || model.rest.length === 0) return null
+  const { rows } = matchResult
+  return {
+    model: {
+      ...EMPTY_SCAN,
+      rows,
+      matchedRecords: rows.length,
+      previousTotals: { ...EMPTY_SCAN.previousTotals, rowCount: rows.length, matchedRecords: rows.length },
+    },
+    ranges: model.rest,
+  }
+}

@@ -1,0 +1,168 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { ConnectionProfile } from '#contract/connections'
+import { useClient } from '../../bridge/client-context.tsx'
+import { connectionQueries, useConnections } from '../../domain/connection-context.tsx'
+import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { Button } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
+import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
+import { OpenFileButton } from '../../ui/open-file-button.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+
+/** A button that duplicates a connection, including its passwords, and opens the copy for editing. */
+export function DuplicateButton({ profile }: { readonly profile: ConnectionProfile }) {
+  const client = useClient()
+  const queryClient = useQueryClient()
+  const duplicateMutation = useMutation({
+    mutationFn: () => client.connections.duplicate({ connectionId: profile.id }),
+    onSuccess: async (copy) => {
+      await queryClient.invalidateQueries({ queryKey: connectionQueries.all })
+      openConnectionDialog(copy)
+    },
+  })
+  return (
+    <>
+      {duplicateMutation.isError && <DialogProblem>{errorMessage(duplicateMutation.error)}</DialogProblem>}
+      <Button
+        isSmall
+        aria-label={`Duplicate ${profile.name}`}
+        isBusy={duplicateMutation.isPending}
+        onClick={() => duplicateMutation.mutate()}
+      >
+        Duplicate
+      </Button>
+    </>
+  )
+}
+
+/** The buttons that import and export connections. */
+export function ImportExportButtons() {
+  const [dialog, setDialog] = useState<'import' | 'export' | null>(null)
+  const hasRemoteConnection = useConnections().profiles.some(({ kind }) => kind === 'remote')
+  return (
+    <>
+      <Button onClick={() => setDialog('import')}>Import…</Button>
+      <Button
+        disabledReason={hasRemoteConnection ? null : 'Add a connection first.'}
+        onClick={() => setDialog('export')}
+      >
+        Export…
+      </Button>
+      {dialog === 'import' && <ImportDialog onClose={() => setDialog(null)} />}
+      {dialog === 'export' && <ExportDialog onClose={() => setDialog(null)} />}
+    </>
+  )
+}
+
+function ExportDialog({ onClose }: { readonly onClose: () => void }) {
+  const client = useClient()
+  const [folder, setFolder] = useState('')
+  const [passphrase, setPassphrase] = useState('')
+  const exportMutation = useMutation({
+    mutationFn: () => client.connections.export({ folder, passphrase }),
+    gcTime: 0,
+  })
+  if (exportMutation.isSuccess)
+    return (
+      <Dialog isOpen title="Connections exported" width={640} onClose={onClose}>
+        <TextField
+          label="File"
+          isData
+          isReadOnly
+          value={exportMutation.data.filePath}
+          onChange={() => {}}
+          rightSection={<CopyButton isSmall text={exportMutation.data.filePath} what="path" />}
+        />
+      </Dialog>
+    )
+  return (
+    <ConfirmDialog
+      title="Export connections"
+      confirmLabel={passphrase === '' ? 'Export without passwords' : 'Export with passwords'}
+      isBusy={exportMutation.isPending}
+      problem={exportMutation.isError ? errorMessage(exportMutation.error) : null}
+      onCancel={onClose}
+      onConfirm={() => exportMutation.mutate()}
+    >
+      <TextField
+        label="Passphrase (optional)"
+        help="With a passphrase, the export is encrypted and includes the passwords. Keystore files are never exported."
+        isSecret
+        autoFocus
+        value={passphrase}
+        onChange={setPassphrase}
+      />
+      <TextField label="Folder" placeholder="Downloads" isData value={folder} onChange={setFolder} />
+    </ConfirmDialog>
+  )
+}
+
+const OUTCOME_LABELS = { added: 'New', renamed: 'New, renamed', skipped: 'Saved already' } as const
+
+function ImportDialog({ onClose }: { readonly onClose: () => void }) {
+  const client = useClient()
+  const queryClient = useQueryClient()
+  const [text, setText] = useState('')
+  const [passphrase, setPassphrase] = useState('')
+  const importMutation = useMutation({
+    mutationFn: (input: { readonly text: string; readonly isPreview: boolean }) =>
+      client.connections.import({ ...input, passphrase }),
+    onSuccess: (_, { isPreview }) => {
+      if (!isPreview) onClose()
+    },
+    onSettled: () => queryClient.invalidateQueries({ queryKey: connectionQueries.all }),
+    gcTime: 0,
+  })
+  const previewFile = (content: string) => {
+    setText(content)
+    importMutation.mutate({ text: content, isPreview: true })
+  }
+  const newConnections = importMutation.data?.filter(({ outcome }) => outcome !== 'skipped')
+  return (
+    <ConfirmDialog
+      title="Import connections"
+      confirmLabel={
+        newConnections === undefined ? 'Continue' : `Add ${plural(newConnections.length, 'connection')}`
+      }
+      isBusy={importMutation.isPending}
+      problem={
+        importMutation.isError
+          ? text === ''
+            ? 'Open a file first.'
+            : errorMessage(importMutation.error)
+          : null
+      }
+      onCancel={onClose}
+      onConfirm={() => importMutation.mutate({ text, isPreview: newConnections === undefined })}
+    >
+      <OpenFileButton onOpen={previewFile} />
+      {importMutation.data === undefined ? (
+        <TextField
+          label="Passphrase"
+          help="Required only if the file contains passwords."
+          isSecret
+          value={passphrase}
+          onChange={setPassphrase}
+        />
+      ) : (
+        <ul aria-label="Connections in the file">
+          {importMutation.data.map(({ name, bootstrapServers, outcome }) => (
+            <li key={name} className="setting">
+              <div className="truncate">
+                {name}
+                <div className="setting-help mono truncate" title={bootstrapServers}>
+                  {bootstrapServers}
+                </div>
+              </div>
+              <span className="muted">{OUTCOME_LABELS[outcome]}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </ConfirmDialog>
+  )
+}

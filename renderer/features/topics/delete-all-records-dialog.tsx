@@ -1,0 +1,50 @@
+import { useState } from 'react'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { useDeleteAllRecords } from './queries.ts'
+
+export interface DeleteAllRecordsDialogProps {
+  readonly name: string
+  readonly partitionCount: number
+  readonly onClose: () => void
+}
+
+export function DeleteAllRecordsDialog({ name, partitionCount, onClose }: DeleteAllRecordsDialogProps) {
+  const deleteRecordsMutation = useDeleteAllRecords()
+  const [partialFailure, setPartialFailure] = useState<string | null>(null)
+  return (
+    <ConfirmDialog
+      title="Delete all records"
+      confirmLabel="Delete all records"
+      isDanger
+      nameToType={name}
+      isBusy={deleteRecordsMutation.isPending}
+      problem={deleteRecordsMutation.isError ? errorMessage(deleteRecordsMutation.error) : partialFailure}
+      onCancel={onClose}
+      onConfirm={(confirmation) =>
+        deleteRecordsMutation.mutate(
+          { name, partitionCount, confirmation },
+          {
+            onSuccess: (results) => {
+              const failedPartitions = results.filter(({ error }) => error !== null)
+              if (failedPartitions.length === 0) return onClose()
+              const errorList = failedPartitions
+                .map(({ partition, error }) => `partition ${partition}: ${error}`)
+                .join('; ')
+              setPartialFailure(
+                `Could not delete the records of ${plural(failedPartitions.length, 'partition')}: ${errorList}`,
+              )
+            },
+          },
+        )
+      }
+    >
+      <p className="secondary">
+        Every record in the {plural(partitionCount, 'partition')} of <span className="mono">{name}</span> will
+        be deleted permanently. The topic and its configuration are kept. Offsets are not reset: consumers
+        continue from the end offset.
+      </p>
+    </ConfirmDialog>
+  )
+}
