@@ -14,6 +14,9 @@ export const PREVIEW_CHARACTERS = 2_048
 /** Maximum size of a value that `messages.get` returns in full. Larger values are truncated. */
 export const MAX_UNTRUNCATED_VALUE_BYTES = 524_288
 
+/** Maximum number of headers that `messages.get` returns. An export contains all headers. */
+export const MAX_LOADED_HEADERS = 1_000
+
 /**
  * Size of the chunks in which a large value is streamed. It is small enough that the UI stays responsive, and divisible
  * by 3 so that base64-encoded chunks can be concatenated.
@@ -150,7 +153,10 @@ export const RecordDetail = z.object({
   sizeBytes: SizeBytes,
   key: Payload,
   value: Payload,
+  /** The first `MAX_LOADED_HEADERS` headers. */
   headers: z.array(z.object({ key: z.string(), value: Payload })),
+  /** Number of headers beyond that limit. It is absent if `headers` is complete. */
+  omittedHeaderCount: z.number().int().optional(),
 })
 export type RecordDetail = z.infer<typeof RecordDetail>
 

@@ -291,7 +291,7 @@ export class Partition {
     records: Buffer,
     leader: { readonly highWatermark: number; readonly logStartOffset: number },
   ): boolean {
-    assert(!this.isLeader, 'this broker is a follower')
+    assert(!this.isLeader, 'this broker must be a follower')
     if (records.length > 0) this.log.appendAsFollower(records)
     const logEndOffset = this.log.logEndOffset
     this.lagRecords = Math.max(0, leader.highWatermark - logEndOffset)
@@ -314,7 +314,7 @@ export class Partition {
    * replica, or if its broker epoch is stale.
    */
   handleFollowerFetch(fetch: FollowerFetch): boolean {
-    assert(this.isLeader, 'this broker is the leader')
+    assert(this.isLeader, 'this broker must be the leader')
     if (!this.#followers.has(fetch.brokerId)) {
       throw new KafkaError('NOT_LEADER_OR_FOLLOWER', `Broker ${fetch.brokerId} is not a replica`)
     }

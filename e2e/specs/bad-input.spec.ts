@@ -2,6 +2,8 @@
  * Tests the messages page with bad input (unusual records, filters and ranges) and with failures (a deleted topic, a
  * killed broker).
  */
+import fs from 'node:fs'
+import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
@@ -96,9 +98,9 @@ test('warns that listed records are from a deleted topic after a topic with the 
   await goTo(page, 'Local cluster')
   await withKafkaClient(await readBrokerAddress(page), async (client) => {
     const topic = 'e2e.recreated'
-    const recreateTopic = async (value: string) => {
+    const recreateTopic = async (value: string, partitionCount: number) => {
       await client.admin.deleteTopics([topic])
-      await createTopic(client, { name: topic, values: [Buffer.from(value)] })
+      await createTopic(client, { name: topic, partitionCount, values: [Buffer.from(value)] })
     }
     const grid = recordGrid(page, topic)
     const recreatedAlert = page
@@ -107,22 +109,59 @@ test('warns that listed records are from a deleted topic after a topic with the 
     await createTopic(client, { name: topic, values: [Buffer.from('first topic')] })
     await goToRoute(page, `#/c/local/topics/${topic}`)
     await expect(grid).toContainText('first topic')
-    await recreateTopic('second topic')
+    await recreateTopic('second topic', 3)
     await expect(recreatedAlert).toContainText('The listed record is from the deleted topic.')
     await recreatedAlert.getByRole('button', { name: 'Read the new topic' }).click()
     await expect(grid).toContainText('second topic')
     await expect(recreatedAlert).toBeHidden()
 
     await page.getByRole('button', { name: 'Live', exact: true }).click()
-    await expect(page.getByText('up to date')).toBeVisible()
-    await recreateTopic('third topic')
+    await expect(page.getByText(/^Live, .* [1-9]\d*\sB read/)).toBeVisible()
+    await recreateTopic('third topic', 1)
     await expect(grid).toContainText('third topic', { timeout: scaleTimeout(20_000) })
     await expect(recreatedAlert).toContainText('1 of the listed records is from the deleted topic.')
+    // The new topic has fewer partitions. The live tail must not report the others as unreadable.
+    await expect(page.getByText('up to date')).toBeVisible({ timeout: scaleTimeout(20_000) })
+    await expect(page.getByText(/could not be read/)).toBeHidden()
     await saveScreenshotVariants(page, 'recreated-topic')
     await recreatedAlert.getByRole('button', { name: 'Read the new topic' }).click()
     await expect(grid).not.toContainText('second topic')
     await expect(grid).toContainText('third topic')
   })
+})
+
+test('opens a record with 500,000 headers, and does not copy only some of them', async ({
+  loupe: { page, dataDirectory },
+}) => {
+  const topic = 'e2e.headers'
+  await goTo(page, 'Local cluster')
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+    await createTopic(client, {
+      name: topic,
+      configs: new Map([['max.message.bytes', '4000000']]),
+      values: [],
+    })
+    const headers = Array.from({ length: 500_000 }, () => ({ key: 'h', value: null }))
+    await client.producer().send({ topic, key: null, value: Buffer.from('many headers'), headers })
+  })
+  await goToRoute(page, `#/c/local/topics/${topic}`)
+  await recordGrid(page, topic).getByText('many headers').click()
+  const inspector = inspectorPanel(page)
+  await expect(inspector).toContainText(/500\s000 in total/)
+  await expect(inspector.getByRole('button', { name: 'Edit as new' })).toBeDisabled()
+  await inspector.getByText('Export the record to see all headers.').scrollIntoViewIfNeeded()
+  await saveScreenshotVariants(page, 'many-headers')
+  await inspector.getByRole('button', { name: 'show 980 more' }).click()
+  await expect(inspector.locator('dt', { hasText: /^Header$/ })).toHaveCount(1_000)
+
+  await page.getByRole('button', { name: 'Export' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByLabel('Folder').fill(dataDirectory)
+  await dialog.getByRole('button', { name: 'Export' }).click()
+  await expect(dialog.getByText(/1 record written to/)).toBeVisible({ timeout: scaleTimeout(30_000) })
+  const fileName = fs.readdirSync(dataDirectory).find((name) => name.endsWith('.ndjson')) ?? ''
+  expect(fs.readFileSync(path.join(dataDirectory, fileName), 'utf8').match(/"h"/g)?.length).toBe(500_000)
+  await dialog.getByRole('button', { name: 'Close' }).last().click()
 })
 
 test('opens a value of 8 MiB', async ({ loupe: { page } }) => {

@@ -170,3 +170,29 @@ it('a live tail that is far behind reports the current end offset', async () => 
   }
   expect(lastReportedEndOffset).toBe(50_000)
 })
+
+it('a live tail does not report an error for a partition that the topic no longer has', async () => {
+  const partitions: FakePartition[] = [{ timestamps: [0] }, { timestamps: [0] }]
+  const fakeClient = createFakeClient(partitions)
+  const fetchBatches: typeof fakeClient.fetchBatches = async (query) => {
+    await nextEventLoopTurn() // yields to the event loop, as a real fetch does
+    return fakeClient.fetchBatches(query)
+  }
+  const client = { ...fakeClient, fetchBatches }
+  const abortController = new AbortController()
+  const clock = new ManualClock()
+  const input: ScanInput = { ...DEFAULT_SCAN_INPUT, from: { type: 'live' } }
+  let latestErrors: readonly (string | null)[] = []
+  const scanTask = (async () => {
+    for await (const event of scan({ client, input, clock, random, signal: abortController.signal }))
+      if (event.type === 'progress') latestErrors = event.partitions.map(({ error }) => error)
+  })()
+  for (let turn = 0; turn < 300; turn += 1) {
+    if (turn === 20) partitions.pop()
+    await nextEventLoopTurn()
+    clock.advance(50)
+  }
+  abortController.abort()
+  await scanTask
+  expect(latestErrors).toEqual([null, null])
+})

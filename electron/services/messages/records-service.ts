@@ -7,7 +7,7 @@ import type { Random } from '#broker/base/random'
 import { textDecoder } from '#broker/serde/text-decoder'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import type { PayloadFormats, RecordDetail } from '#contract/messages'
+import { MAX_LOADED_HEADERS, type PayloadFormats, type RecordDetail } from '#contract/messages'
 import { type ClusterAddress, toAppError, withAppErrors } from '../cluster-access.ts'
 import { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
@@ -106,6 +106,8 @@ async function readDetail(
   const { record, batch, topicId } = await findRecord(client, address, options)
   const key = record.key()
   const value = record.value()
+  const headers = record.headers()
+  const omittedHeaderCount = headers.length - MAX_LOADED_HEADERS
   const payloadReader = await createPayloadReader(record, { topic, ...options })
   return {
     topic,
@@ -122,10 +124,11 @@ async function readDetail(
     key: await payloadReader.readWhole('key'),
     value: await payloadReader.readPrefix('value'),
     headers: await Promise.all(
-      record.headers().map(async (header) => ({
+      headers.slice(0, MAX_LOADED_HEADERS).map(async (header) => ({
         key: header.key,
         value: await decodePayload(header.value, textDecoder, { topic, part: 'header' }),
       })),
     ),
+    ...(omittedHeaderCount > 0 ? { omittedHeaderCount } : {}),
   }
 }

@@ -107,6 +107,8 @@ export class ScanRun {
   readonly #closeController = new AbortController()
   /** Null unless the scan is a live tail. */
   readonly #endOffsetPoller: EndOffsetPoller | null
+  /** The latest partition count. It decreases only if the topic is re-created during a live tail. */
+  #partitionCount = Number.POSITIVE_INFINITY
   #roundRobinIndex = 0
 
   constructor(options: ScanRunOptions, plan: ScanPlan) {
@@ -166,6 +168,11 @@ export class ScanRun {
     return this.#unreadablePartitions.has(partition)
   }
 
+  /** Returns false if the topic was re-created without this partition. */
+  hasPartition(partition: number): boolean {
+    return partition < this.#partitionCount
+  }
+
   get isReading(): boolean {
     return this.cursors.some((cursor) => cursor.isReading)
   }
@@ -191,6 +198,10 @@ export class ScanRun {
     for (let index = 0; index < cursors.length; index += 1) {
       const cursor = cursors[(this.#roundRobinIndex + index) % cursors.length]
       if (cursor === undefined) continue
+      if (!this.hasPartition(cursor.partition)) {
+        cursor.reader.isPaused = true
+        continue
+      }
       cursor.prepareNextFetch()
       if (!cursor.needsMoreRows || !cursor.reader.hasBufferedBatches) continue
       if (this.#clock.monotonicMs() < deadlineMs) this.#decode(cursor, deadlineMs)
@@ -329,6 +340,7 @@ export class ScanRun {
    */
   #addPartitions({ error, partitions }: TopicMetadata): void {
     if (error !== null) return
+    this.#partitionCount = partitions.length
     const openPartitions = new Set(this.cursors.map(({ partition }) => partition))
     for (const metadata of partitions) {
       const { partition, leaderId } = metadata

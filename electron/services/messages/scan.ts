@@ -151,7 +151,7 @@ function createProgressEvent(
           error,
           skipped: null,
         })),
-    ],
+    ].map((progress) => (run.hasPartition(progress.partition) ? progress : { ...progress, error: null })),
     scannedRecords: sumOf('scannedRecords'),
     matchedRecords: sumOf('matchedRecords'),
     restScannedRecords: sumOf('restScannedRecords'),

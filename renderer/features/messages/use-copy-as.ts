@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
 import { getClientConfigFolder } from '#contract/connections'
-import type { PayloadFormats, RecordPreview } from '#contract/messages'
+import { MAX_LOADED_HEADERS, type PayloadFormats, type RecordPreview } from '#contract/messages'
 import { recordAsCsv, recordAsJson } from '#contract/record-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
@@ -12,11 +12,15 @@ import { recordQuery } from './inspector/record-query.ts'
 
 export type CopyAs = (row: RecordPreview, format: 'json' | 'csv' | 'kcat') => void
 
+/** Why a record with more than `MAX_LOADED_HEADERS` headers cannot be copied. */
+export const TOO_MANY_HEADERS_REASON = 'The record has too many headers to copy. Export it instead.'
+
 /** The menu entries that copy a complete record. */
 export function copyAsEntries(row: RecordPreview, copyAs: CopyAs): readonly MenuEntry[] {
+  const disabledReason = row.headerCount > MAX_LOADED_HEADERS ? TOO_MANY_HEADERS_REASON : null
   return [
-    { id: 'copy-json', label: 'Copy as JSON', onSelect: () => copyAs(row, 'json') },
-    { id: 'copy-csv', label: 'Copy as CSV', onSelect: () => copyAs(row, 'csv') },
+    { id: 'copy-json', label: 'Copy as JSON', disabledReason, onSelect: () => copyAs(row, 'json') },
+    { id: 'copy-csv', label: 'Copy as CSV', disabledReason, onSelect: () => copyAs(row, 'csv') },
     { id: 'copy-kcat', label: 'Copy kcat command', onSelect: () => copyAs(row, 'kcat') },
   ]
 }

@@ -15,7 +15,7 @@ import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { Skeleton, useDelayedFlag } from '../../../ui/skeleton.tsx'
 import { Inspector } from '../../../ui/slots.tsx'
 import { useFilterActions } from '../filter-actions.ts'
-import { copyAsEntries, useCopyAs } from '../use-copy-as.ts'
+import { copyAsEntries, TOO_MANY_HEADERS_REASON, useCopyAs } from '../use-copy-as.ts'
 import { PayloadView, savePayload } from './payload-view.tsx'
 import { RecordProperties } from './record-properties.tsx'
 import { partialRecordQuery, type RecordAddress, recordQuery } from './record-query.ts'
@@ -132,7 +132,9 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
                 <Button
                   isSmall
                   icon={<CopyPlus size={13} />}
-                  disabledReason={incompleteReason}
+                  disabledReason={
+                    record.omittedHeaderCount === undefined ? incompleteReason : TOO_MANY_HEADERS_REASON
+                  }
                   onClick={() => onEditAsNew(record)}
                 >
                   Edit as new

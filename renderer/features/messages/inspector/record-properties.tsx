@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react'
 import type { Payload, RecordDetail } from '#contract/messages'
 import { PayloadText } from '../../../domain/payload-text.tsx'
 import { Bytes, Timestamp } from '../../../domain/values.tsx'
+import { formatInteger } from '../../../lib/format-number.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { KeyHistory } from '../history/key-history.tsx'
 import { formatLabel } from '../payload-formats.ts'
@@ -30,17 +31,7 @@ export function RecordProperties({ record, fileName }: RecordPropertiesProps) {
         <PropertyRow label={record.timestampType === 'createTime' ? 'Created' : 'Appended'}>
           <Timestamp ms={record.timestampMs} form="full" />
         </PropertyRow>
-        {/* Header names can repeat, so the React key is the index. */}
-        {record.headers.map((header, index) => (
-          <PayloadRow
-            key={index}
-            label="Header"
-            name={header.key}
-            payload={header.value}
-            partLabel={`header ${header.key}`}
-            fileName={`${fileName}-header-${index}`}
-          />
-        ))}
+        <HeaderRows record={record} fileName={fileName} />
         <DecodingRow payload={value} />
         <SchemaRow label="Schema" payload={value} />
         <SchemaRow label="Key schema" payload={record.key} />
@@ -56,6 +47,44 @@ export function RecordProperties({ record, fileName }: RecordPropertiesProps) {
       </dl>
       {showsHistory && <KeyHistory record={record} />}
     </div>
+  )
+}
+
+/** Number of headers that are shown until the user asks for more. */
+const INITIAL_HEADER_COUNT = 20
+
+function HeaderRows({ record, fileName }: RecordPropertiesProps) {
+  const { headers, omittedHeaderCount = 0 } = record
+  const [showsAll, setShowsAll] = useState(false)
+  const visibleHeaders = showsAll ? headers : headers.slice(0, INITIAL_HEADER_COUNT)
+  const hiddenCount = headers.length - visibleHeaders.length
+  return (
+    <>
+      {/* Header names can repeat, so the React key is the index. */}
+      {visibleHeaders.map((header, index) => (
+        <PayloadRow
+          key={index}
+          label="Header"
+          name={header.key}
+          payload={header.value}
+          partLabel={`header ${header.key}`}
+          fileName={`${fileName}-header-${index}`}
+        />
+      ))}
+      {headers.length > INITIAL_HEADER_COUNT && (
+        <PropertyRow label="Headers">
+          {formatInteger(headers.length + omittedHeaderCount)} in total,{' '}
+          <button type="button" className="record-link" onClick={() => setShowsAll(!showsAll)}>
+            {showsAll ? 'show fewer' : `show ${formatInteger(hiddenCount)} more`}
+          </button>
+          {omittedHeaderCount > 0 && (
+            <p className="record-why">
+              Only the first {formatInteger(headers.length)} are loaded. Export the record to see all headers.
+            </p>
+          )}
+        </PropertyRow>
+      )}
+    </>
   )
 }
 

@@ -44,7 +44,7 @@ describe('the message about unreadable partitions', () => {
     const skippedBatch = { partition: 0, batchCount: 1, offset: 5, reason: 'it is broken; it was skipped' }
     expect(skippedBatchesText([skippedBatch])).toBe('Partition 0, offset 5: it is broken; it was skipped.')
     expect(skippedBatchesText([skippedBatch, { ...skippedBatch, partition: 4, batchCount: 2 }])).toBe(
-      'Skipped 3 batches in partitions 0, 4. The first is at partition 0, offset 5: it is broken; it was skipped.',
+      'Skipped 3 batches in partitions 0, 4. One is at partition 0, offset 5: it is broken; it was skipped.',
     )
   })
 })

@@ -63,7 +63,7 @@ export function skippedBatchesText(skippedPartitions: readonly SkippedPartition[
   const partitionList = abbreviatePartitions(skippedPartitions.map(({ partition }) => partition))
   const partitionsText =
     skippedPartitions.length === 1 ? `partition ${partitionList}` : `partitions ${partitionList}`
-  return `Skipped ${plural(batchCount, 'batch', 'batches')} in ${partitionsText}. The first is at ${firstLocation}: ${firstSkipped.reason}.`
+  return `Skipped ${plural(batchCount, 'batch', 'batches')} in ${partitionsText}. One is at ${firstLocation}: ${firstSkipped.reason}.`
 }
 
 export function countBatches(skippedPartitions: readonly SkippedPartition[]): number {
