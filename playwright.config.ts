@@ -13,7 +13,6 @@ export default defineConfig({
   expect: { timeout: WAIT_TIMEOUT_MS },
   retries: 0,
   reporter: [['list'], ['json']],
-  outputDir: 'test-results',
   projects: [
     { name: 'chromium', metadata: { host: 'http' } },
     // The UI is the same in the browser and in Electron, so only the main user flows are repeated in Electron.
@@ -21,5 +20,6 @@ export default defineConfig({
     // `npm run interop` starts the cluster for these tests.
     { name: 'kafka', testDir: 'e2e/kafka', metadata: { host: 'http' } },
     { name: 'packaged', testDir: 'e2e/packaged', metadata: { host: 'electron' } },
-  ],
+    // Playwright empties the output directory before each run, so separate directories keep the earlier failures.
+  ].map((project) => ({ ...project, outputDir: `test-results/${project.name}` })),
 })

@@ -209,7 +209,9 @@ test('shows matches during a search, stops within 200 ms of a click on "Stop", a
   await expect(recordGrid(page, 'e2e.search')).toContainText('"id"')
   await page.getByRole('button', { name: 'JavaScript condition' }).click()
   const conditionField = page.getByRole('textbox', { name: 'JavaScript condition' })
-  await conditionField.fill('for (let i = 0; i < 100_000; i += 1); return value.id % 2 === 0')
+  // The search must still be running when the test stops it. Each record therefore takes a fixed time on any machine,
+  // and the topic has fewer matches than the match limit.
+  await conditionField.fill('const end = Date.now() + 3; while (Date.now() < end); return value.id % 5 === 0')
   await conditionField.press('ControlOrMeta+Enter')
   await expect(matchCountStatus(page)).toHaveText(/[1-9].* match/, { timeout: scaleTimeout(30_000) })
   const stoppedAfterMs = await page
