@@ -176,6 +176,25 @@ describe('Produce', () => {
     },
   )
 
+  it('rejects later batches of a new producer until it retries a first batch that failed with a retriable error', async () => {
+    const send = async (baseSequence: number) => {
+      const batch = { records: [createRecord('a')], producerId: 7, producerEpoch: 0, baseSequence }
+      return errorNameOf((await cluster.produce('late', batch)).errorCode)
+    }
+    expect(await send(0)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    await cluster.topic('late', { assignment: [1] })
+    expect(await send(1)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(await send(0)).toBe('NONE')
+    expect(await send(1)).toBe('NONE')
+  })
+
+  it('lets a running producer continue its sequence numbers in a new topic', async () => {
+    const batch = { records: [createRecord('a')], producerId: 7, producerEpoch: 0, baseSequence: 5 }
+    expect(errorNameOf((await cluster.produce('new', batch)).errorCode)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    await cluster.topic('new', { assignment: [1] })
+    expect(await cluster.produce('new', batch)).toMatchObject({ errorCode: 0, baseOffset: 0 })
+  })
+
   it('keeps acknowledged records when the disk is full, and accepts records again when space is available', async () => {
     await cluster.topic('full', { assignment: [1] })
     const disk = cluster.disks.get(1)

@@ -103,7 +103,10 @@ function appendAndRespond(
   const allAppendResults: PartitionAppendResult[] = []
   const topics = request.topicData.map((topic) => {
     const name = topicNameOf(topic, context)
-    const appendResults = topic.partitionData.map((data) => append(request, context, { name, data, checks }))
+    const topicKey = topic.name || topic.topicId
+    const appendResults = topic.partitionData.map((data) =>
+      append(request, context, { name, topicKey, data, checks }),
+    )
     for (const partition of appendResults) allAppendResults.push(partition)
     return { topic, appendResults }
   })
@@ -144,12 +147,15 @@ function append(
   context: RequestContext<BrokerServices>,
   partitionRequest: {
     readonly name: string | undefined
+    /** The topic name or the topic id, as the client sent it. */
+    readonly topicKey: string
     readonly data: { readonly index: number; readonly records: Buffer | null }
     readonly checks: PreAppendChecks
   },
 ): PartitionAppendResult {
   const { version, services, clientId, session } = context
   const { index, records } = partitionRequest.data
+  const { topicKey } = partitionRequest
   try {
     if (version < FIRST_SUPPORTED_VERSION) throw new KafkaError('UNSUPPORTED_VERSION')
     if (![-1, 0, 1].includes(request.acks)) throw new KafkaError('INVALID_REQUIRED_ACKS')
@@ -167,6 +173,8 @@ function append(
     else requireVerified(partitionRequest.checks.verification, partition, version)
     const rejection = partitionRequest.checks.rejectedBatches.get(records)
     if (rejection !== undefined) throw rejection
+    if (partition.isLeader)
+      services.rejectedFirstBatches.check({ topic: topicKey, index, records }, partition.log.producers)
     const appendResult = services.replicas.append(partition, records, {
       acks: request.acks,
       origin: 'client',
@@ -191,6 +199,8 @@ function append(
     }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
+    if (error.isRetriable && records !== null)
+      services.rejectedFirstBatches.add({ topic: topicKey, index, records })
     logRejectedBatch(error, { topic: partitionRequest.name, ...partitionRequest.data }, services)
     const topic = services.image.topics.get(partitionRequest.name ?? '')?.name ?? null
     countRejectedBatch(error, { topic, sizeBytes: records?.length ?? 0 }, services.replicas.metrics.topics)

@@ -16,6 +16,10 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 0,
+    text: 'If the first batch of an idempotent producer fails with a retriable error, the broker rejects its later batches with OUT_OF_ORDER_SEQUENCE_NUMBER until the first batch is retried, for at most 30 seconds. Kafka 4.3 appends a later batch and then rejects every retry of the first batch (KAFKA-15591).',
+  },
+  {
+    apiKey: 0,
     text: 'The broker supports pipelining: it reads the next Produce request on a connection before it responds to the previous one. Kafka handles one request at a time. Both keep requests and responses in order.',
   },
   {

@@ -16,6 +16,7 @@ import type { TransactionVerifier } from '../transaction/verifier.ts'
 import type { ControllerChannel } from './controller-channel.ts'
 import type { FetchSessionCache } from './fetch/sessions.ts'
 import { defineHandler, type HandlerTable } from './handler.ts'
+import type { RejectedFirstBatches } from './produce/rejected-first-batches.ts'
 import type { SchemaLookup } from './produce/schema-lookup.ts'
 import type { ProducerIdManager } from './producer-id-manager.ts'
 
@@ -37,6 +38,7 @@ export interface BrokerServices {
   readonly share: ShareService
   readonly controller: ControllerChannel
   readonly fetchSessions: FetchSessionCache
+  readonly rejectedFirstBatches: RejectedFirstBatches
   readonly producerIds: ProducerIdManager
   readonly quotas: ClientQuotas
   /** Null if delegation tokens are disabled. */

@@ -33,7 +33,7 @@ import type {
 import { checkDeleteOffset, checkFetchOffset } from './offset-checks.ts'
 import { checkProducedBatches } from './producer-checks.ts'
 import { encodeProducerSnapshot } from './producer-snapshot.ts'
-import { ProducerStates } from './producer-state.ts'
+import { type ProducerChecks, ProducerStates } from './producer-state.ts'
 import { initialRecoveryPoint, loadSegments, removeSnapshots, restoreProducers } from './recovery.ts'
 import type { Segment } from './segment.ts'
 import { splitIntoSegmentChunks } from './segment-chunks.ts'
@@ -171,8 +171,7 @@ export class PartitionLog {
     return !this.#transactionIndex.isEmpty
   }
 
-  /** Exposes only the `ProducerStates` methods that verify transactional batches and markers. */
-  get producers(): Pick<ProducerStates, 'beginVerification' | 'checkVerified' | 'rejectLateMarker'> {
+  get producers(): ProducerChecks {
     return this.#producers
   }
 

@@ -54,6 +54,12 @@ export interface ProducerEntry {
   currentTransactionFirstOffset: number
 }
 
+/** The methods of `ProducerStates` that check a batch or a marker before it is appended. */
+export type ProducerChecks = Pick<
+  ProducerStates,
+  'has' | 'beginVerification' | 'checkVerified' | 'rejectLateMarker'
+>
+
 /** The producer state of one partition. */
 export class ProducerStates {
   readonly #entries = new Map<Int64, ProducerEntry>()
@@ -65,6 +71,10 @@ export class ProducerStates {
 
   get size(): number {
     return this.#entries.size
+  }
+
+  has(producerId: Int64): boolean {
+    return this.#entries.has(producerId)
   }
 
   /** If `header` describes a duplicate batch, returns the original batch. Otherwise returns null. */
@@ -376,7 +386,8 @@ function staleEpochError(header: UnverifiedBatch, entry: ProducerEntry): KafkaEr
   )
 }
 
-function outOfOrderError(header: BatchHeader, expectedSequence: number): KafkaError {
+/** Creates the error for a batch whose first sequence number is not `expectedSequence`. */
+export function outOfOrderError(header: BatchHeader, expectedSequence: number): KafkaError {
   return new KafkaError(
     'OUT_OF_ORDER_SEQUENCE_NUMBER',
     `Producer ${header.producerId} sent sequence ${header.baseSequence}, expected ${expectedSequence}`,

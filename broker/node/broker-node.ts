@@ -14,6 +14,7 @@ import type { BrokerSettings } from '../config/broker-settings.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
 import { GroupCoordinator } from '../group/coordinator.ts'
 import { FetchSessionCache } from '../handlers/fetch/sessions.ts'
+import { RejectedFirstBatches } from '../handlers/produce/rejected-first-batches.ts'
 import { ProducerIdManager } from '../handlers/producer-id-manager.ts'
 import type { BrokerServices } from '../handlers/services.ts'
 import { brokerHandlerTable } from '../handlers/table.ts'
@@ -451,6 +452,7 @@ class BrokerNode implements RunningNode {
       fetchSessions: new FetchSessionCache(this.#runtime, this.#brokerSettings.fetchSessionCacheSlots),
       transactions: this.#transactionCoordinator,
       verifier: this.#transactionVerifier,
+      rejectedFirstBatches: new RejectedFirstBatches(this.#runtime.clock),
       producerIds: this.#producerIdManager,
       quotas: this.#quotas,
       tokenSecretKey: securitySettingsFrom(this.#configs.sources).delegationTokens.secretKey,

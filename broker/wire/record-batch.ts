@@ -133,6 +133,17 @@ export function readBatchHeader(buffer: Buffer, position: number): BatchHeader {
   }
 }
 
+/** Returns the header of the first batch, or null if the header is invalid. */
+export function tryReadBatchHeader(records: Buffer): BatchHeader | null {
+  if (records.length < BATCH_HEADER_BYTES) return null
+  try {
+    return readBatchHeader(records, 0)
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error
+    return null
+  }
+}
+
 /** Sets the base offset of the batch at `position`. The checksum does not change. */
 export function writeBaseOffset(buffer: Buffer, position: number, baseOffset: number): void {
   writeInt64(buffer, position + BATCH_FIELD_POSITIONS.baseOffset, baseOffset)

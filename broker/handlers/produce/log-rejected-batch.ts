@@ -1,8 +1,8 @@
 import { int64ToJson } from '../../base/int64.ts'
 import { describeError } from '../../base/logger.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
+import { tryReadBatchHeader } from '../../wire/record-batch.ts'
 import type { BrokerServices } from '../services.ts'
-import { tryReadBatchHeader } from './verification.ts'
 
 /** Logs why a batch was rejected, and which producer sent it. */
 export function logRejectedBatch(

@@ -8,11 +8,12 @@ import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '../../serd
 import type { ProduceRequest } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { RecordView } from '../../wire/record.ts'
+import { tryReadBatchHeader } from '../../wire/record-batch.ts'
 import { forEachRecord } from '../../wire/record-batch-records.ts'
 import type { RequestContext } from '../handler.ts'
 import type { BrokerServices } from '../services.ts'
 import type { SchemaLookup } from './schema-lookup.ts'
-import { topicNameOf, tryReadBatchHeader } from './verification.ts'
+import { topicNameOf } from './verification.ts'
 
 /** A topic in the request that has schema validation enabled. */
 export interface TopicToValidate {

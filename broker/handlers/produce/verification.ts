@@ -9,7 +9,7 @@ import {
   BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   type BatchHeader,
-  readBatchHeader,
+  tryReadBatchHeader,
 } from '../../wire/record-batch.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import type { RequestContext } from '../handler.ts'
@@ -147,20 +147,6 @@ function transactionalBatchesOf(
       return [{ partition, header }]
     })
   })
-}
-
-/**
- * Returns the header of the first batch, or null if the header is invalid. The log rejects an invalid batch later,
- * during the append.
- */
-export function tryReadBatchHeader(records: Buffer): BatchHeader | null {
-  if (records.length < BATCH_HEADER_BYTES) return null
-  try {
-    return readBatchHeader(records, 0)
-  } catch (error) {
-    if (!(error instanceof KafkaError)) throw error
-    return null
-  }
 }
 
 /**
