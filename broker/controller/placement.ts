@@ -4,9 +4,9 @@ import type { Random } from '../base/random.ts'
 import type { BrokerImage } from '../metadata/brokers.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** The partitions to place and the available brokers. */
+/** The partitions to place and the brokers of the cluster. */
 export interface PlacementRequest {
-  /** Brokers that can receive replicas. */
+  /** All registered brokers. */
   readonly brokers: readonly BrokerImage[]
   /** Index of the first partition to place. */
   readonly firstPartition: number
@@ -18,8 +18,9 @@ export interface PlacementRequest {
 /**
  * Returns the list of replicas for each partition. The first replica is the preferred leader. The leaders are
  * assigned round-robin, starting with a random broker. The followers vary between partitions, so that the leadership of
- * a failed broker is spread over several brokers. @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer
- * brokers than replicas.
+ * a failed broker is spread over several brokers. Fenced brokers receive replicas only if there are too few unfenced
+ * brokers, and are never the preferred leader. Source: Kafka's StripedReplicaPlacer.
+ * @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer brokers than replicas, or if all brokers are fenced.
  */
 export function placeReplicas(request: PlacementRequest): number[][] {
   const { replicationFactor, partitionCount, random } = request
@@ -27,23 +28,30 @@ export function placeReplicas(request: PlacementRequest): number[][] {
   if (replicationFactor > request.brokers.length) {
     throw new KafkaError(
       'INVALID_REPLICATION_FACTOR',
-      `Replication factor ${replicationFactor} is larger than the number of available brokers (${request.brokers.length})`,
+      `Replication factor ${replicationFactor} is larger than the number of registered brokers (${request.brokers.length})`,
     )
   }
-  const orderedBrokerIds = alternateRacks(request.brokers)
+  const orderedBrokerIds = alternateRacks(request.brokers.filter(({ isFenced }) => !isFenced))
+  if (orderedBrokerIds.length === 0)
+    throw new KafkaError('INVALID_REPLICATION_FACTOR', 'All brokers are fenced')
+  const fencedBrokerIds = alternateRacks(request.brokers.filter(({ isFenced }) => isFenced))
   const startIndex = random.below(orderedBrokerIds.length)
   let followerShift = orderedBrokerIds.length > 1 ? random.below(orderedBrokerIds.length - 1) : 0
   const assignments: number[][] = []
   for (let index = 0; index < partitionCount; index += 1) {
     const partition = request.firstPartition + index
     if (partition > 0 && partition % orderedBrokerIds.length === 0) followerShift += 1
-    assignments.push(
-      selectReplicas(orderedBrokerIds, {
-        leaderIndex: (startIndex + partition) % orderedBrokerIds.length,
-        followerShift,
-        replicationFactor,
-      }),
-    )
+    const unfencedReplicas = selectReplicas(orderedBrokerIds, {
+      firstIndex: (startIndex + partition) % orderedBrokerIds.length,
+      followerShift,
+      replicationFactor: Math.min(replicationFactor, orderedBrokerIds.length),
+    })
+    const fencedReplicas = selectReplicas(fencedBrokerIds, {
+      firstIndex: partition,
+      followerShift: 0,
+      replicationFactor: replicationFactor - unfencedReplicas.length,
+    })
+    assignments.push([...unfencedReplicas, ...fencedReplicas])
   }
   return assignments
 }
@@ -51,7 +59,7 @@ export function placeReplicas(request: PlacementRequest): number[][] {
 function selectReplicas(
   orderedBrokerIds: readonly number[],
   options: {
-    readonly leaderIndex: number
+    readonly firstIndex: number
     readonly followerShift: number
     readonly replicationFactor: number
   },
@@ -61,7 +69,7 @@ function selectReplicas(
   for (let replicaIndex = 0; replicaIndex < options.replicationFactor; replicaIndex += 1) {
     const distance =
       replicaIndex === 0 ? 0 : 1 + ((options.followerShift + replicaIndex - 1) % (brokerCount - 1))
-    const brokerId = orderedBrokerIds[(options.leaderIndex + distance) % brokerCount]
+    const brokerId = orderedBrokerIds[(options.firstIndex + distance) % brokerCount]
     assert(brokerId !== undefined, 'every replica has a broker')
     replicas.push(brokerId)
   }

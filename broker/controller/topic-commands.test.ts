@@ -4,6 +4,7 @@ import {
   createTopic,
   openController,
   registerAndUnfenceBroker,
+  sendHeartbeat,
 } from '../testing/controller-fixture.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
@@ -169,6 +170,37 @@ describe('deleteTopics', () => {
       'UNKNOWN_TOPIC_OR_PARTITION',
       'UNKNOWN_TOPIC_ID',
     ])
+  })
+})
+
+describe('replica placement with fenced brokers', () => {
+  const partitionsOf = (topic: string) => fixture.controller.image.topics.get(topic)?.partitions ?? []
+
+  async function shutDownBroker(brokerId: number): Promise<void> {
+    const brokerEpoch = fixture.controller.image.brokers.get(brokerId)?.brokerEpoch ?? -1
+    await sendHeartbeat(fixture.controller, brokerId, { brokerEpoch, wantShutDown: true })
+    expect(fixture.controller.image.brokers.get(brokerId)?.isFenced).toBe(true)
+  }
+
+  it('uses no fenced broker if there are enough unfenced brokers', async () => {
+    await shutDownBroker(2)
+    await tryCreateTopic({ name: 'a', partitions: 6, replicas: 2 })
+    expect(new Set(partitionsOf('a').flatMap(({ replicas }) => replicas))).toEqual(new Set([1, 3]))
+  })
+
+  it('distributes the remaining replicas over the fenced brokers, and keeps them out of the ISR', async () => {
+    await shutDownBroker(1)
+    await shutDownBroker(2)
+    expect(getErrorName(await tryCreateTopic({ name: 'a', partitions: 2, replicas: 2 }))).toBe('NONE')
+    expect(partitionsOf('a')).toMatchObject([
+      { replicas: [3, 1], inSyncReplicas: [3], leaderId: 3 },
+      { replicas: [3, 2], inSyncReplicas: [3], leaderId: 3 },
+    ])
+  })
+
+  it('rejects a topic if all brokers are fenced', async () => {
+    for (const brokerId of [1, 2, 3]) await shutDownBroker(brokerId)
+    expect(getErrorName(await tryCreateTopic({ name: 'a', replicas: 1 }))).toBe('INVALID_REPLICATION_FACTOR')
   })
 })
 

@@ -225,7 +225,7 @@ function assignReplicas(
     throw new KafkaError('INVALID_REPLICATION_FACTOR', 'Replication factor must be larger than 0.')
   }
   return placeReplicas({
-    brokers: image.unfencedBrokers(),
+    brokers: [...image.brokers.values()],
     firstPartition: 0,
     partitionCount,
     replicationFactor,
@@ -398,7 +398,7 @@ function addPartitions(
   const assignments =
     request.assignments === null
       ? placeReplicas({
-          brokers: image.unfencedBrokers(),
+          brokers: [...image.brokers.values()],
           firstPartition: currentCount,
           partitionCount: addedCount,
           replicationFactor: firstPartition.replicas.length,

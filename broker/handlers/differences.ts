@@ -16,7 +16,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     apiKey: 0,
-    text: 'If the first batch of an idempotent producer fails with a retriable error, the broker rejects its later batches with OUT_OF_ORDER_SEQUENCE_NUMBER until the first batch is retried, for at most 30 seconds. Kafka 4.3 appends a later batch and then rejects every retry of the first batch (KAFKA-15591).',
+    text: 'If a broker rejects sequence 0 of an idempotent producer with a retriable error, it rejects later batches with OUT_OF_ORDER_SEQUENCE_NUMBER until sequence 0 is retried, for at most 30 seconds. Kafka 4.3 appends a later batch and then rejects every retry of sequence 0 (KAFKA-15591). In all other cases, both accept any sequence number from an unknown producer: for example, if sequence 0 was sent to a previous leader, or if the topic was created again.',
   },
   {
     apiKey: 0,

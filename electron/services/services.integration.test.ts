@@ -146,7 +146,7 @@ describe('topics', () => {
     await expect(create('taken', 1)).rejects.toMatchObject({ code: 'already-exists' })
     await expect(create('wide', 9)).rejects.toMatchObject({
       code: 'invalid-input',
-      message: expect.stringMatching(/available brokers/),
+      message: expect.stringMatching(/registered brokers/),
     })
   })
 

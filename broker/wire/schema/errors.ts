@@ -62,7 +62,7 @@ export const errors = {
   INVALID_PARTITIONS: notRetriable(37, 'The number of partitions is not valid.'),
   INVALID_REPLICATION_FACTOR: notRetriable(
     38,
-    'The replication factor is not positive, or exceeds the number of available brokers.',
+    'The replication factor is not positive, or exceeds the number of registered brokers.',
   ),
   INVALID_REPLICA_ASSIGNMENT: notRetriable(39, 'The replica assignment is not valid.'),
   INVALID_CONFIG: notRetriable(40, 'A config name or value is not valid.'),
