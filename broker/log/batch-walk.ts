@@ -1,7 +1,14 @@
 import type { DiskFile } from '../base/disk.ts'
 import { KIB, MIB } from '../base/units.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { BATCH_HEADER_BYTES, type BatchHeader, isCrcValid, readBatchHeader } from '../wire/record-batch.ts'
+import {
+  BATCH_FIELD_POSITIONS,
+  BATCH_HEADER_BYTES,
+  BATCH_LOG_OVERHEAD_BYTES,
+  type BatchHeader,
+  isCrcValid,
+  readBatchHeader,
+} from '../wire/record-batch.ts'
 
 /** Bytes per read when only batch headers are needed. Equal to the default index interval. */
 const HEADER_BUFFER_BYTES = 4 * KIB
@@ -12,6 +19,9 @@ const SCAN_BUFFER_BYTES = MIB
  * recompression. No request can produce a larger batch, so a header that declares a larger size is corrupt.
  */
 export const MAX_STORED_BATCH_BYTES = 256 * MIB
+
+/** `findCutOffBatch` visits at most this many batches. For smaller batches, a search with the index is faster. */
+const MAX_CUT_OFF_SEARCH_BATCHES = 256
 
 /** A range of a segment file, in bytes. */
 export interface FileRange {
@@ -90,6 +100,24 @@ export function scanBatches(
     if (neededBytes > readBuffer.length) readBuffer = Buffer.allocUnsafe(neededBytes)
   }
   return position
+}
+
+/**
+ * Returns the header of the batch that begins in `records` and ends after it. `records` must begin with a batch.
+ * Returns null if there is no such batch, if its header is incomplete or corrupt, or if `records` contains more than
+ * `MAX_CUT_OFF_SEARCH_BATCHES` batches.
+ */
+export function findCutOffBatch(records: Buffer): BatchHeader | null {
+  let position = 0
+  for (let count = 0; count < MAX_CUT_OFF_SEARCH_BATCHES; count += 1) {
+    if (position + BATCH_HEADER_BYTES > records.length) return null
+    const sizeBytes =
+      BATCH_LOG_OVERHEAD_BYTES + records.readInt32BE(position + BATCH_FIELD_POSITIONS.batchLength)
+    if (sizeBytes < BATCH_HEADER_BYTES) return null
+    if (position + sizeBytes > records.length) return readHeaderOrNull(records, position)
+    position += sizeBytes
+  }
+  return null
 }
 
 function readHeaderOrNull(buffer: Buffer, position: number): BatchHeader | null {

@@ -123,7 +123,7 @@ export interface ReadOptions {
    * Allocates the memory for the records. The memory does not need to be initialized, because the log overwrites all of
    * it. Default: a new buffer.
    */
-  readonly allocate?: Allocate
+  readonly allocate?: Allocate | undefined
 }
 
 /** The batches that were read. As in Kafka, `maxBytes` can cut off the last batch. */

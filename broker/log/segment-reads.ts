@@ -25,6 +25,7 @@ export function readSegment(segment: Segment, options: ReadOptions): ReadResult 
     { position, length: Math.min(maxReadBytes, readEndPosition - position) },
     options.allocate,
   )
+  if (position + records.length < readEndPosition) segment.rememberCutOffBatch(records, position)
   return { records, firstOffset: header.baseOffset }
 }
 

@@ -4,7 +4,7 @@ import type { Disk } from '../base/disk.ts'
 import { type Int64, subtractInt64 } from '../base/int64.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { BATCH_HEADER_BYTES, type BatchHeader, readBatchHeader } from '../wire/record-batch.ts'
-import { scanBatches, walkHeaders } from './batch-walk.ts'
+import { findCutOffBatch, scanBatches, walkHeaders } from './batch-walk.ts'
 import type { FileHandles } from './file-handles.ts'
 import { OFFSET_INDEX_ENTRY_BYTES, OffsetIndex } from './offset-index.ts'
 import { DELETED_SUFFIX, type SegmentFileKind, segmentFileName } from './segment-names.ts'
@@ -59,6 +59,8 @@ export class Segment {
   #bytesSinceIndexEntry = 0
   /** The first batch of the last append and its position, if known. Most fetches start there. */
   #lastAppend: LocatedBatch | null = null
+  /** The batch that a read has most recently cut off, if known. The next fetch of the same consumer starts there. */
+  #lastCutOff: LocatedBatch | null = null
   #hasPartialWrite = false
   #isMaxTimestampLoaded: boolean
   #isRetired = false
@@ -171,13 +173,8 @@ export class Segment {
 
   /** Returns the first batch that ends at or after `offset`, or null. @throws DiskError. */
   locateOffset(offset: number): LocatedBatch | null {
-    const lastAppend = this.#lastAppend
-    if (
-      lastAppend !== null &&
-      lastAppend.header.baseOffset <= offset &&
-      offset <= lastAppend.header.lastOffset
-    )
-      return lastAppend
+    if (containsOffset(this.#lastAppend, offset)) return this.#lastAppend
+    if (containsOffset(this.#lastCutOff, offset)) return this.#lastCutOff
     let batch: LocatedBatch | null = null
     this.walkHeadersFrom({ fromOffset: offset }, (header, position) => {
       if (header.lastOffset < offset) return true
@@ -208,6 +205,16 @@ export class Segment {
     assert(buffer.length === range.length, 'the allocated buffer must have the requested size')
     const bytesRead = this.#handles.get(this.path).read(buffer, range.position)
     return bytesRead === range.length ? buffer : buffer.subarray(0, bytesRead)
+  }
+
+  /**
+   * Stores the position of the incomplete last batch of `records`, so that `locateOffset` finds this batch without a
+   * disk read. `records` are the bytes of the file from `position`, where a batch begins.
+   */
+  rememberCutOffBatch(records: Buffer, position: number): void {
+    const header = findCutOffBatch(records)
+    if (header !== null && position + header.position + header.sizeBytes <= this.#sizeBytes)
+      this.#lastCutOff = { position: position + header.position, header }
   }
 
   /**
@@ -385,6 +392,7 @@ export class Segment {
   /** Reads the batch headers after the last index entry. Returns the position after the last batch. */
   #rescanTail(): number {
     this.#lastAppend = null
+    this.#lastCutOff = null
     const lastTimeEntry = this.#timeIndex.lastEntry()
     this.#maxTimestampMs = lastTimeEntry?.timestampMs ?? -1
     this.#offsetOfMaxTimestamp = lastTimeEntry?.offset ?? this.baseOffset
@@ -430,6 +438,7 @@ export class Segment {
     this.#firstTimestampMs = null
     this.#bytesSinceIndexEntry = 0
     this.#lastAppend = null
+    this.#lastCutOff = null
     this.#isMaxTimestampLoaded = true
   }
 
@@ -451,6 +460,10 @@ export class Segment {
     const path = this.pathOf('timeindex')
     return new TimeIndex({ path, baseOffset: this.baseOffset, handles: this.#handles, startsEmpty })
   }
+}
+
+function containsOffset(batch: LocatedBatch | null, offset: number): boolean {
+  return batch !== null && batch.header.baseOffset <= offset && offset <= batch.header.lastOffset
 }
 
 const INDEX_KINDS = ['index', 'timeindex', 'txnindex'] as const

@@ -393,8 +393,8 @@ export class Partition {
   }
 
   /**
-   * Reads whole batches from `fetchOffset` up to the offset that the isolation level allows. `allocate` provides the
-   * buffer for the batches.
+   * Reads batches from `fetchOffset` up to the offset that the isolation level allows. `maxBytes` can cut off the last
+   * batch. `allocate` provides the buffer for the batches.
    * @throws KafkaError OFFSET_OUT_OF_RANGE, KAFKA_STORAGE_ERROR.
    */
   read(options: {
@@ -405,7 +405,7 @@ export class Partition {
     readonly allocate?: Allocate
   }): ReadResult {
     return this.log.read({
-      ...(options.allocate === undefined ? {} : { allocate: options.allocate }),
+      allocate: options.allocate,
       fetchOffset: options.fetchOffset,
       maxBytes: options.maxBytes,
       minOneMessage: options.minOneMessage,
