@@ -77,11 +77,11 @@ export interface NetworkConnection {
   setHandler(handler: ConnectionHandler): void
   /**
    * Queues the chunks in order. Returns false if the caller should wait for `onDrain`. Do not change the
-   * chunks before `onFlushed` is called. `onFlushed` is called exactly once, after `write` has returned: when
-   * the operating system has accepted the chunks, or when the connection has closed.
+   * chunks before `onFlushed` is called. `onFlushed` is called exactly once: when the operating system has accepted
+   * the chunks, or when the connection has closed. This can happen before `write` returns.
    */
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean
-  /** Delays all writes until `uncork`, so that many small responses need only one system call. */
+  /** Delays small writes until `uncork`, so that many small responses need only one system call. */
   cork(): void
   uncork(): void
   /** Stops reading. The connection does not call `onData` until you call `resume`. */

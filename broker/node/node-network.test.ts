@@ -1,3 +1,4 @@
+import { createHash, randomBytes } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { BufferPool } from '../base/buffer-pool.ts'
 import { deferred } from '../base/deferred.ts'
@@ -5,6 +6,7 @@ import type { NetworkConnection } from '../base/network.ts'
 import { MIB } from '../base/units.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { FrameAssembler, withLengthPrefix } from '../wire/frame.ts'
+import { MIN_DIRECT_WRITE_BYTES } from './direct-write.ts'
 import { tcpNetwork } from './node-network.ts'
 
 /** More bytes than the operating system can buffer for a client that is not reading. */
@@ -28,8 +30,12 @@ async function openConnectionPair() {
     timeoutMs: WAIT_TIMEOUT_MS,
   })
   let receivedBytes = 0
+  const receivedHash = createHash('sha256')
   client.setHandler({
-    onData: (chunk) => void (receivedBytes += chunk.length),
+    onData: (chunk) => {
+      receivedBytes += chunk.length
+      receivedHash.update(chunk)
+    },
     onDrain: () => {},
     onClose: () => {},
   })
@@ -41,6 +47,13 @@ async function openConnectionPair() {
     client,
     server,
     receivedByteCount: () => receivedBytes,
+    /** Resumes the client, and checks that it receives exactly these chunks. */
+    async expectReceived(chunks: readonly Buffer[]) {
+      const bytes = Buffer.concat(chunks)
+      client.resume()
+      await waitUntil(() => receivedBytes >= bytes.length)
+      expect(receivedHash.digest('hex')).toBe(createHash('sha256').update(bytes).digest('hex'))
+    },
     isClosed: () => isClosed,
     async [Symbol.asyncDispose]() {
       server.destroy()
@@ -90,16 +103,69 @@ describe('TCP connection: write', () => {
     expect(flushCount).toBe(1)
   })
 
-  it('calls onFlushed for a write to a closed connection, but only after write has returned', async () => {
+  it.each([4, MIN_DIRECT_WRITE_BYTES])(
+    'calls onFlushed for a write of %i bytes to a closed connection',
+    async (sizeBytes) => {
+      await using pair = await openConnectionPair()
+      pair.server.destroy()
+      await waitUntil(pair.isClosed)
+      let flushCount = 0
+      pair.server.write([Buffer.alloc(sizeBytes)], () => void (flushCount += 1))
+      await waitUntil(() => flushCount > 0)
+      expect(flushCount).toBe(1)
+    },
+  )
+})
+
+describe('TCP connection: direct writes', () => {
+  it('sends a large message before write returns', async ({ skip }) => {
+    skip(process.platform === 'win32', 'SKIPPED: sockets have no file descriptor on Windows')
     await using pair = await openConnectionPair()
-    pair.server.destroy()
-    await waitUntil(pair.isClosed)
+    const chunks = [randomBytes(4), randomBytes(MIN_DIRECT_WRITE_BYTES)]
     let flushCount = 0
-    pair.server.write([Buffer.alloc(4)], () => void (flushCount += 1))
-    expect(flushCount).toBe(0)
-    await waitUntil(() => flushCount > 0)
+    pair.server.cork()
+    expect(pair.server.write(chunks, () => void (flushCount += 1))).toBe(true)
+    expect([flushCount, pair.server.queuedBytes]).toEqual([1, 0])
+    pair.server.uncork()
+    await pair.expectReceived(chunks)
     expect(flushCount).toBe(1)
   })
+
+  it('sends a large message after an earlier message that is still corked', async () => {
+    await using pair = await openConnectionPair()
+    const messages = [randomBytes(4), randomBytes(MIN_DIRECT_WRITE_BYTES), randomBytes(4)]
+    pair.server.cork()
+    for (const message of messages) pair.server.write([message])
+    pair.server.uncork()
+    await pair.expectReceived(messages)
+  })
+
+  it.each([1, 3, 2_000])(
+    'sends every byte once and in order if the send buffer fills up, with %i chunks per message',
+    async (chunkCount) => {
+      await using pair = await openConnectionPair()
+      const sentChunks: Buffer[] = []
+      let pendingCount = 0
+      const writeMessage = () => {
+        const chunks = Array.from({ length: chunkCount }, (_, index) =>
+          randomBytes(Math.ceil(MIB / chunkCount) + index),
+        )
+        sentChunks.push(...chunks)
+        pendingCount += 1
+        pair.server.write(chunks, () => void (pendingCount -= 1))
+      }
+      for (
+        let count = 0;
+        count < LARGER_THAN_SYSTEM_BUFFERS / MIB && pair.server.queuedBytes === 0;
+        count += 1
+      )
+        writeMessage()
+      expect(pair.server.queuedBytes).toBeGreaterThan(0)
+      writeMessage()
+      await pair.expectReceived(sentChunks)
+      await waitUntil(() => pendingCount === 0)
+    },
+  )
 })
 
 describe('TCP connection: reuse of read buffers', () => {

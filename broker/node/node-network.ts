@@ -16,6 +16,7 @@ import {
   type ServerCertificate,
 } from '../base/network.ts'
 import { KIB } from '../base/units.ts'
+import { writeDirectly } from './direct-write.ts'
 import { listenOnPort } from './port-listener.ts'
 import { openTunnel } from './proxy-tunnel.ts'
 import {
@@ -205,11 +206,19 @@ class SocketConnection implements NetworkConnection {
   }
 
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean {
+    assert(chunks.length > 0, 'a write must have at least one chunk')
+    // Only plain TCP sockets have a reader. A direct write would bypass TLS or a tunnel.
+    const unsentChunks = this.#reader === null ? chunks : writeDirectly(this.#socket, chunks)
+    if (unsentChunks.length > 0) return this.#queue(unsentChunks, onFlushed)
+    onFlushed?.()
+    return true
+  }
+
+  #queue(chunks: readonly Uint8Array[], onFlushed: (() => void) | undefined): boolean {
     let canWriteMore = true
     // Chunks are sent in order. Node also calls their callbacks in order, even when the socket is destroyed. So when
     // the last chunk's callback runs, every chunk has been sent or has failed.
     const lastIndex = chunks.length - 1
-    assert(lastIndex >= 0, 'a write must have at least one chunk')
     for (const [index, chunk] of chunks.entries()) {
       canWriteMore = this.#socket.write(chunk, index === lastIndex ? onFlushed : undefined)
     }
