@@ -38,9 +38,9 @@ const FIRST_VERSION_WITH_STORAGE_ERROR = 6
  * Fetch (key 1), v4-v18.
  *
  * This is a long poll: the broker responds when enough records are available, or when `maxWaitMs` has passed.
- * The broker never returns a partial batch, and it returns the first batch even if that batch exceeds the size limits
- * (KIP-74). The broker sends records in their stored format. Requests before v10 get an error for topics with
- * `compression.type=zstd` (KIP-110).
+ * As in Kafka, the size limits can cut off the last batch. The broker returns the first batch even if that batch
+ * exceeds the limits (KIP-74). The broker sends records in their stored format. Requests before v10 get an error for
+ * topics with `compression.type=zstd` (KIP-110).
  *
  * A request with a replica id comes from a follower. The follower reads up to the log end offset. The leader uses the
  * fetch offset to track which records the follower has replicated. From v11 onwards, consumers can also read from

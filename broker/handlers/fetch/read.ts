@@ -32,6 +32,13 @@ export interface ReadOptions {
   readonly session: Session
 }
 
+/** The options of the request, and the limits for one of its partitions. */
+interface PartitionReadOptions {
+  readonly options: ReadOptions
+  readonly maxBytes: number
+  readonly minOneMessage: boolean
+}
+
 /** The result for one partition. */
 export interface PartitionReadResult {
   readonly fetchPartition: FetchPartition
@@ -52,7 +59,7 @@ export function readPartitions(
   let hasRecords = false
   return plan.fetchPartitions.map((fetchPartition) => {
     const result = readPartition(fetchPartition, services, {
-      ...options,
+      options,
       maxBytes: Math.max(0, Math.min(remainingBytes, fetchPartition.request.partitionMaxBytes)),
       minOneMessage: !hasRecords,
     })
@@ -65,7 +72,7 @@ export function readPartitions(
 function readPartition(
   fetchPartition: FetchPartition,
   services: BrokerServices,
-  options: ReadOptions & { readonly minOneMessage: boolean },
+  { options, maxBytes, minOneMessage }: PartitionReadOptions,
 ): PartitionReadResult {
   const { request } = fetchPartition
   try {
@@ -80,7 +87,7 @@ function readPartition(
         fetchPartition,
         partition,
         sizeBytes: 0,
-        partitionResponse: { ...emptyResponse(partition), ...divergingEpochFields },
+        partitionResponse: { ...successResponse(partition), ...divergingEpochFields },
       }
     if (options.follower !== null && options.isFirstRead) {
       const { fetchOffset, logStartOffset } = request
@@ -89,7 +96,7 @@ function readPartition(
     if (options.rack !== null && partition.isLeader) {
       const preferredReplicaId = partition.preferredReplica(options.rack, request.fetchOffset)
       if (preferredReplicaId !== null) {
-        const partitionResponse = { ...emptyResponse(partition), preferredReadReplica: preferredReplicaId }
+        const partitionResponse = { ...successResponse(partition), preferredReadReplica: preferredReplicaId }
         return { fetchPartition, partition, sizeBytes: 0, partitionResponse }
       }
     }
@@ -98,12 +105,12 @@ function readPartition(
       partition.isThrottledAsLeader &&
       !partition.isInSync(options.follower.brokerId) &&
       services.replicas.leaderQuota.isExceeded
-    const mayRead = !isThrottled && (options.maxBytes > 0 || options.minOneMessage)
+    const mayRead = !isThrottled && (maxBytes > 0 || minOneMessage)
     const records = mayRead
       ? partition.read({
           fetchOffset: request.fetchOffset,
-          maxBytes: options.maxBytes,
-          minOneMessage: options.minOneMessage,
+          maxBytes,
+          minOneMessage,
           isolation: options.isolation,
           allocate: options.allocate,
         }).records
@@ -112,7 +119,7 @@ function readPartition(
     const abortedTransactions = isReadCommitted
       ? abortedTransactionsIn(partition, request.fetchOffset, records)
       : null
-    const partitionResponse = { ...emptyResponse(partition), records, abortedTransactions }
+    const partitionResponse = successResponse(partition, records, abortedTransactions)
     return { fetchPartition, partition, sizeBytes: records.length, partitionResponse }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
@@ -188,15 +195,19 @@ export function needsImmediateResponse({
 
 const NO_REPLICA = -1
 
-function emptyResponse(partition: Partition): FetchResponsePartitionInput {
+function successResponse(
+  partition: Partition,
+  records: Buffer = NO_RECORDS,
+  abortedTransactions: FetchResponsePartitionInput['abortedTransactions'] = null,
+): FetchResponsePartitionInput {
   return {
     partitionIndex: partition.partition,
     errorCode: 0,
     highWatermark: partition.highWatermark,
     lastStableOffset: partition.log.lastStableOffset,
     logStartOffset: partition.log.logStartOffset,
-    abortedTransactions: null,
-    records: NO_RECORDS,
+    abortedTransactions,
+    records,
   }
 }
 
@@ -234,24 +245,22 @@ export function buildTopicResponses(
   plan: FetchPlan,
   results: readonly PartitionReadResult[],
 ): FetchResponseTopicInput[] {
-  const topics = new Map<
-    string,
-    { topic: string; topicId: string; partitions: FetchResponsePartitionInput[] }
-  >()
+  const topicResponses: FetchResponseTopicInput[] = []
+  const partitionsByTopic = new Map<string, FetchResponsePartitionInput[]>()
   for (const result of results) {
     if (!mustIncludeInResponse(plan, result)) continue
     storeSentState(result)
     if (result.sizeBytes > 0) plan.moveToEnd(result.fetchPartition)
-    const key = `${result.fetchPartition.topic}/${result.fetchPartition.topicId}`
-    const topicResponse = topics.get(key) ?? {
-      topic: result.fetchPartition.topic,
-      topicId: result.fetchPartition.topicId,
-      partitions: [],
+    const { topic, topicId } = result.fetchPartition
+    const key = topic === '' ? topicId : topic
+    const partitions = partitionsByTopic.get(key) ?? []
+    if (partitions.length === 0) {
+      partitionsByTopic.set(key, partitions)
+      topicResponses.push({ topic, topicId, partitions })
     }
-    topicResponse.partitions.push(result.partitionResponse)
-    topics.set(key, topicResponse)
+    partitions.push(result.partitionResponse)
   }
-  return [...topics.values()]
+  return topicResponses
 }
 
 function mustIncludeInResponse(
@@ -278,6 +287,7 @@ export function leaderEndpoints(
   services: BrokerServices,
   { listener }: Session,
 ) {
+  if (results.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined)) return []
   const leaderIds = new Set(
     results.flatMap(({ partitionResponse }) => partitionResponse.currentLeader?.leaderId ?? []),
   )

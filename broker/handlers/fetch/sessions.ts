@@ -183,16 +183,19 @@ function planWithSession(session: FetchSession, isIncremental: boolean): FetchPl
 }
 
 function requestedPartitions(request: FetchRequest): FetchPartition[] {
-  return request.topics.flatMap((topic) =>
-    topic.partitions.map((partition) => ({
-      topic: topic.topic,
-      topicId: topic.topicId,
-      request: partition,
-      lastHighWatermark: -1,
-      lastLogStartOffset: -1,
-      lastErrorCode: 0,
-    })),
-  )
+  const fetchPartitions: FetchPartition[] = []
+  for (const { topic, topicId, partitions } of request.topics) {
+    for (const partition of partitions)
+      fetchPartitions.push({
+        topic,
+        topicId,
+        request: partition,
+        lastHighWatermark: -1,
+        lastLogStartOffset: -1,
+        lastErrorCode: 0,
+      })
+  }
+  return fetchPartitions
 }
 
 function partitionKey(topic: { readonly topic: string; readonly topicId: Uuid }, partition: number): string {
