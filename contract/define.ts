@@ -6,7 +6,14 @@
 import type { z } from 'zod'
 import type { AppErrorCode } from './errors.ts'
 
-type Schema = z.ZodType
+/**
+ * The parts of a zod schema that a contract uses. `z.ZodType` would make the compiler compare all methods of every
+ * schema, which doubles the time to check the contract.
+ */
+interface Schema {
+  readonly _zod: { readonly input: unknown; readonly output: unknown }
+  safeParse(value: unknown): z.ZodSafeParseResult<unknown>
+}
 
 /** A method that reads data. It is safe to retry. */
 export interface Query<I extends Schema = Schema, O extends Schema = Schema> {

@@ -14,7 +14,7 @@ export async function runChecks(unitReportFile: string | null): Promise<StepResu
   )
   results.push(await runStep('types of the preload script', ['tsc', '-p', 'electron/tsconfig.preload.json']))
   results.push(await runStep('generated files', ['node', 'scripts/generate.ts', '--check']))
-  results.push(await runStep('dead code', ['knip']))
+  results.push(await runStep('dead code', ['knip', '--cache']))
   const reporterArgs =
     unitReportFile === null ? [] : ['--reporter=default', '--reporter=json', `--outputFile=${unitReportFile}`]
   results.push(await runStep('unit tests', ['vitest', 'run', ...reporterArgs]))
