@@ -20,7 +20,7 @@ const SCAN_BUFFER_BYTES = MIB
  */
 export const MAX_STORED_BATCH_BYTES = 256 * MIB
 
-/** `findCutOffBatch` visits at most this many batches. For smaller batches, a search with the index is faster. */
+/** `findCutOffBatch` visits at most this many batches. If a read returns more, the next read uses the index. */
 const MAX_CUT_OFF_SEARCH_BATCHES = 256
 
 /** A range of a segment file, in bytes. */

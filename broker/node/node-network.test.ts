@@ -104,13 +104,14 @@ describe('TCP connection: write', () => {
   })
 
   it.each([4, MIN_DIRECT_WRITE_BYTES])(
-    'calls onFlushed for a write of %i bytes to a closed connection',
+    'calls onFlushed for a write of %i bytes to a closed connection, but only after write has returned',
     async (sizeBytes) => {
       await using pair = await openConnectionPair()
       pair.server.destroy()
       await waitUntil(pair.isClosed)
       let flushCount = 0
       pair.server.write([Buffer.alloc(sizeBytes)], () => void (flushCount += 1))
+      expect(flushCount).toBe(0)
       await waitUntil(() => flushCount > 0)
       expect(flushCount).toBe(1)
     },
