@@ -4,8 +4,11 @@ import path from 'node:path'
 
 export const root = path.resolve(import.meta.dirname, '..')
 
-/** A command that takes longer is killed and counts as failed. */
-const STEP_TIMEOUT_MS = 30 * 60_000
+/**
+ * A command that takes longer is killed and counts as failed. The limit leaves room for the end-to-end tests on a slow
+ * machine that other programs keep busy.
+ */
+const STEP_TIMEOUT_MS = 60 * 60_000
 
 /** Exit code after SIGINT, as in shells. */
 const INTERRUPTED_EXIT_CODE = 130
