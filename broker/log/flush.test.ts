@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { caseCount } from '../testing/case-counts.ts'
 import { append, openTestLog, readAll } from '../testing/log-fixture.ts'
 
 const SYNC_EVERY_RECORD_CONFIG = { flushMessages: 1, segmentBytes: 400 }
@@ -57,7 +58,7 @@ describe('flush.messages', () => {
 
 describe('a log after a power failure', () => {
   it('loses at most the records that were not synced, and has no gap', async () => {
-    for (let seed = 0; seed < 200; seed += 1) {
+    for (let seed = 0; seed < caseCount(200); seed += 1) {
       const random = new SeededRandom(seed)
       const { log, disk } = openTestLog({ config: { segmentBytes: 300, indexIntervalBytes: 64 } })
       const syncAtIndex = random.below(20)

@@ -18,6 +18,7 @@ import { Listener } from '../net/listener.ts'
 import { Partition } from '../replication/partition.ts'
 import { Purgatory } from '../replication/purgatory.ts'
 import { ReplicaMetrics } from '../replication/replica-metrics.ts'
+import { caseCount } from '../testing/case-counts.ts'
 import { partitionImage } from '../testing/group-fixture.ts'
 import { openTestLog, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { standaloneServices } from '../testing/replica-fixture.ts'
@@ -34,6 +35,7 @@ import { RequestLoop } from './request-loop.ts'
 import { systemClock } from './system-clock.ts'
 
 const SEED = 20_260_214
+const ROUND_COUNT = caseCount(4)
 const FETCH_VERSION = 11
 const OVERWRITE_BYTE = 0xee
 const TIMESTAMP_MS = 1_700_000_000_000
@@ -228,7 +230,7 @@ describe('Fetch responses in pooled memory', () => {
     const { listener, port } = await startFetchOnlyBroker(partitions, pool)
     openListeners.push(listener)
     let comparedCount = 0
-    for (let round = 0; round < 4; round += 1) {
+    for (let round = 0; round < ROUND_COUNT; round += 1) {
       const clientTasks = Array.from({ length: 12 }, async (_, index) => {
         const inputs = Array.from({ length: 1 + random.below(12) }, (): FetchInput => {
           const partition = random.below(2)
@@ -249,7 +251,7 @@ describe('Fetch responses in pooled memory', () => {
       })
       await Promise.all(clientTasks)
     }
-    expect(comparedCount).toBeGreaterThan(100)
+    expect(comparedCount).toBeGreaterThan(25 * ROUND_COUNT)
     await expect.poll(() => listener.connectionCount).toBe(0)
     await expect.poll(() => pool.openLeaseCount).toBe(0)
     expect(pool).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })

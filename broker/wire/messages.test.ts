@@ -47,11 +47,15 @@ const messageTypes: MessageType[] = [
 
 describe.each(messageTypes)('$name', (messageType) => {
   const versions = inclusiveRange(messageType.minVersion, messageType.maxVersion)
+  const versionCases = versions.map((version) => ({
+    version,
+    arbitrary: messageArbitrary(messageType.fields, version),
+  }))
 
   it('has the same values after encoding and decoding, in every version', () => {
-    for (const version of versions) {
+    for (const { version, arbitrary } of versionCases) {
       fc.assert(
-        fc.property(messageArbitrary(messageType.fields, version), (value) => {
+        fc.property(arbitrary, (value) => {
           const bytes = encode(messageType, value, version)
           const reader = new Reader(bytes)
           expect(messageType.codec.decode(reader, version)).toEqual(value)
@@ -63,8 +67,8 @@ describe.each(messageTypes)('$name', (messageType) => {
   })
 
   it('is rejected if it is incomplete', () => {
-    for (const version of versions) {
-      const [value] = fc.sample(messageArbitrary(messageType.fields, version), { numRuns: 1, seed: SEED })
+    for (const { version, arbitrary } of versionCases) {
+      const [value] = fc.sample(arbitrary, { numRuns: 1, seed: SEED })
       const bytes = encode(messageType, value, version)
       for (let length = 0; length < bytes.length; length += CASE_STEP) {
         expect(decodeOutcome(messageType, bytes.subarray(0, length), version)).toBe('INVALID_REQUEST')
@@ -73,8 +77,8 @@ describe.each(messageTypes)('$name', (messageType) => {
   })
 
   it('either returns a value or throws a KafkaError when corrupt or random bytes are decoded', () => {
-    for (const version of versions) {
-      const [value] = fc.sample(messageArbitrary(messageType.fields, version), { numRuns: 1, seed: SEED })
+    for (const { version, arbitrary } of versionCases) {
+      const [value] = fc.sample(arbitrary, { numRuns: 1, seed: SEED })
       const bytes = encode(messageType, value, version)
       const randomBytesArbitrary = fc.uint8Array({ maxLength: 60 })
       const mutationArbitrary = fc.tuple(

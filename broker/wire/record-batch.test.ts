@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { caseCount } from '../testing/case-counts.ts'
 import { KafkaError } from './kafka-error.ts'
 import type { RecordInput } from './record.ts'
 import {
@@ -290,7 +291,7 @@ describe('encodeBatch and decodeRecords', () => {
 
   it('return records or throw CORRUPT_MESSAGE for corrupt bytes', () => {
     const random = new SeededRandom(23)
-    for (let round = 0; round < 3_000; round += 1) {
+    for (let round = 0; round < caseCount(3_000); round += 1) {
       const batch = encodeBatch({ records: randomRecords(random, 1 + random.below(4)) })
       for (let remainingChanges = random.below(4); remainingChanges >= 0; remainingChanges -= 1) {
         batch[61 + random.below(batch.length - 61)] = random.below(256)

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
+import { caseCount } from '../../testing/case-counts.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { compress, decompress } from './codec.ts'
 
@@ -32,7 +33,7 @@ describe.each(['lz4', 'snappy'] as const)('the %s decoder without the native pac
   it('handles corrupt data by throwing a KafkaError or by returning output within the size limit', () => {
     const random = new SeededRandom(3)
     const compressedData = compress(codec, compressibleText(random, 20_000))
-    for (let round = 0; round < 100; round += 1) {
+    for (let round = 0; round < caseCount(100); round += 1) {
       const corruptData = Buffer.from(compressedData)
       corruptData[random.below(corruptData.length)] = random.below(256)
       try {
