@@ -119,6 +119,12 @@ describe('@platformatic/kafka', () => {
       )
       return partitionCounts[0] === 2 && partitionCounts[1] === 2
     })
+    // This client delivers and commits the records of a pending fetch even after their partition was revoked. The second
+    // member would skip these records if it read the committed offsets later.
+    await waitUntil(
+      'the second member has its offsets',
+      () => secondConsumer.stream.offsetsCommitted.size === 2,
+    )
     await sendRecords(40, 40)
     await waitUntil(
       'records for both members',
