@@ -4,8 +4,8 @@
  */
 import { runStep, type StepResult } from './steps.ts'
 
-/** Runs every check. If `unitReportFile` is not null, Vitest writes a JSON report to that file. */
-export async function runChecks(unitReportFile: string | null): Promise<StepResult[]> {
+/** Runs every check except the unit tests, one after the other. */
+export async function runStaticChecks(): Promise<StepResult[]> {
   const results: StepResult[] = []
   results.push(await runStep('format', ['biome', 'check', '.']))
   // The linter needs the types of all files, so it also reports type errors and no separate `tsc` run is needed.
@@ -15,18 +15,19 @@ export async function runChecks(unitReportFile: string | null): Promise<StepResu
   results.push(await runStep('types of the preload script', ['tsc', '-p', 'electron/tsconfig.preload.json']))
   results.push(await runStep('generated files', ['node', 'scripts/generate.ts', '--check']))
   results.push(await runStep('dead code', ['knip', '--cache']))
-  const reporterArgs =
-    unitReportFile === null ? [] : ['--reporter=default', '--reporter=json', `--outputFile=${unitReportFile}`]
-  results.push(await runStep('unit tests', ['vitest', 'run', ...reporterArgs]))
   return results
 }
 
 if (import.meta.main) {
-  process.env['LOUPE_QUICK_TESTS'] = '1' // Randomized tests run fewer cases (broker/testing/case-counts.ts).
-  const results = await runChecks(null)
-  const totalMs = results.reduce((sum, { durationMs }) => sum + durationMs, 0)
-  const failedChecks = results.filter(({ isOk }) => !isOk)
-  process.stdout.write(`\ncheck: ${(totalMs / 1_000).toFixed(1)} s, `)
+  const startedAt = performance.now()
+  // Neither part keeps all cores busy, so they run at the same time. The minimal reporter keeps the output readable.
+  const [unitResult, staticResults] = await Promise.all([
+    // Randomized tests run fewer cases (broker/testing/case-counts.ts).
+    runStep('unit tests', ['vitest', 'run', '--reporter=minimal'], { LOUPE_QUICK_TESTS: '1' }),
+    runStaticChecks(),
+  ])
+  const failedChecks = [...staticResults, unitResult].filter(({ isOk }) => !isOk)
+  process.stdout.write(`\ncheck: ${((performance.now() - startedAt) / 1_000).toFixed(1)} s, `)
   process.stdout.write(
     failedChecks.length === 0 ? 'all ok\n' : `failed: ${failedChecks.map(({ name }) => name).join(', ')}\n`,
   )

@@ -22,7 +22,6 @@ const HAS_PROCESS_GROUPS = process.platform !== 'win32'
 export interface StepResult {
   readonly name: string
   readonly isOk: boolean
-  readonly durationMs: number
 }
 
 /** Runs Node or a program from `node_modules/.bin` in the repository root. Prints the output of the program. */
@@ -36,7 +35,7 @@ export async function runStep(
   const isOk = await runCommand(command, env)
   const durationMs = Math.round(performance.now() - startedAt)
   process.stdout.write(`-- ${name}: ${isOk ? 'ok' : 'FAILED'} (${(durationMs / 1_000).toFixed(1)} s)\n`)
-  return { name, isOk, durationMs }
+  return { name, isOk }
 }
 
 /** Like `runStep`, but prints no heading or summary. Resolves with true when the program exits with 0. */

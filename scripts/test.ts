@@ -6,7 +6,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { runChecks } from './check.ts'
+import { runStaticChecks } from './check.ts'
 import { runStep } from './steps.ts'
 import {
   addCounts,
@@ -22,13 +22,18 @@ const reportFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
 const reportPath = (name: string) => path.join(reportFolder, `${name}.json`)
 let counts: TestCounts = ZERO_COUNTS
 
-const checkResults = await runChecks(reportPath('unit'))
-counts = addCounts(counts, readVitestReport(reportPath('unit')))
 // Each static check counts as one test.
-for (const { name, isOk } of checkResults) {
-  if (name !== 'unit tests')
-    counts = addCounts(counts, { passed: isOk ? 1 : 0, failed: isOk ? 0 : 1, skipped: 0 })
-}
+for (const { isOk } of await runStaticChecks())
+  counts = addCounts(counts, { passed: isOk ? 1 : 0, failed: isOk ? 0 : 1, skipped: 0 })
+
+await runStep('unit tests', [
+  'vitest',
+  'run',
+  '--reporter=default',
+  '--reporter=json',
+  `--outputFile=${reportPath('unit')}`,
+])
+counts = addCounts(counts, readVitestReport(reportPath('unit')))
 
 const kcat = findKcat()
 if (kcat.path === null) reportSkipped('kcat tests', kcat.reason)
