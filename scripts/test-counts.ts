@@ -1,6 +1,7 @@
 /** Reads test counts from the reports of Vitest and Playwright. A missing report counts as one failure. */
 
 import fs from 'node:fs'
+import path from 'node:path'
 import type { JsonTestResults } from 'vitest/node'
 
 export interface TestCounts {
@@ -39,6 +40,20 @@ export function readVitestFailures(file: string): string[] {
       .filter(({ status }) => status === 'failed')
       .map(({ fullName, failureMessages }) => `${name}: ${fullName}\n${failureMessages?.join('\n')}`),
   ])
+}
+
+/** Returns the file, the name and the reason of each skipped test in Vitest's JSON report. */
+export function readVitestSkips(file: string): string[] {
+  const { testResults = [] }: Partial<JsonTestResults> = readJson(file) ?? {}
+  return testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status === 'skipped')
+      .map(({ fullName, meta }) => {
+        // `skipUnless` sets the reason. Vitest also skips the tests of a suite whose `beforeAll` hook failed.
+        const reason = 'skipReason' in meta ? String(meta.skipReason) : 'the setup failed'
+        return `${path.relative('.', name)}: ${fullName}: ${reason}`
+      }),
+  )
 }
 
 /** Reads the counts from Playwright's JSON report. If no test ran, the run counts as one failure. */

@@ -13,6 +13,7 @@ import {
   readPlaywrightReport,
   readVitestFailures,
   readVitestReport,
+  readVitestSkips,
   type TestCounts,
   ZERO_COUNTS,
 } from './test-counts.ts'
@@ -82,9 +83,11 @@ else {
   } else reportSkipped('the packaged app', 'this test runs on Linux only')
 }
 
+const vitestReports = ['unit', 'wire', 'components'].map(reportPath)
+process.stdout.write('\n')
+for (const skip of vitestReports.flatMap(readVitestSkips)) process.stdout.write(`SKIPPED ${skip}\n`)
 // Print the failures again, because CI may keep only the end of the output.
-for (const name of ['unit', 'wire', 'components'])
-  for (const failure of readVitestFailures(reportPath(name))) process.stdout.write(`\nFAILED ${failure}\n`)
+for (const failure of vitestReports.flatMap(readVitestFailures)) process.stdout.write(`\nFAILED ${failure}\n`)
 
 const skippedText = counts.skipped > 0 ? `, ${counts.skipped} skipped` : ''
 process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed${skippedText}\n`)

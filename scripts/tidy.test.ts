@@ -48,6 +48,8 @@ describe('tidy', () => {
       'finish the work',
     ],
     ['a focused test', { 'broker/log/a.test.ts': `it.only('x', f)` }, 'focused'],
+    ['skipIf', { 'broker/log/a.test.ts': `it.skipIf(a)('x', f)` }, 'use skipUnless'],
+    ['a skip inside a test', { 'broker/log/a.test.ts': `it('x', ({ skip }) => skip())` }, 'use skipUnless'],
     [
       'an export without a doc comment',
       { 'broker/log/a.ts': '/** A. */\nexport const a = 1\nexport const b = 2' },

@@ -86,6 +86,7 @@ const UNFINISHED_WORK_MARKERS = new RegExp(
 const EXPORT_DECLARATION =
   /(\*\/\n(?:\/\/.*\n)*)?^export (?:async |abstract )?(?:function\*?|class|const|interface|type) (\w+)/gm
 const FOCUSED_OR_SKIPPED_TEST = /\b(it|describe|test)\.(only|skip)\(/
+const SKIP_WITHOUT_REASON = /\.(skipIf|runIf)\(|\bcontext\.skip\(|\(\{\s*skip,?\s*\}\) =>/
 
 /** Returns one message for each violation. */
 export function findStyleViolations(tree: RepositoryTree): string[] {
@@ -120,6 +121,9 @@ function checkFile({ name, text }: SourceFile): string[] {
       : []),
     ...(FOCUSED_OR_SKIPPED_TEST.test(code) && !name.startsWith('scripts/tidy')
       ? [`${name}: a test is focused or skipped`]
+      : []),
+    ...(SKIP_WITHOUT_REASON.test(code) && !name.startsWith('scripts/tidy')
+      ? [`${name}: a test can be skipped without a reason in the report; use skipUnless`]
       : []),
   ]
 }

@@ -3,11 +3,10 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { REQUIRES_LINUX } from '../testing/requirements.ts'
 import { resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory, LAYOUT_VERSION } from './data-directory.ts'
 import { DataDirectoryError } from './directory-lock.ts'
-
-const isLinux = process.platform === 'linux'
 
 describe('the data directory', () => {
   let parentDirectory: string
@@ -102,12 +101,12 @@ describe('the data directory', () => {
     expect(listFiles()).toEqual(['cluster.json', 'cluster.lock'])
   })
 
-  it.runIf(isLinux)('replaces a stale lock whose PID was reused', () => {
+  it('replaces a stale lock whose PID was reused', REQUIRES_LINUX, () => {
     writeLock(JSON.stringify({ pid: process.ppid, startedAt: 'another-boot:1' }))
     expect(captureError(() => lockDataDirectory())).toEqual(['none', ''])
   })
 
-  it.runIf(isLinux)('replaces the lock of a killed process that is still a zombie', async () => {
+  it('replaces the lock of a killed process that is still a zombie', REQUIRES_LINUX, async () => {
     // The shell starts a child, then replaces itself (`exec`) with a program that never reaps the child, so the child
     // becomes a zombie.
     const parentProcess = spawn('sh', ['-c', 'sleep 0.3 & echo $!; exec sleep 60'])
@@ -161,7 +160,7 @@ describe('the data directory', () => {
     expect(message).toContain('--data-dir')
   })
 
-  it.runIf(isLinux)('rejects a directory that is not writable', () => {
+  it('rejects a directory that is not writable', REQUIRES_LINUX, () => {
     expect(captureError(() => lockDataDirectory('/proc/loupe'))[0]).toBe('NOT_WRITABLE')
   })
 

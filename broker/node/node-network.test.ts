@@ -4,6 +4,7 @@ import { BufferPool } from '../base/buffer-pool.ts'
 import { deferred } from '../base/deferred.ts'
 import type { NetworkConnection } from '../base/network.ts'
 import { MIB } from '../base/units.ts'
+import { REQUIRES_SOCKET_DESCRIPTORS } from '../testing/requirements.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { FrameAssembler, withLengthPrefix } from '../wire/frame.ts'
 import { MIN_DIRECT_WRITE_BYTES } from './direct-write.ts'
@@ -119,8 +120,7 @@ describe('TCP connection: write', () => {
 })
 
 describe('TCP connection: direct writes', () => {
-  it('sends a large message before write returns', async ({ skip }) => {
-    skip(process.platform === 'win32', 'SKIPPED: sockets have no file descriptor on Windows')
+  it('sends a large message before write returns', REQUIRES_SOCKET_DESCRIPTORS, async () => {
     await using pair = await openConnectionPair()
     const chunks = [randomBytes(4), randomBytes(MIN_DIRECT_WRITE_BYTES)]
     let flushCount = 0

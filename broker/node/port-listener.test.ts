@@ -1,6 +1,7 @@
 import net from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { afterEach, describe, expect, it } from 'vitest'
+import { skipUnless } from '../testing/requirements.ts'
 import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { tcpNetwork } from './node-network.ts'
 import { canSharePorts, listenOnPort, type PortListener } from './port-listener.ts'
@@ -75,7 +76,11 @@ describe('listenOnPort', () => {
     expect((await listen(firstListener.port)).port).toBe(firstListener.port)
   })
 
-  it.runIf(canSharePorts())('accepts several connections in one turn of the event loop', async () => {
+  const requiresSharedPorts = skipUnless(
+    canSharePorts(),
+    'this version of Node or this system cannot share a port',
+  )
+  it('accepts several connections in one turn of the event loop', requiresSharedPorts, async () => {
     let acceptedCount = 0
     const { port } = await listen(0, (socket) => {
       acceptedCount += 1

@@ -8,6 +8,7 @@ import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 
 const repositoryRoot = path.resolve(import.meta.dirname, '../..')
@@ -102,8 +103,9 @@ describe('a command', () => {
     await expectCleanStop()
   })
 
-  it.runIf(process.platform === 'linux').each(['SIGKILL', 'SIGTERM'] as const)(
+  it.each(['SIGKILL', 'SIGTERM'] as const)(
     'stops cleanly when %s terminates the npm process that started the command',
+    REQUIRES_LINUX,
     async (signal) => {
       // npm starts a shell, which starts the bootstrap script and waits for it.
       const shellCommand = [

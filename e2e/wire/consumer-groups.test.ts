@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest'
 import { consumerGroupDescribe } from '#broker/wire/generated/consumer-group-describe'
 import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
 import { listGroups } from '#broker/wire/generated/list-groups'
-import { runJava, runPython, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
+import { REQUIRES_JAVA, REQUIRES_PYTHON, runJava, runPython } from './external-clients.ts'
 import {
   createRecord,
   createTopic,
@@ -333,8 +333,8 @@ describe('client libraries with the consumer protocol', () => {
     ['by regular expression', (name: string) => `^c.*${name.slice('confluent'.length)}$`],
   ] as const)(
     'two confluent-kafka consumers that subscribe %s read all records',
-    async ([, toSubscription], context) => {
-      skipWithoutPython(context)
+    REQUIRES_PYTHON,
+    async ([, toSubscription]) => {
       const topic = await createTestTopic(uniqueName('confluent'))
       await produceRecords(topic, 25)
       const group = uniqueName('confluent-group')
@@ -351,8 +351,7 @@ describe('client libraries with the consumer protocol', () => {
     },
   )
 
-  it('the Java console consumer reads all records', async (context) => {
-    skipWithoutJava(context)
+  it('the Java console consumer reads all records', REQUIRES_JAVA, async () => {
     const topic = await createTestTopic(uniqueName('java'))
     await produceRecords(topic, 25)
     const group = uniqueName('java-group')

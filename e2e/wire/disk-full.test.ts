@@ -5,6 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
+import { skipUnless } from '#broker/testing/requirements'
 import { splitBatches } from '#broker/wire/record-batch'
 import { createRecord, createTopic, responseErrorName, sendFetch, sendProduce } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
@@ -28,8 +29,12 @@ function mountSmallDisk(): string | null {
 }
 
 const mountPoint = mountSmallDisk()
+const REQUIRES_MOUNT = skipUnless(
+  mountPoint !== null,
+  'mounting a small disk needs root and the mount program',
+)
 
-describe.runIf(mountPoint !== null)('a broker with a full disk', () => {
+describe('a broker with a full disk', REQUIRES_MOUNT, () => {
   const mountDirectory = mountPoint ?? ''
   let cluster: RunningCluster
   let client: RawClient

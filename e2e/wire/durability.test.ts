@@ -10,8 +10,8 @@ import type { Readable } from 'node:stream'
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { KCAT, REQUIRES_KCAT } from './kcat.ts'
 
-const KCAT = process.env['LOUPE_KCAT'] ?? 'kcat'
 const repositoryRoot = path.resolve(import.meta.dirname, '../..')
 const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-durability-'))
 // The path contains a space and non-ASCII letters, which brokers must support.
@@ -104,11 +104,12 @@ function writeLines(file: string, count: number, lineBytes: number): string {
 }
 
 describe('a cluster in a separate process', () => {
-  it.skipIf(KCAT === '').each([
+  it.each([
     [1_000_000, 100],
     [100_000, 1_024],
   ])(
     'stores %i records of %i bytes from librdkafka and returns them in order',
+    REQUIRES_KCAT,
     async (count, recordBytes) => {
       const bootstrap = await startClusterProcess()
       const topic = `volume-${recordBytes}`

@@ -4,20 +4,16 @@
  * confluent-kafka 2.6 or later. If one of these environment variables is not set, the tests that need it are skipped.
  */
 import { spawn } from 'node:child_process'
-import type { TestContext } from 'vitest'
+import { skipUnless } from '#broker/testing/requirements'
 
 const CLASSPATH = process.env['LOUPE_KAFKA_CLASSPATH'] ?? ''
 const PYTHON = process.env['LOUPE_CONFLUENT_PYTHON'] ?? ''
 
-/** Skips the test when the Java client is not available. */
-export function skipWithoutJava(context: TestContext): void {
-  if (CLASSPATH === '') context.skip('LOUPE_KAFKA_CLASSPATH is not set')
-}
+/** Options for a test that calls `runJava`. */
+export const REQUIRES_JAVA = skipUnless(CLASSPATH !== '', 'LOUPE_KAFKA_CLASSPATH is not set')
 
-/** Skips the test when confluent-kafka is not available. */
-export function skipWithoutPython(context: TestContext): void {
-  if (PYTHON === '') context.skip('LOUPE_CONFLUENT_PYTHON is not set')
-}
+/** Options for a test that calls `runPython`. */
+export const REQUIRES_PYTHON = skipUnless(PYTHON !== '', 'LOUPE_CONFLUENT_PYTHON is not set')
 
 /** Runs a Java class or a Java source file with the jars in the class path. Returns stdout and stderr together. */
 export function runJava(args: readonly string[]): Promise<string> {

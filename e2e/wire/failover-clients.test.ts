@@ -8,9 +8,9 @@ import { KafkaClient, systemRuntime } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import type { KafkajsReaderInput } from './kafkajs-reader.ts'
 import {
-  hasKcat,
   kcatConfigArgs,
   killKcatProcesses,
+  REQUIRES_KCAT,
   runKcat,
   startKcatConsumer,
   startKcatProducer,
@@ -127,7 +127,7 @@ async function readCommittedValues(topic: string): Promise<string[]> {
 const numberStrings = (start: number, end: number) =>
   Array.from({ length: end - start }, (_, index) => String(start + index))
 
-describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
+describe('librdkafka, when the leader is killed', REQUIRES_KCAT, () => {
   it('stores every record once and in order, with every compression type', TIMEOUT, async () => {
     await restorePreferredLeaders()
     const codecRuns = await Promise.all(

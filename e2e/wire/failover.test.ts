@@ -9,10 +9,10 @@ import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { describeQuorum } from '#broker/wire/generated/describe-quorum'
+import { KCAT, REQUIRES_KCAT } from './kcat.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, controllers: 3, profile: 'fast' })
-const hasKcat = spawnSync('kcat', ['-V']).status === 0
 const RECORD_COUNT = 60_000
 
 const createKafkaJs = () =>
@@ -53,64 +53,59 @@ const readLeaderId = (topic: string, partition = 0) =>
 
 /** Reads all values of a single-partition topic with kcat, in offset order. */
 function readAllValues(topic: string): string[] {
-  const { stdout } = spawnSync(
-    'kcat',
-    ['-C', '-q', '-e', '-o', 'beginning', '-b', bootstrap(), '-t', topic],
-    {
-      encoding: 'utf8',
-      maxBuffer: 64 * 1024 * 1024,
-    },
-  )
+  const { stdout } = spawnSync(KCAT, ['-C', '-q', '-e', '-o', 'beginning', '-b', bootstrap(), '-t', topic], {
+    encoding: 'utf8',
+    maxBuffer: 64 * 1024 * 1024,
+  })
   return stdout.split('\n').filter((line) => line !== '')
 }
 
 describe('a cluster of three brokers and three controllers', () => {
-  it.skipIf(!hasKcat)(
-    'stores every record from librdkafka once and in order when the leader is killed',
-    { timeout: scaleTimeout(90_000) },
-    async () => {
-      const topic = uniqueName('failover')
-      await createTopic(topic, 1)
-      const producer = spawn(
-        'kcat',
-        [
-          '-P',
-          '-b',
-          bootstrap(),
-          '-t',
-          topic,
-          '-X',
-          'acks=all',
-          '-X',
-          'enable.idempotence=true',
-          '-X',
-          'linger.ms=5',
-        ],
-        { stdio: ['pipe', 'ignore', 'inherit'] },
-      )
-      const whenExited = new Promise<number | null>((resolve) => producer.once('close', resolve))
-      const writeNumbers = async (start: number, end: number) => {
-        for (let value = start; value < end; value += 1) {
-          if (!producer.stdin.write(`${value}\n`))
-            await new Promise((resolve) => producer.stdin.once('drain', resolve))
-        }
+  it('stores every record from librdkafka once and in order when the leader is killed', {
+    ...REQUIRES_KCAT,
+    timeout: scaleTimeout(90_000),
+  }, async () => {
+    const topic = uniqueName('failover')
+    await createTopic(topic, 1)
+    const producer = spawn(
+      KCAT,
+      [
+        '-P',
+        '-b',
+        bootstrap(),
+        '-t',
+        topic,
+        '-X',
+        'acks=all',
+        '-X',
+        'enable.idempotence=true',
+        '-X',
+        'linger.ms=5',
+      ],
+      { stdio: ['pipe', 'ignore', 'inherit'] },
+    )
+    const whenExited = new Promise<number | null>((resolve) => producer.once('close', resolve))
+    const writeNumbers = async (start: number, end: number) => {
+      for (let value = start; value < end; value += 1) {
+        if (!producer.stdin.write(`${value}\n`))
+          await new Promise((resolve) => producer.stdin.once('drain', resolve))
       }
-      await writeNumbers(0, RECORD_COUNT / 3)
-      const firstLeaderId = await readLeaderId(topic)
-      await cluster().supervisor.act(firstLeaderId, 'kill')
-      await writeNumbers(RECORD_COUNT / 3, (RECORD_COUNT * 2) / 3)
-      await cluster().supervisor.act(firstLeaderId, 'start')
-      const secondLeaderId = await readLeaderId(topic)
-      await cluster().supervisor.act(secondLeaderId, 'kill')
-      await writeNumbers((RECORD_COUNT * 2) / 3, RECORD_COUNT)
-      producer.stdin.end()
-      expect(await whenExited).toBe(0)
-      await cluster().supervisor.act(secondLeaderId, 'start')
-      const values = readAllValues(topic)
-      expect(values).toHaveLength(RECORD_COUNT)
-      expect(values.every((value, index) => value === String(index))).toBe(true)
-    },
-  )
+    }
+    await writeNumbers(0, RECORD_COUNT / 3)
+    const firstLeaderId = await readLeaderId(topic)
+    await cluster().supervisor.act(firstLeaderId, 'kill')
+    await writeNumbers(RECORD_COUNT / 3, (RECORD_COUNT * 2) / 3)
+    await cluster().supervisor.act(firstLeaderId, 'start')
+    const secondLeaderId = await readLeaderId(topic)
+    await cluster().supervisor.act(secondLeaderId, 'kill')
+    await writeNumbers((RECORD_COUNT * 2) / 3, RECORD_COUNT)
+    producer.stdin.end()
+    expect(await whenExited).toBe(0)
+    await cluster().supervisor.act(secondLeaderId, 'start')
+    const values = readAllValues(topic)
+    expect(values).toHaveLength(RECORD_COUNT)
+    expect(values.every((value, index) => value === String(index))).toBe(true)
+  })
 
   it('delivers only committed records to kafkajs when a leader is killed and the controller restarts', {
     timeout: scaleTimeout(60_000),

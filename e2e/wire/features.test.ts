@@ -6,13 +6,15 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
+import { skipUnless } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { updateFeatures } from '#broker/wire/generated/update-features'
 import { errorNameOf } from '#broker/wire/kafka-error'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 2, controllers: 1, profile: 'fast' })
-const toolsPath = process.env['LOUPE_KAFKA_TOOLS']
+const toolsPath = process.env['LOUPE_KAFKA_TOOLS'] ?? ''
+const REQUIRES_TOOLS = skipUnless(toolsPath !== '', 'LOUPE_KAFKA_TOOLS is not set')
 const POLL_OPTIONS = { timeout: scaleTimeout(15_000), interval: 20 }
 
 const UPGRADE = 1
@@ -113,25 +115,24 @@ describe('a cluster with feature levels', () => {
     expect(await updateFeatureLevel('share.version', 1, UPGRADE)).toBe('NONE')
   })
 
-  it.skipIf(toolsPath === undefined)(
-    'lets the kafka-features tool describe and update the levels',
-    { timeout: scaleTimeout(60_000) },
-    () => {
-      const runFeaturesTool = (...args: string[]) => {
-        const { stdout, status } = spawnSync(
-          toolsPath ?? '',
-          ['org.apache.kafka.tools.FeatureCommand', '--bootstrap-server', bootstrap(), ...args],
-          { encoding: 'utf8' },
-        )
-        return { text: stdout, status }
-      }
-      expect(runFeaturesTool('describe').text).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.2/)
-      expect(runFeaturesTool('downgrade', '--feature', 'transaction.version=1').status).toBe(0)
-      expect(runFeaturesTool('describe').text).toMatch(/transaction\.version.*FinalizedVersionLevel: 1/)
-      expect(runFeaturesTool('upgrade', '--feature', 'transaction.version=2').status).toBe(0)
-      const rejection = runFeaturesTool('upgrade', '--feature', 'transaction.version=9')
-      expect(rejection.status).toBe(1)
-      expect(rejection.text).toContain('only supports versions 0-2')
-    },
-  )
+  it('lets the kafka-features tool describe and update the levels', {
+    ...REQUIRES_TOOLS,
+    timeout: scaleTimeout(60_000),
+  }, () => {
+    const runFeaturesTool = (...args: string[]) => {
+      const { stdout, status } = spawnSync(
+        toolsPath,
+        ['org.apache.kafka.tools.FeatureCommand', '--bootstrap-server', bootstrap(), ...args],
+        { encoding: 'utf8' },
+      )
+      return { text: stdout, status }
+    }
+    expect(runFeaturesTool('describe').text).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.2/)
+    expect(runFeaturesTool('downgrade', '--feature', 'transaction.version=1').status).toBe(0)
+    expect(runFeaturesTool('describe').text).toMatch(/transaction\.version.*FinalizedVersionLevel: 1/)
+    expect(runFeaturesTool('upgrade', '--feature', 'transaction.version=2').status).toBe(0)
+    const rejection = runFeaturesTool('upgrade', '--feature', 'transaction.version=9')
+    expect(rejection.status).toBe(1)
+    expect(rejection.text).toContain('only supports versions 0-2')
+  })
 })

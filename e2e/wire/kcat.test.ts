@@ -1,11 +1,11 @@
 /** Tests the cluster with kcat, which uses librdkafka 2. Many client libraries are based on librdkafka. */
 import { afterEach, describe, expect, it } from 'vitest'
-import { hasKcat, killKcatProcesses, runKcat, startKcatConsumer } from './kcat.ts'
+import { killKcatProcesses, REQUIRES_KCAT, runKcat, startKcatConsumer } from './kcat.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 afterEach(killKcatProcesses)
 
-describe.skipIf(!hasKcat)('kcat (librdkafka)', () => {
+describe('kcat (librdkafka)', REQUIRES_KCAT, () => {
   const { bootstrap } = useCluster()
 
   it('lists the brokers', async () => {

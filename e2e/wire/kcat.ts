@@ -1,9 +1,14 @@
 /** Runs kcat, which uses librdkafka 2. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { skipUnless } from '#broker/testing/requirements'
 
 export const KCAT = process.env['LOUPE_KCAT'] ?? 'kcat'
 
-export const hasKcat = KCAT !== '' && spawnSync(KCAT, ['-V']).status === 0
+/** Options for a test that runs kcat. */
+export const REQUIRES_KCAT = skipUnless(
+  KCAT !== '' && spawnSync(KCAT, ['-V']).status === 0,
+  'kcat is not installed',
+)
 
 const runningProcesses = new Set<ChildProcess>()
 

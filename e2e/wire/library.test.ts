@@ -6,6 +6,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { startCluster } from '#broker/start-cluster'
+import { skipUnless } from '#broker/testing/requirements'
 
 describe('startCluster', () => {
   const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-library-'))
@@ -78,8 +79,11 @@ describe('startCluster', () => {
   })
 
   const repositoryRoot = path.resolve(import.meta.dirname, '../..')
-  const isBuilt = fs.existsSync(path.join(repositoryRoot, 'dist/main/library.js'))
-  it.runIf(isBuilt)('compiles and runs in a TypeScript project that has Loupe as a local dependency', () => {
+  const requiresBuild = skipUnless(
+    fs.existsSync(path.join(repositoryRoot, 'dist/main/library.js')),
+    'the library is not built; run npm run build',
+  )
+  it('compiles and runs in a TypeScript project that has Loupe as a local dependency', requiresBuild, () => {
     const projectDirectory = path.join(temporaryFolder, 'project')
     const nodeModulesDirectory = path.join(projectDirectory, 'node_modules')
     fs.mkdirSync(nodeModulesDirectory, { recursive: true })

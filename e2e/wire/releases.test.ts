@@ -2,13 +2,13 @@
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { hasKcat, kcatConfigArgs, runKcat } from './kcat.ts'
+import { kcatConfigArgs, REQUIRES_KCAT, runKcat } from './kcat.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVersion) => {
   const { bootstrap } = useCluster({ brokers: 2, kafkaVersion })
 
-  it.skipIf(!hasKcat)('stores compressed transactional records from librdkafka', async () => {
+  it('stores compressed transactional records from librdkafka', REQUIRES_KCAT, async () => {
     const topic = uniqueName('old-kcat')
     const configArgs = kcatConfigArgs(`transactional.id=${uniqueName('old-tx')}`, 'compression.codec=zstd')
     const { code, stderr } = await runKcat(

@@ -12,7 +12,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createPayloadEncoder } from '../../electron/services/producing/payload-encoder.ts'
 import { createSchemaCache } from '../../electron/services/schema-decoders.ts'
-import { runPython, skipWithoutPython } from './external-clients.ts'
+import { REQUIRES_PYTHON, runPython } from './external-clients.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 1, schemaRegistry: true })
@@ -197,8 +197,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
 })
 
 describe('confluent-kafka for Python', () => {
-  it('registers schemas, and encodes and decodes like Loupe', async (context) => {
-    skipWithoutPython(context)
+  it('registers schemas, and encodes and decodes like Loupe', REQUIRES_PYTHON, async () => {
     const topic = await createTopic('confluent-schema')
     const script = new URL('./python/schema_client.py', import.meta.url).pathname
     const output = await runPython([script, bootstrap(), registryUrl(), topic])

@@ -14,8 +14,8 @@ import { basicAuthorization } from '#broker/http/http-client'
 import { createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import { scaleTimeout } from '#broker/testing/time-limits'
-import { runJava, runPython, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
-import { hasKcat, kcatConfigArgs, runKcat } from './kcat.ts'
+import { REQUIRES_JAVA, REQUIRES_PYTHON, runJava, runPython } from './external-clients.ts'
+import { kcatConfigArgs, REQUIRES_KCAT, runKcat } from './kcat.ts'
 import { uniqueName, waitUntil } from './wire-cluster.ts'
 
 let cluster: RunningCluster
@@ -113,9 +113,9 @@ function javaProperties(protocol: string, mechanism: (typeof MECHANISMS)[number]
 }
 
 it('the Java client writes and reads with every listener and mechanism', {
+  ...REQUIRES_JAVA,
   timeout: scaleTimeout(180_000),
-}, async (context) => {
-  skipWithoutJava(context)
+}, async () => {
   const output = await runJava([
     path.join(import.meta.dirname, 'java/SecuredClient.java'),
     ...PROTOCOL_MECHANISM_PAIRS.map(([protocol, mechanism]) => javaProperties(protocol, mechanism)),
@@ -124,9 +124,9 @@ it('the Java client writes and reads with every listener and mechanism', {
 })
 
 it('confluent-kafka writes and reads with every listener and mechanism', {
+  ...REQUIRES_PYTHON,
   timeout: scaleTimeout(180_000),
-}, async (context) => {
-  skipWithoutPython(context)
+}, async () => {
   const program = path.join(import.meta.dirname, 'python/secured_client.py')
   for (const [protocol, mechanism] of PROTOCOL_MECHANISM_PAIRS) {
     const output = await runPython([
@@ -138,7 +138,7 @@ it('confluent-kafka writes and reads with every listener and mechanism', {
   }
 })
 
-describe.skipIf(!hasKcat)('kcat', () => {
+describe('kcat', REQUIRES_KCAT, () => {
   it('connects with the generated kcat.conf file', async () => {
     expect(
       (await runKcat(['-b', cluster.bootstrap, '-F', securityFilePath('kcat.conf'), '-L'])).stdout,
@@ -296,7 +296,7 @@ describe('clients with wrong settings', () => {
     expect(readLogLines().filter((line) => secrets.some((secret) => line.includes(secret)))).toEqual([])
   })
 
-  it('serves other clients while many connections stall in the TLS handshake', async () => {
+  it('serves other clients while many connections stall in the TLS handshake', REQUIRES_KCAT, async () => {
     const [host, port] = (bootstrapServersFor('SSL').split(',')[0] ?? '').split(':')
     const stalledSockets = Array.from({ length: 2_000 }, () => net.connect(Number(port), host))
     for (const socket of stalledSockets) {

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { createTopics } from '#broker/wire/generated/create-topics'
 import { incrementalAlterConfigs } from '#broker/wire/generated/incremental-alter-configs'
-import { runJava, skipWithoutJava } from './external-clients.ts'
+import { REQUIRES_JAVA, runJava } from './external-clients.ts'
 import { createRecord, eventually, sendProduce, type Topic } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { ShareGroupResults, ShareReader } from './share-reader.ts'
@@ -159,8 +159,7 @@ describe('a share group', () => {
     await reader.stop()
   })
 
-  it('supports the Java console share consumer and kafka-share-groups', async (context) => {
-    skipWithoutJava(context)
+  it('supports the Java console share consumer and kafka-share-groups', REQUIRES_JAVA, async () => {
     const topic = await createReplicatedTopic(uniqueName('java-share'))
     const group = uniqueName('java-share-group')
     await configureGroup(group, { 'share.auto.offset.reset': 'earliest' })
@@ -194,8 +193,7 @@ describe('a share group', () => {
     expect(await runJava([...toolArgs, '--delete', '--group', group])).toContain('was successful')
   })
 
-  it('supports Java share consumers that accept, release and reject records', async (context) => {
-    skipWithoutJava(context)
+  it('supports Java share consumers that accept, release and reject records', REQUIRES_JAVA, async () => {
     const topic = await createReplicatedTopic(uniqueName('java-drill'))
     const group = uniqueName('java-drill-group')
     await configureGroup(group, { 'share.auto.offset.reset': 'earliest' })

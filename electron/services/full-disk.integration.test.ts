@@ -6,6 +6,7 @@ import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { skipUnless } from '#broker/testing/requirements'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
@@ -28,8 +29,12 @@ function mountSmallDisk(): string | null {
 }
 
 const mountPoint = mountSmallDisk()
+const REQUIRES_MOUNT = skipUnless(
+  mountPoint !== null,
+  'mounting a small disk needs root and the mount program',
+)
 
-describe.runIf(mountPoint !== null)('a full disk', () => {
+describe('a full disk', REQUIRES_MOUNT, () => {
   const dataDirectory = mountPoint ?? ''
   const schema = HISTORY_SCHEMA + SNAPSHOTS_SCHEMA
   const database = new Database({ dataDirectory, logger: silentLogger, schema })

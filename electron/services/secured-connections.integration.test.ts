@@ -27,7 +27,7 @@ import {
 import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
 import { createConnections } from '../testing/connections-fixture.ts'
-import { NO_SSH_SERVER_MESSAGE, setUpSshServer } from '../testing/ssh-server.ts'
+import { REQUIRES_SSHD, setUpSshServer } from '../testing/ssh-server.ts'
 import { formatKafkaCommand } from './cluster-access.ts'
 import { buildRegistryEndpoint } from './connections/client-access.ts'
 import { findProtocolMismatch } from './connections/detect-protocol.ts'
@@ -480,9 +480,8 @@ it('writes allowed and denied requests to the audit log', async () => {
   expect(await exportRecords()).not.toContain('loupe-internal')
 })
 
-it('reaches the brokers through an SSH server, and explains SSH failures', async ({ skip }) => {
-  const restoreEnvironment =
-    setUpSshServer(fs.mkdtempSync(dataFilePath('ssh-'))) ?? skip(NO_SSH_SERVER_MESSAGE)
+it('reaches the brokers through an SSH server, and explains SSH failures', REQUIRES_SSHD, async () => {
+  const restoreEnvironment = setUpSshServer(fs.mkdtempSync(dataFilePath('ssh-')))
   onTestFinished(restoreEnvironment)
   const id = await saveAdminConnection('ssh', { proxy: 'ssh://bastion' })
   await createTopicWithRecord(id, 'tunnelled', 'x'.repeat(400_000))

@@ -2,23 +2,26 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
+import { skipUnless } from '#broker/testing/requirements'
 
-export const NO_SSH_SERVER_MESSAGE = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd'
+const SSHD = process.env['LOUPE_SSHD'] ?? ''
+
+/** Options for a test that calls `setUpSshServer`. */
+export const REQUIRES_SSHD = skipUnless(SSHD !== '', 'LOUPE_SSHD is not set to the path of sshd')
 
 /**
  * Generates a key pair and an `ssh` wrapper script in `folder`, and prepends `folder` to the PATH. The only known host
- * is `bastion`. Returns a function that restores the PATH, or null if `LOUPE_SSHD` is not set.
+ * is `bastion`. Returns a function that restores the PATH.
  */
-export function setUpSshServer(folder: string): (() => void) | null {
-  const { LOUPE_SSHD: sshdPath, PATH: previousPath } = process.env
-  if (sshdPath === undefined) return null
+export function setUpSshServer(folder: string): () => void {
+  const previousPath = process.env['PATH']
   const keyFile = path.join(folder, 'key')
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', keyFile])
   const files = {
     hosts: [`bastion ${fs.readFileSync(`${keyFile}.pub`, 'utf8')}`],
     server: [`HostKey ${keyFile}`, `AuthorizedKeysFile ${keyFile}.pub`, 'StrictModes no'],
     client: [
-      `ProxyCommand ${sshdPath} -i -f ${folder}/server`,
+      `ProxyCommand ${SSHD} -i -f ${folder}/server`,
       `IdentityFile ${keyFile}`,
       'IdentitiesOnly yes',
       `UserKnownHostsFile ${folder}/hosts`,

@@ -4,6 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
+import { skipUnless } from '#broker/testing/requirements'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ScanInput } from '#contract/messages'
 import { exportParquet } from './export-parquet.ts'
@@ -140,7 +141,8 @@ describe('an export', () => {
     expect(Array.isArray(JSON.parse(fs.readFileSync(filePath, 'utf8')))).toBe(true)
   })
 
-  it.skipIf(!fs.existsSync('/dev/full'))('reports a full disk, and removes the incomplete file', async () => {
+  const requiresFullDevice = skipUnless(fs.existsSync('/dev/full'), 'this system has no /dev/full')
+  it('reports a full disk, and removes the incomplete file', requiresFullDevice, async () => {
     const filePath = path.join(folder, 'full.ndjson')
     const create = async () => {
       fs.writeFileSync(filePath, '')

@@ -1,0 +1,36 @@
+import { execFile } from 'node:child_process'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { promisify } from 'node:util'
+import { expect, it, onTestFinished } from 'vitest'
+import { readVitestReport, readVitestSkips } from './test-counts.ts'
+
+const root = path.resolve(import.meta.dirname, '..')
+
+const TEST_FILE = `
+import { skipUnless } from ${JSON.stringify(path.join(root, 'broker/testing/requirements.ts'))}
+it('runs', skipUnless(true, 'unused'), () => {})
+it('one test', skipUnless(false, 'no Java'), () => expect.unreachable())
+describe('a suite', skipUnless(false, 'no kcat'), () => {
+  beforeAll(() => expect.unreachable())
+  it.each([1, 2])('case %i', () => expect.unreachable())
+})
+`
+
+it('reads the reason of each skipped test from the report of a real Vitest run', async () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-skips-'))
+  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  fs.writeFileSync(path.join(folder, 'a.test.js'), TEST_FILE)
+  const report = path.join(folder, 'report.json')
+  const vitest = path.join(root, 'node_modules/vitest/vitest.mjs')
+  const args = [vitest, 'run', '--globals', '--pool=threads', '--reporter=json', `--outputFile=${report}`]
+  await promisify(execFile)(process.execPath, args, { cwd: folder })
+
+  expect(readVitestReport(report)).toEqual({ passed: 1, failed: 0, skipped: 3 })
+  expect(readVitestSkips(report).map((line) => line.split('a.test.js: ')[1])).toEqual([
+    'one test: no Java',
+    'a suite case 1: no kcat',
+    'a suite case 2: no kcat',
+  ])
+})
