@@ -153,7 +153,8 @@ export class SchemaLog {
     if (this.#producer !== null) return this.#producer
     if (this.#readLoop === null) {
       await this.#createTopic()
-      await this.load()
+      // `load` would not start the loop if it asked a broker that does not know the new topic yet.
+      this.#readLoop ??= this.#runReadLoop()
     }
     const producer = this.#client.transactionalProducer({ transactionalId: TRANSACTIONAL_ID, lingerMs: 0 })
     await producer.init()
