@@ -4,11 +4,16 @@ import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
-import { readVitestReport, readVitestSkips } from './test-counts.ts'
+import {
+  readPlaywrightReport,
+  readPlaywrightSkips,
+  readVitestReport,
+  readVitestSkips,
+} from './test-counts.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-const TEST_FILE = `
+const VITEST_FILE = `
 import { skipUnless } from ${JSON.stringify(path.join(root, 'broker/testing/requirements.ts'))}
 it('runs', skipUnless(true, 'unused'), () => {})
 it('one test', skipUnless(false, 'no Java'), () => expect.unreachable())
@@ -18,10 +23,21 @@ describe('a suite', skipUnless(false, 'no kcat'), () => {
 })
 `
 
+const PLAYWRIGHT_FILE = `
+const { test } = require(${JSON.stringify(path.join(root, 'node_modules/@playwright/test'))})
+test.describe.configure({ mode: 'serial' })
+test('one test', () => test.info().skip(true, 'no kcat'))
+test('runs', () => test.info().skip(false, 'unused'))
+test.describe('a suite', () => {
+  test('fails', () => test.expect(1).toBe(2))
+  test('last test', () => {})
+})
+`
+
 it('reads the reason of each skipped test from the report of a real Vitest run', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-skips-'))
   onTestFinished(() => fs.rmSync(folder, { recursive: true }))
-  fs.writeFileSync(path.join(folder, 'a.test.js'), TEST_FILE)
+  fs.writeFileSync(path.join(folder, 'a.test.js'), VITEST_FILE)
   const report = path.join(folder, 'report.json')
   const vitest = path.join(root, 'node_modules/vitest/vitest.mjs')
   const args = [vitest, 'run', '--globals', '--pool=threads', '--reporter=json', `--outputFile=${report}`]
@@ -32,5 +48,22 @@ it('reads the reason of each skipped test from the report of a real Vitest run',
     'one test: no Java',
     'a suite case 1: no kcat',
     'a suite case 2: no kcat',
+  ])
+})
+
+it('reads the reason of each skipped test from the report of a real Playwright run', async () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-skips-'))
+  onTestFinished(() => fs.rmSync(folder, { recursive: true }))
+  fs.writeFileSync(path.join(folder, 'a.spec.js'), PLAYWRIGHT_FILE)
+  const report = path.join(folder, 'report.json')
+  const args = [path.join(root, 'node_modules/@playwright/test/cli.js'), 'test', '--reporter=json']
+  const env = { ...process.env, PLAYWRIGHT_JSON_OUTPUT_NAME: report }
+  const run = promisify(execFile)(process.execPath, args, { cwd: folder, env })
+  await expect(run).rejects.toMatchObject({ code: 1 })
+
+  expect(readPlaywrightReport(report)).toEqual({ passed: 1, failed: 1, skipped: 2 })
+  expect(readPlaywrightSkips(report)).toEqual([
+    'a.spec.js: one test: no kcat',
+    'a.spec.js: last test: an earlier test failed',
   ])
 })

@@ -2,6 +2,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
+import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter'
 import type { JsonTestResults } from 'vitest/node'
 
 export interface TestCounts {
@@ -64,6 +65,26 @@ export function readPlaywrightReport(file: string): TestCounts {
   const passed = readCount(statsByName, 'expected') + readCount(statsByName, 'flaky')
   const failed = readCount(statsByName, 'unexpected')
   return { passed, failed: passed + failed === 0 ? 1 : failed, skipped: readCount(statsByName, 'skipped') }
+}
+
+/** Returns the file, the name and the reason of each skipped test in Playwright's JSON report. */
+export function readPlaywrightSkips(file: string): string[] {
+  const report: Partial<JSONReport> = readJson(file) ?? {}
+  return (report.suites ?? []).flatMap(listSuiteSkips)
+}
+
+function listSuiteSkips({ specs, suites = [] }: JSONReportSuite): string[] {
+  const skips = specs.flatMap(({ file, title, tests }) =>
+    tests
+      .filter(({ status }) => status === 'skipped')
+      .map(({ annotations }) => {
+        // Playwright also skips the rest of a serial file after a failure.
+        const reason =
+          annotations.find(({ type }) => type === 'skip')?.description ?? 'an earlier test failed'
+        return `${file}: ${title}: ${reason}`
+      }),
+  )
+  return [...skips, ...suites.flatMap(listSuiteSkips)]
 }
 
 function readJson(file: string): Record<string, unknown> | null {

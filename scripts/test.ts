@@ -11,6 +11,7 @@ import { runStep } from './steps.ts'
 import {
   addCounts,
   readPlaywrightReport,
+  readPlaywrightSkips,
   readVitestFailures,
   readVitestReport,
   readVitestSkips,
@@ -37,7 +38,8 @@ await runStep('unit tests', [
 counts = addCounts(counts, readVitestReport(reportPath('unit')))
 
 const kcat = findKcat()
-if (kcat.path === null) reportSkipped('kcat tests', kcat.reason)
+// Each test that needs kcat counts as skipped in its own report.
+if (kcat.path === null) process.stdout.write(`\nSKIPPED kcat tests: ${kcat.reason}\n`)
 await runStep(
   'tests with Kafka clients',
   [
@@ -84,8 +86,10 @@ else {
 }
 
 const vitestReports = ['unit', 'wire', 'components'].map(reportPath)
+const playwrightReports = ['chromium', 'electron', 'packaged'].map(reportPath)
+const skips = [...vitestReports.flatMap(readVitestSkips), ...playwrightReports.flatMap(readPlaywrightSkips)]
 process.stdout.write('\n')
-for (const skip of vitestReports.flatMap(readVitestSkips)) process.stdout.write(`SKIPPED ${skip}\n`)
+for (const skip of skips) process.stdout.write(`SKIPPED ${skip}\n`)
 // Print the failures again, because CI may keep only the end of the output.
 for (const failure of vitestReports.flatMap(readVitestFailures)) process.stdout.write(`\nFAILED ${failure}\n`)
 

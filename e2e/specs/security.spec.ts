@@ -13,6 +13,7 @@ import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+import { HAS_KCAT, KCAT } from '../wire/kcat.ts'
 
 test.describe.configure({ mode: 'serial' })
 
@@ -78,9 +79,8 @@ test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
   await expect.poll(readClipboard).toMatch(/^export KAFKA_PASSWORD=[\w-]{24}$/)
   const script = `${await readClipboard()}\n${await page.getByRole('dialog').locator('pre').innerText()}`
   await page.keyboard.press('Escape')
-  const kcat = process.env['LOUPE_KCAT']
-  if (!kcat) return void process.stdout.write('SKIPPED the copied kcat command: kcat is not installed\n')
-  const { stdout } = await promisify(exec)(script.replace(/^kcat/m, `"${kcat}" -m 30`))
+  test.info().skip(!HAS_KCAT, 'kcat is not installed')
+  const { stdout } = await promisify(exec)(script.replace(/^kcat/m, `"${KCAT}" -m 30`))
   expect(stdout).toContain('topic "accounts"')
 })
 

@@ -1,47 +1,26 @@
 /** Tests a broker with a full disk. The disk is a small tmpfs, so the tests run only as root. */
-import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
-import { skipUnless } from '#broker/testing/requirements'
+import { mountSmallDisk } from '#broker/testing/small-disk'
 import { splitBatches } from '#broker/wire/record-batch'
 import { createRecord, createTopic, responseErrorName, sendFetch, sendProduce } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 
-const DISK_SIZE = '24m'
+const DISK_SIZE_MIB = 24
 const VALUE_BYTES = 500_000
 const MAX_BATCHES = 100
 
-/** Mounts a tmpfs and returns its mount point, or null if mounting fails. */
-function mountSmallDisk(): string | null {
-  const mountDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-full-'))
-  try {
-    execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_SIZE}`, 'tmpfs', mountDirectory], {
-      stdio: 'ignore',
-    })
-    return mountDirectory
-  } catch {
-    fs.rmdirSync(mountDirectory) // the tests are skipped if the user is not root or has no mount program
-    return null
-  }
-}
+const disk = mountSmallDisk(DISK_SIZE_MIB)
 
-const mountPoint = mountSmallDisk()
-const REQUIRES_MOUNT = skipUnless(
-  mountPoint !== null,
-  'mounting a small disk needs root and the mount program',
-)
-
-describe('a broker with a full disk', REQUIRES_MOUNT, () => {
-  const mountDirectory = mountPoint ?? ''
+describe('a broker with a full disk', disk.requirement, () => {
   let cluster: RunningCluster
   let client: RawClient
   beforeAll(async () => {
     cluster = await startCluster({
       brokers: 1,
-      dataDir: path.join(mountDirectory, 'data'),
+      dataDir: path.join(disk.directory, 'data'),
       logLevel: 'error',
     })
     client = await RawClient.connect(cluster.bootstrap)
@@ -49,14 +28,13 @@ describe('a broker with a full disk', REQUIRES_MOUNT, () => {
   afterAll(async () => {
     client.close()
     await cluster.stop()
-    execFileSync('umount', [mountDirectory])
-    fs.rmdirSync(mountDirectory)
+    disk.unmount()
   })
 
   it('returns KAFKA_STORAGE_ERROR, keeps acknowledged records, and accepts records when there is space again', async () => {
     const topic = await createTopic(client, 'filling')
     const otherTopic = await createTopic(client, 'other')
-    const fillerFile = path.join(mountDirectory, 'filler')
+    const fillerFile = path.join(disk.directory, 'filler')
     fs.writeFileSync(fillerFile, Buffer.alloc(8_000_000))
     let acknowledgedCount = 0
     let errorName = 'NONE'

@@ -4,11 +4,11 @@ import { skipUnless } from '#broker/testing/requirements'
 
 export const KCAT = process.env['LOUPE_KCAT'] ?? 'kcat'
 
+/** True if `KCAT` can be run. */
+export const HAS_KCAT = KCAT !== '' && spawnSync(KCAT, ['-V']).status === 0
+
 /** Options for a test that runs kcat. */
-export const REQUIRES_KCAT = skipUnless(
-  KCAT !== '' && spawnSync(KCAT, ['-V']).status === 0,
-  'kcat is not installed',
-)
+export const REQUIRES_KCAT = skipUnless(HAS_KCAT, 'kcat is not installed')
 
 const runningProcesses = new Set<ChildProcess>()
 

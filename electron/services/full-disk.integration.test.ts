@@ -1,12 +1,10 @@
 /** Tests the database on a full disk. The disk is a small tmpfs, which only root can mount. */
-import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
-import { skipUnless } from '#broker/testing/requirements'
+import { mountSmallDisk } from '#broker/testing/small-disk'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
@@ -14,38 +12,22 @@ import type { Sample } from './history/snapshot-samples.ts'
 import { SNAPSHOTS_SCHEMA, SnapshotStore } from './offsets/snapshot-store.ts'
 
 const CONNECTION_ID = ConnectionId.parse('disk')
+const DISK_SIZE_MIB = 16
 const PARTITION_COUNT = 20_000
 const MAX_SAMPLES = 200
 
-function mountSmallDisk(): string | null {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-full-'))
-  try {
-    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=16m', 'tmpfs', folder], { stdio: 'ignore' })
-    return folder
-  } catch {
-    fs.rmdirSync(folder) // the tests are skipped if the user is not root or `mount` is not installed
-    return null
-  }
-}
+const disk = mountSmallDisk(DISK_SIZE_MIB)
 
-const mountPoint = mountSmallDisk()
-const REQUIRES_MOUNT = skipUnless(
-  mountPoint !== null,
-  'mounting a small disk needs root and the mount program',
-)
-
-describe('a full disk', REQUIRES_MOUNT, () => {
-  const dataDirectory = mountPoint ?? ''
+describe('a full disk', disk.requirement, () => {
   const schema = HISTORY_SCHEMA + SNAPSHOTS_SCHEMA
-  const database = new Database({ dataDirectory, logger: silentLogger, schema })
+  const database = new Database({ dataDirectory: disk.directory, logger: silentLogger, schema })
   afterAll(async () => {
     await database.close()
-    execFileSync('umount', [dataDirectory])
-    fs.rmdirSync(dataDirectory)
+    disk.unmount()
   })
 
   it('rejects new samples but still saves offset snapshots, and stores samples again after space is freed', async () => {
-    const fillerFile = path.join(dataDirectory, 'filler')
+    const fillerFile = path.join(disk.directory, 'filler')
     fs.writeFileSync(fillerFile, Buffer.alloc(8_000_000))
     const store = new HistoryStore(database)
     const samples = Array.from({ length: PARTITION_COUNT }, (_, partition): Sample => {
@@ -73,7 +55,7 @@ describe('a full disk', REQUIRES_MOUNT, () => {
     const countSamples = async () =>
       (await database.run('SELECT count(*) AS count FROM history_partitions'))[0]
     const countBefore = await countSamples()
-    const fillerFile = path.join(dataDirectory, 'filler')
+    const fillerFile = path.join(disk.directory, 'filler')
     const fillDisk = () =>
       expect(() => fs.writeFileSync(fillerFile, Buffer.alloc(20_000_000))).toThrow('ENOSPC')
     fillDisk()
@@ -83,7 +65,7 @@ describe('a full disk', REQUIRES_MOUNT, () => {
     await database.close()
     fillDisk()
     const upgradedDatabase = new Database({
-      dataDirectory,
+      dataDirectory: disk.directory,
       logger: silentLogger,
       schema: 'CREATE TABLE added (a INTEGER)',
     })
