@@ -2,14 +2,14 @@ import { defineConfig } from 'vitest/config'
 import { scaleTimeout, TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
 /**
- * Configures the tests that run Kafka clients against the built-in cluster. Two test files run at the same time, so a
+ * Configures the tests that run Kafka clients against the built-in cluster. Three test files run at the same time, so a
  * test must not depend on a fixed port. Only `commands.test.ts` uses the app's default port.
  */
 export default defineConfig({
   test: {
     include: ['e2e/wire/**/*.test.ts', '{broker,electron}/**/*.integration.test.ts'],
     environment: 'node',
-    maxWorkers: 2,
+    maxWorkers: 3,
     testTimeout: scaleTimeout(240_000),
     hookTimeout: TEST_TIMEOUT_MS,
     expect: { poll: { timeout: WAIT_TIMEOUT_MS } },

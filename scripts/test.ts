@@ -51,7 +51,7 @@ await runStep(
     '--reporter=json',
     `--outputFile=${reportPath('wire')}`,
   ],
-  { LOUPE_KCAT: kcat.path ?? '' },
+  { LOUPE_KCAT: kcat.path ?? '', LOUPE_BUNDLED_WORKERS: '1' },
 )
 counts = addCounts(counts, readVitestReport(reportPath('wire')))
 

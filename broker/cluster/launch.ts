@@ -85,8 +85,14 @@ export function launchProcess(entry: WorkerEntry, { name }: { readonly name: str
   })
 }
 
+/**
+ * Returns the module of a worker. Code that runs from the sources starts the bundles in `dist/main` if
+ * `LOUPE_BUNDLED_WORKERS` is 1. `npm test` sets it after the build, because a bundle loads much faster.
+ */
 function entryModuleUrl(entry: WorkerEntry): URL {
-  return new URL(IS_SOURCE ? `../../${workerEntries[entry]}` : `./${entry}.js`, import.meta.url)
+  if (!IS_SOURCE) return new URL(`./${entry}.js`, import.meta.url)
+  const file = process.env['LOUPE_BUNDLED_WORKERS'] === '1' ? `dist/main/${entry}.js` : workerEntries[entry]
+  return new URL(`../../${file}`, import.meta.url)
 }
 
 /**
