@@ -8,14 +8,19 @@ import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { addConnection } from '../screens/connections.ts'
 import { callHost } from '../screens/host.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { nodeRow, readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
+/** A test deletes this topic. It cannot use a demo topic, because the demo creates its topics again. */
+const OBSOLETE_TOPIC = 'e2e.obsolete'
+
 test('connects to three clusters at the same time', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   const bootstrap = await readBrokerAddress(page)
+  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: OBSOLETE_TOPIC, values: [] }))
   await addConnection(page, { name: 'Shop staging', bootstrap, environment: 'Staging' })
   await addConnection(page, { name: 'Shop production', bootstrap, environment: 'Production' })
   await page.getByRole('button', { name: 'Connection: Shop production' }).click()
@@ -74,16 +79,16 @@ test('deletes a production topic only if its name is given as confirmation, even
     method: 'apply',
     input: {
       connectionId,
-      changes: [{ change: { type: 'deleteTopic', topic: 'orders.dead-letters' } }],
+      changes: [{ change: { type: 'deleteTopic', topic: OBSOLETE_TOPIC } }],
       confirmation,
     },
   })
   expect(await callHost(page, buildDeleteTopicCall())).toBe('confirmation-required')
   expect(await callHost(page, buildDeleteTopicCall('yes'))).toBe('confirmation-required')
   await goTo(page, 'Topics')
-  const row = page.getByRole('row', { name: /orders.dead-letters/ })
+  const row = page.getByRole('row', { name: OBSOLETE_TOPIC })
   await expect(row).toBeVisible()
-  expect(await callHost(page, buildDeleteTopicCall('orders.dead-letters'))).toBeNull()
+  expect(await callHost(page, buildDeleteTopicCall(OBSOLETE_TOPIC))).toBeNull()
   await page.reload() // in Electron, `callHost` disconnects the UI from the back end
   await expect(page.getByRole('row', { name: /customers/ })).toBeVisible()
   await expect(row).toBeHidden()
