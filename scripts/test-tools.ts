@@ -37,16 +37,26 @@ const ELECTRON_PACKAGES = [
   'libxkbcommon0',
 ] as const
 
-/** Returns Playwright's Chromium or a system-wide Chromium. If neither exists, tries to install the Debian package. */
+/**
+ * Debian packages of Chromium, in order of preference. Each package installs a command of the same name. The headless
+ * shell has no browser UI, so it uses less CPU time. Some releases do not include it.
+ */
+const CHROMIUM_PACKAGES = ['chromium-headless-shell', 'chromium'] as const
+
+/** Returns Playwright's Chromium or a system-wide Chromium. If neither exists, tries to install a Debian package. */
 export function findChromium(): ToolLookup {
   const playwrightChromium = chromium.executablePath()
   const executable = [
     playwrightChromium,
-    ...['chromium', 'chromium-browser', 'google-chrome'].flatMap((name) => findExecutable(name) ?? []),
+    ...[...CHROMIUM_PACKAGES, 'chromium-browser', 'google-chrome'].flatMap(
+      (name) => findExecutable(name) ?? [],
+    ),
   ].find((file) => fs.existsSync(file))
   if (executable !== undefined) return { path: executable }
-  if (installDebianPackages(['chromium']))
-    return lookUpTool('chromium', 'Debian’s chromium was installed but is not on the PATH')
+  for (const name of CHROMIUM_PACKAGES) {
+    if (installDebianPackages([name]))
+      return lookUpTool(name, `Debian’s ${name} was installed but is not on the PATH`)
+  }
   return {
     path: null,
     reason: 'Chromium was not found, and could not be installed',
