@@ -22,7 +22,7 @@ test('shows the consumer group with the highest lag for each topic, and filters 
 
 test('keeps the filter while another tab is open', async ({ loupe: { page } }) => {
   await page.keyboard.insertText('dead')
-  await expect(page.getByText(/^1 of \d topics$/)).toBeVisible()
+  await expect(page.getByRole('status').filter({ hasText: /^1 of \d topics$/ })).toBeVisible()
   await goTo(page, 'Brokers')
   await goTo(page, 'Topics')
   await expect(page.getByRole('button', { name: 'Remove dead' })).toBeVisible()
