@@ -17,7 +17,12 @@ import {
 } from './kcat.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
-const { bootstrap, cluster } = useCluster({ brokers: 3, profile: 'fast' })
+const { bootstrap, cluster } = useCluster({
+  brokers: 3,
+  profile: 'fast',
+  // kafkajs does not retry EndTxn, so an automatic leader election must not move its transaction coordinator.
+  configs: { 'auto.leader.rebalance.enable': false },
+})
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
 const TIMEOUT = { timeout: scaleTimeout(90_000) }
 /** ListOffsets timestamp for the log end offset. */

@@ -9,10 +9,21 @@ import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { describeQuorum } from '#broker/wire/generated/describe-quorum'
+import { describeTransactions } from '#broker/wire/generated/describe-transactions'
+import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { KCAT, REQUIRES_KCAT } from './kcat.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 
-const { bootstrap, cluster } = useCluster({ brokers: 3, controllers: 3, profile: 'fast' })
+const BROKER_IDS = [1, 2, 3]
+const { bootstrap, cluster } = useCluster({
+  brokers: BROKER_IDS.length,
+  controllers: 3,
+  profile: 'fast',
+  // kafkajs does not retry EndTxn, so an automatic leader election must not move its transaction coordinator.
+  configs: { 'auto.leader.rebalance.enable': false },
+})
+/** The FindCoordinator key type of transactional ids. */
+const TRANSACTION_KEY_TYPE = 1
 const RECORD_COUNT = 60_000
 
 const createKafkaJs = () =>
@@ -49,6 +60,27 @@ const readLeaderId = (topic: string, partition = 0) =>
   withClient(async (client) => {
     const { topics } = await client.metadata({ topics: [topic], fresh: true })
     return topics.get(topic)?.partitions[partition]?.leaderId ?? -1
+  })
+
+/**
+ * Waits until every running broker names a running coordinator that has loaded the transaction. kafkajs does not retry
+ * EndTxn after NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS, which are valid responses during a failover.
+ */
+const waitForCoordinator = (transactionalId: string, killedBrokerId: number) =>
+  withClient(async (client) => {
+    const namesLoadedCoordinator = async (broker: number) => {
+      const request = { keyType: TRANSACTION_KEY_TYPE, coordinatorKeys: [transactionalId] }
+      const [coordinator] = (await client.send(findCoordinator, request, { broker })).coordinators
+      if (coordinator?.errorCode !== 0 || coordinator.nodeId === killedBrokerId) return false
+      const { transactionStates } = await client.send(
+        describeTransactions,
+        { transactionalIds: [transactionalId] },
+        { broker: coordinator.nodeId },
+      )
+      return transactionStates[0]?.errorCode === 0
+    }
+    for (const brokerId of BROKER_IDS.filter((id) => id !== killedBrokerId))
+      await expect.poll(() => namesLoadedCoordinator(brokerId)).toBe(true)
   })
 
 /** Reads all values of a single-partition topic with kcat, in offset order. */
@@ -112,11 +144,8 @@ describe('a cluster of three brokers and three controllers', () => {
   }, async () => {
     const topic = uniqueName('transactions')
     await createTopic(topic, 2)
-    const producer = createKafkaJs().producer({
-      transactionalId: uniqueName('tx'),
-      idempotent: true,
-      maxInFlightRequests: 1,
-    })
+    const transactionalId = uniqueName('tx')
+    const producer = createKafkaJs().producer({ transactionalId, idempotent: true, maxInFlightRequests: 1 })
     await producer.connect()
     const committedValues: string[] = []
     let whenLeaderRestarted: Promise<void> = Promise.resolve()
@@ -131,6 +160,7 @@ describe('a cluster of three brokers and three controllers', () => {
         const leader = await readLeaderId(topic)
         await cluster().supervisor.act(leader, 'kill')
         whenLeaderRestarted = delay(1_000).then(() => cluster().supervisor.act(leader, 'start'))
+        await waitForCoordinator(transactionalId, leader)
       }
       if (round === 5) await cluster().supervisor.act(101, 'restart')
       const isCommit = round % 2 === 0
