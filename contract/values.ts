@@ -32,7 +32,8 @@ export const Int64 = z.union([
   z.number().int(),
   z
     .string()
-    .regex(/^-?[1-9]\d{15,18}$/)
+    // Without `abort`, zod runs the next check on text that `BigInt` cannot convert.
+    .regex(/^-?[1-9]\d{15,18}$/, { abort: true })
     .refine(
       (digits) => BigInt.asIntN(64, BigInt(digits)) === BigInt(digits),
       'The number does not fit in 64 bits.',
