@@ -33,6 +33,19 @@ describe('records as text', () => {
     expect(text).toBe('3,12,1700000000000123456,"a ""b"", c",[],"two\nlines",,\r\n')
   })
 
+  it('keeps text from becoming a formula in a spreadsheet, but not in the raw form, and keeps numbers', () => {
+    const cells = (value: string): TextRecord => ({
+      ...record,
+      timestampMs: -1,
+      headers: [],
+      key: { kind: 'text', text: '+4930123' },
+      value: { kind: 'text', text: value },
+    })
+    expect(recordAsCsv(cells('-2+3'))).toBe("3,12,-1,'+4930123,[],'-2+3,,\r\n")
+    expect(recordAsCsv(cells('-2.5'))).toBe("3,12,-1,'+4930123,[],-2.5,,\r\n")
+    expect(recordAsCsv(cells('=1+2'), 'raw')).toBe('3,12,-1,+4930123,[],=1+2,,\r\n')
+  })
+
   it('adds an encoding field to a base64 payload, so that it cannot be confused with text', () => {
     const binaryRecord: TextRecord = { ...record, value: { kind: 'binary', text: '/w==' } }
     for (const text of [recordAsJson(binaryRecord), recordAsFlatJson(binaryRecord)]) {

@@ -1,5 +1,8 @@
 /** Converts records to JSON and CSV, for the clipboard and for exports. */
+import { type CsvForm, formatCsvText } from './csv-text.ts'
 import type { PayloadKind, RecordPreview } from './messages.ts'
+
+const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/
 
 /** A complete key, value or header. */
 export interface TextPayload {
@@ -42,15 +45,21 @@ export function recordAsFlatJson({
 /** The header line of CSV files. */
 export const CSV_HEADER = 'partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding\r\n'
 
-/** Returns the record as a line of CSV (RFC 4180). A null payload is an empty cell, and an empty payload is `""`. */
-export function recordAsCsv({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
+/**
+ * Returns the record as a line of CSV (RFC 4180). A null payload is an empty cell, and an empty payload is `""`. In
+ * both forms, a payload that is a number is written unchanged.
+ */
+export function recordAsCsv(
+  { partition, offset, timestampMs, key, value, headers }: TextRecord,
+  form: CsvForm = 'spreadsheet',
+): string {
   const cells = [
     partition,
     offset,
     timestampMs,
-    payloadAsCsv(key),
-    quoteCsvCell(headersAsJson(headers)),
-    payloadAsCsv(value),
+    payloadAsCsv(key, form),
+    formatCsvText(headersAsJson(headers), form),
+    payloadAsCsv(value, form),
   ]
   const encodings = [key, value].map(({ kind }) => (kind === 'binary' ? 'base64' : ''))
   return `${[...cells, ...encodings].join(',')}\r\n`
@@ -72,10 +81,7 @@ function formatEncodingField(part: 'key' | 'value', { kind }: TextPayload): stri
   return kind === 'binary' ? `,"${part}Encoding":"base64"` : ''
 }
 
-function payloadAsCsv({ kind, text }: TextPayload): string {
-  return kind === 'empty' ? '""' : quoteCsvCell(text)
-}
-
-function quoteCsvCell(text: string): string {
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+function payloadAsCsv({ kind, text }: TextPayload, form: CsvForm): string {
+  if (kind === 'empty') return '""'
+  return JSON_NUMBER.test(text) ? text : formatCsvText(text, form)
 }
