@@ -58,7 +58,7 @@ export const RegistryUrl = z
 export const SecurityProtocol = z.enum(['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'])
 export type SecurityProtocol = z.infer<typeof SecurityProtocol>
 
-/** How a client authenticates. `AWS_MSK_IAM` signs a token with the credentials of an AWS user. */
+/** How a client authenticates. `AWS_MSK_IAM` signs a token with the credentials of an AWS user or role. */
 export const SaslMechanism = z.enum([
   'PLAIN',
   'SCRAM-SHA-256',
@@ -111,6 +111,29 @@ export const ConnectionSecurity = z.object({
     .optional(),
   /** The region for AWS_MSK_IAM, for example `eu-central-1`. */
   region: z.string().max(100),
+  /**
+   * For AWS_MSK_IAM: a profile of the AWS config files (`awsProfileName` in JAAS), which can use SSO or a role. It takes
+   * precedence over the access key. Without both, the default chain of the AWS SDK provides the credentials.
+   */
+  awsProfile: z.string().trim().max(200).optional(),
+  /** For AWS_MSK_IAM: a role to assume with these credentials (`awsRoleArn`). */
+  awsRoleArn: z
+    .string()
+    .max(2_048)
+    .regex(
+      /^(arn:[\w-]+:iam::\d{12}:role\/\S+)?$/,
+      'Enter the ARN of a role: arn:aws:iam::123456789012:role/name.',
+    )
+    .optional(),
+  /** The session name of the assumed role (`awsRoleSessionName`). Default: `loupe`. */
+  awsRoleSessionName: z
+    .string()
+    .regex(/^([\w+=,.@-]{2,64})?$/, 'Enter 2 to 64 letters, digits or the characters _+=,.@-')
+    .optional(),
+  /** The external id that the trust policy of the role requires (`awsRoleExternalId`). */
+  awsExternalId: z.string().max(1_224).optional(),
+  /** The region of the STS endpoint that issues the credentials of the role (`awsStsRegion`). Default: `region`. */
+  awsStsRegion: z.string().max(100).optional(),
   /** For GSSAPI: the Kerberos service name of the brokers (`sasl.kerberos.service.name`). Default: `kafka`. */
   serviceName: z.string().max(100).optional(),
   /**

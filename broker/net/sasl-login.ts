@@ -5,6 +5,7 @@
 import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { type AwsCredentialSource, resolveAwsCredentials } from './aws-credentials.ts'
 import { type AwsCredentials, signAwsToken } from './aws-token.ts'
 import { kerberosExchange } from './kerberos.ts'
 import { type OauthClientSettings, requestOauthToken, type TokenEndpointAccess } from './oauth-token.ts'
@@ -39,7 +40,7 @@ export type SaslLogin =
       /** SASL extensions as `name=value` (KIP-342). */
       readonly extensions?: readonly string[]
     }
-  | { readonly mechanism: 'AWS_MSK_IAM'; readonly credentials: AwsCredentials }
+  | { readonly mechanism: 'AWS_MSK_IAM'; readonly credentials: AwsCredentials | AwsCredentialSource }
 
 /**
  * One SASL exchange. It yields client messages and receives the broker's responses. It returns once the client has
@@ -68,7 +69,13 @@ export function startExchange(
     case 'OAUTHBEARER':
       return oauthBearerExchange(() => requestOauthToken(login.client, context), login.extensions)
     case 'AWS_MSK_IAM':
-      return oauthBearerExchange(async () => signAwsToken(login.credentials, context))
+      return oauthBearerExchange(async () => {
+        const { credentials } = login
+        return signAwsToken(
+          'identity' in credentials ? await resolveAwsCredentials(credentials, context) : credentials,
+          context,
+        )
+      })
   }
 }
 

@@ -5,6 +5,8 @@ import type { ClientAccess, SaslLogin } from '#broker'
 import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
 import { MIB } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
+import type { AwsCredentialSource } from '#broker/net/aws-credentials'
+import type { AwsCredentials } from '#broker/net/aws-token'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
 import { type ConnectionSecrets, type ConnectionSecurity, LOGIN_LABELS } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -68,9 +70,10 @@ function buildRegistryAuthorization(
 }
 
 function buildSaslLogin(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
-  const { mechanism, username, tokenUrl, scope, region } = security
-  const { password = '', sessionToken = '' } = secrets
+  const { mechanism, username, tokenUrl, scope } = security
+  const { password = '' } = secrets
   if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
+  if (mechanism === 'AWS_MSK_IAM') return { mechanism, credentials: buildAwsCredentials(security, secrets) }
   const [userLabel, passwordLabel] = LOGIN_LABELS[mechanism]
   if (username === '') throw missingSettingError(userLabel, 'username')
   if (password === '') throw missingSettingError(passwordLabel, 'password')
@@ -90,13 +93,31 @@ function buildSaslLogin(security: ConnectionSecurity, secrets: ConnectionSecrets
             .map((pair) => pair.trim())
             .filter(Boolean) ?? [],
       }
-    case 'AWS_MSK_IAM':
-      if (region === '') throw missingSettingError('AWS region', 'region')
-      return {
-        mechanism,
-        credentials: { region, accessKeyId: username, secretAccessKey: password, sessionToken },
-      }
   }
+}
+
+/** An access key without a role needs no provider, so it does not load the AWS SDK. */
+function buildAwsCredentials(
+  security: ConnectionSecurity,
+  { password = '', sessionToken = '' }: ConnectionSecrets,
+): AwsCredentials | AwsCredentialSource {
+  const { region, username, awsProfile = '', awsRoleArn = '' } = security
+  if (region === '') throw missingSettingError('AWS region', 'region')
+  const role =
+    awsRoleArn === ''
+      ? null
+      : {
+          arn: awsRoleArn,
+          sessionName: security.awsRoleSessionName || 'loupe',
+          externalId: security.awsExternalId ?? '',
+          stsRegion: security.awsStsRegion || region,
+        }
+  const source = { region, role, environment: { ...process.env } }
+  if (awsProfile !== '') return { ...source, identity: { profile: awsProfile } }
+  if (username === '') return { ...source, identity: null }
+  if (password === '') throw missingSettingError(LOGIN_LABELS.AWS_MSK_IAM[1], 'password')
+  const accessKey = { accessKeyId: username, secretAccessKey: password, sessionToken }
+  return role === null ? { region, ...accessKey } : { ...source, identity: accessKey }
 }
 
 function loadTlsOptions(security: ConnectionSecurity, secrets: ConnectionSecrets): TlsClientOptions {

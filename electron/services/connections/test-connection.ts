@@ -8,6 +8,7 @@ import { type ClientAccess, createSecuredNetwork, KafkaClient, KafkaError } from
 import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
 import { DAY_MS } from '#broker/base/units'
+import { describeAwsSource } from '#broker/net/aws-credentials'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -66,7 +67,7 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
 
 /** Tests DNS, TCP, TLS and SASL for each bootstrap server. Returns the servers for which no step failed. */
 async function* testServers(context: TestContext): AsyncGenerator<TestStep, string[]> {
-  const { servers, access, settings } = context
+  const { servers, access } = context
   const reachableServers: string[] = []
   const steps = [
     ['resolve', (server: string) => resolveHost(server, access)] as const,
@@ -81,12 +82,7 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
         ]),
     ...((access?.sasl ?? null) === null
       ? []
-      : [
-          [
-            'sasl',
-            (server: string) => testSasl(withAccessOverrides(context, {}), server, settings.security),
-          ] as const,
-        ]),
+      : [['sasl', (server: string) => testSasl(context, server)] as const]),
   ]
   for (const server of servers) {
     let isReachable = true
@@ -132,15 +128,20 @@ async function testTls(context: StepContext, server: string) {
   return remainingMs < EXPIRY_WARNING_MS ? { warning: detail } : detail
 }
 
-async function testSasl(context: StepContext, server: string, { mechanism, username }: ConnectionSecurity) {
+async function testSasl(context: TestContext, server: string) {
+  const { mechanism, username } = context.settings.security
+  const login = context.access?.sasl
+  const awsSource =
+    login?.mechanism === 'AWS_MSK_IAM' && 'identity' in login.credentials ? login.credentials : null
   try {
-    await openAndClose(context, server)
+    await openAndClose(withAccessOverrides(context, {}), server)
   } catch (error) {
     const cause = error instanceof NetworkError ? error.cause : null
-    const advice = cause instanceof KafkaError ? getLoginAdvice(cause, mechanism) : null
+    const advice = cause instanceof KafkaError && awsSource === null ? getLoginAdvice(cause, mechanism) : null
     if (advice === null) throw error
     throw new NetworkError('SASL', `${asSentence(describeError(error))} ${advice}`, { cause })
   }
+  if (awsSource !== null) return `${mechanism} with ${describeAwsSource(awsSource)}`
   return mechanism === 'GSSAPI' ? 'GSSAPI with your Kerberos ticket' : `${mechanism} as ${username}`
 }
 

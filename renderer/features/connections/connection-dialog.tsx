@@ -31,7 +31,8 @@ import type { PastedSettings } from './paste/read-settings.ts'
 import { PasteField } from './paste-field.tsx'
 import { Presets } from './presets.tsx'
 import { useRemoveConnection, useSaveConnection } from './queries.ts'
-import { SecurityFields, type SecurityFieldsProps } from './security-fields.tsx'
+import type { SecurityFieldsProps } from './secret-field.tsx'
+import { SecurityFields } from './security-fields.tsx'
 
 /** Shows the connection dialog when it is open. */
 export function ConnectionDialogHost() {

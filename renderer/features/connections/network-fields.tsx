@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { SecretField, type SecurityFieldsProps } from './security-fields.tsx'
+import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
 /**
  * The fields for the schema registry, the proxy and address overrides. Rarely used fields are hidden until the user

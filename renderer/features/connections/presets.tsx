@@ -15,7 +15,7 @@ const PRESETS: readonly Preset[] = [
   },
   {
     name: 'Amazon MSK with IAM',
-    description: 'Access key of an AWS user, port 9098 or 9198',
+    description: 'Profile, SSO, role or access key; port 9098 or 9198',
     security: { protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' },
   },
   {

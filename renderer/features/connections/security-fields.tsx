@@ -1,28 +1,14 @@
-import {
-  type ConnectionSecrets,
-  type ConnectionSecurity,
-  LOGIN_LABELS,
-  SaslMechanism,
-  type SecretName,
-  SecurityProtocol,
-} from '#contract/connections'
+import { type ConnectionSecurity, LOGIN_LABELS, SaslMechanism, SecurityProtocol } from '#contract/connections'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Switch, TextField } from '../../ui/text-field.tsx'
-import type { ConnectionDraft, DraftProblems } from './connection-form.ts'
+import { AwsFields } from './aws-fields.tsx'
+import { type FieldGroupProps, SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
 const PROTOCOL_LABELS: Readonly<Record<SecurityProtocol, string>> = {
   PLAINTEXT: 'None (PLAINTEXT)',
   SSL: 'TLS (SSL)',
   SASL_PLAINTEXT: 'Login without TLS (SASL_PLAINTEXT)',
   SASL_SSL: 'Login with TLS (SASL_SSL)',
-}
-
-export interface SecurityFieldsProps {
-  readonly draft: ConnectionDraft
-  /** The secrets that are already stored. Their fields can stay empty. */
-  readonly savedSecrets: readonly SecretName[]
-  readonly problems: DraftProblems
-  readonly onChange: (changedFields: Partial<ConnectionDraft>) => void
 }
 
 /** The fields for TLS and SASL. Only the fields of the selected protocol are visible. */
@@ -46,13 +32,9 @@ export function SecurityFields(props: SecurityFieldsProps) {
   )
 }
 
-type FieldGroupProps = SecurityFieldsProps & {
-  readonly onSecurityChange: (changedFields: Partial<ConnectionSecurity>) => void
-}
-
 function SaslFields(props: FieldGroupProps) {
   const { draft, problems, onSecurityChange } = props
-  const { mechanism, username, tokenUrl, scope, region } = draft.security
+  const { mechanism, username, tokenUrl, scope } = draft.security
   return (
     <>
       <SelectField<SaslMechanism>
@@ -90,19 +72,8 @@ function SaslFields(props: FieldGroupProps) {
           </div>
         </>
       )}
-      {mechanism === 'AWS_MSK_IAM' && (
-        <div className="form-columns">
-          <TextField
-            label="AWS region"
-            value={region}
-            onChange={(value) => onSecurityChange({ region: value.trim() })}
-            placeholder="eu-central-1"
-            isData
-          />
-          <SecretField {...props} name="sessionToken" label="Session token (if temporary)" />
-        </div>
-      )}
-      {mechanism === 'GSSAPI' ? (
+      {mechanism === 'AWS_MSK_IAM' && <AwsFields {...props} />}
+      {mechanism === 'GSSAPI' && (
         <TextField
           label="Kerberos service name"
           help="Loupe uses your current Kerberos ticket. To get a ticket, run kinit."
@@ -111,7 +82,8 @@ function SaslFields(props: FieldGroupProps) {
           onChange={(value) => onSecurityChange({ serviceName: value.trim() })}
           isData
         />
-      ) : (
+      )}
+      {mechanism !== 'GSSAPI' && mechanism !== 'AWS_MSK_IAM' && (
         <div className="form-columns">
           <TextField
             label={LOGIN_LABELS[mechanism][0]}
@@ -173,29 +145,5 @@ function TlsFields(props: FieldGroupProps) {
         label="Check the host name in the certificate"
       />
     </>
-  )
-}
-
-/** A password field. If the user leaves it empty, the saved secret is kept. */
-export function SecretField({
-  draft,
-  savedSecrets,
-  onChange,
-  name,
-  label,
-}: SecurityFieldsProps & { readonly name: SecretName; readonly label: string }) {
-  const { [name]: value = '', ...otherSecrets } = draft.secrets
-  return (
-    <TextField
-      label={label}
-      value={value}
-      onChange={(next) => {
-        const secrets: ConnectionSecrets = next === '' ? otherSecrets : { ...otherSecrets, [name]: next }
-        onChange({ secrets })
-      }}
-      placeholder={savedSecrets.includes(name) ? 'Saved' : ''}
-      isData
-      isSecret
-    />
   )
 }

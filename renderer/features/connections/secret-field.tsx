@@ -1,0 +1,39 @@
+import type { ConnectionSecrets, ConnectionSecurity, SecretName } from '#contract/connections'
+import { TextField } from '../../ui/text-field.tsx'
+import type { ConnectionDraft, DraftProblems } from './connection-form.ts'
+
+export interface SecurityFieldsProps {
+  readonly draft: ConnectionDraft
+  /** The secrets that are already stored. Their fields can stay empty. */
+  readonly savedSecrets: readonly SecretName[]
+  readonly problems: DraftProblems
+  readonly onChange: (changedFields: Partial<ConnectionDraft>) => void
+}
+
+export type FieldGroupProps = SecurityFieldsProps & {
+  readonly onSecurityChange: (changedFields: Partial<ConnectionSecurity>) => void
+}
+
+/** A password field. If the user leaves it empty, the saved secret is kept. */
+export function SecretField({
+  draft,
+  savedSecrets,
+  onChange,
+  name,
+  label,
+}: SecurityFieldsProps & { readonly name: SecretName; readonly label: string }) {
+  const { [name]: value = '', ...otherSecrets } = draft.secrets
+  return (
+    <TextField
+      label={label}
+      value={value}
+      onChange={(next) => {
+        const secrets: ConnectionSecrets = next === '' ? otherSecrets : { ...otherSecrets, [name]: next }
+        onChange({ secrets })
+      }}
+      placeholder={savedSecrets.includes(name) ? 'Saved' : ''}
+      isData
+      isSecret
+    />
+  )
+}
