@@ -2,9 +2,11 @@ import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
 import { deferred } from '../base/deferred.ts'
+import type { Disk } from '../base/disk.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
+import { ignoreCase } from '../testing/case-folding-disk.ts'
 import { append, readAll, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { LogManager } from './log-manager.ts'
@@ -13,11 +15,7 @@ import { DEFAULT_LOG_CONFIG } from './log-types.ts'
 
 const OTHER_TOPIC_ID = 'BBBBBBBBBBBBBBBBBBBBBA'
 
-function openManager(
-  disk: MemoryDisk,
-  clock = new ManualClock(),
-  settings: Partial<LogManagerSettings> = {},
-) {
+function openManager(disk: Disk, clock = new ManualClock(), settings: Partial<LogManagerSettings> = {}) {
   const runtime = { disk, clock, random: new SeededRandom(1) }
   return LogManager.open({ directory: '/data', runtime, logger: silentLogger, settings })
 }
@@ -191,5 +189,55 @@ describe('LogManager', () => {
       const manager = openManager(disk)
       manager.open(createOpenRequest('orders', 0))
     }).toThrow('/data/orders-0')
+  })
+})
+
+describe('topics whose names differ only in letter case', () => {
+  const lowerCase = createOpenRequest('orders', 0)
+  const upperCase = createOpenRequest('Orders', 0, {}, OTHER_TOPIC_ID)
+  const listFolders = (disk: Disk) =>
+    disk.list('/data').flatMap(({ name }) => (name.endsWith('-0') ? [name] : []))
+
+  it('have the folder names of Kafka on a disk that tells them apart', () => {
+    const disk = new MemoryDisk()
+    const manager = openManager(disk)
+    for (const request of [lowerCase, upperCase]) manager.open(request)
+    expect(listFolders(disk).toSorted()).toEqual(['Orders-0', 'orders-0'])
+  })
+
+  it('keep their own records on a disk that ignores case, through restarts and deletions', async () => {
+    const disk = ignoreCase(new MemoryDisk())
+    let manager = openManager(disk)
+    append(manager.open(lowerCase), ['a', 'b'])
+    expect(manager.compareTopicId('Orders', 0, OTHER_TOPIC_ID)).toBe('none')
+    manager.delete('ORDERS', 0)
+    append(manager.open(upperCase), ['c'])
+    expect(listFolders(disk).toSorted()).toEqual(['Orders+1-0', 'orders-0'])
+    await manager.close()
+
+    manager = openManager(disk)
+    expect(
+      manager
+        .storedPartitions()
+        .map(({ topic }) => topic)
+        .toSorted(),
+    ).toEqual(['Orders', 'orders'])
+    expect([upperCase, lowerCase].map((request) => manager.open(request).logEndOffset)).toEqual([1, 2])
+    manager.delete('orders', 0)
+    await manager.close()
+
+    manager = openManager(disk)
+    expect([upperCase, lowerCase].map((request) => manager.open(request).logEndOffset)).toEqual([1, 0])
+  })
+
+  it('keep their own records when one of them moves in from another log directory', () => {
+    const disk = ignoreCase(new MemoryDisk())
+    const manager = openManager(disk)
+    append(manager.open(lowerCase), ['a', 'b'])
+    const futureLog = manager.futureLogs.open(upperCase)
+    append(futureLog, ['c'])
+    expect(manager.promoteFutureReplica(futureLog, { moveCount: 1, syncedOffset: 0 }).logEndOffset).toBe(1)
+    expect(listFolders(disk).toSorted()).toEqual(['Orders+1-0', 'orders-0'])
+    expect([manager.readMoveCount('Orders', 0), manager.readMoveCount('orders', 0)]).toEqual([1, 0])
   })
 })

@@ -22,6 +22,7 @@ import { FutureLogs } from './future-logs.ts'
 import { LogCleaner } from './log-cleaner.ts'
 import { DEFAULT_LOG_MANAGER_SETTINGS, type LogManagerSettings } from './log-manager-settings.ts'
 import type { LogRuntime, OpenLogOptions } from './log-types.ts'
+import { PartitionFolders } from './partition-folders.ts'
 import { PartitionLog } from './partition-log.ts'
 import { parsePartitionDirectoryName, partitionDirectoryName } from './segment-names.ts'
 import { wrapDiskErrors } from './storage-error.ts'
@@ -73,6 +74,7 @@ export class LogManager {
   readonly #settings: LogManagerSettings
   readonly #onFault: (error: DiskError) => void
   readonly #handles: FileHandles
+  readonly #folders: PartitionFolders
   /** Future replicas in this directory. */
   readonly futureLogs: FutureLogs
   readonly #logs = new Map<string, PartitionLog>()
@@ -104,6 +106,7 @@ export class LogManager {
     this.#settings = { ...DEFAULT_LOG_MANAGER_SETTINGS, ...options.settings }
     this.#onFault = options.onFault ?? (() => {})
     this.#handles = new FileHandles(disk)
+    this.#folders = new PartitionFolders(disk, options.directory)
     this.#folderRemover = new FolderRemover(options.runtime.clock, (path) =>
       this.#runAndLogErrors('removal of a deleted partition', () => disk.removeTree(path)),
     )
@@ -114,6 +117,7 @@ export class LogManager {
         disk.removeTree(disk.join(options.directory, entry.name))
       }
     }
+    this.#folders.list()
     this.#checkpoints = new CheckpointFiles({
       disk,
       directory: options.directory,
@@ -179,8 +183,8 @@ export class LogManager {
    */
   compareTopicId(topic: string, partition: number, topicId: string): 'same' | 'other' | 'unknown' | 'none' {
     const { disk } = this.#runtime
-    const folder = disk.join(this.directory, partitionDirectoryName(topic, partition))
     return wrapDiskErrors('Searching for a partition', () => {
+      const folder = this.#folders.pathOf(partitionDirectoryName(topic, partition))
       if (!disk.exists(folder)) return 'none'
       const storedId = readPartitionMetadata(disk, folder)
       if (storedId === null) return 'unknown'
@@ -247,7 +251,7 @@ export class LogManager {
       this.#writeLogStartOffsets()
       this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#highWatermarks)
       disk.replaceFile(disk.join(folder, MOVE_COUNT_FILE), Buffer.from(`${moveCount}\n`))
-      disk.rename(folder, disk.join(this.directory, name))
+      this.#folders.create(name, (path) => disk.rename(folder, path))
     })
     return this.#openLog(name, { topic, partition, topicId, config, hadCleanShutdown: true, syncedOffset })
   }
@@ -258,8 +262,10 @@ export class LogManager {
    */
   readMoveCount(topic: string, partition: number): number {
     const { disk } = this.#runtime
-    const file = disk.join(this.directory, partitionDirectoryName(topic, partition), MOVE_COUNT_FILE)
-    const text = wrapDiskErrors('Reading a move count', () => readTextIfExists(disk, file))
+    const text = wrapDiskErrors('Reading a move count', () => {
+      const folder = this.#folders.pathOf(partitionDirectoryName(topic, partition))
+      return readTextIfExists(disk, disk.join(folder, MOVE_COUNT_FILE))
+    })
     return text !== null && /^\d{1,15}\n?$/.test(text) ? Number(text) : 0
   }
 
@@ -283,7 +289,7 @@ export class LogManager {
   ): PartitionLog {
     const log = PartitionLog.open({
       ...request,
-      directory: this.#runtime.disk.join(this.directory, name),
+      directory: this.#folders.pathOf(name),
       runtime: this.#runtime,
       logger: this.#logger,
       recoveryPoint: this.#recoveryPoints.get(name) ?? 0,
@@ -429,9 +435,9 @@ export class LogManager {
 
   #preparePartitionFolder(name: string, topicId: string, config: LogConfig): void {
     const { disk } = this.#runtime
-    const folder = disk.join(this.directory, name)
-    if (disk.exists(folder)) {
-      const storedId = readPartitionMetadata(disk, folder)
+    const storedFolder = this.#folders.pathOf(name)
+    if (disk.exists(storedFolder)) {
+      const storedId = readPartitionMetadata(disk, storedFolder)
       if (storedId === topicId) return
       if (storedId !== null) {
         this.#logger.warn('directory belongs to another topic with the same name', { log: name, storedId })
@@ -439,22 +445,23 @@ export class LogManager {
         this.#scheduleDeletion(name, config.fileDeleteDelayMs)
       }
     }
-    this.#accessDirectory(() => {
+    const folder = this.#accessDirectory(() => {
       // Do not re-create a log directory that was deleted: an empty directory would hide the loss of its data.
       if (!disk.exists(this.directory)) throw missingDirectoryError(this.directory)
-      disk.makeDirectory(folder)
+      return this.#folders.create(name, (path) => disk.makeDirectory(path))
     })
     writePartitionMetadata(disk, folder, topicId)
   }
 
   #scheduleDeletion(name: string, delayMs: number): void {
     const { disk, random } = this.#runtime
-    const currentPath = disk.join(this.directory, name)
+    const currentPath = this.#folders.pathOf(name)
     if (!disk.exists(currentPath)) return
     const uniqueId = Buffer.from(random.bytes(16)).toString('hex')
     const deletedName = `${name.slice(0, MAX_DELETED_NAME_CHARACTERS)}.${uniqueId}${DELETE_SUFFIX}`
     const deletedPath = disk.join(this.directory, deletedName)
     disk.rename(currentPath, deletedPath)
+    this.#folders.remove(name)
     this.#folderRemover.removeAfter(delayMs, deletedPath)
   }
 

@@ -40,11 +40,11 @@ export function partitionDirectoryName(topic: string, partition: number): string
 }
 
 /**
- * Parses the topic and partition from a directory name. Returns null for any other directory, including the directories
+ * Parses the topic and partition from a directory name (see `PartitionFolders`). Returns null for any other directory, including the directories
  * of deleted partitions.
  */
 export function parsePartitionDirectoryName(name: string): { topic: string; partition: number } | null {
-  const match = /^([a-zA-Z0-9._-]{1,249})-(0|[1-9]\d{0,9})$/.exec(name)
+  const match = /^([a-zA-Z0-9._-]{1,249})(?:\+\d+)?-(0|[1-9]\d{0,9})$/.exec(name)
   if (match?.[1] === undefined) return null
   const partition = Number(match[2])
   return partition <= 0x7fff_ffff ? { topic: match[1], partition } : null
