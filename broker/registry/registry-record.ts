@@ -14,7 +14,11 @@ const RecordKey = z.discriminatedUnion('keytype', [
   z.object({ keytype: z.literal('DELETE_SUBJECT'), subject: z.string() }),
   z.object({ keytype: z.literal('CLEAR_SUBJECT'), subject: z.string() }),
   z.object({ keytype: z.literal('CONTEXT'), context: z.string() }),
+  z.object({ keytype: z.literal('NOOP'), subject: z.string().regex(/^:.+:$/) }),
 ])
+
+/** The value of a `highestId` record. Other registries skip the key type NOOP. */
+const HighestIdValue = z.object({ loupeFormat: z.literal(1), highestId: z.number().int() })
 
 /** A change to the registry state. `subject` is null for global settings. A null `value` removes the entry. */
 export type RegistryChange =
@@ -29,6 +33,8 @@ export type RegistryChange =
   /** Soft-deletes all versions of the subject up to and including `version`. */
   | { readonly type: 'deleteSubject'; readonly subject: string; readonly version: number }
   | { readonly type: 'context'; readonly context: string; readonly exists: boolean }
+  /** Keeps the highest schema id of a context when compaction removes the schema that had this id. */
+  | { readonly type: 'highestId'; readonly context: string; readonly id: number }
 
 /** The bytes of a record in `_schemas`. A null value is a tombstone. */
 export interface EncodedRecord {
@@ -50,6 +56,12 @@ export function encodeChange(change: RegistryChange): EncodedRecord {
       { keytype: 'CONTEXT', ...contextFields, magic: 0 },
       change.exists ? contextFields : null,
     )
+  }
+  if (change.type === 'highestId') {
+    return encodeJsonRecord({ keytype: 'NOOP', subject: `:${change.context}:`, magic: 0 }, {
+      loupeFormat: 1,
+      highestId: change.id,
+    } satisfies z.infer<typeof HighestIdValue>)
   }
   const { subject } = change
   switch (change.type) {
@@ -99,6 +111,10 @@ export function decodeChange(key: Buffer | null, value: Buffer | null): Registry
     }
     case 'CONTEXT':
       return { type: 'context', context: parsedKey.context, exists: value !== null }
+    case 'NOOP': {
+      const id = HighestIdValue.safeParse(parsedValue).data?.highestId
+      return id === undefined ? null : { type: 'highestId', context: parsedKey.subject.slice(1, -1), id }
+    }
     case 'DELETE_SUBJECT':
     case 'CLEAR_SUBJECT': {
       const version = z.object({ version: z.number().int() }).safeParse(parsedValue).data?.version

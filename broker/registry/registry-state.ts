@@ -30,6 +30,9 @@ export class RegistryState {
         if (change.exists) this.#contexts.add(change.context)
         else this.#contexts.delete(change.context)
         return
+      case 'highestId':
+        this.#raiseMaxId(change.context, change.id)
+        return
       case 'schema':
         this.#applySchema(change)
         return
@@ -99,6 +102,23 @@ export class RegistryState {
   }
 
   /**
+   * Returns the records that must be written with `changes`, so that no id is used again after compaction. A change
+   * erases an id from the topic if it deletes a version permanently, or gives the version another id.
+   */
+  highestIdChanges(changes: readonly RegistryChange[]): readonly RegistryChange[] {
+    const contexts = changes.flatMap((change) => {
+      if (change.type !== 'schema') return []
+      const oldId = this.#versionsBySubject.get(change.subject)?.get(change.version)?.id
+      return oldId === undefined || oldId === change.value?.id ? [] : [parseSubject(change.subject).context]
+    })
+    return [...new Set(contexts)].map((context) => ({
+      type: 'highestId',
+      context,
+      id: this.nextId(context) - 1,
+    }))
+  }
+
+  /**
    * Returns the config of a subject or context, without inherited values. Pass null for the global config. Returns null
    * if none is set.
    */
@@ -134,13 +154,16 @@ export class RegistryState {
     )
   }
 
+  #raiseMaxId(context: string, id: number): void {
+    this.#maxIdByContext.set(context, Math.max(this.#maxIdByContext.get(context) ?? 0, id))
+  }
+
   #applySchema({ subject, version, value }: Extract<RegistryChange, { type: 'schema' }>): void {
     if (value === null) {
       this.#versionsBySubject.get(subject)?.delete(version)
       return
     }
-    const { context } = parseSubject(subject)
-    this.#maxIdByContext.set(context, Math.max(this.#maxIdByContext.get(context) ?? 0, value.id))
+    this.#raiseMaxId(parseSubject(subject).context, value.id)
     const versions = this.#versionsBySubject.get(subject) ?? new Map<number, StoredSchema>()
     this.#versionsBySubject.set(subject, versions.set(version, value))
   }

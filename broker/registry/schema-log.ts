@@ -129,7 +129,7 @@ export class SchemaLog {
       const { result, changes } = computeChanges(this.state)
       if (changes.length === 0) return result
       try {
-        await this.#commit(producer, changes)
+        await this.#commit(producer, [...this.state.highestIdChanges(changes), ...changes])
         return result
       } catch (error) {
         this.#producer = null
