@@ -16,7 +16,7 @@ import { fetch as fetchApi } from '#broker/wire/generated/fetch'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../electron/platform/headless/file-cipher.ts'
 import { Collector } from '../electron/services/metrics/collector.ts'
-import { METRICS_SCHEMA, MetricStore } from '../electron/services/metrics/metric-store.ts'
+import { MetricStore } from '../electron/services/metrics/metric-store.ts'
 import { Database } from '../electron/store/database.ts'
 import { runProcess, writeRecordFile } from './kcat-load.ts'
 import type { Metric } from './metric.ts'
@@ -155,7 +155,7 @@ async function measureCollectorCpu(
   dataDirectory: string,
 ): Promise<Metric> {
   const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
-  const database = new Database({ dataDirectory, logger: silentLogger, schema: METRICS_SCHEMA })
+  const database = new Database({ dataDirectory, logger: silentLogger })
   const clock = new ManualClock()
   const collector = new Collector({
     store: new MetricStore(database),

@@ -1,7 +1,7 @@
 /** Fills a database with a generated history of 300 metric series. */
 import { silentLogger } from '#broker/base/logger'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { METRICS_SCHEMA, MetricStore } from '../electron/services/metrics/metric-store.ts'
+import { MetricStore } from '../electron/services/metrics/metric-store.ts'
 import { Database } from '../electron/store/database.ts'
 
 const SERIES_COUNT = 300
@@ -15,7 +15,7 @@ export async function fillMetrics(
   dataDirectory: string,
   { dayCount, stepSeconds }: { readonly dayCount: number; readonly stepSeconds: number },
 ): Promise<void> {
-  const database = new Database({ dataDirectory, logger: silentLogger, schema: METRICS_SCHEMA })
+  const database = new Database({ dataDirectory, logger: silentLogger })
   await database.run(`INSERT INTO metric_series SELECT range, '${LOCAL_CONNECTION_ID}',
     ['topic_records_in', 'topic_bytes_in', 'topic_bytes_out', 'topic_size'][range % 4 + 1], '', 'topic-' || range // 4
     FROM range(${SERIES_COUNT})`)

@@ -11,7 +11,7 @@ import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
 import { ConnectionId } from '#contract/values'
 import { createHistoryService } from '../electron/services/history/history-service.ts'
-import { HISTORY_SCHEMA, HistoryStore } from '../electron/services/history/history-store.ts'
+import { HistoryStore } from '../electron/services/history/history-store.ts'
 import { type OffsetsSnapshot, readOffsetsSnapshot } from '../electron/services/history/read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../electron/services/history/sampler.ts'
 import { computeSamples } from '../electron/services/history/snapshot-samples.ts'
@@ -37,7 +37,7 @@ const IDLE_MS = 10_000
 
 export async function run(): Promise<readonly Metric[]> {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-  const database = new Database({ dataDirectory, logger: silentLogger, schema: HISTORY_SCHEMA })
+  const database = new Database({ dataDirectory, logger: silentLogger })
   try {
     const samplingMetric = await measureSampling(new HistoryStore(database))
     return [...(await measureMonth(database, dataDirectory)), samplingMetric]

@@ -1,6 +1,6 @@
 /** Information about the app and about the machine that it runs on. */
 import { z } from 'zod'
-import { mutation, query } from './define.ts'
+import { mutation, query, stream } from './define.ts'
 import { SizeBytes } from './values.ts'
 
 /** Information about the app version and about the machine that the app runs on. */
@@ -27,12 +27,28 @@ export const ChangelogEntry = z.object({
 })
 export type ChangelogEntry = z.infer<typeof ChangelogEntry>
 
+/** A stored file that could not be read. Loupe renamed it and continued without its content. */
+export const SetAsideFile = z.object({
+  /** The original path, relative to the data directory. */
+  name: z.string(),
+  /** The absolute path of the renamed file. */
+  path: z.string(),
+  reason: z.string().nullable(),
+})
+export type SetAsideFile = z.infer<typeof SetAsideFile>
+
 /** The `system` service: the version of the app, the machine, the changelog and external links. */
 export const system = {
   info: query({
     doc: 'Returns the app version, the host type (Electron or HTTP) and information about the machine.',
     input: z.object({}),
     output: SystemInfo,
+    errors: [],
+  }),
+  watchStorage: stream({
+    doc: 'The files in the data directory that were set aside, and the reason why the database cannot be opened.',
+    input: z.object({}),
+    item: z.object({ setAsideFiles: z.array(SetAsideFile), databaseProblem: z.string().nullable() }),
     errors: [],
   }),
   whatsNew: query({

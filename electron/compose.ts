@@ -20,15 +20,15 @@ import { resolveClusterDirectory } from './platform/data-directory.ts'
 import { createLocalAddressWriter } from './platform/local-address.ts'
 import type { Platform } from './platform/platform.ts'
 import { createAclsService } from './services/acls/acls-service.ts'
-import { ACTIVITY_SCHEMA, ActivityLog } from './services/activity/activity.ts'
+import { ActivityLog } from './services/activity/activity.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { ClusterWatches } from './services/brokers/cluster-watches.ts'
-import { EVENTS_SCHEMA, EventStore } from './services/brokers/event-store.ts'
+import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
 import { createHistoryService } from './services/history/history-service.ts'
-import { HISTORY_SCHEMA, HistoryStore } from './services/history/history-store.ts'
+import { HistoryStore } from './services/history/history-store.ts'
 import { HistorySampler } from './services/history/sampler.ts'
 import { JobManager } from './services/jobs/jobs.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
@@ -37,10 +37,10 @@ import { countOutOfSync, RollingRestartManager } from './services/local-cluster/
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
 import { Collector } from './services/metrics/collector.ts'
-import { METRICS_SCHEMA, MetricStore } from './services/metrics/metric-store.ts'
+import { MetricStore } from './services/metrics/metric-store.ts'
 import { createMetricsService } from './services/metrics/metrics-service.ts'
 import { createOffsetsService } from './services/offsets/offsets-service.ts'
-import { SNAPSHOTS_SCHEMA, SnapshotStore } from './services/offsets/snapshot-store.ts'
+import { SnapshotStore } from './services/offsets/snapshot-store.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
 import { createQuotasService } from './services/quotas/quotas-service.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
@@ -155,7 +155,6 @@ async function openStores({ platform, logger, clock, resources }: AppContext) {
   const database = new Database({
     dataDirectory: platform.dataDirectory,
     logger: logger.child('database'),
-    schema: ACTIVITY_SCHEMA + SNAPSHOTS_SCHEMA + HISTORY_SCHEMA + EVENTS_SCHEMA + METRICS_SCHEMA,
   })
   resources.defer(() => database.close())
   const activity = new ActivityLog({ database, clock, logger: logger.child('activity') })
@@ -315,7 +314,7 @@ function createServices(
     jobs: jobs.service,
     activity: activity.service,
     settings: createSettingsService(settings),
-    system: createSystemService({ platform, changelog: readChangelog() }),
+    system: createSystemService({ platform, database, changelog: readChangelog() }),
     workspace: createWorkspaceService(workspace),
   }
   return { services, sql }

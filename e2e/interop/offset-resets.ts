@@ -10,7 +10,7 @@ import type { ResetStrategy } from '../../contract/offsets.ts'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createOffsetsService } from '../../electron/services/offsets/offsets-service.ts'
 import { OFFSETS_FILE } from '../../electron/services/offsets/reset-command.ts'
-import { SNAPSHOTS_SCHEMA, SnapshotStore } from '../../electron/services/offsets/snapshot-store.ts'
+import { SnapshotStore } from '../../electron/services/offsets/snapshot-store.ts'
 import { Database } from '../../electron/store/database.ts'
 import { createConnections, saveConnection } from '../../electron/testing/connections-fixture.ts'
 import { startApacheKafka } from './apache-kafka.ts'
@@ -69,7 +69,7 @@ async function compareAllStrategies(run: RunContext): Promise<void> {
   const connections = createConnections(dataDirectory)
   const connectionId = await saveConnection(connections, run.bootstrap)
   const client = connections.client(connectionId)
-  const database = new Database({ dataDirectory, logger: silentLogger, schema: SNAPSHOTS_SCHEMA })
+  const database = new Database({ dataDirectory, logger: silentLogger })
   const { clock } = systemRuntime
   const records = createRecordsService({ ...systemRuntime, clientFor: () => client, schemasFor: () => null })
   const service = createOffsetsService(connections, {

@@ -7,9 +7,10 @@ import { silentLogger } from '#broker/base/logger'
 import { mountSmallDisk } from '#broker/testing/small-disk'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
-import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
+import { DATABASE_MIGRATIONS } from '../store/database-migrations.ts'
+import { HistoryStore } from './history/history-store.ts'
 import type { Sample } from './history/snapshot-samples.ts'
-import { SNAPSHOTS_SCHEMA, SnapshotStore } from './offsets/snapshot-store.ts'
+import { SnapshotStore } from './offsets/snapshot-store.ts'
 
 const CONNECTION_ID = ConnectionId.parse('disk')
 const DISK_SIZE_MIB = 16
@@ -19,8 +20,7 @@ const MAX_SAMPLES = 200
 const disk = mountSmallDisk(DISK_SIZE_MIB)
 
 describe('a full disk', disk.requirement, () => {
-  const schema = HISTORY_SCHEMA + SNAPSHOTS_SCHEMA
-  const database = new Database({ dataDirectory: disk.directory, logger: silentLogger, schema })
+  const database = new Database({ dataDirectory: disk.directory, logger: silentLogger })
   afterAll(async () => {
     await database.close()
     disk.unmount()
@@ -67,7 +67,7 @@ describe('a full disk', disk.requirement, () => {
     const upgradedDatabase = new Database({
       dataDirectory: disk.directory,
       logger: silentLogger,
-      schema: 'CREATE TABLE added (a INTEGER)',
+      migrations: [...DATABASE_MIGRATIONS, 'CREATE TABLE added (a INTEGER)'],
     })
     await expect(upgradedDatabase.run('SELECT 1')).rejects.toThrow(/space/)
     fs.rmSync(fillerFile)

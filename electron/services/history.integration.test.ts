@@ -10,7 +10,7 @@ import type { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { createHistoryService } from './history/history-service.ts'
-import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
+import { HistoryStore } from './history/history-store.ts'
 import { HistorySampler, SAMPLE_INTERVAL_MS } from './history/sampler.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sampler-'))
@@ -25,7 +25,7 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap)
-  database = new Database({ dataDirectory, logger: silentLogger, schema: HISTORY_SCHEMA })
+  database = new Database({ dataDirectory, logger: silentLogger })
 })
 afterAll(async () => {
   await connections.dispose()

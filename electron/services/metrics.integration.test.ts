@@ -14,7 +14,7 @@ import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { Collector } from './metrics/collector.ts'
-import { createTimeGrid, METRICS_SCHEMA, MetricStore } from './metrics/metric-store.ts'
+import { createTimeGrid, MetricStore } from './metrics/metric-store.ts'
 import { createMetricsService } from './metrics/metrics-service.ts'
 import { createEndpointReader, mbeanSourcesFor } from './metrics/scrape.ts'
 
@@ -22,7 +22,7 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-metrics-'))
 const context = { signal: new AbortController().signal }
 const clock = new ManualClock()
 const connections = createConnections(dataDirectory)
-const database = new Database({ dataDirectory, logger, schema: METRICS_SCHEMA })
+const database = new Database({ dataDirectory, logger })
 const store = new MetricStore(database, { details: 1_000, summaries: 1_000, series: 1_000 })
 const notifications: string[] = []
 const platform = {

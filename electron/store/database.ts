@@ -2,20 +2,17 @@
  * The app's embedded database: DuckDB, in one file of the data directory. DuckDB is a native module that starts
  * threads, so it is loaded on first use. If it cannot be loaded, only features that need the database fail.
  */
-import fs from 'node:fs'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type * as DuckDB from '@duckdb/node-api'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
+import { isDiskFull, isLocked, openDatabaseFile, runInTransaction } from './database-file.ts'
+import { DATABASE_MIGRATIONS } from './database-migrations.ts'
 
-/** Without these limits, DuckDB uses all cores and most of the memory. */
-const RESOURCE_LIMITS = { threads: '2', memory_limit: '512MB' } as const
-
-/**
- * The block size of new database files. With the default of 256 KiB, the tables of metric samples waste a third of each
- * block.
- */
-const BLOCK_SIZE = { default_block_size: '65536' } as const
+/** How long the first attempt waits for another program, such as a virus scanner, to release the file. */
+const LOCK_WAIT_MS = 2_000
+const LOCK_CHECK_INTERVAL_MS = 200
 
 const CANCEL_CHECK_INTERVAL_MS = 50
 
@@ -36,23 +33,17 @@ interface OpenDatabase {
 export interface DatabaseOptions {
   readonly dataDirectory: string
   readonly logger: Logger
-  /** SQL that creates the missing tables. It runs whenever the database is opened. */
-  readonly schema: string
+  /** Tests replace the migrations. */
+  readonly migrations?: readonly string[]
   /** Loads the native module. Tests replace it. */
   readonly load?: () => Promise<typeof DuckDB>
-}
-
-/**
- * Returns true if the error means that the disk is full. DuckDB errors have no codes, so this function looks for the
- * operating system's error text in the message.
- */
-export function isDiskFull(error: unknown): boolean {
-  return /no space left|not enough space|quota exceeded/i.test(describeError(error))
 }
 
 export class Database {
   readonly #options: DatabaseOptions
   readonly #file: string
+  readonly #listeners = new Set<() => void>()
+  #problem: string | null = null
   #openPromise: Promise<OpenDatabase> | null = null
   #closePromise: Promise<void> = Promise.resolve()
   #lastScan: Promise<unknown> = Promise.resolve()
@@ -60,6 +51,17 @@ export class Database {
   constructor(options: DatabaseOptions) {
     this.#options = options
     this.#file = path.join(options.dataDirectory, 'loupe.duckdb')
+  }
+
+  /** The reason why the last attempt to open the file failed, or null. */
+  get problem(): string | null {
+    return this.#problem
+  }
+
+  /** Calls `listener` after each attempt to open the file. */
+  onOpenAttempt(listener: () => void): () => void {
+    this.#listeners.add(listener)
+    return () => void this.#listeners.delete(listener)
   }
 
   /**
@@ -94,9 +96,12 @@ export class Database {
         clearInterval(timer)
       }
     }
-    const result = this.#lastScan.then(() => this.#withDatabase(runQuery))
-    this.#lastScan = result.catch(() => null) // the caller receives the error
-    return result
+    return this.#enqueueScan(runQuery)
+  }
+
+  /** Runs statements, separated by semicolons, so that a failure or a kill leaves either all changes or none. */
+  transaction(sql: string): Promise<void> {
+    return this.#enqueueScan(({ scanConnection }) => runInTransaction(scanConnection, sql))
   }
 
   /**
@@ -129,6 +134,12 @@ export class Database {
     if (openDatabase) await closeWhenIdle(openDatabase)
   }
 
+  #enqueueScan<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
+    const result = this.#lastScan.then(() => this.#withDatabase(task))
+    this.#lastScan = result.catch(() => null) // the caller receives the error
+    return result
+  }
+
   /**
    * Runs a task, and first opens the database if necessary. After a fatal error, such as a failed checkpoint on a full
    * disk, the next call reopens the database.
@@ -137,7 +148,8 @@ export class Database {
     this.#openPromise ??= this.#open()
     const openPromise = this.#openPromise
     const database = await openPromise.catch((error: unknown) => {
-      if (isDiskFull(error) && this.#openPromise === openPromise) this.#openPromise = null
+      if (error instanceof AppError && error.isRetriable && this.#openPromise === openPromise)
+        this.#openPromise = null
       throw error
     })
     const taskPromise = task(database)
@@ -156,49 +168,56 @@ export class Database {
   }
 
   async #open(): Promise<OpenDatabase> {
-    const { load = () => import('@duckdb/node-api') } = this.#options
     try {
       await this.#closePromise
-      const duckdb = await load()
-      fs.mkdirSync(path.dirname(this.#file), { recursive: true })
-      return await this.#openFile(duckdb).catch((error: unknown) => {
-        if (isDiskFull(error)) throw error
-        this.#renameDamagedFile(error)
-        return this.#openFile(duckdb)
-      })
-    } catch (error) {
-      this.#options.logger.warn('the database is not available', { error: describeError(error) })
-      throw new AppError('unsupported', `DuckDB cannot be used: ${describeError(error).split('\n')[0]}`, {
-        cause: error,
-      })
-    }
-  }
-
-  async #openFile({ DuckDBInstance }: typeof DuckDB): Promise<OpenDatabase> {
-    const instance = await DuckDBInstance.create(this.#file, { ...RESOURCE_LIMITS, ...BLOCK_SIZE })
-    const connection = await instance.connect()
-    try {
-      await connection.run(this.#options.schema)
-      return { instance, connection, scanConnection: await instance.connect(), runningStatements: new Set() }
-    } catch (error) {
-      connection.closeSync()
-      instance.closeSync()
+      const instance = await this.#openWhenUnlocked()
+      this.#problem = null
+      const [connection, scanConnection] = [await instance.connect(), await instance.connect()]
+      return { instance, connection, scanConnection, runningStatements: new Set() }
+    } catch (cause) {
+      const error = toOpenError(cause, this.#file)
+      if (error.message !== this.#problem)
+        this.#options.logger.warn('the database is not available', { error: describeError(cause) })
+      this.#problem = error.message
       throw error
+    } finally {
+      for (const listener of this.#listeners) listener()
     }
   }
 
-  /** Renames a damaged file, so that the app can start with an empty database. */
-  #renameDamagedFile(error: unknown): void {
-    const renamedFile = `${this.#file}.unreadable-${process.pid}`
-    this.#options.logger.error('a damaged database was renamed', {
-      file: this.#file,
-      renamedFile,
-      error: describeError(error),
-    })
-    for (const suffix of ['', '.wal']) {
-      if (fs.existsSync(this.#file + suffix)) fs.renameSync(this.#file + suffix, renamedFile + suffix)
+  async #openWhenUnlocked(): Promise<DuckDB.DuckDBInstance> {
+    const {
+      load = () => import('@duckdb/node-api'),
+      migrations = DATABASE_MIGRATIONS,
+      logger,
+    } = this.#options
+    const duckdb = await load()
+    // Only the first attempt waits, so that a lasting lock does not delay every statement.
+    const deadlineMs = performance.now() + (this.#problem === null ? LOCK_WAIT_MS : 0)
+    for (;;) {
+      try {
+        return await openDatabaseFile(this.#file, { duckdb, migrations, logger })
+      } catch (error) {
+        if (!isLocked(error) || performance.now() >= deadlineMs) throw error
+        await sleep(LOCK_CHECK_INTERVAL_MS)
+      }
     }
   }
+}
+
+/** The error is retriable if the cause can end while the app runs. */
+function toOpenError(cause: unknown, file: string): AppError {
+  if (cause instanceof AppError) return cause
+  const [reason = ''] = describeError(cause).split('\n')
+  if (isLocked(cause)) {
+    const holder = /(?:held|open) in\s+(.+? \(PID \d+\))/.exec(describeError(cause))?.[1] ?? 'Another program'
+    return new AppError('unsupported', `${holder} has ${file} open. Close the file there.`, {
+      cause,
+      isRetriable: true,
+    })
+  }
+  const isRetriable = isDiskFull(cause) || reason.startsWith('IO Error')
+  return new AppError('unsupported', `DuckDB cannot be used: ${reason}`, { cause, isRetriable })
 }
 
 async function closeWhenIdle({

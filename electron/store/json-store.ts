@@ -1,11 +1,13 @@
 /**
  * Stores a value in a small JSON file. The file is validated when it is read, and replaced atomically when it is
- * written. Migrations upgrade files of older versions. An invalid file is renamed instead of overwritten.
+ * written. Migrations upgrade files of older versions. A file that cannot be read is set aside, never overwritten.
  */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { z } from 'zod'
-import { describeError, type Logger } from '#broker/base/logger'
+import { z } from 'zod'
+import type { Logger } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import { setAside } from './set-aside.ts'
 
 /** Converts the data of one version to the next version. */
 export type Migration = (data: unknown) => unknown
@@ -38,29 +40,18 @@ export class JsonStore<T> {
     fs.mkdirSync(path.dirname(file), { recursive: true })
     const tempFile = `${file}.${process.pid}.tmp`
     const content = `${JSON.stringify({ version: migrations.length, data: value }, null, 2)}\n`
-    fs.writeFileSync(tempFile, content, { mode: 0o600 })
+    fs.writeFileSync(tempFile, content, { mode: 0o600, flush: true })
     fs.renameSync(tempFile, file)
     this.#value = value
   }
 
   #load(): T {
     const { file, initialValue, logger } = this.#options
-    let text: string
+    if (!fs.existsSync(file)) return initialValue
     try {
-      text = fs.readFileSync(file, 'utf8')
-    } catch {
-      return initialValue // The file does not exist yet when the app starts for the first time.
-    }
-    try {
-      return this.#parse(text)
+      return this.#parse(new TextDecoder().decode(fs.readFileSync(file))) // the decoder drops an editor's BOM
     } catch (error) {
-      const renamedFile = `${file}.unreadable-${process.pid}`
-      logger.error('an invalid file was renamed', {
-        file,
-        renamedFile,
-        error: describeError(error),
-      })
-      fs.renameSync(file, renamedFile)
+      setAside(file, error instanceof z.ZodError ? describeFirstIssue(error) : error, logger)
       return initialValue
     }
   }
@@ -72,8 +63,14 @@ export class JsonStore<T> {
       typeof content === 'object' && content !== null && 'version' in content && 'data' in content
     const version =
       hasVersionEnvelope && typeof content.version === 'number' ? content.version : migrations.length
+    if (version > migrations.length)
+      throw new AppError('unsupported', `A newer version of Loupe wrote the file (format ${version}).`)
     const data = hasVersionEnvelope ? content.data : content
     const migratedData = migrations.slice(version).reduce((value, migrate) => migrate(value), data)
     return schema.parse(migratedData)
   }
+}
+
+function describeFirstIssue({ issues: [issue] }: z.ZodError): string {
+  return `${issue?.path.join('.') || 'The content'} is not valid: ${issue?.message}`
 }

@@ -8,6 +8,7 @@ import path from 'node:path'
 import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
+import { setAside } from './set-aside.ts'
 
 /**
  * Limits for the number and total size of the values. If a limit is exceeded, the least recently changed values are
@@ -51,7 +52,7 @@ export class WorkspaceStore {
     return this.#version
   }
 
-  /** Reads the files on the first call only. Damaged files are skipped. */
+  /** Reads the files on the first call only. Damaged files are set aside. */
   load(): Promise<void> {
     this.#loadPromise ??= this.#load()
     return this.#loadPromise
@@ -152,7 +153,11 @@ export class WorkspaceStore {
       const [text, { mtimeMs }] = await Promise.all([fs.readFile(file, 'utf8'), fs.stat(file)])
       return [{ ...StoredFile.parse(JSON.parse(text)), writtenAtMs: mtimeMs }]
     } catch (error) {
-      this.#logger.warn('a damaged file was skipped', { file, error: describeError(error) })
+      try {
+        setAside(file, error, this.#logger)
+      } catch {
+        this.#logger.warn('a damaged file was skipped', { file, error: describeError(error) })
+      }
       return []
     }
   }

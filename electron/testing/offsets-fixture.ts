@@ -11,7 +11,7 @@ import type { NewActivityEntry } from '../services/cluster-access.ts'
 import { JobManager } from '../services/jobs/jobs.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
 import { createOffsetsService } from '../services/offsets/offsets-service.ts'
-import { SNAPSHOTS_SCHEMA, SnapshotStore } from '../services/offsets/snapshot-store.ts'
+import { SnapshotStore } from '../services/offsets/snapshot-store.ts'
 import { Database } from '../store/database.ts'
 import { createConnections, saveConnection } from './connections-fixture.ts'
 
@@ -38,7 +38,7 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
   const connect = (guard: GuardMode) => saveConnection(connections, cluster.bootstrap, guard)
   const connectionId = await connect('open')
   const client = connections.client(connectionId)
-  const database = new Database({ dataDirectory, logger: silentLogger, schema: SNAPSHOTS_SCHEMA })
+  const database = new Database({ dataDirectory, logger: silentLogger })
   const { clock } = systemRuntime
   const records = createRecordsService({
     ...systemRuntime,

@@ -268,6 +268,9 @@ function fakeSettings(initial: Settings): AppClient['settings'] {
 
 function fakeSystem(): AppClient['system'] {
   return {
+    async *watchStorage() {
+      yield { setAsideFiles: [], databaseProblem: null }
+    },
     info: async () => ({
       version: '0.1.0',
       host: 'http',

@@ -8,7 +8,7 @@ import type { ActivityFilter } from '#contract/activity'
 import { ConnectionId } from '#contract/values'
 import { Database, type DatabaseOptions } from '../../store/database.ts'
 import type { NewActivityEntry } from '../cluster-access.ts'
-import { ACTIVITY_SCHEMA, ActivityLog } from './activity.ts'
+import { ActivityLog } from './activity.ts'
 
 const MATCH_ALL: ActivityFilter = { connectionId: null, search: '', show: 'all', sinceMs: null }
 const stagingId = ConnectionId.parse('staging')
@@ -38,7 +38,7 @@ afterEach(async () => {
 
 function openActivityLog(clock = new ManualClock(), options: Partial<DatabaseOptions> = {}): ActivityLog {
   const logger = silentLogger
-  const database = new Database({ dataDirectory, logger, schema: ACTIVITY_SCHEMA, ...options })
+  const database = new Database({ dataDirectory, logger, ...options })
   const activityLog = new ActivityLog({ database, clock, logger })
   databases.set(activityLog, database)
   return activityLog

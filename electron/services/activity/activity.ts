@@ -2,24 +2,16 @@
  * The activity log, stored in DuckDB. Entries are written in the background, so a slow or failed write does not affect
  * the change that is being logged.
  */
-import type { Clock } from '#broker/base/clock'
+import type { CancelTimer, Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { type ActivityEntry, type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
 import { ConnectionId } from '#contract/values'
 import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
 import type { NewActivityEntry } from '../cluster-access.ts'
 import { watchValue } from '../watch.ts'
-
-/** SQL that creates the activity table. */
-export const ACTIVITY_SCHEMA = `
-  CREATE SEQUENCE IF NOT EXISTS activity_id;
-  CREATE TABLE IF NOT EXISTS activity (
-    id BIGINT DEFAULT nextval('activity_id'), time TIMESTAMP, connection VARCHAR, kind VARCHAR, action VARCHAR,
-    object VARCHAR, before VARCHAR, after VARCHAR, error VARCHAR, command VARCHAR, undo VARCHAR
-  );
-  ALTER TABLE activity ADD COLUMN IF NOT EXISTS undone_by BIGINT;`
 
 /** Maximum number of entries. The oldest entries are deleted first. */
 export const MAX_STORED_ENTRIES = 200_000
@@ -29,6 +21,9 @@ const INSERTS_PER_PRUNE = 1_000
 
 /** Maximum number of entries in the write queue. The oldest entries are dropped first. */
 const MAX_PENDING_ENTRIES = 10_000
+
+/** How often queued entries are written again while the database cannot be opened. */
+const RETRY_INTERVAL_MS = 5_000
 
 /** Maximum length of the `before`, `after`, `error` and `command` fields of an entry. Longer text is truncated. */
 const MAX_VALUE_CHARACTERS = 10_000
@@ -44,6 +39,7 @@ export class ActivityLog {
   readonly #listeners = new Set<() => void>()
   #pendingEntries: PendingEntry[] = []
   #pendingWrite: Promise<void> | null = null
+  #cancelRetry: CancelTimer = () => {}
   #insertsUntilPrune = 0
 
   constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
@@ -61,14 +57,21 @@ export class ActivityLog {
     this.#pendingEntries.push({ ...entry, timeMs: this.#clock.nowMs() })
     if (this.#pendingEntries.length > MAX_PENDING_ENTRIES)
       this.#pendingEntries = this.#pendingEntries.slice(-MAX_PENDING_ENTRIES)
+    this.#startWriting()
+  }
+
+  /** Waits until all queued entries are written, or until the database has refused them once more. */
+  async close(): Promise<void> {
+    if (this.#pendingEntries.length > 0) this.#startWriting()
+    await this.#pendingWrite
+    this.#cancelRetry()
+  }
+
+  #startWriting(): void {
+    this.#cancelRetry()
     this.#pendingWrite ??= this.#writeAll().finally(() => {
       this.#pendingWrite = null
     })
-  }
-
-  /** Waits until all queued entries are written. */
-  async close(): Promise<void> {
-    await this.#pendingWrite
   }
 
   async *#watch(filter: ActivityFilter, signal: AbortSignal) {
@@ -90,6 +93,11 @@ export class ActivityLog {
       try {
         await this.#write(entry)
       } catch (error) {
+        if (error instanceof AppError && error.isRetriable) {
+          this.#pendingEntries.unshift(entry)
+          this.#cancelRetry = this.#clock.after(RETRY_INTERVAL_MS, () => this.#startWriting())
+          return
+        }
         this.#logger.warn('could not write an entry to the activity log', { error: describeError(error) })
       }
     }

@@ -5,13 +5,13 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { Database } from '../../store/database.ts'
-import { EVENTS_SCHEMA, EventStore } from './event-store.ts'
+import { EventStore } from './event-store.ts'
 
 let dataDirectory: string
 let database: Database
 
 const openStore = () => {
-  database = new Database({ dataDirectory, logger: silentLogger, schema: EVENTS_SCHEMA })
+  database = new Database({ dataDirectory, logger: silentLogger })
   return new EventStore({ database, logger: silentLogger })
 }
 

@@ -1,13 +1,10 @@
 /**
  * Stores the events of the local cluster on disk. Events are written in the background. Write errors are logged, not
- * thrown.
+ * thrown. Later events have higher row ids.
  */
 import { describeError, type Logger } from '#broker/base/logger'
 import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import type { Database } from '../../store/database.ts'
-
-/** SQL that creates the events table. Later events have higher row ids. */
-export const EVENTS_SCHEMA = 'CREATE TABLE IF NOT EXISTS local_events (event VARCHAR);'
 
 /** Maximum number of events in the write queue. The oldest events are dropped first. */
 const MAX_PENDING_EVENTS = MAX_RETAINED_EVENTS

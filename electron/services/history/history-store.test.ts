@@ -7,7 +7,7 @@ import { silentLogger } from '#broker/base/logger'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../../store/database.ts'
 import { createHistoryService } from './history-service.ts'
-import { HISTORY_SCHEMA, HistoryStore } from './history-store.ts'
+import { HistoryStore } from './history-store.ts'
 import type { OffsetsSnapshot } from './read-snapshot.ts'
 import { computeSamples } from './snapshot-samples.ts'
 
@@ -22,7 +22,7 @@ let store: HistoryStore
 
 beforeEach(() => {
   dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-history-'))
-  database = new Database({ dataDirectory, logger: silentLogger, schema: HISTORY_SCHEMA })
+  database = new Database({ dataDirectory, logger: silentLogger })
   store = new HistoryStore(database)
 })
 afterEach(async () => {
@@ -201,5 +201,32 @@ describe('old samples', () => {
     expect((await database.run('SELECT * FROM history_partitions')).length).toBe(rows.length)
     await store.applyRetention(lastSnapshot.timeMs + 91 * dayMs)
     expect(await database.run('SELECT * FROM history_totals')).toEqual([])
+  })
+})
+
+describe('the size limit', () => {
+  const MAX_BYTES = 1_000_000
+  const START_SECONDS = START_MS / 1_000
+  const readDayCount = async () =>
+    (await database.run(`SELECT count(DISTINCT time)::DOUBLE AS days FROM history_partitions`))[0]?.['days']
+  const addDay = (day: number, rowCount: number) =>
+    database.run(`INSERT INTO history_partitions
+      SELECT ${START_SECONDS + day * 86_400}, 10, 1, hash(i) >> 1, 0, 0 FROM range(${rowCount}) rows(i)`)
+
+  it('does not count the metrics in the same file', async () => {
+    await addDay(0, 10)
+    await database.run(
+      'INSERT INTO metric_details SELECT i, 1, hash(i) >> 34, hash(i) FROM range(200000) rows(i)',
+    )
+    await new HistoryStore(database, MAX_BYTES).applyRetention(START_MS)
+    expect(fs.statSync(path.join(dataDirectory, 'loupe.duckdb')).size).toBeGreaterThan(2 * MAX_BYTES)
+    expect(await readDayCount()).toBe(1)
+  })
+
+  it('deletes the oldest days until the history fits', async () => {
+    await addDay(0, 245_760)
+    await addDay(1, 10)
+    await new HistoryStore(database, MAX_BYTES).applyRetention(START_MS)
+    expect(await readDayCount()).toBe(1)
   })
 })

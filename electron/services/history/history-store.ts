@@ -2,7 +2,8 @@
 import { describeError } from '#broker/base/logger'
 import { type LagAge, MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
-import { type Database, isDiskFull, type SqlRow } from '../../store/database.ts'
+import type { Database, SqlRow } from '../../store/database.ts'
+import { isDiskFull } from '../../store/database-file.ts'
 import type { SampledMember } from './read-snapshot.ts'
 import type { Sample, SeriesName } from './snapshot-samples.ts'
 
@@ -16,10 +17,10 @@ export const FULL_DETAIL_SECONDS = 7 * DAY_SECONDS
 const RETENTION_SECONDS = 90 * DAY_SECONDS
 
 /**
- * If the database exceeds this size, the oldest samples are deleted, one day at a time, until the database is within
- * the limit.
+ * If the history tables exceed this size, the oldest samples are deleted, one day at a time. Other tables in the file,
+ * such as the metrics, have their own limits and do not count.
  */
-const MAX_DATABASE_BYTES = 1_024 ** 3
+const MAX_HISTORY_BYTES = 1_024 ** 3
 
 /**
  * Cluster, topic and group totals are stored in a different table from the per-partition samples, because most queries
@@ -28,21 +29,7 @@ const MAX_DATABASE_BYTES = 1_024 ** 3
 const TOTALS_TABLE = 'history_totals'
 const PARTITIONS_TABLE = 'history_partitions'
 
-const createSampleTableSql = (name: string) => `
-  CREATE TABLE IF NOT EXISTS ${name} (
-    time INTEGER, seconds INTEGER, series INTEGER, lag BIGINT, consumed BIGINT, produced BIGINT
-  );`
-
-/** SQL that creates the history tables. */
-export const HISTORY_SCHEMA = `
-  CREATE TABLE IF NOT EXISTS history_series (
-    id INTEGER, connection VARCHAR, consumer_group VARCHAR, topic VARCHAR, part INTEGER
-  );
-  ${createSampleTableSql(TOTALS_TABLE)} ${createSampleTableSql(PARTITIONS_TABLE)}
-  CREATE TABLE IF NOT EXISTS history_members (
-    connection VARCHAR, consumer_group VARCHAR, since INTEGER, until INTEGER, is_open BOOLEAN, members VARCHAR
-  );
-  CREATE TABLE IF NOT EXISTS history_summarized (until INTEGER);`
+const HISTORY_TABLES = [TOTALS_TABLE, PARTITIONS_TABLE, 'history_series', 'history_members']
 
 /**
  * An SQL condition that selects series. `parameter` is a placeholder such as `$2`, whose value is a comma-separated
@@ -85,12 +72,14 @@ interface SampledInterval {
 
 export class HistoryStore {
   readonly #database: Database
+  readonly #maxBytes: number
   /** The series ids, keyed by connection and series name. They are loaded on first use. */
   #seriesIds: Promise<Map<string, number>> | null = null
   #storageProblem: string | null = null
 
-  constructor(database: Database) {
+  constructor(database: Database, maxBytes = MAX_HISTORY_BYTES) {
     this.#database = database
+    this.#maxBytes = maxBytes
   }
 
   /** The reason why the last sample was not stored, or null. */
@@ -337,26 +326,14 @@ export class HistoryStore {
     const startSeconds = progress === undefined ? 0 : (readNumber(progress, 'until') ?? 0)
     const endSeconds = Math.floor((nowSeconds - FULL_DETAIL_SECONDS) / HOUR_SECONDS) * HOUR_SECONDS
     if (endSeconds > startSeconds) {
-      for (const table of [TOTALS_TABLE, PARTITIONS_TABLE])
-        await this.#downsample(table, startSeconds, endSeconds)
-      await this.#database.run('DELETE FROM history_summarized')
-      await this.#database.run('INSERT INTO history_summarized VALUES ($1)', [endSeconds])
+      await this.#database.transaction(
+        `${downsampleSql(TOTALS_TABLE, startSeconds, endSeconds)}
+         ${downsampleSql(PARTITIONS_TABLE, startSeconds, endSeconds)}
+         DELETE FROM history_summarized; INSERT INTO history_summarized VALUES (${endSeconds})`,
+      )
     }
     await this.#deleteBefore(nowSeconds - RETENTION_SECONDS)
     await this.#limitSize()
-  }
-
-  async #downsample(table: string, startSeconds: number, endSeconds: number): Promise<void> {
-    const timeCondition = `time >= ${startSeconds} AND time < ${endSeconds}`
-    await this.#database.run(
-      `CREATE OR REPLACE TEMP TABLE summary AS
-       SELECT max(time)::INTEGER AS time, sum(seconds)::INTEGER AS seconds, series, arg_max(lag, time) AS lag,
-         sum(consumed)::BIGINT AS consumed, sum(produced)::BIGINT AS produced
-       FROM ${table} WHERE ${timeCondition} GROUP BY series, time // 60 ORDER BY 1, 3`,
-    )
-    await this.#database.run(`DELETE FROM ${table} WHERE ${timeCondition}`)
-    await this.#database.run(`INSERT INTO ${table} SELECT * FROM summary`)
-    await this.#database.run('DROP TABLE summary')
   }
 
   async #deleteBefore(timeSeconds: number): Promise<void> {
@@ -368,10 +345,7 @@ export class HistoryStore {
   async #limitSize(): Promise<void> {
     for (;;) {
       await this.#database.run('CHECKPOINT')
-      const [size] = await this.#database.run(
-        'SELECT (used_blocks * block_size)::DOUBLE AS bytes FROM pragma_database_size()',
-      )
-      if (size === undefined || (readNumber(size, 'bytes') ?? 0) <= MAX_DATABASE_BYTES) return
+      if ((await this.#sizeBytes()) <= this.#maxBytes) return
       const [oldestRow] = await this.#database.run(
         `SELECT min(time)::DOUBLE AS time FROM ${PARTITIONS_TABLE}`,
       )
@@ -379,6 +353,19 @@ export class HistoryStore {
       if (time === null) return
       await this.#deleteBefore(time + DAY_SECONDS)
     }
+  }
+
+  /** Returns the size of the blocks that the history tables occupy at the last checkpoint. */
+  async #sizeBytes(): Promise<number> {
+    const blocks = HISTORY_TABLES.map(
+      (table) =>
+        `SELECT unnest(list_append(additional_block_ids, block_id)) AS id FROM pragma_storage_info('${table}')`,
+    )
+    const [size] = await this.#database.scan(
+      `SELECT (count(DISTINCT id) * (SELECT max(block_size) FROM pragma_database_size()))::DOUBLE AS bytes
+       FROM (${blocks.join(' UNION ALL ')}) WHERE id >= 0`,
+    )
+    return Number(size?.['bytes'] ?? 0)
   }
 
   async #namesById(
@@ -435,6 +422,16 @@ export class HistoryStore {
       })
     return this.#seriesIds
   }
+}
+
+/** Returns statements that replace the samples of a period with one sample per minute. */
+function downsampleSql(table: string, startSeconds: number, endSeconds: number): string {
+  const timeCondition = `time >= ${startSeconds} AND time < ${endSeconds}`
+  return `CREATE OR REPLACE TEMP TABLE summary AS
+    SELECT max(time)::INTEGER AS time, sum(seconds)::INTEGER AS seconds, series, arg_max(lag, time) AS lag,
+      sum(consumed)::BIGINT AS consumed, sum(produced)::BIGINT AS produced
+    FROM ${table} WHERE ${timeCondition} GROUP BY series, time // 60 ORDER BY 1, 3;
+    DELETE FROM ${table} WHERE ${timeCondition}; INSERT INTO ${table} SELECT * FROM summary; DROP TABLE summary;`
 }
 
 function seriesKey(connectionId: ConnectionId, { groupId, topic, partition }: SeriesName): string {

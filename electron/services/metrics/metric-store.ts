@@ -1,6 +1,7 @@
 /**
  * Stores metric samples in DuckDB: raw samples for 7 days, and one summary per 10 minutes for 90 days. Downsampling
- * runs in SQL, on DuckDB's threads. Times are seconds since 1970.
+ * runs in SQL, on DuckDB's threads. Times are seconds since 1970. The `seconds` column is the time since the previous
+ * sample of the series, or 0 after a gap.
  *
  * New samples are in `metric_samples`. `cleanUp` summarizes them into `metric_summaries`, and moves the raw samples to
  * `metric_details`. Charts that span a day or more use the summaries, and do not read `metric_details`.
@@ -10,18 +11,6 @@ import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSer
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
 import { getMetricDefinition, matchesQuery, type Sample, seriesKey } from './sample.ts'
-
-/**
- * The tables of the metric store. The `seconds` column is the time since the previous sample of the series, or 0 after
- * a gap.
- */
-export const METRICS_SCHEMA = `
-CREATE TABLE IF NOT EXISTS metric_series (id INTEGER, connection VARCHAR, metric VARCHAR, node VARCHAR, item VARCHAR);
-CREATE TABLE IF NOT EXISTS metric_samples (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
-CREATE TABLE IF NOT EXISTS metric_details (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
-CREATE TABLE IF NOT EXISTS metric_summaries (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE, low DOUBLE, high DOUBLE);
-CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, tone VARCHAR, text VARCHAR);
-`
 
 const DAY_SECONDS = 86_400
 const RAW_RETENTION_SECONDS = 7 * DAY_SECONDS

@@ -12,13 +12,6 @@ import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
 import type { TopicPartition } from './group-positions.ts'
 
-/** Table of the snapshots. */
-export const SNAPSHOTS_SCHEMA = `
-  CREATE TABLE IF NOT EXISTS offset_snapshots (
-    id VARCHAR PRIMARY KEY, time TIMESTAMP, connection VARCHAR, consumer_group VARCHAR, reason VARCHAR,
-    partitions INTEGER, offsets VARCHAR
-  );`
-
 /** Maximum number of snapshots of a group. The oldest snapshots are deleted first. */
 export const MAX_SNAPSHOTS_PER_GROUP = 100
 
@@ -45,14 +38,20 @@ export class SnapshotStore {
   readonly #clock: Clock
   readonly #logger: Logger
   #recentSnapshots: readonly SnapshotEntry[] = []
+  /** The snapshots that wait for the database to open. */
+  #unsavedSnapshots: SnapshotEntry[] = []
 
   constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
     this.#database = options.database
     this.#clock = options.clock
     this.#logger = options.logger
+    options.database.onOpenAttempt(() => {
+      if (options.database.problem === null)
+        for (const entry of this.#unsavedSnapshots.splice(0)) void this.#store(entry)
+    })
   }
 
-  /** Saves offsets. A snapshot that cannot be written to the disk is kept only in memory. */
+  /** Saves offsets. A snapshot that cannot be written to the disk is kept in memory until it can. */
   async save(
     group: GroupKey,
     { reason, offsets }: { readonly reason: string; readonly offsets: readonly SavedOffset[] },
@@ -67,11 +66,7 @@ export class SnapshotStore {
       offsets,
     }
     this.#recentSnapshots = [entry, ...this.#recentSnapshots].slice(0, MAX_SNAPSHOTS_IN_MEMORY)
-    await this.#write(entry).catch((error: unknown) =>
-      this.#logger.warn('failed to store an offset snapshot; it is kept only in memory', {
-        error: describeError(error),
-      }),
-    )
+    await this.#store(entry)
     return toSummary(entry)
   }
 
@@ -110,6 +105,15 @@ export class SnapshotStore {
     return parseOffsets(String(row['offsets']))
   }
 
+  async #store(entry: SnapshotEntry): Promise<void> {
+    await this.#write(entry).catch((error: unknown) => {
+      this.#unsavedSnapshots = [...this.#unsavedSnapshots, entry].slice(-MAX_SNAPSHOTS_IN_MEMORY)
+      this.#logger.warn('failed to store an offset snapshot; it is kept only in memory', {
+        error: describeError(error),
+      })
+    })
+  }
+
   async #write({ id, savedAtMs, connectionId, groupId, reason, offsets }: SnapshotEntry): Promise<void> {
     const text = JSON.stringify(
       offsets.map(({ topic, partition, offset, metadata }) => [
@@ -120,7 +124,7 @@ export class SnapshotStore {
       ]),
     )
     await this.#database.run(
-      'INSERT INTO offset_snapshots VALUES ($1, make_timestamp($2::BIGINT * 1000), $3, $4, $5, $6, $7)',
+      'INSERT OR IGNORE INTO offset_snapshots VALUES ($1, make_timestamp($2::BIGINT * 1000), $3, $4, $5, $6, $7)',
       [id, savedAtMs, connectionId, groupId, reason, offsets.length, text],
     )
     await this.#database.run(

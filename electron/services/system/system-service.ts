@@ -3,14 +3,18 @@ import zlib from 'node:zlib'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Platform } from '../../platform/platform.ts'
+import type { Database } from '../../store/database.ts'
+import { listSetAsideFiles } from '../../store/set-aside.ts'
+import { watchValue } from '../watch.ts'
 import { parseChangelog } from './changelog.ts'
 
 export function createSystemService(options: {
   readonly platform: Platform
+  readonly database: Pick<Database, 'problem' | 'onOpenAttempt'>
   /** Text of CHANGELOG.md. */
   readonly changelog: string
 }): AppServices['system'] {
-  const { platform } = options
+  const { platform, database } = options
   const changelogVersions = parseChangelog(options.changelog)
   return {
     info: async () => ({
@@ -24,6 +28,15 @@ export function createSystemService(options: {
       notice: platform.notice,
       hasZstd: 'zstdDecompressSync' in zlib,
     }),
+    watchStorage: (_, { signal }) =>
+      watchValue(
+        () => ({
+          setAsideFiles: listSetAsideFiles(platform.dataDirectory),
+          databaseProblem: database.problem,
+        }),
+        (listener) => database.onOpenAttempt(listener),
+        signal,
+      ),
     whatsNew: async () => changelogVersions,
     openExternal: async ({ url }) => {
       if (await platform.openExternal(url)) return {}

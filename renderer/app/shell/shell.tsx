@@ -37,6 +37,7 @@ import { RestrictedBanner } from './restricted-banner.tsx'
 import { ShortcutHelp } from './shortcut-help.tsx'
 import { SideNav } from './side-nav.tsx'
 import { StatusBar } from './status-bar.tsx'
+import { StorageBanner } from './storage-banner.tsx'
 import { TitleBar } from './title-bar.tsx'
 import { useDoubleClickGuard } from './use-double-click-guard.ts'
 import { useShellKeys } from './use-shell-keys.ts'
@@ -132,6 +133,7 @@ function ShellLayout() {
       <SideNav isCollapsed={isNavCollapsed} onToggleCollapse={toggleSideBar} />
       <div className="shell-center">
         <DisconnectedBanner />
+        <StorageBanner />
         {displayedOutage !== null && (
           <OutageBanner outage={displayedOutage} onDiagnose={() => setOverlay('diagnosis')} />
         )}

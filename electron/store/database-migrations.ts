@@ -1,0 +1,44 @@
+/**
+ * The tables of the app's database. A file of version N has had the first N migrations. Never change a released
+ * migration: add one. Each migration runs in one transaction with the change of the version.
+ */
+
+const createSampleTableSql = (name: string) => `
+  CREATE TABLE IF NOT EXISTS ${name} (
+    time INTEGER, seconds INTEGER, series INTEGER, lag BIGINT, consumed BIGINT, produced BIGINT
+  );`
+
+/** A file without a version can already contain any of these tables, so every statement has IF NOT EXISTS. */
+const VERSION_1 = `
+  CREATE SEQUENCE IF NOT EXISTS activity_id;
+  CREATE TABLE IF NOT EXISTS activity (
+    id BIGINT DEFAULT nextval('activity_id'), time TIMESTAMP, connection VARCHAR, kind VARCHAR, action VARCHAR,
+    object VARCHAR, before VARCHAR, after VARCHAR, error VARCHAR, command VARCHAR, undo VARCHAR, undone_by BIGINT
+  );
+  ALTER TABLE activity ADD COLUMN IF NOT EXISTS undone_by BIGINT;
+
+  CREATE TABLE IF NOT EXISTS offset_snapshots (
+    id VARCHAR PRIMARY KEY, time TIMESTAMP, connection VARCHAR, consumer_group VARCHAR, reason VARCHAR,
+    partitions INTEGER, offsets VARCHAR
+  );
+
+  CREATE TABLE IF NOT EXISTS history_series (
+    id INTEGER, connection VARCHAR, consumer_group VARCHAR, topic VARCHAR, part INTEGER
+  );
+  ${createSampleTableSql('history_totals')} ${createSampleTableSql('history_partitions')}
+  CREATE TABLE IF NOT EXISTS history_members (
+    connection VARCHAR, consumer_group VARCHAR, since INTEGER, until INTEGER, is_open BOOLEAN, members VARCHAR
+  );
+  CREATE TABLE IF NOT EXISTS history_summarized (until INTEGER);
+
+  CREATE TABLE IF NOT EXISTS local_events (event VARCHAR);
+
+  CREATE TABLE IF NOT EXISTS metric_series (id INTEGER, connection VARCHAR, metric VARCHAR, node VARCHAR, item VARCHAR);
+  CREATE TABLE IF NOT EXISTS metric_samples (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
+  CREATE TABLE IF NOT EXISTS metric_details (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
+  CREATE TABLE IF NOT EXISTS metric_summaries (
+    time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE, low DOUBLE, high DOUBLE
+  );
+  CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, tone VARCHAR, text VARCHAR);`
+
+export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1]
