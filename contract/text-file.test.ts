@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest'
+import { decodeTextFile, parseJsonFile } from './text-file.ts'
+
+const TEXT = 'id;name\r\n1;Mühle 5 €\r\n'
+const utf8 = (text: string) => [...new TextEncoder().encode(text)]
+const utf16 = (text: string, isBigEndian = false) =>
+  text.split('').flatMap((unit) => {
+    const bytes = [unit.charCodeAt(0) & 0xff, unit.charCodeAt(0) >> 8]
+    return isBigEndian ? bytes.toReversed() : bytes
+  })
+const decode = (bytes: readonly number[]) => decodeTextFile('a.csv', Uint8Array.from(bytes))
+
+it.each([
+  ['UTF-8', utf8(TEXT)],
+  ['UTF-8 with a BOM', utf8(`\ufeff${TEXT}`)],
+  ['UTF-16LE', utf16(`\ufeff${TEXT}`)],
+  ['UTF-16BE', utf16(`\ufeff${TEXT}`, true)],
+  ['UTF-16LE without a BOM', utf16(TEXT)],
+  ['UTF-16BE without a BOM', utf16(TEXT, true)],
+])('decodes %s', (_, bytes) => {
+  expect(decode(bytes)).toEqual({ text: TEXT, note: null })
+})
+
+it('decodes Windows-1252, and says that the encoding is a guess', () => {
+  expect(decode([...utf8('id;name\r\n1;M'), 0xfc, ...utf8('hle 5 '), 0x80, 13, 10])).toEqual({
+    text: TEXT,
+    note: expect.stringContaining('Windows-1252. If “Mühle” is wrong'),
+  })
+})
+
+it.each([
+  ['is a workbook', [0x50, 0x4b, 3, 4, 20, 0]],
+  ['is not a text file', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0]],
+  ['mixes encodings', [...utf8('Mühle\nM'), 0xfc]],
+  ['is not valid UTF-16', [0xff, 0xfe, 65]],
+  ['is encoded as UTF-32', [0xff, 0xfe, 0, 0]],
+])('rejects a file that %s', (reason, bytes) => {
+  expect(() => decode(bytes)).toThrow(`a.csv ${reason}`)
+})
+
+it('names the line of a JSON error, and does not quote the text', () => {
+  expect(() => parseJsonFile('{\n"password": "made-up",\n}')).toThrow('not valid JSON in line 3.')
+  expect(() => parseJsonFile('{"password": made-up}')).toThrow(/^(?!.*made-up)/)
+})
