@@ -5,12 +5,12 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { connectionQueries, useConnections } from '../../domain/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
 import { errorMessage } from '../../domain/describe-error.tsx'
+import { OpenFileButton } from '../../domain/open-file-button.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
-import { OpenFileButton } from '../../ui/open-file-button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
 /** A button that duplicates a connection, including its passwords, and opens the copy for editing. */

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
 import { type Acl, aclText } from '#contract/acls'
+import { CsvForm } from '#contract/csv-text'
 import { formatAcls, parseAcls } from './acl-file.ts'
+
+const HEADER = 'principal,resourceType,pattern,resourceName,operation,permission,host'
 
 const ACL: Acl = {
   principal: `User:CN=o'neil, O="Shop"`,
@@ -20,6 +23,32 @@ it.each(['csv', 'json', 'sh'] as const)('reads back the ACLs that it exported as
   expect(parseAcls(formatAcls(acls, format))).toEqual({ acls, problem: null })
 })
 
+it('protects names from spreadsheets, and reads both forms back', () => {
+  const acls = ['-orders', '=1+2', ' a'].map((resourceName) => ({ ...ACL, resourceName }))
+  expect(formatAcls(acls, 'csv')).toContain(",'=1+2,")
+  expect(formatAcls(acls, 'csv', 'raw')).toContain(',=1+2,')
+  for (const form of CsvForm.options) expect(parseAcls(formatAcls(acls, 'csv', form)).acls).toEqual(acls)
+})
+
+it.each([
+  `${HEADER.replaceAll(',', ', ')}\nUser:intern, TOPIC, LITERAL, salaries, READ, DENY, *\n`,
+  `${HEADER}\r\n\r\nUser:intern,TOPIC,LITERAL,salaries,READ,DENY,*\n,,,,,,\n`,
+  'ACLs of the shop;;;;\rPermission;Operation;Resource name;Resource type;Principal;\rDeny;Read;salaries;Topic;User:intern;',
+  'kafka-acls.bat --add ^\r\n --deny-principal User:intern --operation Read --topic salaries\r\n',
+])('reads the ACL in %j', (text) => {
+  expect(parseAcls(text).acls).toEqual([
+    {
+      principal: 'User:intern',
+      host: '*',
+      permission: 'DENY',
+      operation: 'READ',
+      resourceType: 'TOPIC',
+      pattern: 'LITERAL',
+      resourceName: 'salaries',
+    },
+  ])
+})
+
 it('reads a multi-line command with the --consumer option', () => {
   const { acls } = parseAcls(
     'bin/kafka-acls.sh --bootstrap-server b:9092 --add \\\n --allow-principal User:a --consumer --topic=t --group g',
@@ -36,10 +65,18 @@ it.each([
   ['kafka-acls --add --topic t', 'needs --add, a principal'],
   [
     'KafkaPrincipal,ResourceType,ResourceName,Operation,PermissionType\nUser:a,Topic,t,Fly,Allow',
-    'ACL 1 has no valid operation',
+    'Line 2 has no valid operation',
   ],
   [JSON.stringify({ ...ACL, hosts: '1' }), 'unknown field “hosts”'],
   ['[{', 'JSON'],
+  [
+    `${HEADER}\nUser:CN=J\ufffdrgen,TOPIC,LITERAL,t,READ,DENY,*`,
+    'Line 2 contains \ufffd, so it was read in the wrong encoding',
+  ],
+  [`${HEADER}\nUser:CN=a,O=b,TOPIC,LITERAL,t,READ,DENY,*`, 'Line 2 has 8 cells'],
+  [`${HEADER}\nUser:a,TOPIC,LITERAL,t,READ,DENY`, 'Line 2 has no valid host'],
+  [`${HEADER},Host\nUser:a,TOPIC,LITERAL,t,READ,DENY,10.0.0.1,*`, 'host twice'],
+  ['User:a,TOPIC,LITERAL,t,READ,DENY,*', 'needs a header'],
 ])('rejects %s', (text, problem) => {
   expect(parseAcls(text)).toEqual({ acls: [], problem: expect.stringContaining(problem) })
 })

@@ -1,7 +1,16 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
-import Papa from 'papaparse'
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
+import { type CsvForm, formatCsvText } from '#contract/csv-text'
 import { formatShellCommand } from '#contract/shell-command'
+import { lineNumberAt, parseJsonFile } from '#contract/text-file'
+import {
+  cellText,
+  checkRowWidth,
+  describeTitleRows,
+  filledWidth,
+  normalizeColumnName,
+  readTable,
+} from '#contract/text-table'
 import { parseAclCommands } from './parse-acl-commands.ts'
 
 export type AclFormat = 'csv' | 'json' | 'sh'
@@ -18,18 +27,20 @@ const COLUMNS = [
 ] as const
 
 /** Names that other tools use for the fields, in lower case. */
-const FIELD_ALIASES: Readonly<Record<string, keyof Acl>> = {
-  kafkaprincipal: 'principal',
-  patterntype: 'pattern',
-  permissiontype: 'permission',
-}
+const FIELD_ALIASES = new Map<string, keyof Acl>([
+  ['kafkaprincipal', 'principal'],
+  ['patterntype', 'pattern'],
+  ['permissiontype', 'permission'],
+])
 
-export function formatAcls(acls: readonly Acl[], format: AclFormat): string {
+export function formatAcls(acls: readonly Acl[], format: AclFormat, form: CsvForm = 'spreadsheet'): string {
   switch (format) {
     case 'json':
       return `${JSON.stringify(acls, [...COLUMNS], 2)}\n`
     case 'csv':
-      return `${Papa.unparse([...acls], { columns: [...COLUMNS] })}\r\n`
+      return [COLUMNS, ...acls.map((acl) => COLUMNS.map((column) => formatCsvText(acl[column], form)))]
+        .map((cells) => `${cells.join(',')}\r\n`)
+        .join('')
     case 'sh':
       return [
         '#!/bin/sh -e',
@@ -40,47 +51,83 @@ export function formatAcls(acls: readonly Acl[], format: AclFormat): string {
   }
 }
 
+interface ParsedAcls {
+  readonly acls: readonly Acl[]
+  readonly problem: string | null
+  /** Names the lines that were skipped. */
+  readonly note?: string | undefined
+}
+
 /** Parses ACLs in any supported format. If any ACL is invalid, returns an error message and no ACLs. */
-export function parseAcls(text: string): { readonly acls: readonly Acl[]; readonly problem: string | null } {
+export function parseAcls(text: string): ParsedAcls {
   try {
-    const acls = parseRows(text.trim()).map(toAcl)
-    return { acls: [...new Map(acls.map((acl) => [aclKey(acl), acl])).values()], problem: null }
+    const { acls, note } = readAcls(text)
+    return { acls: [...new Map(acls.map((acl) => [aclKey(acl), acl])).values()], problem: null, note }
   } catch (error) {
     return { acls: [], problem: error instanceof Error ? error.message : String(error) }
   }
 }
 
-function parseRows(text: string): readonly unknown[] {
-  if (/^[[{]/.test(text)) return [JSON.parse(text)].flat()
-  if (/^[^\s,]*kafka-acls(\.\w+)?\s/m.test(text)) return parseAclCommands(text)
-  return Papa.parse(text, { header: true, skipEmptyLines: 'greedy' }).data
+function readAcls(text: string): Omit<ParsedAcls, 'problem'> {
+  if (text.includes('\ufffd'))
+    throw new SyntaxError(
+      `Line ${lineNumberAt(text, text.indexOf('\ufffd'))} contains \ufffd, so it was read in the wrong encoding. Open the original file, or save it as UTF-8.`,
+    )
+  const fromObjects = (objects: readonly unknown[]) => ({
+    acls: objects.map((object, index) => toAcl(Object.entries(object ?? {}), `ACL ${index + 1}`)),
+  })
+  if (/^\s*[[{]/.test(text)) return fromObjects([parseJsonFile(text)].flat())
+  if (/^[ \t\ufeff]*[^\s,#]*kafka-acls(\.\w+)?\s/m.test(text)) return fromObjects(parseAclCommands(text))
+  return readAclTable(text)
 }
 
-/**
- * @throws SyntaxError if the row is invalid. The message gives the position of the ACL and the name of the invalid
- * field.
- */
-function toAcl(row: unknown, index: number): Acl {
-  const fields = Object.entries(row ?? {}).map(([key, value]: [string, unknown]) => {
-    const normalizedKey = key.toLowerCase().replace(/[\s_]/g, '')
-    const name =
-      COLUMNS.find((column) => column.toLowerCase() === normalizedKey) ?? FIELD_ALIASES[normalizedKey]
+function readAclTable(text: string): Omit<ParsedAcls, 'problem'> {
+  const table = readTable(text)
+  const rows = [...table.titleRows, ...table.rows()].filter(
+    (row) => filledWidth(row) > 0 && !cellText(row, 0).startsWith('#'),
+  )
+  if (rows.length === 0) return { acls: [] }
+  const headerIndex = rows.findIndex(({ cells }) => cells.filter((cell) => findField(cell ?? '')).length >= 2)
+  const header = rows[headerIndex]
+  if (header === undefined) throw new SyntaxError(`The table needs a header, such as ${COLUMNS.join(',')}.`)
+  const names = header.cells.slice(0, filledWidth(header)).map((name) => name ?? '')
+  const acls = rows
+    .slice(headerIndex + 1)
+    .filter(({ cells }) => cells.join() !== header.cells.join())
+    .map((row) => {
+      checkRowWidth(row, names.length)
+      const fields = names.map((name, index): [string, string] => [name, cellText(row, index)])
+      return toAcl(
+        fields.filter(([name, value]) => name !== '' || value !== ''),
+        `Line ${row.line}`,
+      )
+    })
+  return { acls, note: describeTitleRows(rows.slice(0, headerIndex)) ?? undefined }
+}
+
+function findField(name: string): keyof Acl | undefined {
+  const normalizedName = normalizeColumnName(name)
+  return (
+    COLUMNS.find((column) => column.toLowerCase() === normalizedName) ?? FIELD_ALIASES.get(normalizedName)
+  )
+}
+
+/** @throws SyntaxError if the ACL is invalid. The message starts with `place`, and names the invalid field. */
+function toAcl(entries: readonly (readonly [string, unknown])[], place: string): Acl {
+  const fields = new Map<keyof Acl, unknown>()
+  for (const [key, value] of entries) {
+    const name = findField(key)
     // Reject unknown fields: if a misspelled `host` were ignored, the ACL would apply to all hosts.
     if (name === undefined)
-      throw new SyntaxError(
-        `ACL ${index + 1} has the unknown field “${key}”. The fields are ${COLUMNS.join(', ')}.`,
-      )
+      throw new SyntaxError(`${place} has the unknown field “${key}”. The fields are ${COLUMNS.join(', ')}.`)
+    if (fields.has(name)) throw new SyntaxError(`${place} has the field ${name} twice.`)
     const schema = Acl.shape[name]
-    const normalizedValue = String(value).toUpperCase().replace(/[\s_]/g, '')
-    return [
-      name,
-      'options' in schema
-        ? schema.options.find((option) => option.replaceAll('_', '') === normalizedValue)
-        : value,
-    ]
-  })
+    const isSameOption = (option: string) =>
+      normalizeColumnName(option) === normalizeColumnName(String(value))
+    fields.set(name, 'options' in schema ? schema.options.find(isSameOption) : value)
+  }
   const parseResult = Acl.safeParse({ host: ACL_WILDCARD, pattern: 'LITERAL', ...Object.fromEntries(fields) })
   if (parseResult.success) return parseResult.data
   const [issue] = parseResult.error.issues
-  throw new SyntaxError(`ACL ${index + 1} has no valid ${issue?.path.join('.')}. ${issue?.message}`)
+  throw new SyntaxError(`${place} has no valid ${issue?.path.join('.')}. ${issue?.message}`)
 }

@@ -35,11 +35,13 @@ const OPERATIONS_BY_ROLE_FLAG: Readonly<Record<string, Partial<Record<AclResourc
  */
 export function parseAclCommands(text: string): readonly object[] {
   const lines = text
-    .replace(/\\\r?\n/g, ' ')
+    .replace(/\r\n?/g, '\n')
+    // A line continues after a backslash in sh, a caret in cmd.exe and a backtick in PowerShell.
+    .replace(/[\\^`][ \t]*\n/g, ' ')
     .split('\n')
     .filter((line) => !/^\s*(#|$)/.test(line))
   return lines.flatMap((line, index) => {
-    const options = parseOptions(split(line).slice(1), index + 1)
+    const options = parseOptions(split(line.trim()).slice(1), index + 1)
     const acls = resourceOperationsOf(options).flatMap((resource) =>
       principalsOf(options).map((principal) => ({ ...resource, ...principal })),
     )

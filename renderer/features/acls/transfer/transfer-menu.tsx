@@ -2,13 +2,14 @@ import { Ellipsis } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { type Acl, aclKey } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
+import type { CsvForm } from '#contract/csv-text'
 import { ChangeDialog } from '../../../domain/change-dialog.tsx'
 import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { OpenFileButton } from '../../../domain/open-file-button.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { saveFile } from '../../../lib/save-file.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
-import { OpenFileButton } from '../../../ui/open-file-button.tsx'
 import { TextArea } from '../../../ui/text-field.tsx'
 import { AclPreview } from '../acl-preview.tsx'
 import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
@@ -17,11 +18,11 @@ import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
 export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
   const [isImporting, setIsImporting] = useState(false)
   const { readOnlyReason } = useGuardedAction()
-  const createExportEntry = (format: AclFormat, name: string): MenuEntry => ({
-    id: format,
+  const createExportEntry = (format: AclFormat, name: string, form?: CsvForm): MenuEntry => ({
+    id: name,
     label: `Export as ${name}`,
     disabledReason: acls.length === 0 ? 'The cluster has no ACLs.' : null,
-    onSelect: () => saveFile(`acls.${format}`, formatAcls(acls, format)),
+    onSelect: () => saveFile(`acls.${format}`, formatAcls(acls, format, form)),
   })
   return (
     <>
@@ -37,6 +38,7 @@ export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
           },
           'divider',
           createExportEntry('csv', 'CSV'),
+          createExportEntry('csv', 'raw CSV', 'raw'),
           createExportEntry('json', 'JSON'),
           createExportEntry('sh', 'kafka-acls commands'),
         ]}
@@ -56,7 +58,7 @@ function ImportDialog({
   readonly onClose: () => void
 }) {
   const [text, setText] = useState('')
-  const { acls, problem } = useMemo(() => parseAcls(text), [text])
+  const { acls, problem, note } = useMemo(() => parseAcls(text), [text])
   const existingKeys = new Set(existingAcls.map(aclKey))
   const missingAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
   const aclsToAdd = missingAcls.slice(0, MAX_CHANGES)
@@ -86,6 +88,7 @@ function ImportDialog({
             ` One import adds at most ${MAX_CHANGES} ACLs. Import the text again to add the rest.`}
         </p>
       )}
+      {note !== undefined && <p className="secondary">{note}</p>}
       {aclsToAdd.length > 0 && <AclPreview label="ACLs to add" acls={aclsToAdd} />}
     </ChangeDialog>
   )

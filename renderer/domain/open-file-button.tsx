@@ -1,14 +1,13 @@
 import { FileButton } from '@mantine/core'
 import { FolderOpen } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { formatBytes } from '../lib/format-bytes.ts'
-import { Button } from './button.tsx'
-
-const MAX_FILE_BYTES = 4 * 1024 * 1024
+import { Button } from '../ui/button.tsx'
+import { errorMessage } from './describe-error.tsx'
+import { readTextFile } from './read-text-file.ts'
 
 /**
- * A button that opens a file picker and reads the selected text file. Shows the file name, or the reason why the file
- * cannot be read.
+ * A button that opens a file picker and reads the selected text file. Shows the file name, a warning about its
+ * encoding, or the reason why the file cannot be read.
  */
 export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
   const [status, setStatus] = useState('')
@@ -16,9 +15,13 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
   const readFile = (file: File | null) => {
     resetInput.current?.() // reset, so that choosing the same file again fires a change event
     if (file === null) return
-    const isTooLarge = file.size > MAX_FILE_BYTES
-    setStatus(isTooLarge ? `${file.name} is larger than ${formatBytes(MAX_FILE_BYTES)}.` : file.name)
-    if (!isTooLarge) file.text().then(onOpen, () => setStatus(`${file.name} cannot be read.`))
+    readTextFile(file).then(
+      ({ text, note }) => {
+        setStatus(note ?? file.name)
+        onOpen(text)
+      },
+      (error: unknown) => setStatus(errorMessage(error)),
+    )
   }
   return (
     <div className="row">
@@ -29,7 +32,7 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
           </Button>
         )}
       </FileButton>
-      <span className="muted truncate" role="status">
+      <span className="muted fill" role="status">
         {status}
       </span>
     </div>
