@@ -1,60 +1,156 @@
-/** Reads offsets from a file: CSV with topic, partition and offset, or JSON with the same fields. */
+/** Reads offsets from a file: a table with topic, partition and offset, or JSON with the same fields. */
 import { z } from 'zod'
+import { AppError } from '#contract/errors'
 import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
-
-export type OffsetsParseResult =
-  | { readonly offsets: readonly PartitionOffset[] }
-  | { readonly problem: string }
+import { parseJsonFile } from '#contract/text-file'
+import {
+  cellText,
+  checkRowWidth,
+  describeTitleRows,
+  filledWidth,
+  normalizeColumnName,
+  readTable,
+  SEPARATORS,
+  type TableRow,
+} from '#contract/text-table'
+import { TopicName } from '#contract/values'
+import { plural } from '../../lib/format-number.ts'
 
 type PartitionOffset = z.infer<typeof PartitionOffset>
 
-/** Maximum size of an offsets file. */
-export const MAX_FILE_BYTES = 4 * 1024 * 1024
-
-const JsonOffsets = z.union([z.array(PartitionOffset), z.object({ offsets: z.array(PartitionOffset) })])
-
-export function parseOffsetsFile(text: string): OffsetsParseResult {
-  const trimmedText = text.trim()
-  const parseResult = /^[[{]/.test(trimmedText) ? parseJsonOffsets(trimmedText) : parseCsvOffsets(trimmedText)
-  if ('problem' in parseResult) return parseResult
-  if (parseResult.offsets.length === 0) return { problem: 'The file has no offsets.' }
-  if (parseResult.offsets.length > MAX_RESET_PARTITIONS)
-    return { problem: `The file has more than ${MAX_RESET_PARTITIONS} partitions.` }
-  return parseResult
+interface ParsedOffsets {
+  readonly offsets: readonly PartitionOffset[]
+  /** What was skipped or interpreted. */
+  readonly notes: readonly string[]
 }
 
-function parseJsonOffsets(text: string): OffsetsParseResult {
+/** The text of one row or JSON object. `place` names it in messages. */
+type OffsetEntry = Readonly<Record<'place' | 'topic' | 'partition' | 'offset', string>>
+
+/** `kafka-consumer-groups.sh --describe` separates with spaces, and `kafka-get-offsets.sh` with colons. */
+const OFFSET_SEPARATORS = [...SEPARATORS, ' ', ':']
+
+/** The names of each column, in the order of a file without a header. Of two names in one header, the first wins. */
+const COLUMN_NAMES = [
+  ['topic', 'topicname'],
+  ['partition', 'partitionid'],
+  ['newoffset', 'offset', 'currentoffset', 'committedoffset'],
+] as const
+
+const FileOffset = PartitionOffset.extend({ topic: TopicName })
+const JsonValue = z.union([z.string(), z.number(), z.null()]).transform((value) => String(value ?? ''))
+const JsonEntries = z.array(z.object({ topic: z.string(), partition: JsonValue, offset: JsonValue }))
+const JsonOffsets = z.union([
+  JsonEntries,
+  z.object({ offsets: JsonEntries }).transform(({ offsets }) => offsets),
+])
+
+const GROUPED_DIGITS = /^[1-9]\d{0,2}([,.'’\s])\d{3}(\1\d{3})*$/
+
+export function parseOffsetsFile(text: string): ParsedOffsets | { readonly problem: string } {
   try {
-    const parseResult = JsonOffsets.safeParse(JSON.parse(text))
-    if (parseResult.success)
-      return { offsets: Array.isArray(parseResult.data) ? parseResult.data : parseResult.data.offsets }
-  } catch {
-    return { problem: 'The file is not valid JSON.' }
-  }
-  return {
-    problem: 'The JSON file must contain a list of objects with the fields topic, partition and offset.',
+    return /^\s*[[{]/.test(text) ? toOffsets(readJsonEntries(text), null) : readTableOffsets(text)
+  } catch (error) {
+    if (error instanceof AppError) return { problem: error.message }
+    throw error
   }
 }
 
-function parseCsvOffsets(text: string): OffsetsParseResult {
-  const offsets: PartitionOffset[] = []
-  for (const [index, line] of text.split(/\r?\n/).entries()) {
-    const [topic = '', partition = '', offset = ''] = line
-      .split(',')
-      .map((cell) => cell.trim().replaceAll('"', ''))
-    const isHeader = index === 0 && topic.toLowerCase() === 'topic'
-    if (line.trim() === '' || isHeader) continue
-    const offsetNumber = Number(offset)
-    const row = PartitionOffset.safeParse({
-      topic,
-      partition: partition === '' ? null : Number(partition),
-      offset: offset === '' ? null : Number.isSafeInteger(offsetNumber) ? offsetNumber : offset,
-    })
-    if (!row.success)
-      return {
-        problem: `Line ${index + 1} of the file does not have the format topic,partition,offset: ${line.slice(0, 80)}`,
-      }
-    offsets.push(row.data)
+function invalid(message: string): AppError {
+  return new AppError('invalid-input', message)
+}
+
+function readJsonEntries(text: string): readonly OffsetEntry[] {
+  parseJsonFile(text) // reports syntax errors at their position in the unchanged text
+  // Long integers become strings, because `JSON.parse` would round them.
+  const exactText = text.replace(/"(?:[^"\\]|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\w.])/g, (token) =>
+    token.startsWith('"') ? token : `"${token}"`,
+  )
+  const entries = JsonOffsets.safeParse(parseJsonFile(exactText)).data
+  if (entries === undefined)
+    throw invalid('The JSON file must contain a list of objects with the fields topic, partition and offset.')
+  return entries.map((entry, index) => ({ ...entry, place: `Entry ${index + 1}` }))
+}
+
+function readTableOffsets(text: string): ParsedOffsets {
+  const table = readTable(text, OFFSET_SEPARATORS)
+  const allRows = [...table.titleRows, ...table.rows()].filter(
+    (row) => filledWidth(row) > 0 && !cellText(row, 0).startsWith('#'),
+  )
+  const header = allRows.find((row) => findColumns(row).filter((index) => index >= 0).length >= 2)
+  const columns = header === undefined ? [0, 1, 2] : findColumns(header)
+  const [topic = 0, partition = 0, offset = 0] = columns
+  if (columns.includes(-1))
+    throw invalid(`The header in line ${header?.line} needs the columns topic, partition and offset.`)
+  // A row with a partition number is never a title, even if it is incomplete.
+  const isTitle = (row: TableRow) =>
+    (header === undefined ? table.titleRows.includes(row) : row.line < header.line) &&
+    !/^\d+$/.test(cellText(row, partition))
+  // The tools repeat their header for each group.
+  const dataRows = allRows.filter((row) => !isTitle(row) && row.cells.join() !== header?.cells.join())
+  const entries = dataRows.map((row) => {
+    if (row.cells.length <= Math.max(...columns))
+      throw invalid(`Line ${row.line} needs a topic, a partition and an offset.`)
+    checkRowWidth(row, header === undefined ? columns.length : filledWidth(header))
+    return {
+      place: `Line ${row.line}`,
+      topic: cellText(row, topic),
+      partition: cellText(row, partition),
+      offset: cellText(row, offset),
+    }
+  })
+  return toOffsets(entries, describeTitleRows(allRows.filter(isTitle)))
+}
+
+/** Returns the index of the topic, the partition and the offset in a header; -1 for a missing column. */
+function findColumns({ cells }: TableRow): readonly number[] {
+  const header = cells.map((cell) => normalizeColumnName(cell ?? ''))
+  return COLUMN_NAMES.map(
+    (names) => names.map((name) => header.indexOf(name)).find((index) => index >= 0) ?? -1,
+  )
+}
+
+function toOffsets(entries: readonly OffsetEntry[], titleNote: string | null): ParsedOffsets {
+  // Kafka's tools print `-` for a partition without a committed offset.
+  const hasNoOffset = ({ offset }: OffsetEntry) => ['', '-'].includes(offset.trim())
+  const offsets = new Map<string, PartitionOffset>()
+  for (const entry of entries.filter((candidate) => !hasNoOffset(candidate))) {
+    const partitionOffset = toPartitionOffset(entry)
+    const key = `partition ${partitionOffset.partition} of ${partitionOffset.topic}`
+    if ((offsets.get(key) ?? partitionOffset).offset !== partitionOffset.offset)
+      throw invalid(`${entry.place} has a second offset for ${key}. Keep one offset for each partition.`)
+    offsets.set(key, partitionOffset)
   }
-  return { offsets }
+  if (offsets.size === 0) throw invalid('The file has no offsets.')
+  if (offsets.size > MAX_RESET_PARTITIONS)
+    throw invalid(`The file has more than ${MAX_RESET_PARTITIONS} partitions.`)
+  const [skipped, ...otherSkipped] = entries.filter(hasNoOffset)
+  const grouped = entries.find(({ offset }) => GROUPED_DIGITS.test(offset))
+  const notes = [
+    skipped &&
+      `${skipped.place} has no offset and was skipped${otherSkipped.length > 0 ? `, like ${plural(otherSkipped.length, 'other partition')}` : ''}.`,
+    grouped && `${grouped.place}: “${grouped.offset}” was read as ${parseInteger(grouped.offset)}.`,
+    titleNote,
+  ]
+  return { offsets: [...offsets.values()], notes: notes.flatMap((note) => note ?? []) }
+}
+
+function toPartitionOffset(entry: OffsetEntry): PartitionOffset {
+  const parseResult = FileOffset.safeParse({
+    topic: entry.topic.trim(),
+    partition: parseInteger(entry.partition),
+    offset: parseInteger(entry.offset),
+  })
+  if (parseResult.success) return parseResult.data
+  const field = PartitionOffset.keyof().parse(parseResult.error.issues[0]?.path[0])
+  const advice = field === 'topic' ? '' : ' Write a whole number with all its digits.'
+  throw invalid(`${entry.place}: “${entry[field].slice(0, 80)}” is not a valid ${field}.${advice}`)
+}
+
+/** Returns the `Int64` form, or null. An exponent is rejected, because a spreadsheet writes it for a rounded number. */
+function parseInteger(cell: string): number | string | null {
+  const text = cell.trim()
+  const digits = GROUPED_DIGITS.test(text) ? text.replace(/\D/g, '') : text.replace(/[.,]00?$/, '')
+  if (!/^-?\d+$/.test(digits)) return null
+  return Number.isSafeInteger(Number(digits)) ? Number(digits) : digits
 }

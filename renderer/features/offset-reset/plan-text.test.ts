@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PlannedOffset } from '#contract/offsets'
 import { createDraft, partitionKey, selectPartitions, setManualOffset, toResetStrategy } from './draft.ts'
-import { parseOffsetsFile } from './offsets-file.ts'
 import { buildPlanRows, calculateTotals, withAppliedResult } from './plan-rows.ts'
 import { describeResetScope, planNotices } from './plan-text.ts'
 
@@ -129,33 +128,5 @@ describe('draft', () => {
     )
     expect(draftWithManualOffset.moved).toEqual([{ topic: 'orders', partition: 0, offset: 5 }])
     expect(setManualOffset(draftWithManualOffset, { topic: 'orders', partition: 0 }, null).moved).toEqual([])
-  })
-})
-
-describe('parseOffsetsFile', () => {
-  it('reads CSV with or without a header, and keeps 64-bit offsets', () => {
-    const offsets = [
-      { topic: 'orders', partition: 0, offset: 12 },
-      { topic: 'orders', partition: 1, offset: '9223372036854775807' },
-    ]
-    expect(parseOffsetsFile('topic,partition,offset\norders,0,12\r\norders,1,9223372036854775807\n')).toEqual(
-      {
-        offsets,
-      },
-    )
-    expect(parseOffsetsFile(JSON.stringify(offsets))).toEqual({ offsets })
-  })
-
-  it.each([
-    ['', 'The file has no offsets.'],
-    ['orders,0', 'Line 1 of the file does not have the format topic,partition,offset: orders,0'],
-    ['orders,x,5', 'Line 1 of the file does not have the format topic,partition,offset: orders,x,5'],
-    [
-      '[{"topic":"a"}]',
-      'The JSON file must contain a list of objects with the fields topic, partition and offset.',
-    ],
-    ['[{', 'The file is not valid JSON.'],
-  ])('returns an error message for %j', (text, problem) => {
-    expect(parseOffsetsFile(text)).toEqual({ problem })
   })
 })

@@ -6,13 +6,14 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { groupQueries } from '../../domain/queries.ts'
+import { readTextFile } from '../../domain/read-text-file.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { formatDateTime } from '../../lib/format-time.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import type { ResetDraft } from './draft.ts'
-import { MAX_FILE_BYTES, parseOffsetsFile } from './offsets-file.ts'
+import { parseOffsetsFile } from './offsets-file.ts'
 
 export interface SourceFieldProps {
   readonly groupId: string
@@ -44,6 +45,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
   const { timeZone } = useSettings().settings
   const input = useRef<HTMLInputElement>(null)
   const [problem, setProblem] = useState<string | null>(null)
+  const [notes, setNotes] = useState('')
   const { data, refetch } = useQuery({
     queryKey: [...groupQueries.all(connectionId), 'snapshots', groupId],
     queryFn: ({ signal }) => client.offsets.snapshots({ connectionId, groupId }, { signal }),
@@ -56,14 +58,17 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     value: id,
     label: `${formatDateTime(savedAtMs, timeZone).slice(0, -4)}  ${reason}, ${plural(partitionCount, 'partition')}`,
   }))
+  // The offsets of an earlier file are dropped, so that they cannot be applied in place of the rejected file.
+  const rejectFile = (message: string) => {
+    setProblem(message)
+    if (draft.file !== null) onChange({ ...draft, file: null, moved: [] })
+  }
   const openFile = async (file: File) => {
-    const parseResult =
-      file.size > MAX_FILE_BYTES
-        ? { problem: 'The file is larger than 4 MiB.' }
-        : parseOffsetsFile(await file.text())
-    setProblem('problem' in parseResult ? parseResult.problem : null)
-    if ('offsets' in parseResult)
-      onChange({ ...draft, file: { name: file.name, offsets: [...parseResult.offsets] }, moved: [] })
+    const parseResult = parseOffsetsFile((await readTextFile(file)).text)
+    if ('problem' in parseResult) return rejectFile(parseResult.problem)
+    setProblem(null)
+    setNotes(parseResult.notes.join(' '))
+    onChange({ ...draft, file: { name: file.name, offsets: [...parseResult.offsets] }, moved: [] })
   }
   const problemText =
     problem ?? (saveSnapshotMutation.isError ? errorMessage(saveSnapshotMutation.error) : null)
@@ -96,16 +101,21 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
         type="file"
         hidden
         aria-label="File with offsets"
-        accept=".csv,.json,.txt"
+        accept=".csv,.tsv,.json,.txt"
         onChange={(event) => {
           const [file] = event.currentTarget.files ?? []
           event.currentTarget.value = '' // reset, so that choosing the same file again fires a change event
-          if (file !== undefined) void openFile(file)
+          if (file !== undefined) openFile(file).catch((error: unknown) => rejectFile(errorMessage(error)))
         }}
       />
       {problemText !== null && (
         <span className="reset-problem truncate" role="alert" title={problemText}>
           {problemText}
+        </span>
+      )}
+      {problemText === null && draft.file !== null && notes !== '' && (
+        <span className="reset-problem truncate" role="status" title={notes}>
+          {notes}
         </span>
       )}
     </>
