@@ -85,7 +85,7 @@ test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { pag
     page.getByRole('region', { name: 'Active controllers' }).locator('.recharts-area'),
   ).toBeAttached(SAMPLING_TIMEOUT)
   expect(await downloadAndRead('Active controllers', 'Save as CSV')).toMatch(
-    /^time,"Active controllers \(count\)"\n.*Z,\n.*Z,1\n/s,
+    /^time,Active controllers \(count\)\n.*Z,\n.*Z,1\n/s,
   )
   expect(await downloadAndRead('Active controllers', 'Save as PNG')).toMatch(/^.PNG/)
   expect(await downloadAndRead('More actions', 'Export Prometheus rules')).toContain(

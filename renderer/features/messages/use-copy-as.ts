@@ -10,7 +10,7 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { kcatCommand, toTextRecord } from './copy-record.ts'
 import { recordQuery } from './inspector/record-query.ts'
 
-export type CopyAs = (row: RecordPreview, format: 'json' | 'csv' | 'kcat') => void
+export type CopyAs = (row: RecordPreview, format: 'json' | 'csv' | 'rawCsv' | 'kcat') => void
 
 /** Why a record with more than `MAX_LOADED_HEADERS` headers cannot be copied. */
 export const TOO_MANY_HEADERS_REASON = 'The record has too many headers to copy. Export it instead.'
@@ -21,6 +21,7 @@ export function copyAsEntries(row: RecordPreview, copyAs: CopyAs): readonly Menu
   return [
     { id: 'copy-json', label: 'Copy as JSON', disabledReason, onSelect: () => copyAs(row, 'json') },
     { id: 'copy-csv', label: 'Copy as CSV', disabledReason, onSelect: () => copyAs(row, 'csv') },
+    { id: 'copy-raw-csv', label: 'Copy as raw CSV', disabledReason, onSelect: () => copyAs(row, 'rawCsv') },
     { id: 'copy-kcat', label: 'Copy kcat command', onSelect: () => copyAs(row, 'kcat') },
   ]
 }
@@ -44,7 +45,14 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
       }
       void queryClient
         .fetchQuery(recordQuery(client, id, address))
-        .then((record) => copyText((format === 'json' ? recordAsJson : recordAsCsv)(toTextRecord(record))))
+        .then(toTextRecord)
+        .then((record) =>
+          copyText(
+            format === 'json'
+              ? recordAsJson(record)
+              : recordAsCsv(record, format === 'csv' ? 'spreadsheet' : 'raw'),
+          ),
+        )
         // Ignore the error here, because the record inspector already displays it.
         .catch(() => {})
     },

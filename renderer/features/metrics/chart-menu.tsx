@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { type RefObject, useState } from 'react'
+import { CsvForm } from '#contract/csv-text'
 import { AppError } from '#contract/errors'
 import type { AlertRule } from '#contract/metrics'
 import { copyText } from '../../lib/clipboard.ts'
@@ -79,12 +80,12 @@ export function ChartMenu({ chart, chartContext, data, rule, plotRef }: ChartMen
             )
         }),
     },
-    {
-      id: 'csv',
-      label: 'Save as CSV',
+    ...CsvForm.options.map((form) => ({
+      id: form,
+      label: form === 'raw' ? 'Save as raw CSV' : 'Save as CSV',
       disabledReason,
-      onSelect: () => allData && saveFile(`${fileName}.csv`, chartToCsv(allData, definition.unit)),
-    },
+      onSelect: () => allData && saveFile(`${fileName}.csv`, chartToCsv(allData, definition.unit, form)),
+    })),
   ]
   return (
     <>

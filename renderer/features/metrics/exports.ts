@@ -1,5 +1,6 @@
 /** Exports charts as CSV and as Grafana dashboards. */
 import type { AppClient } from '#contract'
+import { type CsvForm, formatCsvText } from '#contract/csv-text'
 import type { MetricUnit } from '#contract/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'
 import { DASHBOARDS, formatChartTitle, withItem } from './dashboards.ts'
@@ -15,15 +16,9 @@ const GRAFANA_UNITS: Readonly<Record<MetricUnit, string>> = {
   '%': 'percent',
 }
 
-/**
- * Converts a chart to CSV. Missing samples become empty cells. A series name that looks like a spreadsheet formula is
- * prefixed with an apostrophe.
- */
-export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit): string {
-  const header = [
-    'time',
-    ...series.map(({ name }) => `"${name.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')} (${unit})"`),
-  ]
+/** Converts a chart to CSV. Missing samples become empty cells. */
+export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit, form: CsvForm): string {
+  const header = ['time', ...series.map(({ name }) => formatCsvText(`${name} (${unit})`, form))]
   const rows = timesMs.map((timeMs, index) => [
     new Date(timeMs).toISOString(),
     ...series.map(({ values }) => values[index] ?? ''),
