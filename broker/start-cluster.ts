@@ -168,6 +168,8 @@ export function openLocalCluster(options: {
   readonly port: number
   readonly isPortStrict: boolean
   readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
+  /** @deprecated Use `onPortsChanged`. */
+  readonly onPortsMoved?: ((portChange: PortChange) => void) | undefined
   readonly dataDir: string
   readonly ephemeral: boolean
   readonly profile: TimerProfile
@@ -198,7 +200,7 @@ export function openLocalCluster(options: {
     host: '127.0.0.1',
     port: options.port,
     isPortStrict: options.isPortStrict,
-    onPortsChanged: options.onPortsChanged,
+    onPortsChanged: options.onPortsChanged ?? options.onPortsMoved,
     dataDirectory: options.dataDir,
     isEphemeral: options.ephemeral,
     logDirectoryCount: options.logDirs ?? 1,

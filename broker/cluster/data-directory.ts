@@ -102,6 +102,26 @@ export class DataDirectory {
     replaceFileAtomically(path.join(this.path, BROKERS_FILE), JSON.stringify({ brokerCount, brokerIds }))
   }
 
+  /** @deprecated Use `storedPort`. */
+  keptPort(): number | null {
+    return this.storedPort()
+  }
+
+  /** @deprecated Use `storePort`. */
+  keepPort(firstPort: number): void {
+    this.storePort(firstPort)
+  }
+
+  /** @deprecated Use `storedBrokerIds`. */
+  keptBrokers(brokerCount: number): readonly number[] | null {
+    return this.storedBrokerIds(brokerCount)
+  }
+
+  /** @deprecated Use `storeBrokerIds`. */
+  keepBrokers(brokerCount: number, brokerIds: readonly number[]): void {
+    this.storeBrokerIds(brokerCount, brokerIds)
+  }
+
   /**
    * Reads a stored JSON object. If the file is missing or corrupt, returns an empty object, so that the
    * defaults apply.

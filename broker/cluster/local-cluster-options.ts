@@ -24,6 +24,8 @@ export interface LocalClusterOptions {
   readonly isPortStrict: boolean
   /** Called if the cluster had to fall back to different ports. */
   readonly onPortsChanged?: ((move: PortChange) => void) | undefined
+  /** @deprecated Use `onPortsChanged`. */
+  readonly onPortsMoved?: ((move: PortChange) => void) | undefined
   readonly dataDirectory: string
   /** If true, `dispose` deletes the data directory. */
   readonly isEphemeral: boolean
@@ -57,7 +59,7 @@ export interface LocalClusterOptions {
 export type OpenOptions = Omit<LocalClusterOptions, keyof RequestedLayout | 'security' | 'client'> &
   RequestedLayout & {
     /** Creates certificates and passwords in the locked data directory. Null for a cluster without security. */
-    readonly prepareSecurity: ((dataDirectory: string) => ClusterSecurity) | null
+    readonly prepareSecurity?: ((dataDirectory: string) => ClusterSecurity) | null
   }
 
 /** The requested and the actual broker ports, each formatted as `9092` or `9092-9094`. */

@@ -181,12 +181,13 @@ export class LocalCluster {
   /**
    * Runs an action on a node. A broker can start only while a majority of the controllers is running. If the whole
    * cluster is stopped, this method starts the controllers first. @throws NodeStartError if the node does not start. If
-   * the error code is NO_SUCH_NODE, NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged.
+   * the error code is NO_SUCH_NODE, NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged. `'thaw'` is the
+   * deprecated name of `'unfreeze'`.
    */
-  async act(nodeId: number, action: NodeAction): Promise<void> {
+  async act(nodeId: number, action: NodeAction | 'thaw'): Promise<void> {
     const node = this.#requireNode(nodeId)
+    if (action === 'unfreeze' || action === 'thaw') return node.unfreeze()
     checkAction(action)
-    if (action === 'unfreeze') return node.unfreeze()
     if (action === 'stop') return node.stop()
     if (action === 'kill') return node.kill()
     const needsQuorum = !node.isController && !hasQuorum(this.controllers)
@@ -298,7 +299,12 @@ export class LocalCluster {
     return this.#latestRemoval?.state === 'stopping' ? null : (this.#activeRemoval?.nodeId ?? null)
   }
 
-  get faults(): Pick<ClusterFaults, 'groups' | 'getDiskLatencyMs' | 'getUnreachableNodeIds'> {
+  /** @deprecated Use `cancellableRemovalId`. */
+  get leavingId(): number | null {
+    return this.cancellableRemovalId
+  }
+
+  get faults(): Omit<ClusterFaults, 'setNetworkPartition' | 'setDiskLatency' | 'removeNode'> {
     return this.#faults
   }
 
@@ -487,7 +493,8 @@ export class LocalCluster {
         to: this.#formatPortRange(this.#firstBrokerPort),
       }
       this.#warn('the configured ports are in use; the brokers use other ports', { ...portChange })
-      this.options.onPortsChanged?.(portChange)
+      const { onPortsMoved, onPortsChanged = onPortsMoved } = this.options
+      onPortsChanged?.(portChange)
     }
     if (this.#firstBrokerPort === this.directory.storedPort()) return
     try {

@@ -103,6 +103,11 @@ export class NodeHandle {
     this.stateChangedAtMs = options.clock.nowMs()
   }
 
+  /** @deprecated Use `stateChangedAtMs`. */
+  get sinceMs(): number {
+    return this.stateChangedAtMs
+  }
+
   get isBroker(): boolean {
     return this.role !== 'controller'
   }
@@ -216,6 +221,16 @@ export class NodeHandle {
   /** Applies the current simulated faults. A stopped node receives them when it starts. */
   applyFaults(): void {
     this.#host?.applyFaults({ type: 'faults', ...this.#options.getFaults() })
+  }
+
+  /** @deprecated Use `applyFaults`. */
+  suffer(): void {
+    this.applyFaults()
+  }
+
+  /** @deprecated Use `unfreeze`. */
+  thaw(): void {
+    this.unfreeze()
   }
 
   /** Unfreezes the node, if it is frozen. */

@@ -6,6 +6,8 @@ import { type NodeHandle, NodeStartError } from './node-handle.ts'
 export interface QuorumLeader extends QuorumLeadership {
   readonly nodeId: number
   readonly reportedAtMs: number
+  /** @deprecated Use `reportedAtMs`. */
+  readonly atMs: number
 }
 
 /**
@@ -19,8 +21,9 @@ export function findQuorumLeader(
   let leader: QuorumLeader | null = null
   for (const { nodeId, metrics } of voters) {
     if (metrics === null || metrics.leadership === null) continue
-    const { atMs: reportedAtMs, leadership } = metrics
-    if (leader === null || leadership.epoch > leader.epoch) leader = { nodeId, reportedAtMs, ...leadership }
+    const { atMs, leadership } = metrics
+    if (leader === null || leadership.epoch > leader.epoch)
+      leader = { nodeId, reportedAtMs: atMs, atMs, ...leadership }
   }
   return leader
 }
