@@ -68,6 +68,8 @@ it('runs a program that uses the names of the first release', async () => {
     partitions: [{ topic: 'orders', partition, fetchOffset: 0, maxBytes: 1_024 }],
     isolation: 'readUncommitted',
     maxWaitMs: 0,
+    minBytes: 1,
+    maxBytes: 1_024,
   })
   const records = fetched?.records ?? Buffer.alloc(0)
   const values: string[] = []
