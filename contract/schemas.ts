@@ -65,8 +65,8 @@ export const SubjectDetails = z.object({
   latestVersion: z.number().int(),
   latestId: z.number().int(),
   versionCount: z.number().int(),
-  /** The effective compatibility level. */
-  compatibility: CompatibilityLevel,
+  /** The effective compatibility level, or null if the user may not read it. */
+  compatibility: CompatibilityLevel.nullable(),
   /** True when the subject has no compatibility level of its own and uses the registry's default. */
   isCompatibilityInherited: z.boolean(),
   /**
@@ -221,9 +221,13 @@ const SubjectInput = z.object({ connectionId: ConnectionId, subject: SubjectName
  */
 export const schemas = {
   list: query({
-    doc: 'The names of all subjects, sorted, and the default compatibility level of the registry. Fails with `unsupported` when the connection has no schema registry.',
+    doc: 'The names of all subjects, sorted, and the default compatibility level of the registry (null if the user may not read it). Fails with `unsupported` when the connection has no schema registry.',
     input: z.object({ connectionId: ConnectionId, withDeleted: z.boolean() }),
-    output: z.object({ subjects: z.array(SubjectName), compatibility: CompatibilityLevel, url: z.string() }),
+    output: z.object({
+      subjects: z.array(SubjectName),
+      compatibility: CompatibilityLevel.nullable(),
+      url: z.string(),
+    }),
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
   details: query({

@@ -43,6 +43,7 @@ import { createOffsetsService } from './services/offsets/offsets-service.ts'
 import { SnapshotStore } from './services/offsets/snapshot-store.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
 import { createQuotasService } from './services/quotas/quotas-service.ts'
+import type { RegistryEndpoint } from './services/registry-client.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { ServiceThread } from './services/service-thread.ts'
@@ -203,7 +204,8 @@ function createConnections(
     localBootstrapServers: () => clusterHost.bootstrapServers,
     localAccess: () => clusterHost.adminAccess,
     masking: () => getActiveMaskingRules(settings),
-    localSchemaRegistry: () => clusterHost.registryEndpoint,
+    localSchemaRegistry: (): RegistryEndpoint | null =>
+      clusterHost.registryEndpoint && { ...clusterHost.registryEndpoint, isBuiltIn: true },
     localSecurityFolder: () => clusterHost.securityFolder,
     recordActivity: (entry) => activity.record(entry),
   })

@@ -2,16 +2,31 @@
 
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
+import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { HttpClient, type HttpEndpoint, type HttpResponse } from '#broker/http/http-client'
 import { qualifyReferences } from '#broker/registry/subject-name'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError, type AppErrorCode } from '#contract/errors'
+import { RequestPacer } from './request-pacer.ts'
 import { asSentence } from './sentence.ts'
 
 /** Default timeout of one request. */
 const REQUEST_TIMEOUT_MS = 10_000
+
+/** The delay doubles with each retry. Six attempts span about 8 s if the registry does not ask for a longer wait. */
+const FIRST_RETRY_DELAY_MS = 250
+const MAX_THROTTLED_ATTEMPTS = 6
+const MAX_GATEWAY_ERROR_ATTEMPTS = 3
+
+/** Errors of a load balancer. A write is not repeated after them, because the registry may have applied it. */
+const GATEWAY_ERRORS = new Set([502, 503, 504])
+const TOO_MANY_REQUESTS = 429
+
+/** The clients of a thread share one pacer per registry URL, because the rate limit applies to all of them. */
+const pacersByUrl = new Map<string, RequestPacer>()
+const MAX_PACERS = 64
 
 /** Maximum number of schemas in the cache. Entries do not expire, because an id always refers to the same schema. */
 const MAX_CACHED_SCHEMAS = 5_000
@@ -47,20 +62,34 @@ export interface RegistryRequest {
   readonly signal?: AbortSignal | undefined
 }
 
+export interface RegistryEndpoint extends HttpEndpoint {
+  /** True for the registry of the local cluster, which has no rate limit. */
+  readonly isBuiltIn?: boolean
+}
+
 export class RegistryClient {
   readonly #url: string
   readonly #http: HttpClient
   readonly #timeoutMs: number
   readonly #schemaCache = new Map<SchemaIdOrGuid, Promise<SchemaText>>()
 
-  constructor(endpoint: HttpEndpoint, { timeoutMs = REQUEST_TIMEOUT_MS } = {}) {
+  readonly #firstRetryDelayMs: number
+  readonly #pacer: RequestPacer | null
+
+  constructor(
+    endpoint: RegistryEndpoint,
+    { timeoutMs = REQUEST_TIMEOUT_MS, firstRetryDelayMs = FIRST_RETRY_DELAY_MS } = {},
+  ) {
     this.#url = endpoint.url
     this.#http = new HttpClient(systemRuntime, endpoint)
     this.#timeoutMs = timeoutMs
+    this.#firstRetryDelayMs = firstRetryDelayMs
+    this.#pacer = endpoint.isBuiltIn ? null : getOrCreatePacer(endpoint.url)
   }
 
   /**
-   * Sends a request and validates the response. Never retries.
+   * Sends a request and validates the response. Retries after HTTP 429, and retries a read after a gateway error. The
+   * timeout applies to each attempt.
    * @throws AppError. If the registry returns an error, `AppError.detail.registryError` contains its `error_code`. If
    * the registry is unreachable, `AppError.code` is `not-connected` or `timeout`.
    */
@@ -68,23 +97,7 @@ export class RegistryClient {
     responseSchema: Reply,
     request: RegistryRequest,
   ): Promise<z.output<Reply>> {
-    const { method = 'GET', path, body, signal } = request
-    const timeoutSignal = AbortSignal.timeout(this.#timeoutMs)
-    let response: HttpResponse
-    try {
-      response = await this.#http.send({
-        method,
-        path,
-        headers: {
-          accept: 'application/vnd.schemaregistry.v1+json, application/json',
-          'content-type': 'application/vnd.schemaregistry.v1+json',
-        },
-        signal: signal === undefined ? timeoutSignal : AbortSignal.any([signal, timeoutSignal]),
-        ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      })
-    } catch (error) {
-      throw unreachableError(this.#url, error, timeoutSignal.aborted ? this.#timeoutMs : null)
-    }
+    const response = await this.#sendWithRetries(request)
     const value = parseJson(response.text)
     if (!response.isOk) throw responseError(response.status, value)
     const parseResult = responseSchema.safeParse(value)
@@ -120,6 +133,42 @@ export class RegistryClient {
     return this.request(SubjectVersions, { path: `schemas/ids/${first.id}/versions?subject=${subject}` })
   }
 
+  async #sendWithRetries(request: RegistryRequest): Promise<HttpResponse> {
+    const { method = 'GET', signal } = request
+    for (let attempt = 1; ; attempt += 1) {
+      await this.#pacer?.waitForTurn(signal)
+      const response = await this.#send(request)
+      const backoffMs = this.#firstRetryDelayMs * 2 ** (attempt - 1)
+      if (response.status === TOO_MANY_REQUESTS) {
+        if (attempt >= MAX_THROTTLED_ATTEMPTS) return response
+        this.#pacer?.recordRefused(backoffMs)
+      } else {
+        this.#pacer?.recordAccepted()
+        const canRetry = method === 'GET' && GATEWAY_ERRORS.has(response.status)
+        if (!canRetry || attempt >= MAX_GATEWAY_ERROR_ATTEMPTS) return response
+      }
+      await delay(systemRuntime.clock, backoffMs, signal)
+    }
+  }
+
+  async #send({ method = 'GET', path, body, signal }: RegistryRequest): Promise<HttpResponse> {
+    const timeoutSignal = AbortSignal.timeout(this.#timeoutMs)
+    try {
+      return await this.#http.send({
+        method,
+        path,
+        headers: {
+          accept: 'application/vnd.schemaregistry.v1+json, application/json',
+          'content-type': 'application/vnd.schemaregistry.v1+json',
+        },
+        signal: signal === undefined ? timeoutSignal : AbortSignal.any([signal, timeoutSignal]),
+        ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+      })
+    } catch (error) {
+      throw unreachableError(this.#url, error, timeoutSignal.aborted ? this.#timeoutMs : null)
+    }
+  }
+
   async #load(key: SchemaIdOrGuid): Promise<SchemaText> {
     const path = typeof key === 'number' ? `schemas/ids/${key}` : `schemas/guids/${key}`
     const { schema, schemaType, references } = await this.request(SchemaReply, { path })
@@ -145,6 +194,14 @@ export class RegistryClient {
     for (const reference of references) await resolveReference(reference)
     return [...resolvedByName.values()]
   }
+}
+
+function getOrCreatePacer(url: string): RequestPacer {
+  const pacer = pacersByUrl.get(url) ?? new RequestPacer(systemRuntime.clock)
+  pacersByUrl.set(url, pacer)
+  const [oldestUrl] = pacersByUrl.keys()
+  if (pacersByUrl.size > MAX_PACERS && oldestUrl !== undefined) pacersByUrl.delete(oldestUrl)
+  return pacer
 }
 
 function parseJson(text: string): unknown {
@@ -178,18 +235,24 @@ const ERROR_CODE_BY_STATUS: Readonly<Record<number, AppErrorCode>> = {
   422: 'invalid-input',
 }
 
+const ADVICE_BY_STATUS: Readonly<Record<number, string>> = {
+  401: ' Check “Registry user name” and “Registry password or token” in the connection settings.',
+  [TOO_MANY_REQUESTS]:
+    ' The registry limits the number of requests, and also refused the retries. Try again in a minute.',
+}
+
 function responseError(status: number, value: unknown): AppError {
   const reply = ErrorReply.safeParse(value)
   const message = reply.success
     ? asSentence(reply.data.message)
     : `The schema registry returned HTTP status ${status}.`
-  const detail = { registryError: reply.data?.error_code ?? status }
-  const advice =
-    status === 401
-      ? ' Check “Registry user name” and “Registry password or token” in the connection settings.'
-      : ''
-  return new AppError(ERROR_CODE_BY_STATUS[status] ?? 'broker-error', message + advice, {
-    detail,
-    isRetriable: status >= 500,
-  })
+  const detail = { registryError: reply.data?.error_code ?? status, httpStatus: status }
+  return new AppError(
+    ERROR_CODE_BY_STATUS[status] ?? 'broker-error',
+    message + (ADVICE_BY_STATUS[status] ?? ''),
+    {
+      detail,
+      isRetriable: status >= 500 || status === TOO_MANY_REQUESTS,
+    },
+  )
 }

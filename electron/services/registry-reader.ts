@@ -19,8 +19,13 @@ const LATEST_VERSIONS_CACHE_TTL_MS = 30_000
 /** Confluent's registry returns at most this many schemas per response. */
 const PAGE_SIZE = 1_000
 
+const SUBJECTS_PAGE_SIZE = 10_000
+
 /** Maximum number of subjects that a search covers. */
 const MAX_SEARCHED_SUBJECTS = 50_000
+
+/** Maximum number of subjects of a registry. */
+const MAX_SUBJECTS = 500_000
 
 /** Maximum total length of the cached schema texts. */
 const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
@@ -95,9 +100,17 @@ export class RegistryReader {
     readonly withDeleted: boolean
     readonly signal: AbortSignal
   }): Promise<string[]> {
-    const path = withDeleted ? 'subjects?deleted=true' : 'subjects'
-    const names = await this.client.request(z.array(z.string()), { path, signal })
-    return names.filter((name) => name !== '').sort()
+    const names = new Set<string>()
+    // A registry can return fewer names than requested, or ignore the parameters. Only a page without a new name
+    // shows that the list is complete.
+    for (let previousSize = -1; names.size > previousSize; ) {
+      if (names.size > MAX_SUBJECTS)
+        throw new AppError('unsupported', `The schema registry has more than ${MAX_SUBJECTS} subjects.`)
+      previousSize = names.size
+      const path = `subjects?${withDeleted ? 'deleted=true&' : ''}offset=${names.size}&limit=${SUBJECTS_PAGE_SIZE}`
+      for (const name of await this.client.request(z.array(z.string()), { path, signal })) names.add(name)
+    }
+    return [...names].filter((name) => name !== '').sort()
   }
 
   /**
@@ -109,26 +122,36 @@ export class RegistryReader {
     return nullIfNotFound(this.client.request(ConfigReply, { path, signal }))
   }
 
-  /** Returns the global compatibility level of the registry. */
-  async globalLevel(signal: AbortSignal): Promise<CompatibilityLevel> {
-    return (await this.explicitLevel(null, signal)) ?? 'BACKWARD'
+  /** Returns the global compatibility level of the registry, or null if the user may not read it. */
+  globalLevel(signal: AbortSignal): Promise<CompatibilityLevel | null> {
+    return nullIfForbidden(this.explicitLevel(null, signal).then((level) => level ?? 'BACKWARD'))
   }
 
-  /** The effective compatibility level for a subject. */
+  /**
+   * Returns the effective compatibility level of a subject: its own, its context's, or `globalLevel`. The level is null
+   * if the user may not read it.
+   */
   async level(
     subject: string,
-    signal: AbortSignal,
-  ): Promise<{ readonly level: CompatibilityLevel; readonly isInherited: boolean }> {
-    const subjectLevel = await this.explicitLevel(subject, signal)
-    if (subjectLevel !== null) return { level: subjectLevel, isInherited: false }
-    return { level: await this.inheritedLevel(subject, signal), isInherited: true }
-  }
-
-  /** Returns the compatibility level that a subject inherits: the level of its context, or else the global level. */
-  async inheritedLevel(subject: string, signal: AbortSignal): Promise<CompatibilityLevel> {
-    const context = /^:\.[^:]*:/.exec(subject)?.[0]
-    const contextLevel = context === undefined ? null : await this.explicitLevel(context, signal)
-    return contextLevel ?? this.globalLevel(signal)
+    {
+      globalLevel,
+      signal,
+    }: { readonly globalLevel: CompatibilityLevel | null; readonly signal: AbortSignal },
+  ): Promise<{ readonly level: CompatibilityLevel | null; readonly isInherited: boolean }> {
+    const read = async () => {
+      const subjectLevel = await this.explicitLevel(subject, signal)
+      if (subjectLevel !== null) return { level: subjectLevel, isInherited: false }
+      const context = /^:\.[^:]*:/.exec(subject)?.[0]
+      const contextLevel = context === undefined ? null : await this.explicitLevel(context, signal)
+      // This request needs only a permission on the subject.
+      const path = `config/${encodeURIComponent(subject)}?defaultToGlobal=true`
+      const level =
+        contextLevel ??
+        globalLevel ??
+        (await nullIfNotFound(this.client.request(ConfigReply, { path, signal })))
+      return { level, isInherited: true }
+    }
+    return (await nullIfForbidden(read())) ?? { level: null, isInherited: true }
   }
 
   /**
@@ -203,7 +226,7 @@ export class RegistryReader {
           ...toRegisteredVersion(reply.subject, reply),
         })
       // Some registries ignore the `offset` parameter and always return all schemas.
-      if (page.length < PAGE_SIZE || latestBySubject.size === previousSize) break
+      if (latestBySubject.size === previousSize) break
     }
     return [...latestBySubject.values()]
   }
@@ -249,6 +272,15 @@ export async function nullIfNotFound<Value>(request: Promise<Value>): Promise<Va
     return await request
   } catch (error) {
     if (error instanceof AppError && error.code === 'not-found') return null
+    throw error
+  }
+}
+
+async function nullIfForbidden<Value>(request: Promise<Value>): Promise<Value | null> {
+  try {
+    return await request
+  } catch (error) {
+    if (error instanceof AppError && error.detail['httpStatus'] === 403) return null
     throw error
   }
 }

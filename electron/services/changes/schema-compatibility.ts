@@ -30,7 +30,8 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
           registry.globalLevel(signal),
         ])
         const formatLevel = (value: typeof ownLevel) =>
-          value ?? (subject === null ? 'BACKWARD' : `default, ${defaultLevel}`)
+          value ??
+          (subject === null ? 'BACKWARD' : `default${defaultLevel === null ? '' : `, ${defaultLevel}`}`)
         return {
           before: formatLevel(ownLevel),
           after: formatLevel(level),

@@ -1,7 +1,7 @@
 /** Reads the rows of the subject list. If a subject cannot be read, its row contains the error. */
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import type { CompatibilityLevel, SubjectDetails } from '#contract/schemas'
+import type { SubjectDetails } from '#contract/schemas'
 import { inParallel } from '../in-parallel.ts'
 import type { RegisteredVersion, RegistryReader } from '../registry-reader.ts'
 import { parseSchema } from './parse-schema.ts'
@@ -55,7 +55,7 @@ async function readSubject(
   const { subject } = defaultDetails
   const [activeVersionNumbers, { level, isInherited }] = await Promise.all([
     reader.versionNumbers(subject, { withDeleted: false, signal }),
-    readCompatibilityLevel(subject, { reader, signal, defaultLevel: defaultDetails.compatibility }),
+    reader.level(subject, { signal, globalLevel: defaultDetails.compatibility }),
   ])
   const isDeleted = activeVersionNumbers.length === 0
   const versionNumbers = isDeleted
@@ -80,27 +80,6 @@ async function readSubject(
     isDeleted,
     error: await findSchemaError(reader, latest),
   }
-}
-
-/**
- * Returns the effective compatibility level of a subject. A subject in the default context falls back to
- * `defaultLevel`, so the global level is not requested again.
- */
-async function readCompatibilityLevel(
-  subject: string,
-  {
-    reader,
-    signal,
-    defaultLevel,
-  }: {
-    readonly reader: RegistryReader
-    readonly signal: AbortSignal
-    readonly defaultLevel: CompatibilityLevel
-  },
-): Promise<{ readonly level: CompatibilityLevel; readonly isInherited: boolean }> {
-  if (subject.startsWith(':.')) return reader.level(subject, signal)
-  const subjectLevel = await reader.explicitLevel(subject, signal)
-  return { level: subjectLevel ?? defaultLevel, isInherited: subjectLevel === null }
 }
 
 /** Returns the reason why a schema or its references cannot be read, or null. */

@@ -6,7 +6,7 @@ import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
+import { levelLabel, TYPE_LABELS } from './schema-text.ts'
 import type { SubjectRow } from './subject-row.ts'
 
 export const subjectColumns: readonly Column<SubjectRow>[] = [
@@ -91,7 +91,7 @@ function CompatibilityCell({ details }: { readonly details: SubjectDetails }) {
       </span>
     )
   }
-  const label = LEVEL_LABELS[details.compatibility]
+  const label = levelLabel(details.compatibility)
   return details.isCompatibilityInherited ? (
     <span className="muted" title="Inherited from the registry default">
       {label}

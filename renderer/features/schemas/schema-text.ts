@@ -21,6 +21,11 @@ export const LEVEL_LABELS: Readonly<Record<CompatibilityLevel, string>> = {
   FULL_TRANSITIVE: 'Full transitive',
 }
 
+/** `level` is null if the registry does not let the user read it. */
+export function levelLabel(level: CompatibilityLevel | null): string {
+  return level === null ? 'Not permitted to read' : LEVEL_LABELS[level]
+}
+
 /** The order in which the levels are shown. */
 export const LEVELS_IN_DISPLAY_ORDER = [
   'BACKWARD',

@@ -24,7 +24,7 @@ export interface SchemasToolbarProps {
   readonly onFocusRows: () => void
   readonly selectedSubjects: ReadonlySet<string>
   readonly onClearSelection: () => void
-  /** The default compatibility level of the registry; null until it is loaded. */
+  /** The default compatibility level of the registry; null until it is loaded, or if the user may not read it. */
   readonly defaultLevel: CompatibilityLevel | null
   readonly preferences: TablePreferences
   readonly actions: SubjectActions

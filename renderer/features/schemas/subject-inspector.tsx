@@ -14,7 +14,7 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import { buildFieldRows } from './field-rows.ts'
 import { subjectQueries } from './queries.ts'
-import { changeLabel, LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
+import { changeLabel, levelLabel, TYPE_LABELS } from './schema-text.ts'
 import type { SubjectRow } from './subject-row.ts'
 import type { SubjectActions } from './use-subject-actions.tsx'
 import { VersionChanges } from './version-changes.tsx'
@@ -72,8 +72,10 @@ function DetailProperties(props: { readonly details: SubjectDetails; readonly ac
           'Compatibility',
           <span key="level" className="row">
             <span>
-              {LEVEL_LABELS[details.compatibility]}
-              {details.isCompatibilityInherited && <span className="muted">, the default</span>}
+              {levelLabel(details.compatibility)}
+              {details.isCompatibilityInherited && details.compatibility !== null && (
+                <span className="muted">, the default</span>
+              )}
             </span>
             <button type="button" className="text-link" onClick={() => actions.openLevelDialog([details])}>
               Change

@@ -21,7 +21,7 @@ import { type DraftState, useDraftState } from './evolve/use-draft-state.ts'
 import { subjectQueries } from './queries.ts'
 import { ReferencesTab } from './references-tab.tsx'
 import { isNoRegistryError, OutOfDate, RegistryFailure } from './registry-states.tsx'
-import { LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
+import { levelLabel, TYPE_LABELS } from './schema-text.ts'
 import { UsageTab } from './usage-tab.tsx'
 import { type SubjectActions, useSubjectActions } from './use-subject-actions.tsx'
 import { VersionsTab } from './versions-tab.tsx'
@@ -213,7 +213,7 @@ function Summary({ isNewSubject, versions, details, draftState, actions }: Summa
           }
           onClick={() => actions.openLevelDialog([details])}
         >
-          Compatibility <strong>{LEVEL_LABELS[details.compatibility]}</strong>
+          Compatibility <strong>{levelLabel(details.compatibility)}</strong>
         </button>
       )}
     </>

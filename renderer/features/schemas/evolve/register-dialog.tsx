@@ -4,7 +4,7 @@ import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Dialog, DialogFooter } from '../../../ui/dialog.tsx'
-import { LEVEL_LABELS, summarizeChanges } from '../schema-text.ts'
+import { levelLabel, summarizeChanges } from '../schema-text.ts'
 import { type DraftState, getValidCheckResult } from './use-draft-state.ts'
 import { getVerdict } from './verdict-text.ts'
 
@@ -59,7 +59,7 @@ export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogP
       {check !== null && (
         <StateDot
           tone="good"
-          label={`${summarizeChanges(check.changes)}. Compatibility: ${LEVEL_LABELS[level]}.`}
+          label={`${summarizeChanges(check.changes)}. Compatibility: ${levelLabel(level)}.`}
         />
       )}
     </ChangeDialog>

@@ -28,8 +28,8 @@ export interface DraftState {
   readonly nextVersion: number
   /** The latest active version; undefined for a new subject. */
   readonly latestVersion: SchemaVersion | undefined
-  /** The effective compatibility level. */
-  readonly level: CompatibilityLevel
+  /** The effective compatibility level, or null if the user may not read it. */
+  readonly level: CompatibilityLevel | null
   /**
    * The result of the last compatibility check. The draft may have changed since that check. Undefined until the first
    * check completes.
@@ -49,7 +49,7 @@ export interface DraftState {
 export function useDraftState(options: {
   readonly subject: string
   readonly versions: readonly SchemaVersion[] | undefined
-  readonly level: CompatibilityLevel | undefined
+  readonly level: CompatibilityLevel | null | undefined
   /** False disables the compatibility check. */
   readonly isCheckEnabled: boolean
 }): DraftState | null {

@@ -30,6 +30,11 @@ export function getVerdict(draftState: DraftState): Verdict {
     const text = 'No registered version to compare with. Later versions are compared with this one.'
     return { tone: 'good', title: 'Valid schema', text }
   }
+  if (level === null) {
+    const text =
+      'You are not permitted to read the compatibility level. The registry decides when you register.'
+    return { tone: 'unknown', title: 'Valid schema', text }
+  }
   const problemCount = result.levels.find((levelCheck) => levelCheck.level === level)?.problemCount ?? 0
   const version = `Version ${nextVersion}`
   if (problemCount > 0) {

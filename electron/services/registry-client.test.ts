@@ -1,0 +1,118 @@
+/** Tests the registry client against a mock that limits requests and permissions, as Confluent Cloud does. */
+import http from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { z } from 'zod'
+import { ManualClock } from '#broker/base/clock'
+import { RegistryClient } from './registry-client.ts'
+import { RegistryReader } from './registry-reader.ts'
+import { RequestPacer } from './request-pacer.ts'
+
+type Reply = readonly [status: number, body?: unknown, headers?: Record<string, string>]
+const signal = new AbortController().signal
+
+async function startRegistry(respond: (url: URL, requestCount: number) => Reply) {
+  const paths: string[] = []
+  const server = http.createServer((request, response) => {
+    paths.push(request.url ?? '')
+    const [status, body = {}, headers] = respond(new URL(`http://mock${request.url}`), paths.length)
+    response.writeHead(status, headers).end(JSON.stringify(body))
+  })
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  onTestFinished(() => void server.close())
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const client = new RegistryClient({ url, authorization: null }, { firstRetryDelayMs: 1 })
+  return { client, reader: new RegistryReader(client, Date.now), paths }
+}
+
+describe('retries', () => {
+  it.each([429, 502, 503, 504])('loads a schema after HTTP %i', async (status) => {
+    const { client } = await startRegistry((_, count) => (count <= 2 ? [status] : [200, { schema: '"int"' }]))
+    expect(await client.schema(1)).toMatchObject({ text: '"int"' })
+  })
+
+  it('repeats a write that was throttled, but not one that may have been applied', async () => {
+    const { client, paths } = await startRegistry((_, count) => [count === 1 ? 429 : 504])
+    await expect(client.request(z.unknown(), { method: 'DELETE', path: 'subjects/a' })).rejects.toThrow('504')
+    expect(paths).toHaveLength(2)
+  })
+
+  it('gives up, and names the rate limit', async () => {
+    const { client } = await startRegistry(() => [429])
+    await expect(client.schema(1)).rejects.toMatchObject({
+      message: expect.stringMatching(/limits the number of requests/),
+      isRetriable: true,
+    })
+  })
+})
+
+describe('RequestPacer', () => {
+  async function recordStarts(prepare: (pacer: RequestPacer) => void) {
+    const clock = new ManualClock()
+    const pacer = new RequestPacer(clock)
+    prepare(pacer)
+    const firstMs = clock.monotonicMs()
+    const startsMs: number[] = []
+    for (let index = 0; index < 200; index += 1)
+      void pacer.waitForTurn().then(() => startsMs.push(clock.monotonicMs() - firstMs))
+    for (let step = 0; step < 1_000; step += 1) {
+      await new Promise(setImmediate)
+      clock.advance(10)
+    }
+    expect(startsMs).toHaveLength(200)
+    const countWithinSecond = (fromMs: number) =>
+      startsMs.filter((ms) => ms >= fromMs && ms < fromMs + 1_000).length
+    return { firstStartMs: startsMs[0], peakCount: Math.max(...startsMs.map(countWithinSecond)) }
+  }
+
+  it('starts at once, and stays below 75 requests in every second', async () => {
+    expect(await recordStarts(() => {})).toEqual({ firstStartMs: 0, peakCount: 70 })
+  })
+
+  it('pauses and halves the rate once for refusals that arrive together', async () => {
+    const refuseTwice = (pacer: RequestPacer) => [500, 400].map((pauseMs) => pacer.recordRefused(pauseMs))
+    expect(await recordStarts(refuseTwice)).toEqual({ firstStartMs: 500, peakCount: 25 })
+  })
+})
+
+describe('the list of subjects', () => {
+  const subjects = Array.from({ length: 2_500 }, (_, index) => `s${String(index).padStart(4, '0')}`)
+  const pageOf = (size: number) => (url: URL) => {
+    const offset = Number(url.searchParams.get('offset'))
+    return subjects.slice(offset, offset + Math.min(size, Number(url.searchParams.get('limit') ?? size)))
+  }
+
+  it.each([
+    ['pages of 1,000', pageOf(1_000)],
+    ['smaller pages than requested', pageOf(300)],
+    ['all subjects, whatever the parameters', () => subjects],
+  ])('is complete if the registry returns %s', async (_, page) => {
+    const { reader } = await startRegistry((url) => [200, page(url)])
+    expect(await reader.subjects({ withDeleted: false, signal })).toEqual(subjects)
+  })
+})
+
+describe('a registry that forbids reading its global config', () => {
+  const forbidden: Reply = [403, { error_code: 40301, message: 'User is denied operation ReadCompatibility' }]
+
+  it('reports the level as unknown', async () => {
+    const { reader } = await startRegistry(({ pathname }) => (pathname === '/config' ? forbidden : [404]))
+    expect(await reader.globalLevel(signal)).toBeNull()
+    expect(await reader.level('a', { signal, globalLevel: null })).toEqual({ level: null, isInherited: true })
+  })
+
+  it('still finds the level that a subject inherits', async () => {
+    const { reader } = await startRegistry(({ search }) =>
+      search ? [200, { compatibilityLevel: 'FULL' }] : [404],
+    )
+    expect(await reader.level('a', { signal, globalLevel: null })).toEqual({
+      level: 'FULL',
+      isInherited: true,
+    })
+  })
+
+  it('reports the level as unknown if the configs of subjects are forbidden too', async () => {
+    const { reader } = await startRegistry(() => forbidden)
+    expect((await reader.level('a', { signal, globalLevel: 'FULL' })).level).toBeNull()
+  })
+})
