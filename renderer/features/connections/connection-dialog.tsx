@@ -51,6 +51,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const [lastAction, setLastAction] = useState<LastAction>('nothing')
   const [testedSettings, setTestedSettings] = useState<TestedSettings | null>(null)
   const formRef = useRef<HTMLDivElement>(null)
+  const hasPastedCluster = useRef(false)
   const testView = useConnectionTest(testedSettings)
   const save = useSaveConnection()
   const openPage = useOpenPage()
@@ -75,7 +76,15 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     })
   }
   const onSettingsPasted = (settings: PastedSettings) => {
-    const newDraft = mergePastedSettings(draft, settings)
+    // The settings of another cluster replace those pasted before, so that it never receives their password.
+    const isCluster = settings.bootstrapServers !== null || settings.label !== ''
+    const isOtherCluster = isCluster && hasPastedCluster.current
+    hasPastedCluster.current ||= isCluster
+    const { bootstrapServers, schemaRegistry, security, secrets } = createDraft(null)
+    const baseDraft = isOtherCluster
+      ? { ...draft, bootstrapServers, schemaRegistry, security, secrets }
+      : draft
+    const newDraft = mergePastedSettings(baseDraft, settings)
     setDraft(newDraft)
     startTest(newDraft)
   }

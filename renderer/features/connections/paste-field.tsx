@@ -1,15 +1,18 @@
 import { useState } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
 import { TextArea } from '../../ui/text-field.tsx'
-import { NOT_NEEDED_REASON, type PastedSettings, readSettings } from './paste/read-settings.ts'
+import { type PastedSettings, readSettings } from './paste/read-settings.ts'
 import { recognizedSettingNames } from './paste/recognized-setting-names.ts'
+import { NOT_NEEDED_REASON } from './paste/setting-readers.ts'
 
 /** Maximum number of unused settings to list. */
 const MAX_LISTED_SETTINGS = 6
 
 /**
  * Fills the form from a pasted configuration. The field is cleared after parsing, because the text can contain
- * passwords.
+ * passwords. If the text has several clusters, the form is filled only after the user has chosen one.
  */
 export function PasteField({
   onSettingsPasted,
@@ -17,12 +20,20 @@ export function PasteField({
   readonly onSettingsPasted: (settings: PastedSettings) => void
 }) {
   const [text, setText] = useState('')
-  const [pasteResult, setPasteResult] = useState<PasteResultProps | null>(null)
+  const [problem, setProblem] = useState<string | null>(null)
+  const [clusters, setClusters] = useState<readonly PastedSettings[]>([])
+  const [chosenCluster, setChosenCluster] = useState<PastedSettings | null>(null)
+  const choose = (cluster: PastedSettings | undefined) => {
+    setChosenCluster(cluster ?? null)
+    if (cluster !== undefined) onSettingsPasted(cluster)
+  }
   const parsePastedText = (newText: string) => {
-    const settings = readSettings(newText)
-    setText(settings === null ? newText : '')
-    setPasteResult(settings && { recognizedNames: recognizedSettingNames(settings), unused: settings.unused })
-    if (settings !== null) onSettingsPasted(settings)
+    const result = readSettings(newText) ?? { problem: 'This text contains no bootstrap servers.' }
+    const newClusters = 'problem' in result ? [] : [result, ...result.otherClusters]
+    setText('problem' in result ? newText : '')
+    setProblem('problem' in result ? result.problem : null)
+    setClusters(newClusters)
+    choose(newClusters.length === 1 ? newClusters[0] : undefined)
   }
   return (
     <div className="paste-field">
@@ -30,8 +41,8 @@ export function PasteField({
         label="Paste any client configuration"
         value={text}
         onChange={(newText) => {
-          // Parse the text only after a paste. Assume a paste if the text grew by more than one character.
-          if (newText.length > text.length + 1) parsePastedText(newText)
+          // Parse the text only after a paste, which changes more than one character.
+          if (isPaste(text, newText)) parsePastedText(newText)
           else setText(newText)
         }}
         placeholder="client.properties, application.yml, kcat, docker-compose.yml, a connection string…"
@@ -39,20 +50,47 @@ export function PasteField({
         isData
       />
       <div aria-live="polite">
-        {pasteResult !== null && <PasteResult {...pasteResult} />}
-        {pasteResult === null && text.length > 1 && (
-          <StateDot tone="notice" label="This text contains no bootstrap servers." />
+        {problem !== null && text !== '' && (
+          <div className="row">
+            <span className="paste-problem fill">{problem}</span>
+            <Button isSmall onClick={() => parsePastedText(text)}>
+              Read again
+            </Button>
+          </div>
         )}
+        {clusters.length > 1 && (
+          <SelectField
+            label={`The text has ${clusters.length} clusters or profiles`}
+            value={chosenCluster === null ? '' : String(clusters.indexOf(chosenCluster))}
+            options={[
+              ...(chosenCluster === null ? [{ value: '', label: 'Choose one' }] : []),
+              ...clusters.map((cluster, index) => ({
+                value: String(index),
+                label: describeCluster(cluster),
+              })),
+            ]}
+            onChange={(index) => choose(index === '' ? undefined : clusters[Number(index)])}
+          />
+        )}
+        {chosenCluster !== null && <PasteResult settings={chosenCluster} />}
       </div>
     </div>
   )
 }
 
-interface PasteResultProps extends Pick<PastedSettings, 'unused'> {
-  readonly recognizedNames: readonly string[]
+function isPaste(oldText: string, newText: string): boolean {
+  let start = 0
+  while (start < newText.length && oldText[start] === newText[start]) start += 1
+  return !oldText.slice(start).endsWith(newText.slice(start + 1))
 }
 
-function PasteResult({ recognizedNames, unused }: PasteResultProps) {
+function describeCluster({ label, bootstrapServers, security }: PastedSettings): string {
+  const address = bootstrapServers?.replace(/,.*/, ', …') ?? 'no address'
+  return `${label && `${label}: `}${address}${security.username ? ` (user ${security.username})` : ''}`
+}
+
+function PasteResult({ settings }: { readonly settings: PastedSettings }) {
+  const { unused } = settings
   const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED_REASON)
   const unneededNames = unused.filter(({ reason }) => reason === NOT_NEEDED_REASON).map(({ name }) => name)
   const overflowText = ({ length }: readonly unknown[]) =>
@@ -60,7 +98,7 @@ function PasteResult({ recognizedNames, unused }: PasteResultProps) {
   return (
     <dl className="paste-result">
       <dt>Understood</dt>
-      <dd>{recognizedNames.join(', ')}</dd>
+      <dd>{recognizedSettingNames(settings).join(', ')}</dd>
       {problems.length > 0 && <dt>Not used</dt>}
       {problems.slice(0, MAX_LISTED_SETTINGS).map(({ name, reason }) => (
         <dd key={name}>

@@ -2,6 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { readSettings } from './read-settings.ts'
 import { recognizedSettingNames } from './recognized-setting-names.ts'
 
+function read(text: string) {
+  const result = readSettings(text)
+  return result !== null && 'problem' in result ? expect.unreachable(result.problem) : result
+}
+
+const JAAS = 'org.apache.kafka.common.security.plain.PlainLoginModule required'
+
 describe('readSettings', () => {
   it.each([
     ['a:9092,b:9093', 'a:9092,b:9093'],
@@ -21,18 +28,15 @@ describe('readSettings', () => {
     ['[::1]:9092', '[::1]:9092'],
     ["conf = {'bootstrap.servers': 'a:9092', 'client.id': socket.gethostname()}", 'a:9092'],
   ])('finds the bootstrap servers in %j', (text, expected) => {
-    expect(readSettings(text)?.bootstrapServers).toBe(expected)
+    expect(read(text)?.bootstrapServers).toBe(expected)
   })
 
-  it.each(['', 'localhost', 'acks=all', 'http://example.org/', 'a: [', '{"a":1}'])(
-    'returns null for %j',
-    (text) => {
-      expect(readSettings(text)).toBeNull()
-    },
-  )
+  it.each(['', 'localhost', 'acks=all', 'http://example.org/', '{"a":1}'])('returns null for %j', (text) => {
+    expect(read(text)).toBeNull()
+  })
 
   it('reads a Java client.properties, and lists the unused settings', () => {
-    const settings = readSettings(`
+    const settings = read(`
       # production
       bootstrap.servers=kafka-1.shop.example:9093,\\
         kafka-2.shop.example:9093
@@ -46,6 +50,8 @@ describe('readSettings', () => {
       acks=all`)
     expect(settings).toEqual({
       bootstrapServers: 'kafka-1.shop.example:9093,kafka-2.shop.example:9093',
+      label: '',
+      otherClusters: [],
       schemaRegistry: null,
       security: {
         protocol: 'SASL_SSL',
@@ -65,7 +71,7 @@ describe('readSettings', () => {
   })
 
   it('reads a Spring application.yml', () => {
-    const settings = readSettings(`
+    const settings = read(`
 spring:
   kafka:
     bootstrap-servers: [a:9093, b:9093]
@@ -84,7 +90,7 @@ spring:
   })
 
   it('reads the environment variables in a Docker Compose file', () => {
-    const settings = readSettings(`
+    const settings = read(`
 services:
   ui:
     environment:
@@ -98,7 +104,7 @@ services:
   })
 
   it('selects the `localhost` listener in a Docker Compose file', () => {
-    const settings = readSettings(`
+    const settings = read(`
 services:
   one:
     environment:
@@ -121,7 +127,7 @@ services:
     'kafka_api:\n  brokers: [a:1]\n  tls: {}\n  sasl:\n    user: u\n    password: 007\n    mechanism: SCRAM-SHA-256',
     'KafkaProducer(\n bootstrap_servers=["a:1"],\n security_protocol="SASL_SSL",\n sasl_plain_username="u",\n sasl_plain_password="007",\n)',
   ])('reads the SASL credentials from %j', (text) => {
-    expect(readSettings(text)).toMatchObject({
+    expect(read(text)).toMatchObject({
       bootstrapServers: 'a:1',
       security: { protocol: 'SASL_SSL', username: 'u' },
       secrets: { password: '007' },
@@ -144,11 +150,11 @@ services:
       { trustStore: '-----BEGIN X-----\nAB\n-----END X-----' },
     ],
   ])('reads the security settings from %j', (text, security) => {
-    expect(readSettings(text)?.security).toMatchObject(security)
+    expect(read(text)?.security).toMatchObject(security)
   })
 
   it('reads the options of kcat', () => {
-    const settings = readSettings(
+    const settings = read(
       'kcat -b a:9093 -X security.protocol=sasl_ssl -X sasl.mechanisms=PLAIN \\\n -X sasl.username=KEY -X "sasl.password=a b" -L',
     )
     expect(settings).toMatchObject({
@@ -159,7 +165,7 @@ services:
   })
 
   it('reads the settings of a cloud service with a schema registry', () => {
-    const settings = readSettings(`bootstrap.servers=pkc-1.eu.example:9092
+    const settings = read(`bootstrap.servers=pkc-1.eu.example:9092
 security.protocol=SASL_SSL
 sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username='KEY' password='SECRET';
 sasl.mechanism=PLAIN
@@ -175,7 +181,7 @@ basic.auth.user.info=RKEY:RSECRET`)
 
   it('reads the connection string of Azure Event Hubs', () => {
     const text = 'Endpoint=sb://shop.servicebus.windows.net/;SharedAccessKeyName=Root;SharedAccessKey=abc='
-    expect(readSettings(text)).toMatchObject({
+    expect(read(text)).toMatchObject({
       bootstrapServers: 'shop.servicebus.windows.net:9093',
       security: { protocol: 'SASL_SSL', mechanism: 'PLAIN', username: '$ConnectionString' },
       secrets: { password: text },
@@ -183,7 +189,7 @@ basic.auth.user.info=RKEY:RSECRET`)
   })
 
   it('reads OAuth client credentials and the login module of Amazon MSK', () => {
-    const oauthSettings = readSettings(`security.protocol=SASL_SSL
+    const oauthSettings = read(`security.protocol=SASL_SSL
 sasl.mechanism=OAUTHBEARER
 sasl.oauthbearer.token.endpoint.url=https://idp.example/token
 sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId="app" clientSecret="s" scope="kafka";`)
@@ -196,7 +202,7 @@ sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginMo
       },
       secrets: { password: 's' },
     })
-    const mskSettings = readSettings(`security.protocol=SASL_SSL
+    const mskSettings = read(`security.protocol=SASL_SSL
 sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;`)
     expect(mskSettings?.security.mechanism).toBe('AWS_MSK_IAM')
   })
@@ -207,6 +213,144 @@ sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;`)
     ['sasl.kerberos.keytab=/a.keytab', 'Loupe does not support this setting'],
     ['sasl.password={{ API_SECRET }}', 'has a placeholder. Enter the value below'],
   ])('reports why the setting %s is not used', (line, reason) => {
-    expect(readSettings(`bootstrap.servers=a:1\n${line}`)?.unused).toMatchObject([{ reason }])
+    expect(read(`bootstrap.servers=a:1\n${line}`)?.unused).toMatchObject([{ reason }])
+  })
+})
+
+describe('escaping', () => {
+  const properties = (options: string) => `bootstrap.servers=a:1\nsasl.jaas.config=${JAAS} ${options};\n`
+  const compose = (line: string) =>
+    `services:\n  ui:\n    environment:\n      KAFKA_BROKERS: a:1\n      ${line}`
+
+  it.each([
+    [properties(String.raw`username="u" password="ab\\"cd"`), 'ab"cd'],
+    [properties(String.raw`username="u" password="ab\\\\cd"`), 'ab\\cd'],
+    [properties(String.raw`username=\"u\" password=\"made-up\"`), 'made-up'],
+    [properties('username="u" password="gr\\u00fcn"'), 'grün'],
+    [properties('password="a$$b //c;" username="password=x"'), 'a$$b //c;'],
+    [properties('username="u" \\\r\n  password="p"').replace('config=', 'config : '), 'p'],
+    ['bootstrap.servers=a:1\n# ends with \\\nsasl.password=ab\\tcd', 'ab\\tcd'],
+    ['bootstrap.servers=a:1\nsasl.password="p"', '"p"'],
+    ['bootstrap.servers = "a:1"\nsasl.password = "a\\"b"', 'a"b'],
+    [`KafkaClient {\n ${JAAS}\n // password="old"\n username="u"\n password="a\\"b";\n};`, 'a"b'],
+    [`kafka:\n  brokers: a:1\n  sasl.jaas.config: '${JAAS} password="it''s\\"$$";'`, `it's"$$`],
+    [compose(`KAFKA_SASL_JAAS_CONFIG: '${JAAS} username="u" password="ab$$cd";'`), 'ab$cd'],
+    [compose('KAFKA_SASL_PASSWORD: ${PASSWORD:-p}$${x}'), 'p${x}'],
+    ['- KAFKA_BROKERS=a:1\n- KAFKA_SASL_PASSWORD="a$$b"', '"a$b"'],
+    [String.raw`kcat -b a:1 -X sasl.password="a\"b\$c"'$d'\ e`, 'a"b$c$d e'],
+    [String.raw`export KAFKA_BROKERS=a:1 KAFKA_SASL_PASSWORD='it'\''s' # test`, "it's"],
+    ["KAFKA_BROKERS=a:1\nKAFKA_SASL_PASSWORD='a$b #c' # test", 'a$b #c'],
+    [String.raw`{'bootstrap.servers': 'a:1', 'sasl.password': 'a\\n\'b'}`, "a\\n'b"],
+    [`p.put(SaslConfigs.SASL_JAAS_CONFIG, "${JAAS} " +\n "password=\\"a\\\\\\"b\\";");`, 'a"b'],
+  ])('reads the password in %j', (text, password) => {
+    expect(read(text)?.secrets.password).toBe(password)
+  })
+
+  it.each([
+    compose('KAFKA_SASL_PASSWORD: ab$cd'),
+    'kcat -b a:1 -X sasl.password="ab$CD"',
+    properties('username="u" password="${file:/secrets.properties:password}"'),
+    properties('username="u" password="ab"cd"'),
+    "{'bootstrap.servers': 'a:1', 'sasl.password': os.environ['PASSWORD']}",
+    'kafka:\n  brokers: a:1\n  sasl.password: !vault abc',
+  ])('leaves the password of %j to the user', (text) => {
+    expect(read(text)?.secrets.password ?? '').toBe('')
+    expect(read(text)?.unused).toContainEqual({
+      name: expect.any(String),
+      reason: expect.stringContaining('below'),
+    })
+  })
+
+  it('keeps a Windows path with single backslashes', () => {
+    expect(read('ssl.truststore.location=C:\\tls\\new.jks')?.security.trustStore).toBe('C:\\tls\\new.jks')
+  })
+
+  it('reads the profile and the role of Amazon MSK', () => {
+    const roleArn = 'arn:aws:iam::123456789012:role/reader'
+    const options = `awsProfileName="shop" awsRoleArn="${roleArn}" awsRoleSessionName="me" awsStsRegion="eu-west-1"`
+    expect(read(`sasl.jaas.config=IAMLoginModule required ${options};`)?.security).toMatchObject({
+      awsProfile: 'shop',
+      awsRoleArn: roleArn,
+      awsRoleSessionName: 'me',
+      awsStsRegion: 'eu-west-1',
+    })
+  })
+})
+
+describe('several clusters', () => {
+  const describeClusters = (text: string) => {
+    const first = read(text)
+    return (first === null ? [] : [first, ...first.otherClusters]).map(
+      ({ label, bootstrapServers, secrets }) =>
+        [label, bootstrapServers, secrets.password].filter(Boolean).join(' '),
+    )
+  }
+
+  it.each([
+    'kafka:\n  clusters:\n    - name: prod\n      bootstrapServers: p:1\n      properties:\n        sasl.password: s\n    - name: dev\n      bootstrapServers: d:1',
+    'K_0_NAME=prod\nK_0_BOOTSTRAPSERVERS=p:1\nK_1_NAME=dev\nK_1_BOOTSTRAPSERVERS=d:1\nK_0_PROPERTIES_SASL_PASSWORD=s',
+    'connections:\n  prod:\n    properties:\n      bootstrap.servers: p:1\n      sasl.password: s\n  dev:\n    properties:\n      bootstrap.servers: d:1',
+    'spring:\n  application.name: shop\n---\nspring:\n  config.activate.on-profile: prod\n  kafka:\n    bootstrap-servers: p:1\n    sasl.password: s\n---\nspring:\n  profiles: dev\n  kafka.bootstrap-servers: d:1',
+    'spring.profiles=prod\nbootstrap.servers=p:1\nsasl.password=s\n#---\nspring.profiles=dev\nbootstrap.servers=d:1',
+    '%prod.kafka.bootstrap.servers=p:1\n%dev.kafka.bootstrap.servers=d:1\n%prod.kafka.sasl.password=s',
+    '[prod]\nbootstrap.servers=p:1\nsasl.password=s\n[dev]\nbootstrap.servers=d:1',
+    'services:\n  prod:\n    environment: [BROKERS=p:1, SASL_PASSWORD=s]\n  dev:\n    environment: [BROKERS=d:1]\n  db:\n    environment: [SASL_PASSWORD=x]',
+  ])('keeps the password with its cluster in %j', (text) => {
+    expect(describeClusters(text)).toEqual(['prod p:1 s', 'dev d:1'])
+  })
+
+  it.each([
+    ['kcat -b p:1 -X sasl.password=s\nkcat -b d:1', ['p:1 s', 'd:1']],
+    ['bootstrap.servers=d:1\n\nbootstrap.servers=p:1\nsasl.password=s', ['d:1', 'p:1 s']],
+    ['k.bootstrap.servers=p:1\nk.sasl.password=s\nk.backup.bootstrap.servers=d:1', ['p:1 s', 'backup d:1']],
+    [
+      'k.consumer.bootstrap.servers=p:1\nk.producer.bootstrap.servers=p:1\nk.sasl.password=s',
+      ['consumer p:1 s'],
+    ],
+    [
+      'kafka:\n  brokers: d:1\n  sasl.password: s\n---\nspring.profiles: prod\nkafka.brokers: p:1',
+      ['default d:1 s', 'prod p:1 s'],
+    ],
+    [
+      `services:${['a', 'b'].map((name, index) => `\n  ${name}:\n    environment: [CLUSTER_ID=${name}, 'KAFKA_ADVERTISED_LISTENERS=H://localhost:${index + 1}']`).join('')}`,
+      ['a localhost:1', 'b localhost:2'],
+    ],
+  ])('finds the clusters of %j', (text, clusters) => {
+    expect(describeClusters(text)).toEqual(clusters)
+  })
+
+  it('refuses to guess to which of two clusters a password belongs', () => {
+    expect(readSettings('bootstrap.servers=d:1\nsasl.password=s\nbootstrap.servers=p:1')).toEqual({
+      problem: expect.stringContaining('Paste one cluster at a time'),
+    })
+  })
+})
+
+describe('YAML', () => {
+  it('reads a file with a Maven placeholder', () => {
+    const text =
+      'spring:\n  profiles:\n    active: @spring.profile@\n  kafka:\n    bootstrap-servers: a:1\n    security.protocol: SSL'
+    expect(read(text)).toMatchObject({ bootstrapServers: 'a:1', security: { protocol: 'SSL' } })
+  })
+
+  it('selects the listener on the published port, also from a merged anchor', () => {
+    const text = `x-common: &common
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: IN:PLAINTEXT,HOST:SSL
+services:
+  kafka:
+    ports: ["29092:29092"]
+    environment:
+      <<: *common
+      KAFKA_ADVERTISED_LISTENERS: IN://kafka:9092,HOST://host.docker.internal:29092`
+    expect(read(text)).toMatchObject({ bootstrapServers: 'localhost:29092', security: { protocol: 'SSL' } })
+  })
+
+  it.each([
+    ['a: [', 'not valid YAML in line 1'],
+    ['kafka:\n  brokers: a:1\n\tsecurity.protocol: SSL', 'not valid YAML in line 3'],
+    ['kafka:\n  brokers: a:1\n  brokers: b:1', 'A key appears twice'],
+    ['kafka:\n  brokers: a:1\n  sasl.password: *made-up', 'starts with *'],
+  ])('says that %j is invalid', (text, problem) => {
+    expect(readSettings(text)).toEqual({ problem: expect.stringContaining(problem) })
   })
 })

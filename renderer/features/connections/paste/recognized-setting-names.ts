@@ -20,6 +20,8 @@ export function recognizedSettingNames({
     secrets.password && 'password',
     security.tokenUrl && 'token endpoint',
     security.region && `region ${security.region}`,
+    security.awsProfile && `AWS profile ${security.awsProfile}`,
+    security.awsRoleArn && 'AWS role',
     security.trustStore && 'trusted certificates',
     (security.keyStore || secrets.clientKey) && 'client certificate',
     security.checksHostName === false && 'no host name check',

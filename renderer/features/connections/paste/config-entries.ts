@@ -1,0 +1,46 @@
+/** The form to which all pasted formats are converted. */
+
+/**
+ * Config names and values, in the order in which they appear in the text. After `readSections`, the names are in lower
+ * case, with dots between their parts.
+ */
+export type ConfigEntries = readonly (readonly [name: string, value: string])[]
+
+/** Settings that belong together: a Spring profile, a Compose service or a command. `label` can be empty. */
+export interface ConfigSection {
+  readonly label: string
+  readonly entries: ConfigEntries
+}
+
+/** Stands in a value for a variable or placeholder whose value is not in the text. */
+export const UNRESOLVED = '\ufffc'
+
+/** Converts names such as `SASL_MECHANISM` and `sasl-mechanism` to the form `sasl.mechanism`. */
+export function normalizeName(name: string): string {
+  return name.trim().toLowerCase().replaceAll(/[_-]/g, '.')
+}
+
+/** Splits `name=value`. Returns an empty list for other text. */
+export function splitPair(text: string): ConfigEntries {
+  const [, name, value = ''] = /^([a-z_][\w.-]*)=(.*)$/is.exec(text) ?? []
+  return name === undefined ? [] : [[name, value]]
+}
+
+/** Applies Spring's rule that a profile adds to the default settings, and overrides those with the same name. */
+export function applyProfiles(sections: readonly ConfigSection[]): readonly ConfigSection[] {
+  if (sections.every(({ label }) => label === '')) return sections
+  const defaults = sections.filter(({ label }) => label === '').flatMap(({ entries }) => entries)
+  return [...new Set(['', ...sections.map(({ label }) => label)])].map((profile) => {
+    const overrides = sections.filter(({ label }) => label === profile).flatMap(({ entries }) => entries)
+    const valuesByName = new Map(
+      [...defaults, ...overrides].map(([name, value]) => [normalizeName(name), value]),
+    )
+    return { label: profile || 'default', entries: [...valuesByName] }
+  })
+}
+
+/** Returns the Spring profile for which a document applies, or an empty string. */
+export function springProfileOf(entries: ConfigEntries): string {
+  const profileNames = ['spring.config.activate.on.profile', 'spring.profiles']
+  return entries.find(([name]) => profileNames.includes(normalizeName(name)))?.[1] ?? ''
+}

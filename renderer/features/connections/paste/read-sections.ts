@@ -1,0 +1,76 @@
+/**
+ * Detects the format of a pasted configuration and reads it: a properties or JAAS file, Spring or Docker Compose YAML,
+ * JSON, source code, or a command.
+ */
+import { type ConfigEntries, type ConfigSection, normalizeName, UNRESOLVED } from './config-entries.ts'
+import { QUOTED, resolveSpringVariables, unquoteCodeString } from './escapes.ts'
+import { readProperties } from './read-properties.ts'
+import { readCommands } from './read-shell.ts'
+import { readYaml } from './read-yaml.ts'
+
+/** @throws SyntaxError, with a message for the user, if the text breaks the rules of its format. */
+export function readSections(text: string): readonly ConfigSection[] {
+  for (const read of [readCommands, readJaasFile, readIfYaml, readCode, readProperties]) {
+    const sections = read(text).filter(({ entries }) => entries.length > 0)
+    if (sections.length === 0) continue
+    // Kafka's clients also remove the spaces around a value.
+    return sections.map(({ label, entries }) => ({
+      label,
+      entries: entries.map(([name, value]) => [normalizeName(name), value.trim()]),
+    }))
+  }
+  return []
+}
+
+function readJaasFile(text: string): readonly ConfigSection[] {
+  const config = /^\s*KafkaClient\s*\{(.*LoginModule.*)\}/ms.exec(text)?.[1]
+  return config === undefined ? [] : [{ label: '', entries: [['sasl.jaas.config', config]] }]
+}
+
+function readIfYaml(text: string): readonly ConfigSection[] {
+  const content = text.replaceAll(/^[ \t]*#.*/gm, '').trim()
+  if (isJson(text)) return readYaml(text)
+  if (!/^(---|- |[\w.-]+ *:(\s|$)|(["'])[\w.-]+\3:\s(?!.*,$))/m.test(content.split('\n')[0] ?? '')) return []
+  // A properties file can separate with colons too, but it has no nesting and no quoted values.
+  const isCertainlyYaml = /^[ \t]*(- |[\w.-]+: *(\n\s|["'|>]))/m.test(content)
+  if (!isCertainlyYaml && /\\$|^\s*[\w.-]+\s*=|\.jaas\.config:.*: /m.test(content)) return []
+  return readYaml(text)
+}
+
+function isJson(text: string): boolean {
+  try {
+    return typeof JSON.parse(text) === 'object'
+  } catch {
+    return false // the text has another format
+  }
+}
+
+/** One string or expression, or several that are joined with `+`. */
+const OPERAND = String.raw`[rf]?(?:${QUOTED})|[\w.]+(?:\([^()\n]*\)|\[[^\]\n]*\])?`
+const CODE_PAIR = new RegExp(
+  String.raw`(["'])([\w.-]+)\1\]?\s*(?:=>|[:=])\s*((?:${OPERAND})(?:\s*\+\s*(?:${OPERAND}))*)`,
+  'g',
+)
+
+/** Reads pairs such as `"bootstrap.servers": "a:9092"` in Python or JavaScript, and Java `put` calls. */
+function readCode(text: string): readonly ConfigSection[] {
+  const code = text
+    .replaceAll(/^[ \t]*(#|\/\/).*/gm, '')
+    .replaceAll(
+      /\b(?:put|setProperty)\(\s*(?:"([\w.]+)"|(?:\w+\.)?(SASL_JAAS_CONFIG|[A-Z_]+?)(?:_CONFIG)?),/g,
+      '"$1$2":',
+    )
+  const entries: ConfigEntries = [...code.matchAll(CODE_PAIR)].map(([, , name = '', expression = '']) => [
+    name,
+    (expression.match(new RegExp(OPERAND, 'g')) ?? []).map(evaluateOperand).join(''),
+  ])
+  return [{ label: '', entries }]
+}
+
+function evaluateOperand(operand: string): string {
+  const [, prefix, literal] = /^([rf]?)(["'].*)$/s.exec(operand) ?? []
+  if (literal === undefined) return /^(true|false|\d+)$/i.test(operand) ? operand : UNRESOLVED
+  if (prefix === 'r') return literal.slice(1, -1)
+  const value = unquoteCodeString(literal)
+  return prefix === 'f' ? value.replaceAll(/\{[^{}]*\}/g, UNRESOLVED) : resolveSpringVariables(value)
+}

@@ -1,0 +1,251 @@
+/** Maps the settings of Kafka clients to the fields of a connection. */
+import {
+  type ConnectionSecrets,
+  type ConnectionSecurity,
+  SaslMechanism,
+  SecurityProtocol,
+} from '#contract/connections'
+import { UNRESOLVED } from './config-entries.ts'
+import { readJaasOptions } from './read-jaas.ts'
+import { BOOTSTRAP_NAMES } from './split-clusters.ts'
+
+/** The reason shown for ignored producer and consumer settings, such as `acks`. */
+export const NOT_NEEDED_REASON = 'not needed for a connection'
+
+export interface CollectedSettings {
+  bootstrapServers: string | null
+  schemaRegistry: string | null
+  security: Partial<ConnectionSecurity>
+  secrets: ConnectionSecrets
+}
+
+/** Stores the value of one setting in `settings`. If Loupe cannot use the value, returns the reason. */
+type SettingReader = (value: string, settings: CollectedSettings) => string | undefined
+
+/** Matches a placeholder such as `{{ API_KEY }}` or `<password>`, even if it is quoted inside a longer value. */
+const PLACEHOLDER = /(?<=^|["':])(\{\{[\w .-]+\}\}|<[\w -]+>|@\w+[.-][\w.-]+@)(?=$|["':])/g
+
+/** Stores a setting in `settings`. Returns the reason if Loupe does not use it, or uses only a part of it. */
+export function applySetting(
+  name: string,
+  rawValue: string,
+  settings: CollectedSettings,
+): string | undefined {
+  const settingName = SETTING_NAMES.find((knownName) => name === knownName || name.endsWith(`.${knownName}`))
+  if (settingName === undefined) return unusedReasonFor(name)
+  const value = rawValue.replaceAll(PLACEHOLDER, UNRESOLVED)
+  const reason = READERS[settingName]?.(restorePemLineBreaks(value), settings)
+  if (!value.includes(UNRESOLVED)) return reason
+  // The rest of a value with a placeholder is a wrong value, so its field stays empty.
+  for (const fields of [settings, settings.security, settings.secrets])
+    for (const [field, text] of Object.entries(fields))
+      if (typeof text === 'string' && text.includes(UNRESOLVED))
+        Reflect.set(fields, field, fields === settings ? null : '')
+  return 'has a placeholder. Enter the value below'
+}
+
+/** Restores the line breaks of PEM text. In a properties file, they are removed or escaped. */
+function restorePemLineBreaks(value: string): string {
+  if (!value.startsWith('-----BEGIN ') || value.includes('\n')) return value
+  return (
+    value
+      .replaceAll('\\n', ' ')
+      .match(/-----[A-Z ]+-----|[\w+/=]{1,64}/g)
+      ?.join('\n') ?? value
+  )
+}
+
+/** Extracts the `host:port` addresses from the text and joins them with commas. Returns null if there are none. */
+function readServers(text: string): string | null {
+  const addresses = text
+    .split(/[\s,;"']+/)
+    .map((part) => part.replace(/^[a-z_]+:\/\//i, ''))
+    .filter((part) => /^(\[[0-9a-f:.]+\]|[^\s,:[\]="']+):\d{1,5}$/i.test(part))
+  return addresses.length === 0 ? null : addresses.join(',')
+}
+
+const readBootstrapServers: SettingReader = (value, settings) => {
+  settings.bootstrapServers = readServers(value)
+  return settings.bootstrapServers === null ? 'has no host:port' : undefined
+}
+
+const securityFieldReader =
+  (
+    name:
+      | 'username'
+      | 'tokenUrl'
+      | 'scope'
+      | 'trustStore'
+      | 'keyStore'
+      | 'keyFile'
+      | 'region'
+      | 'extensions'
+      | 'serviceName',
+  ): SettingReader =>
+  (value, { security }) => {
+    security[name] = value.replace(/^file:(\/\/)?/, '') // Spring configs use `file:` URLs for paths
+    return undefined
+  }
+
+const secretReader =
+  (name: keyof ConnectionSecrets): SettingReader =>
+  (value, { secrets }) => {
+    secrets[name] = value
+    return undefined
+  }
+
+/**
+ * Appends PEM text to `clientKey`, which holds both the key and the certificate. Kafka clients have a separate setting
+ * for each.
+ */
+const readClientKeyPem: SettingReader = (value, { secrets }) => {
+  secrets.clientKey = `${secrets.clientKey ?? ''}${value}\n`
+  return undefined
+}
+
+const readSaslMechanism: SettingReader = (value, { security }) => {
+  const parseResult = SaslMechanism.safeParse(value.split(',')[0]?.toUpperCase())
+  if (!parseResult.success) return `Loupe does not support ${value}`
+  security.mechanism = parseResult.data
+  return undefined
+}
+
+/**
+ * Maps JAAS login modules to SASL mechanisms. ScramLoginModule maps to null, because it is used for both SCRAM-SHA-256
+ * and SCRAM-SHA-512.
+ */
+const MECHANISM_BY_LOGIN_MODULE: readonly (readonly [RegExp, SaslMechanism | null])[] = [
+  [/ScramLoginModule/, null],
+  [/PlainLoginModule/, 'PLAIN'],
+  [/OAuthBearerLoginModule/, 'OAUTHBEARER'],
+  [/Krb5LoginModule/, 'GSSAPI'],
+  [/IAMLoginModule/, 'AWS_MSK_IAM'],
+]
+
+const SECURITY_FIELD_BY_JAAS_OPTION = new Map(
+  Object.entries({
+    username: 'username',
+    clientId: 'username',
+    scope: 'scope',
+    serviceName: 'serviceName',
+    awsProfileName: 'awsProfile',
+    awsRoleArn: 'awsRoleArn',
+    awsRoleSessionName: 'awsRoleSessionName',
+    awsRoleExternalId: 'awsExternalId',
+    awsStsRegion: 'awsStsRegion',
+  } as const),
+)
+
+const readJaasConfig: SettingReader = (value, { security, secrets }) => {
+  const loginModule = MECHANISM_BY_LOGIN_MODULE.find(([pattern]) => pattern.test(value))
+  if (loginModule === undefined) return 'Loupe does not support this login module'
+  security.mechanism ??= loginModule[1] ?? 'SCRAM-SHA-256'
+  const options = readJaasOptions(value)
+  if (options === null) return 'has quotes that do not match. Enter the user name and password below'
+  for (const [option, text] of options) {
+    const field = SECURITY_FIELD_BY_JAAS_OPTION.get(option)
+    if (field !== undefined) security[field] = text
+    if (option === 'password' || option === 'clientSecret') secrets.password = text
+  }
+  const extensions = [...options].flatMap(([option, text]) =>
+    option.startsWith('extension_') ? `${option.replace('extension_', '')}=${text}` : [],
+  )
+  if (extensions.length > 0) security.extensions = extensions.join()
+  return !options.has('keyTab') ? undefined : 'Loupe does not read keytabs. Get a ticket with kinit -kt'
+}
+
+const readRegistryUrl: SettingReader = (value, settings) => {
+  settings.schemaRegistry = value.split(',')[0] ?? null
+  return undefined
+}
+
+const readRegistryUserInfo: SettingReader = (value, { security, secrets }) => {
+  const separatorIndex = value.indexOf(':')
+  if (separatorIndex < 0) return 'has no user:password'
+  security.registryUsername = value.slice(0, separatorIndex)
+  secrets.registryPassword = value.slice(separatorIndex + 1)
+  return undefined
+}
+
+const READERS: Readonly<Record<string, SettingReader>> = {
+  ...Object.fromEntries(BOOTSTRAP_NAMES.map((name) => [name, readBootstrapServers])),
+  'security.protocol': (value, { security }) => {
+    const parseResult = SecurityProtocol.safeParse(value.toUpperCase())
+    if (!parseResult.success) return `${value} is not a security protocol`
+    security.protocol = parseResult.data
+    return undefined
+  },
+  'sasl.mechanism': readSaslMechanism,
+  'sasl.mechanisms': readSaslMechanism,
+  'sasl.username': securityFieldReader('username'),
+  'sasl.password': secretReader('password'),
+  'sasl.plain.username': securityFieldReader('username'),
+  'sasl.plain.password': secretReader('password'),
+  'sasl.user': securityFieldReader('username'),
+  'rpk.user': securityFieldReader('username'),
+  'rpk.pass': secretReader('password'),
+  'sasl.oauthbearer.extensions': securityFieldReader('extensions'),
+  'bearer.auth.token': secretReader('registryPassword'),
+  'sasl.jaas.config': readJaasConfig,
+  'sasl.oauthbearer.token.endpoint.url': securityFieldReader('tokenUrl'),
+  'sasl.oauthbearer.client.id': securityFieldReader('username'),
+  'sasl.oauthbearer.client.credentials.client.id': securityFieldReader('username'),
+  'sasl.oauthbearer.client.secret': secretReader('password'),
+  'sasl.oauthbearer.client.credentials.client.secret': secretReader('password'),
+  'sasl.oauthbearer.scope': securityFieldReader('scope'),
+  'sasl.kerberos.service.name': securityFieldReader('serviceName'),
+  'aws.region': securityFieldReader('region'),
+  'ssl.truststore.location': securityFieldReader('trustStore'),
+  'ssl.trust.store.location': securityFieldReader('trustStore'),
+  'ssl.truststore.certificates': securityFieldReader('trustStore'),
+  'ssl.ca.location': securityFieldReader('trustStore'),
+  'ssl.ca.pem': securityFieldReader('trustStore'),
+  'ssl.truststore.password': secretReader('trustStorePassword'),
+  'ssl.trust.store.password': secretReader('trustStorePassword'),
+  'ssl.keystore.location': securityFieldReader('keyStore'),
+  'ssl.key.store.location': securityFieldReader('keyStore'),
+  'ssl.keystore.password': secretReader('keyStorePassword'),
+  'ssl.key.store.password': secretReader('keyStorePassword'),
+  'ssl.key.password': secretReader('keyPassword'),
+  'ssl.keystore.key': readClientKeyPem,
+  'ssl.keystore.certificate.chain': readClientKeyPem,
+  'ssl.key.pem': readClientKeyPem,
+  'ssl.certificate.pem': readClientKeyPem,
+  'ssl.certificate.location': securityFieldReader('keyStore'),
+  'ssl.key.location': securityFieldReader('keyFile'),
+  'ssl.cafile': securityFieldReader('trustStore'),
+  'ssl.certfile': securityFieldReader('keyStore'),
+  'ssl.keyfile': securityFieldReader('keyFile'),
+  'tls.ca': securityFieldReader('trustStore'),
+  'tls.ca.file': securityFieldReader('trustStore'),
+  'tls.cert': securityFieldReader('keyStore'),
+  'tls.cert.file': securityFieldReader('keyStore'),
+  'tls.key': securityFieldReader('keyFile'),
+  'tls.key.file': securityFieldReader('keyFile'),
+  'ssl.endpoint.identification.algorithm': (value, { security }) => {
+    security.checksHostName = !['', 'none'].includes(value.toLowerCase())
+    return undefined
+  },
+  'schema.registry.url': readRegistryUrl,
+  schemaregistry: readRegistryUrl,
+  'basic.auth.user.info': readRegistryUserInfo,
+}
+
+/** The supported setting names, longest first, because some names are suffixes of others. */
+const SETTING_NAMES = Object.keys(READERS).sort((a, b) => b.length - a.length)
+
+/**
+ * Prefixes of security and network settings. Loupe shows a warning if it ignores such a setting, because the connection
+ * might not work without it.
+ */
+const SECURITY_OR_NETWORK_SETTINGS = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
+
+/** Settings that need no warning, because Loupe detects their values automatically. */
+const AUTO_DETECTED_SETTINGS = /(store\.type|oauthbearer\.method|tls\.enabled|credentials\.source)$/
+
+function unusedReasonFor(name: string): string {
+  if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'
+  return SECURITY_OR_NETWORK_SETTINGS.test(name) && !AUTO_DETECTED_SETTINGS.test(name)
+    ? 'Loupe does not support this setting'
+    : NOT_NEEDED_REASON
+}
