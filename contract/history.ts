@@ -52,6 +52,16 @@ export const LagAge = z.object({
 })
 export type LagAge = z.infer<typeof LagAge>
 
+/** How the lag of a group develops. The trend is `unclear` if the latest samples are too few or disagree. */
+export const LagForecast = z.object({
+  trend: z.enum(['noLag', 'keepsUp', 'steady', 'rising', 'falling', 'unclear']),
+  /** Records per second. It is 0 unless the lag is rising or falling. */
+  changePerSecond: z.number(),
+  /** Null unless the lag is falling and reaches zero within a week. */
+  secondsUntilCaughtUp: z.number().nullable(),
+})
+export type LagForecast = z.infer<typeof LagForecast>
+
 /** The current lag and rates of a group, computed from its latest samples. */
 export const GroupStats = z.object({
   groupId: GroupId,
@@ -62,8 +72,7 @@ export const GroupStats = z.object({
   lagAge: LagAge.nullable(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
-  /** Time until the lag is zero at the current rates; null when the lag is not decreasing. */
-  secondsUntilCaughtUp: z.number().nullable(),
+  forecast: LagForecast,
   sampledAtMs: TimestampMs,
 })
 export type GroupStats = z.infer<typeof GroupStats>

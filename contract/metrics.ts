@@ -79,8 +79,6 @@ export const MetricsStatus = z.object({
   clusterProblem: z.string().nullable(),
   /** Why the last sample was not stored, or null. */
   storageProblem: z.string().nullable(),
-  underReplicatedCount: z.number(),
-  offlineCount: z.number(),
   endpoints: z.array(MetricsEndpoint.extend({ problem: z.string().nullable() })),
   pins: z.array(PinnedChart),
 })
@@ -125,9 +123,13 @@ export type Alert = z.infer<typeof Alert>
 export const RuleState = z.enum(['ok', 'pending', 'firing', 'noData', 'off'])
 export type RuleState = z.infer<typeof RuleState>
 
+/** The most critical series of a rule that is pending or firing. */
+export const RuleBreach = Alert.pick({ subject: true, value: true }).extend({ sinceMs: TimestampMs })
+export type RuleBreach = z.infer<typeof RuleBreach>
+
 /** The rules and alerts of a cluster. */
 export const AlertListing = z.object({
-  rules: z.array(AlertRule.extend({ state: RuleState })),
+  rules: z.array(AlertRule.extend({ state: RuleState, breach: RuleBreach.nullable() })),
   /** Newest first. */
   history: z.array(Alert),
   /** Null if no webhook is set. Only the host is returned, because the full URL of a webhook is a secret. */

@@ -45,7 +45,11 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
           : { seconds: lagRecords / writtenPerSecond, isLowerBound: false },
       readPerSecond,
       writtenPerSecond,
-      secondsUntilCaughtUp: lagRecords === null || catchUpRate <= 0 ? null : lagRecords / catchUpRate,
+      forecast: {
+        trend: catchUpRate > 0 ? 'falling' : 'steady',
+        changePerSecond: -catchUpRate,
+        secondsUntilCaughtUp: lagRecords === null || catchUpRate <= 0 ? null : lagRecords / catchUpRate,
+      },
       sampledAtMs: nowMs(),
     }
   }

@@ -10,8 +10,6 @@ export function fakeMetrics(): AppClient['metrics'] {
       sampledAtMs: null,
       clusterProblem: null,
       storageProblem: null,
-      underReplicatedCount: 0,
-      offlineCount: 0,
       endpoints: [],
       pins: [],
     }),

@@ -5,6 +5,7 @@ import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { sumLags } from '../group-offsets.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_SECONDS, type HistoryStore } from './history-store.ts'
+import { FORECAST_SAMPLE_COUNT, forecastLag } from './lag-forecast.ts'
 import type { GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from './sampler.ts'
 import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
@@ -13,6 +14,9 @@ const HOUR_SECONDS = 3_600
 
 /** Current rates are averaged over this period. */
 const RATE_WINDOW_SECONDS = 60
+
+/** Older samples do not count for the forecast. */
+const FORECAST_WINDOW_SECONDS = 300
 
 /**
  * Maximum lag age that Loupe can measure. The lag age is the age of a partition's oldest unread record. Above this
@@ -186,10 +190,19 @@ async function readGroupStats(
     names: groupTotalSeries,
     sinceSeconds: snapshotTimeSeconds - RATE_WINDOW_SECONDS,
   })
+  const lagSamples = await store.readLatestLags(connectionId, {
+    names: groupTotalSeries,
+    sinceSeconds: snapshotTimeSeconds - FORECAST_WINDOW_SECONDS,
+    count: FORECAST_SAMPLE_COUNT,
+  })
   return groups.map((group, index): GroupStats => {
     const { consumedPerSecond = null, producedPerSecond = null } =
       rates.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? {}
     const { lagRecords } = sumLags(group.partitions.map((partition) => partition.lagRecords))
+    // The snapshot itself may not be stored, for example on a full disk.
+    const earlierSamples = (lagSamples.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? []).filter(
+      ({ timeSeconds }) => timeSeconds < snapshotTimeSeconds,
+    )
     return {
       groupId: group.groupId,
       memberCount: group.members.length,
@@ -201,7 +214,10 @@ async function readGroupStats(
           : (ages.get(largestLagSeries[index] ?? CLUSTER_SERIES) ?? null),
       readPerSecond: consumedPerSecond,
       writtenPerSecond: producedPerSecond,
-      secondsUntilCaughtUp: secondsUntilCaughtUp({ lagRecords, consumedPerSecond, producedPerSecond }),
+      forecast: forecastLag(
+        lagRecords === null ? [] : [...earlierSamples, { timeSeconds: snapshotTimeSeconds, lagRecords }],
+        { readPerSecond: consumedPerSecond, writtenPerSecond: producedPerSecond },
+      ),
       sampledAtMs: timeMs,
     }
   })
@@ -244,22 +260,4 @@ async function readLagAges(
     const age = ages.get(name)
     return age === undefined ? [] : [{ topic: name.topic, partition: name.partition, ...age }]
   })
-}
-
-/** Returns the seconds until the lag is zero; null when the lag is not decreasing. */
-function secondsUntilCaughtUp(state: {
-  readonly lagRecords: number | null
-  readonly consumedPerSecond: number | null
-  readonly producedPerSecond: number | null
-}): number | null {
-  const { lagRecords, consumedPerSecond, producedPerSecond } = state
-  if (lagRecords === 0) return 0
-  if (
-    lagRecords === null ||
-    consumedPerSecond === null ||
-    producedPerSecond === null ||
-    consumedPerSecond <= producedPerSecond
-  )
-    return null
-  return lagRecords / (consumedPerSecond - producedPerSecond)
 }

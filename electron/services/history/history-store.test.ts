@@ -96,8 +96,15 @@ describe('the history of a group', () => {
     expect(groupHistory.stats).toMatchObject({
       lagRecords: 1_500,
       memberCount: 1,
-      secondsUntilCaughtUp: null,
+      forecast: { secondsUntilCaughtUp: null },
     })
+  })
+
+  it('forecasts from the latest samples only', async () => {
+    const lags = [100, 90_000, 8_000, 7_500, 7_000, 6_500, 6_000, 5_500, 5_000]
+    const service = createServiceFor(await storeSnapshots(lags))
+    const [stats] = await service.groups({ connectionId: CONNECTION_ID }, context())
+    expect(stats?.forecast).toEqual({ trend: 'falling', changePerSecond: -50, secondsUntilCaughtUp: 100 })
   })
 
   it('reports the age as a lower bound if the oldest unread record is older than the first sample', async () => {

@@ -4,6 +4,7 @@ import { type LagAge, MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
 import { isDiskFull } from '../../store/database-file.ts'
+import type { LagSample } from './lag-forecast.ts'
 import type { SampledMember } from './read-snapshot.ts'
 import type { Sample, SeriesName } from './snapshot-samples.ts'
 
@@ -230,6 +231,31 @@ export class HistoryStore {
         ]
       }),
     )
+  }
+
+  /** Returns the latest `count` known lags of each series, oldest first. */
+  async readLatestLags(
+    connectionId: ConnectionId,
+    {
+      names,
+      sinceSeconds,
+      count,
+    }: { readonly names: readonly SeriesName[]; readonly sinceSeconds: number; readonly count: number },
+  ): Promise<ReadonlyMap<SeriesName, readonly LagSample[]>> {
+    const nameById = await this.#namesById(connectionId, names)
+    const rows = await this.#database.run(
+      `SELECT series::DOUBLE AS series, time::DOUBLE AS time, lag::DOUBLE AS lag FROM ${TOTALS_TABLE}
+       WHERE time >= $1::INTEGER AND lag IS NOT NULL AND ${seriesIdFilter('$2')}
+       QUALIFY row_number() OVER (PARTITION BY series ORDER BY time DESC) <= $3::INTEGER ORDER BY time`,
+      [sinceSeconds, [...nameById.keys()].join(','), count],
+    )
+    const samplesByName = new Map<SeriesName, LagSample[]>(names.map((name) => [name, []]))
+    for (const row of rows) {
+      const name = nameById.get(Number(row['series']))
+      if (name !== undefined)
+        samplesByName.get(name)?.push({ timeSeconds: Number(row['time']), lagRecords: Number(row['lag']) })
+    }
+    return samplesByName
   }
 
   /** Records produced per second by topic and bucket. Buckets without records are omitted. */

@@ -1,5 +1,5 @@
 /** Evaluates the alert rules of one cluster and decides when alerts fire and resolve. It performs no I/O. */
-import type { Alert, AlertRule, RuleState } from '#contract/metrics'
+import type { Alert, AlertRule, RuleBreach, RuleState } from '#contract/metrics'
 import { MAX_SAMPLING_GAP_MS } from './cluster-sampler.ts'
 import { matchesQuery, type Sample, seriesKey } from './sample.ts'
 
@@ -14,6 +14,7 @@ const MAX_NO_DATA_MS = 300_000
 interface RuleEvaluation {
   /** The time at which each series crossed the threshold, by series key. */
   readonly breachStartMsBySeries: ReadonlyMap<string, number>
+  readonly worstBreach: RuleBreach | null
   readonly hasData: boolean
   readonly lastDataAtMs: number
 }
@@ -34,6 +35,18 @@ export class AlertChecker {
     const evaluation = this.#evaluationByRuleId.get(id)
     if (!evaluation?.hasData) return 'noData'
     return evaluation.breachStartMsBySeries.size > 0 ? 'pending' : 'ok'
+  }
+
+  /** Returns null unless the rule is pending or firing. */
+  breachOf(rule: AlertRule): RuleBreach | null {
+    if (!rule.isEnabled) return null
+    const alert = this.#findFiringAlert(rule.id)
+    return (
+      this.#evaluationByRuleId.get(rule.id)?.worstBreach ??
+      (alert === undefined
+        ? null
+        : { subject: alert.subject, value: alert.value, sinceMs: alert.startedAtMs })
+    )
   }
 
   /** Returns the alerts that fired or resolved in this check, except those of silenced rules. */
@@ -80,22 +93,24 @@ export class AlertChecker {
         )
     const hasData = ruleSamples.length > 0 && !isBreachingSeriesMissing
     const lastDataAtMs = hasData ? nowMs : (previousEvaluation?.lastDataAtMs ?? nowMs)
-    this.#evaluationByRuleId.set(id, { breachStartMsBySeries, hasData, lastDataAtMs })
+    const [worstBreach = null] = breachingSamples.slice(0, 1).map((sample) => ({
+      subject: describeSubject(sample),
+      value: sample.value,
+      sinceMs: breachStartMsBySeries.get(seriesKey(sample)) ?? nowMs,
+    }))
+    this.#evaluationByRuleId.set(id, { breachStartMsBySeries, worstBreach, hasData, lastDataAtMs })
     if (nowMs - lastDataAtMs > MAX_NO_DATA_MS) this.#resolveAlert(id, lastDataAtMs)
     if (breachingSamples.length === 0) return hasData ? this.#resolveAlert(id, nowMs) : null
     const worstSample = breachingSamples.find(
       (sample) => nowMs - (breachStartMsBySeries.get(seriesKey(sample)) ?? nowMs) >= rule.forMs,
     )
     if (worstSample === undefined || this.#findFiringAlert(id) !== undefined) return null
-    const subject = [worstSample.item, worstSample.node.replace(/^\d+$/, 'broker $&')]
-      .filter(Boolean)
-      .join(' on ')
     const alert = {
       ruleId: id,
       name,
       metric,
       severity,
-      subject,
+      subject: describeSubject(worstSample),
       value: worstSample.value,
       startedAtMs: nowMs,
       endedAtMs: null,
@@ -117,4 +132,8 @@ export class AlertChecker {
     this.history = this.history.map((alert) => (alert === firingAlert ? endedAlert : alert))
     return endedAlert
   }
+}
+
+function describeSubject({ item, node }: Sample): string {
+  return [item, node.replace(/^\d+$/, 'broker $&')].filter(Boolean).join(' on ')
 }

@@ -40,7 +40,11 @@ export class AlertManager {
       const { rules, webhook } = this.#options.settings.get(connectionId)
       const checker = this.#getOrCreateChecker(connectionId)
       return {
-        rules: rules.map((rule) => ({ ...rule, state: checker.stateOf(rule) })),
+        rules: rules.map((rule) => ({
+          ...rule,
+          state: checker.stateOf(rule),
+          breach: checker.breachOf(rule),
+        })),
         history: checker.history,
         webhook: webhook && { host: webhook.host, problem: this.#webhookProblems.get(connectionId) ?? null },
         hasDesktopNotifications: this.#options.platform.notify !== null,

@@ -93,13 +93,10 @@ async function getMetricsStatus(collector: Collector, id: ConnectionId) {
   const sampler = collector.getOrCreateSampler(id)
   if (!collector.lastFinishedSampleMs.has(id)) await collector.sample(id)
   const { currentSamples, clusterProblem, endpointProblems } = sampler
-  const currentValueOf = (name: string) => currentSamples.find(({ metric }) => metric === name)?.value ?? 0
   return {
     sampledAtMs: collector.lastFinishedSampleMs.get(id) ?? null,
     clusterProblem: clusterProblem ?? (currentSamples.length === 0 ? 'The cluster is not connected.' : null),
     storageProblem: collector.storageProblem,
-    underReplicatedCount: currentValueOf('under_replicated_partitions'),
-    offlineCount: currentValueOf('offline_partitions'),
     endpoints: (await collector.endpointsOf(id)).map(({ node, kind, url }) => ({
       node,
       kind,

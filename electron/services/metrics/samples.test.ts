@@ -71,6 +71,15 @@ describe('an alert rule with a duration of 20 seconds', () => {
     expect(checkValues([1, 1, 1], { stepMs }).history).toEqual([])
   })
 
+  it('reports the worst series of a rule from its first breach', () => {
+    const checker = new AlertChecker([])
+    const readBreaches = () => RULES.flatMap((rule) => checker.breachOf(rule) ?? [])
+    checker.check(RULES, [sample('under_min_isr', 1), { ...sample('under_min_isr', 4), node: '2' }], 1_000)
+    expect(readBreaches()).toEqual([{ subject: 'broker 2', value: 4, sinceMs: 1_000 }])
+    checker.check(RULES, [sample('under_min_isr', 0)], 11_000)
+    expect(readBreaches()).toEqual([])
+  })
+
   it('does not resolve its alert while the affected node reports no samples', () => {
     const checker = new AlertChecker([])
     const healthyNodeSample = { ...sample('under_min_isr', 0), node: '2' }

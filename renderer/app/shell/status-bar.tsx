@@ -1,7 +1,11 @@
 import { brokerCountText } from '../../domain/broker-count.ts'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/environment.ts'
+import { useAlerts } from '../../domain/health/use-cluster-health.ts'
 import { useBrokerCount } from '../../domain/use-cluster-summary.ts'
+import { plural } from '../../lib/format-number.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 
 /** Shows the current page's summary on the left, and the connection and its write protection mode on the right. */
@@ -14,6 +18,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
       <div className="status-scope" ref={summaryRef} />
       {profile !== undefined && (
         <>
+          {state?.state === 'connected' && <FiringAlerts connectionId={profile.id} />}
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}
           {brokerCounts.count > 0 && <span>{brokerCountText(brokerCounts.upCount, brokerCounts.count)}</span>}
           <span title={GUARD_EXPLANATIONS[guard]}>Changes: {GUARD_LABELS[guard].toLowerCase()}</span>
@@ -23,5 +28,21 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
         </>
       )}
     </footer>
+  )
+}
+
+function FiringAlerts({ connectionId }: { readonly connectionId: string }) {
+  const firingRules = useAlerts().data?.rules.filter(({ state }) => state === 'firing') ?? []
+  if (firingRules.length === 0) return null
+  return (
+    <PageLink
+      to={routes.metrics(connectionId, { view: 'alerts' })}
+      title={firingRules.map(({ name }) => name).join(', ')}
+    >
+      <StateDot
+        tone={firingRules.some(({ severity }) => severity === 'critical') ? 'bad' : 'notice'}
+        label={`${plural(firingRules.length, 'alert')} firing`}
+      />
+    </PageLink>
   )
 }

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import type { GroupStats } from '#contract/history'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
+import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
 import { LagAge } from '../../domain/lag-age.tsx'
-import { formatRoundedSeconds } from '../../domain/lag-age-text.ts'
 import { GroupLink, TopicLink } from '../../domain/topic-link.tsx'
 import { Count, LagBadge, MissingValue } from '../../domain/values.tsx'
 import { formatRate } from '../../lib/format-bytes.ts'
@@ -50,12 +50,12 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   },
   {
     id: 'catch-up',
-    header: 'Caught up in',
-    hint: 'Estimated time until the lag is 0, based on the read and write rates of the last minute',
+    header: 'Catches up in',
+    hint: 'Estimated time until the lag is 0, if the lag fell steadily during the last minute',
     width: 100,
     isNumeric: true,
-    sortBy: ({ sampledStats }) => sampledStats?.secondsUntilCaughtUp ?? null,
-    cell: ({ sampledStats }) => <CatchUpTime stats={sampledStats} />,
+    sortBy: ({ sampledStats }) => sampledStats?.forecast.secondsUntilCaughtUp ?? null,
+    cell: ({ sampledStats }) => <CatchUpTime forecast={sampledStats?.forecast} />,
   },
   {
     id: 'read',
@@ -155,14 +155,6 @@ function RateNumber({ value }: { readonly value: number | null }) {
       {value > 0 && value < 10 ? value.toFixed(1) : formatInteger(Math.round(value))}
     </span>
   )
-}
-
-function CatchUpTime({ stats }: { readonly stats: GroupStats | undefined }) {
-  if (stats === undefined || stats.readPerSecond === null) return <MissingValue reason="not sampled yet" />
-  const { secondsUntilCaughtUp } = stats
-  if (secondsUntilCaughtUp === null) return <MissingValue reason="the lag is not decreasing" />
-  if (secondsUntilCaughtUp === 0) return <MissingValue reason="no lag" />
-  return <span className="figure">{formatRoundedSeconds(secondsUntilCaughtUp)}</span>
 }
 
 interface StatsCellProps {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { GroupDetail } from '#contract/groups'
+import type { LagForecast } from '#contract/history'
 import { largestAge, trendText } from './lag-trend.ts'
 
 const MEMBER: GroupDetail['members'][number] = {
@@ -10,25 +11,31 @@ const MEMBER: GroupDetail['members'][number] = {
   assignments: [],
   modern: null,
 }
-const describeTrend = (lagRecords: number, readPerSecond: number | null, writtenPerSecond = 100) =>
-  trendText({ kind: 'classic', lagRecords, members: [MEMBER] }, { readPerSecond, writtenPerSecond })
+const statsWith = (
+  trend: LagForecast['trend'],
+  changePerSecond = 0,
+  secondsUntilCaughtUp: number | null = null,
+) => ({
+  readPerSecond: 100,
+  forecast: { trend, changePerSecond, secondsUntilCaughtUp },
+})
 
 describe('trendText', () => {
   it.each([
-    [0, 100, 'All records are read'],
-    [900, 100, 'Keeps up'],
-    [5_000, 102, 'The lag is steady'],
-    [5_000, 40, 'The lag grows by 60 rec/s'],
-    [5_000, 150, 'Caught up in about 1 m 40 s'],
-    [90_000_000, 110, 'Catches up slowly'],
-    [5_000, null, 'Rates appear after two samples'],
-  ])('describes a lag of %d with %s records read per second as %j', (lag, readPerSecond, text) => {
-    expect(describeTrend(lag, readPerSecond)).toBe(text)
+    ['All records are read', 0, statsWith('falling', -50, 3)],
+    ['Keeps up', 900, statsWith('keepsUp')],
+    ['The lag is steady', 5_000, statsWith('steady')],
+    ['The lag grows by 60 rec/s', 5_000, statsWith('rising', 60)],
+    ['Catches up in about 2 m', 5_000, statsWith('falling', -50, 100)],
+    ['Catches up slowly', 90_000_000, statsWith('falling', -10)],
+    ['', 5_000, statsWith('unclear')],
+    ['Rates appear after two samples', 5_000, null],
+  ])('says %j', (text, lagRecords, stats) => {
+    expect(trendText({ kind: 'classic', lagRecords, members: [MEMBER] }, stats)).toBe(text)
   })
 
-  it('reports that the lag grows at the write rate if the group has no members', () => {
-    const rates = { readPerSecond: 0, writtenPerSecond: 46 }
-    expect(trendText({ kind: 'classic', lagRecords: 9, members: [] }, rates)).toBe(
+  it('reports how the lag grows if the group has no members', () => {
+    expect(trendText({ kind: 'classic', lagRecords: 9, members: [] }, statsWith('rising', 46))).toBe(
       'No members, the lag grows by 46 rec/s',
     )
   })

@@ -1,10 +1,10 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
 import type { AlertRule } from '#contract/metrics'
+import { computeAxisMax, formatValue } from '../../domain/metric-value.ts'
 import { findMaxValue } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
 import type { ChartContext } from './chart-context.ts'
 import type { Chart } from './dashboards.ts'
-import { computeAxisMax, formatValue } from './metric-value.ts'
 import type { ChartData } from './use-chart-data.ts'
 
 interface ChartPlotProps {

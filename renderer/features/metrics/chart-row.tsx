@@ -1,5 +1,6 @@
 import { type CSSProperties, useRef, useSyncExternalStore } from 'react'
 import { errorMessage } from '../../domain/describe-error.tsx'
+import { formatValue, formatValueParts } from '../../domain/metric-value.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
@@ -9,7 +10,6 @@ import { type ChartContext, timeAxisPercent } from './chart-context.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
 import { type Chart, formatChartTitle } from './dashboards.ts'
-import { formatValue, formatValueParts } from './metric-value.ts'
 import { type ChartData, useChartData } from './use-chart-data.ts'
 
 interface ChartRowProps {

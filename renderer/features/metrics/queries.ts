@@ -42,14 +42,6 @@ export function useMetricsStatus() {
   )
 }
 
-export function useAlerts() {
-  return useMetricsQuery(
-    ['alerts'],
-    ({ client, connectionId }, options) => client.metrics.listAlerts({ connectionId }, options),
-    { intervalMs: STATUS_POLL_INTERVAL_MS },
-  )
-}
-
 export function useSeriesNames(metric: string, by: 'node' | 'item'): readonly string[] {
   return (
     useMetricsQuery(

@@ -1,6 +1,8 @@
 import { useState } from 'react'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useConnectionId } from '../../domain/connection-context.tsx'
+import type { AttentionItem } from '../../domain/health/attention.ts'
+import type { Since } from '../../domain/health/lag-history.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { formatDate, formatIso, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -8,8 +10,6 @@ import { PageLink } from '../../navigation/navigation.tsx'
 import { linkTo, pageRoutes, routes, type Target } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
-import type { AttentionItem } from './attention.ts'
-import type { Since } from './lag-history.ts'
 
 const MAX_COLLAPSED_ITEMS = 5
 
@@ -73,6 +73,8 @@ function getDestinationLink(
       return { label: 'Open group', target: routes.group(connectionId, destination.groupId) }
     case 'broker':
       return { label: 'Open broker', target: routes.brokers(connectionId, { broker: destination.brokerId }) }
+    case 'alerts':
+      return { label: 'Show alerts', target: routes.metrics(connectionId, { view: 'alerts' }) }
     case 'brokers':
       return { label: 'Open brokers', target: routes.brokers(connectionId) }
     case 'partitions':

@@ -2,14 +2,15 @@ import type { GroupListing } from '#contract/groups'
 import type { GroupStats } from '#contract/history'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
+import { isLagging } from '../../domain/health/attention.ts'
+import { CatchUpTime } from '../../domain/health/catch-up-time.tsx'
 import { LagAge } from '../../domain/lag-age.tsx'
 import { missingGroupsText } from '../../domain/missing-groups-text.ts'
 import { GroupLink } from '../../domain/topic-link.tsx'
-import { Count, MissingValue } from '../../domain/values.tsx'
+import { Count } from '../../domain/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { formatRoughDuration, isLagging } from './attention.ts'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
@@ -44,7 +45,7 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows
             <th scope="col">Members</th>
             <th scope="col">Behind</th>
             <th scope="col">Delay</th>
-            <th scope="col">Zero in</th>
+            <th scope="col">Catches up in</th>
           </tr>
         </thead>
         <tbody>
@@ -72,7 +73,7 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows
 }
 
 function GroupRow({ group }: { readonly group: GroupStats }) {
-  const { groupId, memberCount, lagRecords, lagAge, secondsUntilCaughtUp } = group
+  const { groupId, memberCount, lagRecords, lagAge, forecast } = group
   return (
     <tr>
       <td>
@@ -88,11 +89,7 @@ function GroupRow({ group }: { readonly group: GroupStats }) {
         <LagAge age={lagAge} />
       </td>
       <td>
-        {secondsUntilCaughtUp === null || lagRecords === 0 ? (
-          <MissingValue reason={lagRecords === 0 ? 'no lag' : 'the lag is not decreasing'} />
-        ) : (
-          formatRoughDuration(secondsUntilCaughtUp)
-        )}
+        <CatchUpTime forecast={forecast} />
       </td>
     </tr>
   )

@@ -1,5 +1,9 @@
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react'
 import { errorMessage, useIsOutageError } from '../../domain/describe-error.tsx'
+import type { LagHistory } from '../../domain/health/attention.ts'
+import { totalForecastText } from '../../domain/health/forecast-text.ts'
+import { absenceText } from '../../domain/health/lag-history.ts'
+import { useGroupStats } from '../../domain/health/use-cluster-health.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { createStore } from '../../lib/create-store.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
@@ -7,10 +11,7 @@ import { formatInteger } from '../../lib/format-number.ts'
 import { PLOT_TOP, TIME_AXIS_HEIGHT, VALUE_AXIS_WIDTH } from '../../ui/charts/axis.ts'
 import type { Series, TimeRange } from '../../ui/charts/time-series.ts'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
-import type { LagHistory } from './attention.ts'
-import { absenceText } from './lag-history.ts'
-import { type ClusterPoint, lagTrendText } from './lag-trend.ts'
-import { useClusterHistory } from './use-history.ts'
+import { type ClusterPoint, useClusterHistory } from './use-history.ts'
 
 /** A chart shows a gap if two samples are further apart than this. */
 const GAP_THRESHOLD_MS = 180_000
@@ -23,6 +24,7 @@ const NO_POINTS: readonly ClusterPoint[] = []
 /** Throughput and total lag of the last hour. Both charts have the same time axis and crosshair. */
 export function HistoryCharts({ lagHistories }: { readonly lagHistories: ReadonlyMap<string, LagHistory> }) {
   const { data, error } = useClusterHistory()
+  const { data: groups = [] } = useGroupStats()
   const [crosshair] = useState(() => createStore<number | null>(null))
   const points = data?.points ?? NO_POINTS
   const throughput = useMemo(
@@ -77,7 +79,7 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
             ? null
             : `${formatInteger(lagRecords)} ${lagRecords === 1 ? 'record' : 'records'}`
         }
-        note={lagTrendText(points)}
+        note={totalForecastText(groups.map(({ forecast }) => forecast))}
       >
         <HourChart
           {...commonChartProps}

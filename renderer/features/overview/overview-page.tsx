@@ -7,25 +7,23 @@ import { useStream } from '../../bridge/use-stream.ts'
 import { Age } from '../../domain/age.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { LoadFailure } from '../../domain/describe-error.tsx'
+import { findAttentionItems } from '../../domain/health/attention.ts'
+import { HealthVerdict } from '../../domain/health/health-verdict.tsx'
+import { useClusterHealth, useGroupStats } from '../../domain/health/use-cluster-health.ts'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
 import { UnsavedSamplesBanner } from '../../domain/unsaved-samples.tsx'
 import { useClusterMap } from '../../domain/use-cluster-map.ts'
-import { useClusterSummary } from '../../domain/use-cluster-summary.ts'
-import { useLocalNodes } from '../../domain/use-local-nodes.ts'
 import { useTopicStats } from '../../domain/use-topic-stats.ts'
-import { formatInteger, plural } from '../../lib/format-number.ts'
-import { StateDot } from '../../ui/badge.tsx'
+import { formatInteger } from '../../lib/format-number.ts'
 import { Page, PageScroll } from '../../ui/page.tsx'
-import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
-import { type AttentionItem, describePartitionHealth, findAttentionItems } from './attention.ts'
 import { AttentionList } from './attention-list.tsx'
 import { BrokerTable } from './broker-table.tsx'
 import { GroupTable } from './group-table.tsx'
 import { HistoryCharts } from './history-charts.tsx'
 import { findOutOfSyncStartMs } from './out-of-sync-since.ts'
 import { TopicTable } from './topic-table.tsx'
-import { useGroupStats, useLagHistories } from './use-history.ts'
+import { useLagHistories } from './use-history.ts'
 import './overview.css'
 
 /** Maximum number of topics whose statistics are loaded. */
@@ -42,12 +40,11 @@ const NO_BROKERS: readonly number[] = []
 export function OverviewPage() {
   const client = useClient()
   const connection = useConnection()
-  const { summaryQuery, summary, lostControllers } = useClusterSummary()
+  const { summaryQuery, summary, facts } = useClusterHealth()
   const topicsQuery = useQuery(topicQueries.list(client, connection.id))
   const groupsQuery = useQuery(groupQueries.list(client, connection.id))
   const groupStats = useGroupStats()
   const lagHistories = useLagHistories(groupStats.data ?? [])
-  const nodes = useLocalNodes()
   const replicaProblems = useReplicaProblems(summary)
   const nonInternalTopics = useMemo(
     () => topicsQuery.data?.filter(({ isInternal }) => !isInternal),
@@ -62,22 +59,12 @@ export function OverviewPage() {
     needsAllRows: true,
   })
   const loadedTopicCount = rankedNames.filter((name) => statsByName.has(name)).length
-  const items =
-    summary === undefined
-      ? []
-      : findAttentionItems({
-          summary,
-          nodes,
-          lostControllers,
-          groups: groupStats.data ?? [],
-          lagHistories,
-          ...replicaProblems,
-        })
+  const items = facts === undefined ? [] : findAttentionItems({ ...facts, lagHistories, ...replicaProblems })
   return (
     <Page
       title="Overview"
       readAtMs={summaryQuery.dataUpdatedAt}
-      summary={<HealthStatus summary={summary} items={items} isFailed={summaryQuery.isError} />}
+      summary={<HealthVerdict facts={facts} isFailed={summaryQuery.isError} />}
     >
       <UnsavedSamplesBanner />
       <PageScroll>
@@ -118,28 +105,6 @@ export function OverviewPage() {
         </StatusBarText>
       )}
     </Page>
-  )
-}
-
-/** Shows whether the cluster has problems, and the state of its partitions. */
-function HealthStatus(props: {
-  readonly summary: ClusterSummary | undefined
-  readonly items: readonly AttentionItem[]
-  readonly isFailed: boolean
-}) {
-  const { summary, items } = props
-  if (summary === undefined) return props.isFailed ? null : <Skeleton width={280} />
-  const [mostSeriousItem] = items
-  const text = describePartitionHealth(summary)
-  if (mostSeriousItem === undefined) return <StateDot tone="good" label={text} />
-  const problemCountText = plural(items.length, 'thing needs attention', 'things need attention')
-  return (
-    <>
-      <strong className="overview-verdict">
-        <StateDot tone={mostSeriousItem.tone} label={problemCountText} />
-      </strong>
-      <span>{text}</span>
-    </>
   )
 }
 

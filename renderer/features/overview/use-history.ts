@@ -6,11 +6,13 @@ import type { GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
+import { isLagging, type LagHistory } from '../../domain/health/attention.ts'
+import { findAbsence, findLagStart } from '../../domain/health/lag-history.ts'
 import { connectionKey } from '../../domain/queries.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
-import { isLagging, type LagHistory } from './attention.ts'
-import { findAbsence, findLagStart } from './lag-history.ts'
+
+export type ClusterPoint = Awaited<ReturnType<AppClient['history']['cluster']>>[number]
 
 const HOUR_MS = 3_600_000
 const SAMPLE_INTERVAL_MS = 10_000
@@ -42,19 +44,6 @@ export function useClusterHistory() {
       return { range, points }
     },
     refetchInterval: SAMPLE_INTERVAL_MS,
-  })
-}
-
-/** The current statistics of all groups, largest lag first. */
-export function useGroupStats() {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  return useQuery({
-    queryKey: [...historyKey(connectionId), 'groups'],
-    queryFn: ({ signal }) => client.history.groups({ connectionId }, { signal }),
-    // The list is empty until the first sample exists, so poll more often until then.
-    refetchInterval: ({ state }) =>
-      state.data?.length === 0 ? SAMPLE_INTERVAL_MS / 5 : SAMPLE_INTERVAL_MS / 2,
   })
 }
 

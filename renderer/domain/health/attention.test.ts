@@ -41,10 +41,12 @@ const group = (overrides: Partial<GroupStats> = {}): GroupStats => ({
   lagAge: { seconds: 150, isLowerBound: false },
   readPerSecond: 3_500,
   writtenPerSecond: 2_480,
-  secondsUntilCaughtUp: 364,
+  forecast: { trend: 'falling', changePerSecond: -1_020, secondsUntilCaughtUp: 364 },
   sampledAtMs: 0,
   ...overrides,
 })
+
+const UNCLEAR = { trend: 'unclear', changePerSecond: 0, secondsUntilCaughtUp: null } as const
 
 const createClusterMap = (inSync: number[], leaderId = 1): ClusterMap => ({
   atMs: 0,
@@ -67,6 +69,7 @@ const attentionItemsWith = (overrides: Partial<ClusterFacts>) =>
     nodes: [],
     lostControllers: [],
     groups: [],
+    rules: [],
     lagHistories: new Map(),
     outOfSyncSinceMs: null,
     ...overrides,
@@ -135,11 +138,8 @@ describe('findAttentionItems', () => {
   })
 
   it.each([
-    [{ memberCount: 0, secondsUntilCaughtUp: null }, 'Has no members'],
-    [
-      { secondsUntilCaughtUp: null, readPerSecond: 20 },
-      'Consumes 20 rec/s while producers write 2\u202f480 rec/s',
-    ],
+    [{ memberCount: 0, forecast: UNCLEAR }, 'Has no members'],
+    [{ forecast: UNCLEAR, readPerSecond: 20 }, 'Consumes 20 rec/s while producers write 2\u202f480 rec/s'],
   ])('explains the lag of a group with %j', (overrides, reason) => {
     expect(attentionItemsWith({ groups: [group(overrides)] })[0]?.reason).toBe(reason)
   })
@@ -195,5 +195,42 @@ describe('joinNames', () => {
     [['a', 'b', 'c', 'd'], 'a, b and 2 more'],
   ])('joins %j', (names, text) => {
     expect(joinNames(names)).toBe(text)
+  })
+})
+
+describe('alert rules', () => {
+  const rule = (overrides: Partial<ClusterFacts['rules'][number]>): ClusterFacts['rules'][number] => ({
+    id: 'idle',
+    name: 'Busy request handlers',
+    metric: 'handler_idle',
+    item: '',
+    comparison: 'below',
+    threshold: 30,
+    forMs: 300_000,
+    severity: 'critical',
+    isEnabled: true,
+    silencedUntilMs: 0,
+    state: 'pending',
+    breach: { subject: 'broker 2', value: 0, sinceMs: 5 },
+    ...overrides,
+  })
+
+  it('reports a broker that is 0 % idle before the alert fires', () => {
+    expect(attentionItemsWith({ rules: [rule({}), rule({ state: 'ok', breach: null })] })).toMatchObject([
+      { tone: 'notice', reason: 'Broker 2: 0\u00a0%, below 30\u00a0%. The alert fires if this lasts' },
+    ])
+  })
+
+  it('reports a firing alert with its severity', () => {
+    expect(attentionItemsWith({ rules: [rule({ state: 'firing' })] })).toMatchObject([
+      { tone: 'bad', title: 'Busy request handlers', destination: { page: 'alerts' } },
+    ])
+  })
+
+  it('does not list the same problem twice', () => {
+    const rules = [rule({ metric: 'offline_partitions' })]
+    expect(attentionItemsWith({ rules, summary: summary({ leaderlessCount: 1 }) })).toMatchObject([
+      { id: 'leaders' },
+    ])
   })
 })

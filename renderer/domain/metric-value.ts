@@ -1,7 +1,7 @@
 import type { MetricUnit } from '#contract/metric-catalog'
-import { formatBytes } from '../../lib/format-bytes.ts'
-import { formatCompact } from '../../lib/format-number.ts'
-import { roundUpAxisMax } from '../../ui/charts/axis.ts'
+import { formatBytes } from '../lib/format-bytes.ts'
+import { formatCompact } from '../lib/format-number.ts'
+import { roundUpAxisMax } from '../ui/charts/axis.ts'
 
 /** Formats a value and returns the number and the unit separately. The unit is empty for a plain count. */
 export function formatValueParts(value: number, unit: MetricUnit): readonly [string, string] {

@@ -3,9 +3,13 @@ import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupStats } from '#contract/history'
 import type { LocalNode } from '#contract/local-cluster'
+import { resolveMetricDefinition } from '#contract/metric-catalog'
+import type { AlertListing } from '#contract/metrics'
 import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../../lib/format-number.ts'
+import { formatValue } from '../metric-value.ts'
+import { capitalize, forecastText } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
 
 /** A group is reported as lagging if its oldest unread record is older than this. */
@@ -18,7 +22,7 @@ const DISK_CRITICAL_RATIO = 0.95
 const MAX_NAMES = 3
 
 type Destination =
-  | { readonly page: 'brokers' | 'partitions' | 'localCluster' }
+  | { readonly page: 'brokers' | 'partitions' | 'localCluster' | 'alerts' }
   | { readonly page: 'broker'; readonly brokerId: number }
   | { readonly page: 'group'; readonly groupId: string }
 
@@ -39,31 +43,65 @@ export interface LagHistory {
   readonly absence: Absence | null
 }
 
-export interface ClusterFacts {
+/** The facts that decide which problems a cluster has. */
+export interface HealthFacts {
   readonly summary: ClusterSummary
-  /** The leader, replicas and ISR of each partition. Undefined if they are not loaded. */
-  readonly map: ClusterMap | undefined
   /** The nodes of the local cluster; empty for other clusters. */
   readonly nodes: readonly LocalNode[]
   /** The controllers that are down, if the quorum has lost its majority. Otherwise empty. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
-  readonly lagHistories: ReadonlyMap<string, LagHistory>
+  readonly rules: AlertListing['rules']
+}
+
+/** The optional facts only add detail to the problems. */
+export interface ClusterFacts extends HealthFacts {
+  /** The leader, replicas and ISR of each partition. */
+  readonly map?: ClusterMap | undefined
+  readonly lagHistories?: ReadonlyMap<string, LagHistory>
   /** The earliest time at which a replica that is still out of sync left the ISR. Null if unknown. */
-  readonly outOfSyncSinceMs: number | null
+  readonly outOfSyncSinceMs?: number | null
 }
 
 /** Returns the problems of a cluster, the most serious problem first. */
 export function findAttentionItems(facts: ClusterFacts): readonly AttentionItem[] {
+  const leaderless = leaderlessItems(facts)
+  const underReplicated = [...brokerItems(facts), ...outOfSyncItems(facts)]
+  const disks = diskItems(facts.summary.brokers)
+  // A rule is not listed again if its problem already has an item.
+  const itemsByMetric = new Map([
+    ['offline_partitions', leaderless],
+    ['under_replicated_partitions', underReplicated],
+    ['disk_used', disks],
+  ])
+  const otherRules = facts.rules.filter(({ metric }) => (itemsByMetric.get(metric)?.length ?? 0) === 0)
   const items = [
     ...controllerItems(facts),
-    ...leaderlessItems(facts),
-    ...brokerItems(facts),
-    ...outOfSyncItems(facts),
+    ...leaderless,
+    ...underReplicated,
+    ...ruleItems(otherRules),
     ...groupItems(facts),
-    ...diskItems(facts.summary.brokers),
+    ...disks,
   ]
   return [...items.filter(({ tone }) => tone === 'bad'), ...items.filter(({ tone }) => tone === 'notice')]
+}
+
+/** Includes rules that do not fire yet: the waiting time of a rule delays the notification, not the problem. */
+function ruleItems(rules: AlertListing['rules']): AttentionItem[] {
+  return rules.flatMap(({ id, name, metric, comparison, threshold, severity, state, breach }) => {
+    if (breach === null) return []
+    const format = (value: number) => formatValue(value, resolveMetricDefinition(metric)?.unit ?? 'count')
+    const subjectText = breach.subject === '' ? '' : `${breach.subject}: `
+    const stateText = state === 'firing' ? 'The alert is firing' : 'The alert fires if this lasts'
+    return {
+      id: `rule-${id}`,
+      tone: state === 'firing' && severity === 'critical' ? 'bad' : 'notice',
+      title: name,
+      reason: `${subjectText.replace(/^broker/, 'Broker')}${format(breach.value)}, ${comparison} ${format(threshold)}. ${stateText}`,
+      since: toSince(breach.sinceMs),
+      destination: { page: 'alerts' },
+    }
+  })
 }
 
 /** Returns whether a group lags enough for the overview to report it. */
@@ -155,7 +193,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
       tone: 'notice',
       title,
       reason: names.length === 0 ? capitalize(brokersText) : `${joinNames(names)}, ${brokersText}`,
-      since: toSince(outOfSyncSinceMs),
+      since: toSince(outOfSyncSinceMs ?? null),
       destination: { page: 'partitions' },
     },
   ]
@@ -163,7 +201,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
 
 function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
   return groups.filter(isLagging).map((group) => {
-    const lagHistory = lagHistories.get(group.groupId)
+    const lagHistory = lagHistories?.get(group.groupId)
     return {
       id: `group-${group.groupId}`,
       tone: 'notice',
@@ -188,14 +226,9 @@ function absenceReason(absence: Absence | null): string {
   return `${missingCount} of ${plural(usualMemberCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} absent for ${duration}`
 }
 
-function catchUpReason({
-  memberCount,
-  secondsUntilCaughtUp,
-  readPerSecond,
-  writtenPerSecond,
-}: GroupStats): string {
+function catchUpReason({ memberCount, forecast, readPerSecond, writtenPerSecond }: GroupStats): string {
   if (memberCount === 0) return 'has no members'
-  if (secondsUntilCaughtUp !== null) return `catches up in about ${formatRoughDuration(secondsUntilCaughtUp)}`
+  if (forecast.trend === 'falling') return forecastText(forecast)
   return `consumes ${formatRate(readPerSecond ?? 0)} while producers write ${formatRate(writtenPerSecond ?? 0)}`
 }
 
@@ -268,16 +301,6 @@ export function joinNames(names: readonly (string | number)[]): string {
   return `${leadingNames.join(', ')} and ${isTruncated ? `${names.length - leadingNames.length} more` : names.at(-1)}`
 }
 
-/** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 m` instead of `6 m 12 s`. */
-export function formatRoughDuration(seconds: number): string {
-  const unitSeconds = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
-  return formatDuration(Math.max(1, Math.round(seconds / unitSeconds)) * unitSeconds * 1_000)
-}
-
 function toSince(timeMs: number | null): Since | null {
   return timeMs === null ? null : { timeMs, isBeforeHistory: false }
-}
-
-function capitalize(text: string): string {
-  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 }

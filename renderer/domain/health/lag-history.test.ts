@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { absenceText, findAbsence, findLagStart } from './lag-history.ts'
-import { lagTrendText } from './lag-trend.ts'
 
 const MINUTE_MS = 60_000
 const RANGE = { fromMs: 0, toMs: 60 * MINUTE_MS }
@@ -66,18 +65,5 @@ describe('findAbsence', () => {
   it('ignores added members and short rebalances', () => {
     expect(findAbsence([span(0, 20, 1), span(20, 60, 3)], RANGE)).toBeNull()
     expect(findAbsence([span(0, 20, 2), span(20, 20.2, 1), span(20.2, 60, 2)], RANGE)).toBeNull()
-  })
-})
-
-describe('lagTrendText', () => {
-  it.each([
-    [[0, 1_000, 900, 800, 700], 'falling, zero in about 7 m'],
-    [[0, 100, 200], 'rising'],
-    [[1_000, 1_001, 1_000], 'steady'],
-    [[1_000, 0], ''],
-    [[500], ''],
-    [[], ''],
-  ])('describes the trend of the lag samples %j', (lags, text) => {
-    expect(lagTrendText(toPoints(lags))).toBe(text)
   })
 })

@@ -1,0 +1,11 @@
+import type { LagForecast } from '#contract/history'
+import { MissingValue } from '../values.tsx'
+import { formatRoughDuration, NO_ESTIMATE_REASONS } from './forecast-text.ts'
+
+/** A table cell with the time until a group has caught up. `forecast` is undefined before the first sample. */
+export function CatchUpTime({ forecast }: { readonly forecast: LagForecast | undefined }) {
+  if (forecast === undefined) return <MissingValue reason="not sampled yet" />
+  const { trend, secondsUntilCaughtUp } = forecast
+  if (secondsUntilCaughtUp === null) return <MissingValue reason={NO_ESTIMATE_REASONS[trend]} />
+  return <span className="figure">{formatRoughDuration(secondsUntilCaughtUp)}</span>
+}

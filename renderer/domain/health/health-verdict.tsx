@@ -1,0 +1,37 @@
+import { plural } from '../../lib/format-number.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Skeleton } from '../../ui/skeleton.tsx'
+import { describePartitionHealth, findAttentionItems, type HealthFacts } from './attention.ts'
+import './health.css'
+
+export interface HealthVerdictProps {
+  readonly facts: HealthFacts | undefined
+  /** True if the cluster did not answer the last request. */
+  readonly isFailed: boolean
+  /** True on a page that does not list the problems itself. */
+  readonly namesProblems?: boolean
+}
+
+/** Says whether the cluster has problems. This is the only verdict on a cluster's health. */
+export function HealthVerdict({ facts, isFailed, namesProblems = false }: HealthVerdictProps) {
+  if (isFailed) return <StateDot tone="unknown" label="Health unknown" />
+  if (facts === undefined) return <Skeleton width={280} />
+  const items = findAttentionItems(facts)
+  const [mostSeriousItem] = items
+  const partitionsText = describePartitionHealth(facts.summary)
+  if (mostSeriousItem === undefined) return <StateDot tone="good" label={partitionsText} />
+  const text = namesProblems ? items.map(({ title }) => title).join('. ') : partitionsText
+  return (
+    <>
+      <strong className="health-verdict">
+        <StateDot
+          tone={mostSeriousItem.tone}
+          label={plural(items.length, 'thing needs attention', 'things need attention')}
+        />
+      </strong>
+      <span className="truncate" title={text}>
+        {text}
+      </span>
+    </>
+  )
+}

@@ -1,0 +1,51 @@
+/** Loads the facts from which every page derives the health of the cluster. */
+import { useQuery } from '@tanstack/react-query'
+import type { AlertListing } from '#contract/metrics'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../connection-context.tsx'
+import { connectionKey } from '../queries.ts'
+import { useClusterSummary } from '../use-cluster-summary.ts'
+import { useLocalNodes } from '../use-local-nodes.ts'
+import type { HealthFacts } from './attention.ts'
+
+/** Both queries read only what the back end has already sampled. */
+const REFRESH_INTERVAL_MS = 5_000
+const FAST_REFRESH_INTERVAL_MS = 2_000
+
+/** `facts` is undefined until everything is loaded, so that no page calls a cluster healthy too early. */
+export function useClusterHealth() {
+  const { summaryQuery, summary, lostControllers } = useClusterSummary()
+  const nodes = useLocalNodes()
+  const groupStats = useGroupStats()
+  const alerts = useAlerts()
+  const facts: HealthFacts | undefined =
+    summary === undefined || groupStats.isPending || alerts.isPending
+      ? undefined
+      : { summary, nodes, lostControllers, groups: groupStats.data ?? [], rules: alerts.data?.rules ?? [] }
+  return { summaryQuery, summary, facts }
+}
+
+/** The current statistics of all groups, largest lag first. */
+export function useGroupStats() {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  return useQuery({
+    queryKey: [...connectionKey(connectionId), 'history', 'groups'],
+    queryFn: ({ signal }) => client.history.groups({ connectionId }, { signal }),
+    // The list is empty until the first sample exists, so poll more often until then.
+    refetchInterval: ({ state }) =>
+      state.data?.length === 0 ? FAST_REFRESH_INTERVAL_MS : REFRESH_INTERVAL_MS,
+    retry: false,
+  })
+}
+
+/** The alert rules of the current connection with their states, and its alerts. */
+export function useAlerts() {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  return useQuery<AlertListing>({
+    queryKey: ['metrics', 'alerts', connectionId],
+    queryFn: ({ signal }) => client.metrics.listAlerts({ connectionId }, { signal }),
+    refetchInterval: FAST_REFRESH_INTERVAL_MS,
+  })
+}
