@@ -1,4 +1,5 @@
 /** Tokenizes and quotes SQL text, and formats result values. The UI and the services share these functions. */
+import { type CsvForm, formatCsvText } from './csv-text.ts'
 import type { SqlColumn, SqlRow } from './sql.ts'
 
 /** A part of an SQL text and its position. `start` is inclusive and `end` is exclusive. */
@@ -78,6 +79,18 @@ export function formatRowAsJson(columns: readonly SqlColumn[], row: SqlRow): str
     ({ name, type }, index) => `${JSON.stringify(name)}:${formatValueAsJson(type, row[index] ?? null)}`,
   )
   return `{${fields.join(',')}}`
+}
+
+/** Formats the lines of a CSV file. NULL is an empty cell, and an empty string is `""`. */
+export function createCsvFormatter(columns: readonly SqlColumn[], form: CsvForm) {
+  const isNumber = columns.map(({ type }) => classifySqlType(type) === 'number')
+  const formatText = (text: string) => formatCsvText(text, form) || '""'
+  const formatCell = (value: string | null, index: number) =>
+    value === null || isNumber[index] ? (value ?? '') : formatText(value)
+  return {
+    header: `${columns.map(({ name }) => formatText(name)).join(',')}\n`,
+    formatRow: (row: SqlRow) => `${row.map(formatCell).join(',')}\n`,
+  }
 }
 
 function formatValueAsJson(type: string, value: string | null): string {

@@ -2,6 +2,7 @@
  * SQL over topics. DuckDB runs the queries on this machine. Result values are strings, so numbers lose no precision.
  */
 import { z } from 'zod'
+import { CsvForm } from './csv-text.ts'
 import { mutation, query, stream } from './define.ts'
 import { Confirmation, ConnectionId, TimestampMs, TopicName } from './values.ts'
 
@@ -153,7 +154,13 @@ export const sql = {
   }),
   export: mutation({
     doc: 'Writes a result to a new file. A relative path is resolved against `filesFolder` (see `catalog`).',
-    input: z.object({ runId: RunId, format: SqlExportFormat, file: z.string().min(1).max(4_096) }),
+    input: z.object({
+      runId: RunId,
+      format: SqlExportFormat,
+      file: z.string().min(1).max(4_096),
+      /** Default: `spreadsheet`. */
+      csvForm: CsvForm.optional(),
+    }),
     output: z.object({ filePath: z.string() }),
     errors: [...errors, 'already-exists'],
   }),

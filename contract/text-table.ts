@@ -22,7 +22,7 @@ export interface TextTable {
    * Returns all rows below the title, including the header and empty rows.
    * @throws AppError with code `invalid-input` if a quote is not closed.
    */
-  readonly rows: () => Generator<TableRow>
+  readonly rows: () => Generator<TableRow, undefined>
 }
 
 /** If two separators fit equally well, the first one wins: commas also occur inside numbers and names. */
@@ -136,7 +136,7 @@ function mostCommon(values: readonly number[]): number {
   return groups.toSorted(([a, as], [b, bs]) => bs.length - as.length || b - a)[0]?.[0] ?? 0
 }
 
-function* splitRows(text: string, separator: string): Generator<TableRow> {
+function* splitRows(text: string, separator: string): Generator<TableRow, undefined> {
   const separatorCode = separator.charCodeAt(0)
   let position = 0
   let line = 1

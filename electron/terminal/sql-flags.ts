@@ -11,6 +11,7 @@ export const SQL_HELP = `Usage: npm run sql -- "SELECT ..." [flags]
   --schema-registry URL   the Schema Registry to use with --bootstrap
   --format FORMAT         table (default), csv or json
   --header                adds a header row to csv output
+  --spreadsheet           keeps text in csv output from running as a formula
   --param NAME=VALUE      the value of :NAME; can be repeated
   --newest                uses only the newest 10,000 records of each topic
   --memory MIB            memory for DuckDB (default: 1024)
@@ -29,6 +30,7 @@ const OPTIONS = {
   'schema-registry': STRING_OPTION,
   format: STRING_OPTION,
   header: BOOLEAN_OPTION,
+  spreadsheet: BOOLEAN_OPTION,
   param: { ...STRING_OPTION, multiple: true },
   newest: BOOLEAN_OPTION,
   memory: STRING_OPTION,
@@ -61,6 +63,7 @@ export function parseSqlFlags(argv: readonly string[]) {
     connection,
     address: bootstrap === undefined ? null : { bootstrapServers: bootstrap, schemaRegistry },
     hasHeader: values.header,
+    csvForm: values.spreadsheet ? 'spreadsheet' : 'raw',
     scope: values.newest ? 'newest' : 'all',
     parameters: Object.fromEntries((values.param ?? []).map(parseParameter)),
     limits: {

@@ -1,6 +1,6 @@
 /** The output formats of `npm run sql`. */
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { classifySqlType, formatRowAsJson } from '#contract/sql-text'
+import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/sql-text'
 import type { SqlFlags } from './sql-flags.ts'
 
 /** Maximum column width in the `table` format. A longer value is printed in full, but does not widen its column. */
@@ -17,12 +17,15 @@ export interface OutputFormatter {
  * `firstRows`.
  */
 export function createFormatter(
-  { format, hasHeader }: Pick<SqlFlags, 'format' | 'hasHeader'>,
+  { format, hasHeader, csvForm }: Pick<SqlFlags, 'format' | 'hasHeader' | 'csvForm'>,
   columns: readonly SqlColumn[],
   firstRows: readonly SqlRow[],
 ): OutputFormatter {
   const names = columns.map(({ name }) => name)
-  if (format === 'csv') return { start: hasHeader ? csvLine(names) : '', formatRow: csvLine, end: '' }
+  if (format === 'csv') {
+    const { header, formatRow } = createCsvFormatter(columns, csvForm)
+    return { start: hasHeader ? header : '', formatRow, end: '' }
+  }
   if (format === 'json')
     return {
       start: '[',
@@ -48,11 +51,6 @@ export function createFormatter(
     formatRow: formatTableRow,
     end: '',
   }
-}
-
-/** Writes NULL as an empty field, and an empty string as `""`. */
-function csvLine(row: SqlRow): string {
-  return `${row.map((value) => (value !== null && /^$|[",\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : (value ?? ''))).join(',')}\n`
 }
 
 /** Replaces control characters with spaces, so that record contents cannot inject terminal escape sequences. */

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import type { AppServices } from '#contract'
+import { CsvForm } from '#contract/csv-text'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { SqlScope, SqlStatement } from '#contract/sql'
@@ -19,6 +20,7 @@ export const TerminalQuery = SqlStatement.omit({ connectionId: true }).extend({
   scope: SqlScope,
   format: z.enum(['table', 'csv', 'json']),
   hasHeader: z.boolean(),
+  csvForm: CsvForm.default('raw'),
   filesFolder: z.string(),
   limits: z.partialRecord(z.enum(['memoryBytes', 'timeoutMs']), z.int().positive()),
 })

@@ -3,6 +3,7 @@
  * are not validated.
  */
 import { z } from 'zod'
+import type { CsvForm } from '#contract/csv-text'
 import { query, stream } from '#contract/define'
 import type { PayloadFormats } from '#contract/messages'
 import type {
@@ -58,12 +59,18 @@ export interface RowSource {
   readonly notes: readonly string[]
 }
 
+/** A CSV or JSON file. `name` is the path as the statement has it. */
+export interface FileSource {
+  readonly file: string
+  readonly name: string
+}
+
 export interface RunCall extends EngineSettings {
   readonly statement: SqlStatement
   readonly scope: SqlScope
   readonly resultFile: string
   /** Keyed by view name. */
-  readonly sources: Readonly<Record<string, TopicSource | RowSource>>
+  readonly sources: Readonly<Record<string, TopicSource | RowSource | FileSource>>
   /** Text edits that replace table names with view names, and relative paths with absolute paths. */
   readonly edits: readonly SqlSpan[]
 }
@@ -73,6 +80,12 @@ export interface StoredResult {
   readonly columns: readonly SqlColumn[]
   /** The number of result rows. If the result is truncated, the result file contains one additional row. */
   readonly rowCount: number
+}
+
+export interface ExportCall extends StoredResult {
+  readonly format: SqlExportFormat
+  readonly csvForm: CsvForm
+  readonly filePath: string
 }
 
 const defineMethod = <Input, Output>(doc: string) =>
@@ -92,9 +105,7 @@ export const engineContract = {
       errors: [],
     }),
     rows: defineMethod<StoredResult & { offset: number }, SqlRow[]>('Same as sql.rows.'),
-    export: defineMethod<StoredResult & { format: SqlExportFormat; filePath: string }, null>(
-      'Same as sql.export.',
-    ),
+    export: defineMethod<ExportCall, null>('Same as sql.export.'),
     columns: defineMethod<TopicSource, SqlColumn[]>('Same as sql.columns.'),
     functions: defineMethod<null, SqlFunction[]>('Same as sql.functions.'),
     deleteSnapshots: defineMethod<{ folder: string }, null>('Same as sql.deleteSnapshots.'),

@@ -46,10 +46,17 @@ export interface ScanRequirements {
   readonly textOffset?: number | undefined
 }
 
+/** A path in a call such as `read_csv('a.csv')`. */
+export interface FileArgument extends SqlSpan {
+  /** The whole call if it is `read_csv` without options, otherwise null. */
+  readonly plainCsvCall: Omit<SqlSpan, 'text'> | null
+  /** True if the call is `read_csv`, and its options leave the column types to DuckDB. */
+  readonly guessesCsvTypes: boolean
+}
+
 export interface ParsedStatement {
   readonly tables: readonly TableReference[]
-  /** The paths in calls such as `read_csv('a.csv')`. */
-  readonly files: readonly SqlSpan[]
+  readonly files: readonly FileArgument[]
 }
 
 interface SerializedStatement {
@@ -133,16 +140,31 @@ export async function parseStatement(statement: EditedText, context: ParseContex
       )
     tables.push({ names, ...span, hasAlias, isSingleQuoted: text[span.start] === "'", requirements })
   }
-  const files = allNodes(root)
-    .flatMap((node) =>
-      /^(read_|parquet_|sniff_csv|glob)/.test(node.function?.function_name ?? '')
-        ? (node.function?.children?.slice(0, 1) ?? [])
-        : [],
-    )
-    .flatMap((node) => (node.function_name === 'list_value' ? (node.children ?? []) : [node]))
-    .flatMap((node) =>
-      typeof node.value?.value === 'string' ? [{ ...spanOf(node, 1), text: node.value.value }] : [],
-    )
+  const files = allNodes(root).flatMap(({ function: call }): FileArgument[] => {
+    const [firstArgument, ...options] = call?.children ?? []
+    const functionName = call?.function_name ?? ''
+    if (firstArgument === undefined || !/^(read_|parquet_|sniff_csv|glob)/.test(functionName)) return []
+    const isCsv = functionName.startsWith('read_csv')
+    const setsTypes = (option: SyntaxNode) =>
+      /^(all_varchar|columns|(column_|d)?types|auto_type_candidates)$/i.test(
+        option.alias || (option.left?.column_names?.[0] ?? ''),
+      )
+    const paths =
+      firstArgument.function_name === 'list_value' ? (firstArgument.children ?? []) : [firstArgument]
+    return paths.flatMap((node) => {
+      if (typeof node.value?.value !== 'string') return []
+      const span = spanOf(node, 1)
+      const index = tokens.findIndex(({ end }) => end === span.end)
+      const [nameToken, , , closingToken] = tokens.slice(index - 2)
+      const isPlain = isCsv && nameToken?.text.toLowerCase() === functionName && closingToken?.text === ')'
+      return {
+        ...span,
+        text: node.value.value,
+        plainCsvCall: isPlain ? { start: nameToken.start, end: closingToken.end } : null,
+        guessesCsvTypes: isCsv && !options.some(setsTypes),
+      }
+    })
+  })
   return { tables, files }
 }
 

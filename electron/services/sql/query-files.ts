@@ -4,6 +4,8 @@
  */
 import fs from 'node:fs/promises'
 import path from 'node:path'
+import { describeError } from '#broker/base/logger'
+import { decodeTextFile } from '#contract/text-file'
 import { inParallel } from '../in-parallel.ts'
 
 const MAX_FILES = 1_000
@@ -28,11 +30,21 @@ export async function readQueries(folder: string): Promise<{ name: string; text:
   const queries = await inParallel(await listFiles(folder, /\.sql$/), PARALLEL_READS, async (name) => {
     const file = path.join(folder, name)
     const stats = await fs.stat(file).catch(() => null) // the file was deleted, or it is a broken link
-    return stats?.isFile() && stats.size <= MAX_QUERY_BYTES
-      ? [{ name: name.replace(/\.sql$/, ''), text: await fs.readFile(file, 'utf8') }]
-      : []
+    if (!stats?.isFile() || stats.size > MAX_QUERY_BYTES) return []
+    return [{ name: name.replace(/\.sql$/, ''), text: decodeQuery(name, await fs.readFile(file)) }]
   })
   return queries.flat()
+}
+
+/** A problem with the encoding becomes a comment in the query, so that one file does not hide the other queries. */
+function decodeQuery(name: string, bytes: Buffer): string {
+  const toComment = (message: string) => `-- ${message.replace(/\s+/g, ' ')}\n`
+  try {
+    const { text, note } = decodeTextFile(name, bytes)
+    return note === null ? text : toComment(note) + text
+  } catch (error) {
+    return toComment(describeError(error)) + bytes.toString()
+  }
 }
 
 /** Saves a query, or deletes it if `text` is null. */

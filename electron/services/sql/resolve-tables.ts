@@ -1,10 +1,13 @@
 /** Resolves each table name in a statement to a topic, a `kafka.*` table or a file. */
+import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/sql-text'
 import { ConnectionId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
+import type { FileSource } from './engine-contract.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
+import { CSV_FILE_PATTERN, describeGuessedTypes } from './load-file.ts'
 import type { ParsedStatement, ScanRequirements, TableReference } from './parse-statement.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
 
@@ -18,30 +21,63 @@ export interface TopicTable {
 }
 type Table = TopicTable | { readonly connectionId: ConnectionId; readonly state: KafkaTable }
 
+interface ResolvedTables {
+  readonly tables: ReadonlyMap<string, Table>
+  readonly files: ReadonlyMap<string, FileSource>
+  readonly edits: readonly SqlSpan[]
+  /** Warnings about the files that DuckDB reads itself. */
+  readonly notes: readonly string[]
+}
+
 interface ResolveContext extends CallContext, Pick<TableContext, 'services' | 'connectionId'> {
   readonly statement: EditedText
   readonly filesFolder: string
 }
 
 /**
- * Assigns a temporary view name to each table. Returns the tables by view name, and the text edits that replace each
- * table name with its view name or file path.
+ * Assigns a temporary view name to each table. Returns the tables and files by view name, and the text edits that
+ * replace each table name with its view name or file path.
  * @throws AppError with code `invalid-input` for an unknown table.
  */
 export async function resolveTables(
   parsed: ParsedStatement,
   context: ResolveContext,
-): Promise<{ readonly tables: ReadonlyMap<string, Table>; readonly edits: readonly SqlSpan[] }> {
-  // Paths need no check here, because DuckDB enforces `allowed_directories`.
+): Promise<ResolvedTables> {
+  // These paths need no check, because DuckDB enforces `allowed_directories`.
   const toPathLiteral = (file: string) =>
     quoteStringLiteral(file.includes('://') ? file : path.resolve(context.filesFolder, file))
-  const edits = parsed.files.map((file) => ({ ...file, text: toPathLiteral(file.text) }))
+  const edits: SqlSpan[] = []
+  const notes: string[] = []
+  const files = new Map<string, FileSource>()
+  /** Returns the name of the view for a file that Loupe reads, or null if DuckDB reads the file. */
+  const addFileView = async (name: string) => {
+    const file = await findTextFile(name, context.filesFolder)
+    if (file === null) return null
+    const view = [...files].find(([, source]) => source.file === file)?.[0] ?? `loupe_file_${files.size}`
+    files.set(view, { file, name })
+    return view
+  }
+  for (const { start, end, text: name, plainCsvCall, guessesCsvTypes } of parsed.files) {
+    const view = plainCsvCall !== null && CSV_FILE_PATTERN.test(name) ? await addFileView(name) : null
+    edits.push(
+      view === null
+        ? { start, end, text: toPathLiteral(name) }
+        : { start, end, ...plainCsvCall, text: ` ${view} ` },
+    )
+    if (view === null && guessesCsvTypes) notes.push(describeGuessedTypes(name))
+  }
   const tables = new Map<string, Table>()
   for (const tableReference of parsed.tables) {
     const { start, end } = tableReference
     const name = tableReference.names.at(-1) ?? ''
     if (tableReference.isSingleQuoted && (DATA_FILE_PATTERN.test(name) || name.includes('/'))) {
-      edits.push({ start, end, text: toPathLiteral(name) })
+      const view = await addFileView(name)
+      // DuckDB names the table of a file after the part of the file name before its first dot.
+      const alias = tableReference.hasAlias
+        ? ''
+        : `AS ${quoteIdentifier(path.basename(name).split('.').find(Boolean) ?? name)} `
+      edits.push({ start, end, text: view === null ? toPathLiteral(name) : ` ${view} ${alias}` })
+      if (view === null && CSV_FILE_PATTERN.test(name)) notes.push(describeGuessedTypes(name))
       continue
     }
     const table = await findTable(tableReference, context)
@@ -60,7 +96,23 @@ export async function resolveTables(
       text: tableReference.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteIdentifier(name)} `,
     })
   }
-  return { tables, edits }
+  return { tables, files, edits, notes }
+}
+
+/**
+ * Returns the path of one CSV or JSON file inside `folder`. Returns null for any other name, such as a pattern, a
+ * missing file or a link that leaves the folder. DuckDB then reads or rejects it.
+ */
+async function findTextFile(name: string, folder: string): Promise<string | null> {
+  if (!DATA_FILE_PATTERN.test(name) || /\.parquet(\.\w+)?$|[*?[]/i.test(name)) return null
+  const file = path.resolve(folder, name)
+  try {
+    const relativePath = path.relative(await fs.realpath(folder), await fs.realpath(file))
+    const isInside = relativePath.split(path.sep)[0] !== '..' && !path.isAbsolute(relativePath)
+    return isInside && (await fs.stat(file)).isFile() ? file : null
+  } catch {
+    return null // DuckDB reports the missing file
+  }
 }
 
 function tableKey(table: Table): string {

@@ -9,6 +9,7 @@ import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
+import { loadFile } from './load-file.ts'
 import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { bindParameters } from './parse-statement.ts'
 import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
@@ -53,13 +54,14 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
       limits,
     }
     const tables = new Map<string, LoadedTable>()
-    for (const [view, source] of Object.entries(call.sources))
-      tables.set(
-        view,
-        'rows' in source
-          ? loadRows(source, path.join(workFolder, view))
-          : await loadTopic({ ...sharedOptions, ...dependencies.readerFor(source) }),
-      )
+    for (const [view, source] of Object.entries(call.sources)) {
+      const copyFile = path.join(workFolder, view)
+      if ('rows' in source) tables.set(view, loadRows(source, copyFile))
+      else if ('file' in source) {
+        dependencies.report({ step: `Reading ${source.name}`, doneRecords: 0, totalRecords: 0 })
+        tables.set(view, await loadFile(source, copyFile, dependencies.signal))
+      } else tables.set(view, await loadTopic({ ...sharedOptions, ...dependencies.readerFor(source) }))
+    }
     dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
     dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
     const snapshotTimesMs = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
@@ -146,6 +148,7 @@ async function execute(
     throw statementError(error, statement, {
       ...call,
       columnNames: [...tables.values()].flatMap((table) => table.columnNames),
+      notes: [...tables.values()].flatMap((table) => table.notes),
     })
   } finally {
     for (const cancel of timerCancellers) cancel()

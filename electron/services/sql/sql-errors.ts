@@ -5,6 +5,7 @@ import { AppError } from '#contract/errors'
 import { tokenizeSql } from '#contract/sql-text'
 import { toAppError } from '../cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
+import type { LoadedTable } from './load-topic.ts'
 
 const MAX_MESSAGE_LENGTH = 600
 
@@ -92,7 +93,11 @@ const DuckDbError = z.object({
 export function statementError(
   error: unknown,
   statement: EditedText,
-  { filesFolder, columnNames }: { readonly filesFolder: string; readonly columnNames: readonly string[] },
+  {
+    filesFolder,
+    columnNames,
+    notes,
+  }: { readonly filesFolder: string } & Pick<LoadedTable, 'columnNames' | 'notes'>,
 ): unknown {
   const json = /\{"exception_type".*\}$/s.exec(describeError(error))?.[0]
   if (json === undefined) return error
@@ -113,6 +118,10 @@ export function statementError(
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
     message = `The column ${name} does not exist.${suggestName(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
+  // A failed query shows no notes, but this one explains why a column of numbers or dates is text.
+  const textNote =
+    /VARCHAR|Could not convert string/.test(message) && notes.find((note) => note.includes(' stays text: '))
+  if (textNote) message += ` ${textNote}`
   if (position === undefined) return new AppError('invalid-input', message, { cause: error })
   return errorAt(statement.originalOffset(byteToCharOffset(statement.text, Number(position))), message)
 }

@@ -27,6 +27,7 @@ import { ServiceThread } from '../service-thread.ts'
 import {
   type EngineSettings,
   engineContract,
+  type FileSource,
   type RowSource,
   type SqlLimits,
   type TopicSource,
@@ -105,10 +106,10 @@ export class SqlService {
       run: ({ scope, ...statement }, context) => this.run(statement, { scope, filesFolder }, context),
       rows: async ({ runId, offset }, context) =>
         (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
-      export: async ({ runId, format, file }, context) => {
+      export: async ({ runId, format, file, csvForm = 'spreadsheet' }, context) => {
         const filePath = path.resolve(filesFolder, file)
         await (await this.#getEngine()).export(
-          { ...this.#getVisibleResult(runId), format, filePath },
+          { ...this.#getVisibleResult(runId), format, csvForm, filePath },
           context,
         )
         return { filePath }
@@ -265,8 +266,13 @@ export class SqlService {
     }
     let failureMessage: string | null = 'The query was stopped.'
     try {
-      const { tables, edits } = await this.#resolveTables(statement, filesFolder, context)
-      const sources: Record<string, TopicSource | RowSource> = {}
+      const {
+        tables,
+        files,
+        edits,
+        notes: fileNotes,
+      } = await this.#resolveTables(statement, filesFolder, context)
+      const sources: Record<string, TopicSource | RowSource | FileSource> = Object.fromEntries(files)
       for (const [view, table] of tables) {
         if ('state' in table) {
           const notes: string[] = []
@@ -302,7 +308,7 @@ export class SqlService {
         if ('columns' in progressOrResult) failureMessage = null
         yield 'columns' in progressOrResult
           ? saveRunToHistory(
-              { ...progressOrResult, notes: [...maskingNotes, ...progressOrResult.notes] },
+              { ...progressOrResult, notes: [...maskingNotes, ...fileNotes, ...progressOrResult.notes] },
               null,
             )
           : progressOrResult

@@ -1,17 +1,16 @@
 /** Reads and exports the stored result of a query. */
 import fs from 'node:fs'
 import path from 'node:path'
-import type { DuckDBConnection } from '@duckdb/node-api'
+import type { DuckDBConnection, DuckDBValue } from '@duckdb/node-api'
 import { AppError } from '#contract/errors'
-import type { SqlColumn, SqlExportFormat, SqlRow } from '#contract/sql'
-import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
+import type { SqlColumn, SqlRow } from '#contract/sql'
+import { classifySqlType, createCsvFormatter, quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
 import { DuckDbSession } from './duckdb-session.ts'
-import type { StoredResult } from './engine-contract.ts'
+import type { ExportCall, StoredResult } from './engine-contract.ts'
 
 const MAX_PAGE_ROWS = 10_000
 const MAX_PAGE_CHARACTERS = 8 * 1024 * 1024
 const COPY_OPTIONS = {
-  csv: 'FORMAT csv, HEADER',
   json: 'FORMAT json, ARRAY true',
   ndjson: 'FORMAT json',
   parquet: 'FORMAT parquet, COMPRESSION zstd',
@@ -37,7 +36,7 @@ export async function selectRows(
   let characterCount = 0
   for await (const chunk of stream) {
     for (let index = 0; index < chunk.rowCount && characterCount < MAX_PAGE_CHARACTERS; index++) {
-      const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
+      const row = toSqlRow(chunk.getRowValues(index))
       characterCount += row.reduce((sum, value) => sum + (value?.length ?? 0) + 4, 0)
       rows.push(row)
     }
@@ -46,29 +45,50 @@ export async function selectRows(
 }
 
 /** Writes the result to a new file. Throws an `already-exists` error if the file exists. */
-export async function exportResult(
-  result: StoredResult & { readonly format: SqlExportFormat; readonly filePath: string },
-  signal: AbortSignal,
-): Promise<null> {
+export async function exportResult(result: ExportCall, signal: AbortSignal): Promise<null> {
   const { format, filePath } = result
   if (fs.existsSync(filePath))
     throw new AppError('already-exists', `${filePath} already exists. Enter another name.`)
   fs.mkdirSync(path.dirname(filePath), { recursive: true })
-  const columns =
-    format === 'csv' || format === 'parquet'
-      ? result.columns.map(format === 'csv' ? textExpression : parquetExpression).join(', ')
-      : '*'
+  const columns = format === 'parquet' ? result.columns.map(parquetExpression).join(', ') : '*'
   try {
-    await withResultConnection(result, signal, (connection) =>
-      connection.run(
-        `COPY (SELECT ${columns} FROM result LIMIT ${result.rowCount}) TO ${quoteStringLiteral(filePath)} (${COPY_OPTIONS[format]})`,
-      ),
+    await withResultConnection<unknown>(result, signal, (connection) =>
+      format === 'csv'
+        ? fs.promises.writeFile(filePath, formatCsv(connection, result), { signal })
+        : connection.run(
+            `COPY (SELECT ${columns} FROM result LIMIT ${result.rowCount}) TO ${quoteStringLiteral(filePath)} (${COPY_OPTIONS[format]})`,
+          ),
     )
     return null
   } catch (error) {
     fs.rmSync(filePath, { force: true })
     throw error
   }
+}
+
+async function* formatCsv(
+  connection: DuckDBConnection,
+  { columns, rowCount, csvForm }: ExportCall,
+): AsyncGenerator<string> {
+  const { header, formatRow } = createCsvFormatter(columns, csvForm)
+  yield header
+  const stream = await connection.stream(
+    `SELECT ${columns.map(textExpression).join(', ')} FROM result LIMIT ${rowCount}`,
+  )
+  let writtenCount = 0
+  for await (const chunk of stream) {
+    writtenCount += chunk.rowCount
+    yield chunk
+      .getRows()
+      .map((values) => formatRow(toSqlRow(values)))
+      .join('')
+  }
+  if (writtenCount < rowCount)
+    throw new AppError('invalid-input', `The export stopped after ${writtenCount} rows. Run the query again.`)
+}
+
+function toSqlRow(values: readonly DuckDBValue[]): SqlRow {
+  return values.map((value) => (value === null ? null : String(value)))
 }
 
 function textExpression({ name, type }: SqlColumn): string {

@@ -9,7 +9,7 @@ import { topicQueries } from '../../domain/queries.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/text-field.tsx'
 import { sqlQueries } from './queries.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
@@ -32,12 +32,13 @@ export function ExportDialog({
   const client = useClient()
   const folder = useQuery(sqlQueries.catalog(client)).data?.filesFolder
   const [file, setFile] = useState(`result.${format}`)
+  const [isRaw, setIsRaw] = useState(false)
   const exportController = useRef<AbortController>(null)
   useEffect(() => () => exportController.current?.abort(), [])
   const { mutate, isPending, error } = useSqlMutation(async () => {
     exportController.current = new AbortController()
     const { filePath } = await client.sql.export(
-      { runId, format, file: file.trim() },
+      { runId, format, file: file.trim(), csvForm: isRaw ? 'raw' : 'spreadsheet' },
       exportController.current,
     )
     onDone(`${plural(rowCount, 'row')} written to ${filePath}`)
@@ -66,6 +67,14 @@ export function ExportDialog({
         onChange={setFile}
         help={`The file is written to ${folder}, where queries can read it. To use another folder, enter an absolute path.`}
       />
+      {format === 'csv' && (
+        <Checkbox
+          label="Raw text"
+          help="Omits the apostrophe before text that begins with = + - or @. A spreadsheet can then run such text as a formula."
+          isChecked={isRaw}
+          onChange={setIsRaw}
+        />
+      )}
     </Dialog>
   )
 }

@@ -1,0 +1,127 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import zlib from 'node:zlib'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { CsvForm } from '#contract/csv-text'
+import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
+
+let cluster: RunningCluster
+let app: SqlFixture
+let filesFolder: string
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 })
+  app = await openSqlFixture(cluster)
+  filesFolder = (await app.services.sql.catalog({}, CALL_CONTEXT)).filesFolder
+})
+
+afterAll(async () => {
+  await app.close()
+  await cluster.stop()
+})
+
+function query(content: string | Buffer, text = "FROM 'a.csv'", name = 'a.csv') {
+  fs.writeFileSync(path.join(filesFolder, name), content)
+  return app.run(text)
+}
+
+it.each([
+  ['89490200001234567890|89490200001234567891', 'DECIMAL(38,0)', null, null],
+  [`${'9'.repeat(39)}|1`, 'VARCHAR', null, null],
+  ['9223372036854775807|-9223372036854775808', 'BIGINT', null, null],
+  ['0.30000000000000004|1e-07', 'DOUBLE', null, null],
+  ['0.12345678901234567891|2', 'DECIMAL(38,20)', '0.12345678901234567891|2.00000000000000000000', null],
+  ['01067|+4930123|1e999', 'VARCHAR', null, null],
+  ['1.250|7', 'VARCHAR', null, 'decimal mark or a thousands separator'],
+  ['1.250|7.5', 'DOUBLE', '1.25|7.5', null],
+  ['1.250,50|7', 'DOUBLE', '1250.5|7.0', 'decimal comma'],
+  ['1,250.50|7', 'DOUBLE', '1250.5|7.0', 'decimal point'],
+  ['3/4/2024|11/2/2024', 'VARCHAR', null, 'strptime("v", \'%m/%d/%Y\')'],
+  ['03/04/24|11/02/24', 'VARCHAR', null, 'order and century are ambiguous'],
+  ['3/4/2024|11/22/2024', 'DATE', '2024-03-04|2024-11-22', null],
+  ['3/4/2024 1:05 PM|11/22/2024', 'TIMESTAMP', '2024-03-04 13:05:00|2024-11-22 00:00:00', null],
+  ['03.04.2024|11.02.2024', 'DATE', '2024-04-03|2024-02-11', null],
+  ['2024-02-29|2023-02-29', 'VARCHAR', null, null],
+  ['2024/3/4 9:05|2024-03-04T10:00:00.5', 'TIMESTAMP', '2024-03-04 09:05:00|2024-03-04 10:00:00.5', null],
+  ['2024-03-04T10:00:00+02:00', 'TIMESTAMP WITH TIME ZONE', '2024-03-04 08:00:00+00', null],
+  ['TRUE|false', 'BOOLEAN', 'true|false', null],
+])('reads the values %s as %s', async (values, type, convertedValues, note) => {
+  const result = await query(
+    `id;v\n${values
+      .split('|')
+      .map((value) => `1;${value}\n`)
+      .join('')}`,
+  )
+  expect(result.columns[1]).toEqual({ name: 'v', type })
+  expect(result.rows.map((row) => row[1]).join('|')).toBe(convertedValues ?? values)
+  expect(result.notes).toEqual(note === null ? [] : [expect.stringContaining(note)])
+})
+
+it('chooses the type from all rows, not from a sample', async () => {
+  const content = `n\n${'1.5\n'.repeat(30_000)}89490200001234567891\n`
+  expect((await query(content, "SELECT max(a.n) FROM 'a.csv'")).rows).toEqual([['89490200001234567891.0']])
+})
+
+it.each([
+  ['a.csv', Buffer.from('id;name\r\n1;Mühle\r\n', 'latin1'), 'Windows-1252'],
+  ['a.tsv', Buffer.from('\ufeffid\tname\r\n1\tMühle\r\n', 'utf16le'), null],
+  ['a.csv', 'Mills\n\nid, name,\r\n1, Mühle,\n', 'skipped as a title'],
+  ['a.csv.gz', zlib.gzipSync('id,name\n1,Mühle\n,\n'), 'Rows without values were skipped: line 3.'],
+  ['a.json', Buffer.from('\ufeff[{"id":1,"name":"Mühle"}]', 'utf16le'), null],
+])('reads %s as it was saved (%#)', async (name, content, note) => {
+  expect(await query(content, `FROM '${name}'`, name)).toMatchObject({
+    columns: [{ name: 'id', type: 'BIGINT' }, { name: 'name' }],
+    rows: [['1', 'Mühle']],
+    notes: note === null ? [] : [expect.stringContaining(note)],
+  })
+})
+
+it('keeps the first row of a file without a header', async () => {
+  expect(await query('1,a\n2,b')).toMatchObject({
+    columns: [{ name: 'column0' }, {}],
+    rows: [
+      ['1', 'a'],
+      ['2', 'b'],
+    ],
+  })
+})
+
+it('says when DuckDB guesses the types', async () => {
+  const notesOf = async (table: string) => (await query('n\n1\n', `FROM ${table}`)).notes
+  for (const table of ["read_csv('a.csv', header = true)", "'a*.csv'"])
+    expect(await notesOf(table)).toEqual([expect.stringContaining('DuckDB guessed')])
+  for (const table of ["read_csv('a.csv') t", "read_csv('a.csv', all_varchar = true)"])
+    expect(await notesOf(table)).toEqual([])
+  expect(
+    (await query('{"d":"03-04-24","n":89490200001234567891}', "FROM 'a.json'", 'a.json')).notes,
+  ).toHaveLength(2)
+})
+
+it('names the cause when a file or a conversion fails', async () => {
+  await expect(query('id,name\n1,a\n2,b,c\n3,d')).rejects.toThrow('a.csv: Line 3 has 3 cells')
+  await expect(query('')).rejects.toThrow('a.csv: The file is empty.')
+  await expect(query('id;price\n1;1.250', "SELECT sum(price) FROM 'a.csv'")).rejects.toThrow(
+    'thousands separator',
+  )
+})
+
+it.each(CsvForm.options)('exports CSV in the %s form, and reads it back unchanged', async (csvForm) => {
+  const { runId, rows, columns } = await app.run(
+    `FROM (VALUES ('=1+2', -5::BIGINT), ('+4930123', NULL), (' a;"b"', 1), ('', 2), (NULL, 3), (e'x\\r\\ny', 4)) t("@text", n)`,
+  )
+  const file = `${csvForm}.csv`
+  const { filePath } = await app.services.sql.export({ runId, format: 'csv', file, csvForm }, CALL_CONTEXT)
+  const prefix = csvForm === 'raw' ? '' : "'"
+  expect(fs.readFileSync(filePath, 'utf8')).toContain(
+    `${prefix}@text,n\n${prefix}=1+2,-5\n${prefix}+4930123,\n`,
+  )
+  expect(await app.run(`FROM '${file}'`)).toMatchObject({ rows, columns })
+})
+
+it('reads a saved query that an editor stored as UTF-16', async () => {
+  const folder = path.join(app.dataDirectory, 'sql', 'queries')
+  fs.mkdirSync(folder, { recursive: true })
+  fs.writeFileSync(path.join(folder, 'mills.sql'), "\ufeffSELECT 'Mühle'", 'utf16le')
+  expect(await app.services.sql.saved({}, CALL_CONTEXT)).toEqual([{ name: 'mills', text: "SELECT 'Mühle'" }])
+})

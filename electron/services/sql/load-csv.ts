@@ -1,0 +1,131 @@
+/**
+ * Turns a CSV file into a table. DuckDB would guess the layout and the types from a sample, and can then round long ids
+ * and swap day and month. So Loupe reads the file, and gives DuckDB a copy in one fixed layout, with explicit types.
+ */
+import fs from 'node:fs/promises'
+import { restoreCsvText } from '#contract/csv-text'
+import { AppError } from '#contract/errors'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
+import { checkRowWidth, describeTitleRows, filledWidth, readTable, type TableRow } from '#contract/text-table'
+import { CsvColumn } from './csv-column.ts'
+import type { LoadedTable } from './load-topic.ts'
+
+/** The copy is written in pieces of this size. Between two pieces, the query can be cancelled. */
+const WRITE_CHARACTERS = 1024 * 1024
+const MAX_COLUMNS = 10_000
+
+/** @throws AppError with code `invalid-input` if the text is not a table. */
+export async function loadCsv(text: string, copyFile: string, signal: AbortSignal): Promise<LoadedTable> {
+  const table = readTable(text)
+  const rows = table.rows()
+  const firstRow = rows.next().value
+  if (firstRow === undefined || firstRow.cells.every((cell) => cell === null))
+    throw new AppError('invalid-input', 'The file is empty.')
+  if (firstRow.cells.length > MAX_COLUMNS)
+    throw new AppError('invalid-input', `The file has more than ${MAX_COLUMNS} columns.`)
+  const copy = new TableCopy(firstRow.cells.length)
+  await fs.writeFile(copyFile, copy.formatRows(rows), { signal })
+  // As in DuckDB, the first row is data if it has the types of the other rows.
+  const typedCells = firstRow.cells.flatMap((cell, index) => {
+    const column = copy.columns[index]
+    return column?.isTyped && cell !== null ? [column.fits(cell)] : []
+  })
+  const hasHeader = typedCells.length === 0 || typedCells.includes(false)
+  const firstLine = hasHeader ? '' : copy.formatRow(firstRow)
+  const firstFile = `${copyFile}-first`
+  await fs.writeFile(firstFile, firstLine)
+  const names = uniqueNames(firstRow.cells.map((cell) => (hasHeader ? cell : null)))
+  // A spreadsheet can add empty columns at the right.
+  const columnNames = names.slice(0, Math.max(filledWidth(firstRow), copy.filledWidth))
+  const types = columnNames.map((name, index) => ({
+    name,
+    ...copy.columns[index]?.chooseType(quoteIdentifier(name), table.separator),
+  }))
+  const source = `read_csv([${[firstFile, copyFile].map(quoteStringLiteral).join(', ')}], auto_detect = false, header = false,
+    delim = ',', quote = '"', escape = '"', new_line = '\\n', allow_quoted_nulls = false, hive_partitioning = false,
+    max_line_size = ${copy.maxLineBytes}, buffer_size = ${copy.maxLineBytes * 4},
+    columns = {${names.map((name) => `${quoteStringLiteral(name)}: 'VARCHAR'`).join(', ')}})`
+  const notes = [
+    describeTitleRows(table.titleRows),
+    hasHeader
+      ? null
+      : `Line ${firstRow.line} looks like data, not like a header. The columns are named column0, column1 and so on.`,
+    ...copy.describeChanges(),
+    ...types.map(({ name, note }) => note && `The column ${name} ${note}`),
+  ]
+  return {
+    select: `SELECT ${types.map(({ name, expression }) => `${expression} AS ${quoteIdentifier(name)}`).join(', ')} FROM ${source}`,
+    columnNames,
+    files: [copyFile],
+    notes: notes.flatMap((note) => note ?? []),
+  }
+}
+
+/** Formats the rows for the copy, and collects what their values say about the columns. */
+class TableCopy {
+  readonly columns: readonly CsvColumn[]
+  filledWidth = 0
+  /** Starts at DuckDB's default. */
+  maxLineBytes = 2_000_000
+  readonly #changes = new Map<string, { readonly firstLine: number; count: number }>()
+
+  constructor(columnCount: number) {
+    this.columns = Array.from({ length: columnCount }, () => new CsvColumn())
+  }
+
+  *formatRows(rows: Iterable<TableRow>): Generator<string> {
+    let piece = ''
+    for (const row of rows) {
+      if (row.cells.some((cell) => cell !== null)) piece += this.formatRow(row)
+      else if (row.cells.length === this.columns.length) this.#count('Rows without values were skipped', row)
+      if (piece.length < WRITE_CHARACTERS) continue
+      yield piece
+      piece = ''
+    }
+    yield piece
+  }
+
+  formatRow(row: TableRow): string {
+    checkRowWidth(row, this.columns.length)
+    if (row.cells.length < this.columns.length)
+      this.#count('Rows with too few cells were filled with NULL', row)
+    this.filledWidth = Math.max(this.filledWidth, filledWidth(row))
+    const cells = this.columns.map((column, index) => {
+      const cell = row.cells[index] ?? null
+      if (cell === null) return ''
+      if (cell !== '') column.add(cell)
+      const value = restoreCsvText(cell)
+      if (value !== cell) this.#count('The apostrophe that keeps text from being a formula was removed', row)
+      return `"${value.includes('"') ? value.replaceAll('"', '""') : value}"`
+    })
+    const line = `${cells.join(',')}\n`
+    this.maxLineBytes = Math.max(this.maxLineBytes, line.length * 3)
+    return line
+  }
+
+  describeChanges(): string[] {
+    return [...this.#changes].map(
+      ([change, { firstLine, count }]) =>
+        `${change}: line ${firstLine}${count > 1 ? ` and ${count - 1} more` : ''}.`,
+    )
+  }
+
+  #count(change: string, { line }: TableRow): void {
+    const entry = this.#changes.get(change) ?? { firstLine: line, count: 0 }
+    entry.count += 1
+    this.#changes.set(change, entry)
+  }
+}
+
+/** Names the columns as DuckDB does: `column0` without a name, and `name_1` for a repeated name. */
+function uniqueNames(header: TableRow['cells']): string[] {
+  const usedNames = new Set<string>()
+  return header.map((cell, index) => {
+    const baseName =
+      restoreCsvText(cell ?? '') || `column${String(index).padStart(String(header.length - 1).length, '0')}`
+    let name = baseName
+    for (let suffix = 1; usedNames.has(name.toLowerCase()); suffix += 1) name = `${baseName}_${suffix}`
+    usedNames.add(name.toLowerCase())
+    return name
+  })
+}

@@ -1,0 +1,86 @@
+/** Turns a CSV or JSON file of the user into a table. */
+import fs from 'node:fs/promises'
+import { promisify } from 'node:util'
+import zlib from 'node:zlib'
+import { AppError } from '#contract/errors'
+import { quoteStringLiteral } from '#contract/sql-text'
+import { decodeTextFile } from '#contract/text-file'
+import { isExactDouble } from './csv-column.ts'
+import type { FileSource } from './engine-contract.ts'
+import { loadCsv } from './load-csv.ts'
+import type { LoadedTable } from './load-topic.ts'
+
+/** Loupe reads a file into memory. DuckDB reads a larger file itself. */
+const MAX_FILE_MIB = 64
+const MAX_FILE_BYTES = MAX_FILE_MIB * 1024 ** 2
+
+export const CSV_FILE_PATTERN = /\.(csv|tsv)(\.(gz|zst))?$/i
+
+/** Returns the warning for a file that DuckDB reads without explicit types. */
+export function describeGuessedTypes(name: string): string {
+  return `DuckDB guessed the column types of ${name} from a sample, so it can round long numbers and swap day and month. To be sure, pass types = {…} or all_varchar = true to read_csv.`
+}
+
+/**
+ * `file` must be inside the folder that queries can read. `copyFile` is a path for temporary files.
+ * @throws AppError with code `invalid-input` if the file is not text, or not a table.
+ */
+export async function loadFile(
+  { file, name }: FileSource,
+  copyFile: string,
+  signal: AbortSignal,
+): Promise<LoadedTable> {
+  const isCsv = CSV_FILE_PATTERN.test(name)
+  const bytes = await readContent(file, signal)
+  if (bytes === null)
+    return {
+      select: `FROM ${quoteStringLiteral(file)}`,
+      columnNames: [],
+      files: [],
+      notes: [
+        `${name} is larger than ${MAX_FILE_MIB} MiB, so Loupe did not check its values.`,
+        ...(isCsv ? [describeGuessedTypes(name)] : []),
+      ],
+    }
+  const { text, note } = decodeTextFile(name, bytes)
+  const table = await (isCsv ? loadCsv : loadJson)(text, copyFile, signal).catch((error: unknown) => {
+    throw error instanceof AppError
+      ? new AppError(error.code, `${name}: ${error.message}`, { cause: error })
+      : error
+  })
+  return {
+    ...table,
+    notes: [...(note === null ? [] : [note]), ...table.notes.map((line) => `${name}: ${line}`)],
+  }
+}
+
+/** Returns null if the content is too large. */
+async function readContent(file: string, signal: AbortSignal): Promise<Buffer | null> {
+  if ((await fs.stat(file)).size > MAX_FILE_BYTES) return null
+  const bytes = await fs.readFile(file, { signal })
+  if (!/\.(gz|zst)$/i.test(file)) return bytes
+  const decompress = /gz$/i.test(file) ? promisify(zlib.gunzip) : promisify(zlib.zstdDecompress)
+  return decompress(bytes, { maxOutputLength: MAX_FILE_BYTES }).catch((error: unknown) => {
+    if (error instanceof RangeError) return null
+    throw error
+  })
+}
+
+async function loadJson(text: string, copyFile: string, signal: AbortSignal): Promise<LoadedTable> {
+  await fs.writeFile(copyFile, text, { signal })
+  const date = /[:[,]\s*"(\d\d?-\d\d?-\d\d(\d\d)?)( [\d:.]+( [AP]M)?)?"/.exec(text)?.[1]
+  const longNumber = text
+    .matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)
+    .map(([, number = '']) => number)
+    .find((number) => !/^-?(\d{1,18}|[1-8]\d{18}|9[01]\d{17})$/.test(number) && !isExactDouble(number))
+  const advice = "To keep it as text, pass columns = {name: 'VARCHAR', …} to read_json."
+  return {
+    select: `FROM read_json(${quoteStringLiteral(copyFile)})`,
+    columnNames: [],
+    files: [copyFile],
+    notes: [
+      date && `DuckDB guesses the order of day, month and year in “${date}”. ${advice}`,
+      longNumber && `DuckDB can round the number ${longNumber.slice(0, 50)}. ${advice}`,
+    ].flatMap((note) => note ?? []),
+  }
+}
