@@ -36,7 +36,7 @@ export const BATCH_HEADER_BYTES = 61
 export const BATCH_LOG_OVERHEAD_BYTES = 12
 /** Position of the first byte that the checksum covers. The checksum covers all bytes up to the end of the batch. */
 export const CRC_START_POSITION = 21
-/** The only supported record format. */
+/** The only record format that the brokers accept. `legacy-messages.ts` reads the older formats. */
 export const MAGIC_V2 = 2
 /** Minimum size of a record: seven fields of at least one byte each. */
 export const MIN_RECORD_BYTES = 7
@@ -199,7 +199,7 @@ export function splitBatches(buffer: Buffer, mode: 'strict' | 'tolerant'): Batch
 }
 
 /** Returns true if `buffer` contains the whole batch at `position`, according to its length field. */
-function isBatchComplete(buffer: Buffer, position: number): boolean {
+export function isBatchComplete(buffer: Buffer, position: number): boolean {
   const remainingBytes = buffer.length - position
   if (remainingBytes <= BATCH_FIELD_POSITIONS.magic) return false
   const batchLength = buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.batchLength)

@@ -1,12 +1,13 @@
 /**
  * The record batches that one fetch returned for one partition. A batch is decoded when it is read. Control records and
  * records before the requested offset are skipped. With `readCommitted`, records of aborted transactions are also
- * skipped.
+ * skipped. Messages in the formats v0 and v1 are read as batches too.
  */
 import { AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { type LegacyEntry, openLegacyEntry, splitLogEntries } from '../../wire/legacy-messages.ts'
 import type { RecordView } from '../../wire/record.ts'
-import { type BatchHeader, isCrcValid, splitBatches } from '../../wire/record-batch.ts'
+import { type BatchHeader, isCrcValid } from '../../wire/record-batch.ts'
 import { BatchRecordReader } from '../../wire/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
@@ -45,14 +46,14 @@ export class FetchedBatches {
   /** Compressed size of all batches. */
   readonly sizeBytes: number
   readonly #bytes: Buffer
-  readonly #batches: readonly BatchHeader[]
+  readonly #batches: readonly (BatchHeader | LegacyEntry)[]
   readonly #abortedTransactionFilter: AbortedTransactionFilter | null
   readonly #markAbortedRecords: boolean
   #nextBatchIndex = 0
   #openBatch: OpenBatch | null = null
   #nextOffset: number
 
-  /** @throws KafkaError CORRUPT_MESSAGE or UNSUPPORTED_FOR_MESSAGE_FORMAT if a batch header is invalid. */
+  /** @throws KafkaError CORRUPT_MESSAGE if a batch header is invalid. */
   constructor(
     partition: FetchedPartition,
     options: {
@@ -63,7 +64,7 @@ export class FetchedBatches {
     },
   ) {
     this.#bytes = partition.records
-    this.#batches = splitBatches(partition.records, 'tolerant')
+    this.#batches = splitLogEntries(partition.records)
     this.#abortedTransactionFilter =
       options.isolation === 'readCommitted'
         ? new AbortedTransactionFilter(partition.abortedTransactions)
@@ -143,10 +144,11 @@ export class FetchedBatches {
   skipBatch(): UnreadableBatch {
     const batch = this.#openBatch?.batch ?? this.#batches[this.#nextBatchIndex]
     if (batch === undefined) throw new KafkaError('INVALID_REQUEST', 'There is no batch to skip')
-    const offset = Math.min(this.#openBatch?.decodedEndOffset ?? batch.baseOffset, batch.lastOffset)
+    const baseOffset = 'isLegacy' in batch ? this.#nextOffset : batch.baseOffset
+    const offset = Math.min(this.#openBatch?.decodedEndOffset ?? baseOffset, batch.lastOffset)
     if (this.#openBatch === null) this.#nextBatchIndex += 1
     this.#finishBatch(batch)
-    return { offset, lastOffset: batch.lastOffset, isPartlyReadable: offset > batch.baseOffset }
+    return { offset, lastOffset: batch.lastOffset, isPartlyReadable: offset > baseOffset }
   }
 
   /** Opens the next batch that does not have to be skipped. Returns null if there is none. */
@@ -154,6 +156,17 @@ export class FetchedBatches {
     for (;;) {
       const batch = this.#batches[this.#nextBatchIndex]
       if (batch === undefined) return null
+      if ('isLegacy' in batch) {
+        const entry = batch.lastOffset >= this.#nextOffset ? openLegacyEntry(this.#bytes, batch) : null
+        this.#nextBatchIndex += 1
+        if (entry === null) continue
+        return {
+          ...entry,
+          isAborted: false,
+          decodedEndOffset: entry.batch.baseOffset,
+          shouldRepeatRecord: false,
+        }
+      }
       if (!isCrcValid(this.#bytes, batch)) {
         throw new KafkaError('CORRUPT_MESSAGE', 'the checksum of the batch does not match')
       }
@@ -176,7 +189,7 @@ export class FetchedBatches {
    * Advances to `lastOffset + 1`. This skips the offsets of any records that compaction removed from the end of the
    * batch.
    */
-  #finishBatch(batch: BatchHeader): void {
+  #finishBatch(batch: Pick<BatchHeader, 'lastOffset'>): void {
     this.#openBatch = null
     this.#nextOffset = Math.max(this.#nextOffset, batch.lastOffset + 1)
   }
