@@ -88,6 +88,8 @@ export class KafkaProducer implements Producer {
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? DEFAULT_DELIVERY_TIMEOUT_MS,
       queues: this.#queues,
       producerIdSource: options.identity ?? (isIdempotent ? new IdempotentProducerIdSource(core) : null),
+      isIdempotenceOptional:
+        isIdempotent && options.isIdempotent === undefined && options.identity === undefined,
       isFlushing: () => this.#activeFlushCount > 0,
     })
   }

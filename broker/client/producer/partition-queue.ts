@@ -26,6 +26,8 @@ export class PartitionQueue {
    * batches.
    */
   hasAcknowledgedBatch = false
+  /** False after the leader has rejected a batch because of its producer id. Later batches have no producer id. */
+  acceptsProducerId = true
   #retryBatches: ProducerBatch[] = []
   #nextBaseSequence = 0
 
@@ -66,7 +68,9 @@ export class PartitionQueue {
     assert(batch !== undefined, 'a batch is waiting')
     assert(!this.hasPendingRetries, 'requeued batches are sent first')
     batch.isSealed = true
-    if (identity !== null && batch.sequence === null) {
+    if (identity === null || !this.acceptsProducerId) {
+      if (batch.sequence !== null) batch.setSequence(null)
+    } else if (batch.sequence === null) {
       batch.setSequence({ ...identity, baseSequence: this.#nextBaseSequence })
       this.#nextBaseSequence = nextSequence(this.#nextBaseSequence, batch.records.length)
     }

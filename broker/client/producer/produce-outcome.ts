@@ -14,7 +14,7 @@ export type NextStep = {
    */
   readonly needsNewProducerId: boolean
 } & (
-  | { readonly action: 'resend' | 'split' | 'succeed' }
+  | { readonly action: 'resend' | 'resendWithoutProducerId' | 'split' | 'succeed' }
   | { readonly action: 'fail'; readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> }
 )
 
@@ -23,8 +23,20 @@ export interface AttemptState {
   /** True if earlier batches of the partition are unacknowledged or are waiting for a retry. */
   readonly hasEarlierBatches: boolean
   readonly isIdempotent: boolean
+  /** True if the producer must avoid duplicates, but continues without a producer id where it cannot use one. */
+  readonly isIdempotenceOptional: boolean
   readonly isExpired: boolean
 }
+
+/**
+ * Errors of InitProducerId and Produce that mean that idempotence is not available: the broker lacks it, the user lacks
+ * IdempotentWrite (required before Kafka 2.8), or the topic has the message format v0 or v1.
+ */
+export const NO_IDEMPOTENCE_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
+  'UNSUPPORTED_VERSION',
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'UNSUPPORTED_FOR_MESSAGE_FORMAT',
+])
 
 /** After these errors, it is unknown whether the batch was appended. */
 const OUTCOME_UNKNOWN_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
@@ -48,7 +60,7 @@ export function decideNextStep(batch: ProducerBatch, error: Error, state: Attemp
   const errorName = error instanceof KafkaError ? error.errorName : 'UNKNOWN_SERVER_ERROR'
   const wasSent = !(error instanceof UnreachableError)
   const isOutcomeUnknown = wasSent && OUTCOME_UNKNOWN_ERRORS.has(errorName)
-  const failureKind = classifyFailure(batch, error, { ...state, name: errorName })
+  const failureKind = classifyFailure(batch, error, { ...state, name: errorName, isOutcomeUnknown })
   switch (failureKind) {
     case 'fail':
       // The failed batch leaves a gap in the sequence, so the broker would reject all later batches.
@@ -69,6 +81,7 @@ export function decideNextStep(batch: ProducerBatch, error: Error, state: Attemp
       }
       return { action: 'resend', isOutcomeUnknown: false, needsNewProducerId: true }
     case 'resend':
+    case 'resendWithoutProducerId':
     case 'split':
     case 'succeed':
       return { action: failureKind, isOutcomeUnknown, needsNewProducerId: false }
@@ -80,10 +93,16 @@ export function decideNextStep(batch: ProducerBatch, error: Error, state: Attemp
 function classifyFailure(
   batch: ProducerBatch,
   error: Error,
-  state: AttemptState & { readonly name: ErrorName },
-): 'fail' | 'resend' | 'split' | 'succeed' | 'identityLost' {
+  state: AttemptState & { readonly name: ErrorName; readonly isOutcomeUnknown: boolean },
+): NextStep['action'] | 'identityLost' {
   const { name } = state
   if (!(error instanceof KafkaError)) return 'fail'
+  if (state.isIdempotenceOptional) {
+    // Without a sequence number, the broker cannot detect that it has already appended the batch.
+    if (batch.sequence === null && state.isOutcomeUnknown) return 'fail'
+    if (batch.sequence !== null && !batch.isOutcomeUnknown && NO_IDEMPOTENCE_ERRORS.has(name))
+      return 'resendWithoutProducerId'
+  }
   if (state.isIdempotent && name === 'DUPLICATE_SEQUENCE_NUMBER') return 'succeed'
   if (state.isIdempotent && PRODUCER_STATE_LOST_ERRORS.has(name)) {
     // OUT_OF_ORDER_SEQUENCE_NUMBER does not always mean that the broker has lost the producer state. An earlier batch
@@ -100,7 +119,7 @@ function errorsForRecords(
   batch: ProducerBatch,
   error: Error,
 ): { readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> } {
-  if (!(error instanceof RejectedRecordsError)) return { error }
+  if (!(error instanceof RejectedRecordsError)) return { error: withHeaderHint(batch, error) }
   const errorByIndex = new Map<number, Error>()
   for (const [index, message] of error.messageByIndex)
     errorByIndex.set(index, new KafkaError('INVALID_RECORD', message))
@@ -109,4 +128,12 @@ function errorsForRecords(
     error: new KafkaError('INVALID_RECORD', 'The broker rejected another record of the same batch'),
     errorByIndex,
   }
+}
+
+/** A broker responds with UNKNOWN_SERVER_ERROR if it must convert a record with headers to the format v0 or v1. */
+function withHeaderHint({ sequence, records }: ProducerBatch, error: Error): Error {
+  const isUnexplained = error instanceof KafkaError && error.errorName === 'UNKNOWN_SERVER_ERROR'
+  if (!isUnexplained || sequence !== null || !records.some(({ input }) => input.headers?.length)) return error
+  const hint = 'If its message.format.version is below 0.11, the topic cannot store headers'
+  return new KafkaError(error.errorName, `${error.message.replace(/\.$/, '')}. ${hint}`, { cause: error })
 }

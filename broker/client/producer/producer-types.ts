@@ -13,7 +13,8 @@ export interface ProducerOptions {
   readonly acks?: -1 | 0 | 1
   /**
    * If true, brokers detect duplicate batches, so retries keep the order and create no duplicates. Requires acks -1.
-   * Default: true with acks -1.
+   * By default, a producer with acks -1 is idempotent where the cluster, the user's ACLs and the topic's message format
+   * allow it. Elsewhere, it avoids duplicates by not resending a batch that the broker may have appended.
    */
   readonly isIdempotent?: boolean
   readonly compression?: CompressionName

@@ -412,3 +412,64 @@ describe('a producer', () => {
     expect(clock.pendingCount).toBe(0)
   })
 })
+
+describe('a producer where idempotence is not available', () => {
+  const { InitProducerId: _omitted, ...withoutInitProducerId } = KAFKA_2_1
+
+  /** A leader that does not know InitProducerId, or that rejects it because the user lacks IdempotentWrite. */
+  function createLeaderWithoutIds(reason: 'no API' | 'no ACL', chooseError?: () => symbol) {
+    const versionRanges = reason === 'no API' ? withoutInitProducerId : KAFKA_2_1
+    const leader = createFakeLeader(chooseError, { broker: new FakeBroker({ brokerId: 1, versionRanges }) })
+    leader.broker.on(initProducerId, () => ({ errorCode: errorCode('CLUSTER_AUTHORIZATION_FAILED') }))
+    return leader
+  }
+
+  it.each(['no API', 'no ACL'] as const)(
+    'sends without a producer id if it gets none: %s',
+    async (reason) => {
+      const leader = createLeaderWithoutIds(reason)
+      const { producer, client, runWithClock } = createProducerFixture(leader)
+      await runWithClock(producer.send(createRecord('a')))
+      expect(leader.receivedBatches).toMatchObject([{ producerId: -1, values: ['a'] }])
+      await client.close()
+    },
+  )
+
+  it.each(['UNSUPPORTED_FOR_MESSAGE_FORMAT', 'CLUSTER_AUTHORIZATION_FAILED'] as const)(
+    'drops the producer id only for the partition that responds with %s, and keeps the order',
+    async (errorName) => {
+      const leader = createFakeLeader(
+        ({ partition, producerId }) => (partition === 0 && producerId !== -1 ? errorName : null),
+        { leaders: { t: [1, 1] } },
+      )
+      const { producer, client, runWithClock } = createProducerFixture(leader, { batchBytes: 1 })
+      const records = [createRecord('a'), createRecord('b'), createRecord('c'), createRecord('d', 1)]
+      await runWithClock(Promise.all(records.map((record) => producer.send(record))))
+      expect(leader.log.get(0)).toEqual(['a', 'b', 'c'])
+      expect(leader.receivedBatches.filter(({ partition }) => partition === 1)).toMatchObject([
+        { producerId: 100 },
+      ])
+      await client.close()
+    },
+  )
+
+  it('does not resend a batch that the broker may have appended', async () => {
+    const leader = createLeaderWithoutIds('no ACL', () => CLOSE_CONNECTION)
+    const { producer, client, runWithClock } = createProducerFixture(leader)
+    const writeStates: boolean[] = []
+    const sending = producer.send(createRecord('a'), {
+      onWriteStateChange: (state) => writeStates.push(state),
+    })
+    await expect(runWithClock(sending)).rejects.toMatchObject({ errorName: 'NETWORK_EXCEPTION' })
+    expect(leader.receivedBatches).toHaveLength(1)
+    expect(writeStates).toEqual([true])
+    await client.close()
+  })
+
+  it('fails if the caller requires idempotence', async () => {
+    const leader = createLeaderWithoutIds('no ACL')
+    const { producer, client, runWithClock } = createProducerFixture(leader, { isIdempotent: true })
+    await expect(runWithClock(producer.send(createRecord('a')))).rejects.toThrow('IdempotentWrite')
+    await client.close()
+  })
+})

@@ -18,7 +18,7 @@ import { METADATA_MAX_AGE_MS } from '../metadata-cache.ts'
 import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
 import type { PartitionQueue } from './partition-queue.ts'
-import { decideNextStep } from './produce-outcome.ts'
+import { decideNextStep, NO_IDEMPOTENCE_ERRORS } from './produce-outcome.ts'
 import { outcomesByBatch, type ProduceOutcome } from './produce-response.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 import type { ProducerIdSource } from './producer-id.ts'
@@ -47,6 +47,8 @@ export interface SenderOptions {
   readonly queues: ReadonlyMap<string, PartitionQueue>
   /** Null for a producer that is not idempotent. */
   readonly producerIdSource: ProducerIdSource | null
+  /** If true, the sender continues without a producer id where idempotence is not available. */
+  readonly isIdempotenceOptional: boolean
   /** Returns true during a `flush`. Batches are then sent without waiting for `lingerMs`. */
   readonly isFlushing: () => boolean
 }
@@ -62,6 +64,8 @@ export class Sender {
   readonly #options: SenderOptions
   readonly #connectionName: string
   readonly #inFlightCountByBroker = new Map<number, number>()
+  /** Becomes null if idempotence is optional and the cluster issues no producer id. */
+  #producerIdSource: ProducerIdSource | null
   #isRunScheduled = false
   #isStopped = false
   #hasCancelledRecords = false
@@ -76,6 +80,7 @@ export class Sender {
   constructor(core: ClientCore, options: SenderOptions) {
     this.#core = core
     this.#options = options
+    this.#producerIdSource = options.producerIdSource
     this.#connectionName = core.newConnectionName('produce')
     this.#nextMetadataRefreshAtMs = core.runtime.clock.monotonicMs() + METADATA_MAX_AGE_MS
   }
@@ -109,9 +114,8 @@ export class Sender {
     if (this.#hasCancelledRecords) this.#removeCancelledRecords()
     this.#failExpiredBatches(nowMs)
     let wakeAtMs =
-      this.#options.producerIdSource === null ? Number.POSITIVE_INFINITY : this.#requestProducerIdIfNeeded()
-    const hasProducerId =
-      this.#options.producerIdSource === null || this.#options.producerIdSource.current !== null
+      this.#producerIdSource === null ? Number.POSITIVE_INFINITY : this.#requestProducerIdIfNeeded()
+    const hasProducerId = this.#producerIdSource === null || this.#producerIdSource.current !== null
     while (hasProducerId) {
       const plan = this.#selectBatches(nowMs)
       wakeAtMs = Math.min(wakeAtMs, plan.wakeAtMs)
@@ -154,8 +158,9 @@ export class Sender {
 
   #canSend(queue: PartitionQueue): boolean {
     if (queue.waitingBatches.length === 0 || queue.hasPendingRetries) return false
-    const { producerIdSource } = this.#options
-    const allowsPipelining = producerIdSource !== null && queue.hasAcknowledgedBatch
+    const producerIdSource = this.#producerIdSource
+    const allowsPipelining =
+      producerIdSource !== null && queue.acceptsProducerId && queue.hasAcknowledgedBatch
     if (queue.batchesInFlight.length >= (allowsPipelining ? MAX_IN_FLIGHT_PER_BROKER : 1)) return false
     return producerIdSource === null || producerIdSource.canSendTo(queue, this.#onPartitionReady)
   }
@@ -169,7 +174,7 @@ export class Sender {
 
   /** Takes one batch from each queue until the request would exceed `MAX_REQUEST_BYTES`. */
   #takeBatches(queues: readonly PartitionQueue[]): BatchToSend[] {
-    const producerIdentity = this.#options.producerIdSource?.current ?? null
+    const producerIdentity = this.#producerIdSource?.current ?? null
     const batches: BatchToSend[] = []
     let sizeBytes = 0
     for (const queue of queues) {
@@ -215,10 +220,10 @@ export class Sender {
     const hasAllIds = [...topicIdByName.values()].every((id) => id !== null)
     const maxVersion = Math.min(
       hasAllIds ? produce.maxVersion : LAST_VERSION_BY_NAME,
-      this.#options.producerIdSource?.maxProduceVersion ?? produce.maxVersion,
+      this.#producerIdSource?.maxProduceVersion ?? produce.maxVersion,
     )
     const options = { broker: leader, scope, connectionName: this.#connectionName, maxVersion }
-    const transactionalId = this.#options.producerIdSource?.transactionalId ?? null
+    const transactionalId = this.#producerIdSource?.transactionalId ?? null
     const items = batches.map(({ batch }) => ({ topic: batch.topic, batch }))
     const createRequest = (version: number) => ({
       transactionalId,
@@ -260,16 +265,17 @@ export class Sender {
     }
     const decision = decideNextStep(batch, outcome, {
       hasEarlierBatches: queue.hasEarlierBatches(batch),
-      isIdempotent: this.#options.producerIdSource !== null,
+      isIdempotent: batch.sequence !== null,
+      isIdempotenceOptional: this.#options.isIdempotenceOptional,
       isExpired: clock.monotonicMs() - batch.createdAtMs >= this.#options.deliveryTimeoutMs,
     })
     batch.lastError = outcome
     if (decision.isOutcomeUnknown) batch.isOutcomeUnknown = true
-    if (decision.needsNewProducerId) this.#options.producerIdSource?.reset()
+    if (decision.needsNewProducerId) this.#producerIdSource?.reset()
     if (!batch.isOutcomeUnknown) batch.notifyWriteState(false)
     if (decision.action === 'resend' && batch.isAbandoned) {
       queue.finishBatch(batch)
-      if (batch.sequence !== null) this.#options.producerIdSource?.reset()
+      if (batch.sequence !== null) this.#producerIdSource?.reset()
       return
     }
     switch (decision.action) {
@@ -281,6 +287,10 @@ export class Sender {
             isKafkaError(outcome, STALE_METADATA_ERRORS) ? MAX_LEADER_BACKOFF_MS : Number.POSITIVE_INFINITY,
           )
         batch.attemptCount += 1
+        queue.requeueForRetry(batch)
+        break
+      case 'resendWithoutProducerId':
+        queue.acceptsProducerId = false
         queue.requeueForRetry(batch)
         break
       case 'split':
@@ -312,7 +322,7 @@ export class Sender {
       for (const batch of queue.waitingBatches.slice()) {
         if (batch.isAbandoned) {
           queue.remove(batch)
-          if (batch.sequence !== null) this.#options.producerIdSource?.reset()
+          if (batch.sequence !== null) this.#producerIdSource?.reset()
         } else if (batch.sequence === null) batch.removeSettledRecords()
       }
     }
@@ -325,7 +335,7 @@ export class Sender {
       if (queue.hasPendingRetries) continue
       for (const batch of queue.waitingBatches.filter(({ createdAtMs }) => createdAtMs <= createdBeforeMs)) {
         queue.remove(batch)
-        if (batch.sequence !== null) this.#options.producerIdSource?.reset()
+        if (batch.sequence !== null) this.#producerIdSource?.reset()
         batch.fail(
           batch.lastError ??
             new KafkaError(
@@ -354,7 +364,8 @@ export class Sender {
    * of the next attempt, or `Infinity` if no timer is needed.
    */
   #requestProducerIdIfNeeded(): number {
-    const { producerIdSource, queues } = this.#options
+    const producerIdSource = this.#producerIdSource
+    const { queues, isIdempotenceOptional } = this.#options
     if (producerIdSource === null || producerIdSource.current !== null) return Number.POSITIVE_INFINITY
     const allQueues = [...queues.values()]
     if (
@@ -377,6 +388,10 @@ export class Sender {
     return producerIdSource.requestProducerId({
       onRequestFinished: () => this.wake(),
       onFatal: (error) => {
+        if (isIdempotenceOptional && isKafkaError(error, NO_IDEMPOTENCE_ERRORS)) {
+          this.#producerIdSource = null
+          return
+        }
         for (const queue of allQueues) {
           for (const batch of queue.waitingBatches.slice()) {
             queue.remove(batch)
