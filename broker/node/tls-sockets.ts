@@ -9,6 +9,7 @@ import {
   type TlsServerOptions,
 } from '../base/network.ts'
 import { SECOND_MS } from '../base/units.ts'
+import { markAsTrustAnchors } from '../security/key-store.ts'
 
 /** A client that does not complete the handshake in this time is disconnected. */
 const HANDSHAKE_TIMEOUT_MS = 30 * SECOND_MS
@@ -51,8 +52,17 @@ export function createTlsAcceptor(
   }
 }
 
-/** The key and certificates for `node:tls`. @throws NetworkError TLS if the key or a certificate is invalid. */
+/** The key and certificates of a server. @throws NetworkError TLS if the key or a certificate is invalid. */
 export function secureContextOptions(identity: TlsIdentity): tls.SecureContextOptions {
+  const options = identityOptions(identity)
+  const { trustedCertificates } = identity
+  // Node's servers ignore the option `allowPartialTrustChain`.
+  return trustedCertificates === undefined
+    ? options
+    : { ...options, ca: markAsTrustAnchors(trustedCertificates) }
+}
+
+function identityOptions(identity: TlsIdentity): tls.SecureContextOptions {
   const { pem, pkcs12, password, trustedCertificates } = identity
   const options = {
     minVersion: 'TLSv1.2' as const,
@@ -81,7 +91,9 @@ export function tlsClientOptions(
 ): tls.ConnectionOptions {
   const [serverName] = hosts
   return {
-    ...secureContextOptions(identity),
+    ...identityOptions(identity),
+    // As in Java, a chain can end at any certificate of the trust store, such as an intermediate CA.
+    allowPartialTrustChain: identity.trustedCertificates !== undefined,
     ...(net.isIP(serverName) === 0 ? { servername: serverName } : {}),
     checkServerIdentity: (_name, certificate) => {
       const errors = hosts.map((host) => tls.checkServerIdentity(host, certificate))

@@ -46,15 +46,32 @@ const BASE64_KEY_STORES = {
     's70von1ZbCk5R0FHZ4KDKtePYjPOjv8csDPEfum8gPqxx7Ys4H8VsoFFnXMTeXDaL2G0oDSMkOqRDPUFW4y3Pyg70dSO2tb6jZmu' +
     'SJ/SbXa3pNId5SnPPkKIME0wMTANBglghkgBZQMEAgEFAAQgkVkYTG96LSECNOs9vZxjmERPbCUCi25QZncAgljDuMoEFL2oXt1Y' +
     '89FZGjLqMH6IRWtRhHRSAgInEA==',
+  /** Created with `-J-Dkeystore.pkcs12.legacy`: RC2 for the certificate, 3DES for the key. */
+  'old.p12':
+    'MIIDUAIBAzCCAwkGCSqGSIb3DQEHAaCCAvoEggL2MIIC8jCB3wYJKoZIhvcNAQcBoIHRBIHOMIHLMIHIBgsqhkiG9w0BDAoBAqB3' +
+    'MHUwKQYKKoZIhvcNAQwBAzAbBBQmqrl2VWx8SiaiSenAoha+hlZfGwIDAMNQBEi6geUEEVrbIkH+wtLhgxUR0QY4nbYWliIowkl1' +
+    'nECxbvjjhcVfjdW5c4C467lLN+Kzv19aSB6s1xxT2RSWDuPHXlZvno6P1v0xQDAbBgkqhkiG9w0BCRQxDh4MAG8AcgBkAGUAcgBz' +
+    'MCEGCSqGSIb3DQEJFTEUBBJUaW1lIDE3OTgzNjYyMzQ0NjMwggIMBgkqhkiG9w0BBwagggH9MIIB+QIBADCCAfIGCSqGSIb3DQEH' +
+    'ATApBgoqhkiG9w0BDAEGMBsEFPqP2ozrWRJqUrjXzmIwZfZV6G9RAgMAw1CAggG4Nmj6RfWsGaAxojlSIucVlSaBdegYr+9RNsk/' +
+    '0rRi81AguuvwOkyTrRIvra97G6iAEmRR5C6KGiXWpxInNCBhYlpRO0UHj7cOZYhU2GNkAKreFBShxNwvCnaqEjSCKtYdoPW92DXo' +
+    'CoZig/QGB5DFAcL0SmjSQcuWDcvTAePZaWCkI7kkpdC2Z/9Wd+a5aZolZZQAWr/CkluawJmXaxGmyC54MnYKyflnN9gMhTxxlIYE' +
+    'aCrE4xzA5LiwWalfZ7DmqpH3CLJIDXjZjLqTbeoyu8qHzWogKN7z75+/I9s6Uy/UPZV5RLjq2kablCKhq/1N8GyoG21jf1L1lFYC' +
+    '1PW5gwjwoWZvusFapkjbYuuyQ4njYg09sHIAYhm3G0J8BecVYSlcdnTZS3Nk945lXgIXEB0tF8C/4EuvAWM8KhJeGXGmS3zMk6Qn' +
+    'c6euaMRJvozVzKP7frUivHHHd8YB/Z1hKWIWg3Go7JzKtW4pwmcfVwkRVYvb3DO+0wantE/0dhz3JeKCsSWu4yWE3oEy48aP1XQq' +
+    'Ft4K8AkNxaG1Ki2hC3FbfPtOnlWInfAAzA+UEcn8C+y59/GULG8wPjAhMAkGBSsOAwIaBQAEFC26nwi50dp5JO7RVN9Dbo+qsa3c' +
+    'BBSdyC2DRcY3LqHn/Fs+ZVrZFZozDAIDAYag',
 } as const
 
 const keyStoreBytes = (name: keyof typeof BASE64_KEY_STORES) => Buffer.from(BASE64_KEY_STORES[name], 'base64')
 
 describe('readTrustStore', () => {
-  it.each(['trust.jks', 'trust.p12', 'key.jks'] as const)('reads the certificate in %s', (name) => {
-    const pem = readTrustStore({ bytes: keyStoreBytes(name), password: 'secret1' })
-    expect(new X509Certificate(pem).subject).toBe('CN=orders')
-  })
+  it.each(['trust.jks', 'trust.p12', 'key.jks', 'old.p12'] as const)(
+    'reads the certificate in %s',
+    (name) => {
+      const pem = readTrustStore({ bytes: keyStoreBytes(name), password: 'secret1' })
+      expect(new X509Certificate(pem).subject).toBe('CN=orders')
+    },
+  )
 
   it('reads all certificates of a PEM file, and ignores other text', () => {
     const [firstAuthority, secondAuthority] = [
@@ -112,7 +129,17 @@ describe('readKeyStore', () => {
     expect(() => readKeyStore({ bytes: pem, password: '' }, '')).toThrow('contains no private key')
   })
 
-  it('returns PKCS #12 files unchanged, because Node.js supports that format natively', () => {
+  it('converts a PKCS #12 file with RC2 and 3DES, which Node.js cannot open', () => {
+    const { pem = '' } = readKeyStore({ bytes: keyStoreBytes('old.p12'), password: 'secret1' }, '')
+    expect(new X509Certificate(pem).checkPrivateKey(createPrivateKey(pem))).toBe(true)
+  })
+
+  it('reports a wrong password for an old PKCS #12 file', () => {
+    const file = { bytes: keyStoreBytes('old.p12'), password: 'wrong' }
+    expect(() => readKeyStore(file, '')).toThrow('the password is incorrect')
+  })
+
+  it('returns PKCS #12 files unchanged if Node.js can open them', () => {
     const file = { bytes: keyStoreBytes('key.p12'), password: 'secret1' }
     expect(readKeyStore(file, '')).toEqual({ pkcs12: file.bytes, password: 'secret1' })
   })

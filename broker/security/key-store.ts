@@ -2,9 +2,9 @@
  * Reads keys and certificates from the files that Kafka's clients use: PEM, PKCS #12 and JKS. The format is detected
  * from the content, not from the file name.
  */
-import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
+import { createHash, createPrivateKey, timingSafeEqual, X509Certificate } from 'node:crypto'
 import type { TlsIdentity } from '../base/network.ts'
-import { loadForge } from './forge.ts'
+import { type Asn1, loadForge } from './forge.ts'
 
 /** The magic number at the start of a JKS file. Source: JavaKeyStore of the JDK. */
 const JKS_MAGIC = 0xfeed_feed
@@ -13,6 +13,17 @@ const JKS_MAGIC = 0xfeed_feed
 const JKS_CHECKSUM_TEXT = 'Mighty Aphrodite'
 
 const SHA1_BYTES = 20
+
+/**
+ * The object ids of the PKCS #12 ciphers RC4 and RC2 in DER (RFC 7292, appendix C). OpenSSL 3 lacks them, but OpenSSL 1
+ * and older versions of `keytool` encrypt certificates with RC2.
+ */
+const LEGACY_CIPHER_IDS = ['01', '02', '05', '06'].map((id) =>
+  Buffer.from(`060a2a864886f70d010c01${id}`, 'hex'),
+)
+
+/** OpenSSL's trust settings in DER: `SEQUENCE { SEQUENCE { id-kp-clientAuth } }`. */
+const TRUSTED_FOR_CLIENTS = Buffer.from('300c300a06082b06010505070302', 'hex')
 
 /** The limit for the number of entries in a JKS file. It also limits the length of a certificate chain. */
 const MAX_ENTRIES = 10_000
@@ -37,7 +48,7 @@ export function readTrustStore(file: KeyStoreFile): string {
     ? pemCertificates(file)
     : isJks(file)
       ? jksCertificates(file)
-      : pkcs12Certificates(file)
+      : readPkcs12(file).certificates
   if (certificates.length === 0) throw new KeyStoreError('contains no certificate')
   return certificates.map(({ raw }) => toPem('CERTIFICATE', raw)).join('')
 }
@@ -53,11 +64,25 @@ export function readKeyStore(file: KeyStoreFile, keyPassword: string): TlsIdenti
     if (!/-----BEGIN (\w+ )*PRIVATE KEY-----/.test(pem)) throw new KeyStoreError('contains no private key')
     return { pem, password }
   }
-  if (!isJks(file)) return { pkcs12: file.bytes, password }
+  if (!isJks(file)) return pkcs12Identity({ bytes: file.bytes, password })
   const entry = readJks(file).find(({ key }) => key !== null)
   if (entry?.key === undefined || entry.key === null) throw new KeyStoreError('contains no private key')
   const key = toPem('PRIVATE KEY', decryptJksKey(entry.key, password))
   return { pem: key + entry.certificates.map(({ raw }) => toPem('CERTIFICATE', raw)).join('') }
+}
+
+/**
+ * Marks each intermediate CA in `pem` as trusted for client certificates, in OpenSSL's format `TRUSTED CERTIFICATE`.
+ * OpenSSL otherwise accepts only a chain that ends at a root CA, while Java trusts every certificate of a trust store.
+ */
+export function markAsTrustAnchors(pem: string): string {
+  return pemCertificates({ bytes: Buffer.from(pem), password: '' })
+    .map(({ raw, subject, issuer }) =>
+      subject === issuer
+        ? toPem('CERTIFICATE', raw)
+        : toPem('TRUSTED CERTIFICATE', Buffer.concat([raw, TRUSTED_FOR_CLIENTS])),
+    )
+    .join('')
 }
 
 function isPem({ bytes }: KeyStoreFile): boolean {
@@ -75,23 +100,44 @@ function pemCertificates({ bytes }: KeyStoreFile): X509Certificate[] {
   return (pemBlocks ?? []).map((text) => parseCertificate(text))
 }
 
-function pkcs12Certificates({ bytes, password }: KeyStoreFile): X509Certificate[] {
+/** Converts a PKCS #12 file to PEM if Node.js lacks its cipher. */
+function pkcs12Identity(file: KeyStoreFile): TlsIdentity {
+  if (!LEGACY_CIPHER_IDS.some((id) => file.bytes.includes(id)))
+    return { pkcs12: file.bytes, password: file.password }
+  const { certificates, keys } = readPkcs12(file)
+  const [key] = keys
+  if (key === undefined) throw new KeyStoreError('contains no private key')
+  const pem = toPem('PRIVATE KEY', key)
+  const leaf = certificates.find((certificate) => certificate.checkPrivateKey(createPrivateKey(pem)))
+  if (leaf === undefined) throw new KeyStoreError('contains no certificate for its private key')
+  const chain = [leaf, ...certificates.filter((certificate) => certificate !== leaf)]
+  return { pem: pem + chain.map(({ raw }) => toPem('CERTIFICATE', raw)).join('') }
+}
+
+/** Returns the certificates, and the private keys in PKCS #8 format. */
+function readPkcs12({ bytes, password }: KeyStoreFile): { certificates: X509Certificate[]; keys: Buffer[] } {
+  const { asn1, pkcs12, pki } = loadForge()
+  const toDer = (value: Asn1) => Buffer.from(asn1.toDer(value).getBytes(), 'binary')
   try {
-    const store = loadForge().pkcs12.pkcs12FromAsn1(
-      loadForge().asn1.fromDer(bytes.toString('binary')),
-      password,
-    )
+    const store = pkcs12.pkcs12FromAsn1(asn1.fromDer(bytes.toString('binary')), password)
     const bags = store.safeContents.flatMap(({ safeBags }) => safeBags)
-    return bags
-      .filter(({ type }) => type === loadForge().pki.oids['certBag'])
-      .map(({ cert, asn1 }) => {
-        // node-forge decodes only certificates with RSA keys. For other certificates, it returns only the ASN.1
-        // structure.
-        const source = cert === undefined || cert === null ? asn1 : loadForge().pki.certificateToAsn1(cert)
-        return parseCertificate(Buffer.from(loadForge().asn1.toDer(source).getBytes(), 'binary'))
-      })
+    const findBags = (...names: string[]) =>
+      bags.filter(({ type }) => names.some((name) => type === pki.oids[name]))
+    // node-forge decodes only RSA keys and their certificates. For others, it returns only the ASN.1 structure.
+    return {
+      certificates: findBags('certBag').map((bag) =>
+        parseCertificate(toDer(bag.cert ? pki.certificateToAsn1(bag.cert) : bag.asn1)),
+      ),
+      keys: findBags('pkcs8ShroudedKeyBag', 'keyBag').map((bag) =>
+        toDer(bag.key ? pki.wrapRsaPrivateKey(pki.privateKeyToAsn1(bag.key)) : bag.asn1),
+      ),
+    }
   } catch (error) {
     if (error instanceof KeyStoreError) throw error
+    if (error instanceof Error && /Unsupported OID/.test(error.message))
+      throw new KeyStoreError('uses an unsupported cipher. Convert it with “keytool -importkeystore”', {
+        cause: error,
+      })
     const isWrongPassword = error instanceof Error && /password|MAC/i.test(error.message)
     throw new KeyStoreError(
       isWrongPassword ? 'cannot be opened: the password is incorrect' : 'is not a PEM, PKCS #12 or JKS file',
