@@ -1,3 +1,4 @@
+import { pbkdf2Sync } from 'node:crypto'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -5,7 +6,12 @@ import { NetworkError } from '../base/network.ts'
 import { tcpNetwork } from '../node/node-network.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { plainMechanism } from '../security/sasl/plain.ts'
-import { createScramCredential, type ScramName, scramMechanism } from '../security/sasl/scram.ts'
+import {
+  createScramCredential,
+  type ScramName,
+  saltPassword,
+  scramMechanism,
+} from '../security/sasl/scram.ts'
 import { signAwsToken } from './aws-token.ts'
 import { type SaslLogin, startExchange } from './sasl-login.ts'
 
@@ -16,7 +22,7 @@ const CONTEXT = {
 }
 
 describe('SCRAM', () => {
-  const credentials = { username: 'anna, b=c', password: 'pass word ü' }
+  const credentials = { username: 'anna, b=c', password: 'pass word ü 5µs²' }
   const authenticate = async (
     mechanism: ScramName,
     login: typeof credentials,
@@ -44,6 +50,12 @@ describe('SCRAM', () => {
       await expect(authenticate(name, credentials)).resolves.toBe(credentials.username)
     },
   )
+
+  it('does not normalise the password, like Java', async () => {
+    const salt = Buffer.from('salt')
+    const { saltedPassword } = await saltPassword('SCRAM-SHA-256', '5µs²', salt)
+    expect(saltedPassword).toEqual(pbkdf2Sync(Buffer.from('35c2b573c2b2', 'hex'), salt, 4_096, 32, 'sha256'))
+  })
 
   it('fails with a wrong password', async () => {
     const login = { ...credentials, password: 'wrong' }

@@ -53,6 +53,16 @@ export function mechanismName({ mechanism }: SaslLogin): string {
   return mechanism === 'AWS_MSK_IAM' ? 'OAUTHBEARER' : mechanism
 }
 
+/**
+ * Returns a second login to try if the broker rejects `login`, or null. Earlier versions of Loupe, like other clients
+ * that follow RFC 5802, created SCRAM credentials from the NFKC form of the password.
+ */
+export function normalizedScramLogin(login: SaslLogin): SaslLogin | null {
+  if (login.mechanism !== 'SCRAM-SHA-256' && login.mechanism !== 'SCRAM-SHA-512') return null
+  const password = login.password.normalize('NFKC')
+  return password === login.password ? null : { ...login, password }
+}
+
 /** Starts a SASL exchange. If authentication fails, the generator throws KafkaError SASL_AUTHENTICATION_FAILED. */
 export function startExchange(
   login: SaslLogin,
@@ -114,7 +124,7 @@ async function* scramExchange(login: Extract<SaslLogin, { readonly username: str
     throw authenticationError('The broker sent an invalid SCRAM message')
   }
   const saltedPassword = await promisify(pbkdf2)(
-    login.password.normalize('NFKC'),
+    login.password, // RFC 5802 normalises the password, but Kafka uses its UTF-8 bytes
     Buffer.from(salt, 'base64'),
     iterationCount,
     createHash(hashAlgorithm).digest().length,

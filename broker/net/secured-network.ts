@@ -18,7 +18,7 @@ import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { ClientConnection } from './client-connection.ts'
 import type { TokenEndpointAccess } from './oauth-token.ts'
 import { parseAddress } from './parse-address.ts'
-import { mechanismName, type SaslLogin, startExchange } from './sasl-login.ts'
+import { mechanismName, normalizedScramLogin, type SaslLogin, startExchange } from './sasl-login.ts'
 
 /** How a client connects to the brokers of a cluster. Plain data, so it can be sent to a worker thread. */
 export interface ClientAccess {
@@ -32,12 +32,40 @@ export interface ClientAccess {
   readonly addressOverrides?: Readonly<Record<string, string>>
 }
 
+interface NetworkRuntime {
+  readonly network: Network
+  readonly clock: Clock
+}
+
 /**
  * Returns a network that applies the `ClientAccess` settings to all outgoing connections. Listening sockets are not
  * affected.
  */
-export function createSecuredNetwork(
-  { network, clock }: { readonly network: Network; readonly clock: Clock },
+export function createSecuredNetwork(runtime: NetworkRuntime, access: ClientAccess): Network {
+  const network = createNetworkWithLogin(runtime, access)
+  const otherLogin = access.sasl === null ? null : normalizedScramLogin(access.sasl)
+  if (otherLogin === null) return network
+  // The form of the password that worked last is tried first, so that brokers do not log a failure for each connection.
+  let networks = [network, createNetworkWithLogin(runtime, { ...access, sasl: otherLogin })] as const
+  return {
+    listen: (options) => network.listen(options),
+    async connect(options) {
+      const [first, second] = networks
+      try {
+        return await first.connect(options)
+      } catch (error) {
+        const cause = error instanceof NetworkError ? error.cause : null
+        if (!(cause instanceof KafkaError) || cause.errorName !== 'SASL_AUTHENTICATION_FAILED') throw error
+        const connection = await second.connect(options)
+        networks = [second, first]
+        return connection
+      }
+    },
+  }
+}
+
+function createNetworkWithLogin(
+  { network, clock }: NetworkRuntime,
   { sasl, tls, proxy, addressOverrides = {} }: ClientAccess,
 ): Network {
   return {

@@ -112,6 +112,28 @@ describe('a connection to a secured cluster', () => {
     await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 
+  it.each([
+    ['as it is, like Java', 'raw', '5µs²'],
+    ['in normalised form, like earlier versions', 'normalised', '5µs²'.normalize('NFKC')],
+  ])('works with a SCRAM password that was stored %s', async (_name, user, storedPassword) => {
+    const adminId = await saveConnection(`admin for ${user}`, {
+      security: scramSecurity(),
+      secrets: { password: clientCredentials.password },
+    })
+    const { admin } = connections.client(adminId)
+    await admin.setScramPassword({ user, mechanism: 'SCRAM-SHA-512', password: storedPassword })
+    await expect.poll(async () => (await admin.listScramUsers()).map(({ name }) => name)).toContain(user)
+    const logIn = async (password: string) => {
+      const id = await saveConnection(`${user} ${password}`, {
+        security: { ...scramSecurity(), username: user },
+        secrets: { password },
+      })
+      return connections.client(id).metadata({})
+    }
+    await expect(logIn('5µs²')).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
+    await expect(logIn('6µs²')).rejects.toThrow('did not accept the credentials')
+  })
+
   it('works with a client certificate, which is stored as a secret', async () => {
     const id = await saveConnection('certificate', {
       bootstrapServers: cluster.listeners['CERTIFICATE'] ?? '',

@@ -73,7 +73,10 @@ export async function createScramCredential(
   return { ...rest, ...deriveScramKeys(mechanismName, saltedPassword) }
 }
 
-/** Hashes a password with a salt, as a client does before it sends a new password to the broker. */
+/**
+ * Hashes a password with a salt, as a client does before it sends a new password to the broker. Like Kafka's
+ * ScramFormatter, it does not normalise the password.
+ */
 export async function saltPassword(
   mechanismName: ScramName,
   password: string,
@@ -81,7 +84,7 @@ export async function saltPassword(
 ) {
   const { hash, keyBytes } = SCRAM_MECHANISMS[mechanismName]
   const iterations = SCRAM_ITERATIONS.min
-  const saltedPassword = await promisify(pbkdf2)(password.normalize('NFKC'), salt, iterations, keyBytes, hash)
+  const saltedPassword = await promisify(pbkdf2)(password, salt, iterations, keyBytes, hash)
   return { salt, iterations, saltedPassword }
 }
 
