@@ -2,7 +2,8 @@
  * Tests offset resets that race with other changes in the cluster. The result of each reset must report what was
  * changed, and undo must work.
  */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { KafkaError } from '#broker'
 import type { AppServices } from '#contract'
 import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
@@ -305,5 +306,35 @@ describe('a share group', () => {
       /--to-datetime [\dT:.-]+Z --execute$/,
     )
     expect(await plannedCommand({ type: 'shift', by: 1 })).toBeNull()
+  })
+})
+
+describe('a cluster without OffsetDelete, such as Azure Event Hubs', () => {
+  it('restores the offsets that existed before a reset, and names the partitions whose offsets remain', async () => {
+    const { client, service } = fixture
+    const error = new KafkaError('UNSUPPORTED_VERSION', 'The broker does not support OffsetDelete')
+    const deleteOffsets = vi.spyOn(client.admin, 'deleteGroupOffsets').mockRejectedValue(error)
+    onTestFinished(() => deleteOffsets.mockRestore())
+    groupId = 'half-committed'
+    await client.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset: 4, metadata: 'm0' }])
+    const offsets = [4, null].map((expectedOffset, partition) => ({
+      topic,
+      partition,
+      expectedOffset,
+      offset: 9,
+    }))
+    const { snapshotId, partitions: expected } = await service.apply(
+      toApplyInput([], { offsets }),
+      callContext(),
+    )
+    const { partitions } = await service.restore(
+      { connectionId, groupId, snapshotId, expected },
+      callContext(),
+    )
+    expect(partitions).toMatchObject([
+      { partition: 0, committedOffset: 4, error: null },
+      { partition: 1, committedOffset: 9, error: expect.stringContaining('cannot delete offsets') },
+    ])
+    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
   })
 })

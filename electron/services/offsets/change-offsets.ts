@@ -165,9 +165,7 @@ export async function changeOffsets(
     for (const { topic, partition, error } of await writeOffsets(client, change))
       errors.set(partitionKey({ topic, partition }), error)
   } catch (error) {
-    const failure =
-      error instanceof KafkaError ? error : new KafkaError('NETWORK_EXCEPTION', describeError(error))
-    for (const row of changes) errors.set(partitionKey(row), failure)
+    for (const row of changes) errors.set(partitionKey(row), toKafkaError(error))
   }
   const groupStateAfterChange = await readBack(client, change)
   const positionByKey = new Map(
@@ -225,6 +223,11 @@ function toPartitionChangeResult(
   if (position !== undefined && currentOffset === offset) return { ...result, error: null }
   if (error !== null && NON_EMPTY_GROUP_ERRORS.has(error.errorName))
     return { ...result, isRejectedAsNonEmpty: true, error: 'Not changed: a member has joined the group.' }
+  if (offset === null && currentOffset !== null && error?.errorName === 'UNSUPPORTED_VERSION')
+    return {
+      ...result,
+      error: `This cluster cannot delete offsets (it has no OffsetDelete), so the committed offset remains.`,
+    }
   if (error !== null) return { ...result, error: formatItemError(error) }
   const reason =
     position === undefined
@@ -247,10 +250,18 @@ async function writeOffsets(
   const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
   const newOffsets = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
   const deletions = changes.filter(({ offset }) => offset === null)
-  return [
-    ...(newOffsets.length === 0 ? [] : await admin.alterGroupOffsets(groupId, newOffsets, options)),
-    ...(deletions.length === 0 ? [] : await admin.deleteGroupOffsets(groupId, deletions, options)),
-  ]
+  const commitOutcomes =
+    newOffsets.length === 0 ? [] : await admin.alterGroupOffsets(groupId, newOffsets, options)
+  if (deletions.length === 0) return commitOutcomes
+  // A failed deletion must not hide the results of the commit.
+  const deletionOutcomes = await admin
+    .deleteGroupOffsets(groupId, deletions, options)
+    .catch((error: unknown) => deletions.map((row) => ({ ...row, error: toKafkaError(error) })))
+  return [...commitOutcomes, ...deletionOutcomes]
+}
+
+function toKafkaError(error: unknown): KafkaError {
+  return error instanceof KafkaError ? error : new KafkaError('NETWORK_EXCEPTION', describeError(error))
 }
 
 /** Alters and deletes the offsets of a share group. Kafka can delete them only per topic, not per partition. */

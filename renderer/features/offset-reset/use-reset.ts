@@ -9,12 +9,12 @@ import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
-import { assertAllChanged } from '../../domain/offsets-result.ts'
 import { groupQueries } from '../../domain/queries.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { describeReset, missingValueText, partitionKey, type ResetDraft } from './draft.ts'
+import { describePartialUndo } from './partial-undo.ts'
 import { calculateTotals } from './plan-rows.ts'
 import { joinNames } from './plan-text.ts'
 import { type PlanQuery, planQuery } from './use-plan.ts'
@@ -129,7 +129,7 @@ export function useReset(input: ResetInput): Reset {
         confirmLabel: 'Undo',
         objectName: groupId,
       })
-      if (confirmationResult === null) return
+      if (confirmationResult === null) return null
       const expected = partitions.filter(({ error }) => error === null)
       const restoreResult = await client.offsets.restore({
         ...group,
@@ -138,8 +138,9 @@ export function useReset(input: ResetInput): Reset {
         ...confirmationResult,
       })
       void refresh()
-      assertAllChanged(restoreResult)
-      setApplied(null)
+      const partialUndo = describePartialUndo(restoreResult)
+      if (partialUndo === null) setApplied(null)
+      return partialUndo
     },
   })
   const mutations = [applyMutation, scheduleMutation, undoMutation]
@@ -148,6 +149,7 @@ export function useReset(input: ResetInput): Reset {
   const text = failedMutation === undefined ? scheduledReset.problem : errorMessage(failedMutation.error)
   const dismissProblem = () => {
     for (const mutation of mutations) if (mutation.isError) mutation.reset()
+    if (undoMutation.isSuccess) undoMutation.reset()
   }
   const startAction = (run: () => void) => {
     dismissProblem()
@@ -164,7 +166,7 @@ export function useReset(input: ResetInput): Reset {
     },
     clearResult: () => setApplied(null),
     isBusy: mutations.some(({ isPending }) => isPending),
-    problem: text === null ? null : { title, text },
+    problem: text === null ? (undoMutation.data ?? null) : { title, text },
     dismissProblem,
     disabledReason: readOnlyReason ?? (applied === null ? planProblem(input) : null),
   }
