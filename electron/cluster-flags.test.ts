@@ -8,6 +8,24 @@ function parseSettings(...argv: string[]): ClusterSettings {
   return settings
 }
 
+describe('the token of the control port', () => {
+  const parseToken = (flags: string[], token?: string) =>
+    parseClusterFlags(['--ephemeral', ...flags], { LOUPE_CONTROL_TOKEN: token })
+
+  it('comes from the flag, or else from the environment', () => {
+    expect(parseToken(['--control-port=0'])).toMatchObject({ controlToken: undefined })
+    expect(parseToken(['--control-port=0'], 'b')).toMatchObject({ controlToken: 'b' })
+    expect(parseToken(['--control-port=0', '--control-token=a'], 'b')).toMatchObject({ controlToken: 'a' })
+  })
+
+  it('must fit into a header, must not be empty, and needs a control port', () => {
+    expect(() => parseToken(['--control-port=0', '--control-token=a b'])).toThrow('--control-token must')
+    expect(() => parseToken(['--control-port=0'], '')).toThrow('LOUPE_CONTROL_TOKEN must')
+    expect(() => parseToken(['--control-token=a'])).toThrow('requires --control-port')
+    expect(parseToken([], '')).toMatchObject({ controlPort: null })
+  })
+})
+
 describe('the flags of the cluster command', () => {
   it('use the documented defaults, and leave the controller options unset so that an existing cluster keeps its quorum', () => {
     expect(parseSettings()).toMatchObject({ brokers: 3, port: 9_092, racks: [], controlPort: null })

@@ -48,6 +48,8 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
                     0 picks a free port and prints it in the JSON line
+  --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
+                    LOUPE_CONTROL_TOKEN, which other users cannot see in the process list)
   --no-registry     do not start the schema registry (port 8081, or the next free port)
   --demo            create demo topics and produce records continuously
   --verbose         print the brokers' logs to stderr
@@ -84,13 +86,18 @@ export interface ClusterSettings {
   readonly configs: Readonly<Record<string, string>>
   /** Null if the control port is disabled. */
   readonly controlPort: number | null
+  /** Undefined if the control port requires no token. */
+  readonly controlToken: string | undefined
   readonly hasRegistry: boolean
   readonly demo: boolean
   readonly verbose: boolean
 }
 
 /** Returns `'help'` or `'version'` if the command should only print the help or the version. @throws UsageError. */
-export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'help' | 'version' {
+export function parseClusterFlags(
+  argv: readonly string[],
+  environment: NodeJS.ProcessEnv = {},
+): ClusterSettings | 'help' | 'version' {
   const values = parseOptions(argv, {
     brokers: { type: 'string', default: '3' },
     controllers: { type: 'string' },
@@ -108,6 +115,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
     listener: { type: 'string', multiple: true },
     config: { type: 'string', multiple: true },
     'control-port': { type: 'string' },
+    'control-token': { type: 'string' },
     'no-registry': { type: 'boolean', default: false },
     demo: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
@@ -140,6 +148,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
     listeners: (values.listener ?? []).map(parseListenerOption),
     configs: parseConfigOptions(values.config ?? []),
     controlPort: parseControlPortOption(values['control-port'], { port, brokerCount: brokers }),
+    controlToken: parseControlToken(values, environment),
     hasRegistry: !values['no-registry'],
     demo: values.demo,
     verbose: values.verbose,
@@ -242,6 +251,25 @@ function parseRacksOption(text: string | undefined): readonly string[] {
   if (racks.includes(''))
     throw new UsageError(`--racks expects comma-separated names such as a,b,c, not "${text}".`)
   return racks
+}
+
+/**
+ * An empty token is an error, because it usually comes from an unset shell variable and would leave the port open.
+ * @throws UsageError.
+ */
+function parseControlToken(
+  flags: { readonly 'control-port'?: string | undefined; readonly 'control-token'?: string | undefined },
+  environment: NodeJS.ProcessEnv,
+): string | undefined {
+  const flagToken = flags['control-token']
+  if (flags['control-port'] === undefined) {
+    if (flagToken === undefined) return undefined
+    throw new UsageError('--control-token requires --control-port.')
+  }
+  const token = flagToken ?? environment['LOUPE_CONTROL_TOKEN']
+  if (token === undefined || /^[!-~]{1,1000}$/.test(token)) return token
+  const source = flagToken === undefined ? 'LOUPE_CONTROL_TOKEN' : '--control-token'
+  throw new UsageError(`${source} must consist of 1 to 1,000 ASCII characters without spaces.`)
 }
 
 /** Returns null if `--control-port` is not given. @throws UsageError if a broker uses this port. */

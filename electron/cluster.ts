@@ -28,7 +28,7 @@ import { createLocalAddressWriter } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
 
 async function main(): Promise<void> {
-  const settings = parseClusterFlags(process.argv.slice(2))
+  const settings = parseClusterFlags(process.argv.slice(2), process.env)
   if (settings === 'help' || settings === 'version') {
     process.stdout.write(settings === 'help' ? CLUSTER_HELP : `${readVersion()}\n`)
     return
@@ -67,7 +67,7 @@ async function main(): Promise<void> {
   }
   if (settings.controlPort !== null) {
     try {
-      controlServer = await openControlPort(cluster, settings.controlPort)
+      controlServer = await openControlPort(cluster, settings.controlPort, settings.controlToken)
     } catch (error) {
       process.stderr.write(
         `loupe: The control port ${settings.controlPort} cannot be opened: ${describeError(error)}. Choose another port with --control-port; 0 selects a free port.\n`,

@@ -43,9 +43,13 @@ export type ControlledCluster = Pick<
 
 /**
  * Starts the HTTP server of the control port. Port 0 selects a free port. Rejects with the system's error when the port
- * cannot be opened.
+ * cannot be opened. With a `token`, every request needs the header `Authorization: Bearer TOKEN`.
  */
-export function openControlPort(cluster: ControlledCluster, port: number): Promise<HttpServer> {
+export function openControlPort(
+  cluster: ControlledCluster,
+  port: number,
+  token?: string,
+): Promise<HttpServer> {
   const logger = createLogger({
     source: 'control port',
     level: 'error',
@@ -53,7 +57,7 @@ export function openControlPort(cluster: ControlledCluster, port: number): Promi
     sink: ({ source, message, fields }) =>
       process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
   })
-  return openHttpServer({ port, routes: createRoutes(cluster), originPolicy: 'deny-all', logger })
+  return openHttpServer({ port, routes: createRoutes(cluster), originPolicy: 'deny-all', logger, token })
 }
 
 /** Creates the routes. Each route waits until its action is complete, and then responds with the cluster's status. */

@@ -33,7 +33,7 @@ export interface HttpServerOptions {
   readonly originPolicy: 'deny-all' | 'same-origin'
   readonly logger: Logger
   /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
-  readonly token?: string
+  readonly token?: string | undefined
   /**
    * If set, the server uses HTTPS and requests an optional client certificate. This function is called for each
    * connection, and must return the same object until the certificates change.

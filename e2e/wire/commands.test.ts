@@ -77,11 +77,24 @@ describe('a command', () => {
     },
   )
 
-  it('opens the control port, and exits with code 1 if that port is already in use', async () => {
-    const command = launch([process.execPath, ...clusterArgs(), '--control-port', '0'])
+  it('opens the control port with a token, and exits with code 1 if that port is already in use', async () => {
+    const command = launch([
+      process.execPath,
+      ...clusterArgs(),
+      '--control-port',
+      '0',
+      '--control-token',
+      's3cret',
+    ])
     await command.whenReady()
     const [, port] = /"controlPort":(\d+)/.exec(command.stdout()) ?? []
-    const status = await fetch(`http://127.0.0.1:${port}/status`)
+    for (const headers of [{}, { authorization: 'Bearer wrong' }]) {
+      const refusal = await fetch(`http://127.0.0.1:${port}/brokers/1/kill`, { method: 'POST', headers })
+      expect(refusal.status).toBe(401)
+    }
+    const status = await fetch(`http://127.0.0.1:${port}/status`, {
+      headers: { authorization: 'Bearer s3cret' },
+    })
     expect(await status.json()).toMatchObject({ state: 'running', nodes: [{ id: 101 }, { id: 1 }] })
     command.child.kill('SIGTERM')
     expect(await command.whenExited).toBe(0)
