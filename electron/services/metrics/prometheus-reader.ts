@@ -81,19 +81,25 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
           ])
       }
       const samples: Sample[] = []
+      const addSamples = ({ name, labels }: PrometheusSeries, value: string) => {
+        for (const { metric, itemKey, scale = 1, labels: expectedLabels } of selectorsByName.get(name) ??
+          []) {
+          if (matchesLabels(expectedLabels, labels))
+            samples.push({
+              metric,
+              node: labels['instance'] || endpoint.node,
+              item: labelValue(labels, itemKey),
+              value: Number(value) / scale,
+            })
+        }
+      }
       await scrape(
-        (name) => selectorsByName.has(name),
-        ({ name, labels }, value) => {
-          for (const { metric, itemKey, scale = 1, labels: expectedLabels } of selectorsByName.get(name) ??
-            []) {
-            if (matchesLabels(expectedLabels, labels))
-              samples.push({
-                metric,
-                node: labels['instance'] || endpoint.node,
-                item: labelValue(labels, itemKey),
-                value: Number(value) / scale,
-              })
-          }
+        (name) => selectorsByName.has(name) || selectorsByName.has(toUsualSeries(name)?.name ?? ''),
+        (series, value) => {
+          addSamples(series, value)
+          const usualSeries = toUsualSeries(series.name)
+          if (usualSeries !== null)
+            addSamples({ ...usualSeries, labels: { ...series.labels, ...usualSeries.labels } }, value)
         },
       )
       return samples
@@ -117,6 +123,21 @@ export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal):
       return attributes
     },
   }
+}
+
+/** Recognises the other names that jmx_exporter gives to a series, depending on its version and its rules. */
+function toUsualSeries(name: string): PrometheusSeries | null {
+  // The exporter appends `_total` to the name of every counter.
+  if (name.endsWith('_count_total')) return { name: name.slice(0, -'_total'.length), labels: {} }
+  // Before version 1.0, the unit precedes the field.
+  const [, field] = /^jvm_memory_bytes_(\w+)$/.exec(name) ?? []
+  if (field !== undefined) return { name: `jvm_memory_${field}_bytes`, labels: {} }
+  // The example rules for KRaft put these key properties into the name.
+  const [, prefix, listener = '', networkProcessor = '', attribute] =
+    /^(kafka_server_socket_server_metrics)_listener_(\w+?)_networkprocessor_(\d+)_(\w+)$/.exec(name) ?? []
+  return prefix === undefined
+    ? null
+    : { name: `${prefix}_${attribute}`, labels: { listener, networkProcessor } }
 }
 
 function toMBeanName({ name, labels: { type, ...labels } }: PrometheusSeries): string {
