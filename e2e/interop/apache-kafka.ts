@@ -14,9 +14,14 @@ const ROOT = path.resolve(import.meta.dirname, '../..')
 
 const CLUSTER_ID = 'bG91cGUtaW50ZXJvcC0wMQ'
 
-type ServerConfig = Readonly<Record<string, string | number>>
+export type ServerConfig = Readonly<Record<string, string | number>>
 
 const POLL_INTERVAL_MS = 300
+
+const MAX_PORT_ATTEMPTS = 100
+
+/** The results of `findFreePort`. A complete interop run needs a few hundred ports at most. */
+const returnedPorts = new Set<number>()
 
 export const apacheKafkaProgram: Program = {
   name: 'Loupe’s UI with Apache Kafka',
@@ -62,14 +67,8 @@ export async function startApacheKafka(
   )
   const startedNodes: StartedCommand[] = []
   for (const node of nodes) {
-    const configPath = path.join(run.folder, `server-${node.id}.properties`)
     const config = customizeConfig(buildServerConfig(run, { ...node, controllerPort }))
-    fs.writeFileSync(
-      configPath,
-      Object.entries(config)
-        .map(([name, value]) => `${name}=${value}\n`)
-        .join(''),
-    )
+    const configPath = writeServerConfig(run, `server-${node.id}`, config)
     const formatArgs = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
     await run.commands.run(javaCommand('kafka.tools.StorageTool', formatArgs))
     // Java reads `krb5.conf` only if a listener uses Kerberos.
@@ -82,6 +81,18 @@ export async function startApacheKafka(
   const bootstrap = nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')
   await waitForBrokers({ ...run, bootstrap }, startedNodes)
   return bootstrap
+}
+
+/** Writes a properties file into the folder of the run, and returns its path. */
+export function writeServerConfig({ folder }: RunContext, name: string, config: ServerConfig): string {
+  const file = path.join(folder, `${name}.properties`)
+  fs.writeFileSync(
+    file,
+    Object.entries(config)
+      .map(([key, value]) => `${key}=${value}\n`)
+      .join(''),
+  )
+  return file
 }
 
 function buildServerConfig(
@@ -109,7 +120,7 @@ function buildServerConfig(
 }
 
 /** Waits until all brokers have registered. Has no timeout of its own: the timeout of the test program applies. */
-async function waitForBrokers(run: RunContext, nodes: readonly StartedCommand[]): Promise<void> {
+export async function waitForBrokers(run: RunContext, nodes: readonly StartedCommand[]): Promise<void> {
   let hasBrokerExited = false
   for (const node of nodes) void node.whenExited.then(() => (hasBrokerExited = true))
   await withLoupeClient(run, async ({ admin }) => {
@@ -122,8 +133,21 @@ async function waitForBrokers(run: RunContext, nodes: readonly StartedCommand[])
   })
 }
 
-/** Returns a free port. The port is not reserved, so another process can still take it. */
-export function findFreePort(): Promise<number> {
+/**
+ * Returns a free port, and never the same port twice: the system can offer a port again until its server has started.
+ * The port is not reserved, so another process can still take it.
+ */
+export async function findFreePort(): Promise<number> {
+  for (let attempt = 0; attempt < MAX_PORT_ATTEMPTS; attempt += 1) {
+    const port = await probeFreePort()
+    if (returnedPorts.has(port)) continue
+    returnedPorts.add(port)
+    return port
+  }
+  throw new CheckFailure('no free port was found')
+}
+
+function probeFreePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = net.createServer()
     server.once('error', reject)

@@ -7,7 +7,9 @@ import { clusterTools } from './kafka-tools/cluster.ts'
 import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
 import { metricsPrograms } from './metrics.ts'
+import { metricsAgentPrograms } from './metrics-agents.ts'
 import { offsetResetProgram } from './offset-resets.ts'
+import { oldKafkaProgram } from './old-kafka.ts'
 import type { Program, RunContext } from './program.ts'
 import { securedKafkaPrograms } from './security/secured-kafka.ts'
 import { securityToolsProgram } from './security/security-tools.ts'
@@ -141,7 +143,9 @@ export const programs: readonly Program[] = [
   ...clusterTools,
   ...javaPrograms,
   apacheKafkaProgram,
+  oldKafkaProgram,
   ...metricsPrograms,
+  ...metricsAgentPrograms,
   offsetResetProgram,
   ...securedKafkaPrograms,
   securityToolsProgram,

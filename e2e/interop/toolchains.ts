@@ -8,7 +8,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Command, CommandRunner } from './commands.ts'
 
-export type ToolchainName = 'java' | 'go' | 'python' | 'rust'
+export type ToolchainName = 'java' | 'old-kafka' | 'go' | 'python' | 'rust'
 
 export interface Toolchain {
   /** The required commands, each with the argument that prints its version. */
@@ -38,34 +38,22 @@ const JAVA_CLASS_PATH = [
   sourcePath('java'),
   cachePath('java', 'jars', '*'),
 ].join(path.delimiter)
+/** The programs are short-lived, so they use only the JVM's fast C1 compiler. */
+const JVM_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
 const GO_ENVIRONMENT = { GOMODCACHE: cachePath('go', 'modules'), GOFLAGS: '-modcacherw -buildvcs=false' }
 const PYTHON = cachePath('python', process.platform === 'win32' ? 'Scripts/python.exe' : 'bin/python')
 
 export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   java: {
-    requiredCommands: [
-      ['javac', '-version'],
-      ['mvn', '--version'],
-    ],
-    manifest: sourcePath('java', 'pom.xml'),
-    versionPattern: (name) => new RegExp(`<${name}[.]version>([^<]+)<`),
-    fetch: async (commands) => {
-      fs.rmSync(cachePath('java', 'jars'), { recursive: true, force: true })
-      const options = [
-        `-DoutputDirectory=${cachePath('java', 'jars')}`,
-        `-Dmaven.repo.local=${cachePath('java', 'repository')}`,
-      ]
-      await commands.run({
-        file: 'mvn',
-        args: ['-q', '-B', '-f', sourcePath('java'), MAVEN_COPY_GOAL, ...options],
-      })
-    },
+    ...mavenPackages('java'),
     build: async (commands) => {
       const sources = fs.readdirSync(sourcePath('java')).filter((name) => name.endsWith('.java'))
       const args = ['-cp', JAVA_CLASS_PATH, '-d', cachePath('java', 'classes'), ...sources]
       await commands.run({ file: 'javac', args, folder: sourcePath('java') })
     },
   },
+  // Its jars need their own class path.
+  'old-kafka': { ...mavenPackages('old-kafka'), build: () => Promise.resolve() },
   go: {
     requiredCommands: [['go', 'version']],
     manifest: sourcePath('go', 'go.mod'),
@@ -122,6 +110,29 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   },
 }
 
+/** Downloads the jars that `pom.xml` in `folder` lists. */
+function mavenPackages(folder: string): Omit<Toolchain, 'build'> {
+  return {
+    requiredCommands: [
+      ['javac', '-version'],
+      ['mvn', '--version'],
+    ],
+    manifest: sourcePath(folder, 'pom.xml'),
+    versionPattern: (name) => new RegExp(`<${name}[.]version>([^<]+)<`),
+    fetch: async (commands) => {
+      fs.rmSync(cachePath(folder, 'jars'), { recursive: true, force: true })
+      const options = [
+        `-DoutputDirectory=${cachePath(folder, 'jars')}`,
+        `-Dmaven.repo.local=${cachePath('java', 'repository')}`,
+      ]
+      await commands.run({
+        file: 'mvn',
+        args: ['-q', '-B', '-f', sourcePath(folder), MAVEN_COPY_GOAL, ...options],
+      })
+    },
+  }
+}
+
 /** Copies the sources to the cache folder, so that Cargo does not write its lock file into the repository. */
 function copyRustSources(): void {
   fs.cpSync(sourcePath('rust'), cachePath('rust'), { recursive: true })
@@ -168,9 +179,20 @@ export function readPinnedVersion(name: ToolchainName, packageName: string): str
 
 /** Returns the command that runs a Java test program or a main class from the downloaded jars. */
 export function javaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
-  // The programs are short-lived, so use only the JVM's fast C1 compiler.
-  const options = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
-  return { file: 'java', args: [...options, '-cp', JAVA_CLASS_PATH, mainClass, ...args] }
+  return { file: 'java', args: [...JVM_OPTIONS, '-cp', JAVA_CLASS_PATH, mainClass, ...args] }
+}
+
+/** Returns the command that runs a main class of Apache Kafka 2.8 or its ZooKeeper. */
+export function oldKafkaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
+  return {
+    file: 'java',
+    args: [...JVM_OPTIONS, '-cp', cachePath('old-kafka', 'jars', '*'), mainClass, ...args],
+  }
+}
+
+/** Returns the path of a downloaded jar of the Java toolchain. */
+export function javaJarPath(fileName: string): string {
+  return cachePath('java', 'jars', fileName)
 }
 
 export function goCommand(program: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {

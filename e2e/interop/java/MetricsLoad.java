@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.*;
 /**
  * Generates load, so that the brokers register their MBeans. For Apache Kafka, the second argument is the JMX port, and
  * the program prints all MBean attributes. For Loupe, the second argument lists the metrics endpoints, and the program
- * waits until one of them reports the producer's telemetry.
+ * waits until one of them reports the producer's telemetry. Without a second argument, it only generates load.
  */
 public class MetricsLoad {
   public static void main(String[] args) throws Exception {
@@ -37,6 +37,7 @@ public class MetricsLoad {
       consumer.subscribe(List.of("load"));
       for (int count = 0; count < 3_000; ) count += consumer.poll(Duration.ofSeconds(1)).count();
       consumer.commitSync();
+      if (args.length == 1) return;
       if (args[1].startsWith("http")) waitForTelemetry(args[1].split(","));
       else printAttributes(args[1]);
     }
