@@ -38,6 +38,11 @@ export function decodeTextFile(name: string, bytes: Uint8Array): TextFile {
   }
 }
 
+/** Removes a byte order mark, and the fence of a Markdown code block around the text. Line numbers do not change. */
+export function unwrapText(text: string): string {
+  return text.replace(/^\ufeff/, '').replace(/^(\s*)```[\w-]*[ \t]*([\r\n].*)```\s*$/s, '$1$2')
+}
+
 /** Returns the number of the line that contains `offset`. The first line is 1. */
 export function lineNumberAt(text: string, offset: number): number {
   return text.slice(0, offset).split(/\r\n?|\n/).length
@@ -48,7 +53,7 @@ export function lineNumberAt(text: string, offset: number): number {
  * @throws AppError with code `invalid-input`. The message never quotes the text, which can contain passwords.
  */
 export function parseJsonFile(text: string): unknown {
-  const json = text.replace(/^\ufeff/, '')
+  const json = unwrapText(text)
   try {
     return JSON.parse(json)
   } catch (error) {

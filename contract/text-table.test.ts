@@ -15,6 +15,7 @@ it.each([
   'id\tname\n\n1\ta, b\n\t\n2\tc\n',
   'id | name\n1 | a, b\n2 | c\n',
   ' id , name \n 1 , "a, b" \n2,\u00a0c',
+  '```csv\nid,name\n1,"a, b"\n2,c\n```\n',
   'sep=;\nid;name\n1;a, b\n2;c',
   'Customers\n\nid,name\n1,"a, b"\n2,c',
   'Customers, March;;\n;;\nid;name;\n1;a, b;\n2;c;',

@@ -4,6 +4,7 @@
  */
 import { restoreCsvText } from './csv-text.ts'
 import { AppError } from './errors.ts'
+import { unwrapText } from './text-file.ts'
 
 /** One row of a table. */
 export interface TableRow {
@@ -22,7 +23,7 @@ export interface TextTable {
    * Returns all rows below the title, including the header and empty rows.
    * @throws AppError with code `invalid-input` if a quote is not closed.
    */
-  readonly rows: () => Generator<TableRow, undefined>
+  readonly rows: () => Generator<TableRow, void>
 }
 
 /** If two separators fit equally well, the first one wins: commas also occur inside numbers and names. */
@@ -35,8 +36,9 @@ const MAX_TITLE_ROWS = 20
 /** Detects the layout of a table. A space as a separator stands for any number of spaces. */
 export function readTable(fileText: string, separators = SEPARATORS): TextTable {
   // Excel names the separator in a first line such as `sep=;`. The line end stays, so that line numbers are right.
-  const [prefix = '', declaredSeparator] = /^\ufeff?(?:"?sep=(.)"?[,;\t]*(?=[\r\n]))?/i.exec(fileText) ?? []
-  const text = fileText.slice(prefix.length)
+  const unwrappedText = unwrapText(fileText)
+  const [prefix = '', declaredSeparator] = /^"?sep=(.)"?[,;\t]*(?=[\r\n])/i.exec(unwrappedText) ?? []
+  const text = unwrappedText.slice(prefix.length)
   const layouts = (declaredSeparator === undefined ? separators : [declaredSeparator]).map((separator) =>
     measureLayout(text, separator),
   )
@@ -60,6 +62,11 @@ export function filledWidth({ cells }: TableRow): number {
 /** Returns the text of a cell as it was before an export protected it from spreadsheets. */
 export function cellText({ cells }: TableRow, index: number): string {
   return restoreCsvText(cells[index] ?? '')
+}
+
+/** True if the row looks like the sum that a spreadsheet has below its data. */
+export function isTotalRow(row: TableRow): boolean {
+  return /^((Grand )?Total|(GRAND )?TOTAL|Sum|Summe|Gesamt):?$/.test(row.cells[0] ?? '')
 }
 
 /** Converts a column name to the form in which names are compared: `Resource Type` becomes `resourcetype`. */
@@ -136,7 +143,7 @@ function mostCommon(values: readonly number[]): number {
   return groups.toSorted(([a, as], [b, bs]) => bs.length - as.length || b - a)[0]?.[0] ?? 0
 }
 
-function* splitRows(text: string, separator: string): Generator<TableRow, undefined> {
+function* splitRows(text: string, separator: string): Generator<TableRow> {
   const separatorCode = separator.charCodeAt(0)
   let position = 0
   let line = 1

@@ -77,6 +77,15 @@ it.each([
   })
 })
 
+it('warns of a total below the rows, and of a header in two lines', async () => {
+  expect((await query('item,price\na,1\nTotal,1')).notes).toEqual([
+    expect.stringContaining('Line 3 looks like a total'),
+  ])
+  expect((await query('Item,,Sale\nid,name,price\n1,a,2')).notes).toEqual([
+    expect.stringContaining('empty cells'),
+  ])
+})
+
 it('keeps the first row of a file without a header', async () => {
   expect(await query('1,a\n2,b')).toMatchObject({
     columns: [{ name: 'column0' }, {}],

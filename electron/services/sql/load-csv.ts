@@ -6,7 +6,14 @@ import fs from 'node:fs/promises'
 import { restoreCsvText } from '#contract/csv-text'
 import { AppError } from '#contract/errors'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
-import { checkRowWidth, describeTitleRows, filledWidth, readTable, type TableRow } from '#contract/text-table'
+import {
+  checkRowWidth,
+  describeTitleRows,
+  filledWidth,
+  isTotalRow,
+  readTable,
+  type TableRow,
+} from '#contract/text-table'
 import { CsvColumn } from './csv-column.ts'
 import type { LoadedTable } from './load-topic.ts'
 
@@ -25,6 +32,7 @@ export async function loadCsv(text: string, copyFile: string, signal: AbortSigna
     throw new AppError('invalid-input', `The file has more than ${MAX_COLUMNS} columns.`)
   const copy = new TableCopy(firstRow.cells.length)
   await fs.writeFile(copyFile, copy.formatRows(rows), { signal })
+  const { lastRow } = copy
   // As in DuckDB, the first row is data if it has the types of the other rows.
   const typedCells = firstRow.cells.flatMap((cell, index) => {
     const column = copy.columns[index]
@@ -50,6 +58,12 @@ export async function loadCsv(text: string, copyFile: string, signal: AbortSigna
     hasHeader
       ? null
       : `Line ${firstRow.line} looks like data, not like a header. The columns are named column0, column1 and so on.`,
+    hasHeader && firstRow.cells.slice(1, columnNames.length).includes(null)
+      ? `The header in line ${firstRow.line} has empty cells. If it continues in the next line, join the two lines.`
+      : null,
+    lastRow !== null && isTotalRow(lastRow)
+      ? `Line ${lastRow.line} looks like a total, but counts as a row.`
+      : null,
     ...copy.describeChanges(),
     ...types.map(({ name, note }) => note && `The column ${name} ${note}`),
   ]
@@ -65,6 +79,7 @@ export async function loadCsv(text: string, copyFile: string, signal: AbortSigna
 class TableCopy {
   readonly columns: readonly CsvColumn[]
   filledWidth = 0
+  lastRow: TableRow | null = null
   /** Starts at DuckDB's default. */
   maxLineBytes = 2_000_000
   readonly #changes = new Map<string, { readonly firstLine: number; count: number }>()
@@ -89,6 +104,7 @@ class TableCopy {
     checkRowWidth(row, this.columns.length)
     if (row.cells.length < this.columns.length)
       this.#count('Rows with too few cells were filled with NULL', row)
+    this.lastRow = row
     this.filledWidth = Math.max(this.filledWidth, filledWidth(row))
     const cells = this.columns.map((column, index) => {
       const cell = row.cells[index] ?? null

@@ -17,6 +17,7 @@ it.each([
 
 it.each([
   ['topic,partition,offset\norders,0,"1,200"', 'Line 2: “1,200” was read as 1200.'],
+  ['orders,0,1200\nTotal,0,1200', 'Line 2 was skipped as a total.'],
   ['orders;0;1.200', 'Line 1: “1.200” was read as 1200.'],
   ['orders,0,1 200', 'Line 1: “1 200” was read as 1200.'],
   ['orders,0,1200\norders,1,-', 'Line 2 has no offset and was skipped.'],

@@ -2,12 +2,13 @@
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
-import { parseJsonFile } from '#contract/text-file'
+import { parseJsonFile, unwrapText } from '#contract/text-file'
 import {
   cellText,
   checkRowWidth,
   describeTitleRows,
   filledWidth,
+  isTotalRow,
   normalizeColumnName,
   readTable,
   SEPARATORS,
@@ -49,7 +50,7 @@ const GROUPED_DIGITS = /^[1-9]\d{0,2}([,.'’\s])\d{3}(\1\d{3})*$/
 
 export function parseOffsetsFile(text: string): ParsedOffsets | { readonly problem: string } {
   try {
-    return /^\s*[[{]/.test(text) ? toOffsets(readJsonEntries(text), null) : readTableOffsets(text)
+    return /^\s*[[{]/.test(unwrapText(text)) ? toOffsets(readJsonEntries(text), []) : readTableOffsets(text)
   } catch (error) {
     if (error instanceof AppError) return { problem: error.message }
     throw error
@@ -88,18 +89,24 @@ function readTableOffsets(text: string): ParsedOffsets {
     !/^\d+$/.test(cellText(row, partition))
   // The tools repeat their header for each group.
   const dataRows = allRows.filter((row) => !isTitle(row) && row.cells.join() !== header?.cells.join())
-  const entries = dataRows.map((row) => {
-    if (row.cells.length <= Math.max(...columns))
-      throw invalid(`Line ${row.line} needs a topic, a partition and an offset.`)
-    checkRowWidth(row, header === undefined ? columns.length : filledWidth(header))
-    return {
-      place: `Line ${row.line}`,
-      topic: cellText(row, topic),
-      partition: cellText(row, partition),
-      offset: cellText(row, offset),
-    }
-  })
-  return toOffsets(entries, describeTitleRows(allRows.filter(isTitle)))
+  const totalRow = dataRows.slice(-1).find(isTotalRow)
+  const entries = dataRows
+    .filter((row) => row !== totalRow)
+    .map((row) => {
+      if (row.cells.length <= Math.max(...columns))
+        throw invalid(`Line ${row.line} needs a topic, a partition and an offset.`)
+      checkRowWidth(row, header === undefined ? columns.length : filledWidth(header))
+      return {
+        place: `Line ${row.line}`,
+        topic: cellText(row, topic),
+        partition: cellText(row, partition),
+        offset: cellText(row, offset),
+      }
+    })
+  return toOffsets(entries, [
+    describeTitleRows(allRows.filter(isTitle)),
+    totalRow && `Line ${totalRow.line} was skipped as a total.`,
+  ])
 }
 
 /** Returns the index of the topic, the partition and the offset in a header; -1 for a missing column. */
@@ -110,7 +117,10 @@ function findColumns({ cells }: TableRow): readonly number[] {
   )
 }
 
-function toOffsets(entries: readonly OffsetEntry[], titleNote: string | null): ParsedOffsets {
+function toOffsets(
+  entries: readonly OffsetEntry[],
+  layoutNotes: readonly (string | null | undefined)[],
+): ParsedOffsets {
   // Kafka's tools print `-` for a partition without a committed offset.
   const hasNoOffset = ({ offset }: OffsetEntry) => ['', '-'].includes(offset.trim())
   const offsets = new Map<string, PartitionOffset>()
@@ -130,7 +140,7 @@ function toOffsets(entries: readonly OffsetEntry[], titleNote: string | null): P
     skipped &&
       `${skipped.place} has no offset and was skipped${otherSkipped.length > 0 ? `, like ${plural(otherSkipped.length, 'other partition')}` : ''}.`,
     grouped && `${grouped.place}: “${grouped.offset}” was read as ${parseInteger(grouped.offset)}.`,
-    titleNote,
+    ...layoutNotes,
   ]
   return { offsets: [...offsets.values()], notes: notes.flatMap((note) => note ?? []) }
 }

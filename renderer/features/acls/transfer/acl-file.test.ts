@@ -34,6 +34,7 @@ it.each([
   `${HEADER.replaceAll(',', ', ')}\nUser:intern, TOPIC, LITERAL, salaries, READ, DENY, *\n`,
   `${HEADER}\r\n\r\nUser:intern,TOPIC,LITERAL,salaries,READ,DENY,*\n,,,,,,\n`,
   'ACLs of the shop;;;;\rPermission;Operation;Resource name;Resource type;Principal;\rDeny;Read;salaries;Topic;User:intern;',
+  `${HEADER},Remarks\nUser:intern,TOPIC,LITERAL,salaries,READ,DENY,*,until May`,
   'kafka-acls.bat --add ^\r\n --deny-principal User:intern --operation Read --topic salaries\r\n',
 ])('reads the ACL in %j', (text) => {
   expect(parseAcls(text).acls).toEqual([

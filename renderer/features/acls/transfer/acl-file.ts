@@ -2,7 +2,7 @@
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
 import { type CsvForm, formatCsvText } from '#contract/csv-text'
 import { formatShellCommand } from '#contract/shell-command'
-import { lineNumberAt, parseJsonFile } from '#contract/text-file'
+import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/text-file'
 import {
   cellText,
   checkRowWidth,
@@ -54,14 +54,14 @@ export function formatAcls(acls: readonly Acl[], format: AclFormat, form: CsvFor
 interface ParsedAcls {
   readonly acls: readonly Acl[]
   readonly problem: string | null
-  /** Names the lines that were skipped. */
+  /** Names the lines and columns that were skipped. */
   readonly note?: string | undefined
 }
 
 /** Parses ACLs in any supported format. If any ACL is invalid, returns an error message and no ACLs. */
 export function parseAcls(text: string): ParsedAcls {
   try {
-    const { acls, note } = readAcls(text)
+    const { acls, note } = readAcls(unwrapText(text))
     return { acls: [...new Map(acls.map((acl) => [aclKey(acl), acl])).values()], problem: null, note }
   } catch (error) {
     return { acls: [], problem: error instanceof Error ? error.message : String(error) }
@@ -77,7 +77,7 @@ function readAcls(text: string): Omit<ParsedAcls, 'problem'> {
     acls: objects.map((object, index) => toAcl(Object.entries(object ?? {}), `ACL ${index + 1}`)),
   })
   if (/^\s*[[{]/.test(text)) return fromObjects([parseJsonFile(text)].flat())
-  if (/^[ \t\ufeff]*[^\s,#]*kafka-acls(\.\w+)?\s/m.test(text)) return fromObjects(parseAclCommands(text))
+  if (/^[ \t]*[^\s,#]*kafka-acls(\.\w+)?\s/m.test(text)) return fromObjects(parseAclCommands(text))
   return readAclTable(text)
 }
 
@@ -91,6 +91,9 @@ function readAclTable(text: string): Omit<ParsedAcls, 'problem'> {
   const header = rows[headerIndex]
   if (header === undefined) throw new SyntaxError(`The table needs a header, such as ${COLUMNS.join(',')}.`)
   const names = header.cells.slice(0, filledWidth(header)).map((name) => name ?? '')
+  // Next to all the fields, another column cannot be a misspelled field.
+  const hasAllFields = COLUMNS.every((column) => names.map(findField).includes(column))
+  const ignoredNames = hasAllFields ? names.filter((name) => findField(name) === undefined) : []
   const acls = rows
     .slice(headerIndex + 1)
     .filter(({ cells }) => cells.join() !== header.cells.join())
@@ -98,11 +101,15 @@ function readAclTable(text: string): Omit<ParsedAcls, 'problem'> {
       checkRowWidth(row, names.length)
       const fields = names.map((name, index): [string, string] => [name, cellText(row, index)])
       return toAcl(
-        fields.filter(([name, value]) => name !== '' || value !== ''),
+        fields.filter(([name, value]) => !ignoredNames.includes(name) && (name !== '' || value !== '')),
         `Line ${row.line}`,
       )
     })
-  return { acls, note: describeTitleRows(rows.slice(0, headerIndex)) ?? undefined }
+  const notes = [
+    describeTitleRows(rows.slice(0, headerIndex)) ?? [],
+    ignoredNames.filter(Boolean).map((name) => `The column “${name}” is ignored.`),
+  ]
+  return { acls, note: notes.flat().join(' ') || undefined }
 }
 
 function findField(name: string): keyof Acl | undefined {

@@ -333,6 +333,11 @@ describe('YAML', () => {
     expect(read(text)).toMatchObject({ bootstrapServers: 'a:1', security: { protocol: 'SSL' } })
   })
 
+  it('reads text that was copied from a web page or a chat', () => {
+    const text = '```yaml\nkafka:\n\u00a0 brokers:\u00a0a:1\n\u00a0 security.protocol: SSL\n```'
+    expect(read(text)).toMatchObject({ bootstrapServers: 'a:1', security: { protocol: 'SSL' } })
+  })
+
   it('selects the listener on the published port, also from a merged anchor', () => {
     const text = `x-common: &common
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: IN:PLAINTEXT,HOST:SSL
@@ -346,6 +351,7 @@ services:
   })
 
   it.each([
+    ['Use this:\nkafka:\n  brokers: a:1\n  security.protocol: SSL', 'cannot read the security settings'],
     ['a: [', 'not valid YAML in line 1'],
     ['kafka:\n  brokers: a:1\n\tsecurity.protocol: SSL', 'not valid YAML in line 3'],
     ['kafka:\n  brokers: a:1\n  brokers: b:1', 'A key appears twice'],

@@ -1,4 +1,5 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
+import { unwrapText } from '#contract/text-file'
 import { clientSectionsFromBrokerConfigs } from './broker-entries.ts'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
 import { readSections } from './read-sections.ts'
@@ -36,9 +37,7 @@ export function readSettings(text: string): PastedClusters | { readonly problem:
   if (text.length > MAX_TEXT_CHARACTERS)
     return { problem: 'This text is too long. Paste only the Kafka settings.' }
   try {
-    const [firstCluster, ...otherClusters] = readClusters(
-      text.replace(/^\ufeff/, '').replaceAll(/\r\n?/g, '\n'),
-    )
+    const [firstCluster, ...otherClusters] = readClusters(normalizeText(text))
     if (otherClusters.length >= MAX_CLUSTERS)
       return { problem: `This text has more than ${MAX_CLUSTERS} clusters. Paste only one of them.` }
     return firstCluster === undefined ? null : { ...firstCluster, otherClusters }
@@ -46,6 +45,13 @@ export function readSettings(text: string): PastedClusters | { readonly problem:
     if (error instanceof SyntaxError) return { problem: error.message }
     throw error
   }
+}
+
+/** Text from a web page has no-break spaces in its indentation and after its keys. */
+function normalizeText(text: string): string {
+  return unwrapText(text)
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/^[ \u00a0-]*([\w.-]+:[ \u00a0]+)?/gm, (start) => start.replaceAll('\u00a0', ' '))
 }
 
 function readClusters(text: string): readonly PastedSettings[] {
@@ -67,6 +73,10 @@ function readClusters(text: string): readonly PastedSettings[] {
     clusters.some(hasServers)
   )
     return selectDistinct(clusters)
+  if (/security[._]protocol|sasl[._:]/i.test(text))
+    throw new SyntaxError(
+      'Loupe cannot read the security settings in this text. Paste only the configuration, without other text.',
+    )
   return selectDistinct([toSettings({ label: '', entries: [['bootstrap.servers', text]] })])
 }
 
