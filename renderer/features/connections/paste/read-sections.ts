@@ -30,7 +30,10 @@ function readJaasFile(text: string): readonly ConfigSection[] {
 function readIfYaml(text: string): readonly ConfigSection[] {
   const content = text.replaceAll(/^[ \t]*#.*/gm, '').trim()
   if (isJson(text)) return readYaml(text)
-  if (!/^(---|- |[\w.-]+ *:(\s|$)|(["'])[\w.-]+\3:\s(?!.*,$))/m.test(content.split('\n')[0] ?? '')) return []
+  const startsWithKey = /^(---|- |[\w.-]+ *:(\s|$)|(["'])[\w.-]+\3:\s(?!.*,$))/.test(
+    content.split('\n')[0] ?? '',
+  )
+  if (!startsWithKey && !/^[\w.-]+: *\n +[\w.-]+:\s/m.test(content)) return []
   // A properties file can separate with colons too, but it has no nesting and no quoted values.
   const isCertainlyYaml = /^[ \t]*(- |[\w.-]+: *(\n\s|["'|>]))/m.test(content)
   if (!isCertainlyYaml && /\\$|^\s*[\w.-]+\s*=|\.jaas\.config:.*: /m.test(content)) return []

@@ -351,7 +351,8 @@ services:
   })
 
   it.each([
-    ['Use this:\nkafka:\n  brokers: a:1\n  security.protocol: SSL', 'cannot read the security settings'],
+    ['Use this\nkafka:\n  brokers: a:1\n  security.protocol: SSL', 'not valid YAML in line 1'],
+    ['Connect to a:1 with security.protocol SSL', 'cannot read the security settings'],
     ['a: [', 'not valid YAML in line 1'],
     ['kafka:\n  brokers: a:1\n\tsecurity.protocol: SSL', 'not valid YAML in line 3'],
     ['kafka:\n  brokers: a:1\n  brokers: b:1', 'A key appears twice'],
