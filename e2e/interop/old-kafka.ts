@@ -183,6 +183,7 @@ async function checkMessageFormats(app: SqlFixture): Promise<void> {
       await Promise.all(sends)
       await producer.close()
     }
+    await checkBrowserAndSql(app, topic, expectedRows)
   }
   // The offsets 4 and 16 are in the middle of compressed messages in v0 and v1.
   for (const offset of [0, 4, 16]) {
@@ -193,6 +194,16 @@ async function checkMessageFormats(app: SqlFixture): Promise<void> {
       rows,
     )
   }
+  await app.createTopic('old')
+  await setFormat(app, 'old', 1)
+  expectEqual('the offset of a record from the app', (await sendFromApp(app, 'old')).offset, 0)
+  expectText(
+    await sendFromApp(app, 'old', ['trace']).then(() => 'sent', describeError),
+    'cannot store headers',
+  )
+}
+
+async function checkBrowserAndSql(app: SqlFixture, topic: string, expectedRows: readonly Row[]) {
   expectEqual('the message browser', await browse(app, topic, 'oldest'), expectedRows)
   expectEqual(
     'the message browser, backwards',
@@ -211,13 +222,6 @@ async function checkMessageFormats(app: SqlFixture): Promise<void> {
       value,
       timeMs === -1 ? null : String(timeMs),
     ]),
-  )
-  await app.createTopic('old')
-  await setFormat(app, 'old', 1)
-  expectEqual('the offset of a record from the app', (await sendFromApp(app, 'old')).offset, 0)
-  expectText(
-    await sendFromApp(app, 'old', ['trace']).then(() => 'sent', describeError),
-    'cannot store headers',
   )
 }
 

@@ -119,7 +119,7 @@ function errorsForRecords(
   batch: ProducerBatch,
   error: Error,
 ): { readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> } {
-  if (!(error instanceof RejectedRecordsError)) return { error: withHeaderHint(batch, error) }
+  if (!(error instanceof RejectedRecordsError)) return { error: withFormatHint(batch, error) }
   const errorByIndex = new Map<number, Error>()
   for (const [index, message] of error.messageByIndex)
     errorByIndex.set(index, new KafkaError('INVALID_RECORD', message))
@@ -130,10 +130,10 @@ function errorsForRecords(
   }
 }
 
-/** A broker responds with UNKNOWN_SERVER_ERROR if it must convert a record with headers to the format v0 or v1. */
-function withHeaderHint({ sequence, records }: ProducerBatch, error: Error): Error {
+/** A broker responds with UNKNOWN_SERVER_ERROR if it must convert headers or zstd to the format v0 or v1. */
+function withFormatHint({ sequence }: ProducerBatch, error: Error): Error {
   const isUnexplained = error instanceof KafkaError && error.errorName === 'UNKNOWN_SERVER_ERROR'
-  if (!isUnexplained || sequence !== null || !records.some(({ input }) => input.headers?.length)) return error
-  const hint = 'If its message.format.version is below 0.11, the topic cannot store headers'
+  if (!isUnexplained || sequence !== null) return error
+  const hint = 'A topic with a message.format.version below 0.11 cannot store headers or use zstd'
   return new KafkaError(error.errorName, `${error.message.replace(/\.$/, '')}. ${hint}`, { cause: error })
 }
