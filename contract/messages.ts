@@ -33,13 +33,52 @@ export const MAX_SCAN_RECORDS = 100_000
 export const PayloadKind = z.enum(['null', 'empty', 'json', 'text', 'binary'])
 export type PayloadKind = z.infer<typeof PayloadKind>
 
-/**
- * How the bytes of a key or value are decoded. `auto` detects JSON, text and binary data. Numbers are encoded as in the
- * Java client's serializers. A `uuid` has 16 bytes.
- */
-export const PayloadFormat = z
-  .enum(['auto', 'text', 'hex', 'int16', 'int32', 'int64', 'float32', 'float64', 'uuid'])
-  .or(ProtoSchema)
+/** The name of a format. `docs/guides/payloads.md` describes the formats. */
+export const FormatName = z.enum([
+  /** Detects schema ids, JSON, text, and the formats that the topic name or the bytes identify. */
+  'auto',
+  /** Takes every payload that starts like a schema id for one, whatever the subject of the schema. */
+  'registry',
+  'text',
+  'hex',
+  // Numbers are encoded as in the Java client's serializers. A `uuid` has 16 bytes.
+  'int16',
+  'int32',
+  'int64',
+  'float32',
+  'float64',
+  'uuid',
+  'messagepack',
+  'cbor',
+  // The keys of Kafka Streams.
+  'time-window',
+  'session-window',
+  'window-store',
+  // The records of Kafka's coordinators and of MirrorMaker 2.
+  'consumer-offsets',
+  'transaction-state',
+  'mirror-heartbeat',
+  'mirror-checkpoint',
+  'mirror-offset-sync',
+  // Character sets.
+  'utf-16',
+  'utf-16le',
+  'utf-16be',
+  'iso-8859-1',
+  'iso-8859-2',
+  'iso-8859-15',
+  'windows-1250',
+  'windows-1251',
+  'windows-1252',
+  'shift_jis',
+  'euc-kr',
+  'gbk',
+  'big5',
+])
+export type FormatName = z.infer<typeof FormatName>
+
+/** How the bytes of a key or value are decoded and encoded: a named format, or `.proto` files. */
+export const PayloadFormat = FormatName.or(ProtoSchema)
 export type PayloadFormat = z.infer<typeof PayloadFormat>
 
 /** The formats in which keys and values are decoded. */
@@ -53,6 +92,10 @@ export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 export function getFormatsStorageKey(connectionId: string, topic: string): string {
   return `formats.${connectionId}.${topic}`
 }
+
+/** The format that produced the text of a payload. `connect` is the JSON envelope of Kafka Connect. */
+export const DecodedFormat = FormatName.or(z.literal('connect'))
+export type DecodedFormat = z.infer<typeof DecodedFormat>
 
 /** The id of a schema in the registry, or its GUID. */
 export const SchemaKey = z.union([z.number().int(), z.string()])
@@ -90,7 +133,9 @@ export const PayloadPreview = z.object({
   excerpt: z.string().optional(),
   /** Set only if the payload has a schema. `text` is then the decoded payload as JSON. */
   schemaKey: SchemaKey.optional(),
-  /** The reason why a payload with a schema could not be decoded. `text` then shows the raw bytes. */
+  /** The selected or detected format. Absent for UTF-8 text, raw bytes, and payloads that need only a schema. */
+  format: DecodedFormat.optional(),
+  /** The reason why the schema or the selected format cannot decode the payload. `text` then shows the raw bytes. */
   undecodedReason: z.string().optional(),
 })
 export type PayloadPreview = z.infer<typeof PayloadPreview>
@@ -110,6 +155,10 @@ export const Payload = z.object({
    * original bytes.
    */
   schema: PayloadSchema.optional(),
+  /** The selected or detected format. Absent for UTF-8 text, raw bytes, and payloads that need only a schema. */
+  format: DecodedFormat.optional(),
+  /** True if encoding `text` in `format` results in the same bytes. */
+  isReversible: z.boolean().optional(),
   /** The `.proto` files that were used to decode the payload into `text`. */
   protoSchema: ProtoSchema.optional(),
   /** True if `text` and `base64` contain only the beginning of a large value. `readValue` returns the whole value. */

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { FormatName } from './messages.ts'
 import { ProtoSchema } from './proto-schema.ts'
 import {
   Confirmation,
@@ -28,7 +29,7 @@ export const EncodingSchema = z
   .or(ProtoSchema)
 export type EncodingSchema = z.infer<typeof EncodingSchema>
 
-/** The key, value or header to produce: null, empty, text, or bytes. Without a schema, the text is sent as UTF-8. */
+/** The key, value or header to produce: null, empty, text, or bytes. Without a schema or format, text is sent as UTF-8. */
 export const PayloadInput = z.discriminatedUnion('type', [
   z.object({ type: z.literal('null') }),
   z.object({ type: z.literal('empty') }),
@@ -36,6 +37,8 @@ export const PayloadInput = z.discriminatedUnion('type', [
     type: z.literal('text'),
     text: z.string().max(MAX_VALUE_BYTES),
     schema: EncodingSchema.optional(),
+    /** A schema takes precedence, except that it encodes only the inner key of a windowed key. */
+    format: FormatName.optional(),
   }),
   z.object({ type: z.literal('base64'), base64: z.base64().max(MAX_VALUE_BYTES * 2) }),
 ])
@@ -108,6 +111,8 @@ export const RunInput = z.object({
   ratePerSecond: RunRate,
   total: RunTotal,
   keys: RunKeys,
+  /** The pattern of the keys (see `KEY_PLACEHOLDERS`), with its schema or format. Without it, keys are UTF-8 text. */
+  keyPattern: PayloadInput.optional(),
   /** Runs with the same seed generate the same keys and random values. */
   seed: z.number().int().min(0).max(4_294_967_295),
   /** Null selects the partition by key. */
@@ -195,10 +200,11 @@ export const producing = {
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
   }),
   checkText: query({
-    doc: 'Encodes a JSON text with a schema, and returns the encoded size or the validation error. Nothing is produced.',
+    doc: 'Encodes a text with a schema or format, and returns the encoded size or the validation error. Nothing is produced.',
     input: z.object({
       connectionId: ConnectionId,
-      schema: EncodingSchema,
+      schema: EncodingSchema.optional(),
+      format: FormatName.optional(),
       text: z.string().max(MAX_VALUE_BYTES),
     }),
     output: z.object({

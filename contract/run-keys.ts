@@ -1,4 +1,4 @@
-import type { RunKeys } from './producing.ts'
+import type { PayloadInput, RunKeys } from './producing.ts'
 import { type TemplateContext, TemplateRandom } from './template.ts'
 
 /** A salt that makes the random keys independent of the random values in templates. */
@@ -15,6 +15,32 @@ export function generateRunKey(
   if (distribution === 'none') return null
   const digitCount = String(count).length
   return prefix + String(pickKeyNumber(distribution, count, context)).padStart(digitCount, '0')
+}
+
+/** The placeholders of a key pattern: the key, the key as a JSON string, its number, and that with twelve digits. */
+export const KEY_PLACEHOLDERS = {
+  text: '{{key}}',
+  string: '"{{key}}"',
+  number: '{{number}}',
+  digits: '{{digits}}',
+} as const
+
+/** Returns the key of a record in a run. Without a pattern, the key is the text from `generateRunKey`. */
+export function createRunKeyInput(
+  keys: RunKeys,
+  pattern: PayloadInput | undefined,
+  context: Pick<TemplateContext, 'seed' | 'index'>,
+): PayloadInput {
+  const key = generateRunKey(keys, context)
+  if (key === null) return { type: 'null' }
+  if (pattern?.type !== 'text') return { type: 'text', text: key }
+  const digits = key.slice(keys.prefix.length)
+  const text = pattern.text.replace(/"\{\{key\}\}"|\{\{(?:key|number|digits)\}\}/g, (placeholder) => {
+    if (placeholder === KEY_PLACEHOLDERS.number) return String(Number(digits))
+    if (placeholder === KEY_PLACEHOLDERS.digits) return digits.padStart(12, '0')
+    return placeholder === KEY_PLACEHOLDERS.string ? JSON.stringify(key) : key
+  })
+  return { ...pattern, text }
 }
 
 function pickKeyNumber(

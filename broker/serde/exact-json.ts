@@ -20,10 +20,11 @@ const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 const EXACT_NUMBER_PREFIX = '\u0000'
 
 /**
- * Parses JSON. An integer that JavaScript would round becomes a string: `\u0000` followed by the original digits.
+ * Parses JSON that may contain comments. An integer that JavaScript would round becomes a string: `\u0000` followed by the original digits.
  * @throws InvalidSchemaError.
  */
-export function parseExactJson(text: string): JsonValue {
+export function parseExactJson(source: string): JsonValue {
+  const text = blankComments(source)
   try {
     JSON.parse(text) // validate the original text first, so that syntax errors have the correct positions
     const markedText = text.replace(TOKENS, (token) =>
@@ -39,9 +40,24 @@ export function parseExactJson(text: string): JsonValue {
   }
 }
 
-/** Removes the white space between tokens. */
+/** Matches JSON strings, comments, and a byte order mark at the start. An open comment extends to the end. */
+const STRINGS_AND_COMMENTS = /"(?:[^"\\]|\\.)*"|\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|^\ufeff/g
+
+/**
+ * Replaces comments and a byte order mark with spaces, so that all positions stay the same. Avro's Java parser accepts
+ * comments, and Windows editors write the mark.
+ */
+export function blankComments(text: string): string {
+  if (!/\/[/*]|^\ufeff/.test(text)) return text
+  return text.replace(STRINGS_AND_COMMENTS, (token) => {
+    const isOpenComment = token.startsWith('/*') && (token.length < 4 || !token.endsWith('*/'))
+    return token.startsWith('"') || isOpenComment ? token : token.replace(/[^\r\n]/g, ' ')
+  })
+}
+
+/** Removes comments and the white space between tokens. */
 export function compactJson(text: string): string {
-  return text.replace(TOKENS, (token) => (/^\s/.test(token) ? '' : token))
+  return blankComments(text).replace(TOKENS, (token) => (/^\s/.test(token) ? '' : token))
 }
 
 /** Serializes a value to JSON, and sorts the keys of all objects. */

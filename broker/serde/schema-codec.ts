@@ -28,6 +28,8 @@ export interface SchemaCodec {
    * @throws PayloadError with the location of the invalid value.
    */
   encode(text: string): Buffer
+  /** True if the schema can make `encode` take very long, so that the caller must limit the time. */
+  readonly needsTimeLimit?: boolean
   /** Returns a JSON Schema for the text that `encode` accepts. The message editor uses this schema for completion. */
   describeText(): TextSchema
   /**

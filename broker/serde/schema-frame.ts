@@ -17,7 +17,7 @@ export interface SchemaFrame {
 export const SCHEMA_HEADERS = { key: '__key_schema_id', value: '__value_schema_id' } as const
 
 /** Size of the magic byte and the id. */
-export const ID_FRAME_BYTES = 5
+const ID_FRAME_BYTES = 5
 const GUID_FRAME_BYTES = 17
 
 /**

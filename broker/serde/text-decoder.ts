@@ -1,4 +1,4 @@
-import type { DecodeResult, Decoder } from './decoder.ts'
+/** Tells UTF-8 text and JSON from other bytes. */
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
@@ -6,28 +6,18 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 // oxlint-disable-next-line no-control-regex -- the pattern must match control characters
 const CONTROL_CHARACTER = /[\u0000-\u0008\u000b\u000c\u000e-\u001f]/
 
-/** Decodes UTF-8 text, and detects valid JSON. */
-export const textDecoder: Decoder = {
-  name: 'JSON or text',
-  decode: async (bytes) => {
-    const text = readText(bytes)
-    if (typeof text !== 'string') return text
-    return { isDecoded: true, kind: isJson(text) ? 'json' : 'text', text }
-  },
-}
-
 /** Returns the text, or the reason why the bytes are not text. */
-export function readText(bytes: Buffer): string | Extract<DecodeResult, { isDecoded: false }> {
+export function readText(bytes: Buffer): string | { readonly reason: string } {
   let text: string
   try {
     text = UTF8.decode(bytes)
   } catch {
-    return { isDecoded: false, reason: 'The bytes are not valid UTF-8.' }
+    return { reason: 'The bytes are not valid UTF-8.' }
   }
   const controlMatch = CONTROL_CHARACTER.exec(text)
   if (controlMatch !== null) {
     const code = controlMatch[0].charCodeAt(0).toString(16).padStart(2, '0')
-    return { isDecoded: false, reason: `The text contains the control character 0x${code}.` }
+    return { reason: `The text contains the control character 0x${code}.` }
   }
   return text
 }

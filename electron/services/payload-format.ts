@@ -1,44 +1,116 @@
-/**
- * Decodes keys and values with the format that the user selected, for example the int64 format of Java's
- * LongSerializer.
- */
+/** Decodes and encodes keys and values in the formats that need no schema registry, such as Long or MessagePack. */
 
-import type { Decoder } from '#broker/serde/decoder'
-import { shortestFloat } from '#broker/serde/shortest-float'
-import { textDecoder } from '#broker/serde/text-decoder'
-import type { PayloadFormat } from '#contract/messages'
-import { decodeProtobuf } from './decode-protobuf.ts'
+import { cborCodec } from '#broker/serde/formats/cbor'
+import { CHARACTER_SET_CODECS, startsWithUtf16Mark } from '#broker/serde/formats/character-sets'
+import { FIXED_SIZE_CODECS } from '#broker/serde/formats/fixed-size'
+import type { FormatCodec } from '#broker/serde/formats/format-codec'
+import { type InternalFormat, isInternalFormat } from '#broker/serde/formats/internal-records'
+import { messagePackCodec } from '#broker/serde/formats/message-pack'
+import {
+  decodeWindowedKey,
+  detectWindowFormat,
+  encodeWindowedKey,
+  isWindowFormat,
+  windowSizeBytes,
+} from '#broker/serde/formats/windowed-key'
+import { PayloadError } from '#broker/serde/payload-error'
+import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { InvalidSchemaError } from '#broker/serde/schema-source'
+import { isJson, readText } from '#broker/serde/text-decoder'
+import type { FormatName, PayloadFormat } from '#contract/messages'
+import type { ProtoSchema } from '#contract/proto-schema'
+import type { DecodedPayload } from './schema-payload.ts'
 
-interface FixedSizeFormat {
-  readonly sizeBytes: number
-  readonly read: (bytes: Buffer) => string
+const JSON_CODECS = { messagepack: messagePackCodec, cbor: cborCodec }
+const CODECS = { ...FIXED_SIZE_CODECS, ...CHARACTER_SET_CODECS, ...JSON_CODECS }
+
+/** The formats that show the bytes as they are, unless they detect something else. */
+type RawFormat = 'auto' | 'registry' | 'text' | 'hex'
+
+/** Returns true if the UI shows payloads of this format as UTF-8, unless they have a schema or a detected format. */
+export function isUtf8(format: PayloadFormat): format is Exclude<RawFormat, 'hex'> {
+  return format === 'auto' || format === 'registry' || format === 'text'
 }
 
-/** The Java client writes numbers in big-endian order. */
-const FIXED_SIZE_FORMATS: Readonly<
-  Record<Exclude<PayloadFormat, 'auto' | 'text' | 'hex' | object>, FixedSizeFormat>
-> = {
-  int16: { sizeBytes: 2, read: (bytes) => String(bytes.readInt16BE()) },
-  int32: { sizeBytes: 4, read: (bytes) => String(bytes.readInt32BE()) },
-  int64: { sizeBytes: 8, read: (bytes) => String(bytes.readBigInt64BE()) },
-  float32: { sizeBytes: 4, read: (bytes) => shortestFloat(bytes.readFloatBE()) },
-  float64: { sizeBytes: 8, read: (bytes) => String(bytes.readDoubleBE()) },
-  uuid: {
-    sizeBytes: 16,
-    read: (bytes) => bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
-  },
+/** Decodes a payload. If the bytes do not match the format, the result contains the reason. */
+export function decodeAs(
+  bytes: Buffer,
+  format: Exclude<PayloadFormat, RawFormat | InternalFormat>,
+): DecodedPayload {
+  if (typeof format === 'object') return tryDecode(() => openProtoFiles(format).decode(bytes))
+  if (isWindowFormat(format)) return { format, ...tryDecode(() => decodeWindowedKey(bytes, format, null)) }
+  const codec: FormatCodec = CODECS[format]
+  const result = tryDecode(() => codec.decode(bytes))
+  if ('reason' in result || format in JSON_CODECS) return { format, ...result }
+  return { ...result, format, kind: format in CHARACTER_SET_CODECS && isJson(result.text) ? 'json' : 'text' }
 }
 
-/** Returns the payload as text, or null if the format is `hex` or the payload does not match the format. */
-export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>): string | null {
-  if (typeof format === 'object') {
-    const result = decodeProtobuf(bytes, format)
-    return result.isDecoded ? result.text : null
+/** Runs a function that returns JSON text. If the payload or its schema is invalid, the result contains the reason. */
+export function tryDecode(decode: () => string): DecodedPayload {
+  try {
+    return { kind: 'json', text: decode() }
+  } catch (error) {
+    if (error instanceof PayloadError || error instanceof InvalidSchemaError) return { reason: error.message }
+    throw error
   }
-  if (format === 'hex') return null
-  if (format === 'text') return bytes.toString('utf8')
-  const { sizeBytes, read } = FIXED_SIZE_FORMATS[format]
-  return bytes.length === sizeBytes ? read(bytes) : null
+}
+
+/** Decodes a key whose bytes leave no doubt about its format. Returns null for any other key. */
+export function decodeDetectedKey(bytes: Buffer): DecodedPayload | null {
+  const format = detectWindowFormat(bytes, 0, bytes.length)
+  if (format === null) return decodeMarkedText(bytes)
+  const key = bytes.subarray(0, bytes.length - windowSizeBytes(format))
+  return key.length === 8 || typeof readText(key) === 'string' ? ifDecoded(decodeAs(bytes, format)) : null
+}
+
+/** The start of a map whose first key is a word. Other bytes rarely are both this and a complete value. */
+const MAP_WITH_NAMES = /^\{"[A-Za-z_@$][\w.@$-]*":/
+
+/** Decodes a value whose bytes leave no doubt about its format. Returns null for any other value. */
+export function decodeDetectedValue(bytes: Buffer): DecodedPayload | null {
+  const [first = 0, second, third] = bytes
+  if (first === 0xd9 && second === 0xd9 && third === 0xf7) return ifDecoded(decodeAs(bytes, 'cbor')) // CBOR's own mark
+  const isMessagePackMap = (first > 0x80 && first <= 0x8f) || first === 0xde || first === 0xdf
+  const isCborMap = (first > 0xa0 && first <= 0xba) || first === 0xbf
+  if (!isMessagePackMap && !isCborMap) return decodeMarkedText(bytes)
+  const result = decodeAs(bytes, isCborMap ? 'cbor' : 'messagepack')
+  return 'text' in result && MAP_WITH_NAMES.test(result.text) ? result : null
+}
+
+function decodeMarkedText(bytes: Buffer): DecodedPayload | null {
+  const result = startsWithUtf16Mark(bytes) ? decodeAs(bytes, 'utf-16') : null
+  // One random payload in 32,768 starts like the mark. Unlike most text, it rarely contains an ASCII letter or digit.
+  return result !== null &&
+    'text' in result &&
+    /^[^\p{Cn}\p{Co}\ufffd]*$/u.test(result.text) &&
+    /\w/.test(result.text)
+    ? result
+    : null
+}
+
+function ifDecoded(result: DecodedPayload): DecodedPayload | null {
+  return 'text' in result ? result : null
+}
+
+/**
+ * Returns the bytes that `format` shows as `text`. `encodeWithSchema` encodes the whole text, or the inner key of a
+ * windowed key. @throws PayloadError.
+ */
+export function encodeAs(
+  text: string,
+  format: FormatName,
+  encodeWithSchema: ((json: string) => Buffer) | null = null,
+): Buffer {
+  if (isWindowFormat(format)) return encodeWindowedKey(text, format, encodeWithSchema)
+  if (encodeWithSchema !== null) return encodeWithSchema(text)
+  if (isUtf8(format)) return Buffer.from(text)
+  if (isInternalFormat(format))
+    throw new PayloadError('Loupe reads this format but does not write it. Enter the bytes as hex digits.')
+  if (format !== 'hex') return CODECS[format].encode(text)
+  const digits = text.replace(/^0x|\s+/g, '')
+  if (digits.length % 2 === 0 && /^[\da-f]*$/i.test(digits)) return Buffer.from(digits, 'hex')
+  throw new PayloadError('Hex needs two digits, 0 to 9 or a to f, for each byte.')
 }
 
 /** Formats bytes as lower-case hex pairs, separated by spaces. */
@@ -46,34 +118,18 @@ export function formatHex(bytes: Buffer): string {
   return bytes.toString('hex').replace(/(..)(?=.)/g, '$1 ')
 }
 
-/** Returns the decoder for a format. The decoder expects a complete payload, not a truncated preview. */
-export function decoderFor(format: PayloadFormat): Decoder {
-  if (format === 'auto') return textDecoder
-  if (typeof format === 'object')
-    return { name: 'Protobuf', decode: async (bytes) => decodeProtobuf(bytes, format) }
-  return {
-    name: format,
-    decode: async (bytes) => {
-      const text = decodeAs(bytes, format)
-      if (text !== null) return { isDecoded: true, kind: 'text', text }
-      if (format === 'hex' || format === 'text')
-        return { isDecoded: false, reason: 'The selected format shows the raw bytes.' }
-      const { sizeBytes } = FIXED_SIZE_FORMATS[format]
-      return {
-        isDecoded: false,
-        reason: `The selected format needs ${sizeBytes} bytes, but the payload has ${bytes.length}.`,
-      }
-    },
+/** Caches the codec or the error by `ProtoSchema` instance, so that a scan parses its `.proto` files once. */
+const protoCodecs = new WeakMap<ProtoSchema, SchemaCodec | PayloadError | InvalidSchemaError>()
+
+function openProtoFiles(schema: ProtoSchema): SchemaCodec {
+  const cached = protoCodecs.get(schema)
+  if (cached instanceof Error) throw cached
+  try {
+    const codec = cached ?? openPlainProtobufCodec(schema.files, schema.message)
+    protoCodecs.set(schema, codec)
+    return codec
+  } catch (error) {
+    if (error instanceof PayloadError || error instanceof InvalidSchemaError) protoCodecs.set(schema, error)
+    throw error
   }
-}
-
-/** Returns true if the UI shows payloads of this format as plain UTF-8. */
-export function isUtf8(format: PayloadFormat): boolean {
-  return format === 'auto' || format === 'text'
-}
-
-/** Returns the UTF-8 bytes of the text that the UI shows for a payload. */
-export function displayedTextBytes(bytes: Buffer | null, format: PayloadFormat): Buffer | null {
-  if (bytes === null || format === 'auto' || format === 'text') return bytes
-  return Buffer.from(decodeAs(bytes, format) ?? formatHex(bytes))
 }

@@ -12,7 +12,7 @@ import { AppError } from '#contract/errors'
 import type { ClusterAddress } from './cluster-access.ts'
 import { RegistryClient } from './registry-client.ts'
 
-/** Timeout of each registry request. */
+/** Timeout of each attempt of a registry request. */
 const SCHEMA_TIMEOUT_MS = 3_000
 
 /** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
@@ -32,6 +32,9 @@ const OUTAGE_BACKOFF_MS = 10_000
  * suggests that the payloads are arbitrary binary data that starts with a magic byte by chance.
  */
 const MAX_FAILURES = 50
+
+/** After this time, a schema may have gained a subject. */
+const SUBJECTS_FRESH_MS = 2_000
 
 type MonotonicClock = Pick<Clock, 'monotonicMs'>
 
@@ -56,10 +59,22 @@ export function createSchemaCache(clock: MonotonicClock): SchemaCache {
 export type SchemaDecoder =
   | { readonly schema: SchemaText; readonly codec: SchemaCodec }
   /** Why payloads with this schema cannot be decoded. */
-  | { readonly reason: string }
+  | { readonly reason: string; readonly cause?: FailureCause }
+
+/** `missing`: the registry does not know the id. `outage`: a later request may succeed. */
+type FailureCause = 'missing' | 'outage' | 'invalid'
+
+/** The subjects that use a schema. */
+export interface SchemaSubjects {
+  /** Null if the registry did not tell. */
+  readonly names: readonly string[] | null
+  /** If true, `load` requests the subjects again. */
+  readonly isStale: boolean
+}
 
 interface Failure {
   readonly reason: string
+  readonly cause: FailureCause
   readonly expiresAtMs: number
 }
 
@@ -68,6 +83,9 @@ export class SchemaDecoders {
   readonly #clock: MonotonicClock
   readonly #decoders = new Map<SchemaIdOrGuid, SchemaDecoder>()
   readonly #failures = new Map<SchemaIdOrGuid, Failure>()
+  readonly #subjects = new Map<SchemaIdOrGuid, { names: SchemaSubjects['names']; loadedAtMs: number }>()
+  /** The loads in progress. The partitions of a scan need the same schema at the same time. */
+  readonly #loads = new Map<SchemaIdOrGuid, Promise<SchemaDecoder>>()
   #outage: Failure | null = null
 
   constructor(registry: RegistryClient, clock: MonotonicClock) {
@@ -88,19 +106,48 @@ export class SchemaDecoders {
     if (this.#failures.size < MAX_FAILURES) return undefined
     return {
       reason: `Schema ${key} was not requested, because ${MAX_FAILURES} other schema lookups have just failed.`,
+      cause: 'outage',
     }
   }
 
-  /** Loads a schema. Never rejects: after a failure, `find` returns the reason. */
-  async load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
-    const cachedDecoder = this.find(key)
-    if (cachedDecoder !== undefined) return cachedDecoder
+  /** Returns the subjects of a loaded schema, or undefined if the schema must be loaded first. */
+  findSubjects(key: SchemaIdOrGuid): SchemaSubjects | undefined {
+    const entry = this.#subjects.get(key)
+    return (
+      entry && {
+        names: entry.names,
+        isStale: this.#clock.monotonicMs() - entry.loadedAtMs > SUBJECTS_FRESH_MS,
+      }
+    )
+  }
+
+  /** Loads a schema and its subjects. Never rejects: after a failure, `find` returns the reason. */
+  load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
+    const load = this.#loads.get(key) ?? this.#load(key).finally(() => this.#loads.delete(key))
+    this.#loads.set(key, load)
+    return load
+  }
+
+  async #load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
+    const decoder = this.find(key) ?? (await this.#loadDecoder(key))
+    if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
+    // The subjects are optional: not every registry lists them, and not every user may read them.
+    const versions = await this.registry.listSubjectVersions(key).catch(() => null)
+    const names = versions?.map(({ subject }) => subject) ?? this.#subjects.get(key)?.names ?? null
+    if (this.#decoders.has(key)) this.#subjects.set(key, { names, loadedAtMs: this.#clock.monotonicMs() })
+    return decoder
+  }
+
+  async #loadDecoder(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
     try {
       const schema = await this.registry.schema(key)
       const decoder = { schema, codec: openSchemaCodec(schema) }
       this.#decoders.set(key, decoder)
       const [oldestKey] = this.#decoders.keys()
-      if (this.#decoders.size > MAX_DECODERS && oldestKey !== undefined) this.#decoders.delete(oldestKey)
+      if (this.#decoders.size > MAX_DECODERS && oldestKey !== undefined) {
+        this.#decoders.delete(oldestKey)
+        this.#subjects.delete(oldestKey)
+      }
       return decoder
     } catch (error) {
       return this.#cacheFailure(key, error)
@@ -109,16 +156,16 @@ export class SchemaDecoders {
 
   #cacheFailure(key: SchemaIdOrGuid, error: unknown): Failure {
     const nowMs = this.#clock.monotonicMs()
-    const code = error instanceof AppError ? error.code : null
-    if (code === 'not-connected' || code === 'timeout') {
-      this.#outage = { reason: describeError(error), expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
+    const { code = null, isRetriable = false } = error instanceof AppError ? error : {}
+    if (isRetriable || code === 'not-connected' || code === 'timeout') {
+      this.#outage = { reason: describeError(error), cause: 'outage', expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
       return this.#outage
     }
-    const reason =
+    const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS
+    const failure: Failure =
       code === 'not-found'
-        ? `The schema registry has no schema with the id ${key}.`
-        : `Schema ${key} cannot be used: ${describeError(error)}`
-    const failure = { reason, expiresAtMs: nowMs + FAILURE_CACHE_TTL_MS }
+        ? { reason: `The schema registry has no schema with the id ${key}.`, cause: 'missing', expiresAtMs }
+        : { reason: `Schema ${key} cannot be used: ${describeError(error)}`, cause: 'invalid', expiresAtMs }
     this.#failures.set(key, failure)
     return failure
   }

@@ -1,7 +1,9 @@
 /** Finds and decodes payloads that use a registered schema. */
 import { describeError } from '#broker/base/logger'
+import type { ConnectType } from '#broker/serde/connect/connect-envelope'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'
+import type { RecordView } from '#broker/wire/record'
+import type { DecodedFormat } from '#contract/messages'
 import type { SchemaDecoder } from './schema-decoders.ts'
 
 export type PayloadPart = 'key' | 'value'
@@ -19,9 +21,13 @@ export interface SchemaPayload {
   readonly isInHeader: boolean
 }
 
-/** The text of a payload with a schema, or the reason why it cannot be decoded. */
-export type DecodedPayload = { readonly key: SchemaIdOrGuid } & (
-  | { readonly text: string }
+/** The text of a decoded payload, or the reason why it cannot be decoded. */
+export type DecodedPayload = {
+  /** Set if the payload has a schema. */
+  readonly key?: SchemaIdOrGuid
+  readonly format?: DecodedFormat
+} & (
+  | { readonly kind: 'json' | 'text'; readonly text: string; readonly connectType?: ConnectType }
   | { readonly reason: string }
 )
 
@@ -57,34 +63,9 @@ function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): Sch
   }
 }
 
-function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView): boolean {
+/** Returns true if a header of the record may contain a schema id. */
+export function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView): boolean {
   return headerCount > 0 && bytes.subarray(headersStart, end).includes(SCHEMA_HEADER_SUFFIX)
-}
-
-/** Placeholder batch header values for `readRecord`. `mayContainSchemaPayloads` does not use offsets or timestamps. */
-const PLACEHOLDER_BATCH = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
-
-/**
- * Returns true if a decompressed batch may contain a record with a schema id. This is much faster than decoding the
- * records.
- * @throws KafkaError with `CORRUPT_MESSAGE`.
- */
-export function mayContainSchemaPayloads(bytes: Buffer): boolean {
-  const cursor = new RecordCursor(bytes, 0, bytes.length)
-  const view = new RecordView()
-  view.bytes = bytes
-  while (cursor.position < cursor.limit) {
-    readRecord(cursor, PLACEHOLDER_BATCH, view)
-    const startsWithMagicByte = (start: number, end: number) =>
-      start >= 0 && start < end && (bytes[start] ?? 0) <= 1
-    if (
-      startsWithMagicByte(view.keyStart, view.keyEnd) ||
-      startsWithMagicByte(view.valueStart, view.valueEnd)
-    )
-      return true
-    if (hasSchemaHeader(view)) return true
-  }
-  return false
 }
 
 /**
@@ -93,7 +74,7 @@ export function mayContainSchemaPayloads(bytes: Buffer): boolean {
 export function decodeWithSchema({ key, bytes }: SchemaPayload, decoder: SchemaDecoder): DecodedPayload {
   if ('reason' in decoder) return { key, reason: decoder.reason }
   try {
-    return { key, text: decoder.codec.decode(bytes) }
+    return { key, kind: 'json', text: decoder.codec.decode(bytes) }
   } catch (error) {
     return { key, reason: `Schema ${key} cannot decode the bytes. ${describeError(error)}` }
   }

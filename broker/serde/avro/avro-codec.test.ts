@@ -19,7 +19,7 @@ describe('a value is unchanged after decoding and encoding', () => {
     ['negative infinity', 'float', '00 00 80 ff', '"-Infinity"'],
     ['negative zero', 'double', '00 00 00 00 00 00 00 80', '-0.0'],
     ['a 32-bit float', 'float', 'cd cc cc 3d', '0.1'],
-    ['bytes', 'bytes', '06 00 ff 41', String.raw`"\u0000ÿA"`],
+    ['bytes', ['bytes'], '00 06 00 ff 41', String.raw`"\u0000ÿA"`],
     ['quotes and umlauts', 'string', '08 22 c3 bc 0a', String.raw`"\"ü\n"`],
     [
       'map entries in their order',
@@ -30,7 +30,7 @@ describe('a value is unchanged after decoding and encoding', () => {
     ['an optional value', ['null', 'string'], '02 02 61', '"a"'],
     ['a union of numbers', ['null', 'int', 'long'], '04 0a', '{"long":5}'],
     ['an enum', { type: 'enum', name: 'E', symbols: ['A', 'B'] }, '02', '"B"'],
-    ['a decimal', { type: 'bytes', logicalType: 'decimal', precision: 20, scale: 2 }, '04 fb 2e', '-12.34'],
+    ['a decimal', { type: 'bytes', logicalType: 'decimal', precision: 20, scale: 2 }, 'fb 2e', '-12.34'],
     [
       'a decimal with a fixed size',
       { type: 'fixed', name: 'F', size: 4, logicalType: 'decimal', precision: 9, scale: 3 },

@@ -1,5 +1,5 @@
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { parseExactJson } from '../exact-json.ts'
+import { blankComments, parseExactJson } from '../exact-json.ts'
 import { parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
@@ -7,6 +7,7 @@ import { AvroCursor } from './avro-cursor.ts'
 import { avroNames } from './avro-names.ts'
 import { avroTextSchema } from './avro-text-schema.ts'
 import type { AvroType } from './avro-type.ts'
+import { AvroWriter } from './avro-writer.ts'
 import { compileField } from './compile-field.ts'
 import { compileReader } from './compile-reader.ts'
 import { encodeAvro } from './encode-avro.ts'
@@ -21,13 +22,19 @@ type AvroText = Pick<SchemaText, 'text' | 'references'>
 export function openAvroCodec(schema: AvroText, readerSchema: AvroText = schema): SchemaCodec {
   const type = parseAvroSchema(schema)
   const readValue = compileReader(type, readerSchema === schema ? type : parseAvroSchema(readerSchema))
+  // Confluent's serializers write the schema "bytes" without the length that Avro puts before the bytes.
+  const hasNoLength = type.kind === 'bytes'
+  const toAvro = (bytes: Buffer) => (hasNoLength ? withLength(bytes) : bytes)
   const compileFieldReader = (path: readonly string[]) => {
     const readField = compileField(type, path)
-    return (bytes: Buffer) => readPayload(readField, bytes)
+    return (bytes: Buffer) => readPayload(readField, toAvro(bytes))
   }
   return {
-    decode: (bytes) => readPayload(readValue, bytes),
-    encode: (text) => encodeAvro(type, parseJsonNode(text)),
+    decode: (bytes) => readPayload(readValue, toAvro(bytes)),
+    encode: (text) => {
+      const bytes = encodeAvro(type, parseJsonNode(text))
+      return hasNoLength ? bytes.subarray(new AvroCursor(bytes, 0, bytes.length).skipLengthPrefixed()) : bytes
+    },
     describeText: () => avroTextSchema(type),
     possibleNames: () => (readerSchema === schema ? avroNames(type) : null), // the defaults of a reader schema can add any text to a decoded value, so the names are then unknown
     messageNames: [],
@@ -39,9 +46,19 @@ export function openAvroCodec(schema: AvroText, readerSchema: AvroText = schema)
 export function parseAvroSchema({ text, references }: AvroText): AvroType {
   const namedTypes: NamedTypes = new Map()
   for (const reference of references) parseAvroType(parseExactJson(reference.text), namedTypes)
-  // A schema that consists of a primitive type name may omit the quotes, so add them to get valid JSON.
-  const json = /^[a-z]+$/.test(text.trim()) ? JSON.stringify(text.trim()) : text
-  return parseAvroType(parseExactJson(json), namedTypes)
+  return parseAvroType(parseExactJson(toAvroJson(text)), namedTypes)
+}
+
+/** Returns the JSON in the text of a schema. The text may contain comments, or be a primitive type without quotes. */
+export function toAvroJson(text: string): string {
+  const json = blankComments(text)
+  return /^[a-z]+$/.test(json.trim()) ? JSON.stringify(json.trim()) : json
+}
+
+function withLength(bytes: Buffer): Buffer {
+  const writer = new AvroWriter()
+  writer.writeBytes(bytes)
+  return writer.writtenBytes
 }
 
 /** Reads a whole payload. @throws PayloadError. */

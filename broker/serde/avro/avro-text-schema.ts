@@ -55,6 +55,7 @@ function describeType(type: AvroType, definitions: Record<string, TextSchema>): 
         }),
       }
     case 'record':
+      if (type.isVariableDecimal) return { type: 'number', description: 'decimal' }
       if (!Object.hasOwn(definitions, type.fullName)) {
         definitions[type.fullName] = {} // a placeholder that stops the recursion if the record contains itself
         definitions[type.fullName] = describeRecord(type, definitions)

@@ -84,6 +84,8 @@ export interface RecordType extends NamedType {
    * itself.
    */
   readonly fields: readonly RecordField[]
+  /** True for Debezium's VariableScaleDecimal, whose text is a number. */
+  readonly isVariableDecimal?: boolean
 }
 
 /** Any Avro type. */

@@ -46,7 +46,7 @@ class FieldCompiler {
       case 'union':
         return this.#compileUnion(type, path)
       case 'record':
-        return this.#compileRecord(type, path)
+        return this.#compileRecord(type, type.isVariableDecimal ? null : path)
       case 'array':
         return this.#compileArray(type, path)
       case 'map':

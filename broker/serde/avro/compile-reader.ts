@@ -17,6 +17,7 @@ import {
   type RecordType,
   type UnionType,
 } from './avro-type.ts'
+import { formatDecimal } from './decimal.ts'
 import { encodeDefault } from './encode-avro.ts'
 import { bytesJson, floatJson, integerJson } from './scalar-text.ts'
 import { unionWrapperPrefix } from './union-text.ts'
@@ -83,6 +84,7 @@ class Compiler {
   }
 
   #compileRecord(writerType: RecordType, readerType: RecordType): AvroReader {
+    if (writerType.isVariableDecimal && readerType.isVariableDecimal) return readVariableDecimal
     const cacheByReaderType = this.#recordReaders.get(writerType) ?? new Map<RecordType, AvroReader>()
     this.#recordReaders.set(writerType, cacheByReaderType)
     const cachedReader = cacheByReaderType.get(readerType)
@@ -110,6 +112,11 @@ class Compiler {
       fields.push({ prefix: jsonKeyPrefix(field), readValue: defaultValueReader(field) })
     return readValue
   }
+}
+
+function readVariableDecimal(cursor: AvroCursor): string {
+  const scale = cursor.readInt()
+  return formatDecimal(cursor.bytes.subarray(cursor.skipLengthPrefixed(), cursor.position), { scale })
 }
 
 function jsonKeyPrefix({ name }: RecordField): string {

@@ -10,13 +10,26 @@ export interface DecimalType {
   readonly scale: number
 }
 
+/** Maximum number of digits of a decimal, and maximum size of its scale. */
+export const MAX_DECIMAL_DIGITS = 1_000
+
+/** Parses the digits of an integer of any size. `text` must be valid. */
+export function parseBigInteger(text: string): bigint {
+  return BigInt(text)
+}
+
 /** Formats a decimal as a JSON number, without rounding. */
-export function formatDecimal(bytes: Buffer, { scale }: DecimalType): string {
+export function formatDecimal(bytes: Buffer, { scale }: Pick<DecimalType, 'scale'>): string {
   if (bytes.length === 0) return '0'
-  const value = BigInt.asIntN(bytes.length * 8, BigInt(`0x${bytes.toString('hex')}`))
+  return formatScaled(BigInt.asIntN(bytes.length * 8, BigInt(`0x${bytes.toString('hex')}`)), scale)
+}
+
+/** Formats `value * 10 ** -scale` as a JSON number. The scale can be negative, as in Java's BigDecimal. */
+export function formatScaled(value: bigint, scale: number): string {
+  if (Math.abs(scale) > MAX_DECIMAL_DIGITS) return `${value}e${-scale}`
+  if (scale <= 0) return String(value * 10n ** BigInt(-scale))
   const digits = String(value < 0n ? -value : value).padStart(scale + 1, '0')
-  const sign = value < 0n ? '-' : ''
-  return scale === 0 ? sign + digits : `${sign}${digits.slice(0, -scale)}.${digits.slice(-scale)}`
+  return `${value < 0n ? '-' : ''}${digits.slice(0, -scale)}.${digits.slice(-scale)}`
 }
 
 const JSON_NUMBER_PATTERN = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
@@ -40,6 +53,12 @@ export function encodeDecimal(text: string, { precision, scale }: DecimalType): 
   const value = BigInt(`${unscaledDigits || '0'}`)
   if (String(value).length > precision) return `The number must have at most ${precision} digits.`
   return toBytes(sign === '-' ? -value : value)
+}
+
+/** Returns the number of digits after the decimal point of a JSON number. */
+export function scaleOf(text: string): number {
+  const [, , , fraction = '', exponent = '0'] = JSON_NUMBER_PATTERN.exec(text) ?? []
+  return Math.min(MAX_DECIMAL_DIGITS, Math.max(0, fraction.length - Number(exponent)))
 }
 
 function toBytes(value: bigint): Buffer {

@@ -17,7 +17,7 @@ import {
   type UnionType,
 } from './avro-type.ts'
 import { AvroWriter } from './avro-writer.ts'
-import { encodeDecimal } from './decimal.ts'
+import { encodeDecimal, MAX_DECIMAL_DIGITS, scaleOf } from './decimal.ts'
 import { parseTime } from './logical-time.ts'
 import { hasWrappers, possibleJsonTypes } from './union-text.ts'
 
@@ -88,6 +88,7 @@ class Encoder extends AvroWriter {
   }
 
   #writeRecord(type: RecordType, node: JsonNode): void {
+    if (type.isVariableDecimal && node.kind === 'number') return this.#writeVariableDecimal(node)
     if (node.kind !== 'object') return throwTypeMismatch(type, node)
     const unknownField = node.entries.find(({ key }) => !type.fields.some(({ name }) => name === key))
     if (unknownField !== undefined)
@@ -100,6 +101,14 @@ class Encoder extends AvroWriter {
         this.writeFixed(encodeDefault(field.type, field.defaultValue).bytes)
       else throw new PayloadError(`${type.fullName} requires the field ${field.name}.`, node)
     }
+  }
+
+  #writeVariableDecimal(node: Extract<JsonNode, { kind: 'number' }>): void {
+    const scale = scaleOf(node.text)
+    const bytes = encodeDecimal(node.text, { precision: MAX_DECIMAL_DIGITS, scale })
+    if (typeof bytes === 'string') throw new PayloadError(bytes, node)
+    this.writeLong(scale)
+    this.writeBytes(bytes)
   }
 
   #writeUnion(type: UnionType, node: JsonNode): void {
@@ -225,8 +234,10 @@ function unwrapUnionValue(
  * that the value fits.
  */
 function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
-  const candidates = union.branches.filter((branch) =>
-    (possibleJsonTypes(branch) as string[]).includes(node.kind),
+  const candidates = union.branches.filter(
+    (branch) =>
+      (possibleJsonTypes(branch) as string[]).includes(node.kind) ||
+      (branch.kind === 'record' && node.kind === 'object'), // a variable decimal can also be given as a record
   )
   return candidates.length === 1
     ? candidates[0]
@@ -241,7 +252,7 @@ function mayFitType(type: AvroType, node: JsonNode): boolean {
   if (type.kind === 'array' || type.kind === 'map' || type.kind === 'union')
     return (possibleJsonTypes(type) as string[]).includes(node.kind)
   if (type.kind === 'record') {
-    if (node.kind !== 'object') return false
+    if (node.kind !== 'object') return type.isVariableDecimal === true && node.kind === 'number'
     const keys = new Set(node.entries.map(({ key }) => key))
     const isComplete = type.fields.every(
       ({ name, defaultValue }) => defaultValue !== undefined || keys.has(name),

@@ -1,4 +1,10 @@
 /** Avro logical types, which determine how values are displayed and entered. */
+import {
+  CONNECT_TIME_TYPES,
+  DECIMAL_NAME,
+  readDecimalParameters,
+  VARIABLE_DECIMAL_NAME,
+} from '../connect/connect-types.ts'
 import type { JsonValue } from '../exact-json.ts'
 import {
   type AvroType,
@@ -7,6 +13,7 @@ import {
   PRIMITIVES,
   type PrimitiveType,
 } from './avro-type.ts'
+import { MAX_DECIMAL_DIGITS } from './decimal.ts'
 import type { TimeType } from './logical-time.ts'
 
 /** The logical types for dates and times, with their underlying types. */
@@ -25,9 +32,6 @@ const TIME_TYPES: Readonly<Record<string, TimeType & { readonly base: 'int' | 'l
 const UUID_BYTES = 16
 const DURATION_BYTES = 12
 
-/** Maximum number of digits of a decimal. Longer decimals are shown as bytes. */
-const MAX_PRECISION = 1_000
-
 type JsonObject = { readonly [key: string]: JsonValue }
 
 /**
@@ -36,7 +40,7 @@ type JsonObject = { readonly [key: string]: JsonValue }
  */
 export function withLogicalType(type: AvroType, schema: JsonObject): AvroType {
   if (!isScalar(type)) return type
-  const logical = readLogicalType(type, schema)
+  const logical = readLogicalType(type, schema) ?? readConnectType(type, schema)
   return logical === undefined ? type : { ...type, logical }
 }
 
@@ -56,13 +60,37 @@ function readLogicalType(type: PrimitiveType | FixedType, schema: JsonObject): L
   return name === 'decimal' && isBinary ? readDecimalType(schema) : undefined
 }
 
+/** Connect's Avro converter writes the name of a logical type to `connect.name`, even if Avro has no such type. */
+function readConnectType({ kind }: PrimitiveType | FixedType, schema: JsonObject): LogicalType | undefined {
+  const name = schema['connect.name']
+  const time = CONNECT_TIME_TYPES.get(name)
+  if (time !== undefined) return kind === 'int' || kind === 'long' ? { name: 'time', ...time } : undefined
+  const decimal =
+    name === DECIMAL_NAME && kind === 'bytes' ? readDecimalParameters(schema['connect.parameters']) : null
+  return decimal === null
+    ? undefined
+    : readDecimalType({ scale: decimal.scale, precision: decimal.precision ?? MAX_DECIMAL_DIGITS })
+}
+
+/** Returns true if a record schema is Debezium's VariableScaleDecimal. */
+export function isVariableDecimal(schema: JsonObject, fullName: string): boolean {
+  const { fields } = schema
+  if ((schema['connect.name'] ?? fullName) !== VARIABLE_DECIMAL_NAME || !Array.isArray(fields)) return false
+  return (
+    JSON.stringify(fields.map((field: JsonObject | null) => [field?.['name'], field?.['type']])) ===
+    VARIABLE_DECIMAL_FIELDS
+  )
+}
+
+const VARIABLE_DECIMAL_FIELDS = '[["scale","int"],["value","bytes"]]'
+
 function readDecimalType({ precision, scale = 0 }: JsonObject): LogicalType | undefined {
   const isValid =
     Number.isInteger(precision) &&
     Number.isInteger(scale) &&
     Number(scale) >= 0 &&
     Number(precision) >= Math.max(1, Number(scale)) &&
-    Number(precision) <= MAX_PRECISION
+    Number(precision) <= MAX_DECIMAL_DIGITS
   return isValid ? { name: 'decimal', precision: Number(precision), scale: Number(scale) } : undefined
 }
 

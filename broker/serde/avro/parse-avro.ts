@@ -6,7 +6,7 @@ import { isExactNumber, type JsonValue } from '../exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { type AvroType, PRIMITIVES, type Primitive, type RecordField } from './avro-type.ts'
 import { findDefaultProblem } from './check-default.ts'
-import { withLogicalType } from './logical-type.ts'
+import { isVariableDecimal, withLogicalType } from './logical-type.ts'
 
 const NAME_PATTERN = /^[A-Za-z_][A-Za-z0-9_]*$/
 
@@ -105,7 +105,12 @@ class Parser {
   #parseRecord(schema: JsonObject, scope: Scope): AvroType {
     const names = this.#readNames(schema, scope)
     const fields: RecordField[] = []
-    const type: AvroType = { kind: 'record', ...names, fields }
+    const type: AvroType = {
+      kind: 'record',
+      ...names,
+      fields,
+      ...(isVariableDecimal(schema, names.fullName) ? { isVariableDecimal: true } : {}),
+    }
     this.#addNamedType(type, names.fullName, scope)
     const fieldSchemas = schema['fields']
     if (!Array.isArray(fieldSchemas)) fail(scope.path, `Record ${names.fullName} needs a list of fields.`)

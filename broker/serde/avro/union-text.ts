@@ -28,8 +28,9 @@ export function possibleJsonTypes(type: AvroType): readonly JsonType[] {
     case 'enum':
       return ['string']
     case 'map':
-    case 'record':
       return ['object']
+    case 'record':
+      return [type.isVariableDecimal ? 'number' : 'object']
     case 'union':
       return type.branches.flatMap(possibleJsonTypes)
   }

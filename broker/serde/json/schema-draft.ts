@@ -98,12 +98,6 @@ function getMetaSchemaAjv(draft: SchemaDraft): Ajv {
   return ajv
 }
 
-/** Creates an Ajv instance that validates payloads. The instance does not check schemas against a meta-schema. */
-export function createPayloadAjv(draft: SchemaDraft): Ajv {
-  const AjvClass = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
-  return new AjvClass({ ...AJV_OPTIONS, validateSchema: false, meta: false })
-}
-
 function createMetaSchemaAjv(draft: SchemaDraft): Ajv {
   const AjvClass = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
   const ajv = new AjvClass(AJV_OPTIONS)

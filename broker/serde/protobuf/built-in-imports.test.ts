@@ -13,3 +13,12 @@ it('resolves the files that Kafka Connect schemas import, even if the schema has
   const payload = Buffer.from([0, 0x0a, 2, 0x18, 2, 0x12, 2, 0x10, 12])
   expect(JSON.parse(codec.decode(payload))).toMatchObject({ price: { scale: 2 }, day: { month: 12 } })
 })
+
+it('resolves a google/type file together with the files that it imports', () => {
+  const text =
+    '\ufeff/* a */ syntax = "proto3"; import "google/type/interval.proto"; message M { google.type.Interval a = 1; }'
+  const codec = openProtobufCodec({ type: 'PROTOBUF', text, references: [] }, {})
+  const json = '{"a":{"startTime":"2024-01-01T00:00:00Z"}}'
+  expect(codec.decode(codec.encode(json))).toBe(json)
+  expect([...BUILT_IN_IMPORTS.keys()].filter((path) => path.startsWith('google/type/'))).toHaveLength(17)
+})

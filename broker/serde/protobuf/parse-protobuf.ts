@@ -1,6 +1,7 @@
 /** Parses `.proto` files with protobufjs, and resolves their imports. */
 
 import protobuf from 'protobufjs'
+import { blankComments } from '../exact-json.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
 import { BUILT_IN_IMPORTS } from './built-in-imports.ts'
 
@@ -42,7 +43,7 @@ export function parseProtoFile(text: string, references: readonly ReferencedSche
     return {
       root,
       packageName,
-      isProto2: !/^\s*(syntax\s*=\s*["']proto3["']|edition\s*=)/m.test(text),
+      isProto2: !/^\s*(syntax\s*=\s*["']proto3["']|edition\s*=)/m.test(blankComments(text)),
       types,
     }
   })
@@ -78,13 +79,14 @@ function addBuiltInImports(
   isProvided: (path: string) => boolean,
 ): readonly string[] {
   const missingImports: string[] = []
-  for (const path of new Set(paths)) {
+  const pendingPaths = new Set(paths) // grows by the imports of the built-in files
+  for (const path of pendingPaths) {
     if (isProvided(path)) continue
     const wellKnownTypes = protobuf.common.get(path)?.nested
     const text = BUILT_IN_IMPORTS.get(path)
     if (wellKnownTypes !== undefined) root.addJSON(wellKnownTypes)
-    else if (text !== undefined) parseInto(root, text)
-    else missingImports.push(path)
+    else if (text === undefined) missingImports.push(path)
+    else for (const nestedPath of parseInto(root, text).imports ?? []) pendingPaths.add(nestedPath)
   }
   return missingImports
 }

@@ -7,6 +7,7 @@ import { type JsonNode, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
 import type { ReferencedSchema } from '../schema-source.ts'
+import { tolerateUnknownAnyTypes } from './any-types.ts'
 import { fillMessageDefaults, isWellKnown } from './fill-message-defaults.ts'
 import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
@@ -21,6 +22,8 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
   const file = parseProtoFile(text, references)
   const { reader } = options
   const readerFile = reader && parseProtoFile(reader.text, reader.references)
+  tolerateUnknownAnyTypes(file.root)
+  if (readerFile !== undefined) tolerateUnknownAnyTypes(readerFile.root)
   const compileFieldReader = (path: readonly string[]) => {
     const readField = createPathReader(path)
     return (bytes: Buffer) =>
@@ -60,6 +63,7 @@ export function openPlainProtobufCodec(
 ): SchemaCodec {
   const types = parseProtoFiles(files)
   const type = findMessageType({ types }, messageName ?? undefined)
+  tolerateUnknownAnyTypes(type.root)
   return {
     decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes)),
     encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),

@@ -1,10 +1,10 @@
 /** A row of an export: a record with its complete payloads. */
 import type { BatchHeader, RecordView } from '#broker'
-import { decodeTextPrefix, isJson } from '#broker/serde/text-decoder'
+import { isJson } from '#broker/serde/text-decoder'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
 import type { TextRecord } from '#contract/record-text'
-import { decodeAs } from '../payload-format.ts'
 import type { DecodedPayload } from '../schema-payload.ts'
+import { readPlainText } from './payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'
 
 export interface ExportRow extends RecordPreview {
@@ -35,12 +35,12 @@ function toFullPayload(
   const sizeFields = { sizeBytes: bytes.length, isTruncated: false }
   if (bytes.length === 0) return { ...sizeFields, kind: 'empty', text: '' }
   if (decodedText !== null && 'text' in decodedText)
-    return { ...sizeFields, kind: 'json', text: decodedText.text }
-  const text = format === 'auto' ? decodeTextPrefix(bytes, bytes.length) : decodeAs(bytes, format)
+    return { ...sizeFields, kind: decodedText.kind, text: decodedText.text }
+  const text = readPlainText(bytes, format, bytes.length)
   if (text === null) return { ...sizeFields, kind: 'binary', text: bytes.toString('base64') }
   return {
     ...sizeFields,
-    kind: typeof format === 'object' || (format === 'auto' && isJson(text)) ? 'json' : 'text',
+    kind: format !== 'text' && isJson(text) ? 'json' : 'text',
     text,
   }
 }

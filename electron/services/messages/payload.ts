@@ -1,7 +1,6 @@
 /** Converts record keys and values for display, and classifies each as null, empty, JSON, text or binary. */
 
-import type { Decoder, PayloadSource } from '#broker/serde/decoder'
-import { decodeTextPrefix, isJson } from '#broker/serde/text-decoder'
+import { decodeTextPrefix, isJson, readText } from '#broker/serde/text-decoder'
 import {
   type Payload,
   type PayloadFormat,
@@ -10,8 +9,7 @@ import {
   VALUE_CHUNK_BYTES,
   type ValueChunk,
 } from '#contract/messages'
-import { decodeProtobuf } from '../decode-protobuf.ts'
-import { decodeAs, formatHex } from '../payload-format.ts'
+import { formatHex, isUtf8 } from '../payload-format.ts'
 import type { DecodedPayload } from '../schema-payload.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
@@ -31,69 +29,76 @@ export function toPayloadPreview(
 ): PayloadPreview {
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
   if (bytes.length === 0) return { kind: 'empty', sizeBytes: 0, text: '', isTruncated: false }
-  if (decoded !== null) return { ...createDecodedPreview(bytes, decoded), schemaKey: decoded.key }
-  return typeof format === 'object'
-    ? createDecodedPreview(bytes, decodeProtobuf(bytes, format))
-    : createPlainPreview(bytes, format)
-}
-
-function createDecodedPreview(
-  bytes: Buffer,
-  decoded: { readonly text: string } | { readonly reason: string },
-): PayloadPreview {
-  if ('reason' in decoded) return { ...createPlainPreview(bytes, 'auto'), undecodedReason: decoded.reason }
+  if (decoded === null) return createPlainPreview(bytes, format)
+  const source = {
+    ...(decoded.key === undefined ? {} : { schemaKey: decoded.key }),
+    ...(decoded.format === undefined ? {} : { format: decoded.format }),
+  }
+  if ('reason' in decoded)
+    return { ...createPlainPreview(bytes, format), undecodedReason: decoded.reason, ...source }
   return {
-    kind: 'json',
+    kind: decoded.kind,
     sizeBytes: bytes.length,
     text: decoded.text.slice(0, PREVIEW_CHARACTERS),
     isTruncated: decoded.text.length > PREVIEW_CHARACTERS,
+    ...source,
   }
+}
+
+/** Returns the first `maxBytes` of a payload that needs no decoding as text, or null if it is shown as bytes. */
+export function readPlainText(bytes: Buffer, format: PayloadFormat, maxBytes: number): string | null {
+  if (format === 'text') return bytes.toString('utf8', 0, maxBytes)
+  return isUtf8(format) ? decodeTextPrefix(bytes, maxBytes) : null
 }
 
 function createPlainPreview(bytes: Buffer, format: PayloadFormat): PayloadPreview {
   const sizeBytes = bytes.length
-  const textPrefix =
-    format === 'auto'
-      ? decodeTextPrefix(bytes, PREVIEW_BYTES)
-      : decodeAs(format === 'text' ? bytes.subarray(0, PREVIEW_BYTES) : bytes, format)
+  const textPrefix = readPlainText(bytes, format, PREVIEW_BYTES)
   if (textPrefix === null) {
     const text = formatHex(bytes.subarray(0, BINARY_PREVIEW_BYTES))
     return { kind: 'binary', sizeBytes, text, isTruncated: bytes.length > BINARY_PREVIEW_BYTES }
   }
   return {
-    kind: format === 'auto' && looksLikeJson(textPrefix) ? 'json' : 'text',
+    kind: format !== 'text' && looksLikeJson(textPrefix) ? 'json' : 'text',
     sizeBytes,
     text: textPrefix.slice(0, PREVIEW_CHARACTERS),
     isTruncated: textPrefix.length > PREVIEW_CHARACTERS || bytes.length > PREVIEW_BYTES,
   }
 }
 
-/** Decodes the complete payload. */
-export async function decodePayload(
+/** Returns the complete payload. */
+export function toPayload(
   bytes: Buffer | null,
-  decoder: Decoder,
-  source: PayloadSource,
-): Promise<Payload> {
+  format: PayloadFormat = 'auto',
+  decoded: DecodedPayload | null = null,
+): Payload {
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: null, base64: null, undecodedReason: null }
-  if (bytes.length === 0) return { kind: 'empty', sizeBytes: 0, text: '', base64: '', undecodedReason: null }
-  const result = await decoder.decode(bytes, source)
-  const rawFields = { sizeBytes: bytes.length, base64: bytes.toString('base64') }
-  return result.isDecoded
-    ? { ...rawFields, kind: result.kind, text: result.text, undecodedReason: null }
-    : { ...rawFields, kind: 'binary', text: null, undecodedReason: result.reason }
+  if (bytes.length === 0 && decoded?.key === undefined)
+    return { kind: 'empty', sizeBytes: 0, text: '', base64: '', undecodedReason: null }
+  const result = decoded ?? decodePlain(bytes, format)
+  const fields = {
+    sizeBytes: bytes.length,
+    base64: bytes.toString('base64'),
+    ...(result.format === undefined ? {} : { format: result.format }),
+  }
+  return 'text' in result
+    ? { ...fields, kind: result.kind, text: result.text, undecodedReason: null }
+    : { ...fields, kind: 'binary', text: null, undecodedReason: result.reason }
 }
 
-/** Returns the beginning of a large value. Decodes only this part. */
+function decodePlain(bytes: Buffer, format: PayloadFormat): DecodedPayload {
+  if (format === 'text') return { kind: 'text', text: bytes.toString() }
+  if (!isUtf8(format)) return { reason: 'The selected format shows the raw bytes.' }
+  const text = readText(bytes)
+  return typeof text === 'string' ? { kind: isJson(text) ? 'json' : 'text', text } : text
+}
+
+/** Returns the beginning of a large value that needs no decoding. */
 export function decodeValuePrefix(bytes: Buffer, format: PayloadFormat): Payload {
   const firstBytes = bytes.subarray(0, VALUE_CHUNK_BYTES)
-  const text =
-    format === 'auto'
-      ? decodeTextPrefix(bytes, VALUE_CHUNK_BYTES)
-      : format === 'text'
-        ? firstBytes.toString('utf8')
-        : null
+  const text = readPlainText(bytes, format, VALUE_CHUNK_BYTES)
   return {
-    kind: text === null ? 'binary' : format === 'auto' && looksLikeJson(text) ? 'json' : 'text',
+    kind: text === null ? 'binary' : format !== 'text' && looksLikeJson(text) ? 'json' : 'text',
     sizeBytes: bytes.length,
     text,
     base64: firstBytes.toString('base64'),

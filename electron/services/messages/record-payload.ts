@@ -1,4 +1,6 @@
 /** Reads the complete key and value of one record for the record inspector panel. */
+
+import { PayloadError } from '#broker/serde/payload-error'
 import type { RecordView } from '#broker/wire/record'
 import {
   MAX_UNTRUNCATED_VALUE_BYTES,
@@ -7,11 +9,12 @@ import {
   type PayloadSchema,
   VALUE_CHUNK_BYTES,
 } from '#contract/messages'
-import { decoderFor } from '../payload-format.ts'
+import { encodeAs } from '../payload-format.ts'
+import { RecordDecoder } from '../record-decoder.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
-import type { PayloadPart } from '../schema-payload.ts'
-import { DecodedRecord, type PayloadWithDecoder } from './decoded-record.ts'
-import { decodePayload, decodeValuePrefix } from './payload.ts'
+import type { PayloadWithDecoder } from '../schema-matcher.ts'
+import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
+import { decodeValuePrefix, toPayload } from './payload.ts'
 
 export interface PayloadReader {
   /** Returns the complete payload. */
@@ -33,37 +36,32 @@ export async function createPayloadReader(
   },
 ): Promise<PayloadReader> {
   const { topic, formats, schemas } = options
-  const decodedRecord = new DecodedRecord(formats, schemas)
-  for (
-    let missingSchema = decodedRecord.resolveSchemasOrGetMissingId(record);
-    missingSchema !== null;
-    missingSchema = decodedRecord.resolveSchemasOrGetMissingId(record)
-  )
-    await schemas?.load(missingSchema)
+  const decoder = new RecordDecoder({ ...formats, topic }, schemas)
+  for (let missingId = decoder.prepare(record); missingId !== null; missingId = decoder.prepare(record))
+    await schemas?.load(missingId)
   const getPayloadBytes = (part: PayloadPart) => (part === 'key' ? record.key() : record.value())
   const readWhole = async (part: PayloadPart): Promise<Payload> => {
-    const bytes = getPayloadBytes(part)
-    const decodedPayload = decodedRecord.getDecodedPayload(part)
-    const decodable = decodedRecord.getPayloadWithDecoder(part)
-    if (bytes === null || decodedPayload === null || decodable === null) {
-      const format = formats[part]
-      const payload = await decodePayload(bytes, decoderFor(format), { topic, part })
-      return typeof format === 'object' ? { ...payload, protoSchema: format } : payload
-    }
-    return {
-      sizeBytes: bytes.length,
-      base64: bytes.toString('base64'),
-      schema: await describeSchema(decodable, { part, topic, schemas }),
-      ...('text' in decodedPayload
-        ? { kind: 'json', text: decodedPayload.text, undecodedReason: null }
-        : { kind: 'binary', text: null, undecodedReason: decodedPayload.reason }),
-    }
+    const format = formats[part]
+    const decoded = decoder.decode(part)
+    const decodable = decoder.schemaOf(part)
+    const payload = toPayload(getPayloadBytes(part), format, decoded)
+    if (decodable !== null && decoded?.key !== undefined)
+      return { ...payload, schema: await describeSchema(decodable, { part, topic, schemas }) }
+    if (typeof format === 'object') return { ...payload, protoSchema: format }
+    if (payload.format !== undefined) return { ...payload, isReversible: isReversible(payload) }
+    const id =
+      format === 'auto' && payload.kind === 'binary' ? findSchemaPayload(record, part)?.key : undefined
+    if (id === undefined) return payload
+    const explanation =
+      schemas === null
+        ? 'the connection has no schema registry.'
+        : 'no schema of this topic has that id. To use it anyway, select the format “Schema registry”.'
+    return { ...payload, undecodedReason: `The bytes start like the schema id ${id}, but ${explanation}` }
   }
   const readPrefix = async (part: PayloadPart): Promise<Payload> => {
     const bytes = getPayloadBytes(part)
     if (bytes === null || bytes.length <= MAX_UNTRUNCATED_VALUE_BYTES) return readWhole(part)
-    if (decodedRecord.getDecodedPayload(part) === null && typeof formats[part] === 'string')
-      return decodeValuePrefix(bytes, formats[part])
+    if (decoder.decode(part) === null) return decodeValuePrefix(bytes, formats[part])
     const payload = await readWhole(part)
     return {
       ...payload,
@@ -73,6 +71,16 @@ export async function createPayloadReader(
     }
   }
   return { readWhole, readPrefix }
+}
+
+function isReversible({ format, text, base64, sizeBytes }: Payload): boolean {
+  if (format === undefined || format === 'connect' || text === null) return false
+  try {
+    return sizeBytes <= MAX_UNTRUNCATED_VALUE_BYTES && encodeAs(text, format).toString('base64') === base64
+  } catch (error) {
+    if (error instanceof PayloadError) return false
+    throw error
+  }
 }
 
 async function describeSchema(
@@ -98,7 +106,7 @@ async function describeSchema(
   }
 }
 
-function findMessageType({ payload, decoder }: PayloadWithDecoder): string | null {
+function findMessageType({ payload, decoder }: Omit<PayloadWithDecoder, 'isCertain'>): string | null {
   if ('reason' in decoder) return null
   try {
     return decoder.codec.messageNameOf?.(payload.bytes) ?? null

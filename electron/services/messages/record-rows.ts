@@ -7,7 +7,7 @@ import { toPayloadPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {
   readonly formats: PayloadFormats
-  /** Returns the decoded payload, or null if it has no schema. */
+  /** Returns the decoded payload, or null if its bytes are shown as they are. */
   readonly getDecodedPayload: (part: PayloadPart) => DecodedPayload | null
 }
 

@@ -4,17 +4,23 @@ import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } fr
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import type { Random } from '#broker/base/random'
-import { textDecoder } from '#broker/serde/text-decoder'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { MAX_LOADED_HEADERS, type PayloadFormats, type RecordDetail } from '#contract/messages'
+import {
+  AUTOMATIC_FORMATS,
+  MAX_LOADED_HEADERS,
+  type PayloadFormats,
+  type RecordDetail,
+  type ScanInput,
+} from '#contract/messages'
 import { type ClusterAddress, toAppError, withAppErrors } from '../cluster-access.ts'
 import { Masker } from '../masker.ts'
+import type { TopicFormats } from '../record-decoder.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
 import { exportRecords } from './export-records.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
-import { decodePayload, splitPayload } from './payload.ts'
+import { splitPayload, toPayload } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
 import { createPayloadReader } from './record-payload.ts'
 import { headersSizeBytes } from './record-rows.ts'
@@ -40,14 +46,20 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
   return {
     scan: async function* ({ input, ...address }, { signal }) {
       try {
-        yield* scan({ ...options, ...dependenciesFor(address), input, signal })
+        yield* scan({ ...options, ...dependenciesFor(address), input: withTopicFormats(input), signal })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
     export: async function* ({ input, format, filePath, ...address }, { signal }) {
       try {
-        const exportOptions = { ...options, ...dependenciesFor(address), input, filePath, signal }
+        const exportOptions = {
+          ...options,
+          ...dependenciesFor(address),
+          input: withTopicFormats(input),
+          filePath,
+          signal,
+        }
         yield* format === 'parquet'
           ? exportParquet(exportOptions)
           : exportRecords({ ...exportOptions, format })
@@ -73,6 +85,10 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
       )
     },
   }
+}
+
+function withTopicFormats(input: ScanInput): ScanInput & { readonly formats: TopicFormats } {
+  return { ...input, formats: { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic } }
 }
 
 const formatRecordAddress = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`
@@ -123,12 +139,9 @@ async function readDetail(
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
     key: await payloadReader.readWhole('key'),
     value: await payloadReader.readPrefix('value'),
-    headers: await Promise.all(
-      headers.slice(0, MAX_LOADED_HEADERS).map(async (header) => ({
-        key: header.key,
-        value: await decodePayload(header.value, textDecoder, { topic, part: 'header' }),
-      })),
-    ),
+    headers: headers
+      .slice(0, MAX_LOADED_HEADERS)
+      .map((header) => ({ key: header.key, value: toPayload(header.value) })),
     ...(omittedHeaderCount > 0 ? { omittedHeaderCount } : {}),
   }
 }

@@ -5,10 +5,10 @@ import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
+import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../encode-text.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 
 /**
@@ -25,10 +25,10 @@ export async function createPayloadEncoder(
   inputs: readonly PayloadInput[],
   schemas: SchemaDecoders | null,
 ): Promise<PayloadEncoder> {
-  const codecs = new Map<string, SchemaCodec>()
+  const encodings = new Map<string, TextEncoding['schema']>()
   for (const input of inputs) {
     const schema = input.type === 'text' ? input.schema : undefined
-    if (schema !== undefined) codecs.set(JSON.stringify(schema), await openCodec(schema, schemas))
+    if (schema !== undefined) encodings.set(JSON.stringify(schema), await openSchema(schema, schemas))
   }
   return (input) => {
     switch (input.type) {
@@ -39,10 +39,10 @@ export async function createPayloadEncoder(
       case 'base64':
         return Buffer.from(input.base64, 'base64')
       case 'text': {
-        const codec = input.schema && codecs.get(JSON.stringify(input.schema))
-        if (input.schema === undefined || codec === undefined) return Buffer.from(input.text, 'utf8')
-        const payload = encodeText(codec, input.text)
-        return 'id' in input.schema ? withSchemaFrame(input.schema.id, payload) : payload
+        const schema = input.schema && encodings.get(JSON.stringify(input.schema))
+        const result = tryEncodeText(input.text, { format: input.format, schema })
+        if (Buffer.isBuffer(result)) return result
+        throw toInvalidTextError(input, result)
       }
     }
   }
@@ -66,28 +66,27 @@ export async function openCodec(
   }
 }
 
-/** Returns the encoded payload. If encoding fails, returns the error message and the text range of the error. */
-export function tryEncode(
-  codec: SchemaCodec,
-  text: string,
-): Buffer | { readonly message: string; readonly start: number; readonly end: number } {
-  try {
-    return codec.encode(text)
-  } catch (error) {
-    if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
-    const range = error instanceof PayloadError ? error.range : null
-    return { message: error.message, start: range?.start ?? 0, end: range?.end ?? text.length }
-  }
+/** @throws The same errors as `openCodec`. */
+export async function openSchema(
+  schema: EncodingSchema,
+  schemas: SchemaDecoders | null,
+): Promise<TextEncoding['schema']> {
+  return { codec: await openCodec(schema, schemas), id: 'id' in schema ? schema.id : null }
 }
 
-function encodeText(codec: SchemaCodec, text: string): Buffer {
-  const result = tryEncode(codec, text)
-  if (Buffer.isBuffer(result)) return result
-  const { message, start, end } = result
+/** Maximum length of a text that an error message quotes, so that the user sees whether the key or the value failed. */
+const MAX_QUOTED_CHARACTERS = 40
+
+function toInvalidTextError(
+  { text, schema }: Extract<PayloadInput, { type: 'text' }>,
+  { message, start, end }: EncodingProblem,
+): AppError {
   const fieldPath = fieldPathAt(text, { start, end })
-  throw new AppError(
+  const subject =
+    schema === undefined && text.length <= MAX_QUOTED_CHARACTERS ? `The text “${text}”` : 'The text'
+  return new AppError(
     'invalid-input',
-    `The text does not match the schema${fieldPath === '' ? '' : ` at ${fieldPath}`}. ${message}`,
+    `${subject} does not match the ${schema === undefined ? 'format' : 'schema'}${fieldPath === '' ? '' : ` at ${fieldPath}`}. ${message}`,
     { detail: { start, end } },
   )
 }

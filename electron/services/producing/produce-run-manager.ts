@@ -80,7 +80,7 @@ export class ProduceRunManager {
     }
     const id = this.#clock.nowMs().toString(36)
     const encode = await createPayloadEncoder(
-      [input.value],
+      [input.value, input.keyPattern ?? { type: 'null' }],
       this.#schemaCache(this.#access.address(connectionId)),
     )
     const createRecord = createRecordFactory(input, id, encode)

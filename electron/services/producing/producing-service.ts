@@ -1,14 +1,14 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
 import { type KafkaClient, type Producer, partitionForKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { ID_FRAME_BYTES } from '#broker/serde/schema-frame'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import { type ClusterAccess, type LoggedChange, runLoggedChange, withAppErrors } from '../cluster-access.ts'
+import { tryEncodeText } from '../encode-text.ts'
 import { createSchemaCache, type SchemaCache, type SchemaDecoders } from '../schema-decoders.ts'
-import { createPayloadEncoder, openCodec, tryEncode } from './payload-encoder.ts'
+import { createPayloadEncoder, openCodec, openSchema } from './payload-encoder.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 
@@ -87,10 +87,13 @@ export class ProducingService implements ProduceService {
     }
   }
 
-  readonly checkText: ProduceService['checkText'] = async ({ connectionId, schema, text }) => {
-    const result = tryEncode(await openCodec(schema, this.#schemaDecodersFor(connectionId)), text)
+  readonly checkText: ProduceService['checkText'] = async ({ connectionId, schema, format, text }) => {
+    const result = tryEncodeText(text, {
+      format,
+      schema: schema && (await openSchema(schema, this.#schemaDecodersFor(connectionId))),
+    })
     return Buffer.isBuffer(result)
-      ? { sizeBytes: result.length + ('id' in schema ? ID_FRAME_BYTES : 0), problem: null }
+      ? { sizeBytes: result.length, problem: null }
       : { sizeBytes: null, problem: result }
   }
 

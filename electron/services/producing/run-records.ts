@@ -1,7 +1,7 @@
 /** Creates the records of a produce run from its value and header templates. */
 import type { ProducerRecord } from '#broker'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/producing'
-import { generateRunKey } from '#contract/run-keys'
+import { createRunKeyInput, generateRunKey } from '#contract/run-keys'
 import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/template'
 import type { PayloadEncoder } from './payload-encoder.ts'
 
@@ -13,7 +13,7 @@ export function createRecordFactory(
   runId: string,
   encode: PayloadEncoder,
 ): RecordFactory {
-  const { topic, partition, keys, seed, fillsTemplates } = input
+  const { topic, partition, keys, keyPattern, seed, fillsTemplates } = input
   const createValue = createPayloadFactory(input.value, { templateNumber: fillsTemplates ? 1 : null, encode })
   const headers = input.headers.map((header, index) => ({
     key: header.key,
@@ -26,7 +26,7 @@ export function createRecordFactory(
     return {
       topic,
       partition,
-      key: key === null ? null : Buffer.from(key),
+      key: encode(createRunKeyInput(keys, keyPattern, context)),
       value: createValue(context),
       headers: [...headers.map(({ key: name, fill }) => ({ key: name, value: fill(context) })), runHeader],
       timestampMs: nowMs,

@@ -1,4 +1,5 @@
 /** A JSON parser that reports the text positions of values and syntax errors. */
+import { blankComments } from '#broker/serde/exact-json'
 import type { TextPosition } from '#contract/schemas'
 
 /** Maximum nesting depth of objects and arrays. */
@@ -24,9 +25,9 @@ export class JsonTextError extends Error {
   }
 }
 
-/** @throws JsonTextError. */
+/** Parses the text of a schema, which may contain comments. @throws JsonTextError. */
 export function parseJsonText(text: string): JsonNode {
-  const parser = new Parser(text)
+  const parser = new Parser(blankComments(text))
   const root = parser.readValue(0)
   parser.expectEnd()
   return root

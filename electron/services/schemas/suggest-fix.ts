@@ -5,6 +5,7 @@
 
 import type { VersionProblem } from '#broker/registry/check-compatibility'
 import { avroFormat } from '#broker/registry/formats/avro/avro-format'
+import { blankComments } from '#broker/serde/exact-json'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import type { CompatibilityProblem } from '#contract/schemas'
 import type { JsonNode } from './json-text.ts'
@@ -71,7 +72,7 @@ function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null 
   const type = field.children?.get('type')
   const lastChild = [...(field.children?.values() ?? [])].at(-1)
   if (name === null || type === undefined || lastChild === undefined) return null
-  const zeroDefault = zeroValueOf(JSON.parse(draft.text.slice(type.start, type.end)))
+  const zeroDefault = zeroValueOf(JSON.parse(blankComments(draft.text.slice(type.start, type.end))))
   if (zeroDefault !== null)
     return {
       label: `Add a default to ${name}`,

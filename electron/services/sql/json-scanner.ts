@@ -45,6 +45,8 @@ const ESCAPE_PATTERN =
 const MAX_ESCAPE_LENGTH = 12
 
 export class JsonScanner {
+  /** True if the last object has a field that cannot be a column. */
+  hasFieldWithoutColumn = false
   readonly #shape: Shape
   /**
    * The fast-path regular expression. An outdated pattern is safe: inferred types only become wider, so a value that
@@ -68,6 +70,7 @@ export class JsonScanner {
    * around numbers that DuckDB would round. Returns null if the bytes are not a JSON object.
    */
   scan(bytes: Buffer): Buffer | null {
+    this.hasFieldWithoutColumn = false
     if (bytes.length <= MAX_FAST_PATH_BYTES && this.#fastPathPattern?.test(bytes.toString('latin1')))
       return bytes
     this.#scanCount += 1
@@ -156,6 +159,7 @@ export class JsonScanner {
       )
         field =
           shape === null || depth >= MAX_TYPED_DEPTH ? null : this.#findOrAddField(shape, position, keyEnd)
+      if (field === null && depth === 0) this.hasFieldWithoutColumn = true
       position = this.#skipWhitespace(keyEnd)
       if (bytes[position] !== COLON) break
       position = this.#scanValue(this.#skipWhitespace(position + 1), field, depth + 1)

@@ -3,6 +3,7 @@
  * copy), from Kafka, or from both.
  */
 import { type OffsetRange, systemRuntime } from '#broker'
+import { AppError } from '#contract/errors'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
 import { quoteStringLiteral } from '#contract/sql-text'
 import type { Masker } from '../masker.ts'
@@ -15,6 +16,7 @@ import { planScan, type ScanPlan, type TopicReadContext } from './plan-scan.ts'
 import { countOffsets, newestOffsetRanges, readRanges } from './read-ranges.ts'
 import { RecordLineWriter } from './record-line-writer.ts'
 import { addSubjectFields } from './schema-fields.ts'
+import { containsField } from './shape.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import {
   buildReadNdjsonSql,
@@ -25,6 +27,8 @@ import {
 } from './topic-content.ts'
 
 const SAMPLE_RECORD_COUNT = 200
+/** Number of places in each partition that are sampled if the newest records lack a field of the statement. */
+const OLDER_SAMPLE_COUNT = 4
 /** A snapshot is rebuilt when it reaches this many files, because queries over many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
 const PROGRESS_INTERVAL_RECORDS = 1_000
@@ -54,7 +58,20 @@ export interface LoadedTable {
   readonly snapshotAtMs?: number
 }
 
+/** @throws AppError with code `not-connected` if the statement needs columns and the schema registry is failing. */
 export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable> {
+  const { content, ...table } = await loadTable(options)
+  const { fields } = options.source.requirements
+  const needsOtherColumns = fields?.some((name) => !table.columnNames.includes(name)) === true
+  // DuckDB would report that the column does not exist.
+  if (content.wasRegistryFailing && content.shape.fields.length === 0 && needsOtherColumns)
+    throw new AppError('not-connected', table.notes.join(' '), { isRetriable: true })
+  return table
+}
+
+type TableWithContent = LoadedTable & { readonly content: TopicContent }
+
+async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
   const { source, topic, scope } = options
   const snapshot = options.snapshots.find(source.key)
   if (scope === 'snapshot' && snapshot !== null)
@@ -78,7 +95,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
     ranges,
     content,
     keys: plan.keys,
-    hasText: sample.textCount > 0,
+    sample,
   })
   const truncationNotes = isLimitedToNewest
     ? [
@@ -88,6 +105,7 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
   return {
     select: buildReadParquetSql(files),
     files,
+    content,
     columnNames: columnsOf(content).map(({ name }) => name),
     notes: [...truncationNotes, ...plan.notes, ...contentWarnings(topic, content)],
   }
@@ -108,7 +126,8 @@ export function chooseReadStrategy(
   }
   // Do not reuse a snapshot that may be outdated: compaction may have removed records, or a missing schema may have
   // become available.
-  if (snapshot === null || source.mayBeCompacted || snapshot.content.undecodedCount > 0) return directScan
+  if (snapshot === null || source.mayBeCompacted) return directScan
+  if (Object.values(snapshot.content.undecoded).some(({ count }) => count > 0)) return directScan
   const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.logRanges[partition]?.to ?? -1))
   const recordCount = countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot))
   return wasLogTruncated ||
@@ -130,7 +149,7 @@ export function rangesAfterSnapshot(
 
 /**
  * Infers the columns from the newest records. If these records have no values, uses the registered schema of the topic
- * instead.
+ * instead. If they lack a field that the statement names, also samples older records.
  */
 export async function sampleContent(
   reader: TopicReader,
@@ -144,11 +163,26 @@ export async function sampleContent(
     needsValues: true,
     write: () => {},
   })
-  await readRanges({
-    ...reader,
-    ranges: newestOffsetRanges(logRanges, Math.max(SAMPLE_RECORD_COUNT, 2 * logRanges.length)),
-    visit: (record, partition) => lineWriter.add(record, partition),
-  })
+  const readNewest = (ranges: readonly OffsetRange[]) =>
+    readRanges({
+      ...reader,
+      ranges: newestOffsetRanges(ranges, Math.max(SAMPLE_RECORD_COUNT, 2 * ranges.length)),
+      visit: (record, partition) => lineWriter.add(record, partition),
+    })
+  await readNewest(logRanges)
+  const lacksField = () =>
+    countOffsets(logRanges) > SAMPLE_RECORD_COUNT &&
+    reader.source.requirements.fields?.some(
+      (name) => !name.startsWith('_') && !containsField(content.shape, name),
+    )
+  const rangeSize = Math.ceil(SAMPLE_RECORD_COUNT / logRanges.length)
+  for (let index = 0; index < OLDER_SAMPLE_COUNT && lacksField(); index += 1)
+    await readNewest(
+      logRanges.map((range) => {
+        const from = range.from + Math.floor(((range.to - range.from) * index) / OLDER_SAMPLE_COUNT)
+        return { ...range, from, to: Math.min(range.to, from + rangeSize) }
+      }),
+    )
   if (content.shape.fields.length + content.textCount === 0 && reader.schemas !== null)
     await addSubjectFields(content.shape, `${reader.topic}-value`, reader.schemas)
   return content
@@ -177,7 +211,7 @@ async function refreshSnapshot(
   )
 }
 
-function tableFromSnapshot(topic: string, snapshot: Snapshot): LoadedTable {
+function tableFromSnapshot(topic: string, snapshot: Snapshot): TableWithContent {
   const files = snapshot.files.map((file) => file.path)
   // Retention may have deleted records since the first file was written.
   const logStartOffsets = snapshot.log.map(({ from }) => from)
@@ -187,6 +221,7 @@ function tableFromSnapshot(topic: string, snapshot: Snapshot): LoadedTable {
   return {
     select: buildReadParquetSql(files) + whereClause,
     files,
+    content: snapshot.content,
     columnNames: columnsOf(snapshot.content).map(({ name }) => name),
     notes: contentWarnings(topic, snapshot.content),
   }
@@ -200,10 +235,8 @@ interface ReadToFilesOptions
   extends Pick<ScanPlan, 'ranges' | 'keys'>,
     Pick<ScanRequirements, 'fields' | 'limit'> {
   readonly content: TopicContent
-  /**
-   * If true, the table always has the `_value` column, which holds values that are not JSON objects.
-   */
-  readonly hasText?: boolean
+  /** If this sample of the topic has the column `_value` or `_bytes`, the table has it too. */
+  readonly sample?: TopicContent
 }
 
 async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOptions): Promise<string[]> {
@@ -216,7 +249,7 @@ async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOp
   const parquetWriter = new ParquetWriter({
     ...options,
     buildSelectSql: (part) =>
-      buildReadNdjsonSql(readOptions.hasText ? { ...content, textCount: 1 } : content, part, fields),
+      buildReadNdjsonSql(withSampleColumns(content, readOptions.sample), part, fields),
   })
   const lineWriter = new RecordLineWriter({
     ...options,
@@ -247,6 +280,11 @@ async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOp
   } finally {
     await parquetWriter.close()
   }
+}
+
+function withSampleColumns(content: TopicContent, sample: TopicContent = content): TopicContent {
+  const { undecoded } = content.undecoded.value.count > 0 ? content : sample
+  return { ...content, textCount: content.textCount + sample.textCount, undecoded }
 }
 
 function createProgressReporter(

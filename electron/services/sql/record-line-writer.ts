@@ -1,15 +1,15 @@
 /** Decodes records and converts them to lines of JSON for DuckDB. */
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
-import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
-import type { PayloadFormat, PayloadFormats } from '#contract/messages'
-import { decodeProtobuf } from '../decode-protobuf.ts'
+import type { ConnectType } from '#broker/serde/connect/connect-envelope'
+import { readSchemaFrame } from '#broker/serde/schema-frame'
+import type { PayloadFormats } from '#contract/messages'
 import { MASK, type Masker } from '../masker.ts'
-import { decodeAs } from '../payload-format.ts'
+import { RecordDecoder } from '../record-decoder.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
-import { decodeWithSchema, findSchemaPayload, type SchemaPayload } from '../schema-payload.ts'
+import type { DecodedPayload, PayloadPart } from '../schema-payload.ts'
 import { JsonScanner } from './json-scanner.ts'
-import { addProtoFileFields, addSchemaFields } from './schema-fields.ts'
+import { addConnectFields, addProtoFileFields, addSchemaFields } from './schema-fields.ts'
 import type { TopicContent } from './topic-content.ts'
 
 const BUFFER_BYTES = 1024 * 1024
@@ -23,6 +23,7 @@ export interface RecordLineWriterOptions {
   /** Collects the inferred types of the values. */
   readonly content: TopicContent
   readonly schemas: SchemaDecoders | null
+  readonly topic: string
   readonly formats: PayloadFormats
   /** Masks records before DuckDB receives them, so that no SQL expression can reveal a hidden value. */
   readonly masker: Masker | null
@@ -36,7 +37,9 @@ export interface RecordLineWriterOptions {
 export class RecordLineWriter {
   readonly #options: RecordLineWriterOptions
   readonly #scanner: JsonScanner
+  readonly #decoder: RecordDecoder
   readonly #addedSchemaKeys = new Set<string>()
+  readonly #addedConnectTypes = new WeakSet<ConnectType>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #bufferedBytes = 0
   #lineCount = 0
@@ -44,6 +47,7 @@ export class RecordLineWriter {
   constructor(options: RecordLineWriterOptions) {
     this.#options = options
     this.#scanner = new JsonScanner(options.content.shape)
+    this.#decoder = new RecordDecoder({ ...options.formats, topic: options.topic }, options.schemas)
     const format = options.formats.value
     if (options.needsValues && typeof format === 'object') addProtoFileFields(options.content.shape, format)
   }
@@ -53,34 +57,25 @@ export class RecordLineWriter {
    * the promise resolves.
    */
   add(record: RecordView, partition: number): Promise<unknown> | null {
-    const { keys, needsValues, masker, formats } = this.#options
-    const keyPayload = formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
-    const valuePayload = needsValues && formats.value === 'auto' ? findSchemaPayload(record, 'value') : null
-    const pendingSchemaLoad =
-      this.#loadSchemaIfMissing(keyPayload?.key) ?? this.#loadSchemaIfMissing(valuePayload?.key)
-    if (pendingSchemaLoad !== null) return pendingSchemaLoad
-    const key = this.#decodeKey(record, keyPayload)
+    const { keys, needsValues, masker, schemas, content } = this.#options
+    const missingId = this.#decoder.prepare(record, needsValues)
+    if (missingId !== null) return schemas?.load(missingId) ?? null
+    const key = this.#decodeKey(record, partition)
     if (keys !== null && (key === null || !keys.includes(key))) return null
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
-    if (record.headerCount > 0)
-      linePrefix += `,"h":${JSON.stringify(Object.fromEntries(record.headers().map((header) => [header.key, masker?.hidesField(header.key) ? MASK : toTextOrHex(header.value, masker)])))}`
-    let value = needsValues ? this.#decodeValue(record, valuePayload) : null
+    if (record.headerCount > 0) linePrefix += `,"h":${headersJson(record, masker)}`
+    let value = needsValues ? this.#decodeValue(record) : null
     if (masker !== null && Buffer.isBuffer(value)) value = Buffer.from(masker.mask(value.toString()))
-    const { content } = this.#options
     if (value === null) this.#append(linePrefix, null)
     else if ('reason' in value) {
-      content.undecodedCount += 1
-      content.firstFailure ??= `Partition ${partition}, offset ${record.offset}: ${value.reason}`
-      this.#append(linePrefix, null)
+      this.#countFailure('value', `Partition ${partition}, offset ${record.offset}: ${value.reason}`)
+      this.#append(`${linePrefix},"b":${JSON.stringify(toHex(record.value(), masker))}`, null)
     } else {
       const jsonObjectBytes = this.#scanner.scan(value)
       if (jsonObjectBytes === null) content.textCount += 1
-      this.#append(
-        jsonObjectBytes === null
-          ? `${linePrefix},"x":${JSON.stringify(value.toString())}`
-          : `${linePrefix},"v":`,
-        jsonObjectBytes,
-      )
+      if (jsonObjectBytes === null || this.#scanner.hasFieldWithoutColumn)
+        linePrefix += `,"x":${JSON.stringify(value.toString())}`
+      this.#append(jsonObjectBytes === null ? linePrefix : `${linePrefix},"v":`, jsonObjectBytes)
     }
     return null
   }
@@ -91,49 +86,62 @@ export class RecordLineWriter {
     this.#bufferedBytes = 0
   }
 
-  #loadSchemaIfMissing(key: SchemaIdOrGuid | undefined): Promise<unknown> | null {
-    const { schemas } = this.#options
-    return key === undefined || schemas === null || schemas.find(key) !== undefined ? null : schemas.load(key)
+  #countFailure(part: PayloadPart, description: string): void {
+    const { content } = this.#options
+    const failures = content.undecoded[part]
+    failures.count += 1
+    failures.first ??= description
+    const decoder = this.#decoder.schemaOf(part)?.decoder
+    content.wasRegistryFailing ||= decoder !== undefined && 'reason' in decoder && decoder.cause === 'outage'
   }
 
-  #decodeKey(record: RecordView, payload: SchemaPayload | null): string | null {
+  #decodeKey(record: RecordView, partition: number): string | null {
     const { masker, formats } = this.#options
+    const decoded = this.#decoder.decode('key')
+    if (decoded !== null && 'text' in decoded) {
+      const isJsonString = decoded.kind === 'json' && decoded.text.startsWith('"')
+      const text = isJsonString ? String(JSON.parse(decoded.text)) : decoded.text
+      return masker?.mask(text) ?? text
+    }
+    if (decoded !== null)
+      this.#countFailure('key', `Partition ${partition}, offset ${record.offset}: ${decoded.reason}`)
     const bytes = record.key()
-    const decodeResult =
-      bytes !== null && formats.key !== 'auto'
-        ? decodeWithFormat(bytes, formats.key, masker)
-        : payload &&
-          decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY_FAILURE)
-    if (decodeResult === null || 'reason' in decodeResult) return toTextOrHex(bytes, masker)
-    const text =
-      payload !== null && decodeResult.text.startsWith('"')
-        ? String(JSON.parse(decodeResult.text))
-        : decodeResult.text
-    return masker?.mask(text) ?? text
+    if (formats.key === 'hex') return toHex(bytes, masker)
+    return toTextOrHex(formats.key === 'text' && bytes !== null ? toValidUtf8(bytes) : bytes, masker)
   }
 
-  #decodeValue(
-    record: RecordView,
-    payload: SchemaPayload | null,
-  ): Buffer | { readonly reason: string } | null {
-    if (payload === null) {
-      const bytes = record.value()
-      const { formats, masker } = this.#options
-      if (bytes === null) return null
-      if (formats.value === 'auto') return isUtf8(bytes) ? bytes : NO_SCHEMA_ID_FAILURE
-      const formatResult = decodeWithFormat(bytes, formats.value, masker)
-      return 'text' in formatResult ? Buffer.from(formatResult.text) : formatResult
+  #decodeValue(record: RecordView): Buffer | { readonly reason: string } | null {
+    const decoded = this.#decoder.decode('value')
+    if (decoded !== null) {
+      if ('reason' in decoded) return decoded
+      this.#addDeclaredTypes(decoded)
+      return Buffer.from(decoded.text)
     }
-    const decoder = this.#options.schemas?.find(payload.key) ?? NO_REGISTRY_FAILURE
-    if ('reason' in decoder) return decoder
-    const decodeResult = decodeWithSchema(payload, decoder)
-    if ('reason' in decodeResult) return decodeResult
-    const messageName = decoder.codec.messageNameOf?.(payload.bytes) ?? null
-    const schemaAndMessageKey = `${payload.key} ${messageName}`
+    const bytes = record.value()
+    const { formats, masker, schemas } = this.#options
+    if (bytes === null) return null
+    if (formats.value === 'hex') return Buffer.from(toHex(bytes, masker) ?? '')
+    if (formats.value === 'text') return toValidUtf8(bytes)
+    const startsLikeId = readSchemaFrame(bytes) !== null
+    if (bytes[0] !== 0 && !startsLikeId && isUtf8(bytes)) return bytes
+    return startsLikeId && schemas === null ? NO_REGISTRY_FAILURE : NO_SCHEMA_ID_FAILURE
+  }
+
+  /** Adds the types that the schema of the current value declares, once for each schema. */
+  #addDeclaredTypes({ key, connectType }: Extract<DecodedPayload, { text: string }>): void {
+    const { shape } = this.#options.content
+    if (connectType !== undefined && !this.#addedConnectTypes.has(connectType)) {
+      this.#addedConnectTypes.add(connectType)
+      addConnectFields(shape, connectType)
+    }
+    const schema = this.#decoder.schemaOf('value')
+    if (key === undefined || schema === null || 'reason' in schema.decoder) return
+    if (this.#decoder.mayBeWindowed('value')) return
+    const messageName = schema.decoder.codec.messageNameOf?.(schema.payload.bytes) ?? null
+    const schemaAndMessageKey = `${key} ${messageName}`
     if (!this.#addedSchemaKeys.has(schemaAndMessageKey))
-      addSchemaFields(this.#options.content.shape, decoder.schema, messageName)
+      addSchemaFields(shape, schema.decoder.schema, messageName)
     this.#addedSchemaKeys.add(schemaAndMessageKey)
-    return Buffer.from(decodeResult.text)
   }
 
   #append(linePrefix: string, value: Buffer | null): void {
@@ -150,14 +158,24 @@ export class RecordLineWriter {
   }
 }
 
-function decodeWithFormat(
-  bytes: Buffer,
-  format: Exclude<PayloadFormat, 'auto'>,
-  masker: Masker | null,
-): { readonly text: string } | { readonly reason: string } {
-  if (typeof format === 'object') return decodeProtobuf(bytes, format)
-  const text = format === 'hex' ? toHex(bytes, masker) : decodeAs(bytes, format)
-  return text === null ? { reason: `The value is not valid in the selected format (${format}).` } : { text }
+/** A MAP has each key once. If a header name repeats, the last header has the name, and the others are `name#1`, … */
+function headersJson(record: RecordView, masker: Masker | null): string {
+  const values = new Map<string, string | null>()
+  const repeatCounts = new Map<string, number>()
+  for (const { key, value } of record.headers()) {
+    const earlierValue = values.get(key)
+    if (earlierValue !== undefined) {
+      const count = (repeatCounts.get(key) ?? 0) + 1
+      repeatCounts.set(key, count)
+      values.set(`${key}#${count}`, earlierValue)
+    }
+    values.set(key, masker?.hidesField(key) ? MASK : toTextOrHex(value, masker))
+  }
+  return JSON.stringify(Object.fromEntries(values))
+}
+
+function toValidUtf8(bytes: Buffer): Buffer {
+  return isUtf8(bytes) ? bytes : Buffer.from(bytes.toString())
 }
 
 function toTextOrHex(bytes: Buffer | null, masker: Masker | null): string | null {
@@ -170,6 +188,7 @@ function toTextOrHex(bytes: Buffer | null, masker: Masker | null): string | null
  * Formats binary data as hex digits with the prefix `0x`, which SQL can cast to an integer. If masking is enabled, the
  * data is hidden completely.
  */
-function toHex(bytes: Buffer, masker: Masker | null): string {
+function toHex(bytes: Buffer | null, masker: Masker | null): string | null {
+  if (bytes === null) return null
   return masker === null ? `0x${bytes.toString('hex')}` : MASK
 }

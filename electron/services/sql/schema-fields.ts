@@ -7,6 +7,8 @@ import { z } from 'zod'
 import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
 import { type AvroType, nameOfType } from '#broker/serde/avro/avro-type'
 import { hasWrappers } from '#broker/serde/avro/union-text'
+import type { ConnectType } from '#broker/serde/connect/connect-envelope'
+import { parseExactJson } from '#broker/serde/exact-json'
 import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { ProtoSchema } from '#contract/proto-schema'
@@ -20,7 +22,7 @@ import { findOrAddField, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, type Shape
 export function addSchemaFields(shape: Shape, schema: SchemaText, messageName: string | null): void {
   if (schema.type === 'AVRO') {
     const type = parseAvroSchema(schema)
-    if (type.kind === 'record') addAvroFields(shape, type, [])
+    if (type.kind === 'record' && !type.isVariableDecimal) addAvroFields(shape, type, [])
   } else if (schema.type === 'PROTOBUF')
     addProtobufFields(shape, parseProtoFile(schema.text, schema.references).types, messageName)
 }
@@ -40,7 +42,7 @@ export async function addSubjectFields(
   const latest = await schemas.registry.request(z.object({ id: z.int() }), { path }).catch(() => null)
   const decoder = latest && (await schemas.load(latest.id))
   if (decoder === null || 'reason' in decoder) return
-  if (decoder.schema.type === 'JSON') addJsonSchemaFields(shape, JSON.parse(decoder.schema.text), 0)
+  if (decoder.schema.type === 'JSON') addJsonSchemaFields(shape, parseExactJson(decoder.schema.text), 0)
   else addSchemaFields(shape, decoder.schema, null)
 }
 
@@ -97,6 +99,36 @@ function addScalarType(shape: Shape, name: string): void {
   if (kind === Kind.fraction || name.endsWith('64')) shape.hint = 'number'
 }
 
+const TIME_KINDS = { date: Kind.date, time: Kind.text, timestamp: Kind.timestamp, local: Kind.timestamp }
+
+/** The values determine the scale. */
+const VARIABLE_DECIMAL = { precision: null, scale: 0 }
+
+function addDecimalType(
+  shape: Shape,
+  { precision, scale }: { readonly precision: number | null; readonly scale: number },
+): void {
+  shape.kinds |= Kind.fraction | Kind.exact
+  shape.scale = Math.max(shape.scale, scale)
+  if (precision !== null) shape.declaredDigits = Math.max(shape.declaredDigits ?? 0, precision - scale)
+}
+
+/** Adds the decimals and times of the `payload` field of a Connect envelope. */
+export function addConnectFields(shape: Shape, type: ConnectType): void {
+  findOrAddField(shape, 'schema') // keeps the order of the columns
+  addConnectType(findOrAddField(shape, 'payload'), type, 1)
+}
+
+function addConnectType(shape: Shape | null, type: ConnectType, depth: number): void {
+  if (shape === null || depth >= MAX_TYPED_DEPTH) return
+  if (type.kind === 'struct') {
+    shape.kinds |= Kind.object
+    for (const [name, field] of type.fields) addConnectType(findOrAddField(shape, name), field, depth + 1)
+  } else if (type.kind === 'array') addConnectType(markAsCollection(shape, false), type.items, depth + 1)
+  else if (type.kind === 'time') shape.kinds |= TIME_KINDS[type.time.kind]
+  else if (type.kind !== 'map') addDecimalType(shape, type.kind === 'decimal' ? type : VARIABLE_DECIMAL)
+}
+
 function markAsCollection(shape: Shape, isMap: boolean): Shape {
   shape.kinds |= isMap ? Kind.object : Kind.list
   if (isMap) shape.hint = 'map'
@@ -108,7 +140,8 @@ function addAvroFields(shape: Shape | null, type: AvroType, parents: readonly Av
     return
   const nestedParents = [...parents, type]
   const logicalType = 'logical' in type ? type.logical : undefined
-  if (type.kind === 'record') {
+  if (type.kind === 'record' && type.isVariableDecimal) addDecimalType(shape, VARIABLE_DECIMAL)
+  else if (type.kind === 'record') {
     shape.kinds |= Kind.object
     for (const field of type.fields)
       addAvroFields(findOrAddField(shape, field.name), field.type, nestedParents)
@@ -117,13 +150,8 @@ function addAvroFields(shape: Shape | null, type: AvroType, parents: readonly Av
       addAvroFields(hasWrappers(type) ? findOrAddField(shape, nameOfType(branch)) : shape, branch, parents)
   } else if (type.kind === 'array') addAvroFields(markAsCollection(shape, false), type.items, nestedParents)
   else if (type.kind === 'map') addAvroFields(markAsCollection(shape, true), type.values, nestedParents)
-  else if (logicalType?.name === 'decimal') {
-    shape.kinds |= Kind.fraction | Kind.exact
-    shape.scale = Math.max(shape.scale, logicalType.scale)
-  } else if (logicalType?.name === 'time')
-    shape.kinds |= { date: Kind.date, time: Kind.text, timestamp: Kind.timestamp, local: Kind.timestamp }[
-      logicalType.kind
-    ]
+  else if (logicalType?.name === 'decimal') addDecimalType(shape, logicalType)
+  else if (logicalType?.name === 'time') shape.kinds |= TIME_KINDS[logicalType.kind]
   else addScalarType(shape, type.kind)
 }
 

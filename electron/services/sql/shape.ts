@@ -36,8 +36,6 @@ export const MAX_TYPED_DEPTH = 12
 /** Number of significant digits that DOUBLE always preserves. */
 export const DOUBLE_DIGITS = 15
 const MAX_DECIMAL_DIGITS = 38
-/** DuckDB calculates much faster with decimals of up to this number of digits. */
-const SHORT_DECIMAL_DIGITS = 18
 
 /**
  * The inferred type of a field. It is mutable for speed: the scanner updates it for every value of a topic. Snapshots
@@ -49,6 +47,8 @@ export interface Shape {
   /** Maximum number of digits before and after the decimal point. */
   digits: number
   scale: number
+  /** The digits before the decimal point that a schema declares. Absent if no schema declares a precision. */
+  declaredDigits?: number
   /**
    * A hint from a registered schema. `number` means that string values contain numbers, and `map` means that the object
    * is a map.
@@ -92,6 +92,14 @@ export function findOrAddField(shape: Shape, name: string): Shape | null {
   return newField
 }
 
+/** Returns true if the shape has a field with this lower-case name, at any depth. */
+export function containsField({ fields, items }: Shape, name: string): boolean {
+  return (
+    fields.some((field) => field.name.toLowerCase() === name || containsField(field, name)) ||
+    (items !== null && containsField(items, name))
+  )
+}
+
 /**
  * Returns the type of a column. If `purpose` is `reading`, returns the type to pass to `read_json` instead. That type
  * is VARCHAR for decimals, dates and timestamps, because `read_json` would round them.
@@ -128,11 +136,13 @@ function typeFamilyNames({ kinds }: Shape): string[] {
   return TYPE_FAMILIES.filter(([, bits]) => kinds & bits).map(([name]) => name)
 }
 
-function numberType({ kinds, digits, scale }: Shape): string {
+function numberType({ kinds, digits, scale, declaredDigits }: Shape): string {
   if (!(kinds & (Kind.fraction | Kind.hugeInteger))) return 'BIGINT'
   if (kinds & Kind.fraction && !(kinds & Kind.exact)) return 'DOUBLE'
   if (digits + scale > MAX_DECIMAL_DIGITS) return 'VARCHAR'
-  return `DECIMAL(${digits + scale > SHORT_DECIMAL_DIGITS ? MAX_DECIMAL_DIGITS : SHORT_DECIMAL_DIGITS},${scale})`
+  // Without a declared precision, the widest type leaves room for calculations.
+  const precision = Math.max(declaredDigits ?? MAX_DECIMAL_DIGITS, digits) + scale
+  return `DECIMAL(${Math.min(Math.max(1, precision), MAX_DECIMAL_DIGITS)},${scale})`
 }
 
 function nonNumericScalarType({ kinds }: Shape): string {

@@ -9,7 +9,7 @@ import type { OffsetRange } from '#broker'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number in the file name is the format version. */
-const MANIFEST_FILE = 'manifest-1.json'
+const MANIFEST_FILE = 'manifest-2.json'
 
 export interface Snapshot {
   readonly takenAtMs: number
@@ -27,13 +27,14 @@ export class SnapshotStore {
     this.#folder = folder
   }
 
-  /** Returns null if the snapshot is missing or damaged. */
+  /** Returns null if the snapshot is missing or damaged, or was taken while the schema registry was failing. */
   find(key: string): Snapshot | null {
     try {
       // The cast is safe, because only `save` writes this file.
       const snapshot = JSON.parse(
         fs.readFileSync(path.join(this.#snapshotFolder(key), MANIFEST_FILE), 'utf8'),
       ) as Snapshot
+      if (snapshot.content.wasRegistryFailing) return null
       fs.utimesSync(this.#snapshotFolder(key), new Date(), new Date())
       return snapshot.files.every((file) => fs.statSync(file.path).size === file.sizeBytes) ? snapshot : null
     } catch {

@@ -15,9 +15,10 @@ export interface TopicContent {
   readonly shape: Shape
   /** The number of values that are text, but not JSON objects. */
   textCount: number
-  undecodedCount: number
-  /** The location and error of the first value that could not be decoded. */
-  firstFailure: string | null
+  /** The payloads that could not be decoded, and the location and error of the first one. */
+  readonly undecoded: Readonly<Record<'key' | 'value', { count: number; first: string | null }>>
+  /** True if a payload was not decoded because the schema registry was unavailable. */
+  wasRegistryFailing: boolean
 }
 
 const MAX_TYPE_CONFLICT_WARNINGS = 10
@@ -36,20 +37,33 @@ export const RECORD_COLUMNS = [
   { name: '_headers', type: 'MAP(VARCHAR, VARCHAR)', source: 'coalesce(h, MAP {})' },
 ] as const
 const TEXT_COLUMN = { name: '_value', type: 'VARCHAR', source: 'x' }
+/** The bytes of a value that cannot be decoded, as hex digits. */
+const BYTES_COLUMN = { name: '_bytes', type: 'VARCHAR', source: 'b' }
 
 export function emptyContent(): TopicContent {
-  return { shape: emptyShape(), textCount: 0, undecodedCount: 0, firstFailure: null }
+  return {
+    shape: emptyShape(),
+    textCount: 0,
+    undecoded: { key: { count: 0, first: null }, value: { count: 0, first: null } },
+    wasRegistryFailing: false,
+  }
 }
 
-export function columnsOf({ shape, textCount }: TopicContent): (SqlColumn & { readonly source: string })[] {
+export function columnsOf({
+  shape,
+  textCount,
+  undecoded,
+}: TopicContent): (SqlColumn & { readonly source: string })[] {
+  const bytesColumns = undecoded.value.count > 0 ? [BYTES_COLUMN] : []
   const isReserved = (name: string) =>
-    [...RECORD_COLUMNS, TEXT_COLUMN].some((column) => column.name === name.toLowerCase())
+    [...RECORD_COLUMNS, TEXT_COLUMN, ...bytesColumns].some((column) => column.name === name.toLowerCase())
   const fields = shape.fields.map((field) => ({
     name: isReserved(field.name) ? `value.${field.name}` : field.name,
     type: sqlTypeOf(field),
     source: `v.${quoteIdentifier(field.name)}`,
   }))
-  return [...fields, ...(textCount > 0 || fields.length === 0 ? [TEXT_COLUMN] : []), ...RECORD_COLUMNS]
+  const hasText = textCount > 0 || shape.hasOtherFields || fields.length === 0
+  return [...fields, ...(hasText ? [TEXT_COLUMN] : []), ...bytesColumns, ...RECORD_COLUMNS]
 }
 
 /**
@@ -74,27 +88,28 @@ export function buildReadNdjsonSql(
   // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
     maximum_object_size = ${lineSizeLimitBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
-    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', v: ${quoteStringLiteral(valueType)}})`
+    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', b: 'VARCHAR', v: ${quoteStringLiteral(valueType)}})`
 }
 
-export function contentWarnings(
-  topic: string,
-  { shape, textCount, undecodedCount, firstFailure }: TopicContent,
-): string[] {
+export function contentWarnings(topic: string, { shape, textCount, undecoded }: TopicContent): string[] {
   const warnings = typeConflictWarnings(shape, topic).slice(0, MAX_TYPE_CONFLICT_WARNINGS)
-  const formatValueCount = (count: number) =>
-    `${count.toLocaleString('en')} ${count === 1 ? 'value' : 'values'} of ${topic}`
-  if (undecodedCount > 0)
+  const formatCount = (count: number, noun: string) =>
+    `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'} of ${topic}`
+  if (undecoded.value.count > 0)
     warnings.push(
-      `${formatValueCount(undecodedCount)} cannot be decoded. The value columns of these records are NULL. ${firstFailure}`,
+      `${formatCount(undecoded.value.count, 'value')} cannot be decoded. For these records, the _bytes column contains the bytes, and the other value columns are NULL. ${undecoded.value.first}`,
+    )
+  if (undecoded.key.count > 0)
+    warnings.push(
+      `${formatCount(undecoded.key.count, 'key')} cannot be decoded. For these records, the _key column contains the bytes. ${undecoded.key.first}`,
     )
   if (textCount > 0 && shape.fields.length > 0)
     warnings.push(
-      `${formatValueCount(textCount)} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
+      `${formatCount(textCount, 'value')} cannot be read as a JSON object. For these records, the _value column contains the text, and the other value columns are NULL.`,
     )
   if (shape.hasOtherFields)
     warnings.push(
-      `Some fields of ${topic} have no column: there are too many fields, or some field names are empty or differ only in case.`,
+      `Some fields of ${topic} have no column: there are too many fields, or some field names are empty or differ only in case. For records with such a field, the _value column contains the JSON text.`,
     )
   return warnings
 }

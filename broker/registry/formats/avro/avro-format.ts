@@ -1,5 +1,6 @@
 /** Avro schemas in the registry. */
 
+import { toAvroJson } from '../../../serde/avro/avro-codec.ts'
 import type { AvroType } from '../../../serde/avro/avro-type.ts'
 import { type NamedTypes, parseAvroType } from '../../../serde/avro/parse-avro.ts'
 import { compactJson, parseExactJson, sortedJson } from '../../../serde/exact-json.ts'
@@ -18,8 +19,7 @@ export const avroFormat: SchemaFormat<AvroSchema> = {
   parse: (text, references) => {
     const namedTypes: NamedTypes = new Map()
     for (const reference of references) parseAvroType(parseExactJson(reference.text), namedTypes)
-    // The name of a primitive type is valid without quotes.
-    const json = /^[a-z]+$/.test(text.trim()) ? JSON.stringify(text.trim()) : text
+    const json = toAvroJson(text)
     const schema = parseExactJson(json)
     const root = parseAvroType(schema, namedTypes)
     const compactText = compactJson(json)

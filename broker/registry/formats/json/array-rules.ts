@@ -3,8 +3,8 @@
  * properties of an object.
  */
 
+import { pointerTo } from '../../../serde/json/json-reader.ts'
 import type { RuleContext } from './compatibility-rules.ts'
-import { pointerTo } from './json-reader.ts'
 import { ARRAY_LIMITS, compareLimit, compareLimits, type LimitRule } from './limit-rules.ts'
 import type { ArrayShape, SchemaNode } from './schema-node.ts'
 import {

@@ -1,10 +1,10 @@
 /** JSON Schema for the schema registry: drafts 4, 6, 7, 2019-09 and 2020-12. */
-import { compactJson, parseExactJson, sortedJson } from '../../../serde/exact-json.ts'
+import { blankComments, compactJson, parseExactJson, sortedJson } from '../../../serde/exact-json.ts'
+import { SchemaDocuments } from '../../../serde/json/schema-documents.ts'
 import { assertMatchesMetaSchema, detectDraft } from '../../../serde/json/schema-draft.ts'
 import { InvalidSchemaError, type ReferencedSchema } from '../../../serde/schema-source.ts'
 import type { CompatibilityPolicy, Incompatibility, ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { compareNodes } from './schema-comparison.ts'
-import { SchemaDocuments } from './schema-documents.ts'
 import { SchemaLoader } from './schema-loader.ts'
 import type { SchemaNode } from './schema-node.ts'
 import { compareLeniently, compareSchemas } from './schema-rules.ts'
@@ -21,7 +21,8 @@ const MAX_NESTING = 200
 export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
   type: 'JSON',
 
-  parse(text: string, references: readonly ReferencedSchema[]): ParsedJsonSchema {
+  parse(source: string, references: readonly ReferencedSchema[]): ParsedJsonSchema {
+    const text = blankComments(source)
     for (const schema of [text, ...references.map((reference) => reference.text)])
       assertLimitedNesting(schema)
     const json = parseExactJson(text)

@@ -3,10 +3,10 @@
  * tighten one.
  */
 import type { JsonValue } from '../../../serde/exact-json.ts'
+import { pointerTo } from '../../../serde/json/json-reader.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
 import { compareNumbers, isJsonNumber, numberText } from './json-number.ts'
-import { pointerTo } from './json-reader.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 /** A limit keyword, and the incompatibilities to report if the new schema adds or tightens it. */

@@ -4,10 +4,10 @@
  * additional properties that match a schema.
  */
 
+import { pointerTo } from '../../../serde/json/json-reader.ts'
+import { compilePattern } from '../../../serde/json/property-pattern.ts'
 import type { RuleContext } from './compatibility-rules.ts'
-import { pointerTo } from './json-reader.ts'
 import { compareLimits, OBJECT_LIMITS } from './limit-rules.ts'
-import { compilePattern } from './property-pattern.ts'
 import type { ObjectShape, SchemaNode } from './schema-node.ts'
 import {
   compareAdditional,

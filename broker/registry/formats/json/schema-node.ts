@@ -4,7 +4,7 @@
  * member per shape.
  */
 import type { JsonValue } from '../../../serde/exact-json.ts'
-import type { JsonObject } from './json-reader.ts'
+import type { JsonObject } from '../../../serde/json/json-reader.ts'
 
 /** One schema or subschema in normalized form. */
 export interface SchemaNode {

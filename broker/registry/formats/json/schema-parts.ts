@@ -3,8 +3,8 @@
  * part and an enum part.
  */
 import { sortedJson } from '../../../serde/exact-json.ts'
+import { itemsOf, type JsonObject, stringsOf } from '../../../serde/json/json-reader.ts'
 import type { SchemaDraft } from '../../../serde/json/schema-draft.ts'
-import { itemsOf, type JsonObject, stringsOf } from './json-reader.ts'
 import { findUndeclaredGroups, keywordsOfGroup, keywordsOfType } from './keyword-groups.ts'
 import type { CombinedCriterion, SchemaNode, SchemaShape } from './schema-node.ts'
 import { parseArrayShape, parseObjectShape } from './structure-shapes.ts'

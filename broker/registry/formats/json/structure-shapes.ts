@@ -1,5 +1,5 @@
 /** Builds an `ObjectShape` or an `ArrayShape` from the keywords of a schema. */
-import { entriesOf, type JsonObject, stringsOf } from './json-reader.ts'
+import { entriesOf, type JsonObject, stringsOf } from '../../../serde/json/json-reader.ts'
 import type { ArrayShape, ObjectShape } from './schema-node.ts'
 import type { SubschemaReader } from './subschema-reader.ts'
 

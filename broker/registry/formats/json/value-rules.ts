@@ -1,8 +1,8 @@
 /** Rules for strings, numbers, `enum` and `const`. */
 
+import { pointerTo } from '../../../serde/json/json-reader.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import { compareNumbers, isJsonNumber, isMultipleOf, numberText } from './json-number.ts'
-import { pointerTo } from './json-reader.ts'
 import { compareLimits, NUMBER_LIMITS, STRING_LIMITS } from './limit-rules.ts'
 import type { SchemaNode } from './schema-node.ts'
 

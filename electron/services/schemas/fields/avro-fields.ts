@@ -1,4 +1,5 @@
 /** Lists the fields of an Avro schema. Assumes that the schema is valid. */
+import { toAvroJson } from '#broker/serde/avro/avro-codec'
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { toJsonText, toPlainText } from './exact-text.ts'
@@ -37,7 +38,7 @@ export function listAvroFields(
 ): readonly ListedField[] {
   const lister = new AvroFieldLister()
   for (const reference of references) lister.registerNamedTypes(parseExactJson(reference.text), '')
-  const json = /^[a-z]+$/.test(text.trim()) ? text.trim() : parseExactJson(text)
+  const json = parseExactJson(toAvroJson(text))
   lister.registerNamedTypes(json, '')
   return lister.listFields(json)
 }

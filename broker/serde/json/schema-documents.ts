@@ -1,8 +1,8 @@
 /** Finds the targets of `$ref`: in the schema itself, in the referenced schemas and in the meta-schemas. */
-import { type JsonValue, parseExactJson } from '../../../serde/exact-json.ts'
-import { detectDraft, findMetaSchema, type SchemaDraft } from '../../../serde/json/schema-draft.ts'
-import { InvalidSchemaError, type ReferencedSchema } from '../../../serde/schema-source.ts'
+import { type JsonValue, parseExactJson } from '../exact-json.ts'
+import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
 import { isJsonObject, type JsonObject, pointerTo } from './json-reader.ts'
+import { detectDraft, findMetaSchema, type SchemaDraft } from './schema-draft.ts'
 
 /** A schema or subschema, and its position in a schema document. */
 export interface SchemaLocation {

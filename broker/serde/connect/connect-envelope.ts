@@ -1,0 +1,134 @@
+/**
+ * Connect's JsonConverter writes `{"schema": …, "payload": …}`, with decimals as base64 and times as integers. This
+ * module makes those values readable, and leaves all other text as it is.
+ */
+import { int64FromJson } from '../../base/int64.ts'
+import { formatDecimal } from '../avro/decimal.ts'
+import { formatTime, type TimeType } from '../avro/logical-time.ts'
+import { getJsonProperty, type JsonNode, parseJsonNode } from '../json-node.ts'
+import { PayloadError } from '../payload-error.ts'
+import {
+  CONNECT_TIME_TYPES,
+  DECIMAL_NAME,
+  readDecimalParameters,
+  VARIABLE_DECIMAL_NAME,
+} from './connect-types.ts'
+
+/** The parts of a Connect schema that lead to logical types. */
+export type ConnectType =
+  | { readonly kind: 'decimal'; readonly scale: number; readonly precision: number | null }
+  | { readonly kind: 'variableDecimal' }
+  | { readonly kind: 'time'; readonly time: TimeType }
+  | { readonly kind: 'struct'; readonly fields: ReadonlyMap<string, ConnectType> }
+  | { readonly kind: 'array'; readonly items: ConnectType }
+  | { readonly kind: 'map'; readonly keys: ConnectType | null; readonly values: ConnectType | null }
+
+/** Maximum number of schemas that a reader remembers. The oldest is removed first. */
+const MAX_SCHEMAS = 32
+
+/** Reads the envelopes of one topic. Every record repeats its schema, so the reader parses each schema only once. */
+export class ConnectEnvelopeReader {
+  /** `prefix` is the text before the payload. */
+  readonly #schemas: { readonly prefix: string; readonly type: ConnectType | null }[] = []
+
+  /** Returns the readable text and the type of the payload. Null if the text is no envelope with logical types. */
+  read(text: string): { readonly text: string; readonly type: ConnectType } | null {
+    try {
+      const schema = this.#schemas.find(({ prefix }) => text.startsWith(prefix))
+      if (schema === undefined || !text.endsWith('}')) return this.#readWithSchema(text)
+      if (schema.type === null) return null
+      const payloadText = text.slice(schema.prefix.length, -1)
+      const readableText = convertText(payloadText, parseJsonNode(payloadText), schema.type)
+      return { text: `${schema.prefix}${readableText}}`, type: schema.type }
+    } catch (error) {
+      if (error instanceof PayloadError) return null // the text is not valid JSON
+      throw error
+    }
+  }
+
+  #readWithSchema(text: string): ReturnType<ConnectEnvelopeReader['read']> {
+    if (!text.includes('org.apache.kafka.connect.data.') && !text.includes('io.debezium.')) return null
+    const root = parseJsonNode(text)
+    const schema = getJsonProperty(root, 'schema')
+    const payload = getJsonProperty(root, 'payload')
+    if (root.kind !== 'object' || root.entries.length !== 2 || !schema || !payload) return null
+    const type = toConnectType(JSON.parse(text.slice(schema.start, schema.end)))
+    if (schema.start < payload.start && text.endsWith('}')) {
+      this.#schemas.unshift({ prefix: text.slice(0, payload.start), type })
+      this.#schemas.length = Math.min(this.#schemas.length, MAX_SCHEMAS)
+    }
+    return type === null ? null : { text: convertText(text, payload, type), type }
+  }
+}
+
+/** Returns null if the schema contains no logical type. */
+function toConnectType(schema: unknown): ConnectType | null {
+  if (typeof schema !== 'object' || schema === null) return null
+  const { name, type, parameters, fields, items, keys, values }: Record<string, unknown> = { ...schema }
+  const time = CONNECT_TIME_TYPES.get(name)
+  if (time !== undefined) return { kind: 'time', time }
+  if (name === VARIABLE_DECIMAL_NAME) return { kind: 'variableDecimal' }
+  if (name === DECIMAL_NAME) {
+    const decimal = readDecimalParameters(parameters)
+    return decimal && { kind: 'decimal', ...decimal }
+  }
+  if (type === 'array') {
+    const itemType = toConnectType(items)
+    return itemType && { kind: 'array', items: itemType }
+  }
+  if (type === 'map') {
+    const types = { keys: toConnectType(keys), values: toConnectType(values) }
+    return (types.keys ?? types.values) && { kind: 'map', ...types }
+  }
+  const fieldTypes = (Array.isArray(fields) ? fields : []).flatMap((field: unknown) => {
+    const fieldType = toConnectType(field)
+    return fieldType === null ? [] : [[String(Reflect.get(Object(field), 'field')), fieldType] as const]
+  })
+  return fieldTypes.length === 0 ? null : { kind: 'struct', fields: new Map(fieldTypes) }
+}
+
+function convertText(text: string, root: JsonNode, rootType: ConnectType): string {
+  let convertedText = ''
+  let position = 0
+  const visit = (node: JsonNode | undefined, type: ConnectType | null | undefined): void => {
+    if (!node || !type) return
+    const scalarText = convertScalar(node, type)
+    if (scalarText !== null) {
+      convertedText += text.slice(position, node.start) + scalarText
+      position = node.end
+    } else if (node.kind === 'object' && (type.kind === 'struct' || type.kind === 'map')) {
+      for (const { key, value } of node.entries)
+        visit(value, type.kind === 'map' ? type.values : type.fields.get(key))
+    } else if (node.kind === 'array' && type.kind === 'array') {
+      for (const item of node.items) visit(item, type.items)
+    } else if (node.kind === 'array' && type.kind === 'map') {
+      // A map whose keys are not strings is a list of pairs.
+      for (const pair of node.items.filter((item) => item.kind === 'array')) {
+        visit(pair.items[0], type.keys)
+        visit(pair.items[1], type.values)
+      }
+    }
+  }
+  visit(root, rootType)
+  return convertedText + text.slice(position)
+}
+
+/** Returns null if the value stays as it is. */
+function convertScalar(node: JsonNode, type: ConnectType): string | null {
+  if (type.kind === 'decimal') return convertDecimal(node, type.scale)
+  if (type.kind === 'variableDecimal') {
+    const scale = getJsonProperty(node, 'scale')
+    const isValid = scale?.kind === 'number' && /^-?\d{1,9}$/.test(scale.text)
+    return isValid ? convertDecimal(getJsonProperty(node, 'value'), Number(scale.text)) : null
+  }
+  if (type.kind !== 'time' || node.kind !== 'number' || !/^-?\d{1,19}$/.test(node.text)) return null
+  const value = int64FromJson(node.text)
+  const time = String(value) === node.text ? formatTime(value, type.time) : null
+  return time === null ? null : `"${time}"`
+}
+
+function convertDecimal(node: JsonNode | undefined, scale: number): string | null {
+  if (node?.kind !== 'string') return null
+  const bytes = Buffer.from(node.value, 'base64')
+  return bytes.length > 0 && bytes.toString('base64') === node.value ? formatDecimal(bytes, { scale }) : null
+}

@@ -1,0 +1,70 @@
+/** Converts CBOR (RFC 8949) to JSON text and back. Decoding works on tokens, so that it accepts any tag and any key. */
+import { encode, type Token, Tokenizer, Type } from 'cborg'
+import { describeError } from '../../base/logger.ts'
+import { formatScaled, parseBigInteger } from '../avro/decimal.ts'
+import { parseJsonNode } from '../json-node.ts'
+import { PayloadError } from '../payload-error.ts'
+import { FIXED_SIZE_CODECS } from './fixed-size.ts'
+import type { FormatCodec } from './format-codec.ts'
+import { fromJsonNode, MAX_VALUE_DEPTH, toJsonText } from './json-values.ts'
+
+const Tag = { epochTime: 1, bigInteger: 2, negativeBigInteger: 3, decimal: 4, uuid: 37 } as const
+
+/** The codec of CBOR. */
+export const cborCodec: FormatCodec = {
+  decode: (bytes) => {
+    try {
+      const tokens = new Tokenizer(bytes, { allowIndefinite: true, allowUndefined: true, allowBigInt: true })
+      const text = readValue(tokens, tokens.next(), 0)
+      if (tokens.done()) return text
+    } catch (error) {
+      const reason = describeError(error).replace(/^CBOR decode error: |\.$/g, '')
+      throw new PayloadError(`The bytes cannot be read as CBOR: ${reason}.`)
+    }
+    throw new PayloadError('There are extra bytes after the CBOR value.')
+  },
+  encode: (text) => {
+    const value = fromJsonNode(parseJsonNode(text), (entries) => new Map(entries))
+    return Buffer.from(encode(value, { mapSorter: () => 0 })) // the keys keep their order
+  },
+}
+
+function readValue(tokens: Tokenizer, token: Token, depth: number): string {
+  if (depth > MAX_VALUE_DEPTH) throw new PayloadError(`it is nested more than ${MAX_VALUE_DEPTH} levels deep`)
+  if (token.type === Type.break) throw new PayloadError('a break is not expected here')
+  if (token.type === Type.tag) return readTagged(tokens, Number(token.value), depth + 1)
+  const isMap = token.type === Type.map
+  if (!isMap && token.type !== Type.array) return toJsonText(token.value)
+  const count = Number(token.value) // Infinity if a break ends the list
+  const items: string[] = []
+  while (items.length < count) {
+    const next = tokens.next()
+    if (next.type === Type.break && count === Number.POSITIVE_INFINITY) break
+    const item = readValue(tokens, next, depth + 1)
+    if (isMap) {
+      const key = item.startsWith('"') ? item : JSON.stringify(item)
+      items.push(`${key}:${readValue(tokens, tokens.next(), depth + 1)}`)
+    } else items.push(item)
+  }
+  return isMap ? `{${items.join(',')}}` : `[${items.join(',')}]`
+}
+
+/** Shows numbers, times and UUIDs as such. For any other tag, shows the content. */
+function readTagged(tokens: Tokenizer, tag: number, depth: number): string {
+  const token = tokens.next()
+  const content: unknown = token.value
+  if (content instanceof Uint8Array) {
+    const bytes = Buffer.from(content)
+    if (tag === Tag.uuid && bytes.length === 16) return `"${FIXED_SIZE_CODECS.uuid.decode(bytes)}"`
+    if (tag === Tag.bigInteger || tag === Tag.negativeBigInteger) {
+      const magnitude = parseBigInteger(`0x0${bytes.toString('hex')}`)
+      return String(tag === Tag.bigInteger ? magnitude : -1n - magnitude)
+    }
+  }
+  const text = readValue(tokens, token, depth)
+  // A time with more than three fraction digits stays a number, because a `Date` would round it.
+  if (tag === Tag.epochTime && /^-?\d{1,11}(?:\.\d{1,3})?$/.test(text))
+    return `"${new Date(Math.round(Number(text) * 1_000)).toISOString()}"`
+  const [, exponent, mantissa] = (tag === Tag.decimal && /^\[(-?\d{1,9}),(-?\d+)\]$/.exec(text)) || []
+  return mantissa === undefined ? text : formatScaled(parseBigInteger(mantissa), -Number(exponent))
+}

@@ -1,0 +1,7 @@
+/** Decodes and encodes the payloads of a format that needs no schema. */
+export interface FormatCodec {
+  /** Returns the text of a payload. @throws PayloadError. */
+  decode(bytes: Buffer): string
+  /** Returns the payload for a text. @throws PayloadError. */
+  encode(text: string): Buffer
+}
