@@ -7,7 +7,7 @@ import { PopoverButton } from '../../ui/popover-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Switch } from '../../ui/text-field.tsx'
-import { FORMAT_OPTIONS, type TopicFormats } from './payload-formats.ts'
+import { listFormatOptions, type TopicFormats } from './payload-formats.ts'
 import { ProtoDialog } from './proto-dialog.tsx'
 import { DEFAULT_VIEW, type MessagesView } from './view.ts'
 
@@ -127,12 +127,19 @@ interface FormatFieldProps {
 
 function FormatField({ part, format, onChange, onChooseFiles }: FormatFieldProps) {
   const isProtobuf = typeof format === 'object'
+  const namedOptions = listFormatOptions(part)
+  const protobufIndex = namedOptions.findIndex(({ value }) => value === 'messagepack')
+  const options = [
+    ...namedOptions.slice(0, protobufIndex),
+    { value: 'protobuf', label: 'Protobuf (.proto)' } as const,
+    ...namedOptions.slice(protobufIndex),
+  ]
   return (
     <div>
       <SelectField
         label={`Decode ${part}s as`}
         value={isProtobuf ? 'protobuf' : format}
-        options={FORMAT_OPTIONS}
+        options={options}
         onChange={(next) => (next === 'protobuf' ? onChooseFiles() : onChange(next))}
       />
       {isProtobuf && (

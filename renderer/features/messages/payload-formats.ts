@@ -2,6 +2,8 @@
 import { useCallback, useState } from 'react'
 import {
   AUTOMATIC_FORMATS,
+  type DecodedFormat,
+  FormatName,
   getFormatsStorageKey,
   type PayloadFormat,
   PayloadFormats,
@@ -9,25 +11,59 @@ import {
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
-export const FORMAT_OPTIONS: readonly {
-  readonly value: Exclude<PayloadFormat, object> | 'protobuf'
-  readonly label: string
-}[] = [
-  { value: 'auto', label: 'Automatic' },
-  { value: 'text', label: 'Text (UTF-8)' },
-  { value: 'hex', label: 'Hexadecimal' },
-  { value: 'int16', label: 'Short (16 bits)' },
-  { value: 'int32', label: 'Integer (32 bits)' },
-  { value: 'int64', label: 'Long (64 bits)' },
-  { value: 'float32', label: 'Float (32 bits)' },
-  { value: 'float64', label: 'Double (64 bits)' },
-  { value: 'uuid', label: 'UUID (16 bytes)' },
-  { value: 'protobuf', label: 'Protobuf (.proto)' },
-]
+const FORMAT_LABELS: Readonly<Record<DecodedFormat, string>> = {
+  auto: 'Automatic',
+  registry: 'Schema registry',
+  text: 'Text (UTF-8)',
+  hex: 'Hexadecimal',
+  int16: 'Short (16 bits)',
+  int32: 'Integer (32 bits)',
+  int64: 'Long (64 bits)',
+  float32: 'Float (32 bits)',
+  float64: 'Double (64 bits)',
+  uuid: 'UUID (16 bytes)',
+  messagepack: 'MessagePack',
+  cbor: 'CBOR',
+  'time-window': 'Time window',
+  'session-window': 'Session window',
+  'window-store': 'Window store changelog',
+  'consumer-offsets': 'Consumer offsets',
+  'transaction-state': 'Transaction state',
+  'mirror-heartbeat': 'MirrorMaker heartbeat',
+  'mirror-checkpoint': 'MirrorMaker checkpoint',
+  'mirror-offset-sync': 'MirrorMaker offset sync',
+  'utf-16': 'Text (UTF-16)',
+  'utf-16le': 'Text (UTF-16LE)',
+  'utf-16be': 'Text (UTF-16BE)',
+  'iso-8859-1': 'Text (ISO-8859-1)',
+  'iso-8859-2': 'Text (ISO-8859-2)',
+  'iso-8859-15': 'Text (ISO-8859-15)',
+  'windows-1250': 'Text (Windows-1250)',
+  'windows-1251': 'Text (Windows-1251)',
+  'windows-1252': 'Text (Windows-1252)',
+  shift_jis: 'Text (Shift JIS)',
+  'euc-kr': 'Text (EUC-KR)',
+  gbk: 'Text (GBK)',
+  big5: 'Text (Big5)',
+  connect: 'Kafka Connect JSON',
+}
 
-export function formatLabel(format: PayloadFormat): string {
-  if (typeof format === 'object') return `Protobuf, ${format.message}`
-  return FORMAT_OPTIONS.find(({ value }) => value === format)?.label ?? format
+/** Returns true for the formats of windowed keys. They wrap a key, which can have a schema. */
+export function isWindowFormat(format: PayloadFormat | undefined): boolean {
+  return format === 'time-window' || format === 'session-window' || format === 'window-store'
+}
+
+/** Returns the formats that the user can select for keys or for values. */
+export function listFormatOptions(
+  part: 'key' | 'value',
+): readonly { readonly value: FormatName; readonly label: string }[] {
+  return FormatName.options
+    .filter((format) => part === 'key' || !isWindowFormat(format))
+    .map((value) => ({ value, label: FORMAT_LABELS[value] }))
+}
+
+export function formatLabel(format: PayloadFormat | DecodedFormat): string {
+  return typeof format === 'object' ? `Protobuf, ${format.message}` : FORMAT_LABELS[format]
 }
 
 export interface TopicFormats {

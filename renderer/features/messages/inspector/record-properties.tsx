@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import type { Payload, RecordDetail } from '#contract/messages'
+import type { DecodedFormat, Payload, RecordDetail } from '#contract/messages'
 import { PayloadText } from '../../../domain/payload-text.tsx'
 import { Bytes, Timestamp } from '../../../domain/values.tsx'
 import { formatInteger } from '../../../lib/format-number.ts'
@@ -103,7 +103,7 @@ function DecodingRow({ payload }: { readonly payload: Payload }) {
   const { formats } = useFilterActions()
   const decoding = DECODING_BY_KIND[payload.kind]
   if (decoding === null) return null
-  if (formats.value !== 'auto') {
+  if (formats.value !== 'auto' && formats.value !== 'registry') {
     return (
       <PropertyRow label="Decoded as">
         {payload.undecodedReason === null ? formatLabel(formats.value) : `Bytes. ${payload.undecodedReason}`}
@@ -112,7 +112,7 @@ function DecodingRow({ payload }: { readonly payload: Payload }) {
   }
   return (
     <PropertyRow label="Decoded as">
-      {payload.schema?.type ? SCHEMA_TYPE_LABELS[payload.schema.type] : decoding.name},{' '}
+      {decodingName(payload) ?? decoding.name},{' '}
       <button type="button" className="record-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         why
       </button>
@@ -123,12 +123,27 @@ function DecodingRow({ payload }: { readonly payload: Payload }) {
 
 const SCHEMA_TYPE_LABELS = { AVRO: 'Avro', JSON: 'JSON with a schema', PROTOBUF: 'Protobuf' } as const
 
+function decodingName({ schema, format, text }: Payload): string | null {
+  if (schema?.type) return SCHEMA_TYPE_LABELS[schema.type]
+  return format === undefined || text === null ? null : formatLabel(format)
+}
+
+function formatExplanation(format: DecodedFormat): string {
+  if (format === 'connect')
+    return 'The JSON contains a schema of Kafka Connect. Its decimals and times are converted. Select the format “Text” to see the original.'
+  if (format === 'utf-16') return 'The bytes start with the byte order mark of UTF-16.'
+  return format === 'messagepack' || format === 'cbor'
+    ? `The bytes are one complete ${formatLabel(format)} value.`
+    : 'The name of the topic identifies the format.'
+}
+
 /**
- * Explains where the schema id was found, or why decoding failed. Returns null if the payload has no schema id and
- * decoding did not fail.
+ * Explains where the schema id was found, how the format was detected, or why decoding failed. Returns null for plain
+ * text and JSON.
  */
-function decodingExplanation({ undecodedReason, schema }: Payload): string | null {
-  if (schema === undefined) return undecodedReason
+function decodingExplanation({ undecodedReason, schema, format }: Payload): string | null {
+  if (schema === undefined)
+    return undecodedReason ?? (format === undefined ? null : formatExplanation(format))
   const idLocationText = schema.isInHeader ? 'A header contains' : 'The value starts with'
   const schemaIdText = `${idLocationText} the schema id ${schema.key}.`
   if (undecodedReason !== null) return `${schemaIdText} ${undecodedReason}`

@@ -16,11 +16,13 @@ import {
   EMPTY_PAYLOAD,
   type PayloadDraft,
   type ProduceDraft,
-  withSchemas,
+  withEncodings,
 } from './draft.ts'
 import { useDraft } from './draft-store.ts'
+import { EncodingPickers } from './encoding-pickers.tsx'
+import { useKeyPattern } from './key-pattern.ts'
 import { NextRecords } from './next-records.tsx'
-import { usePayloadSchema } from './payload-schema.ts'
+import { usePayloadEncoding } from './payload-schema.ts'
 import { prepareRecord } from './prepare-record.ts'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
@@ -40,14 +42,22 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
   const { run, isActive } = control
   const [isPreview, setPreview] = useState(false)
   const settings = effectiveSettings(draft, isActive ? run : null)
-  const { schema, load } = usePayloadSchema(topic, 'value', draft.value)
-  const draftWithSchema = useMemo(() => withSchemas(draft, { key: null, value: schema }), [draft, schema])
+  const key = usePayloadEncoding(topic, 'key', { ...draft.key, mode: 'text' })
+  const value = usePayloadEncoding(topic, 'value', draft.value)
+  const keyPattern = useKeyPattern(key)
   const preparedRecord = useMemo(
-    () => prepareRecord(draftWithSchema, { seed: draft.many.seed, nowMs: nowMs() }),
-    [draftWithSchema, draft.many.seed],
+    () =>
+      prepareRecord(withEncodings(draft, { key: key.encoding, value: value.encoding }), {
+        seed: draft.many.seed,
+        nowMs: nowMs(),
+      }),
+    [draft, key.encoding, value.encoding],
   )
   const start = async () => {
-    const id = await control.start(async () => withSchemas(draft, { key: null, value: await load() }))
+    const id = await control.start(async () => ({
+      draft: withEncodings(draft, { key: key.encoding, value: await value.load() }),
+      keyPattern: settings.distribution === 'none' ? undefined : await keyPattern.load(),
+    }))
     if (id !== null) onFollowRun(id)
   }
   const updateSettings = (next: BulkSettings) => {
@@ -83,10 +93,20 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
       )}
       <div className="produce-body">
         <div className="produce-main">
-          <BulkSettingsForm settings={settings} isRunning={isActive} onChange={updateSettings} />
+          <BulkSettingsForm settings={settings} isRunning={isActive} onChange={updateSettings}>
+            {settings.distribution !== 'none' && (
+              <EncodingPickers
+                topic={topic}
+                part="key"
+                draft={draft.key}
+                encoding={key.encoding}
+                onChange={(nextKey) => setDraft({ ...draft, key: nextKey })}
+              />
+            )}
+          </BulkSettingsForm>
           <ValueEditor
             topic={topic}
-            schema={schema}
+            encoding={value.encoding}
             draft={isActive && run !== null ? payloadOfRun(run) : draft.value}
             isLocked={isActive}
             sizeBytes={preparedRecord.value.sizeBytes}
@@ -97,13 +117,14 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
             isPreview={isPreview}
             preview={<RecordPreviewPane prepareResult={preparedRecord} />}
             onPreviewChange={setPreview}
-            onChange={(value) => setDraft({ ...draft, value })}
+            onChange={(nextValue) => setDraft({ ...draft, value: nextValue })}
             onSubmit={() => void start()}
           />
           <NextRecords
             topic={topic}
             partition={draft.partition}
             keySettings={settings}
+            keyPattern={isActive ? run?.input.keyPattern : keyPattern.pattern}
             seed={settings.seed}
             index={isActive ? (run?.sentCount ?? 0) : 0}
             template={valueTemplateText(draft, isActive ? run : null)}

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/producing'
 import { formatInteger } from '../../../lib/format-number.ts'
 import { SelectField } from '../../../ui/select-field.tsx'
@@ -13,6 +13,8 @@ export interface BulkSettingsFormProps {
    */
   readonly isRunning: boolean
   readonly onChange: (settings: BulkSettings) => void
+  /** The controls for the encoding of the keys. */
+  readonly children: ReactNode
 }
 
 const DISTRIBUTIONS = [
@@ -22,7 +24,7 @@ const DISTRIBUTIONS = [
   { value: 'none', label: 'No key' },
 ] as const
 
-export function BulkSettingsForm({ settings, isRunning, onChange }: BulkSettingsFormProps) {
+export function BulkSettingsForm({ settings, isRunning, onChange, children }: BulkSettingsFormProps) {
   const numberInputProps = (name: 'ratePerSecond' | 'total' | 'count' | 'seed') => ({
     value: settings[name],
     onChange: (value: number) => onChange({ ...settings, [name]: value }),
@@ -61,6 +63,7 @@ export function BulkSettingsForm({ settings, isRunning, onChange }: BulkSettings
           />
         </div>
         <NumberInput label="Seed" width={56} min={0} max={4_294_967_295} {...numberInputProps('seed')} />
+        <span className="bulk-key-encoding">{children}</span>
       </fieldset>
     </div>
   )

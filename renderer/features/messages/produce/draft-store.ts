@@ -4,6 +4,7 @@
 
 import { useCallback } from 'react'
 import { z } from 'zod'
+import { FormatName } from '#contract/messages'
 import { Compression, RunKeys } from '#contract/producing'
 import { ProtoSchema } from '#contract/proto-schema'
 import type { ConnectionId } from '#contract/values'
@@ -30,6 +31,7 @@ const StoredPayload = z.object({
   text: z.string(),
   hex: z.string(),
   isForm: z.boolean().optional(),
+  format: FormatName.optional(),
   file: z.object({ name: z.string(), sizeBytes: z.number(), base64: z.string() }).nullable(),
   schema: z
     .object({ id: z.number(), message: z.string().nullable(), subject: z.string(), version: z.number() })

@@ -1,6 +1,6 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
-import type { Payload, RecordDetail } from '#contract/messages'
+import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { ProtoSchema } from '#contract/proto-schema'
 import { hasTemplateExpression } from '#contract/template'
@@ -36,6 +36,8 @@ export interface PayloadDraft {
    * latest version of the topic's subject.
    */
   readonly schema?: DraftSchema | null | undefined
+  /** The format that encodes `text`. `undefined` selects the format in which the topic shows its records. */
+  readonly format?: FormatName | undefined
   /** Whether the user edits the JSON in a form that is generated from the schema, instead of in the text editor. */
   readonly isForm?: boolean | undefined
 }
@@ -88,16 +90,29 @@ export const EMPTY_DRAFT: ProduceDraft = {
  */
 export const MAX_EDITABLE_BYTES = 512 * 1024
 
-/** Returns the draft with the given key and value schemas filled in. */
-export function withSchemas(
-  draft: ProduceDraft,
-  schemas: { readonly key: DraftSchema | null; readonly value: DraftSchema | null },
-): ProduceDraft {
+/** How the text of a key or value is encoded. Without a schema and a format, it is sent as UTF-8. */
+export interface DraftEncoding {
+  readonly schema: DraftSchema | null
+  readonly format: FormatName | undefined
+}
+
+/** Returns the fields of a `PayloadInput` that select its encoding. */
+export function toEncodingInput({ schema, format }: Partial<Pick<PayloadDraft, 'schema' | 'format'>>): {
+  readonly schema?: EncodingSchema
+  readonly format?: FormatName
+} {
   return {
-    ...draft,
-    key: { ...draft.key, schema: schemas.key },
-    value: { ...draft.value, schema: schemas.value },
+    ...(schema ? { schema: toEncodingSchema(schema) } : {}),
+    ...(format === undefined || format === 'text' ? {} : { format }),
   }
+}
+
+/** Returns the draft with the given key and value encodings filled in. */
+export function withEncodings(
+  draft: ProduceDraft,
+  encodings: { readonly key: DraftEncoding; readonly value: DraftEncoding },
+): ProduceDraft {
+  return { ...draft, key: { ...draft.key, ...encodings.key }, value: { ...draft.value, ...encodings.value } }
 }
 
 /** Whether a draft has any content. */
@@ -129,6 +144,7 @@ function isSamePayload(left: PayloadDraft, right: PayloadDraft): boolean {
     left.mode === right.mode &&
     left.text === right.text &&
     left.hex === right.hex &&
+    left.format === right.format &&
     schemaKeyOf(left) === schemaKeyOf(right) &&
     left.file?.base64 === right.file?.base64
   )
@@ -167,10 +183,14 @@ function toPayloadDraft(payload: Payload, name: string): PayloadDraft {
     return { ...EMPTY_PAYLOAD, mode: 'file', file: { name, sizeBytes, base64: base64 ?? '' } }
   }
   const schema = draftSchemaOf(payload)
-  if (schema !== null && text !== null) return { ...EMPTY_PAYLOAD, text, schema }
+  const format = payload.format === 'connect' ? undefined : payload.format
+  if (schema !== null && text !== null) return { ...EMPTY_PAYLOAD, text, schema, format: format ?? 'text' }
+  if (payload.isReversible === true && text !== null) return { ...EMPTY_PAYLOAD, text, schema: null, format }
   const bytes = Uint8Array.from(atob(base64 ?? ''), (character) => character.charCodeAt(0))
-  // Encoding the text may not reproduce the original bytes, for example if the payload was decoded as a number.
-  if (text !== null && decodeUtf8(bytes) === text) return { ...EMPTY_PAYLOAD, text, schema: null }
+  // Encoding the shown text may not reproduce the bytes. A Connect envelope is shown with converted values.
+  const originalText = decodeUtf8(bytes)
+  if (originalText !== null && (originalText === text || payload.format === 'connect'))
+    return { ...EMPTY_PAYLOAD, text: originalText, schema: null, format: 'text' }
   return { ...EMPTY_PAYLOAD, mode: 'hex', hex: bytesToHex(bytes) }
 }
 

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import type { RunKeys } from '#contract/producing'
-import { generateRunKey } from '#contract/run-keys'
+import type { PayloadInput, RunKeys } from '#contract/producing'
+import { createRunKeyInput, generateRunKey } from '#contract/run-keys'
 import { parseTemplate, type TemplateExpression } from '#contract/template'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
@@ -17,6 +17,7 @@ export interface NextRecordsProps {
   /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
   readonly keySettings: RunKeys
+  readonly keyPattern: PayloadInput | undefined
   readonly seed: number
   /** Zero-based position of the next record in the bulk run. */
   readonly index: number
@@ -25,15 +26,27 @@ export interface NextRecordsProps {
 }
 
 /** Previews the next three records of a bulk run: a table with the value that each `{{…}}` placeholder expands to. */
-export function NextRecords({ topic, partition, keySettings, seed, index, template }: NextRecordsProps) {
+export function NextRecords({
+  topic,
+  partition,
+  keySettings,
+  keyPattern,
+  seed,
+  index,
+  template,
+}: NextRecordsProps) {
   const columns = useMemo(() => createPlaceholderColumns(template), [template])
   const records = Array.from({ length: RECORD_COUNT }, (_, rowIndex) => {
     const context = { seed, index: index + rowIndex }
-    return { ...context, key: generateRunKey(keySettings, context) }
+    return {
+      ...context,
+      key: generateRunKey(keySettings, context),
+      keyInput: createRunKeyInput(keySettings, keyPattern, context),
+    }
   })
   const partitions = usePartitionsForKeys(
     topic,
-    records.map(({ key }) => key),
+    records.map(({ keyInput }) => keyInput),
   )
   return (
     <table className="next-records">
@@ -49,10 +62,12 @@ export function NextRecords({ topic, partition, keySettings, seed, index, templa
         </tr>
       </thead>
       <tbody>
-        {records.map(({ key, ...context }, rowIndex) => (
+        {records.map(({ key, keyInput, ...context }, rowIndex) => (
           <tr key={context.index}>
             <td>{formatPartition(partition ?? partitions?.[rowIndex] ?? null)}</td>
-            <td className="mono truncate">{key ?? <span className="payload-word">null</span>}</td>
+            <td className="mono truncate">
+              {keyInput.type === 'text' ? keyInput.text : <span className="payload-word">null</span>}
+            </td>
             {columns.map(({ placeholder, isTime }) => (
               <td key={placeholder.start} className={isTime ? 'muted' : 'mono truncate'}>
                 {isTime ? 'when sent' : placeholder.fill({ ...context, key: key ?? '', nowMs: 0 })}
@@ -92,7 +107,7 @@ function createPlaceholderColumns(template: string): readonly PlaceholderColumn[
 
 function usePartitionsForKeys(
   topic: string,
-  keys: readonly (string | null)[],
+  keys: readonly PayloadInput[],
 ): readonly (number | null)[] | undefined {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -103,7 +118,7 @@ function usePartitionsForKeys(
         {
           connectionId,
           topic,
-          keys: keys.map((text) => (text === null ? { type: 'null' } : { type: 'text', text })),
+          keys: [...keys],
         },
         { signal },
       ),

@@ -1,16 +1,19 @@
-/** Resolves the schema that encodes a key or value in the Produce panel. */
+/** Resolves the schema and the format that encode a key or value in the Produce panel. */
 
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useCallback } from 'react'
+import { useMemo } from 'react'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
+import type { FormatName } from '#contract/messages'
 import type { ProtoSchema } from '#contract/proto-schema'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { schemaQueries } from '../../../domain/queries.ts'
 import { useFilterActions } from '../filter-actions.ts'
-import type { DraftSchema, PayloadDraft } from './draft.ts'
+import { isWindowFormat } from '../payload-formats.ts'
+import type { DraftEncoding, DraftSchema, PayloadDraft } from './draft.ts'
+import { usePayloadFormat } from './payload-format.ts'
 
 export type SchemaPart = 'key' | 'value'
 
@@ -22,11 +25,11 @@ export function defaultSubject(topic: string, part: SchemaPart): string {
 /** How long subjects and versions are cached. */
 const CACHE_TTL_MS = 10_000
 
-export interface PayloadSchemaState {
-  /** Null if the text is sent without a schema, or while the schema is loading. */
-  readonly schema: DraftSchema | null
-  /** Waits for the schema to load and returns it. Rejects with an AppError if the registry does not respond. */
-  readonly load: () => Promise<DraftSchema | null>
+export interface PayloadEncodingState {
+  /** It has no schema while the schema is loading. */
+  readonly encoding: DraftEncoding
+  /** Waits for the schema to load and returns the encoding. Rejects with an AppError if the registry does not respond. */
+  readonly load: () => Promise<DraftEncoding>
 }
 
 /**
@@ -38,30 +41,39 @@ export function useProtoSchema(part: SchemaPart): ProtoSchema | undefined {
 }
 
 /**
- * Returns the selected schema. If the user has selected none, falls back to the topic's `.proto` files, and then to the
- * latest version of the default subject.
+ * Returns the selected format and schema. If the user has selected no schema and the format needs none, falls back to
+ * the topic's `.proto` files, and then to the latest version of the default subject.
  */
-export function usePayloadSchema(topic: string, part: SchemaPart, payload: PayloadDraft): PayloadSchemaState {
+export function usePayloadEncoding(
+  topic: string,
+  part: SchemaPart,
+  payload: PayloadDraft,
+): PayloadEncodingState {
   const client = useClient()
   const connectionId = useConnectionId()
   const queryClient = useQueryClient()
   const protoSchema = useProtoSchema(part)
-  const { mode, schema: selectedSchema = protoSchema } = payload
-  const usesLatestSchema = mode === 'text' && selectedSchema === undefined
-  const subject = defaultSubject(topic, part)
-  const latest = useQuery({
-    ...latestSchemaQuery(client, connectionId, queryClient, subject),
-    enabled: usesLatestSchema,
-  })
-  const load = useCallback(async () => {
-    if (mode !== 'text') return null
-    return selectedSchema === undefined
-      ? queryClient.fetchQuery(latestSchemaQuery(client, connectionId, queryClient, subject))
-      : selectedSchema
-  }, [client, connectionId, queryClient, subject, mode, selectedSchema])
+  const { format, loadFormat } = usePayloadFormat(topic, part, payload.format)
+  /** Undefined stands for the latest version of the default subject. */
+  const selectSchema = (selectedFormat: FormatName | undefined) => {
+    if (payload.mode !== 'text') return null
+    if (payload.schema !== undefined) return payload.schema
+    return selectedFormat === undefined || isWindowFormat(selectedFormat) ? protoSchema : null
+  }
+  const selectedSchema = selectSchema(format)
+  const latestQuery = latestSchemaQuery(client, connectionId, queryClient, defaultSubject(topic, part))
+  const latest = useQuery({ ...latestQuery, enabled: selectedSchema === undefined })
+  const schema = selectedSchema === undefined ? (latest.data ?? null) : selectedSchema
   return {
-    schema: mode === 'text' ? (selectedSchema ?? (usesLatestSchema ? (latest.data ?? null) : null)) : null,
-    load,
+    encoding: useMemo(() => ({ schema, format }), [schema, format]),
+    load: async () => {
+      const loadedFormat = payload.mode === 'text' ? await loadFormat() : format
+      const loadedSchema = selectSchema(loadedFormat)
+      return {
+        format: loadedFormat,
+        schema: loadedSchema === undefined ? await queryClient.fetchQuery(latestQuery) : loadedSchema,
+      }
+    },
   }
 }
 

@@ -8,8 +8,9 @@ import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/tem
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { bytesToBase64, parseHex, utf8Size } from './bytes.ts'
-import { type PayloadDraft, type ProduceDraft, toEncodingSchema } from './draft.ts'
+import { type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
 import { findJsonProblem } from './json-problem.ts'
+import { isJsonFormat } from './payload-format.ts'
 
 /** A record that is ready to send. It does not include the connection or the topic. */
 export type PreparedRecord = Pick<
@@ -66,7 +67,8 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
   const key = prepare(isKeyBlank ? { ...draft.key, mode: 'null' } : draft.key, 'key', context)
   const keyText = key.input.type === 'text' ? key.input.text : ''
   const value = prepare(draft.value, 'value', { ...context, key: keyText })
-  const hasSchema = value.input.type === 'text' && value.input.schema !== undefined
+  const hasSchema =
+    value.input.type === 'text' && (value.input.schema !== undefined || isJsonFormat(value.input.format))
   if (value.problem === null && value.input.type === 'text') {
     const problem = findJsonProblem(value.input.text)
     if (problem !== null)
@@ -128,8 +130,7 @@ function preparePayload(
       const text = context === null ? draft.text : fillTemplate(draft.text, expressions, context)
       if (text === '') return NO_BYTES
       const problem = expressions.find((expression) => expression.problem !== null)?.problem ?? null
-      const schema = draft.schema ? { schema: toEncodingSchema(draft.schema) } : {}
-      return { input: { type: 'text', text, ...schema }, sizeBytes: utf8Size(text), problem }
+      return { input: { type: 'text', text, ...toEncodingInput(draft) }, sizeBytes: utf8Size(text), problem }
     }
   }
 }

@@ -10,17 +10,17 @@ import { KeyHint } from '../../../ui/key-hint.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { BulkProducePanel } from './bulk-produce-panel.tsx'
-import { type ProduceDraft, withMode, withSchemas } from './draft.ts'
+import { type ProduceDraft, withEncodings, withMode } from './draft.ts'
 import { useDraft } from './draft-store.ts'
+import { EncodingPickers } from './encoding-pickers.tsx'
 import { HeaderTable } from './header-table.tsx'
 import { PartitionSelect } from './partition-select.tsx'
 import { PayloadLineEditor } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
-import { usePayloadSchema } from './payload-schema.ts'
+import { usePayloadEncoding } from './payload-schema.ts'
 import { type Problem, prepareRecord } from './prepare-record.ts'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
-import { SchemaPicker } from './schema-picker.tsx'
 import { SentList } from './sent-list.tsx'
 import { createSentRow } from './sent-row.ts'
 import { useSentList } from './sent-store.ts'
@@ -101,13 +101,13 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
               onChange={(key) => setDraft({ ...draft, key })}
               onSubmit={submit}
             />
-            {draft.key.mode === 'text' && form.keySchema !== null && (
-              <SchemaPicker
+            {draft.key.mode === 'text' && (
+              <EncodingPickers
                 topic={topic}
                 part="key"
-                schema={form.keySchema}
-                onChange={(schema) => setDraft({ ...draft, key: { ...draft.key, schema } })}
-                onInsertSample={(text) => setDraft({ ...draft, key: { ...draft.key, text } })}
+                draft={draft.key}
+                encoding={form.keyEncoding}
+                onChange={(key) => setDraft({ ...draft, key })}
               />
             )}
             <PartitionSelect
@@ -121,7 +121,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
           <ValueEditor
             topic={topic}
             draft={draft.value}
-            schema={form.valueSchema}
+            encoding={form.valueEncoding}
             sizeBytes={prepared.value.sizeBytes}
             fillsTemplates={draft.fillsTemplates}
             suggest={suggest}
@@ -169,8 +169,8 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
   const connectionId = useConnectionId()
   const { readOnlyReason } = useGuardedAction()
   const { draft, setDraft, markSent } = useDraft(connectionId, topic)
-  const keySchema = usePayloadSchema(topic, 'key', draft.key)
-  const valueSchema = usePayloadSchema(topic, 'value', draft.value)
+  const keyState = usePayloadEncoding(topic, 'key', draft.key)
+  const valueState = usePayloadEncoding(topic, 'value', draft.value)
   const sentList = useSentList(connectionId, topic)
   const sender = useSend(topic, sentList)
   const [seed, setSeed] = useState(createSeed)
@@ -179,21 +179,21 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
   const deferredDraft = useDeferredValue(draft)
   const prepared = useMemo(
     () =>
-      prepareRecord(withSchemas(deferredDraft, { key: keySchema.schema, value: valueSchema.schema }), {
+      prepareRecord(withEncodings(deferredDraft, { key: keyState.encoding, value: valueState.encoding }), {
         seed,
         nowMs: nowMs(),
       }),
-    [deferredDraft, seed, keySchema.schema, valueSchema.schema],
+    [deferredDraft, seed, keyState.encoding, valueState.encoding],
   )
   const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
-    const schemas = await Promise.all([keySchema.load(), valueSchema.load()]).catch((error: unknown) => {
+    const encodings = await Promise.all([keyState.load(), valueState.load()]).catch((error: unknown) => {
       sender.setProblem(errorMessage(error))
       return null
     })
-    if (schemas === null) return
-    const [key, value] = schemas
-    const finalRecord = prepareRecord(withSchemas(draft, { key, value }), { seed, nowMs: nowMs() })
+    if (encodings === null) return
+    const [key, value] = encodings
+    const finalRecord = prepareRecord(withEncodings(draft, { key, value }), { seed, nowMs: nowMs() })
     const problems = finalRecord.problems.filter((problem) => !(problem.canSendAsText && allowsInvalidJson))
     setBlockingProblems(problems)
     sender.setProblem(problems[0]?.message ?? null)
@@ -214,8 +214,8 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
       setDraft(next)
     },
     prepared,
-    keySchema: keySchema.schema,
-    valueSchema: valueSchema.schema,
+    keyEncoding: keyState.encoding,
+    valueEncoding: valueState.encoding,
     sender,
     sentList,
     isBlockedByJson:

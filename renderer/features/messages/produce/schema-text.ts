@@ -3,13 +3,15 @@
  * the first validation error.
  */
 import { useDebouncedValue } from '@mantine/hooks'
-import { useQuery } from '@tanstack/react-query'
+import { queryOptions, useQuery } from '@tanstack/react-query'
+import type { AppClient } from '#contract'
 import { parseTemplate } from '#contract/template'
+import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { schemaQueries } from '../../../domain/queries.ts'
 import type { TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
-import { type DraftSchema, toEncodingSchema } from './draft.ts'
+import { type DraftEncoding, type DraftSchema, toEncodingInput, toEncodingSchema } from './draft.ts'
 
 /** Debounce delay between the last edit and the schema validation. */
 const VALIDATION_DELAY_MS = 300
@@ -21,9 +23,15 @@ const VALIDATION_CACHE_TTL_MS = 5_000
 const MAX_VALIDATED_CHARACTERS = 200_000
 
 export function useSchemaDescription(schema: DraftSchema | null) {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  return useQuery({
+  return useQuery(schemaDescriptionQuery(useClient(), useConnectionId(), schema))
+}
+
+export function schemaDescriptionQuery(
+  client: AppClient,
+  connectionId: ConnectionId,
+  schema: DraftSchema | null,
+) {
+  return queryOptions({
     queryKey: [...schemaQueries.all(connectionId), 'text', schema],
     queryFn: ({ signal }) => {
       const encodingSchema = schema === null ? { id: 0, message: null } : toEncodingSchema(schema)
@@ -36,33 +44,30 @@ export function useSchemaDescription(schema: DraftSchema | null) {
 }
 
 /**
- * Validates the text against the schema, and returns the first error or null. A text that contains `{{…}}` placeholders
- * is not validated.
+ * Encodes the text, and returns its size or the first error. Returns null while there is no result, for plain text, and
+ * for a text that contains `{{…}}` placeholders.
  */
-export function useSchemaProblem(
-  schema: DraftSchema | null,
+export function useEncodingCheck(
+  encoding: DraftEncoding,
   text: string,
   fillsTemplates: boolean,
-): TextProblem | null {
+): { readonly sizeBytes: number | null; readonly problem: TextProblem | null } | null {
   const client = useClient()
   const connectionId = useConnectionId()
   const [debouncedText] = useDebouncedValue(text, VALIDATION_DELAY_MS)
+  const input = toEncodingInput(encoding)
   const canValidate =
+    Object.keys(input).length > 0 &&
     debouncedText.trim() !== '' &&
     debouncedText.length <= MAX_VALIDATED_CHARACTERS &&
     !(fillsTemplates && parseTemplate(debouncedText).length > 0)
   const { data } = useQuery({
-    queryKey: [...schemaQueries.all(connectionId), 'check', schema, debouncedText],
-    queryFn: ({ signal }) => {
-      const encodingSchema = schema === null ? { id: 0, message: null } : toEncodingSchema(schema)
-      return client.producing.checkText(
-        { connectionId, schema: encodingSchema, text: debouncedText },
-        { signal },
-      )
-    },
-    enabled: schema !== null && canValidate,
+    queryKey: [...schemaQueries.all(connectionId), 'check', input, debouncedText],
+    queryFn: ({ signal }) =>
+      client.producing.checkText({ connectionId, ...input, text: debouncedText }, { signal }),
+    enabled: canValidate,
     gcTime: VALIDATION_CACHE_TTL_MS,
     retry: false,
   })
-  return schema !== null && canValidate && debouncedText === text ? (data?.problem ?? null) : null
+  return canValidate && debouncedText === text ? (data ?? null) : null
 }

@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useCallback, useState } from 'react'
-import { MAX_UNCONFIRMED_RECORDS, type RunStatus } from '#contract/producing'
+import { MAX_UNCONFIRMED_RECORDS, type PayloadInput, type RunStatus } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
@@ -12,6 +12,11 @@ import { nowMs } from '../../../lib/now.ts'
 import type { ProduceDraft } from './draft.ts'
 import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
 
+interface RunDraft {
+  readonly draft: ProduceDraft
+  readonly keyPattern: PayloadInput | undefined
+}
+
 export interface RunControl {
   /** The most recent bulk produce run for the topic, or null if there is none. */
   readonly run: RunStatus | null
@@ -19,7 +24,7 @@ export interface RunControl {
   readonly isStarting: boolean
   readonly problem: string | null
   /** Returns the id of the run, or null if the run did not start. */
-  readonly start: (loadDraft: () => Promise<ProduceDraft>) => Promise<string | null>
+  readonly start: (loadDraft: () => Promise<RunDraft>) => Promise<string | null>
   readonly change: (change: { ratePerSecond?: number; total?: number; isPaused?: boolean }) => void
   readonly stop: () => void
 }
@@ -50,9 +55,10 @@ export function useBulkRun(topic: string): RunControl {
       return null
     }
   }
-  const start = async (loadDraft: () => Promise<ProduceDraft>) => {
-    const draft = await callAndShowError(loadDraft)
-    if (draft === null) return null
+  const start = async (loadDraft: () => Promise<RunDraft>) => {
+    const runDraft = await callAndShowError(loadDraft)
+    if (runDraft === null) return null
+    const { draft, keyPattern } = runDraft
     const { ratePerSecond, total, seed, ...keys } = draft.many
     const [firstProblem] = prepareRecord(draft, { seed, nowMs: nowMs() }).problems.filter(
       ({ part }) => part !== 'key',
@@ -76,6 +82,7 @@ export function useBulkRun(topic: string): RunControl {
         ratePerSecond,
         total,
         keys,
+        ...(keyPattern === undefined ? {} : { keyPattern }),
         seed,
         partition: draft.partition,
         value: toUnexpandedInput(draft.value),

@@ -5,18 +5,18 @@ import { Bytes } from '../../../domain/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorProps, TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
-import { type DraftSchema, type PayloadDraft, withMode } from './draft.ts'
+import { type DraftEncoding, type PayloadDraft, withMode } from './draft.ts'
+import { EncodingPickers } from './encoding-pickers.tsx'
 import { ValueForm } from './form/value-form.tsx'
 import { findTemplateProblem, looksLikeJson } from './json-problem.ts'
+import { describeExpectedText, isJsonFormat } from './payload-format.ts'
 import { FileInput } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
-import { SchemaPicker } from './schema-picker.tsx'
-import { useSchemaDescription, useSchemaProblem } from './schema-text.ts'
+import { useEncodingCheck, useSchemaDescription } from './schema-text.ts'
 
 export interface ValueEditorProps {
   readonly topic: string
-  /** The schema that serializes the value, or null. */
-  readonly schema: DraftSchema | null
+  readonly encoding: DraftEncoding
   readonly draft: PayloadDraft
   readonly sizeBytes: number
   readonly fillsTemplates: boolean
@@ -32,8 +32,11 @@ export interface ValueEditorProps {
 
 /** The editor for the value, or the preview of the complete record. */
 export function ValueEditor(props: ValueEditorProps) {
-  const { draft, sizeBytes, isPreview, onPreviewChange, onChange } = props
-  const sample = useSchemaDescription(props.schema).data?.sample
+  const { draft, encoding, isPreview, onPreviewChange, onChange } = props
+  const sample = useSchemaDescription(encoding.schema).data?.sample
+  const check = useEncodingCheck(encoding, draft.mode === 'text' ? draft.text : '', props.fillsTemplates)
+  const sizeBytes = check?.sizeBytes ?? props.sizeBytes
+  const isPlainText = (encoding.format ?? 'text') === 'text'
   const canShowForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
   const showsForm = canShowForm && draft.isForm === true
   return (
@@ -50,16 +53,16 @@ export function ValueEditor(props: ValueEditorProps) {
           />
         )}
         {draft.mode === 'text' && props.isLocked !== true && (
-          <SchemaPicker
+          <EncodingPickers
             topic={props.topic}
             part="value"
-            schema={props.schema}
-            onChange={(schema) => onChange({ ...draft, schema })}
-            onInsertSample={(text) => onChange({ ...draft, text })}
+            draft={draft}
+            encoding={encoding}
+            onChange={onChange}
           />
         )}
         <span className="fill" />
-        {draft.mode === 'text' && draft.text !== '' && !canShowForm && (
+        {draft.mode === 'text' && draft.text !== '' && !canShowForm && isPlainText && (
           <span className="muted">{looksLikeJson(draft.text) ? 'JSON' : 'Text'}</span>
         )}
         {sizeBytes >= 0 && (
@@ -92,17 +95,19 @@ export function ValueEditor(props: ValueEditorProps) {
       </div>
       {/* Hide the editor instead of unmounting it, so that it keeps its undo history. */}
       <div className="produce-editor" hidden={isPreview}>
-        <ValueContent {...props} isForm={showsForm} />
+        <ValueContent {...props} isForm={showsForm} schemaProblem={check?.problem ?? null} />
       </div>
       {isPreview && props.preview}
     </div>
   )
 }
 
-function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
-  const { draft, schema, fillsTemplates, suggest, isLocked, onChange, onSubmit } = props
+function ValueContent(
+  props: ValueEditorProps & { readonly isForm: boolean; readonly schemaProblem: TextProblem | null },
+) {
+  const { schema, format } = props.encoding
+  const { draft, schemaProblem, fillsTemplates, suggest, isLocked, onChange, onSubmit } = props
   const textSchema = useSchemaDescription(schema).data?.textSchema
-  const schemaProblem = useSchemaProblem(schema, draft.text, fillsTemplates)
   const decorations = useMemo(() => {
     if (draft.mode !== 'text') return {}
     const { problems = [], ...otherDecorations } = computeDecorations(draft.text, fillsTemplates)
@@ -127,12 +132,14 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
         <CodeEditor
           label="Value"
           value={draft.text}
-          language={schema !== null || looksLikeJson(draft.text) ? 'json' : 'plaintext'}
+          language={
+            schema !== null || isJsonFormat(format) || looksLikeJson(draft.text) ? 'json' : 'plaintext'
+          }
           textSchema={schema === null ? undefined : textSchema}
           wrapsLines
           placeholder={
             schema === null
-              ? 'JSON or any text. Press Ctrl+Space to list the template values.'
+              ? `${describeExpectedText(format)} Press Ctrl+Space to list the template values.`
               : 'JSON that matches the schema. Select “Form” to start with a sample.'
           }
           {...decorations}

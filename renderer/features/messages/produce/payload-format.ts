@@ -1,0 +1,94 @@
+/** Resolves the format that encodes a key or value in the Produce panel. */
+
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import type { AppClient } from '#contract'
+import type { FormatName, RecordPreview } from '#contract/messages'
+import type { ConnectionId } from '#contract/values'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { connectionKey } from '../../../domain/queries.ts'
+import { useFilterActions } from '../filter-actions.ts'
+import { formatLabel } from '../payload-formats.ts'
+
+/** Number of newest records in which the format is detected. Some of them may be tombstones, or have no key. */
+const SAMPLE_RECORD_COUNT = 10
+
+/** If the records take longer, the text is sent as UTF-8, which is also what the panel shows until then. */
+const DETECTION_TIMEOUT_MS = 2_000
+
+const CACHE_TTL_MS = 10_000
+
+export interface PayloadFormatState {
+  /** Undefined if the topic shows text, or payloads with a schema. */
+  readonly format: FormatName | undefined
+  /** Waits for the detection, and returns the format. */
+  readonly loadFormat: () => Promise<FormatName | undefined>
+}
+
+/** Returns the format of the draft, or else the format that is selected for the topic or detected in its records. */
+export function usePayloadFormat(
+  topic: string,
+  part: 'key' | 'value',
+  draftFormat: FormatName | undefined,
+): PayloadFormatState {
+  const queryClient = useQueryClient()
+  const selectedFormat = useFilterActions().formats[part]
+  const format = draftFormat ?? selectedFormat
+  const query = detectedFormatsQuery(useClient(), useConnectionId(), topic)
+  const detected = useQuery({ ...query, enabled: format === 'auto' })
+  if (format === 'auto')
+    return {
+      format: detected.data?.[part],
+      loadFormat: async () => (await queryClient.ensureQueryData(query))[part],
+    }
+  const namedFormat = typeof format === 'object' || format === 'registry' ? undefined : format
+  return { format: namedFormat, loadFormat: async () => namedFormat }
+}
+
+function detectedFormatsQuery(client: AppClient, connectionId: ConnectionId, topic: string) {
+  return {
+    queryKey: [...connectionKey(connectionId), 'detected-formats', topic],
+    staleTime: CACHE_TTL_MS,
+    queryFn: async () => {
+      const records: RecordPreview[] = []
+      try {
+        const events = client.messages.scan(
+          {
+            connectionId,
+            topic,
+            from: { type: 'earliest' },
+            to: { type: 'latest' },
+            order: 'newest',
+            partitions: [],
+            limit: SAMPLE_RECORD_COUNT,
+            readLimit: null,
+            filters: [],
+            predicate: '',
+            isolation: 'readCommitted',
+          },
+          { signal: AbortSignal.timeout(DETECTION_TIMEOUT_MS) },
+        )
+        for await (const event of events) if (event.type === 'records') records.push(...event.records)
+      } catch {
+        // A user may write to a topic without the permission to read it.
+      }
+      return { key: findFormat(records, 'key'), value: findFormat(records, 'value') }
+    },
+  }
+}
+
+function findFormat(records: readonly RecordPreview[], part: 'key' | 'value'): FormatName | undefined {
+  const format = records.find((record) => record[part].sizeBytes > 0)?.[part].format
+  return format === 'connect' ? undefined : format
+}
+
+/** Returns true for the binary formats whose text is JSON. */
+export function isJsonFormat(format: FormatName | undefined): boolean {
+  return format === 'messagepack' || format === 'cbor'
+}
+
+/** Returns a sentence that says what the user can enter for a value without a schema. */
+export function describeExpectedText(format: FormatName = 'text'): string {
+  if (format === 'text') return 'JSON or any text.'
+  return `${isJsonFormat(format) ? 'JSON' : 'The value'}, to be sent as ${formatLabel(format)}.`
+}
