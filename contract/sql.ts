@@ -119,6 +119,46 @@ export const SavedQueryName = z
 export const SqlFunction = z.object({ name: z.string(), signature: z.string(), description: z.string() })
 export type SqlFunction = z.infer<typeof SqlFunction>
 
+/** How to produce the rows that can have two meanings. */
+export const SqlProduceOptions = z.object({
+  /** If true, a row whose value columns are all NULL becomes a tombstone. Default: true with `_offset` or `_value`. */
+  writesTombstones: z.boolean(),
+  /** If true, a key or header in the form in which SQL shows binary data (`0x…`) becomes bytes. Default: true. */
+  writesHexAsBytes: z.boolean(),
+})
+export type SqlProduceOptions = z.infer<typeof SqlProduceOptions>
+
+/** Describes the records that the rows of a result become in a topic. */
+export const SqlProducePlan = z.object({
+  /** The format or schema of the keys. Null if the result has no column `_key`. */
+  key: z.string().nullable(),
+  /** The format or schema of the values. */
+  value: z.string(),
+  /** The fields of the values. Empty if the value is the column `_value`. */
+  fieldNames: z.array(z.string()),
+  hasHeaders: z.boolean(),
+  /** The source of the timestamps. `broker` means that the topic uses LogAppendTime. */
+  timestamp: z.enum(['column', 'now', 'broker']),
+  /** The beginning of the first value, before it is encoded. */
+  example: z.string().nullable(),
+  options: SqlProduceOptions,
+  /** Number of rows to which `writesTombstones` applies. */
+  emptyRowCount: z.number(),
+  /** Number of rows to which `writesHexAsBytes` applies. */
+  hexRowCount: z.number(),
+  notes: z.array(z.string()),
+  /** Why a row cannot be written, or null if all rows fit. The counts include only the rows up to this row. */
+  problem: z.string().nullable(),
+})
+export type SqlProducePlan = z.infer<typeof SqlProducePlan>
+
+const ProduceRowsInput = z.object({
+  runId: RunId,
+  connectionId: ConnectionId,
+  topic: TopicName,
+  options: SqlProduceOptions.optional(),
+})
+
 const errors = [
   'invalid-input',
   'not-found',
@@ -164,14 +204,15 @@ export const sql = {
     output: z.object({ filePath: z.string() }),
     errors: [...errors, 'already-exists'],
   }),
+  planProduce: query({
+    doc: 'Checks that the rows of a result fit the format of a topic, and describes the records. Writes nothing.',
+    input: ProduceRowsInput,
+    output: SqlProducePlan,
+    errors,
+  }),
   produce: mutation({
-    doc: 'Starts a job that produces each row of a result as a JSON record. The column `_key` becomes the record key.',
-    input: z.object({
-      runId: RunId,
-      connectionId: ConnectionId,
-      topic: TopicName,
-      confirmation: Confirmation,
-    }),
+    doc: 'Checks all rows of a result, and then starts a job that produces them in the format of the topic. The columns `_key`, `_headers` and `_timestamp` become the key, the headers and the timestamp.',
+    input: ProduceRowsInput.extend({ confirmation: Confirmation }),
     output: z.object({ jobId: z.string() }),
     errors: [...errors, 'read-only', 'confirmation-required'],
   }),

@@ -12,6 +12,7 @@ export function fakeSql(): AppClient['sql'] {
     run: throwUnsupported,
     rows: reject,
     export: reject,
+    planProduce: reject,
     produce: reject,
     pin: reject,
     save: reject,

@@ -10,6 +10,7 @@ import type {
   SqlColumn,
   SqlExportFormat,
   SqlFunction,
+  SqlProducePlan,
   SqlProgress,
   SqlResult,
   SqlRow,
@@ -20,6 +21,7 @@ import type {
 import type { SqlSpan } from '#contract/sql-text'
 import type { ClusterAddress } from '../cluster-access.ts'
 import type { ParsedStatement, ScanRequirements } from './parse-statement.ts'
+import type { ProduceTarget } from './produce-target.ts'
 
 export interface SqlLimits {
   /** DuckDB's memory limit. If a query needs more memory, DuckDB spills to disk. */
@@ -88,6 +90,14 @@ export interface ExportCall extends StoredResult {
   readonly filePath: string
 }
 
+export interface ProduceCall {
+  readonly result: StoredResult
+  readonly address: ClusterAddress
+  readonly target: ProduceTarget
+  readonly options: SqlProducePlan['options']
+  readonly nowMs: number
+}
+
 const defineMethod = <Input, Output>(doc: string) =>
   query({ doc, input: z.custom<Input>(), output: z.custom<Output>(), errors: [] })
 
@@ -106,6 +116,14 @@ export const engineContract = {
     }),
     rows: defineMethod<StoredResult & { offset: number }, SqlRow[]>('Same as sql.rows.'),
     export: defineMethod<ExportCall, null>('Same as sql.export.'),
+    planProduce: defineMethod<ProduceCall, SqlProducePlan>('Same as sql.planProduce.'),
+    produce: stream({
+      doc: 'Produces the rows. Each item is the number of records produced so far.',
+      input: z.custom<ProduceCall>(),
+      item: z.number(),
+      maxUnread: 1,
+      errors: [],
+    }),
     columns: defineMethod<TopicSource, SqlColumn[]>('Same as sql.columns.'),
     functions: defineMethod<null, SqlFunction[]>('Same as sql.functions.'),
     deleteSnapshots: defineMethod<{ folder: string }, null>('Same as sql.deleteSnapshots.'),

@@ -1,50 +1,155 @@
-import type { KafkaClient } from '#broker'
-import type { SqlRow } from '#contract/sql'
-import { formatRowAsJson } from '#contract/sql-text'
+/** Checks and produces the rows of a stored result. Both run in the engine thread, because encoding takes CPU time. */
+import type { KafkaClient, ProducerRecord } from '#broker'
+import { AppError } from '#contract/errors'
+import type { SqlProducePlan, SqlRow } from '#contract/sql'
 import { withAppErrors } from '../cluster-access.ts'
-import type { JobContext } from '../job-runner.ts'
-import type { StoredResult } from './engine-contract.ts'
+import type { SchemaDecoders } from '../schema-decoders.ts'
+import type { ProduceCall } from './engine-contract.ts'
+import { PartEncoder } from './part-encoder.ts'
+import { RowRecords } from './row-records.ts'
 
 const DELIVERY_TIMEOUT_MS = 30_000
 const BATCH_ROWS = 1_000
+const MAX_EXAMPLE_CHARACTERS = 300
+/** The size of a batch header and of a record without its key, value and headers, at most. */
+const RECORD_OVERHEAD_BYTES = 82
 
-export interface ProduceQueryRowsOptions extends JobContext {
-  readonly client: KafkaClient
-  readonly topic: string
+interface ProduceDependencies {
+  readonly schemas: SchemaDecoders | null
   readonly readRows: (offset: number) => Promise<readonly SqlRow[]>
+  readonly signal: AbortSignal
 }
 
-/** Produces each row as a JSON object. The `_key` column becomes the record key. Returns the job's result message. */
-export async function produceQueryRows(
-  { columns, rowCount }: StoredResult,
-  { client, topic, readRows, signal, report }: ProduceQueryRowsOptions,
-): Promise<string> {
-  const keyIndex = columns.findIndex(({ name }) => name === '_key')
-  const isValueColumn = (_: unknown, index: number) => index !== keyIndex
-  const valueColumns = columns.filter(isValueColumn)
-  const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
-  const send = (row: SqlRow) => {
-    const key = row[keyIndex] ?? null
-    return producer.send({
-      topic,
-      key: key === null ? null : Buffer.from(key),
-      value: Buffer.from(formatRowAsJson(valueColumns, row.filter(isValueColumn))),
-    })
-  }
-  let producedCount = 0
-  let pendingRows: SqlRow[] = []
+/** Encodes the rows up to the first one that does not fit, and describes the records. Writes nothing. */
+export async function planProduce(
+  call: ProduceCall,
+  dependencies: ProduceDependencies,
+): Promise<SqlProducePlan> {
+  const { target, options, nowMs } = call
+  const records = await openRowRecords(call, dependencies.schemas)
+  const retentionMs = target.configs['cleanup.policy']?.includes('delete')
+    ? Number(target.configs['retention.ms'])
+    : -1
+  const usesAppendTime = target.configs['message.timestamp.type'] === 'LogAppendTime'
+  let example: string | null = null
+  let problem: string | null = null
+  let checkedCount = 0
+  let expiredCount = 0
   try {
-    while (producedCount < rowCount && !signal.aborted) {
-      if (pendingRows.length === 0) pendingRows = [...(await readRows(producedCount))]
-      const batch = pendingRows.splice(0, BATCH_ROWS)
+    for await (const batch of readBatches(call, dependencies))
+      for (const row of batch) {
+        example ??= records.valueText(row)?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null
+        const record = records.toRecord(row)
+        checkTopicRules(record, call)
+        if (retentionMs > 0 && !usesAppendTime && Number(record.timestampMs) < nowMs - retentionMs)
+          expiredCount += 1
+        checkedCount += 1
+      }
+  } catch (error) {
+    if (!(error instanceof AppError && error.code === 'invalid-input')) throw error
+    problem = `Row ${checkedCount + 1}: ${error.message}`
+  }
+  const { counts, fieldColumns } = records
+  const fieldNames = fieldColumns.map(({ name }) => name)
+  const notes = [
+    [
+      expiredCount,
+      'a timestamp older than the retention of the topic, so the broker can delete the record at any time',
+    ],
+    [
+      counts.withOmittedFields,
+      'NULL in a field that does not allow it. The field is left out, or gets its default',
+    ],
+    [
+      fieldNames.length > 0 ? counts.withWholeValue : 0,
+      'text in _value, which is written instead of the other columns',
+    ],
+  ] as const
+  return {
+    key: records.hasColumn('_key') ? target.key.description : null,
+    value:
+      fieldNames.length > 0
+        ? target.value.description.replace('UTF-8 text', 'JSON')
+        : target.value.description,
+    fieldNames,
+    hasHeaders: records.hasColumn('_headers'),
+    timestamp: usesAppendTime ? 'broker' : records.hasColumn('_timestamp') ? 'column' : 'now',
+    example,
+    options,
+    emptyRowCount: counts.withoutValues,
+    hexRowCount: counts.withHex,
+    notes: notes.flatMap(([count, text]) =>
+      count === 0 ? [] : `${count === 1 ? '1 row has' : `${count.toLocaleString('en')} rows have`} ${text}.`,
+    ),
+    problem,
+  }
+}
+
+/** Yields the number of produced records after each batch. */
+export async function* produceQueryRows(
+  call: ProduceCall,
+  dependencies: ProduceDependencies & { readonly client: KafkaClient },
+): AsyncGenerator<number> {
+  const { topic } = call.target
+  const records = await openRowRecords(call, dependencies.schemas)
+  const producer = dependencies.client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
+  let producedCount = 0
+  try {
+    for await (const batch of readBatches(call, dependencies)) {
+      const batchRecords = batch.map((row) => ({ topic, ...records.toRecord(row) }))
       await withAppErrors(`Producing to ${topic} after ${producedCount} records`, () =>
-        Promise.all(batch.map(send)),
+        Promise.all(batchRecords.map((record) => producer.send(record))),
       )
       producedCount += batch.length
-      report({ done: producedCount, total: rowCount, unit: 'records' })
+      yield producedCount
     }
   } finally {
     await producer.close()
   }
-  return `${producedCount} of ${rowCount} rows produced to ${topic}.`
+}
+
+async function openRowRecords(
+  { result, target, options }: ProduceCall,
+  schemas: SchemaDecoders | null,
+): Promise<RowRecords> {
+  const key = await PartEncoder.open('key', target.key, schemas)
+  const value = await PartEncoder.open('value', target.value, schemas)
+  return new RowRecords(result.columns, { key, value }, options)
+}
+
+async function* readBatches(
+  { result }: ProduceCall,
+  { readRows, signal }: ProduceDependencies,
+): AsyncGenerator<readonly SqlRow[]> {
+  for (let offset = 0; offset < result.rowCount; ) {
+    const rows = await readRows(offset)
+    if (rows.length === 0) throw new AppError('not-found', 'The result is incomplete. Run the query again.')
+    offset += rows.length
+    for (let start = 0; start < rows.length; start += BATCH_ROWS) {
+      signal.throwIfAborted()
+      yield rows.slice(start, start + BATCH_ROWS)
+    }
+  }
+}
+
+/** @throws AppError with code `invalid-input` for a record that the broker would reject. */
+function checkTopicRules(
+  { key, value, headers = [], timestampMs }: Omit<ProducerRecord, 'topic'>,
+  { target: { topic, configs }, nowMs }: ProduceCall,
+): void {
+  const reject = (message: string) => new AppError('invalid-input', message)
+  if (key === null && configs['cleanup.policy']?.includes('compact'))
+    throw reject(`${topic} is compacted, so each record needs a key. Name a column _key.`)
+  const sizeBytes = [key, value, ...headers.flatMap((header) => [header.key, header.value])].reduce(
+    (sum, part) => sum + (part?.length ?? 0),
+    RECORD_OVERHEAD_BYTES,
+  )
+  if (sizeBytes > Number(configs['max.message.bytes'] ?? Number.NaN))
+    throw reject(`The record has about ${sizeBytes} bytes, which is more than max.message.bytes of ${topic}.`)
+  if (timestampMs === undefined || configs['message.timestamp.type'] === 'LogAppendTime') return
+  const limitName = `message.timestamp.${timestampMs < nowMs ? 'before' : 'after'}.max.ms`
+  if (Math.abs(Number(timestampMs) - nowMs) > Number(configs[limitName] ?? Number.NaN))
+    throw reject(
+      `Its timestamp is outside ${limitName} of ${topic}. Leave out _timestamp to use the current time.`,
+    )
 }

@@ -12,10 +12,11 @@ import { ClientCache } from '../client-cache.ts'
 import { Masker } from '../masker.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
 import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
-import type { engineContract, RunCall, TopicSource } from './engine-contract.ts'
+import type { engineContract, ProduceCall, RunCall, TopicSource } from './engine-contract.ts'
 import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReader } from './load-topic.ts'
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
+import { planProduce, produceQueryRows } from './produce-query-rows.ts'
 import { countOffsets } from './read-ranges.ts'
 import { runStatement } from './run-statement.ts'
 import { SnapshotStore } from './snapshot-store.ts'
@@ -61,6 +62,14 @@ export class SqlEngine {
         : readRows(result, signal),
     ),
     export: this.#wrapMethod('The export', exportResult),
+    planProduce: this.#wrapMethod('Checking the rows', (call, signal) =>
+      planProduce(call, this.#produceDependencies(call, signal)),
+    ),
+    produce: (call, { signal }) =>
+      produceQueryRows(call, {
+        ...this.#produceDependencies(call, signal),
+        client: this.#clients.clientFor(call.address),
+      }),
     columns: this.#wrapMethod('Reading the columns', async (source, signal) => {
       const reader = this.#readerFor(source, signal)
       const content = await sampleContent(reader, (await planScan(reader, source.requirements)).logRanges)
@@ -167,6 +176,14 @@ export class SqlEngine {
         takenAtMs: snapshot.takenAtMs,
         newerCount: countOffsets(rangesAfterSnapshot(plan.logRanges, snapshot)),
       },
+    }
+  }
+
+  #produceDependencies({ result, address }: ProduceCall, signal: AbortSignal) {
+    return {
+      signal,
+      schemas: this.#schemasFor(address),
+      readRows: async (offset: number) => this.service.rows({ ...result, offset }, { signal }),
     }
   }
 

@@ -28,13 +28,14 @@ import {
   type EngineSettings,
   engineContract,
   type FileSource,
+  type ProduceCall,
   type RowSource,
   type SqlLimits,
   type TopicSource,
 } from './engine-contract.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
-import { produceQueryRows } from './produce-query-rows.ts'
+import { findProduceTarget } from './produce-target.ts'
 import { listFiles, readQueries, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
@@ -114,6 +115,8 @@ export class SqlService {
         )
         return { filePath }
       },
+      planProduce: async (input, context) =>
+        (await this.#getEngine()).planProduce(await this.#createProduceCall(input, context), context),
       produce: (input, context) => this.#produce(input, context),
       columns: async (input, context) =>
         (await this.#getEngine()).columns(
@@ -195,9 +198,13 @@ export class SqlService {
     })
   }
 
-  async #createTopicSource({ connectionId, topic, topicId, requirements }: TopicTable): Promise<TopicSource> {
+  async #readFormats(connectionId: string, topic: string): Promise<PayloadFormats> {
     const storedFormats = await this.#dependencies.workspace.read(getFormatsStorageKey(connectionId, topic))
-    const formats = PayloadFormats.safeParse(JSON.parse(storedFormats ?? 'null')).data ?? AUTOMATIC_FORMATS
+    return PayloadFormats.safeParse(JSON.parse(storedFormats ?? 'null')).data ?? AUTOMATIC_FORMATS
+  }
+
+  async #createTopicSource({ connectionId, topic, topicId, requirements }: TopicTable): Promise<TopicSource> {
+    const formats = await this.#readFormats(connectionId, topic)
     const address = this.#dependencies.access.address(connectionId)
     return {
       key: JSON.stringify([connectionId, topic, topicId, address.masking, formats]),
@@ -322,30 +329,48 @@ export class SqlService {
     }
   }
 
-  async #produce(
-    { runId, connectionId, topic, confirmation }: Parameters<AppServices['sql']['produce']>[0],
-    context: CallContext,
-  ) {
-    const { access, jobs, services } = this.#dependencies
-    access.checkWriteProtection({ connectionId, action: 'produce records', objectName: topic, confirmation })
+  async #createProduceCall(
+    { runId, connectionId, topic, options }: Parameters<AppServices['sql']['planProduce']>[0],
+    { signal }: CallContext,
+  ): Promise<ProduceCall> {
+    const { access, clock, services } = this.#dependencies
     const result = this.#getVisibleResult(runId)
     if (this.#history.runs.some(({ id, maskingId }) => id === runId && maskingId !== undefined))
       throw new AppError(
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
-    await services().topics.get({ connectionId, name: topic }, context) // Throws if the topic does not exist, so that a typo cannot auto-create one.
-    const engine = await this.#getEngine()
+    const formats = await this.#readFormats(connectionId, topic)
+    return {
+      result,
+      address: access.address(connectionId),
+      target: await findProduceTarget({ services: services(), connectionId, topic, formats, signal }),
+      options: options ?? {
+        writesTombstones: result.columns.some(({ name }) => name === '_offset' || name === '_value'),
+        writesHexAsBytes: true,
+      },
+      nowMs: clock.nowMs(),
+    }
+  }
+
+  async #produce(input: Parameters<AppServices['sql']['produce']>[0], context: CallContext) {
+    const { connectionId, topic, confirmation } = input
+    const { access, jobs } = this.#dependencies
+    access.checkWriteProtection({ connectionId, action: 'produce records', objectName: topic, confirmation })
+    const call = await this.#createProduceCall(input, context)
+    const { problem } = await (await this.#getEngine()).planProduce(call, context)
+    if (problem !== null) throw new AppError('invalid-input', `${problem} Nothing was written.`)
+    const { rowCount } = call.result
     const { id } = jobs.start({
       connectionId,
       title: `Produce a SQL result to ${topic}`,
-      run: (job) =>
-        produceQueryRows(result, {
-          ...job,
-          client: access.client(connectionId),
-          topic,
-          readRows: (offset) => engine.rows({ ...result, offset }),
-        }),
+      run: async ({ signal, report }) => {
+        let done = 0
+        for await (done of this.#thread.stream({ signal }, ({ engine }) => engine.produce(call, { signal })))
+          report({ done, total: rowCount, unit: 'records' })
+        // After a stop, the engine can still finish the batch that it has sent.
+        return `${done < rowCount ? 'At least ' : ''}${done} of ${rowCount} rows produced to ${topic}.`
+      },
     })
     return { jobId: id }
   }

@@ -2,20 +2,16 @@ import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import type { SqlExportFormat } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
-import { topicQueries } from '../../domain/queries.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { SuggestField } from '../../ui/suggest-field.tsx'
 import { Checkbox, TextField } from '../../ui/text-field.tsx'
 import { sqlQueries } from './queries.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
 export const FORMAT_NAMES = { csv: 'CSV', json: 'JSON', ndjson: 'NDJSON', parquet: 'Parquet' } as const
 
-interface ResultDialogProps {
+export interface ResultDialogProps {
   readonly runId: string
   readonly rowCount: number
   readonly onClose: () => void
@@ -75,54 +71,6 @@ export function ExportDialog({
           onChange={setIsRaw}
         />
       )}
-    </Dialog>
-  )
-}
-
-export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialogProps) {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  const { confirm } = useGuardedAction()
-  const topics = (useQuery(topicQueries.list(client, connectionId)).data ?? [])
-    .filter(({ isInternal }) => !isInternal)
-    .map(({ name }) => name)
-  const [topic, setTopic] = useState('')
-  const recordCountText = plural(rowCount, 'record')
-  const { mutate, isPending, error } = useSqlMutation(async () => {
-    const confirmation = await confirm({
-      title: 'Produce records',
-      description: `Loupe will produce ${recordCountText} to ${topic}.`,
-      confirmLabel: 'Produce',
-      objectName: topic,
-    })
-    if (confirmation === null) return
-    await client.sql.produce({ runId, connectionId, topic, ...confirmation })
-    onDone(`Started a job that produces ${recordCountText} to ${topic}. The Activity page shows its result.`)
-  })
-  return (
-    <Dialog
-      isOpen
-      title={`Produce ${recordCountText}`}
-      onClose={onClose}
-      onSubmit={() => mutate()}
-      result={error && <DialogProblem>{errorMessage(error)}</DialogProblem>}
-      footer={
-        <DialogFooter
-          confirmLabel="Produce"
-          isBusy={isPending}
-          disabledReason={topics.includes(topic) ? null : 'Select an existing topic.'}
-          onCancel={onClose}
-        />
-      }
-    >
-      <SuggestField
-        autoFocus
-        label="Topic"
-        value={topic}
-        onChange={setTopic}
-        suggestions={topics}
-        help="Each row becomes one record with a JSON value. A column named _key becomes the record key."
-      />
     </Dialog>
   )
 }

@@ -1,0 +1,140 @@
+/** Finds out how a topic encodes its keys and values, and which records it accepts. */
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import type { FormatName, PayloadFormats, RecordDetail, RecordPreview } from '#contract/messages'
+import type { EncodingSchema } from '#contract/producing'
+import type { ConnectionId } from '#contract/values'
+
+/** Number of newest records that show the format of a topic. Some of them can be tombstones or lack a key. */
+const SAMPLE_RECORDS = 20
+
+const SCHEMA_TYPE_NAMES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON' } as const
+
+/** The encoding of keys or values. */
+export interface PartEncoding {
+  readonly format: FormatName
+  readonly schema: EncodingSchema | null
+  /** For example `Avro schema orders-value, version 3`. */
+  readonly description: string
+}
+
+export interface ProduceTarget extends Readonly<Record<'key' | 'value', PartEncoding>> {
+  readonly topic: string
+  /** The configs of the topic by name. Empty if the user may not read them. */
+  readonly configs: Readonly<Record<string, string | null>>
+}
+
+interface TargetContext extends CallContext {
+  readonly services: Pick<AppServices, 'topics' | 'schemas' | 'messages'>
+  readonly connectionId: ConnectionId
+  readonly topic: string
+  /** The formats that the user has selected in the message browser. */
+  readonly formats: PayloadFormats
+}
+
+/** @throws AppError with code `not-found` if the topic does not exist, so that a typo cannot auto-create one. */
+export async function findProduceTarget(context: TargetContext): Promise<ProduceTarget> {
+  const { services, connectionId, topic } = context
+  await services.topics.get({ connectionId, name: topic }, context)
+  const configs = await services.topics
+    .configs({ connectionId, name: topic }, context)
+    .catch(ifCode(['broker-error'], []))
+  const sample = await readNewestRecords(context).catch(ifCode(['broker-error'], []))
+  return {
+    topic,
+    configs: Object.fromEntries(configs.map(({ name, value }) => [name, value])),
+    key: await findEncoding('key', sample, context),
+    value: await findEncoding('value', sample, context),
+  }
+}
+
+/** The selected format comes first, then the subject of the topic, and then the format of its newest record. */
+async function findEncoding(
+  part: 'key' | 'value',
+  sample: readonly RecordPreview[],
+  context: TargetContext,
+): Promise<PartEncoding> {
+  const { services, connectionId, topic, formats } = context
+  const selectedFormat = formats[part]
+  if (typeof selectedFormat === 'object')
+    return {
+      format: 'auto',
+      schema: selectedFormat,
+      description: `Protobuf ${selectedFormat.message ?? 'message'} of the .proto files`,
+    }
+  const record = sample.find((candidate) => !['null', 'empty'].includes(candidate[part].kind))
+  const detectedFormat = record?.[part].format === 'connect' ? undefined : record?.[part].format
+  const format = selectedFormat === 'auto' ? (detectedFormat ?? 'auto') : selectedFormat
+  const isAutomatic = format === 'auto' || format === 'registry'
+  const withoutSchema = {
+    format,
+    schema: null,
+    description: isAutomatic || format === 'text' ? 'UTF-8 text' : format,
+  }
+  if (!isAutomatic && !format.includes('window')) return withoutSchema
+  const subject = `${topic}-${part}`
+  // Any other registry error stops the job, because plain text would break the consumers of a topic with a schema.
+  const versions = await services.schemas
+    .versions({ connectionId, subject }, context)
+    .catch(ifCode(['not-found', 'unsupported'], []))
+  const latest = versions.find(({ isDeleted }) => !isDeleted)
+  const usedSchema =
+    record?.[part].schemaKey === undefined ? undefined : (await readDetail(record, context))[part].schema
+  const message = usedSchema?.message ?? null
+  const suffix = `${message === null ? '' : `, message ${message}`}${isAutomatic ? '' : `, in a ${format} key`}`
+  if (latest !== undefined)
+    return {
+      format,
+      schema: { id: latest.id, message },
+      description: `${SCHEMA_TYPE_NAMES[latest.type]} schema ${subject}, version ${latest.version}${suffix}`,
+    }
+  if (usedSchema === undefined) return withoutSchema
+  if (typeof usedSchema.key !== 'number' || usedSchema.type === null)
+    throw new AppError(
+      'unsupported',
+      `The ${part}s of ${topic} use the schema ${usedSchema.key}, with which Loupe cannot encode. Register it as the subject ${subject}.`,
+    )
+  return {
+    format,
+    schema: { id: usedSchema.key, message },
+    description: `${SCHEMA_TYPE_NAMES[usedSchema.type]} schema ${usedSchema.subject ?? usedSchema.key}, as in the newest record${suffix}`,
+  }
+}
+
+async function readNewestRecords(context: TargetContext): Promise<readonly RecordPreview[]> {
+  const { services, connectionId, topic, formats } = context
+  const records: RecordPreview[] = []
+  const events = services.messages.scan(
+    {
+      connectionId,
+      topic,
+      formats,
+      from: { type: 'earliest' },
+      to: { type: 'latest' },
+      order: 'newest',
+      partitions: [],
+      limit: SAMPLE_RECORDS,
+      readLimit: null,
+      filters: [],
+      predicate: '',
+      isolation: 'readCommitted',
+    },
+    context,
+  )
+  for await (const event of events) if (event.type === 'records') records.push(...event.records)
+  return records.toSorted((a, b) => Number(b.timestampMs) - Number(a.timestampMs))
+}
+
+function readDetail({ partition, offset }: RecordPreview, context: TargetContext): Promise<RecordDetail> {
+  const { services, connectionId, topic, formats } = context
+  return services.messages.get({ connectionId, topic, topicId: null, partition, offset, formats }, context)
+}
+
+/** Returns an error handler that replaces errors with these codes by `fallback`. */
+function ifCode<Value>(codes: readonly AppError['code'][], fallback: Value) {
+  return (error: unknown): Value => {
+    if (error instanceof AppError && codes.includes(error.code)) return fallback
+    throw error
+  }
+}

@@ -1,0 +1,165 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../../domain/connection-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { topicQueries } from '../../domain/queries.ts'
+import { HAS_RECORDS_META } from '../../domain/use-masking.ts'
+import { plural } from '../../lib/format-number.ts'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { SuggestField } from '../../ui/suggest-field.tsx'
+import { Checkbox } from '../../ui/text-field.tsx'
+import type { ResultDialogProps } from './result-dialogs.tsx'
+import { useSqlMutation } from './use-sql-mutation.ts'
+
+const TIMESTAMP_TEXTS = {
+  column: 'From _timestamp',
+  now: 'The current time: the result has no _timestamp',
+  broker: 'Set by the broker: the topic uses LogAppendTime',
+} as const
+
+/** Produces a result to a topic. Before it does, it shows what the records will be, and whether all rows fit. */
+export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialogProps) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const { confirm } = useGuardedAction()
+  const topics = (useQuery(topicQueries.list(client, connectionId)).data ?? [])
+    .filter(({ isInternal }) => !isInternal)
+    .map(({ name }) => name)
+  const [topic, setTopic] = useState('')
+  const [options, setOptions] = useState<SqlProduceOptions>()
+  const input = { runId, connectionId, topic, ...(options && { options }) }
+  const isExistingTopic = topics.includes(topic)
+  const planQuery = useQuery({
+    queryKey: ['sql', 'produce', input],
+    queryFn: ({ signal }) => client.sql.planProduce(input, { signal }),
+    meta: HAS_RECORDS_META,
+    enabled: isExistingTopic,
+    // The options stay on the screen while the rows are checked with a changed option.
+    placeholderData: (previousPlan) => (options === undefined ? undefined : previousPlan),
+    gcTime: 0,
+    retry: false,
+  })
+  const plan = planQuery.data
+  const planProblem = planQuery.error === null ? (plan?.problem ?? null) : errorMessage(planQuery.error)
+  const isChecking = isExistingTopic && (planQuery.isPending || planQuery.isPlaceholderData)
+  const disabledReason = !isExistingTopic
+    ? 'Select an existing topic.'
+    : isChecking
+      ? 'Checking the rows.'
+      : planProblem
+  const recordCountText = plural(rowCount, 'record')
+  const { mutate, reset, isPending, error } = useSqlMutation(async () => {
+    const confirmation = await confirm({
+      title: 'Produce records',
+      description: `Loupe will produce ${recordCountText} to ${topic}.`,
+      confirmLabel: 'Produce',
+      objectName: topic,
+    })
+    if (confirmation === null) return
+    await client.sql.produce({ ...input, ...confirmation })
+    onDone(`Started a job that produces ${recordCountText} to ${topic}. The Activity page shows its result.`)
+  })
+  const problem = planProblem ?? (error && errorMessage(error))
+  return (
+    <Dialog
+      isOpen
+      title={`Produce ${recordCountText}`}
+      onClose={onClose}
+      onSubmit={() => disabledReason === null && mutate()}
+      result={problem !== null && <DialogProblem>{problem}</DialogProblem>}
+      footer={
+        <DialogFooter
+          confirmLabel="Produce"
+          isBusy={isPending}
+          disabledReason={disabledReason}
+          onCancel={onClose}
+        />
+      }
+    >
+      <SuggestField
+        autoFocus
+        label="Topic"
+        value={topic}
+        onChange={(name) => {
+          setTopic(name)
+          setOptions(undefined)
+          reset()
+        }}
+        suggestions={topics}
+        help="Each row becomes one record, in the schema or format of the topic."
+      />
+      {plan !== undefined && (
+        <>
+          <PlanSummary plan={plan} />
+          <PlanOptions plan={plan} options={options ?? plan.options} onChange={setOptions} />
+        </>
+      )}
+      <p className="secondary" role="status">
+        {isChecking
+          ? `Checking ${plural(rowCount, 'row')}…`
+          : disabledReason === null && 'All rows fit the topic.'}
+      </p>
+    </Dialog>
+  )
+}
+
+function PlanSummary({ plan }: { readonly plan: SqlProducePlan }) {
+  return (
+    <dl className="sql-produce-plan" aria-label="What will be written">
+      <dt>Key</dt>
+      <dd>{plan.key === null ? 'None: the result has no _key' : `_key as ${plan.key}`}</dd>
+      <dt>Value</dt>
+      <dd>
+        {plan.fieldNames.length === 0 ? '_value' : plural(plan.fieldNames.length, 'column')} as {plan.value}
+        {plan.example !== null && <code>{plan.example}</code>}
+      </dd>
+      <dt>Headers</dt>
+      <dd>{plan.hasHeaders ? 'From _headers' : 'None: the result has no _headers'}</dd>
+      <dt>Timestamp</dt>
+      <dd>{TIMESTAMP_TEXTS[plan.timestamp]}</dd>
+      <dt>Partition</dt>
+      <dd>{plan.key === null ? 'Any' : 'By the hash of the key'}</dd>
+      {plan.notes.length > 0 && <dt>Note</dt>}
+      {plan.notes.map((note) => (
+        <dd key={note} data-tone="notice">
+          {note}
+        </dd>
+      ))}
+    </dl>
+  )
+}
+
+function PlanOptions({
+  plan,
+  options,
+  onChange,
+}: {
+  readonly plan: SqlProducePlan
+  readonly options: SqlProduceOptions
+  readonly onChange: (options: SqlProduceOptions) => void
+}) {
+  const hasFields = plan.fieldNames.length > 0
+  return (
+    <>
+      {plan.emptyRowCount > 0 && (
+        <Checkbox
+          label={`Write ${plural(plan.emptyRowCount, 'row')} without values as tombstones`}
+          help={`In a compacted topic, a tombstone deletes its key. Otherwise the value is ${hasFields ? 'an object with NULL fields' : 'an empty object'}.`}
+          isChecked={options.writesTombstones}
+          onChange={(writesTombstones) => onChange({ ...options, writesTombstones })}
+        />
+      )}
+      {plan.hexRowCount > 0 && (
+        <Checkbox
+          label={`Write the keys and headers of the form 0x… as bytes (${plural(plan.hexRowCount, 'row')})`}
+          help="SQL shows binary data in this form. Clear the box if these values are text."
+          isChecked={options.writesHexAsBytes}
+          onChange={(writesHexAsBytes) => onChange({ ...options, writesHexAsBytes })}
+        />
+      )}
+    </>
+  )
+}
