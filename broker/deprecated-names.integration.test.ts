@@ -60,7 +60,10 @@ it('runs a program that uses the names of the first release', async () => {
   await client.admin.createTopics([{ name: 'orders', partitionCount: 3, replicationFactor: 1 }])
   const key = Buffer.from('c-0141')
   const producer = client.producer()
-  const { partition } = await producer.send({ topic: 'orders', key, value: Buffer.from('lamp') })
+  const doubts: boolean[] = []
+  const onDoubt = (mayBeWritten: boolean) => doubts.push(mayBeWritten)
+  const { partition } = await producer.send({ topic: 'orders', key, value: Buffer.from('lamp') }, { onDoubt })
+  expect(doubts.at(-1)).toBe(true)
   await producer.close()
   expect(partition).toBe(partitionOfKey(key, 3))
   const [fetched] = await client.fetchBatches({
@@ -76,4 +79,11 @@ it('runs a program that uses the names of the first release', async () => {
   for (const batch of splitBatches(records, 'strict'))
     forEachRecord(records, batch, (record) => void values.push(String(record.value())))
   expect(values).toEqual(['lamp'])
+
+  const { admin } = client
+  expect((await admin.describeCluster()).controllerId).toBe(1)
+  expect((await admin.describePlacement({ broker: 1 })).controllerId).toBe(1)
+  expect([(await admin.listGroups()).failed, (await admin.listTransactions()).failed]).toEqual([[], []])
+  const [described] = await admin.describeProducers([{ topic: 'orders', partition }])
+  expect(described?.producers.map(({ openSinceOffset }) => openSinceOffset)).toEqual([-1])
 })

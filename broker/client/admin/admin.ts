@@ -199,6 +199,8 @@ export interface ScramUser {
 /** The cluster and its brokers. */
 export interface ClusterDescription {
   readonly clusterId: string | null
+  /** @deprecated Use `Admin.findController`. A KRaft broker reports an arbitrary broker here. */
+  readonly controllerId: number
   /** `isFenced` is always false before Kafka 4.0, because older brokers do not report fencing. */
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   /** Finalized feature levels; empty before Kafka 2.7. */
@@ -209,6 +211,8 @@ export interface ClusterDescription {
 export interface ClusterPlacement {
   /** Null before Kafka 0.10.1. */
   readonly clusterId: string | null
+  /** @deprecated Use `Admin.findController`. A KRaft broker reports an arbitrary broker here. */
+  readonly controllerId: number
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   readonly topics: ClusterMetadata['topics']
 }
@@ -282,6 +286,8 @@ export interface TransactionDescription {
 export interface TransactionListing {
   readonly transactions: readonly TransactionDescription[]
   readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
+  /** @deprecated Use `failedBrokers`. */
+  readonly failed: TransactionListing['failedBrokers']
 }
 
 /** The idempotent and transactional producers of a partition, as reported by its leader. */
@@ -301,6 +307,8 @@ export interface PartitionProducer {
   readonly coordinatorEpoch: number
   /** First offset of the open transaction in this partition; -1 if no transaction is open. */
   readonly transactionStartOffset: number
+  /** @deprecated Use `transactionStartOffset`. */
+  readonly openSinceOffset: number
 }
 
 /** A hanging transaction in one partition. `describeProducers` returns its producer id and epochs. */
@@ -424,6 +432,8 @@ export interface BrokerLogDirs {
 export interface GroupListing {
   readonly groups: readonly ListedGroup[]
   readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
+  /** @deprecated Use `failedBrokers`. */
+  readonly failed: GroupListing['failedBrokers']
 }
 
 /** A group as returned by ListGroups. `state` and `groupType` are '' if the broker does not report them. */
@@ -484,6 +494,8 @@ export interface ModernMemberDescription {
   readonly memberEpoch: number
   /** The assignment that the member is converging to. In share groups, it equals the current `assignment`. */
   readonly targetAssignment: GroupAssignment
+  /** @deprecated Use `targetAssignment`. */
+  readonly target: GroupAssignment
   /**
    * True if the member uses the classic protocol. Always false before Kafka 4.0, because older brokers do not report
    * the protocol.

@@ -79,6 +79,7 @@ describe('administration of consumer groups', () => {
           modern: {
             memberEpoch: 1,
             targetAssignment: [{ topic: 'orders', partitions: [0, 1] }],
+            target: [{ topic: 'orders', partitions: [0, 1] }],
             isClassic: false,
             subscribedTopics: ['orders'],
             subscribedRegex: null,

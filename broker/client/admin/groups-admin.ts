@@ -62,6 +62,9 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
       }
     }),
   )
+  const failedBrokers = listings.flatMap(({ brokerId, error }) =>
+    error === undefined ? [] : [{ brokerId, error }],
+  )
   return {
     groups: listings.flatMap(({ brokerId, groups = [] }) =>
       groups.map((group) => ({
@@ -72,9 +75,8 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
         coordinatorId: brokerId,
       })),
     ),
-    failedBrokers: listings.flatMap(({ brokerId, error }) =>
-      error === undefined ? [] : [{ brokerId, error }],
-    ),
+    failedBrokers,
+    failed: failedBrokers,
   }
 }
 
@@ -296,6 +298,7 @@ function toConsumerGroupDescription(
       modern: {
         memberEpoch: member.memberEpoch,
         targetAssignment: toGroupAssignment(member.targetAssignment),
+        target: toGroupAssignment(member.targetAssignment),
         isClassic: member.memberType === CLASSIC_MEMBER_TYPE,
         subscribedTopics: member.subscribedTopicNames,
         subscribedRegex: member.subscribedTopicRegex === '' ? null : member.subscribedTopicRegex,

@@ -29,8 +29,8 @@ export async function describePlacement(
     { broker, scope },
   )
   throwIfError(response.errorCode)
-  const { clusterId, topics, brokers } = toClusterMetadata(response)
-  return { clusterId, topics, brokers: (await fetchBrokers(core, broker, scope)) ?? brokers.map(asUnfenced) }
+  const { brokers, ...metadata } = toClusterMetadata(response)
+  return { ...metadata, brokers: (await fetchBrokers(core, broker, scope)) ?? brokers.map(asUnfenced) }
 }
 
 /** Lists the brokers with DescribeCluster. Returns null if the broker does not support this API (before Kafka 2.8). */

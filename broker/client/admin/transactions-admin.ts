@@ -31,11 +31,13 @@ export async function listTransactions(core: ClientCore, scope: CallScope): Prom
       }
     }),
   )
+  const failedBrokers = listings.flatMap(({ brokerId, error }) =>
+    error === undefined ? [] : [{ brokerId, error }],
+  )
   return {
     transactions: listings.flatMap(({ transactions = [] }) => transactions),
-    failedBrokers: listings.flatMap(({ brokerId, error }) =>
-      error === undefined ? [] : [{ brokerId, error }],
-    ),
+    failedBrokers,
+    failed: failedBrokers,
   }
 }
 
@@ -115,6 +117,7 @@ export async function describeProducers(
           lastTimestampMs: producer.lastTimestamp,
           coordinatorEpoch: producer.coordinatorEpoch,
           transactionStartOffset: producer.currentTxnStartOffset,
+          openSinceOffset: producer.currentTxnStartOffset,
         }))
         return [item, { ...item, error: null, producers }]
       }),

@@ -187,7 +187,7 @@ export class KafkaProducer implements Producer {
       isBufferReserved: false,
       cancelSendTimeout: () => cancelTimeout(),
       isSettled: () => !this.#unfinishedRecords.has(record),
-      onWriteStateChange: options.onWriteStateChange ?? null,
+      onWriteStateChange: options.onWriteStateChange ?? options.onDoubt ?? null,
       complete: (outcome) =>
         settleRecord(() => (outcome instanceof Error ? promise.reject(outcome) : promise.resolve(outcome))),
     }

@@ -88,7 +88,7 @@ describe('a transaction', () => {
     coordinatorEpoch: 2,
     transactionStartOffset: 40,
   }
-  type TransactionListing = Awaited<ReturnType<KafkaClient['admin']['listTransactions']>>
+  type TransactionListing = Omit<Awaited<ReturnType<KafkaClient['admin']['listTransactions']>>, 'failed'>
 
   const readOverview = (options: {
     readonly listing: TransactionListing
