@@ -20,6 +20,9 @@ export interface ColumnType {
 const MAX_DECIMAL_DIGITS = 38
 /** A DOUBLE keeps every number with this many digits. */
 const DOUBLE_DIGITS = 15
+/** A column remembers this many values, so that it does not check repeated values, such as dates, again. */
+const MAX_SEEN_VALUES = 1_000
+const SHORT_INTEGER = /^[1-9]\d{0,14}$/
 const MAX_BIGINT = '9223372036854775807'
 
 /** A leading zero or plus sign makes a value text, because it belongs to a postal code or a phone number. */
@@ -91,7 +94,8 @@ export class CsvColumn {
   /** The first value, or the first one that is not an integer. */
   #example: string | null = null
   readonly #numbers = { integerDigits: 0, scale: 0, fitsBigint: true, fitsDouble: true, needsDouble: false }
-  #maxDigitCount = 0
+  #hasLongNumber = false
+  readonly #seenValues = new Set<string>()
 
   /** True if the column has values, and all of them are numbers, dates or truth values. */
   get isTyped(): boolean {
@@ -103,12 +107,20 @@ export class CsvColumn {
   }
 
   add(value: string): void {
-    if (this.#readings.length === 0) return
+    if (this.#readings.length === 0 || this.#seenValues.has(value)) return
+    if (this.#seenValues.size < MAX_SEEN_VALUES) this.#seenValues.add(value)
+    if (this.#readings[0] === READINGS.number && SHORT_INTEGER.test(value)) {
+      // Such a value fits all the readings that can remain next to `number`.
+      this.#numbers.integerDigits = Math.max(this.#numbers.integerDigits, value.length)
+      return
+    }
     if (!this.#readings.every(({ fits }) => fits(value)))
       this.#readings = this.#readings.filter(({ fits }) => fits(value))
     if (this.#example === null || (!isInteger(value) && isInteger(this.#example))) this.#example = value
-    if (value.length > this.#maxDigitCount)
-      this.#maxDigitCount = Math.max(this.#maxDigitCount, value.replace(/\D/g, '').length)
+    this.#hasLongNumber ||=
+      value.length > DOUBLE_DIGITS &&
+      this.#readings.some(isNumberReading) &&
+      value.replace(/\D/g, '').length > DOUBLE_DIGITS
     if (this.#readings[0] === READINGS.number) this.#measureNumber(value)
   }
 
@@ -132,8 +144,7 @@ export class CsvColumn {
       return asText(
         `stays text: day and month are ambiguous in ${example}. ${dateAdvice(`%m${mark}%d${mark}%Y`)}`,
       )
-    if ([READINGS.number, READINGS.decimalPoint, READINGS.decimalComma].includes(reading))
-      return this.#chooseNumberType(column, separator)
+    if (isNumberReading(reading)) return this.#chooseNumberType(column, separator)
     return { expression: reading.convert(nullIfEmpty(column)), note: null }
   }
 
@@ -162,7 +173,7 @@ export class CsvColumn {
     }
     // In a file with commas, `1,2` is more likely a list. Digits in groups can also be a phone number or an id.
     const isNumber = fitsPoint ? /[.,]/.test(example) : separator !== ','
-    if (!isNumber || this.#maxDigitCount > DOUBLE_DIGITS) return { expression: column, note: null }
+    if (!isNumber || this.#hasLongNumber) return { expression: column, note: null }
     return {
       expression: `${(fitsPoint ? READINGS.decimalPoint : READINGS.decimalComma).convert(nullIfEmpty(column))}::DOUBLE`,
       note: `was read as numbers with a decimal ${fitsPoint ? 'point' : 'comma'}, such as “${example}”.`,
@@ -171,7 +182,8 @@ export class CsvColumn {
 
   #plainNumberType(): string {
     const { integerDigits, scale, fitsBigint, fitsDouble, needsDouble } = this.#numbers
-    if (needsDouble) return fitsDouble && this.#maxDigitCount > 0 ? 'DOUBLE' : 'VARCHAR'
+    if (needsDouble)
+      return fitsDouble && (integerDigits > 0 || /\d/.test(this.#example ?? '')) ? 'DOUBLE' : 'VARCHAR'
     if (scale === 0 && fitsBigint) return 'BIGINT'
     if (scale > 0 && fitsDouble) return 'DOUBLE'
     return integerDigits + scale <= MAX_DECIMAL_DIGITS
@@ -203,6 +215,10 @@ export function isExactDouble(number: string): boolean {
 /** Some programs put quotes around every cell, including the empty ones. */
 function nullIfEmpty(column: string): string {
   return `nullif(${column}, '')`
+}
+
+function isNumberReading(reading: Reading): boolean {
+  return reading === READINGS.number || reading === READINGS.decimalPoint || reading === READINGS.decimalComma
 }
 
 function isInteger(value: string): boolean {

@@ -128,6 +128,12 @@ it.each(CsvForm.options)('exports CSV in the %s form, and reads it back unchange
   expect(await app.run(`FROM '${file}'`)).toMatchObject({ rows, columns })
 })
 
+it('reads back a single column whose values contain separators', async () => {
+  const { runId, rows } = await app.run("SELECT unnest(['a|b', 'c|d', 'e;f|g']) AS tags")
+  await app.services.sql.export({ runId, format: 'csv', file: 'tags.csv', csvForm: 'raw' }, CALL_CONTEXT)
+  expect(await app.run("FROM 'tags.csv'")).toMatchObject({ rows, notes: [] })
+})
+
 it('reads a saved query that an editor stored as UTF-16', async () => {
   const folder = path.join(app.dataDirectory, 'sql', 'queries')
   fs.mkdirSync(folder, { recursive: true })

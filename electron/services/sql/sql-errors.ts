@@ -5,7 +5,6 @@ import { AppError } from '#contract/errors'
 import { tokenizeSql } from '#contract/sql-text'
 import { toAppError } from '../cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
-import type { LoadedTable } from './load-topic.ts'
 
 const MAX_MESSAGE_LENGTH = 600
 
@@ -97,7 +96,7 @@ export function statementError(
     filesFolder,
     columnNames,
     notes,
-  }: { readonly filesFolder: string } & Pick<LoadedTable, 'columnNames' | 'notes'>,
+  }: { readonly filesFolder: string } & Readonly<Record<'columnNames' | 'notes', readonly string[]>>,
 ): unknown {
   const json = /\{"exception_type".*\}$/s.exec(describeError(error))?.[0]
   if (json === undefined) return error

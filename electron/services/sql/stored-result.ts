@@ -71,7 +71,10 @@ async function* formatCsv(
   { columns, rowCount, csvForm }: ExportCall,
 ): AsyncGenerator<string> {
   const { header, formatRow } = createCsvFormatter(columns, csvForm)
-  yield header
+  // In a file with one column, a reader would take a semicolon or a bar in the values for the separator.
+  const quoteSingleCell = (line: string) =>
+    columns.length === 1 ? line.replace(/^[^"\n]*[;|\t].*/, '"$&"') : line
+  yield quoteSingleCell(header)
   const stream = await connection.stream(
     `SELECT ${columns.map(textExpression).join(', ')} FROM result LIMIT ${rowCount}`,
   )
@@ -80,7 +83,7 @@ async function* formatCsv(
     writtenCount += chunk.rowCount
     yield chunk
       .getRows()
-      .map((values) => formatRow(toSqlRow(values)))
+      .map((values) => quoteSingleCell(formatRow(toSqlRow(values))))
       .join('')
   }
   if (writtenCount < rowCount)

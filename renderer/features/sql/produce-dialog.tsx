@@ -88,7 +88,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
           setOptions(undefined)
           reset()
         }}
-        suggestions={topics}
+        suggestions={isExistingTopic ? topics.filter((name) => name !== topic) : topics}
         help="Each row becomes one record, in the schema or format of the topic."
       />
       {plan !== undefined && (
@@ -147,7 +147,7 @@ function PlanOptions({
       {plan.emptyRowCount > 0 && (
         <Checkbox
           label={`Write ${plural(plan.emptyRowCount, 'row')} without values as tombstones`}
-          help={`In a compacted topic, a tombstone deletes its key. Otherwise the value is ${hasFields ? 'an object with NULL fields' : 'an empty object'}.`}
+          help={`In a compacted topic, a tombstone deletes its key. Without this option, the value is ${hasFields ? 'an object with NULL fields' : 'an empty object'}.`}
           isChecked={options.writesTombstones}
           onChange={(writesTombstones) => onChange({ ...options, writesTombstones })}
         />
