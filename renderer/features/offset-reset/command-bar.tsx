@@ -1,7 +1,9 @@
 import { Download } from 'lucide-react'
+import { formatCsvText } from '#contract/csv-text'
 import { saveFile } from '../../lib/save-file.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
 
 export interface CommandBarProps {
   /** Null if no Kafka CLI tool can make the change. */
@@ -23,14 +25,27 @@ export function CommandBar({ command, fileContent }: CommandBarProps) {
   return (
     <div className="reset-command">
       <code className="fill">{command}</code>
-      {fileContent !== null && (
-        <IconButton
-          label={`Save ${FILE_NAME}`}
-          icon={<Download size={13} />}
-          onClick={() => saveFile(FILE_NAME, fileContent)}
-        />
-      )}
+      {fileContent !== null && <SaveFileButton rawContent={fileContent} />}
       <CopyButton text={command} what="command" />
     </div>
+  )
+}
+
+/** The two forms of the file differ only if the name of a topic begins with a dash. The command needs the raw form. */
+function SaveFileButton({ rawContent }: { readonly rawContent: string }) {
+  const content = rawContent.replace(/^[^,\n]+/gm, (topic) => formatCsvText(topic, 'spreadsheet'))
+  const buttonProps = { label: `Save ${FILE_NAME}`, icon: <Download size={13} /> }
+  if (content === rawContent)
+    return <IconButton {...buttonProps} onClick={() => saveFile(FILE_NAME, content)} />
+  return (
+    <MenuButton
+      position="bottom-end"
+      entries={[
+        { id: 'spreadsheet', label: 'Save for a spreadsheet', onSelect: () => saveFile(FILE_NAME, content) },
+        { id: 'raw', label: 'Save raw, for the command', onSelect: () => saveFile(FILE_NAME, rawContent) },
+      ]}
+    >
+      <IconButton {...buttonProps} />
+    </MenuButton>
   )
 }

@@ -36,6 +36,10 @@ it.each(['orders,1,9223372036854775807', '[{"topic":"orders","partition":1,"offs
   },
 )
 
+it('reads a topic name that an export has protected from spreadsheets', () => {
+  expect(parseOffsetsFile("'-orders,0,5")).toMatchObject({ offsets: [{ topic: '-orders' }] })
+})
+
 it.each([
   ['', 'The file has no offsets.'],
   ['orders,0\norders,1,5\norders,2,5', 'Line 1 needs a topic, a partition and an offset.'],
