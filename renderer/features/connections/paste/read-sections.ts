@@ -23,7 +23,7 @@ export function readSections(text: string): readonly ConfigSection[] {
 }
 
 function readJaasFile(text: string): readonly ConfigSection[] {
-  const config = /^\s*KafkaClient\s*\{(.*LoginModule.*)\}/ms.exec(text)?.[1]
+  const config = /^[ \t]*KafkaClient\s*\{(.*LoginModule.*)\}/ms.exec(text)?.[1]
   return config === undefined ? [] : [{ label: '', entries: [['sasl.jaas.config', config]] }]
 }
 
@@ -36,7 +36,7 @@ function readIfYaml(text: string): readonly ConfigSection[] {
   if (!startsWithKey && !/^[\w.-]+: *\n +[\w.-]+:\s/m.test(content)) return []
   // A properties file can separate with colons too, but it has no nesting and no quoted values.
   const isCertainlyYaml = /^[ \t]*(- |[\w.-]+: *(\n\s|["'|>]))/m.test(content)
-  if (!isCertainlyYaml && /\\$|^\s*[\w.-]+\s*=|\.jaas\.config:.*: /m.test(content)) return []
+  if (!isCertainlyYaml && /\\$|^[ \t]*[\w.-]+ *=|\.jaas\.config:.*: /m.test(content)) return []
   return readYaml(text)
 }
 

@@ -6,7 +6,7 @@ import { readSections } from './read-sections.ts'
 import { applySetting, type CollectedSettings } from './setting-readers.ts'
 import { splitClusters } from './split-clusters.ts'
 
-const MAX_TEXT_CHARACTERS = 500_000
+const MAX_TEXT_CHARACTERS = 200_000
 /** Maximum number of clusters that the dialog offers. */
 const MAX_CLUSTERS = 50
 
