@@ -3,6 +3,7 @@
  * first. Failures are cached briefly. As a result, thousands of records with the same unknown schema id cause only one
  * request, and an unreachable registry causes only one timeout.
  */
+import { z } from 'zod'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -11,6 +12,7 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from './cluster-access.ts'
 import { RegistryClient } from './registry-client.ts'
+import { nullIfNotFound, subjectPath } from './registry-reader.ts'
 
 /** Timeout of each attempt of a registry request. */
 const SCHEMA_TIMEOUT_MS = 3_000
@@ -119,6 +121,12 @@ export class SchemaDecoders {
         isStale: this.#clock.monotonicMs() - entry.loadedAtMs > SUBJECTS_FRESH_MS,
       }
     )
+  }
+
+  /** Returns the id of the latest version of a subject, or null if there is none. @throws AppError. */
+  async findLatestId(subject: string): Promise<number | null> {
+    const path = `${subjectPath(subject)}/versions/latest`
+    return (await nullIfNotFound(this.registry.request(z.object({ id: z.int() }), { path })))?.id ?? null
   }
 
   /** Loads a schema and its subjects. Never rejects: after a failure, `find` returns the reason. */

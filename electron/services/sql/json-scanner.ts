@@ -24,6 +24,7 @@ const OPEN_OBJECT = 0x7b
 const CLOSE_OBJECT = 0x7d
 const OPEN_ARRAY = 0x5b
 const CLOSE_ARRAY = 0x5d
+const BYTE_ORDER_MARK = '\xef\xbb\xbf'
 
 /** Returned instead of a position if the JSON is invalid. */
 const INVALID = -1
@@ -69,7 +70,8 @@ export class JsonScanner {
    * Updates the inferred types with a UTF-8 encoded JSON object. Returns the object as a single line, with quotes
    * around numbers that DuckDB would round. Returns null if the bytes are not a JSON object.
    */
-  scan(bytes: Buffer): Buffer | null {
+  scan(source: Buffer): Buffer | null {
+    const bytes = hasTextAt(source, 0, BYTE_ORDER_MARK) ? source.subarray(BYTE_ORDER_MARK.length) : source
     this.hasFieldWithoutColumn = false
     if (bytes.length <= MAX_FAST_PATH_BYTES && this.#fastPathPattern?.test(bytes.toString('latin1')))
       return bytes

@@ -3,17 +3,20 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster } from '#broker'
+import { type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import {
   createSearchFilter,
   getFormatsStorageKey,
+  type PayloadFormat,
   type RecordPreview,
   type ScanInput,
 } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
+import { createSchemaCache } from '../schema-decoders.ts'
+import { createTopicEncoder } from '../topic-encoder.ts'
 
 let cluster: RunningCluster
 let app: SqlFixture
@@ -166,11 +169,23 @@ describe('formats', () => {
 
 describe('SQL sees', () => {
   it('fields that cannot be columns', async () => {
-    await createTopic('cases', ['{"id":1}', '{"id":2,"ID":3,"":4}'])
+    await createTopic('cases', ['\ufeff{"id":1}', '{"id":2,"ID":3,"":4}'])
     expect(await queryRows("SELECT id, _value ->> 'ID' FROM cases ORDER BY id")).toEqual([
       ['1', null],
       ['2', '3'],
     ])
+  })
+
+  it('all fields of a wide record', async () => {
+    const names = Array.from({ length: 600 }, (_, index) => `f${index}`)
+    const { encode } = await register(
+      'wide-value',
+      recordOf('Wide', Object.fromEntries(names.map((name) => [name, 'string']))),
+    )
+    await createTopic('wide', [
+      { value: encode(JSON.stringify(Object.fromEntries(names.map((name) => [name, name])))) },
+    ])
+    expect(await queryRows('SELECT f599 FROM wide')).toEqual([['f599']])
   })
 
   it('a field that only old records have', async () => {
@@ -236,6 +251,18 @@ describe('Produce', () => {
       message:
         'The text “abc” does not match the format. An Integer is a whole number from -2147483648 to 2147483647.',
     })
+  })
+
+  it('has an encoder for the format or the subject of a topic', async () => {
+    const { encode } = await register('labels-key', 'string')
+    const schemas = createSchemaCache(systemRuntime.clock)({
+      schemaRegistry: { url: cluster.schemaRegistry ?? '', authorization: null },
+    })
+    const encodeFor = async (part: 'key' | 'value', format: PayloadFormat) =>
+      (await createTopicEncoder({ topic: 'labels', part, format, schemas })).encode('42')
+    expect(await encodeFor('key', 'auto')).toEqual(encode('"42"'))
+    expect(await encodeFor('key', 'int16')).toEqual(fromHex('002a'))
+    expect(await encodeFor('value', 'auto')).toEqual(Buffer.from('42'))
   })
 
   it('encodes the keys of a run with their schema', async () => {

@@ -15,6 +15,9 @@ import type { ProtoSchema } from '#contract/proto-schema'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { findOrAddField, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 
+/** Maximum number of fields of a record in a schema. A table in PostgreSQL can have 1,600 columns. */
+const MAX_DECLARED_FIELDS = 2_000
+
 /**
  * Adds the fields of `schema` to `shape`. `messageName` is the full name of a Protobuf message, or null for the first
  * message. Does nothing for a JSON Schema, because its column types are inferred from the values.
@@ -38,9 +41,8 @@ export async function addSubjectFields(
   subject: string,
   schemas: SchemaDecoders,
 ): Promise<void> {
-  const path = `subjects/${encodeURIComponent(subject)}/versions/latest`
-  const latest = await schemas.registry.request(z.object({ id: z.int() }), { path }).catch(() => null)
-  const decoder = latest && (await schemas.load(latest.id))
+  const id = await schemas.findLatestId(subject).catch(() => null)
+  const decoder = id === null ? null : await schemas.load(id)
   if (decoder === null || 'reason' in decoder) return
   if (decoder.schema.type === 'JSON') addJsonSchemaFields(shape, parseExactJson(decoder.schema.text), 0)
   else addSchemaFields(shape, decoder.schema, null)
@@ -144,7 +146,7 @@ function addAvroFields(shape: Shape | null, type: AvroType, parents: readonly Av
   else if (type.kind === 'record') {
     shape.kinds |= Kind.object
     for (const field of type.fields)
-      addAvroFields(findOrAddField(shape, field.name), field.type, nestedParents)
+      addAvroFields(findOrAddField(shape, field.name, MAX_DECLARED_FIELDS), field.type, nestedParents)
   } else if (type.kind === 'union') {
     for (const branch of type.branches.filter(({ kind }) => kind !== 'null'))
       addAvroFields(hasWrappers(type) ? findOrAddField(shape, nameOfType(branch)) : shape, branch, parents)
@@ -165,7 +167,7 @@ function addMessageFields(shape: Shape, type: protobuf.Type, parents: readonly p
   if (parents.includes(type) || parents.length >= MAX_TYPED_DEPTH / 2) return
   shape.kinds |= Kind.object
   for (const field of type.fieldsArray) {
-    const column = findOrAddField(shape, field.jsonName)
+    const column = findOrAddField(shape, field.jsonName, MAX_DECLARED_FIELDS)
     if (column === null) continue
     const valueShape = field.map || field.repeated ? markAsCollection(column, field.map) : column
     if (field.resolvedType instanceof protobuf.Type)

@@ -29,7 +29,7 @@ const TYPE_FAMILIES = Object.entries({
   objects: Kind.object,
 })
 
-/** Maximum number of fields of an object. */
+/** Maximum number of fields that are inferred for an object. */
 const MAX_FIELDS = 500
 /** Values that are nested deeper than this get the column type `JSON`. */
 export const MAX_TYPED_DEPTH = 12
@@ -74,12 +74,12 @@ export function getOrCreateItemShape(shape: Shape): Shape {
  * Finds or adds a field. Returns null if the object has too many fields or the name is invalid in a STRUCT. For
  * example, a name must not be empty or differ from another name only in case.
  */
-export function findOrAddField(shape: Shape, name: string): Shape | null {
+export function findOrAddField(shape: Shape, name: string, maxFields = MAX_FIELDS): Shape | null {
   const { fields } = shape
   const existingField = fields.find((field) => field.name === name)
   if (existingField !== undefined) return existingField
   if (
-    fields.length >= MAX_FIELDS ||
+    fields.length >= maxFields ||
     name === '' ||
     name.includes('\0') ||
     fields.some((field) => field.name.toLowerCase() === name.toLowerCase())

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Payload, RecordDetail } from '#contract/messages'
+import type { PayloadInput } from '#contract/producing'
 import {
   draftFromRecord,
   EMPTY_DRAFT,
@@ -65,6 +66,25 @@ describe('a draft', () => {
 
   it('sends null for a blank key, so that the records are spread over all partitions', () => {
     expect(prepare(EMPTY_DRAFT).record).toMatchObject({ key: { type: 'null' }, value: { type: 'empty' } })
+  })
+
+  it.each<readonly [string, Partial<Payload>, string, PayloadInput]>([
+    [
+      'a Long as a number',
+      { format: 'int64', isReversible: true },
+      '\0\0\0\0\0\0\0*',
+      { type: 'text', text: '42', format: 'int64' },
+    ],
+    [
+      'MessagePack that would change as bytes',
+      { format: 'messagepack' },
+      '\xcc*',
+      { type: 'base64', base64: 'zCo=' },
+    ],
+    ['a Connect envelope as its original text', { format: 'connect' }, '{}', { type: 'text', text: '{}' }],
+  ])('copies %s', (_name, fields, bytes, input) => {
+    const value = { ...textPayload(bytes), base64: btoa(bytes), text: '42', ...fields }
+    expect(prepare(draftFromRecord(createRecord({ value }))).record.value).toEqual(input)
   })
 
   it('recreates a record with identical bytes', () => {
