@@ -100,6 +100,7 @@ export class ProduceRunManager {
         await run.run(context.signal, () =>
           context.report({ ...run.progress, unit: 'records', isPaused: run.isPaused }),
         )
+        this.#notifyListeners() // a short run can end between two intervals
         return summarizeRun(run)
       },
       setPaused: (isPaused) => {

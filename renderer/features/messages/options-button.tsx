@@ -64,20 +64,18 @@ export function OptionsButton(props: OptionsButtonProps) {
                 onChange={(partitions) => onChange({ partitions: formatPartitions(partitions) })}
               />
             </OptionRow>
-            <div className="options-formats">
-              {RECORD_PARTS.map((part) => (
-                <FormatField
-                  key={part}
-                  part={part}
-                  format={formats[part]}
-                  onChange={(format) => setFormats({ ...formats, [part]: format })}
-                  onChooseFiles={() => {
-                    close()
-                    setProtoDialogPart(part)
-                  }}
-                />
-              ))}
-            </div>
+            {RECORD_PARTS.map((part) => (
+              <FormatField
+                key={part}
+                part={part}
+                format={formats[part]}
+                onChange={(format) => setFormats({ ...formats, [part]: format })}
+                onChooseFiles={() => {
+                  close()
+                  setProtoDialogPart(part)
+                }}
+              />
+            ))}
             <Switch
               label="Show uncommitted records"
               help="Includes records of open and aborted transactions."

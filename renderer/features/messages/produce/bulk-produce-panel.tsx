@@ -20,7 +20,7 @@ import {
 } from './draft.ts'
 import { useDraft } from './draft-store.ts'
 import { EncodingPickers } from './encoding-pickers.tsx'
-import { useKeyPattern } from './key-pattern.ts'
+import { useKeyPattern, usesPrefix } from './key-pattern.ts'
 import { NextRecords } from './next-records.tsx'
 import { usePayloadEncoding } from './payload-schema.ts'
 import { prepareRecord } from './prepare-record.ts'
@@ -131,7 +131,13 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
           />
         </div>
         <div className="produce-side">
-          {!isActive && <RunSummary draft={draft} valueBytes={Math.max(0, preparedRecord.value.sizeBytes)} />}
+          {!isActive && (
+            <RunSummary
+              draft={draft}
+              hasPrefix={usesPrefix(keyPattern.pattern)}
+              valueBytes={Math.max(0, preparedRecord.value.sizeBytes)}
+            />
+          )}
           {run !== null && <RunCharts run={run} />}
         </div>
       </div>
@@ -221,7 +227,15 @@ function RunButtons({ control, onStart }: { readonly control: RunControl; readon
 }
 
 /** Shows the expected record count, size and duration before a bulk run starts. */
-function RunSummary({ draft, valueBytes }: { readonly draft: ProduceDraft; readonly valueBytes: number }) {
+function RunSummary({
+  draft,
+  hasPrefix,
+  valueBytes,
+}: {
+  readonly draft: ProduceDraft
+  readonly hasPrefix: boolean
+  readonly valueBytes: number
+}) {
   const { total, ratePerSecond, distribution, count, prefix } = draft.many
   return (
     <section className="produce-section run-plan" aria-label="Plan">
@@ -237,7 +251,7 @@ function RunSummary({ draft, valueBytes }: { readonly draft: ProduceDraft; reado
         <dd>
           {distribution === 'none'
             ? 'null'
-            : `${formatInteger(count)}, starting with ${prefix === '' ? 'a number' : prefix}`}
+            : `${formatInteger(count)}, starting with ${prefix === '' || !hasPrefix ? 'a number' : prefix}`}
         </dd>
         <dt>Headers</dt>
         <dd>{draft.headers.map(({ key }) => `${key}, `)}run</dd>

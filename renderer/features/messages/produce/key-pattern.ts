@@ -45,6 +45,11 @@ export function useKeyPattern({ encoding, load }: PayloadEncodingState) {
   }
 }
 
+/** Returns false if the keys contain only their number. */
+export function usesPrefix(pattern: PayloadInput | undefined): boolean {
+  return pattern?.type !== 'text' || pattern.text.includes(KEY_PLACEHOLDERS.text)
+}
+
 /** `sample` is a sample value of the key schema, if the keys have one. */
 export function createKeyPattern(
   format: FormatName | undefined,

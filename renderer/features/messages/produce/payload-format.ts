@@ -10,7 +10,7 @@ import { connectionKey } from '../../../domain/queries.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { formatLabel } from '../payload-formats.ts'
 
-/** Number of newest records in which the format is detected. Some of them may be tombstones, or have no key. */
+/** Number of newest records in which the format is detected. Some of them may be tombstones or raw bytes. */
 const SAMPLE_RECORD_COUNT = 10
 
 /** If the records take longer, the text is sent as UTF-8, which is also what the panel shows until then. */
@@ -78,7 +78,7 @@ function detectedFormatsQuery(client: AppClient, connectionId: ConnectionId, top
 }
 
 function findFormat(records: readonly RecordPreview[], part: 'key' | 'value'): FormatName | undefined {
-  const format = records.find((record) => record[part].sizeBytes > 0)?.[part].format
+  const format = records.find((record) => ['json', 'text'].includes(record[part].kind))?.[part].format
   return format === 'connect' ? undefined : format
 }
 
