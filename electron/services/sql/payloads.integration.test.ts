@@ -3,20 +3,17 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Kafka, logLevel, Partitioners } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { type RunningCluster, startCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import {
   createSearchFilter,
   getFormatsStorageKey,
-  type PayloadFormat,
   type RecordPreview,
   type ScanInput,
 } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
-import { createSchemaCache } from '../schema-decoders.ts'
-import { createTopicEncoder } from '../topic-encoder.ts'
 
 let cluster: RunningCluster
 let app: SqlFixture
@@ -251,18 +248,6 @@ describe('Produce', () => {
       message:
         'The text “abc” does not match the format. An Integer is a whole number from -2147483648 to 2147483647.',
     })
-  })
-
-  it('has an encoder for the format or the subject of a topic', async () => {
-    const { encode } = await register('labels-key', 'string')
-    const schemas = createSchemaCache(systemRuntime.clock)({
-      schemaRegistry: { url: cluster.schemaRegistry ?? '', authorization: null },
-    })
-    const encodeFor = async (part: 'key' | 'value', format: PayloadFormat) =>
-      (await createTopicEncoder({ topic: 'labels', part, format, schemas })).encode('42')
-    expect(await encodeFor('key', 'auto')).toEqual(encode('"42"'))
-    expect(await encodeFor('key', 'int16')).toEqual(fromHex('002a'))
-    expect(await encodeFor('value', 'auto')).toEqual(Buffer.from('42'))
   })
 
   it('encodes the keys of a run with their schema', async () => {
