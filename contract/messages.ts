@@ -1,6 +1,7 @@
 /** Reading records: scans, live tail and single records for the message browser. */
 
 import { z } from 'zod'
+import { CsvForm } from './csv-text.ts'
 import { mutation, query, stream } from './define.ts'
 import { ProtoSchema } from './proto-schema.ts'
 import { SchemaType } from './schemas.ts'
@@ -216,7 +217,7 @@ export const FilterTarget = z.discriminatedUnion('type', [
   z.object({ type: z.literal('key') }),
   z.object({ type: z.literal('value') }),
   z.object({ type: z.literal('header'), name: z.string().max(4_096) }),
-  /** A field of a JSON value. `path` lists the object keys and array indexes that lead to the field. */
+  /** A field of a JSON value. `path` lists the names that lead to it (see `field-path.ts`). */
   z.object({ type: z.literal('field'), path: z.array(z.string().max(4_096)).min(1).max(100) }),
   z.object({ type: z.enum(['partition', 'offset', 'time']) }),
 ])
@@ -235,8 +236,7 @@ export const FilterOperator = z.enum([
 ])
 export type FilterOperator = z.infer<typeof FilterOperator>
 
-/** A filter condition. A record matches a list of filters if it satisfies all of them. */
-export const RecordFilter = z.object({
+const Comparison = z.object({
   target: FilterTarget,
   operator: FilterOperator,
   /**
@@ -248,6 +248,17 @@ export const RecordFilter = z.object({
   /** Selects the records that do not satisfy the condition. */
   isNegated: z.boolean(),
   isCaseSensitive: z.boolean(),
+})
+
+/** Maximum number of alternatives of one filter. */
+export const MAX_FILTER_ALTERNATIVES = 100
+
+/**
+ * A filter condition. A record satisfies it if it satisfies the comparison, or one of the alternatives in `or`. A record
+ * matches a list of filters if it satisfies all of them.
+ */
+export const RecordFilter = Comparison.extend({
+  or: z.array(Comparison).max(MAX_FILTER_ALTERNATIVES).optional(),
 })
 export type RecordFilter = z.infer<typeof RecordFilter>
 
@@ -337,6 +348,16 @@ export const SkippedBatches = z.object({
 })
 export type SkippedBatches = z.infer<typeof SkippedBatches>
 
+/** Scanned records whose key or value could not be decoded with its schema or format. */
+export const UndecodedRecords = z.object({
+  count: z.number().int(),
+  /** How many of them lie in the remaining ranges. */
+  restCount: z.number().int(),
+  /** The reason for the first record. */
+  reason: z.string(),
+})
+export type UndecodedRecords = z.infer<typeof UndecodedRecords>
+
 /** The progress of a scan in one partition. */
 export const PartitionProgress = z.object({
   partition: PartitionIndex,
@@ -377,6 +398,7 @@ export const ScanEvent = z.discriminatedUnion('type', [
      * read again.
      */
     restScannedRecords: z.number().int(),
+    undecoded: UndecodedRecords.nullable(),
     scannedBytes: SizeBytes,
     elapsedMs: z.number(),
     /** The ranges whose records were not returned yet. To continue a stopped scan, pass them as `ScanInput.ranges`. */
@@ -437,6 +459,8 @@ export const ExportInput = z.object({
   /** All matching records in the range are exported: `limit` and `readLimit` are ignored. */
   scan: ScanInput,
   format: ExportFormat,
+  /** The default is `spreadsheet`. */
+  csvForm: CsvForm.optional(),
   /** An absolute path on the machine where Loupe runs; empty for the user's download folder. */
   folder: z.string().max(4_096),
 })

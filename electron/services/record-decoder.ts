@@ -93,6 +93,10 @@ export class RecordDecoder {
     return state.decoded
   }
 
+  isDecoded(part: PayloadPart): boolean {
+    return this.#parts[part].decoded !== undefined
+  }
+
   /** Returns the schema that may decode the key or value of the current record, or null. */
   schemaOf(part: PayloadPart): PayloadWithDecoder | null {
     return this.isPlain ? null : this.#parts[part].schema

@@ -140,6 +140,7 @@ async function* streamStoredRecords(
       scannedRecords:
         input.filters.length > 0 ? input.limit : Math.min(records.length, batchStart + BATCH_SIZE),
       restScannedRecords: 0,
+      undecoded: null,
       matchedRecords: Math.min(records.length, batchStart + BATCH_SIZE),
       scannedBytes: (batchStart + BATCH_SIZE) * 412,
       elapsedMs: nowMs() - startMs,

@@ -48,6 +48,11 @@ export class DecodedRecord extends RecordView {
   /** Returns the decoded payload of the current record, or null if its bytes are shown as they are. */
   readonly getDecodedPayload = (part: PayloadPart): DecodedPayload | null => this.#decoder.decode(part)
 
+  /** Returns true if `getDecodedPayload` has already run for the current record, so that another call is free. */
+  isDecoded(part: PayloadPart): boolean {
+    return this.#decoder.isDecoded(part)
+  }
+
   /**
    * Returns true if a record in the decompressed batch might need decoding. If no record needs decoding, filters can
    * search the raw bytes.

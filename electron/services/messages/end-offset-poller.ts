@@ -1,6 +1,7 @@
 /**
  * Keeps the end offsets of a live tail up to date, so that it reports its real lag. Every fetch response contains the
- * end offset, but a tail that is behind does not fetch a partition until it has read the buffered records.
+ * end offset, but a tail that is behind does not fetch a partition until it has read the buffered records,
+ * and the response of a busy broker can be late.
  */
 import { KafkaError, type PartitionReader } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -28,11 +29,10 @@ export class EndOffsetPoller {
     this.#nextPollAtMs = options.clock.monotonicMs() + POLL_INTERVAL_MS
   }
 
-  /** Updates the end offsets of the partitions that have buffered records. A tail without lag sends no requests. */
   pollIfDue(readers: readonly PartitionReader[]): void {
     if (this.#options.clock.monotonicMs() < this.#nextPollAtMs) return
-    const laggingReaders = readers.filter((reader) => reader.hasBufferedBatches && !reader.isFetching)
-    if (laggingReaders.length > 0) void this.#poll(laggingReaders)
+    const healthyReaders = readers.filter(({ failingSinceMs }) => failingSinceMs === null)
+    if (healthyReaders.length > 0) void this.#poll(healthyReaders)
   }
 
   async #poll(readers: readonly PartitionReader[]): Promise<void> {

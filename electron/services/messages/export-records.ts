@@ -4,8 +4,9 @@
  * well-formed.
  */
 import { type FileHandle, open, rm } from 'node:fs/promises'
+import type { CsvForm } from '#contract/csv-text'
 import { AppError } from '#contract/errors'
-import type { ExportFormat } from '#contract/messages'
+import type { ExportFormat, UndecodedRecords } from '#contract/messages'
 import { CSV_HEADER, recordAsCsv, recordAsFlatJson, recordAsJson } from '#contract/record-text'
 import { type ExportRow, isExportRow, toExportRow } from './export-row.ts'
 import { type ScanOptions, scan } from './scan.ts'
@@ -27,11 +28,14 @@ export interface ExportProgress {
   readonly sizeBytes: number
   /** Partitions that could not be read completely. */
   readonly failedPartitions: readonly number[]
+  readonly skippedBatchCount: number
+  readonly undecoded: UndecodedRecords | null
 }
 
 export interface ExportOptions extends Omit<ScanOptions, 'toRow'> {
   readonly filePath: string
   readonly format: FileFormat
+  readonly csvForm?: CsvForm | undefined
   /** Creates the file. Fails if the file exists. */
   readonly create?: (filePath: string) => Promise<FileHandle>
 }
@@ -41,7 +45,7 @@ export async function* exportRecords(options: ExportOptions): AsyncGenerator<Exp
   const { filePath, format, create = createFile } = options
   const file = await create(filePath).catch((error: unknown) => Promise.reject(toFileError(error, filePath)))
   const input = { ...options.input, limit: NO_LIMIT, readLimit: null }
-  const writer = new RecordWriter(file, format)
+  const writer = new RecordWriter(file, format, options.csvForm)
   let shouldKeepFile = false
   try {
     await writer.begin()
@@ -57,6 +61,8 @@ export async function* exportRecords(options: ExportOptions): AsyncGenerator<Exp
           failedPartitions: partitions
             .filter(({ error }) => error !== null)
             .map(({ partition }) => partition),
+          skippedBatchCount: partitions.reduce((sum, { skipped }) => sum + (skipped?.batchCount ?? 0), 0),
+          undecoded: event.undecoded,
         }
       }
     }
@@ -85,8 +91,10 @@ class RecordWriter {
   sizeBytes = 0
   readonly #file: FileHandle
   readonly #format: FileFormat
+  readonly #csvForm: CsvForm | undefined
 
-  constructor(file: FileHandle, format: FileFormat) {
+  constructor(file: FileHandle, format: FileFormat, csvForm: CsvForm | undefined) {
+    this.#csvForm = csvForm
     this.#file = file
     this.#format = format
   }
@@ -99,7 +107,7 @@ class RecordWriter {
     const lines = rows.map((row) => {
       const isFirst = this.recordCount === 0
       this.recordCount += 1
-      if (this.#format === 'csv') return recordAsCsv(row)
+      if (this.#format === 'csv') return recordAsCsv(row, this.#csvForm)
       if (this.#format === 'columns') return `${recordAsFlatJson(row)}\n`
       if (this.#format === 'ndjson') return `${recordAsJson(row)}\n`
       return `${isFirst ? '\n' : ',\n'}${recordAsJson(row)}`

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import type { RecordAddress } from '#broker'
+import type { CsvForm } from '#contract/csv-text'
 import { query, stream } from '#contract/define'
 import type {
   ExportFormat,
@@ -22,6 +23,7 @@ export interface ScanCall extends ClusterAddress {
 
 export interface ExportCall extends ScanCall {
   readonly format: ExportFormat
+  readonly csvForm?: CsvForm | undefined
   readonly filePath: string
 }
 

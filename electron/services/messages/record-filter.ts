@@ -3,10 +3,11 @@
  * filters can rule out a whole batch at once, which makes searches fast.
  */
 import type { RecordView } from '#broker'
+import { ANY_CHILD, isIndex } from '#contract/field-path'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
 import { compileTextPredicate } from '#contract/text-predicate'
 import { compileByteSearch } from './byte-search.ts'
-import { createFieldTextReader } from './field-text.ts'
+import { compileFieldMatcher } from './field-matcher.ts'
 import { compilePayloadSearch } from './payload-search.ts'
 
 export interface RecordTest {
@@ -18,7 +19,16 @@ export interface RecordTest {
 /**
  * Compiles a filter to a `RecordTest`. @throws AppError with code `invalid-input` for an invalid regular expression.
  */
-export function compileFilter(filter: RecordFilter): RecordTest {
+export function compileFilter({ or = [], ...filter }: RecordFilter): RecordTest {
+  if (or.length === 0) return compileComparison(filter)
+  const tests = [filter, ...or].map(compileComparison)
+  return {
+    canMatch: (bytes) => tests.some((test) => test.canMatch(bytes)),
+    matches: (record, partition) => tests.some((test) => test.matches(record, partition)),
+  }
+}
+
+function compileComparison(filter: RecordFilter): RecordTest {
   const { target, operator, isNegated } = filter
   const test = isTextSearch(target, operator) ? compileTextSearch(filter) : compileTargetTest(filter)
   // A negated filter never excludes a batch: if the batch lacks the text, all its records match.
@@ -57,8 +67,8 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
  */
 function compileTargetTest(filter: RecordFilter): RecordTest {
   const { target } = filter
+  if (target.type === 'field') return compileFieldTest(target.path, filter)
   const condition = compileTextPredicate(filter)
-  if (target.type === 'field') return compileFieldTest({ ...filter, path: target.path }, condition)
   if (target.type === 'header' && filter.operator === 'exists') {
     // A header with a null value still counts as existing.
     return {
@@ -72,24 +82,21 @@ function compileTargetTest(filter: RecordFilter): RecordTest {
   }
 }
 
-function compileFieldTest(
-  { path, operator, value, isCaseSensitive }: RecordFilter & { readonly path: readonly string[] },
-  condition: (text: string) => boolean,
-): RecordTest {
-  const readField = createFieldTextReader(path)
+function compileFieldTest(path: readonly string[], filter: RecordFilter): RecordTest {
+  const { operator, value, isCaseSensitive } = filter
+  const matchesField = compileFieldMatcher(path, filter)
   const isSearch = operator === 'contains' || operator === 'equals'
   const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
-  const fieldName = path.findLast((name) => !/^\d+$/.test(name))
+  const fieldName = path.findLast((name) => !isIndex(name) && name !== ANY_CHILD)
   // Skip batches that lack the field name. Do this only if the name has no special characters, because the JSON text
   // might contain such characters in escaped form.
   const search =
-    fieldName !== undefined && /^[\w-]+$/.test(fieldName) ? compileByteSearch(fieldName, true) : null
+    fieldName !== undefined && /^[\w-]+$/.test(fieldName)
+      ? compileByteSearch(fieldName, isCaseSensitive)
+      : null
   return {
     canMatch: (bytes) => search === null || search(bytes) >= 0,
-    matches: (record) => {
-      const text = canContain(record, 'value') ? readField(record) : null
-      return text !== null && condition(text)
-    },
+    matches: (record) => canContain(record, 'value') && matchesField(record),
   }
 }
 

@@ -26,7 +26,11 @@ export class RecordMatcher {
     if (predicate.trim() !== '') tests.push(compilePredicate(predicate))
     this.#tests = tests
     this.isFiltering = tests.length > 0
-    const canHang = predicate.trim() !== '' || filters.some(({ operator }) => operator === 'matches')
+    const canHang =
+      predicate.trim() !== '' ||
+      filters
+        .flatMap((filter) => [filter, ...(filter.or ?? [])])
+        .some(({ operator }) => operator === 'matches')
     this.#timeLimit = canHang ? new TimeLimiter() : null
   }
 

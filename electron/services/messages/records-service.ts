@@ -51,7 +51,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
-    export: async function* ({ input, format, filePath, ...address }, { signal }) {
+    export: async function* ({ input, format, csvForm, filePath, ...address }, { signal }) {
       try {
         const exportOptions = {
           ...options,
@@ -62,7 +62,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         }
         yield* format === 'parquet'
           ? exportParquet(exportOptions)
-          : exportRecords({ ...exportOptions, format })
+          : exportRecords({ ...exportOptions, format, csvForm })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Exporting ${input.topic}`)
       }

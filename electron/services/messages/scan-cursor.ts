@@ -41,6 +41,19 @@ const REFILL_FRACTION = 0.5
  */
 const MAX_UNREPORTED_SKIPPED_BATCHES = 1_000
 
+/** Numbers of records: all that were scanned, and those among them that could not be decoded. */
+interface RecordCounts {
+  readonly scanned: number
+  readonly undecoded: number
+}
+
+const NO_RECORDS: RecordCounts = { scanned: 0, undecoded: 0 }
+
+const subtract = (left: RecordCounts, right: RecordCounts): RecordCounts => ({
+  scanned: left.scanned - right.scanned,
+  undecoded: left.undecoded - right.undecoded,
+})
+
 export class PartitionCursor {
   readonly partition: number
   readonly reader: PartitionReader
@@ -59,18 +72,18 @@ export class PartitionCursor {
    */
   scannedRecords = 0
   matchedRecords = 0
-  /**
-   * The ordinal of each row: the value of `scannedRecords` when the row was added. It cannot be derived from the
-   * offset, because offsets can have gaps.
-   */
-  readonly #ordinals = new WeakMap<RecordPreview, number>()
-  /** The value of `scannedRecords` at the start of the current window. */
-  #windowStartOrdinal = 0
+  undecodedRecords = 0
+  /** The counts before and after the record of each row. They cannot be derived from offsets, which can have gaps. */
+  readonly #countsByRow = new WeakMap<
+    RecordPreview,
+    { readonly before: RecordCounts; readonly after: RecordCounts }
+  >()
+  #windowStartCounts = NO_RECORDS
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
   #fromOffset: number
   readonly #toOffset: number
-  readonly #backlogEndOffset: number
+  #backlogEndOffset: number
   /** Exclusive end of the unread range in a newest-first scan. */
   #unreadEndOffset: number
   #windowRows = new RowBuffer()
@@ -149,13 +162,18 @@ export class PartitionCursor {
     return to > this.#fromOffset ? { partition, from: this.#fromOffset, to } : null
   }
 
-  /** Number of scanned records that lie within `remainingRange`. A resumed scan reads them again. */
-  get restScannedRecords(): number {
+  /** The scanned records that lie within `remainingRange`. A resumed scan reads them again. */
+  get restCounts(): RecordCounts {
     const { first, last } = this.rows
     if (this.#direction === 'forward')
-      return first === undefined ? 0 : this.scannedRecords - this.#ordinalOf(first) + 1
-    if (last !== undefined) return this.#ordinalOf(last) - this.#windowStartOrdinal
-    return this.#windowStartOffset === null ? 0 : this.scannedRecords - this.#windowStartOrdinal
+      return first === undefined ? NO_RECORDS : subtract(this.#counts, this.#countsOf(first).before)
+    if (last !== undefined) return subtract(this.#countsOf(last).after, this.#windowStartCounts)
+    return this.#windowStartOffset === null ? NO_RECORDS : subtract(this.#counts, this.#windowStartCounts)
+  }
+
+  /** The latest known end offset in a live tail. */
+  get liveEndOffset(): number {
+    return Math.max(this.reader.offset, this.reader.readableEndOffset ?? this.#backlogEndOffset)
   }
 
   /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
@@ -164,7 +182,7 @@ export class PartitionCursor {
     this.reader.isPaused = !needsMoreRows
     if (this.#direction === 'forward' || this.#windowStartOffset !== null || !needsMoreRows) return
     this.#windowStartOffset = Math.max(this.#fromOffset, this.#unreadEndOffset - this.#windowSize)
-    this.#windowStartOrdinal = this.scannedRecords
+    this.#windowStartCounts = this.#counts
     this.#windowFirstTimestampMs = null
     this.#hasDroppedRows = false
     this.reader.seek({ offset: this.#windowStartOffset, endOffset: this.#unreadEndOffset })
@@ -176,10 +194,14 @@ export class PartitionCursor {
     else this.#windowFirstTimestampMs ??= timestampMs
   }
 
-  /** Adds a row. Returns false if the buffer of an oldest-first scan is now full. */
-  addRow(row: RecordPreview): boolean {
+  /** Adds the row of the record that was counted last. Returns false if the buffer of an oldest-first scan is now full. */
+  addRow(row: RecordPreview, { isUndecoded = false } = {}): boolean {
     this.matchedRecords += 1
-    this.#ordinals.set(row, this.scannedRecords)
+    const after = this.#counts
+    this.#countsByRow.set(row, {
+      before: subtract(after, { scanned: 1, undecoded: Number(isUndecoded) }),
+      after,
+    })
     if (this.#direction === 'forward') {
       this.rows.push(row)
       return this.rows.length < this.#bufferLimit.rows && this.rows.sizeBytes < this.#bufferLimit.bytes
@@ -240,15 +262,20 @@ export class PartitionCursor {
   /** Restarts a live tail at offset 0 after the topic was deleted and recreated. */
   restart(): void {
     this.#fromOffset = 0
+    this.#backlogEndOffset = 0
     this.rows = new RowBuffer()
     this.lastReadTimestampMs = null
     this.reader.seekInRecreatedTopic({ offset: 0 })
   }
 
-  #ordinalOf(row: RecordPreview): number {
-    const ordinal = this.#ordinals.get(row)
-    assert(ordinal !== undefined, 'a buffered row must have an ordinal')
-    return ordinal
+  get #counts(): RecordCounts {
+    return { scanned: this.scannedRecords, undecoded: this.undecodedRecords }
+  }
+
+  #countsOf(row: RecordPreview) {
+    const counts = this.#countsByRow.get(row)
+    assert(counts !== undefined, 'a buffered row must have counts')
+    return counts
   }
 
   #closeWindow(windowStart: number): void {
@@ -258,9 +285,11 @@ export class PartitionCursor {
       'the rows of the previous window must be consumed before the next window is read',
     )
     if (this.#hasDroppedRows && first !== undefined) {
-      const droppedRecords = this.#ordinalOf(first) - 1 - this.#windowStartOrdinal
-      this.scannedRecords -= droppedRecords
-      this.#windowStartOrdinal += droppedRecords
+      const { before } = this.#countsOf(first)
+      const droppedCounts = subtract(before, this.#windowStartCounts)
+      this.scannedRecords -= droppedCounts.scanned
+      this.undecodedRecords -= droppedCounts.undecoded
+      this.#windowStartCounts = before
     }
     this.#unreadEndOffset = this.#hasDroppedRows && first !== undefined ? first.offset : windowStart
     const firstTimestampMs =

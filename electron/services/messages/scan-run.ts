@@ -85,6 +85,8 @@ export interface ScanRunOptions {
 
 export class ScanRun {
   scannedBytes = 0
+  /** Why the first undecodable record could not be decoded. */
+  undecodedReason = ''
   readonly #input: ScanInput
   readonly #isBackward: boolean
   readonly #clock: Clock
@@ -126,7 +128,10 @@ export class ScanRun {
     )
     this.#matcher = new RecordMatcher(input)
     this.#schemas = options.schemas ?? null
-    this.#decodedRecord = new DecodedRecord(input.formats, this.#schemas)
+    this.#decodedRecord = new DecodedRecord(
+      { ...(input.formats ?? AUTOMATIC_FORMATS), topic: input.topic },
+      this.#schemas,
+    )
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
     this.#toRow = options.toRow ?? toRecordRow
@@ -271,7 +276,15 @@ export class ScanRun {
       cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
       const decodedRecord = this.#decodedRecord.decodedView(record)
-      if (this.#matcher.matches(decodedRecord, cursor.partition)) {
+      const isMatch = this.#matcher.matches(decodedRecord, cursor.partition)
+      const undecodedReason =
+        decodedRecord === record ? null : findDecodingFailure(this.#decodedRecord, isMatch)
+      const isUndecoded = undecodedReason !== null
+      if (isUndecoded) {
+        cursor.undecodedRecords += 1
+        this.undecodedReason ||= undecodedReason
+      }
+      if (isMatch) {
         const { topicId, partition } = cursor.reader
         const row = this.#toRow(record, batch, {
           topicId,
@@ -279,7 +292,7 @@ export class ScanRun {
           formats,
           getDecodedPayload: this.#decodedRecord.getDecodedPayload,
         })
-        if (!cursor.addRow(this.#completeRow(row, decodedRecord, isAborted))) return false
+        if (!cursor.addRow(this.#completeRow(row, decodedRecord, isAborted), { isUndecoded })) return false
       }
       if (recordsSinceCheck < CLOCK_CHECK_RECORDS && bytesSinceCheck < CLOCK_CHECK_BYTES) return true
       recordsSinceCheck = 0
@@ -382,6 +395,17 @@ export class ScanRun {
 /** Returns true if the scan reads backward. A live tail always reads forward and ignores `order`. */
 export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>): boolean {
   return order === 'newest' && from.type !== 'live'
+}
+
+/** Returns why the key or value of the current record cannot be decoded, or null. */
+function findDecodingFailure(record: DecodedRecord, isMatch: boolean): string | null {
+  for (const part of ['value', 'key'] as const) {
+    // Filters rule out most records without decoding them, and decoding them here would undo that gain.
+    const schema = isMatch || record.isDecoded(part) ? null : record.getPayloadWithDecoder(part)
+    const payload = schema === null || 'reason' in schema.decoder ? record.getDecodedPayload(part) : null
+    if (payload !== null && 'reason' in payload) return payload.reason
+  }
+  return null
 }
 
 function cursorOptionsFor(input: ScanInput, partitionCount: number): CursorOptions {

@@ -7,6 +7,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { ScanEvent, ScanRange } from '#contract/messages'
+import type { PartitionCursor } from './scan-cursor.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
 import { planScan, type ScanPlan } from './scan-ranges.ts'
 import { isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
@@ -54,10 +55,21 @@ function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
   const { cursors } = run
   // A partition that recovered during a live tail has a cursor, which replaces its deferred range.
   const openPartitions = new Set(cursors.map(({ partition }) => partition))
-  return [
+  const ranges = [
     ...cursors.flatMap(({ remainingRange }) => remainingRange ?? []),
     ...plan.deferredRanges.filter(({ partition }) => !openPartitions.has(partition) || plan.isLimited),
   ]
+  // A scan takes one range per partition. The unread part of a cursor and the part beyond `readLimit` are adjacent.
+  const rangeByPartition = new Map<number, ScanRange>()
+  for (const { partition, from, to } of ranges) {
+    const other = rangeByPartition.get(partition) ?? { from, to }
+    rangeByPartition.set(partition, {
+      partition,
+      from: Math.min(from, other.from),
+      to: Math.max(to, other.to),
+    })
+  }
+  return [...rangeByPartition.values()]
 }
 
 interface ScanState {
@@ -127,16 +139,18 @@ function createProgressEvent(
   { clock, input }: ScanOptions,
 ): ScanEvent {
   const isLive = input.from.type === 'live'
-  const sumOf = (counter: 'scannedRecords' | 'matchedRecords' | 'restScannedRecords') =>
-    run.cursors.reduce((sum, cursor) => sum + cursor[counter], 0)
+  const sumOf = (countOf: (cursor: PartitionCursor) => number) =>
+    run.cursors.reduce((sum, cursor) => sum + countOf(cursor), 0)
+  const undecodedCount = sumOf(({ undecodedRecords }) => undecodedRecords)
   return {
     type: 'progress',
     partitions: [
       ...run.cursors.map((cursor) => ({
         partition: cursor.partition,
         fromOffset: cursor.from,
-        toOffset: isLive ? Math.max(cursor.reader.offset, cursor.reader.readableEndOffset ?? 0) : cursor.to,
-        position: cursor.from + cursor.readOffsetCount,
+        toOffset: isLive ? cursor.liveEndOffset : cursor.to,
+        // Rows that wait in the buffer are not on the screen yet, so a live tail counts them as lag.
+        position: (isLive ? cursor.rows.first?.offset : undefined) ?? cursor.from + cursor.readOffsetCount,
         // A live tail continues to read a partition after an error.
         error: isLive && cursor.reader.failingSinceMs === null ? null : cursor.error,
         skipped: cursor.reportSkipped(),
@@ -152,9 +166,17 @@ function createProgressEvent(
           skipped: null,
         })),
     ].map((progress) => (run.hasPartition(progress.partition) ? progress : { ...progress, error: null })),
-    scannedRecords: sumOf('scannedRecords'),
-    matchedRecords: sumOf('matchedRecords'),
-    restScannedRecords: sumOf('restScannedRecords'),
+    scannedRecords: sumOf(({ scannedRecords }) => scannedRecords),
+    matchedRecords: sumOf(({ matchedRecords }) => matchedRecords),
+    restScannedRecords: sumOf(({ restCounts }) => restCounts.scanned),
+    undecoded:
+      undecodedCount === 0
+        ? null
+        : {
+            count: undecodedCount,
+            restCount: sumOf(({ restCounts }) => restCounts.undecoded),
+            reason: run.undecodedReason,
+          },
     scannedBytes: run.scannedBytes,
     elapsedMs: Math.round(clock.monotonicMs() - startedAtMs),
     rest: remainingRanges(run, plan),

@@ -18,7 +18,7 @@ export interface ExportDependencies {
 
 /** @throws AppError with code `invalid-input` if `folder` is not an absolute path. */
 export function startExport(
-  { folder, format, scan }: ExportInput,
+  { folder, format, csvForm, scan }: ExportInput,
   { jobs, records, clock, address }: ExportDependencies,
 ): { readonly jobId: string; readonly filePath: string } {
   const filePath = buildExportFilePath({ folder, name: scan.topic, format, nowMs: clock.nowMs() })
@@ -29,7 +29,7 @@ export function startExport(
     run: async ({ signal, report }) => {
       let lastProgress: ExportProgress | null = null
       for await (const progress of records.export(
-        { ...address, input: scan, format, filePath },
+        { ...address, input: scan, format, csvForm, filePath },
         { signal },
       )) {
         lastProgress = progress
@@ -50,12 +50,22 @@ function formatExportResult(
   lastProgress: ExportProgress | null,
   { filePath, isStopped }: { readonly filePath: string; readonly isStopped: boolean },
 ): string {
-  if (isStopped) return `Stopped. The records exported so far are in ${filePath}.`
-  const failedPartitions = lastProgress?.failedPartitions ?? []
-  const failureNote =
-    failedPartitions.length === 0
-      ? ''
-      : ` Partitions ${failedPartitions.join(', ')} could not be read completely.`
-  const count = lastProgress?.recordCount ?? 0
-  return `${count} ${count === 1 ? 'record' : 'records'} written to ${filePath}.${failureNote}`
+  const {
+    failedPartitions = [],
+    skippedBatchCount = 0,
+    undecoded = null,
+    recordCount = 0,
+  } = lastProgress ?? {}
+  const countText = (count: number) => `${count} ${count === 1 ? 'record' : 'records'}`
+  return [
+    isStopped
+      ? `Stopped. The records exported so far are in ${filePath}.`
+      : `${countText(recordCount)} written to ${filePath}.`,
+    failedPartitions.length > 0 && `Partitions ${failedPartitions.join(', ')} could not be read completely.`,
+    skippedBatchCount > 0 && `Damaged batches were skipped: ${skippedBatchCount}.`,
+    undecoded !== null &&
+      `${countText(undecoded.count)} could not be decoded. Such records are filtered and written as raw bytes. ${undecoded.reason}`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

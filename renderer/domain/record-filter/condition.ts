@@ -7,39 +7,45 @@
  * staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
-import { FilterOperator, FilterTarget, type RecordFilter } from '#contract/messages'
+import { ANY_CHILD } from '#contract/field-path'
+import { FilterOperator, FilterTarget, MAX_FILTER_ALTERNATIVES, type RecordFilter } from '#contract/messages'
 import type { TimeZone } from '../../lib/format-time.ts'
 import { parseTime } from '../parse-time.ts'
 
-export const Condition = z.object({
+const Comparison = z.object({
   target: FilterTarget,
   operator: FilterOperator,
   /** The value as the user entered it. A time such as `2 h ago` is converted when the scan starts. */
   value: z.string().max(10_000),
   isNegated: z.boolean(),
 })
+export type Comparison = z.infer<typeof Comparison>
+
+/** One chip of the filter field: a comparison, and the alternatives of which a record can satisfy any instead. */
+export const Condition = Comparison.extend({
+  or: z.array(Comparison).max(MAX_FILTER_ALTERNATIVES).optional(),
+})
 export type Condition = z.infer<typeof Condition>
 
-type Comparison = Pick<Condition, 'operator' | 'isNegated'>
+type Operation = Pick<Condition, 'operator' | 'isNegated'>
 
 /**
  * The comparisons that are written as symbols. The user can type any symbol in `forms`; the UI displays the first one.
  * Longer symbols come first, so that `!=` is not parsed as `=`.
  */
-const SYMBOL_COMPARISONS: readonly { readonly forms: readonly string[]; readonly comparison: Comparison }[] =
-  [
-    { forms: ['≠', '!='], comparison: { operator: 'equals', isNegated: true } },
-    { forms: ['≥', '>='], comparison: { operator: 'atLeast', isNegated: false } },
-    { forms: ['≤', '<='], comparison: { operator: 'atMost', isNegated: false } },
-    { forms: ['!~'], comparison: { operator: 'matches', isNegated: true } },
-    { forms: ['~'], comparison: { operator: 'matches', isNegated: false } },
-    { forms: ['='], comparison: { operator: 'equals', isNegated: false } },
-    { forms: ['>'], comparison: { operator: 'greater', isNegated: false } },
-    { forms: ['<'], comparison: { operator: 'less', isNegated: false } },
-  ]
+const SYMBOL_COMPARISONS: readonly { readonly forms: readonly string[]; readonly comparison: Operation }[] = [
+  { forms: ['≠', '!=', '!==', '<>'], comparison: { operator: 'equals', isNegated: true } },
+  { forms: ['≥', '>='], comparison: { operator: 'atLeast', isNegated: false } },
+  { forms: ['≤', '<='], comparison: { operator: 'atMost', isNegated: false } },
+  { forms: ['!~'], comparison: { operator: 'matches', isNegated: true } },
+  { forms: ['~'], comparison: { operator: 'matches', isNegated: false } },
+  { forms: ['=', '==', '==='], comparison: { operator: 'equals', isNegated: false } },
+  { forms: ['>'], comparison: { operator: 'greater', isNegated: false } },
+  { forms: ['<'], comparison: { operator: 'less', isNegated: false } },
+]
 
 /** The comparisons that are written as words. Only `contains` is followed by a value. */
-const COMPARISONS_BY_WORD: Readonly<Record<string, Comparison>> = {
+const COMPARISONS_BY_WORD: Readonly<Record<string, Operation>> = {
   exists: { operator: 'exists', isNegated: false },
   missing: { operator: 'exists', isNegated: true },
   contains: { operator: 'contains', isNegated: false },
@@ -53,15 +59,18 @@ const RESERVED_NAMES = new Set(['key', 'value', 'partition', 'offset', 'time', '
 
 const TARGET_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~≠≥≤:{}]+)+`
 const SYMBOL_COMPARISON_PATTERN = new RegExp(
-  String.raw`^(${TARGET_PATTERN})\s*(!=|≠|>=|≥|<=|≤|!~|~|=|>|<)\s*([^]*)$`,
+  String.raw`^(${TARGET_PATTERN})\s*(!==?|<>|≠|>=|≥|<=|≤|!~|~|={1,3}|>|<)\s*([^]*)$`,
 )
 const WORD_COMPARISON_PATTERN = new RegExp(
   String.raw`^(${TARGET_PATTERN})\s+(exists|missing|contains)(?:\s+([^]*))?$`,
+  'i',
 )
+/** `key:c-1`, as in other tools. Any other text with a colon is more likely a URN or a time than a field. */
+const COLON_PATTERN = /^(key|value|partition|offset|headers?[\s.]+[^\s:=!<>~]+):(?![=/])\s*([^]*)$/i
 const TEXT_SEARCH_PATTERN = /^(!=|≠|!~|~)\s*([^]+)$/
 
 /** A condition that the user is still typing. Its value may be empty. */
-export interface ConditionDraft extends Comparison {
+export interface ConditionDraft extends Operation {
   readonly target: FilterTarget
   readonly value: string
 }
@@ -69,10 +78,19 @@ export interface ConditionDraft extends Comparison {
 /** Parses text that contains a comparison operator, with or without a target. Returns null for any other text. */
 export function parseCondition(text: string): ConditionDraft | null {
   const trimmedText = text.trim()
+  const [, colonTargetText, colonValue = ''] = COLON_PATTERN.exec(trimmedText) ?? []
+  const colonTarget =
+    colonTargetText === undefined
+      ? null
+      : parseTarget(colonTargetText.replace(/^\w+/, (word) => word.toLowerCase()))
+  if (colonTarget !== null) {
+    const operator = colonTarget.type === 'value' ? 'contains' : 'equals'
+    return { target: colonTarget, operator, isNegated: false, value: unquote(colonValue) }
+  }
   const [, wordTargetText, operatorWord, rest = ''] = WORD_COMPARISON_PATTERN.exec(trimmedText) ?? []
   if (wordTargetText !== undefined && operatorWord !== undefined) {
     const target = parseTarget(wordTargetText)
-    const comparison = COMPARISONS_BY_WORD[operatorWord]
+    const comparison = COMPARISONS_BY_WORD[operatorWord.toLowerCase()]
     if (target === null || comparison === undefined) return null
     return { target, ...comparison, value: comparison.operator === 'exists' ? '' : unquote(rest) }
   }
@@ -86,6 +104,11 @@ export function parseCondition(text: string): ConditionDraft | null {
   const comparison = comparisonForSymbol(textSymbol)
   const operator = comparison.operator === 'equals' ? 'contains' : comparison.operator
   return { target: { type: 'any' }, operator, isNegated: comparison.isNegated, value: unquote(searchTerm) }
+}
+
+/** Returns the comparison of a condition, followed by its alternatives. */
+export function alternativesOf({ or = [], ...comparison }: Condition): readonly Comparison[] {
+  return [comparison, ...or]
 }
 
 export function isComplete({ operator, value }: ConditionDraft): boolean {
@@ -102,8 +125,8 @@ export function fieldCondition(path: readonly string[], value: string, isNegated
 }
 
 /** Whether the condition is a text search. The UI highlights the matches of a text search in the rows. */
-export function isTextSearch({ target, isNegated }: Condition): boolean {
-  return target.type === 'any' && !isNegated
+export function isTextSearch({ target, isNegated, or }: Condition): boolean {
+  return target.type === 'any' && !isNegated && or === undefined
 }
 
 /** Returns the left-hand side of a condition in the form that the user types; empty for a text search. */
@@ -123,7 +146,7 @@ export function targetText(target: FilterTarget): string {
 /** Returns the path as text, such as `lines.0.sku`. Names with special characters are in quotation marks. */
 export function pathText(path: readonly string[]): string {
   const text = path.map(quoteIfNeeded).join('.')
-  return RESERVED_NAMES.has(path[0] ?? '') ? `value.${text}` : text
+  return RESERVED_NAMES.has(path[0] ?? '') || path[0] === '$' ? `value.${text}` : text
 }
 
 /** Returns the symbol or word of the comparison; empty for a plain text search. */
@@ -140,18 +163,42 @@ export function comparisonText({ target, operator, isNegated }: Omit<ConditionDr
   )
 }
 
-/** Formats a condition as text that `parseCondition` can parse. */
+/** Matches a value that would be parsed differently without quotation marks. */
+const AMBIGUOUS_VALUE = /\s(?:or|and)\s|\|\||&&|^[\s"'=]|\s$/i
+
+/** Formats a condition as text that `parseExpression` can parse. */
 export function conditionText(condition: Condition): string {
-  const parts = [targetText(condition.target), comparisonText(condition), condition.value]
-  const text = parts.filter((part) => part !== '').join(' ')
-  const isPlainTextSearch = isTextSearch(condition) && condition.operator === 'contains'
-  return isPlainTextSearch && parseCondition(text) !== null ? `"${text}"` : text
+  if (isTextSearch(condition) && condition.operator === 'contains')
+    return parseCondition(condition.value) === null ? condition.value : `"${condition.value}"`
+  return alternativesOf(condition)
+    .map((comparison) => {
+      const { target, value } = comparison
+      const valueText = AMBIGUOUS_VALUE.test(value) ? JSON.stringify(value) : value
+      return [targetText(target), comparisonText(comparison), valueText]
+        .filter((part) => part !== '')
+        .join(' ')
+    })
+    .join(' or ')
+}
+
+interface FilterContext {
+  readonly isCaseSensitive: boolean
+  readonly timeZone: TimeZone
+  readonly nowMs: number
 }
 
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
-export function toRecordFilter(
-  { target, operator, value, isNegated }: Condition,
-  context: { readonly isCaseSensitive: boolean; readonly timeZone: TimeZone; readonly nowMs: number },
+export function toRecordFilter(condition: Condition, context: FilterContext): RecordFilter | string {
+  const filter = toComparisonFilter(condition, context)
+  if (typeof filter === 'string' || condition.or === undefined) return filter
+  const alternatives = condition.or.map((comparison) => toComparisonFilter(comparison, context))
+  const problem = alternatives.find((alternative) => typeof alternative === 'string')
+  return problem ?? { ...filter, or: alternatives.filter((alternative) => typeof alternative !== 'string') }
+}
+
+function toComparisonFilter(
+  { target, operator, value, isNegated }: Comparison,
+  context: FilterContext,
 ): RecordFilter | string {
   // Key equality is always case-sensitive: `a` and `A` are different keys, and can be in different partitions.
   const isKeyEquality = target.type === 'key' && operator === 'equals'
@@ -196,7 +243,7 @@ function parseTarget(text: string): FilterTarget | null {
       return { type: text }
     default: {
       const path = parsePath(text)
-      const names = path[0] === 'value' && path.length > 1 ? path.slice(1) : path
+      const names = (path[0] === 'value' || path[0] === '$') && path.length > 1 ? path.slice(1) : path
       return names.length === 0 || names.includes('') ? null : { type: 'field', path: names }
     }
   }
@@ -204,16 +251,18 @@ function parseTarget(text: string): FilterTarget | null {
 
 function parsePath(text: string): string[] {
   const segments = text
-    .replaceAll(/\[(\d+)\]/g, '.$1')
+    .replaceAll(/\[(\d+|\*?)\]/g, (_, index: string) => `.${index || ANY_CHILD}`)
     .match(/(?:"(?:[^"\\]|\\.)*"|[^."])+|(?<=[.])(?=[.]|$)|^(?=[.])/g)
   return (segments ?? []).map(unquote)
 }
 
 function quoteIfNeeded(name: string): string {
-  return /^[\w$@/-]+$/.test(name) ? name : JSON.stringify(name)
+  return name === ANY_CHILD || /^[\w$@/-]+$/.test(name) ? name : JSON.stringify(name)
 }
 
-function unquote(text: string): string {
+/** Removes the quotation marks around a value. */
+export function unquote(text: string): string {
+  if (/^'[^']*'$/.test(text)) return text.slice(1, -1)
   if (!/^".*"$/s.test(text) || text.length < 2) return text
   try {
     return String(JSON.parse(text))
@@ -222,7 +271,7 @@ function unquote(text: string): string {
   }
 }
 
-function comparisonForSymbol(symbol: string): Comparison {
+function comparisonForSymbol(symbol: string): Operation {
   return (
     SYMBOL_COMPARISONS.find(({ forms }) => forms.includes(symbol))?.comparison ?? {
       operator: 'equals',
@@ -231,6 +280,6 @@ function comparisonForSymbol(symbol: string): Comparison {
   )
 }
 
-function isSameComparison(left: Comparison, right: Comparison): boolean {
+function isSameComparison(left: Operation, right: Operation): boolean {
   return left.operator === right.operator && left.isNegated === right.isNegated
 }

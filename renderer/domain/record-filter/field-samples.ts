@@ -2,8 +2,10 @@
  * Collects the JSON fields of the loaded records and the most common values of each field. The filter input suggests
  * these fields and values.
  */
+import { ANY_CHILD, isIndex } from '#contract/field-path'
 import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
+import { findNearestName } from '#contract/nearest-name'
 
 export interface FieldSample {
   readonly path: readonly string[]
@@ -24,7 +26,7 @@ export const NO_SAMPLES: FieldSamples = { recordCount: 0, fields: [] }
 
 const MAX_RECORDS = 500
 const MAX_FIELDS = 300
-const MAX_DEPTH = 4
+const MAX_DEPTH = 6
 /** Maximum number of distinct values that are counted for a field. */
 const MAX_VALUES = 200
 const MAX_SUGGESTED_VALUES = 5
@@ -56,6 +58,20 @@ export function sampleFields(recordPreviews: readonly RecordPreview[]): FieldSam
   }
 }
 
+/** Returns the sampled field that a user probably meant: one with a similar path, or a similar name at another depth. */
+export function findNearestField(
+  path: readonly string[],
+  { fields }: FieldSamples,
+): readonly string[] | null {
+  const names = path.filter((name) => !isIndex(name) && name !== ANY_CHILD)
+  const sampledPaths = fields.flatMap((field) => field.path.map((_, index) => field.path.slice(0, index + 1)))
+  const findBy = (toText: (candidate: readonly string[]) => string) => {
+    const nearestText = findNearestName(toText(names), sampledPaths.map(toText))
+    return sampledPaths.find((candidate) => toText(candidate) === nearestText)
+  }
+  return findBy((candidate) => candidate.join('.')) ?? findBy((candidate) => candidate.at(-1) ?? '') ?? null
+}
+
 interface JsonLocation {
   readonly text: string
   readonly span: JsonSpan
@@ -63,18 +79,17 @@ interface JsonLocation {
 }
 
 /**
- * Adds the scalar fields of a JSON object to `fields`. Skips arrays. A filter can match an array element only by its
- * index, so suggestions for elements are not useful.
+ * Adds the scalar fields of a JSON value to `fields`. The items of an array count under the array's path, as in a
+ * condition. Only the first item counts, so that no field counts twice in a record.
  */
-function collectFields(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
-  if (span.type !== 'object') return
-  for (const child of listJsonChildren(text, span, MAX_FIELDS).children) {
-    const childPath = [...path, child.name]
-    if (child.type === 'object' && childPath.length < MAX_DEPTH) {
-      collectFields(fields, { text, span: child, path: childPath })
-    } else if (child.type !== 'object' && child.type !== 'array') {
-      countFieldValue(fields, childPath, readJsonScalar(text, child))
-    }
+function collectFields(fields: Map<string, FieldCounts>, location: JsonLocation, depth = 0): void {
+  const { text, span, path } = location
+  const isArray = span.type === 'array'
+  if (!isArray && span.type !== 'object') {
+    if (path.length > 0) countFieldValue(fields, path, readJsonScalar(text, span))
+  } else if (depth < MAX_DEPTH) {
+    for (const child of listJsonChildren(text, span, isArray ? 1 : MAX_FIELDS).children)
+      collectFields(fields, { text, span: child, path: isArray ? path : [...path, child.name] }, depth + 1)
   }
 }
 

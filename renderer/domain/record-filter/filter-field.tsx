@@ -8,7 +8,15 @@ import { flushSync } from 'react-dom'
 import { cx } from '../../lib/cx.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Tooltip } from '../../ui/tooltip.tsx'
-import { type Condition, comparisonText, conditionText, isTextSearch, targetText } from './condition.ts'
+import {
+  alternativesOf,
+  type Comparison,
+  type Condition,
+  comparisonText,
+  conditionText,
+  isTextSearch,
+  targetText,
+} from './condition.ts'
 import type { FieldSamples } from './field-samples.ts'
 import { PredicateInput } from './predicate-input.tsx'
 import { type SearchTexts, SuggestionList } from './suggestion-list.tsx'
@@ -162,7 +170,6 @@ interface ChipProps {
 
 function Chip({ condition, isBeingEdited, onEdit, onRemove }: ChipProps) {
   const text = conditionText(condition)
-  const comparison = comparisonText(condition)
   return (
     <span className={cx('chip', isTextSearch(condition) && 'chip--text', isBeingEdited && 'chip--edited')}>
       <button
@@ -171,12 +178,29 @@ function Chip({ condition, isBeingEdited, onEdit, onRemove }: ChipProps) {
         title={`${text}. Click to edit this condition.`}
         onClick={onEdit}
       >
-        <ConditionTarget condition={condition} />
-        {comparison !== '' && <b>{comparison}</b>}
-        {condition.value !== '' && <span className="truncate">{condition.value}</span>}
+        {alternativesOf(condition).map((comparison, index) => (
+          <ComparisonParts
+            key={conditionText(comparison)}
+            comparison={comparison}
+            isAlternative={index > 0}
+          />
+        ))}
       </button>
       <RemoveButton label={`Remove ${text}`} onClick={onRemove} />
     </span>
+  )
+}
+
+function ComparisonParts(props: { readonly comparison: Comparison; readonly isAlternative: boolean }) {
+  const { comparison, isAlternative } = props
+  const symbol = comparisonText(comparison)
+  return (
+    <>
+      {isAlternative && <span className="muted">or</span>}
+      <ConditionTarget condition={comparison} />
+      {symbol !== '' && <b>{symbol}</b>}
+      {comparison.value !== '' && <span className="truncate">{comparison.value}</span>}
+    </>
   )
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RecordPreview } from '#contract/messages'
 import { conditionText } from './condition.ts'
-import { sampleFields } from './field-samples.ts'
+import { findNearestField, sampleFields } from './field-samples.ts'
 import { createSuggestionGroups, type Suggestion } from './suggestions.ts'
 
 const recordWithValue = (value: string) => ({ value: { kind: 'json', text: value } }) as RecordPreview // `sampleFields` reads only the value
@@ -14,15 +14,19 @@ const samples = sampleFields([
 ])
 
 const suggestionText = (suggestion: Suggestion) =>
-  suggestion.type === 'complete' ? suggestion.text : conditionText(suggestion.condition)
+  suggestion.type === 'complete'
+    ? suggestion.text
+    : ('condition' in suggestion ? [suggestion.condition] : suggestion.conditions)
+        .map(conditionText)
+        .join(' and ')
 const suggestionTexts = (text: string) =>
   createSuggestionGroups(text, samples).flatMap(({ suggestions }) => suggestions.map(suggestionText))
 
 describe('field samples', () => {
-  it('include nested fields, preserve large integers, and skip arrays', () => {
+  it('include nested fields, preserve large integers, and look into arrays', () => {
     const idField = samples.fields.find(({ path }) => path.join('.') === 'customer.id')
     expect(idField?.values.map(({ text }) => text)).toContain('9007199254740993')
-    expect(samples.fields.some(({ path }) => path[0] === 'lines')).toBe(false)
+    expect(samples.fields.some(({ path }) => path.join('.') === 'lines.sku')).toBe(true)
     expect(samples.fields[0]?.values[0]).toEqual({ text: 'EUR', count: 2 })
   })
 })
@@ -57,10 +61,25 @@ describe('suggestions', () => {
 
   it('treat quoted text as a text search, even if it looks like a condition', () => {
     const [group] = createSuggestionGroups('"a = b"', samples)
-    expect(group?.suggestions[0]).toMatchObject({ condition: { value: 'a = b', operator: 'contains' } })
+    expect(group?.suggestions[0]).toMatchObject({ conditions: [{ value: 'a = b', operator: 'contains' }] })
+  })
+
+  it('read a colon as a comparison only after the name of a field', () => {
+    expect(suggestionTexts('Currency:SEK')[0]).toBe('Currency = SEK')
+    expect(suggestionTexts('urn:order')[0]).toBe('urn:order')
   })
 
   it('are empty if the input is blank', () => {
     expect(createSuggestionGroups('  ', samples)).toEqual([])
   })
+})
+
+it.each([
+  ['curency', ['currency']],
+  ['sku', ['lines', 'sku']],
+  ['line.*.sku', ['lines', 'sku']],
+  ['custmer', ['customer']],
+  ['weight', null],
+])('finds the field that %s probably means', (text, path) => {
+  expect(findNearestField(text.split('.'), samples)).toEqual(path)
 })

@@ -2,20 +2,21 @@
 import {
   type Condition,
   type ConditionDraft,
-  isComplete,
+  conditionText,
   parseCondition,
   pathText,
   targetText,
   textCondition,
 } from './condition.ts'
 import type { FieldSample, FieldSamples } from './field-samples.ts'
+import { parseExpression } from './parse-expression.ts'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'
 
 export type Suggestion =
-  /** Adds a condition and starts the search. */
-  | { readonly type: 'search'; readonly condition: Condition; readonly scope: SearchScope }
+  /** Adds conditions and starts the search. */
+  | { readonly type: 'search'; readonly conditions: readonly Condition[]; readonly scope: SearchScope }
   /** Suggests a field value. `frequency` is the fraction of the sampled records that have this value. */
   | { readonly type: 'value'; readonly condition: Condition; readonly frequency: number }
   /** Replaces the input with `text`, such as a field name and an operator. The user then enters a value. */
@@ -42,10 +43,21 @@ export function createSuggestionGroups(
 ): readonly SuggestionGroup[] {
   const inputText = text.trim()
   if (inputText === '') return []
-  const draft = parseCondition(inputText)
+  const conditionsText = replaceFieldColon(inputText, samples)
+  const draft = parseCondition(conditionsText)
   const scopes: readonly SearchScope[] = offersNewestSearch ? ['newest', 'all'] : ['all']
-  const groups = [...searchGroups(inputText, draft, scopes), ...fieldGroups(inputText, draft, samples)]
+  const groups = [
+    ...searchGroups(inputText, conditionsText, scopes),
+    ...fieldGroups(inputText, draft, samples),
+  ]
   return groups.filter(({ suggestions }) => suggestions.length > 0)
+}
+
+/** Turns `status:paid` into `status = paid` if the records have such a field. */
+function replaceFieldColon(text: string, { fields }: FieldSamples): string {
+  const [, name = '', value] = /^([^\s:]+):(?!\/)([^]*)$/.exec(text) ?? []
+  const isField = fields.some(({ path }) => pathText(path).toLowerCase() === name.toLowerCase())
+  return isField ? `${name} = ${value}` : text
 }
 
 /**
@@ -59,23 +71,30 @@ function extractSearchText(inputText: string): string {
 
 function searchGroups(
   inputText: string,
-  draft: ConditionDraft | null,
+  conditionsText: string,
   scopes: readonly SearchScope[],
 ): readonly SuggestionGroup[] {
-  const searchSuggestions = (condition: Condition) =>
-    scopes.map((scope): Suggestion => ({ type: 'search', condition, scope }))
+  const searchSuggestions = (conditions: readonly Condition[]) =>
+    scopes.map((scope): Suggestion => ({ type: 'search', conditions, scope }))
   const text = extractSearchText(inputText)
   const textSearchGroup = {
     title: `Text “${shorten(text)}” in key, value and headers`,
-    suggestions: searchSuggestions(textCondition(text)),
+    suggestions: searchSuggestions([textCondition(text)]),
   }
-  if (draft === null) return [textSearchGroup]
-  if (!isComplete(draft)) return []
+  const conditions = parseExpression(conditionsText)
+  if (conditions === null) return parseCondition(conditionsText) === null ? [textSearchGroup] : []
+  if (typeof conditions === 'string')
+    return [
+      {
+        title: conditions,
+        suggestions: [{ type: 'complete', label: 'Edit the condition', text: inputText }],
+      },
+    ]
   const conditionGroup = {
-    title: `Records with ${shorten(inputText)}`,
-    suggestions: searchSuggestions(draft),
+    title: `Records with ${shorten(conditions.length === 1 ? conditions.map(conditionText).join('') : conditionsText)}`,
+    suggestions: searchSuggestions(conditions),
   }
-  return draft.target.type === 'any'
+  return conditions[0]?.target.type === 'any'
     ? [conditionGroup]
     : [conditionGroup, { ...textSearchGroup, suggestions: textSearchGroup.suggestions.slice(0, 1) }]
 }

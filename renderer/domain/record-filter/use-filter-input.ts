@@ -5,7 +5,7 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import { usePageState } from '../../navigation/page-state.ts'
-import { type Condition, conditionText, isComplete, parseCondition } from './condition.ts'
+import { type Condition, conditionText, parseCondition } from './condition.ts'
 import { type FieldSamples, NO_SAMPLES } from './field-samples.ts'
 import {
   createSuggestionGroups,
@@ -90,22 +90,26 @@ export function useFilterInput({
     setInputState({ text: newText, editingIndex: newText === '' ? null : editingIndex })
     setActiveIndex(0)
   }
-  const saveCondition = (condition: Condition, scope?: SearchScope) => {
+  const saveConditions = (addedConditions: readonly Condition[], scope?: SearchScope) => {
     const otherConditions = conditions.filter((_, index) => index !== editingIndex)
-    const insertIndex = editingIndex ?? otherConditions.length
-    const isDuplicate = otherConditions.some(
-      (candidate) => conditionText(candidate) === conditionText(condition),
+    const conditionsByText = new Map(
+      addedConditions.map((condition) => [conditionText(condition), condition]),
     )
-    const newConditions = isDuplicate ? otherConditions : otherConditions.toSpliced(insertIndex, 0, condition)
+    for (const condition of otherConditions) conditionsByText.delete(conditionText(condition))
+    const newConditions = otherConditions.toSpliced(
+      editingIndex ?? otherConditions.length,
+      0,
+      ...conditionsByText.values(),
+    )
     onChange({ conditions: newConditions, ...(scope === undefined ? {} : { scope }) })
     setText('')
   }
   const accept = (suggestion: Suggestion) => {
-    if (suggestion.type === 'search') saveCondition(suggestion.condition, suggestion.scope)
-    else if (suggestion.type === 'value') saveCondition(suggestion.condition)
+    if (suggestion.type === 'search') saveConditions(suggestion.conditions, suggestion.scope)
+    else if (suggestion.type === 'value') saveConditions([suggestion.condition])
     else {
       const draft = parseCondition(suggestion.text)
-      if (draft !== null && isComplete(draft)) saveCondition(draft)
+      if (draft?.operator === 'exists') saveConditions([draft])
       else setText(suggestion.text)
     }
     inputRef.current?.focus()

@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { TextField } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/text-field.tsx'
 
 const FOLDER_KEY = 'export.folder'
 
@@ -37,9 +37,11 @@ export interface ExportDialogProps {
 export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportDialogProps) {
   const client = useClient()
   const [format, setFormat] = useState<ExportFormat>('ndjson')
+  const [isRaw, setIsRaw] = useState(false)
   const [folder, setFolder] = useState(() => readStored(FOLDER_KEY, asText) ?? '')
   const startExport = useMutation({
-    mutationFn: () => client.messages.export({ scan, format, folder }),
+    mutationFn: () =>
+      client.messages.export({ scan, format, folder, csvForm: isRaw ? 'raw' : 'spreadsheet' }),
     onSuccess: () => writeStored(FOLDER_KEY, folder),
   })
   const job = useJob(startExport.data?.jobId)
@@ -77,6 +79,14 @@ export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportD
           , including the complete key, value and headers.
         </p>
         <Segmented label="Format" value={format} options={FORMATS} onChange={setFormat} />
+        {format === 'csv' && (
+          <Checkbox
+            label="Raw text"
+            help="Omits the apostrophe before text that begins with = + - or @. A spreadsheet can then run such text as a formula."
+            isChecked={isRaw}
+            onChange={setIsRaw}
+          />
+        )}
         <TextField
           label="Folder"
           isData

@@ -27,6 +27,7 @@ import { storeScanSpeed } from './run/scan-speed.ts'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
 import { ScanNotes } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
+import { UnknownFieldNotes } from './unknown-field-note.tsx'
 import { useCopyAs } from './use-copy-as.ts'
 import { type MessageBrowserState, useMessages } from './use-messages.ts'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from './view.ts'
@@ -197,6 +198,7 @@ function RecordsPane({
         scan={scan}
         isFiltered={isFiltered(view)}
         histogram={messages.histogram}
+        newerRecordCount={messages.newerRecordCount}
         onSelectTimeRange={({ fromMs, toMs }) =>
           change({ range: { from: formatDateTime(fromMs, timeZone), to: formatDateTime(toMs, timeZone) } })
         }
@@ -218,6 +220,11 @@ function RecordsPane({
         onRetry={refresh}
       />
       <RecreatedTopicNote topic={topic} rows={scan.model.rows} onRefresh={refresh} />
+      <UnknownFieldNotes
+        scan={scan}
+        conditions={view.conditions}
+        onChange={(conditions) => change({ conditions })}
+      />
       <ScanNotes scan={scan} partitionCount={partitionCount} onRetry={refresh} />
     </div>
   )

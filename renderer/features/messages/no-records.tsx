@@ -26,6 +26,8 @@ export function NoRecords(props: NoRecordsProps) {
     return <EmptyState title="Nothing was searched">Change the filter or the range.</EmptyState>
   }
   if (input?.from.type === 'live' && state === 'running') {
+    if (model.partitions.length === 0)
+      return <EmptyState title="Starting">Looking up the end of {topic}.</EmptyState>
     return <EmptyState title="Waiting for records">New records of {topic} appear here.</EmptyState>
   }
   if (state === 'idle') return null
@@ -111,9 +113,11 @@ function NoMatch({
         )
       }
     >
-      {scan.model.end === 'end'
-        ? 'The selected range was read completely.'
-        : 'Only part of the range was read. Search the rest, or choose another range.'}
+      {scan.model.undecoded !== null
+        ? `${plural(scan.model.undecoded.count, 'record')} could not be decoded, so the answer is incomplete.`
+        : scan.model.end === 'end'
+          ? 'The selected range was read completely.'
+          : 'Only part of the range was read. Search the rest, or choose another range.'}
     </EmptyState>
   )
 }

@@ -5,6 +5,8 @@
 import { useState } from 'react'
 import { errorMessage, useIsOutageError } from '../../domain/describe-error.tsx'
 import { formatPartitions } from '../../domain/partition-picker-text.ts'
+import { cx } from '../../lib/cx.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { failedPartitions, getSkippedPartitions, type ScanModel } from './scan/scan-model.ts'
 import { failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
@@ -34,6 +36,7 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
             </Button>
           </div>
         )}
+      <UndecodedNote scan={scan} onRetry={onRetry} />
       <SkippedBatchesNote model={model} />
       <FailedPartitionsNote
         model={model}
@@ -41,6 +44,26 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
         onRetry={state === 'running' ? null : onRetry}
       />
     </>
+  )
+}
+
+/** Reports the records whose key or value could not be decoded. A filter cannot find their fields. */
+function UndecodedNote({ scan: { model, state, input }, onRetry }: Pick<ScanNotesProps, 'scan' | 'onRetry'>) {
+  if (model.undecoded === null) return null
+  const { count, reason } = model.undecoded
+  const isFiltered = input !== null && (input.filters.length > 0 || input.predicate !== '')
+  return (
+    <div className={cx('scan-note', isFiltered && 'scan-note--bad')} role={isFiltered ? 'alert' : 'status'}>
+      <span className="fill">
+        {formatInteger(count)} of {plural(model.scannedRecords, 'record')} could not be decoded
+        {isFiltered && ', so matches may be missing'}. {reason}
+      </span>
+      {state !== 'running' && (
+        <Button isSmall onClick={onRetry}>
+          Try again
+        </Button>
+      )}
+    </div>
   )
 }
 

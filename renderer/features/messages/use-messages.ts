@@ -12,6 +12,7 @@ import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { persistPageState, usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { type TopicFormats, useTopicFormats } from './payload-formats.ts'
+import { countNewerOffsets } from './scan/scan-model.ts'
 import { buildScanRequest, requiredKey } from './scan/scan-request.ts'
 import { type Scan, useScan } from './scan/use-scan.ts'
 import { DEFAULT_VIEW, linkToView, MessagesLink, type MessagesView, parseView } from './view.ts'
@@ -30,6 +31,8 @@ export interface MessageBrowserState extends TopicFormats {
   readonly problem: string | null
   /** Null while the histogram is loading, and during a live tail. */
   readonly histogram: Histogram | null
+  /** Number of offsets that were written after the scan had found the end of the log. */
+  readonly newerRecordCount: number
 }
 
 /** The key under which the filter and range settings are saved in the page state. */
@@ -84,6 +87,7 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     scan,
     problem: request.isReady ? null : request.problem,
     histogram,
+    newerRecordCount: scan.input?.to.type === 'latest' ? countNewerOffsets(scan.model, endOffsets) : 0,
     formats,
     setFormats,
   }

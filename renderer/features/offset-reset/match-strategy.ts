@@ -49,8 +49,11 @@ export function validateMatchConditions(match: MatchConditions, context: MatchCo
 function earliestMatchMs(filters: readonly RecordFilter[]): number | null {
   const lowerBoundsMs = filters
     .filter(
-      ({ target, operator, isNegated }) =>
-        target.type === 'time' && !isNegated && ['atLeast', 'greater', 'equals'].includes(operator),
+      ({ target, operator, isNegated, or }) =>
+        or === undefined &&
+        target.type === 'time' &&
+        !isNegated &&
+        ['atLeast', 'greater', 'equals'].includes(operator),
     )
     .map(({ value }) => Number(value))
   return lowerBoundsMs.length === 0 ? null : Math.max(0, ...lowerBoundsMs)

@@ -1,6 +1,6 @@
 /** Finds the filter matches to highlight in record keys and values. */
 import { buildEscapedTextPattern } from '#contract/escaped-text'
-import type { Condition } from '../../../domain/record-filter/condition.ts'
+import { alternativesOf, type Condition } from '../../../domain/record-filter/condition.ts'
 
 /** The range of a match in the text: `start` is inclusive, `end` is exclusive. */
 export interface Match {
@@ -41,6 +41,7 @@ function buildHighlightPattern(
   isCaseSensitive: boolean,
 ): RegExp | null {
   const sources = conditions
+    .flatMap(alternativesOf)
     .filter(({ target, isNegated }) => !isNegated && (target.type === 'any' || target.type === part))
     .flatMap((condition) => regexSourcesOf(condition, isCaseSensitive))
   if (sources.length === 0) return null

@@ -24,6 +24,7 @@ export interface ScanStatusBarProps {
   readonly scan: Scan
   readonly isFiltered: boolean
   readonly histogram: Histogram | null
+  readonly newerRecordCount: number
   readonly onSelectTimeRange: (timeRange: { readonly fromMs: number; readonly toMs: number }) => void
 }
 
@@ -63,16 +64,12 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
 }
 
 /** A button that continues a scan that the user stopped or that reached its limit. */
-function ReadMoreButton({ scan, isFiltered, histogram }: ScanStatusBarProps) {
+function ReadMoreButton({ scan, isFiltered }: ScanStatusBarProps) {
   const { model, input } = scan
-  const remainingCount = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)
+  const remainingCount = model.rest.reduce((sum, { from, to }) => sum + to - from, 0)
   const hasHitSearchLimit = isFiltered && input?.readLimit !== null && model.end === 'limit'
   if (hasHitSearchLimit) {
-    return (
-      <Button onClick={scan.readMore}>
-        Search {remainingCount === null ? 'the rest' : `${formatInteger(remainingCount)} more`}
-      </Button>
-    )
+    return <Button onClick={scan.readMore}>Search {formatInteger(remainingCount)} more</Button>
   }
   return (
     <Button icon={model.end === null ? <Play size={13} /> : undefined} onClick={scan.readMore}>
@@ -126,6 +123,8 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
   const { state, model, samples, input } = scan
   if (state === 'paused' && input !== null) return <PausedProgress model={model} input={input} />
   if (state !== 'running') return 'Stopped'
+  // Records that are written before the tail has found the end of the log are not all shown.
+  if (model.partitions.length === 0) return 'Starting'
   const failedCount = failedPartitions(model).length
   // The lag cannot be calculated if a partition is unreadable, because its end offset is unknown.
   const lag =
@@ -161,7 +160,7 @@ function formatLag(lagRecords: number): string {
 }
 
 /** Shows the scan progress, for example `1 305 885 of 2 418 306 read · 2 s left`. */
-function ReadProgress({ scan, histogram }: ScanStatusBarProps) {
+function ReadProgress({ scan, histogram, newerRecordCount }: ScanStatusBarProps) {
   const { model, state, input } = scan
   const readCountText = formatInteger(model.scannedRecords)
   const rangeRecordCount = histogram === null ? null : Math.max(histogram.recordCount, model.scannedRecords)
@@ -171,7 +170,10 @@ function ReadProgress({ scan, histogram }: ScanStatusBarProps) {
     const { length: failedCount } = failedPartitions(model)
     if (failedCount > 0)
       return `${readCountText} read, ${partitionCount - failedCount} of ${plural(partitionCount, 'partition')}`
-    return model.scannedRecords === 0 ? '' : `All ${readCountText} read`
+    if (model.scannedRecords === 0) return ''
+    return newerRecordCount === 0
+      ? `All ${readCountText} read`
+      : `${readCountText} read · up to ${formatInteger(newerRecordCount)} newer not read`
   }
   if (rangeRecordCount === null) return `${readCountText} read`
   const recordsToRead =

@@ -95,6 +95,7 @@ const modelAfterScan = (
         scannedRecords,
         matchedRecords: 3,
         restScannedRecords: 0,
+        undecoded: null,
         scannedBytes: 9,
         elapsedMs: 5,
         rest: unreadRanges,

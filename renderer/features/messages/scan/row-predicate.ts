@@ -2,18 +2,30 @@
  * Evaluates a filter against rows that are already loaded. A row contains only a preview of its record, so the result
  * can be unknown.
  */
-import { findJsonValue, readJsonScalar } from '#contract/json-outline'
+import { compileFieldPredicate } from '#contract/field-path'
 import type { FilterTarget, PayloadPreview, RecordFilter, RecordPreview } from '#contract/messages'
 import { compileTextPredicate } from '#contract/text-predicate'
 
 /** Returns whether the row matches, or null if its preview is not enough to decide. */
 export type RowPredicate = (row: RecordPreview) => boolean | null
 
-export function compileRowPredicate(filter: RecordFilter): RowPredicate {
+export function compileRowPredicate({ or = [], ...filter }: RecordFilter): RowPredicate {
+  const predicates = [filter, ...or].map(compileComparison)
+  return (row) => {
+    const results = predicates.map((predicate) => predicate(row))
+    return results.includes(true) || (results.includes(null) ? null : false)
+  }
+}
+
+function compileComparison(filter: RecordFilter): RowPredicate {
+  const { target } = filter
   // Leave regular expressions to the back end, which enforces a time limit. In the renderer, a slow regular expression
   // could freeze the UI.
   if (filter.operator === 'matches') return () => null
-  const textPredicate = compileTextPredicate(filter)
+  const textPredicate =
+    target.type === 'field'
+      ? compileFieldPredicate(target.path, filter).inDocument
+      : compileTextPredicate(filter)
   const isSubstringSearch = filter.operator === 'contains'
   return (row) => {
     const { texts, isComplete } = getFilterInput(row, filter.target, isSubstringSearch)
@@ -63,7 +75,7 @@ function getFilterInput(row: RecordPreview, target: FilterTarget, isSubstringSea
     case 'header':
       return row.headerCount === 0 ? NO_TEXTS : UNKNOWN
     case 'field':
-      return fieldTexts(row.value, target.path)
+      return documentTexts(row.value)
   }
 }
 
@@ -74,11 +86,7 @@ function payloadTexts({ kind, text, isTruncated }: PayloadPreview, isSubstringSe
   return { texts: [text], isComplete: true }
 }
 
-function fieldTexts({ kind, text, isTruncated }: PayloadPreview, path: readonly string[]): FilterInput {
+function documentTexts({ kind, text, isTruncated }: PayloadPreview): FilterInput {
   if (kind === 'null' || kind === 'empty' || kind === 'text') return NO_TEXTS
-  if (kind === 'binary') return UNKNOWN
-  const span = findJsonValue(text, path)
-  if (span !== null && (span.end < text.length || !isTruncated))
-    return { texts: [readJsonScalar(text, span)], isComplete: true }
-  return isTruncated ? UNKNOWN : NO_TEXTS
+  return kind === 'binary' || isTruncated ? UNKNOWN : { texts: [text], isComplete: true }
 }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { RecordPreview } from '#contract/messages'
+import type { RecordPreview, ScanEvent } from '#contract/messages'
 import {
   applyEvents,
   calculateLag,
+  countNewerOffsets,
   EMPTY_SCAN,
   failedPartitions,
   getSkippedPartitions,
@@ -40,7 +41,14 @@ describe('a scan', () => {
 
   it('keeps its rows, counters and partition errors when it resumes after it has reached the row limit', () => {
     const input = { from: { type: 'earliest' } } as const
-    const counters = { matchedRecords: 2, restScannedRecords: 0, scannedBytes: 10, elapsedMs: 5, rest: [] }
+    const counters = {
+      matchedRecords: 2,
+      restScannedRecords: 0,
+      undecoded: null,
+      scannedBytes: 10,
+      elapsedMs: 5,
+      rest: [],
+    }
     const healthyPartition = {
       partition: 0,
       fromOffset: 0,
@@ -100,6 +108,7 @@ describe('a scan', () => {
           scannedRecords: 5,
           matchedRecords: 4,
           restScannedRecords: 3,
+          undecoded: null,
           scannedBytes: 0,
           elapsedMs: 0,
           rest,
@@ -133,6 +142,7 @@ describe('a scan', () => {
       scannedRecords: 0,
       matchedRecords: 0,
       restScannedRecords: 0,
+      undecoded: null,
       scannedBytes: 0,
       elapsedMs: 0,
       rest: [],
@@ -177,4 +187,23 @@ it('counts how many records a live tail is behind', () => {
     { ...partition, partition: 1, position: 5, toOffset: 5 },
   ]
   expect(calculateLag(partitions)).toBe(30)
+})
+
+it('counts undecoded records once across resumed scans, and knows what was written since', () => {
+  const progress = (toOffset: number, count: number, restCount: number): ScanEvent => ({
+    type: 'progress',
+    partitions: [{ partition: 0, fromOffset: 0, toOffset, position: 0, error: null, skipped: null }],
+    scannedRecords: 10,
+    matchedRecords: 0,
+    restScannedRecords: restCount,
+    undecoded: { count, restCount, reason: 'No schema.' },
+    scannedBytes: 0,
+    elapsedMs: 0,
+    rest: [],
+  })
+  const input = { from: { type: 'earliest' } } as const
+  const firstRun = applyEvents(EMPTY_SCAN, [progress(11_766, 5, 2)], input)
+  const model = applyEvents(modelForResuming(firstRun), [progress(1_766, 4, 0)], input)
+  expect(model.undecoded?.count).toBe(7)
+  expect(countNewerOffsets(model, [15_896])).toBe(4_130)
 })

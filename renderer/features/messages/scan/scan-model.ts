@@ -9,6 +9,7 @@ import type {
   ScanInput,
   ScanRange,
   SkippedBatches,
+  UndecodedRecords,
 } from '#contract/messages'
 
 /** Maximum number of rows that a live tail keeps. The oldest rows are dropped first. */
@@ -22,6 +23,7 @@ interface Totals {
   readonly scannedBytes: number
   readonly elapsedMs: number
   readonly skipped: readonly SkippedPartition[]
+  readonly undecoded: UndecodedRecords | null
 }
 
 /** The batches of a partition that could not be decoded. */
@@ -46,6 +48,9 @@ export interface ScanModel {
   readonly confirmedRowCount: number
   /** Number of scanned records that lie within `rest`, and will therefore be read again. */
   readonly restScannedRecords: number
+  readonly undecoded: UndecodedRecords | null
+  /** The highest end offset of each partition in all runs. */
+  readonly endOffsets: ReadonlyMap<number, number>
   readonly previousTotals: Totals
 }
 
@@ -56,6 +61,7 @@ const ZERO_TOTALS: Totals = {
   scannedBytes: 0,
   elapsedMs: 0,
   skipped: [],
+  undecoded: null,
 }
 
 export const EMPTY_SCAN: ScanModel = {
@@ -69,6 +75,8 @@ export const EMPTY_SCAN: ScanModel = {
   rest: [],
   confirmedRowCount: 0,
   restScannedRecords: 0,
+  undecoded: null,
+  endOffsets: new Map(),
   previousTotals: ZERO_TOTALS,
 }
 
@@ -96,9 +104,14 @@ export function applyEvents(
         matchedRecords: previousTotals.matchedRecords + event.matchedRecords,
         scannedBytes: previousTotals.scannedBytes + event.scannedBytes,
         elapsedMs: previousTotals.elapsedMs + event.elapsedMs,
+        endOffsets: raiseEndOffsets(nextModel.endOffsets, event.partitions),
         rest: event.rest,
         confirmedRowCount: rowCount,
         restScannedRecords: event.restScannedRecords,
+        undecoded:
+          event.undecoded === null
+            ? previousTotals.undecoded
+            : { ...event.undecoded, count: event.undecoded.count + (previousTotals.undecoded?.count ?? 0) },
       }
     } else nextModel = { ...nextModel, end: event.reason, rest: event.rest, confirmedRowCount: rowCount }
   }
@@ -115,6 +128,7 @@ export function modelForResuming(model: ScanModel): ScanModel {
   const counts = {
     scannedRecords: model.scannedRecords - model.restScannedRecords,
     matchedRecords: rows.length,
+    undecoded: withoutRest(model.undecoded),
   }
   const skipped = getSkippedPartitions(model)
   const previousTotals = { rowCount: rows.length, ...counts, scannedBytes, elapsedMs, skipped }
@@ -138,6 +152,13 @@ export function calculateLag(
   return partitions.reduce((sum, { position, toOffset }) => sum + Math.max(0, toOffset - position), 0)
 }
 
+/** Returns the number of offsets after the end of a finished scan. `logEndOffsets` is indexed by partition. */
+export function countNewerOffsets({ endOffsets }: ScanModel, logEndOffsets: readonly number[]): number {
+  return calculateLag(
+    [...endOffsets].map(([partition, position]) => ({ position, toOffset: logEndOffsets[partition] ?? 0 })),
+  )
+}
+
 /** Returns the batches that could not be decoded, summed per partition over all runs of the scan. */
 export function getSkippedPartitions({ partitions, previousTotals }: ScanModel): readonly SkippedPartition[] {
   const skippedByPartition = new Map(
@@ -159,6 +180,18 @@ export function getSkippedPartitions({ partitions, previousTotals }: ScanModel):
 /** Returns the partitions that could not be read completely. */
 export function failedPartitions({ partitions }: ScanModel): readonly PartitionProgress[] {
   return partitions.filter(({ error }) => error !== null).sort((a, b) => a.partition - b.partition)
+}
+
+function raiseEndOffsets(endOffsets: ScanModel['endOffsets'], partitions: readonly PartitionProgress[]) {
+  const raisedOffsets = new Map(endOffsets)
+  for (const { partition, toOffset } of partitions)
+    raisedOffsets.set(partition, Math.max(toOffset, endOffsets.get(partition) ?? 0))
+  return raisedOffsets
+}
+
+function withoutRest(undecoded: UndecodedRecords | null): UndecodedRecords | null {
+  if (undecoded === null || undecoded.count === undecoded.restCount) return null
+  return { ...undecoded, count: undecoded.count - undecoded.restCount, restCount: 0 }
 }
 
 function addRows(

@@ -5,7 +5,7 @@ import { parsePartitions } from '../../../domain/partition-picker-text.ts'
 import { type Condition, toRecordFilter } from '../../../domain/record-filter/condition.ts'
 import type { TimeZone } from '../../../lib/format-time.ts'
 import { parseEnd, parseStart } from '../range/range.ts'
-import { isFiltered, type MessagesView } from '../view.ts'
+import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../view.ts'
 
 /** Maximum number of records that a search reads, unless the user chooses to search the whole range. */
 export const SEARCH_READ_LIMIT = 10_000
@@ -47,6 +47,8 @@ export function buildScanRequest(view: MessagesView, context: RequestContext): S
   ) {
     return { isReady: false, problem: String(problem) }
   }
+  if (filters.length > MAX_CONDITIONS)
+    return { isReady: false, problem: `A filter has at most ${MAX_CONDITIONS} conditions. Remove some.` }
   const hasConditions = isFiltered(view)
   return {
     isReady: true,
@@ -98,6 +100,6 @@ function partitionsToRead(view: MessagesView, context: RequestContext): readonly
     : `Only records of partition ${requiredPartition} can match, but other partitions are selected in Options.`
 }
 
-function isEqualityCondition({ operator, isNegated }: Condition): boolean {
-  return operator === 'equals' && !isNegated
+function isEqualityCondition({ operator, isNegated, or }: Condition): boolean {
+  return operator === 'equals' && !isNegated && or === undefined
 }

@@ -1,0 +1,103 @@
+/**
+ * Parses conditions that are joined with `and`, `or` and parentheses. The filter field shows one chip per condition and
+ * requires all of them, so the result is a list of conditions, each with its alternatives (conjunctive normal form).
+ */
+import { MAX_FILTER_ALTERNATIVES } from '#contract/messages'
+import { type Comparison, type Condition, isComplete, parseCondition, unquote } from './condition.ts'
+
+/** Maximum number of conditions that one expression may expand to. */
+const MAX_CLAUSES = 16
+const MAX_PARENTHESES_DEPTH = 8
+
+const OR = /\s+or\s+|\s*\|\|\s*/iy
+const AND = /\s+and\s+|\s*&&\s*/iy
+const COMMA = /,/y
+const IN_LIST = /^(.+?)\s+(not\s+)?in\s*[([](.+)[)\]]$/is
+
+/** A record must satisfy one comparison of each clause. */
+type Clauses = readonly (readonly Comparison[])[]
+
+/** Returns null if the text is no complete condition, or an error message if it has too many parts. */
+export function parseExpression(text: string): readonly Condition[] | string | null {
+  const clauses = parseOr(text.trim(), 0)
+  if (clauses === null) return null
+  if (isTooLarge(clauses))
+    return `Too many parts: at most ${MAX_CLAUSES} conditions with ${MAX_FILTER_ALTERNATIVES} alternatives each. Use a JavaScript condition.`
+  return clauses.flatMap(([first, ...or]) =>
+    first === undefined ? [] : [or.length === 0 ? first : { ...first, or }],
+  )
+}
+
+function isTooLarge(clauses: Clauses): boolean {
+  return clauses.length > MAX_CLAUSES || clauses.some(({ length }) => length > MAX_FILTER_ALTERNATIVES + 1)
+}
+
+function parseOr(text: string, depth: number): Clauses | null {
+  let clauses: Clauses = [[]]
+  for (const part of split(text, OR)) {
+    const partClauses = parseAnd(part, depth) ?? repeatComparison(clauses, part)
+    // The word is part of a value, as in `note contains salt or pepper`.
+    if (partClauses === null) return parseAnd(text, depth)
+    // (a and b) or c = (a or c) and (b or c)
+    clauses = clauses.flatMap((clause) => partClauses.map((partClause) => [...clause, ...partClause]))
+    if (isTooLarge(clauses)) break
+  }
+  return clauses
+}
+
+/** Reads `shipped` in `status = paid or shipped` as `status = shipped`. */
+function repeatComparison(clauses: Clauses, valueText: string): Clauses | null {
+  const previous = clauses.length === 1 ? clauses[0]?.at(-1) : undefined
+  const isOneValue = /^(?:[^\s"'=<>~]+|".*"|'.*')$/.test(valueText)
+  if (previous?.operator !== 'equals' || previous.isNegated || !isOneValue) return null
+  return [[{ ...previous, value: unquote(valueText) }]]
+}
+
+function parseAnd(text: string, depth: number): Clauses | null {
+  const clauses: Clauses[number][] = []
+  for (const part of split(text, AND)) {
+    const partClauses = parseOperand(part, depth)
+    if (partClauses === null) return part === text ? null : parseComparison(text)
+    clauses.push(...partClauses)
+  }
+  return clauses
+}
+
+function parseOperand(text: string, depth: number): Clauses | null {
+  if (text.startsWith('(') && text.endsWith(')'))
+    return depth === MAX_PARENTHESES_DEPTH ? null : parseOr(text.slice(1, -1).trim(), depth + 1)
+  const [, targetText, notWord, listText = ''] = IN_LIST.exec(text) ?? []
+  const draft = targetText === undefined ? null : parseCondition(`${targetText} =`)
+  if (draft?.value !== '') return parseComparison(text)
+  const isNegated = notWord !== undefined
+  const comparisons = split(listText, COMMA).map((value) => ({ ...draft, isNegated, value: unquote(value) }))
+  return isNegated ? comparisons.map((comparison) => [comparison]) : [comparisons]
+}
+
+function parseComparison(text: string): Clauses | null {
+  const draft = parseCondition(text)
+  return draft !== null && isComplete(draft) ? [[draft]] : null
+}
+
+/** Splits at each `separator` that is outside quotation marks, parentheses and brackets. */
+function split(text: string, separator: RegExp): string[] {
+  const parts: string[] = []
+  const quotedText = /"(?:[^"\\]|\\.)*"|(?<![\p{L}\d])'[^']*'|\\./suy
+  let start = 0
+  let depth = 0
+  for (let position = 0; position < text.length; ) {
+    quotedText.lastIndex = position
+    separator.lastIndex = position
+    if (quotedText.test(text)) position = quotedText.lastIndex
+    else if (depth === 0 && separator.test(text)) {
+      parts.push(text.slice(start, position).trim())
+      position = separator.lastIndex
+      start = position
+    } else {
+      const character = text.charAt(position)
+      depth = Math.max(0, depth + Number('(['.includes(character)) - Number(')]'.includes(character)))
+      position += 1
+    }
+  }
+  return [...parts, text.slice(start).trim()]
+}
