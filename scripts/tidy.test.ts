@@ -8,9 +8,6 @@ function createFakeTree(files: Readonly<Record<string, string>>): RepositoryTree
   const names = Object.keys(files)
   return {
     files: names.filter((name) => name.endsWith('.ts')).map((name) => ({ name, text: files[name] ?? '' })),
-    markdownFiles: names
-      .filter((name) => name.endsWith('.md'))
-      .map((name) => ({ name, text: files[name] ?? '' })),
     exists: (name) => names.some((file) => file === name || file.startsWith(`${name}/`)),
     read: (name) =>
       files[name] ??
@@ -67,13 +64,6 @@ describe('tidy', () => {
       { 'docs/adr/0001-a.md': '', 'docs/adr/0003-c.md': '' },
       'number 2 is missing',
     ],
-    ['a forbidden phrase in a comment', { 'contract/a.ts': '/** Wakes whoever\n * waits. */' }, 'the caller'],
-    [
-      'a forbidden phrase in a string literal',
-      { 'contract/a.ts': `const text = 'It went on.'` },
-      'continued',
-    ],
-    ['a forbidden phrase in a document', { 'README.md': 'The topic is\ngone.' }, 'was deleted'],
     ['a path that does not exist', { 'ARCHITECTURE.md': 'see `broker/gone.ts`' }, 'does not exist'],
   ] satisfies [string, Record<string, string>, string][])('finds %s', (_what, files, message) => {
     expect(findStyleViolations(createFakeTree(files)).join('\n')).toContain(message)

@@ -5,12 +5,15 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { listSourceFiles } from './import-graph.ts'
-import { findBannedPhrases, type SourceFile } from './tidy-phrases.ts'
+
+/** A file of the repository, with its path relative to the root. */
+export interface SourceFile {
+  readonly name: string
+  readonly text: string
+}
 
 export interface RepositoryTree {
   readonly files: readonly SourceFile[]
-  /** Markdown files. */
-  readonly markdownFiles: readonly SourceFile[]
   /** True if the path exists. The path is relative to the repository root. */
   readonly exists: (name: string) => boolean
   readonly read: (name: string) => string
@@ -97,8 +100,6 @@ export function findStyleViolations(tree: RepositoryTree): string[] {
     ...checkContractServices(tree),
     ...checkAdrNumbers(tree),
     ...checkArchitecturePaths(tree),
-    ...tree.files.flatMap((file) => findBannedPhrases(file)),
-    ...tree.markdownFiles.flatMap((file) => findBannedPhrases(file)),
   ]
 }
 
@@ -211,19 +212,7 @@ export function readRepositoryTree(root: string): RepositoryTree {
   }
   return {
     files: listSourceFiles(root).map((name) => ({ name, text: readPath(name) })),
-    markdownFiles: findMarkdownFiles(root).map((name) => ({ name, text: readPath(name) })),
     exists: (name) => fs.existsSync(path.join(root, name)),
     read: readPath,
   }
-}
-
-/** Markdown files in the root folder and below `docs/`. */
-function findMarkdownFiles(root: string): string[] {
-  const folders = [root, path.join(root, 'docs')]
-  return folders.flatMap((folder) =>
-    fs
-      .readdirSync(folder, { recursive: folder !== root, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.md'))
-      .map((name) => path.relative(root, path.join(folder, name)).replaceAll(path.sep, '/')),
-  )
 }
