@@ -23,6 +23,7 @@ export type { PortChange } from './cluster/local-cluster-options.ts'
 export { NodeStartError } from './cluster/node-handle.ts'
 export { ISOLATIONS, type Isolation } from './cluster/node-host.ts'
 export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
+export type { HostedService } from './ecosystem/service.ts'
 export { createClientRuntime, internalAccessOf } from './internal-access.ts'
 export type { SaslLogin } from './net/sasl-login.ts'
 export { type ClientAccess, createSecuredNetwork } from './net/secured-network.ts'
@@ -36,7 +37,13 @@ export {
   startCluster,
 } from './start-cluster.ts'
 export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './start-options.ts'
-export { type RunningRegistry, registrySettingsForCluster, startRegistry } from './start-registry.ts'
+export {
+  type ClusterServices,
+  printServiceError,
+  type ServiceName,
+  startRegistry,
+  startServices,
+} from './start-services.ts'
 export { TIMER_PROFILES, type TimerProfile } from './timer-profiles.ts'
 export { KafkaError } from './wire/kafka-error.ts'
 export type { RecordView } from './wire/record.ts'

@@ -29,7 +29,7 @@ import {
   checkStartOptions,
   stringifyConfigs,
 } from './start-options.ts'
-import { type RunningRegistry, registrySettingsForCluster, startRegistry } from './start-registry.ts'
+import { type ClusterServices, printServiceError, startServices } from './start-services.ts'
 import { PROFILE_CONFIGS, type TimerProfile } from './timer-profiles.ts'
 
 /** Options of `startCluster`. All are optional. */
@@ -292,18 +292,22 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     configs,
     logLevel: options.logLevel ?? 'warn',
   })
-  let registry: RunningRegistry | undefined
+  let services: ClusterServices
   try {
     await supervisor.start()
-    if (options.schemaRegistry === true) {
-      registry = await startRegistry({ ...registrySettingsForCluster(supervisor), port: 0 })
-    }
+    // The caller has asked for these services, and may call them while it blocks this thread.
+    services = await startServices(supervisor, {
+      names: options.schemaRegistry === true ? ['schemaRegistry'] : [],
+      port: 0,
+      isEager: true,
+      onError: printServiceError,
+    })
   } catch (error) {
     await supervisor.dispose()
     throw error
   }
   return {
-    schemaRegistry: registry?.url,
+    schemaRegistry: services.urls.schemaRegistry,
     bootstrap: supervisor.bootstrapServers,
     client: supervisor.options.client ?? undefined,
     listeners: supervisor.listenerServers,
@@ -311,7 +315,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     readyMs: supervisor.readyMs ?? 0,
     supervisor,
     stop: async () => {
-      await registry?.stop()
+      await services.stop()
       await supervisor.dispose()
     },
   }

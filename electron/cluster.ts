@@ -6,15 +6,15 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import {
+  type ClusterServices,
   createClientRuntime,
   DataDirectoryError,
   internalAccessOf,
   type LocalCluster,
   NodeStartError,
   openLocalCluster,
-  type RunningRegistry,
-  registrySettingsForCluster,
-  startRegistry,
+  printServiceError,
+  startServices,
 } from '#broker'
 import { describeError } from '#broker/base/logger'
 import type { HttpServer } from '#broker/http/http-server'
@@ -42,7 +42,7 @@ async function main(): Promise<void> {
   if (settings.verbose) printLogs(cluster)
   let demo: ReturnType<typeof startDemo> | null = null
   let controlServer: HttpServer | null = null
-  let registry: RunningRegistry | null = null
+  let services: ClusterServices | null = null
   let isStopping = false
   const stop = async (exitCode: number) => {
     if (isStopping) return
@@ -50,7 +50,7 @@ async function main(): Promise<void> {
     writeAddress?.(null)
     await controlServer?.close()
     await demo?.stop()
-    await registry?.stop()
+    await services?.stop()
     await cluster.dispose()
     releaseDataDirectory()
     process.exit(exitCode)
@@ -75,15 +75,18 @@ async function main(): Promise<void> {
       return stop(1)
     }
   }
-  if (settings.hasRegistry)
-    registry = await startRegistry({ ...registrySettingsForCluster(cluster), port: null })
+  services = await startServices(cluster, {
+    names: settings.hasRegistry ? ['schemaRegistry'] : [],
+    port: null,
+    onError: printServiceError,
+  })
   writeAddress?.({
     bootstrapServers: cluster.bootstrapServers,
-    schemaRegistry: registry?.url ?? null,
+    schemaRegistry: services.urls.schemaRegistry ?? null,
     propertiesFile: cluster.options.client?.propertiesFile,
   })
-  process.stdout.write(`${JSON.stringify(describeCluster(cluster, registry, controlServer))}\n`)
-  if (settings.demo) demo = startClusterDemo(cluster, registry)
+  process.stdout.write(`${JSON.stringify(describeCluster(cluster, services, controlServer))}\n`)
+  if (settings.demo) demo = startClusterDemo(cluster, services)
 }
 
 function openCluster(settings: ClusterSettings): LocalCluster {
@@ -119,11 +122,7 @@ function printLogs(cluster: LocalCluster): void {
 }
 
 /** Returns the content of the JSON line that the command prints when the cluster is ready. */
-function describeCluster(
-  cluster: LocalCluster,
-  registry: RunningRegistry | null,
-  controlServer: HttpServer | null,
-) {
+function describeCluster(cluster: LocalCluster, { urls }: ClusterServices, controlServer: HttpServer | null) {
   const { client } = cluster.options
   const { bootstrapServers: bootstrap, clusterId, readyMs } = cluster
   const brokers = cluster.brokers.map(({ nodeId, port, pid, metricsUrl }) => ({
@@ -139,18 +138,18 @@ function describeCluster(
     ...(client === null
       ? {}
       : { clientProperties: client.propertiesFile, listeners: cluster.listenerServers }),
-    ...(registry === null ? {} : { schemaRegistry: registry.url }),
+    ...urls,
     ...(controlServer === null ? {} : { controlPort: controlServer.port }),
   }
   return { bootstrap, clusterId, readyMs, brokers, ...services }
 }
 
-function startClusterDemo(cluster: LocalCluster, registry: RunningRegistry | null) {
+function startClusterDemo(cluster: LocalCluster, { schemaRegistry }: ClusterServices) {
   const access = internalAccessOf(cluster)
   return startDemo({
     bootstrap: access.bootstrapServers.join(','),
     runtime: createClientRuntime(access.credentials),
-    schemaRegistry: registry?.endpoint ?? null,
+    schemaRegistry: schemaRegistry?.endpoint ?? null,
     onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
   })
 }

@@ -2,13 +2,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import {
-  createClientRuntime,
-  type PortChange,
-  registrySettingsForCluster,
-  startRegistry,
-  systemRuntime,
-} from '#broker'
+import { createClientRuntime, type PortChange, systemRuntime } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -21,6 +15,7 @@ import { createLocalAddressWriter } from './platform/local-address.ts'
 import type { Platform } from './platform/platform.ts'
 import { createAclsService } from './services/acls/acls-service.ts'
 import { ActivityLog } from './services/activity/activity.ts'
+import { APP_WORKERS } from './services/app-workers.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EventStore } from './services/brokers/event-store.ts'
@@ -177,7 +172,7 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     passwordStore: secrets.clusterPasswords,
     onSecurityChange: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
     isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
-    startRegistry: (cluster) => startRegistry({ ...registrySettingsForCluster(cluster), port: null }),
+    serviceNames: ['schemaRegistry'],
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
         bootstrap: bootstrapServers.join(','),
@@ -263,7 +258,7 @@ function createServices(
   const { platform, logger, clock, resources } = context
   const { settings, workspace, database, activity, clusterHost, connections, jobs, reader } = core
   const schemaThread = new ServiceThread({
-    entry: 'schema-reader',
+    entry: APP_WORKERS.schemaReader,
     contract: schemasContract,
     logger: logger.child('schemas'),
   })

@@ -1,4 +1,5 @@
-import { workerEntries } from '../broker/cluster/worker-entries.ts'
+import { CLUSTER_WORKERS } from '../broker/cluster/worker-entries.ts'
+import { APP_WORKERS } from '../electron/services/app-workers.ts'
 
 /** Maps the name of each back-end bundle to its entry file. */
 export const entries = {
@@ -7,7 +8,9 @@ export const entries = {
   cluster: 'electron/cluster.ts',
   sql: 'electron/sql.ts',
   library: 'broker/index.ts',
-  ...workerEntries,
+  ...Object.fromEntries(
+    Object.values({ ...CLUSTER_WORKERS, ...APP_WORKERS }).map(({ bundle, source }) => [bundle, source]),
+  ),
 } as const
 
 /** Bundled separately: the preload script of a sandboxed window must be CommonJS. */

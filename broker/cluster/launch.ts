@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import v8 from 'node:v8'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
-import { type WorkerEntry, workerEntries } from './worker-entries.ts'
+import type { WorkerEntry } from './worker-entries.ts'
 
 /** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
 const IS_SOURCE = import.meta.url.endsWith('.ts')
@@ -27,9 +27,7 @@ const DEFAULT_HEAP_LIMITS = {
  * Larger heap limits for workers that read whole topics. With the default limits, V8 runs a full garbage collection
  * after every few megabytes of allocations.
  */
-const HEAP_LIMITS_BY_ENTRY: ReadonlyMap<WorkerEntry | URL, typeof DEFAULT_HEAP_LIMITS> = new Map([
-  ['sql-engine', { maxOldGenerationSizeMb: 2_048, maxYoungGenerationSizeMb: 96 }],
-])
+const LARGE_HEAP_LIMITS = { maxOldGenerationSizeMb: 2_048, maxYoungGenerationSizeMb: 96 }
 
 /**
  * Initial old-generation size for message reader threads. V8 runs a full garbage collection when the heap and the
@@ -52,14 +50,15 @@ export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'trans
  * process.
  */
 export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): Worker {
+  const heap = entry instanceof URL ? undefined : entry.heap
   const launch = () =>
     new Worker(entry instanceof URL ? entry : entryModuleUrl(entry), {
       ...options,
-      resourceLimits: HEAP_LIMITS_BY_ENTRY.get(entry) ?? DEFAULT_HEAP_LIMITS,
+      resourceLimits: heap === 'large' ? LARGE_HEAP_LIMITS : DEFAULT_HEAP_LIMITS,
       env: workerEnvironment(),
       execArgv: [],
     })
-  return entry === 'message-reader' ? withReaderHeap(launch) : launch()
+  return heap === 'reader' ? withReaderHeap(launch) : launch()
 }
 
 /**
@@ -89,9 +88,9 @@ export function launchProcess(entry: WorkerEntry, { name }: { readonly name: str
  * Returns the module of a worker. Code that runs from the sources starts the bundles in `dist/main` if
  * `LOUPE_BUNDLED_WORKERS` is 1. `npm test` sets it after the build, because a bundle loads much faster.
  */
-function entryModuleUrl(entry: WorkerEntry): URL {
-  if (!IS_SOURCE) return new URL(`./${entry}.js`, import.meta.url)
-  const file = process.env['LOUPE_BUNDLED_WORKERS'] === '1' ? `dist/main/${entry}.js` : workerEntries[entry]
+function entryModuleUrl({ bundle, source }: WorkerEntry): URL {
+  if (!IS_SOURCE) return new URL(`./${bundle}.js`, import.meta.url)
+  const file = process.env['LOUPE_BUNDLED_WORKERS'] === '1' ? `dist/main/${bundle}.js` : source
   return new URL(`../../${file}`, import.meta.url)
 }
 

@@ -14,6 +14,7 @@ import {
   type StopMessage,
 } from './control-messages.ts'
 import { launchProcess, launchThread } from './launch.ts'
+import { CLUSTER_WORKERS } from './worker-entries.ts'
 
 /**
  * Whether a node runs in a worker thread or in its own process. External tools can send signals only to a process.
@@ -56,7 +57,7 @@ class ThreadHost implements NodeHost {
   readonly #sharedValues = new Int32Array(new SharedArrayBuffer(SHARED_MEMORY_BYTES))
 
   constructor(name: string, events: NodeHostEvents) {
-    this.#worker = launchThread('broker-worker', { name })
+    this.#worker = launchThread(CLUSTER_WORKERS.node, { name })
     this.#worker.on('message', events.onMessage)
     this.#worker.on('error', events.onError)
     this.#worker.on('exit', events.onExit)
@@ -101,7 +102,7 @@ class ProcessHost implements NodeHost {
   readonly #child: ChildProcess
 
   constructor(name: string, events: NodeHostEvents) {
-    this.#child = launchProcess('broker-worker', { name })
+    this.#child = launchProcess(CLUSTER_WORKERS.node, { name })
     this.#child.on('message', events.onMessage)
     this.#child.on('error', events.onError)
     this.#child.on('exit', (code) => events.onExit(code ?? KILLED_EXIT_CODE))

@@ -1,14 +1,15 @@
-/**
- * The source files of worker threads. Each key is the name of the output file that `scripts/entries.ts` builds from the
- * source file.
- */
-export const workerEntries = {
-  'broker-worker': 'broker/node/worker.ts',
-  'schema-registry': 'broker/node/registry-worker.ts',
-  'message-reader': 'electron/services/messages/reader-worker.ts',
-  'schema-reader': 'electron/services/schemas/schemas-worker.ts',
-  'sql-engine': 'electron/services/sql/sql-worker.ts',
-} as const
+/** Describes the module of a worker thread. `scripts/entries.ts` builds a bundle for each entry. */
+export interface WorkerEntry {
+  /** The name of the bundle, without `.js`. */
+  readonly bundle: string
+  /** The source file, relative to the root of the repository. */
+  readonly source: string
+  /** A `large` heap can hold whole topics. A `reader` heap collects garbage less often. Default: a small heap. */
+  readonly heap?: 'large' | 'reader'
+}
 
-/** A worker that `launch.ts` can start. */
-export type WorkerEntry = keyof typeof workerEntries
+/** The worker threads of the cluster. */
+export const CLUSTER_WORKERS = {
+  node: { bundle: 'broker-worker', source: 'broker/node/worker.ts' },
+  schemaRegistry: { bundle: 'schema-registry', source: 'broker/node/registry-worker.ts' },
+} as const satisfies Record<string, WorkerEntry>

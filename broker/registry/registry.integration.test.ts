@@ -2,11 +2,12 @@
 import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { silentLogger } from '../base/logger.ts'
+import type { OpenService } from '../ecosystem/service.ts'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../index.ts'
-import { openRegistry, type RunningRegistry } from './open-registry.ts'
+import { openRegistry } from './open-registry.ts'
 
 let cluster: RunningCluster
-let registry: RunningRegistry
+let registry: OpenService
 
 const openTestRegistry = () =>
   openRegistry({

@@ -1,4 +1,5 @@
 /** Tests the `schemasService` service with a real cluster and its registry. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -11,6 +12,7 @@ import { AppError } from '#contract/errors'
 import type { DraftImpact, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
 import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
+import { APP_WORKERS } from './app-workers.ts'
 import { schemasContract } from './schemas/schemas-contract.ts'
 import { createSchemasService } from './schemas/schemas-service.ts'
 import { ServiceThread } from './service-thread.ts'
@@ -18,7 +20,7 @@ import { ServiceThread } from './service-thread.ts'
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schemas-'))
 const connections = createConnections(dataDirectory)
 const thread = new ServiceThread({
-  entry: 'schema-reader',
+  entry: APP_WORKERS.schemaReader,
   contract: schemasContract,
   logger: silentLogger,
 })

@@ -65,7 +65,7 @@ export class ServiceThread<C extends Contract> {
   async #launch(): Promise<Thread<C>> {
     const { entry, contract, logger } = this.#options
     try {
-      const worker = await startWorker(entry, { name: entry, data: null })
+      const worker = await startWorker(entry, { name: entry.bundle, data: null })
       const handle = createClient(
         contract,
         createMessagePortTransport(worker.port, (message) => message),
@@ -74,7 +74,10 @@ export class ServiceThread<C extends Contract> {
         this.#thread = null
         handle.close()
         if (error !== null)
-          logger.error('a worker thread exited with an error', { thread: entry, error: describeError(error) })
+          logger.error('a worker thread exited with an error', {
+            thread: entry.bundle,
+            error: describeError(error),
+          })
       })
       return { worker, handle }
     } catch (error) {

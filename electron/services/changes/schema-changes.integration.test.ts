@@ -3,13 +3,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import {
-  type RunningCluster,
-  type RunningRegistry,
-  startCluster,
-  startRegistry,
-  systemRuntime,
-} from '#broker'
+import { type HostedService, type RunningCluster, startCluster, startRegistry, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import type { ChangeResult, ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
@@ -27,7 +21,7 @@ const service = createChangesService(connections, {
 })
 
 let cluster: RunningCluster
-let registry: RunningRegistry
+let registry: HostedService
 let connectionId: ConnectionId
 
 beforeAll(async () => {

@@ -6,6 +6,7 @@
 import path from 'node:path'
 import {
   type ClientAccess,
+  type ClusterServices,
   DataDirectoryError,
   internalAccessOf,
   KafkaError,
@@ -14,12 +15,13 @@ import {
   openLocalCluster,
   type PasswordStore,
   type PortChange,
-  type RunningRegistry,
+  type ServiceName,
+  startServices,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
-import { basicAuthorization } from '#broker/http/http-client'
+import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, NodeAction } from '#contract/local-cluster'
 import type { WatchedNode } from '../watched-nodes.ts'
@@ -45,8 +47,8 @@ export interface ClusterHostOptions {
   readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
   readonly brokerCount: () => number
   readonly startDemo: (access: InternalAccess) => RunningDemo
-  /** Starts the schema registry of the cluster. Default: no registry. */
-  readonly startRegistry?: (cluster: LocalCluster) => Promise<RunningRegistry>
+  /** The services that run beside the brokers. Default: none. */
+  readonly serviceNames?: readonly ServiceName[]
   readonly isDemoEnabled: boolean
   /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
   readonly isSecured?: boolean
@@ -62,7 +64,7 @@ export class ClusterHost {
   readonly traffic = new TrafficLog()
   #cluster: LocalCluster | null = null
   #demo: RunningDemo | null = null
-  #registry: RunningRegistry | null = null
+  #services: ClusterServices | null = null
   #isDemoEnabled: boolean
   #isSecured: boolean
   #error: string | null = null
@@ -117,15 +119,15 @@ export class ClusterHost {
 
   /** URL of the schema registry; null while it is not running. */
   get schemaRegistry(): string | null {
-    return this.#registry?.url ?? null
+    return this.#services?.urls.schemaRegistry ?? null
   }
 
   /**
    * The endpoint of the schema registry, including the credentials of the `admin` user. Null while the registry is not
    * running.
    */
-  get registryEndpoint(): RunningRegistry['endpoint'] | null {
-    return this.#registry?.endpoint ?? null
+  get registryEndpoint(): HttpEndpoint | null {
+    return this.#services?.schemaRegistry?.endpoint ?? null
   }
 
   /** The folder that contains the client config files; undefined if the cluster is not secured. */
@@ -196,7 +198,7 @@ export class ClusterHost {
   /** @throws AppError with code `cluster-error`. */
   stop(): Promise<void> {
     return this.#enqueue(async () => {
-      await this.#stopDemoAndRegistry()
+      await this.#stopDemoAndServices()
       await this.#cluster?.stop()
     })
   }
@@ -222,7 +224,7 @@ export class ClusterHost {
   /** Stops the cluster, deletes all its data and starts it again. @throws AppError with code `cluster-error`. */
   reset(): Promise<void> {
     return this.#enqueue(async () => {
-      await this.#stopDemoAndRegistry()
+      await this.#stopDemoAndServices()
       const cluster = this.#cluster ?? this.#openCluster(this.#options.brokerCount())
       this.#cluster = cluster
       await cluster.stop()
@@ -330,31 +332,29 @@ export class ClusterHost {
     const isFullStart = cluster.state === 'stopped' || cluster.state === 'failed'
     await cluster.start()
     if (isFullStart) this.#startDurationMs = cluster.readyMs
-    await this.#startRegistry(cluster)
+    await this.#startServices(cluster)
   }
 
-  /**
-   * Starts the schema registry. Logs a failure instead of throwing, because the cluster is useful without a registry.
-   */
-  async #startRegistry(cluster: LocalCluster): Promise<void> {
-    const { startRegistry, logger } = this.#options
-    if (this.#registry !== null || startRegistry === undefined) return
+  /** Logs a failure instead of throwing, because the cluster is useful without its services. */
+  async #startServices(cluster: LocalCluster): Promise<void> {
+    const { serviceNames: names = [], logger } = this.#options
+    const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
     try {
-      this.#registry = await startRegistry(cluster)
+      this.#services ??= await startServices(cluster, { names, port: null, onError })
     } catch (error) {
-      logger.error('could not start the schema registry', { error: describeError(error) })
+      onError(describeError(error))
     }
   }
 
-  async #stopDemoAndRegistry(): Promise<void> {
+  async #stopDemoAndServices(): Promise<void> {
     await this.#stopDemo()
-    const registry = this.#registry
-    this.#registry = null
-    await registry?.stop()
+    const services = this.#services
+    this.#services = null
+    await services?.stop()
   }
 
   async #closeCluster(): Promise<void> {
-    await this.#stopDemoAndRegistry()
+    await this.#stopDemoAndServices()
     const cluster = this.#cluster
     this.#cluster = null
     await cluster?.dispose()

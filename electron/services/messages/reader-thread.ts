@@ -1,5 +1,7 @@
 /** The worker thread that fetches, decodes and filters records for the `messages` service. */
+
 import type { Logger } from '#broker/base/logger'
+import { APP_WORKERS } from '../app-workers.ts'
 import { ServiceThread } from '../service-thread.ts'
 import { readerContract } from './reader-contract.ts'
 import type { RecordsService } from './records-service.ts'
@@ -8,7 +10,7 @@ export class ReaderThread {
   readonly #thread: ServiceThread<typeof readerContract>
 
   constructor(logger: Logger) {
-    this.#thread = new ServiceThread({ entry: 'message-reader', contract: readerContract, logger })
+    this.#thread = new ServiceThread({ entry: APP_WORKERS.messageReader, contract: readerContract, logger })
   }
 
   /** Starts the thread early, so that the first scan does not have to wait for the thread to start. */

@@ -2,6 +2,7 @@
  * The `sql` service. It resolves table names and reads cluster metadata. The `sql-engine` thread reads records and runs
  * DuckDB.
  */
+
 import { createHash, randomUUID } from 'node:crypto'
 import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
@@ -21,6 +22,7 @@ import {
   type TopicScan,
 } from '#contract/sql'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
+import { APP_WORKERS } from '../app-workers.ts'
 import type { ClusterAccess } from '../cluster-access.ts'
 import type { JobRunner } from '../job-runner.ts'
 import { ServiceThread } from '../service-thread.ts'
@@ -92,7 +94,7 @@ export class SqlService {
       limits: { ...DEFAULT_LIMITS, ...dependencies.limits },
     }
     this.#thread = new ServiceThread({
-      entry: 'sql-engine',
+      entry: APP_WORKERS.sqlEngine,
       contract: engineContract,
       logger: dependencies.logger,
     })

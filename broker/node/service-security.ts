@@ -1,16 +1,16 @@
-/** Authenticates clients of the schema registry with the passwords, tokens and certificates that the brokers accept. */
+/** Authenticates clients of a service with the passwords, tokens and certificates that the brokers accept. */
 import tls from 'node:tls'
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { ClientSettings, SecurityProtocol } from '../cluster/node-security.ts'
 import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/security-settings.ts'
+import type { ServiceSecurity } from '../ecosystem/service-guard.ts'
 import { HttpError } from '../http/http-error.ts'
 import { isSameSecret } from '../http/http-server.ts'
 import { createClientRuntime } from '../internal-access.ts'
 import { parseAddress } from '../net/parse-address.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
-import type { RegistrySecurity } from '../registry/registry-guard.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -19,8 +19,8 @@ import { peerNameOf, secureContextOptions } from './tls-sockets.ts'
 
 const LOGIN_TIMEOUT_MS = 5 * SECOND_MS
 
-/** The cluster's security settings, in the form that is sent to the registry thread. */
-export interface RegistrySecuritySettings {
+/** The cluster's security settings, in the form that is sent to the thread of a service. */
+export interface ServiceSecuritySettings {
   readonly hasTls: boolean
   readonly admin: ClientSettings
   /** The listener that checks passwords of SCRAM users. Null if no listener uses SASL. */
@@ -30,15 +30,15 @@ export interface RegistrySecuritySettings {
 }
 
 /**
- * Creates the authentication callbacks of the registry. Loads the TLS certificates, and the keys for verifying OAuth
+ * Creates the authentication callbacks of a service. Loads the TLS certificates, and the keys for verifying OAuth
  * tokens. @throws KafkaError INVALID_CONFIG.
  */
-export function createRegistrySecurity({
+export function createServiceSecurity({
   hasTls,
   admin,
   saslListener,
   configs,
-}: RegistrySecuritySettings): RegistrySecurity {
+}: ServiceSecuritySettings): ServiceSecurity {
   const settings = securitySettingsFrom({
     static: new Map(Object.entries(configs)),
     dynamicDefault: new Map(),

@@ -3,8 +3,9 @@ import { once } from 'node:events'
 import { MessageChannel, type Worker } from 'node:worker_threads'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { launchThread } from './cluster/launch.ts'
+import { CLUSTER_WORKERS } from './cluster/worker-entries.ts'
 import { type RunningCluster, startCluster } from './start-cluster.ts'
-import { startRegistry } from './start-registry.ts'
+import { startRegistry } from './start-services.ts'
 
 let cluster: RunningCluster
 beforeAll(async () => {
@@ -17,7 +18,11 @@ async function startKillableRegistry(): Promise<{ readonly worker: Worker; reado
   const { port1, port2 } = new MessageChannel()
   const data = { bootstrapServers: cluster.bootstrap.split(','), credentials: null, port: 0 }
   const workerData = { data, port: port2 }
-  const worker = launchThread('schema-registry', { name: 'killed', workerData, transferList: [port2] })
+  const worker = launchThread(CLUSTER_WORKERS.schemaRegistry, {
+    name: 'killed',
+    workerData,
+    transferList: [port2],
+  })
   const [port] = await once(port1, 'message')
   port1.close()
   return { worker, url: `http://127.0.0.1:${port}` }

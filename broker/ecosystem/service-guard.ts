@@ -1,31 +1,24 @@
 /**
- * Controls access to the registry of a secured cluster. The registry reads and writes `_schemas` on behalf of its
- * clients. A client therefore needs the READ permission on this topic to read schemas, and the WRITE permission to
- * change them.
+ * Controls access to a service of a secured cluster. A service uses topics on behalf of its clients, so a client needs
+ * the permission on the topic that the service names for the request.
  */
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 import { HttpError } from '../http/http-error.ts'
 import type { HttpRequest } from '../http/http-request.ts'
-import type { HttpRoute } from '../http/http-routes.ts'
 import type { HttpServerOptions } from '../http/http-server.ts'
 import type { Acl } from '../security/acl.ts'
 import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
-import { RegistryError } from './registry-error.ts'
-import { SCHEMAS_TOPIC } from './schema-log.ts'
 
 /** How long authentication results and ACLs are cached. */
 const CACHE_TTL_MS = SECOND_MS
 const MAX_CACHED_LOGINS = 1_000
 
-/** Matches the paths of read-only POST requests: schema lookups and compatibility checks. */
-const READ_ONLY_POST_PATHS = /\/subjects\/\{subject\}$|\/compatibility\//
-
 /**
  * The authentication and authorization settings of the cluster. `userOfToken` and `userOfCertificate` return null for
  * invalid credentials.
  */
-export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'> {
+export interface ServiceSecurity extends Pick<HttpServerOptions, 'certificates'> {
   /** If null, authenticated users have full access. */
   readonly authorizerSettings: AuthorizerSettings | null
   readonly isValidPassword: (username: string, password: string) => Promise<boolean>
@@ -34,8 +27,8 @@ export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'
 }
 
 /** Authenticates and authorizes requests. */
-export class RegistryGuard {
-  readonly #security: RegistrySecurity
+export class ServiceGuard {
+  readonly #security: ServiceSecurity
   readonly #readAcls: () => Promise<readonly Acl[]>
   readonly #clock: Pick<Clock, 'monotonicMs'>
   readonly #usersByAuthHeader = new Map<string, Promise<string | null>>()
@@ -43,9 +36,11 @@ export class RegistryGuard {
   #cachedUntilMs = 0
 
   constructor(
-    security: RegistrySecurity,
-    readAcls: () => Promise<readonly Acl[]>,
-    clock: Pick<Clock, 'monotonicMs'>,
+    security: ServiceSecurity,
+    {
+      readAcls,
+      clock,
+    }: { readonly readAcls: () => Promise<readonly Acl[]>; readonly clock: Pick<Clock, 'monotonicMs'> },
   ) {
     this.#security = security
     this.#readAcls = readAcls
@@ -53,7 +48,10 @@ export class RegistryGuard {
   }
 
   /** @throws HttpError 401 without valid credentials, 403 without permission; KafkaError if the ACLs cannot be read. */
-  async check({ method, path }: HttpRoute, request: HttpRequest): Promise<void> {
+  async check(
+    request: HttpRequest,
+    { operation, topic }: { readonly operation: 'READ' | 'WRITE'; readonly topic: string },
+  ): Promise<void> {
     this.#expireCache()
     const host = request.socket.remoteAddress ?? ''
     const principal = `User:${await this.#authenticate(request)}`
@@ -61,13 +59,9 @@ export class RegistryGuard {
     if (settings === null || settings.superUsers.has(principal)) return
     this.#authorizer ??= this.#readAcls().then((acls) => new Authorizer(settings, acls))
     const authorizer = await this.#authorizer
-    const isRead = method === 'GET' || (method === 'POST' && READ_ONLY_POST_PATHS.test(path))
-    const topic = { type: 'TOPIC', name: SCHEMAS_TOPIC } as const
-    if (authorizer.decide({ principal, host }, isRead ? 'READ' : 'WRITE', topic).isAllowed) return
-    throw new RegistryError(
-      40301,
-      `${principal} needs the ${isRead ? 'Read' : 'Write'} permission on the topic ${SCHEMAS_TOPIC}.`,
-    )
+    if (authorizer.decide({ principal, host }, operation, { type: 'TOPIC', name: topic }).isAllowed) return
+    const permission = operation === 'READ' ? 'Read' : 'Write'
+    throw new HttpError(403, `${principal} needs the ${permission} permission on the topic ${topic}.`)
   }
 
   #expireCache(): void {
@@ -82,7 +76,7 @@ export class RegistryGuard {
     if (authorization === undefined)
       return (
         this.#security.userOfCertificate(socket) ??
-        throwUnauthorized('The registry requires a password, a token or a trusted client certificate.')
+        throwUnauthorized('This service requires a password, a token or a trusted client certificate.')
       )
     const userPromise = this.#usersByAuthHeader.get(authorization) ?? this.#logIn(authorization)
     this.#usersByAuthHeader.set(authorization, userPromise)
@@ -101,5 +95,5 @@ export class RegistryGuard {
 }
 
 function throwUnauthorized(message: string): never {
-  throw new HttpError(401, message, { 'www-authenticate': 'Basic realm="Schema registry"' })
+  throw new HttpError(401, message, { 'www-authenticate': 'Basic realm="Loupe"' })
 }

@@ -1,0 +1,204 @@
+/**
+ * Starts, secures, watches and stops a service that stands beside the brokers, such as the schema registry. A service
+ * runs in its own thread, serves HTTP on 127.0.0.1, and reaches the brokers only as a client.
+ *
+ * An unused service costs one listening socket. Node cannot pass a socket to a thread, so the thread listens on a port
+ * of its own, and this thread relays the bytes. TLS and client certificates therefore work from end to end.
+ */
+import { once } from 'node:events'
+import { describeError, type Logger } from '../base/logger.ts'
+import type { KafkaClientOptions } from '../client/index.ts'
+import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
+import type { WorkerEntry } from '../cluster/worker-entries.ts'
+import { basicAuthorization, type HttpEndpoint } from '../http/http-client.ts'
+import { listenOnFirstFreePort, openPortRelay } from '../http/port-relay.ts'
+import type { ServiceSecurity } from './service-guard.ts'
+
+/** After this many crashes, only a request starts the thread again, so that a broken service does not loop. */
+const MAX_UNATTENDED_RESTARTS = 5
+
+/** What the host must know about a service before its code is loaded. */
+export interface ServiceDefinition<Settings extends ServiceSettings = ServiceSettings> {
+  /** For messages, for example `schema registry`. */
+  readonly name: string
+  /** The thread's module. It calls `runService()`. */
+  readonly entry: WorkerEntry | URL
+  readonly defaultPort: number
+  /** Returns true if the service has work that must continue without a request. Default: it has none. */
+  readonly hasStoredWork?: (settings: Settings) => Promise<boolean>
+}
+
+/** The part of a service's settings that the host reads. All settings are sent to the thread, so they are plain data. */
+export interface ServiceSettings {
+  /** Undefined for a cluster without security. */
+  readonly security?: {
+    readonly hasTls: boolean
+    readonly admin: { readonly username: string; readonly password: string; readonly authority: string }
+  }
+}
+
+/** What the code of a service receives in its thread. */
+export interface ServiceContext {
+  readonly bootstrapServers: readonly string[]
+  /** 0 selects a free port. */
+  readonly port: number
+  readonly runtime: KafkaClientOptions['runtime']
+  readonly logger: Logger
+  /** Undefined if the service needs no TLS, authentication or authorization. */
+  readonly security?: ServiceSecurity | undefined
+}
+
+/** A service that serves requests in its thread. */
+export interface OpenService {
+  readonly port: number
+  stop(): Promise<void>
+}
+
+/** The options of `hostService`. */
+export interface HostOptions {
+  /** 0 selects any free port. Null selects the service's default port, or the next free one. */
+  readonly port: number | null
+  /**
+   * If true, the thread starts at once and owns the port. The service then also responds while this thread is blocked,
+   * for example by a test that runs `curl` with `execSync`.
+   */
+  readonly isEager?: boolean
+  /** Called if the thread crashes or cannot start. The next connection starts it again. */
+  readonly onError: (message: string) => void
+}
+
+/** A service that holds its port. */
+export interface HostedService {
+  /** For example `http://127.0.0.1:8081`. */
+  readonly url: string
+  /** The URL and, on a secured cluster, the credentials of the `admin` user. */
+  readonly endpoint: HttpEndpoint
+  readonly isThreadRunning: boolean
+  stop(): Promise<void>
+}
+
+interface Thread {
+  readonly worker: RunningWorker
+  readonly port: number
+}
+
+/** Resolves when the port accepts connections. Rejects with the system's error if a given port is in use. */
+export async function hostService<Settings extends ServiceSettings>(
+  definition: ServiceDefinition<Settings>,
+  settings: Settings,
+  options: HostOptions,
+): Promise<HostedService> {
+  const host = new ServiceHost(definition, settings, options)
+  const port = await host.open()
+  const endpoint = createEndpoint(port, settings)
+  return {
+    url: endpoint.url,
+    endpoint,
+    get isThreadRunning() {
+      return host.isThreadRunning
+    },
+    stop: () => host.stop(),
+  }
+}
+
+class ServiceHost<Settings extends ServiceSettings> {
+  readonly #definition: ServiceDefinition<Settings>
+  readonly #settings: Settings
+  readonly #options: HostOptions
+  #thread: Promise<Thread> | null = null
+  /** Null while the thread owns the service's port. */
+  #relay: Promise<OpenService> | null = null
+  #unattendedRestartCount = 0
+  #isStopped = false
+
+  constructor(definition: ServiceDefinition<Settings>, settings: Settings, options: HostOptions) {
+    this.#definition = definition
+    this.#settings = settings
+    this.#options = options
+  }
+
+  get isThreadRunning(): boolean {
+    return this.#thread !== null
+  }
+
+  /** Returns the port of the service. */
+  async open(): Promise<number> {
+    const { port, isEager } = this.#options
+    const listenOn = (candidatePort: number): Promise<{ readonly port: number }> =>
+      isEager ? this.#startThread(candidatePort) : this.#openRelay(candidatePort)
+    const listener = await (port === null
+      ? listenOnFirstFreePort(this.#definition.defaultPort, listenOn)
+      : listenOn(port))
+    await this.#resumeStoredWork()
+    return listener.port
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    // A relay or thread that failed to start has been reported, and has nothing to stop.
+    await (await this.#relay?.catch(() => null))?.stop()
+    await (await this.#thread?.catch(() => null))?.worker.stop()
+  }
+
+  #openRelay(port: number): Promise<OpenService> {
+    this.#relay = openPortRelay(port, () => this.#ensureThread())
+    return this.#relay
+  }
+
+  /** Returns the port of the thread, or null if the thread cannot start. */
+  async #ensureThread(): Promise<number | null> {
+    if (this.#isStopped) return null
+    try {
+      return (await (this.#thread ?? this.#startThread(0))).port
+    } catch (error) {
+      this.#report('cannot start', error)
+      return null
+    }
+  }
+
+  #startThread(port: number): Promise<Thread> {
+    const { entry, name } = this.#definition
+    const launch = async (): Promise<Thread> => {
+      const worker = await startWorker(entry, { name, data: { ...this.#settings, port } })
+      const [boundPort] = await once(worker.port, 'message')
+      worker.port.unref()
+      void worker.whenEnded.then((error) => this.#handleExit(error, boundPort))
+      return { worker, port: boundPort }
+    }
+    this.#thread = launch().catch((error: unknown) => {
+      this.#thread = null
+      throw error
+    })
+    return this.#thread
+  }
+
+  async #handleExit(error: unknown, threadPort: number): Promise<void> {
+    this.#thread = null
+    if (this.#isStopped) return
+    this.#report('crashed', error)
+    if (this.#relay === null)
+      await this.#openRelay(threadPort).catch((cause: unknown) => this.#report('lost its port', cause))
+    this.#unattendedRestartCount += 1
+    if (this.#unattendedRestartCount <= MAX_UNATTENDED_RESTARTS) await this.#resumeStoredWork()
+  }
+
+  async #resumeStoredWork(): Promise<void> {
+    // If the check fails, the service starts, so that its work is never left undone.
+    if (await this.#definition.hasStoredWork?.(this.#settings).catch(() => true)) await this.#ensureThread()
+  }
+
+  #report(event: string, error: unknown): void {
+    this.#options.onError(`The ${this.#definition.name} ${event}: ${describeError(error)}`)
+  }
+}
+
+function createEndpoint(port: number, { security }: ServiceSettings): HttpEndpoint {
+  const url = `${security?.hasTls ? 'https' : 'http'}://127.0.0.1:${port}`
+  if (security === undefined) return { url, authorization: null }
+  const { username, password, authority } = security.admin
+  return {
+    url,
+    authorization: basicAuthorization(username, password),
+    tls: { trustedCertificates: authority },
+  }
+}

@@ -1,0 +1,37 @@
+/** The counterpart of `hostService()` that runs inside the thread of a service. */
+import { createLogger } from '../base/logger.ts'
+import { runWorker } from '../cluster/run-worker.ts'
+import type { OpenService, ServiceContext } from '../ecosystem/service.ts'
+import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
+import { createServiceSecurity, type ServiceSecuritySettings } from './service-security.ts'
+import { systemClock } from './system-clock.ts'
+
+/** How a service reaches its cluster, and how it checks its own clients. */
+export interface ServiceAccess extends InternalAccess {
+  /** Undefined for a cluster without security. */
+  readonly security?: ServiceSecuritySettings
+}
+
+/** Runs a service in this thread until its host stops it. */
+export function runService(
+  name: string,
+  open: (context: ServiceContext) => Promise<OpenService>,
+): Promise<void> {
+  return runWorker<ServiceAccess & { readonly port: number }>(async (data, messagePort) => {
+    const service = await open({
+      bootstrapServers: data.bootstrapServers,
+      port: data.port,
+      security: data.security && createServiceSecurity(data.security),
+      runtime: createClientRuntime(data.credentials),
+      logger: createLogger({
+        source: name,
+        level: 'error',
+        nowMs: () => systemClock.nowMs(),
+        sink: ({ source, message, fields }) =>
+          process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
+      }),
+    })
+    messagePort.postMessage(service.port)
+    return service
+  })
+}

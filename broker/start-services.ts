@@ -1,0 +1,88 @@
+/** Starts the services of a local cluster, for the app, `npm run cluster` and the library. */
+import type { LocalCluster } from './cluster/local-cluster.ts'
+import { additionalClientListeners, usesSasl, usesTls } from './cluster/node-security.ts'
+import { CLUSTER_WORKERS } from './cluster/worker-entries.ts'
+import {
+  type HostedService,
+  type HostOptions,
+  hostService,
+  type ServiceDefinition,
+} from './ecosystem/service.ts'
+import { internalAccessOf } from './internal-access.ts'
+import type { ServiceAccess } from './node/run-service.ts'
+
+/** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */
+export const SERVICES = {
+  schemaRegistry: { name: 'schema registry', entry: CLUSTER_WORKERS.schemaRegistry, defaultPort: 8_081 },
+} as const satisfies Record<string, ServiceDefinition<ServiceAccess>>
+
+/** The key of a service in `SERVICES`. */
+export type ServiceName = keyof typeof SERVICES
+
+/** The services that were started for a cluster. */
+export type ClusterServices = { readonly [Name in ServiceName]?: HostedService } & {
+  /** The URL of each started service. */
+  readonly urls: { readonly [Name in ServiceName]?: string }
+  stop(): Promise<void>
+}
+
+/** Resolves when the services hold their ports. If one fails, stops the others and rejects with its error. */
+export async function startServices(
+  cluster: LocalCluster,
+  { names, ...options }: HostOptions & { readonly names: readonly ServiceName[] },
+): Promise<ClusterServices> {
+  const services = new Map<ServiceName, HostedService>()
+  const stop = async () => {
+    for (const service of [...services.values()].toReversed()) await service.stop()
+  }
+  try {
+    for (const name of names)
+      services.set(name, await hostService(SERVICES[name], serviceAccessOf(cluster), options))
+  } catch (error) {
+    await stop()
+    throw error
+  }
+  const urls = Object.fromEntries([...services].map(([name, { url }]) => [name, url]))
+  return { ...Object.fromEntries(services), urls, stop }
+}
+
+/** Returns the settings for the services of a running cluster. The services of a secured cluster are also secured. */
+export function serviceAccessOf(cluster: LocalCluster): ServiceAccess {
+  const { security, client, configs } = cluster.options
+  if (security === null || client === null) return internalAccessOf(cluster)
+  const listeners = [
+    { protocol: security.protocol, servers: cluster.bootstrapServers },
+    ...additionalClientListeners(security).map(({ name, protocol }) => ({
+      protocol,
+      servers: cluster.listenerServers[name] ?? '',
+    })),
+  ]
+  const saslListener = listeners.find(({ protocol }) => usesSasl(protocol)) ?? null
+  return {
+    ...internalAccessOf(cluster),
+    security: { hasTls: usesTls(security.protocol), admin: client, saslListener, configs },
+  }
+}
+
+/** Writes the message of a failed service to stderr. */
+export function printServiceError(message: string): void {
+  process.stderr.write(`loupe: ${message}\n`)
+}
+
+/**
+ * Starts a schema registry for any cluster, and resolves when it accepts requests. If `port` is 0, the registry uses
+ * any free port. If `port` is null, it uses the first free port from 8081. For any other `port`, rejects with the
+ * system's error if that port is in use.
+ */
+export function startRegistry({
+  port,
+  ...access
+}: Pick<ServiceAccess, 'bootstrapServers'> &
+  Partial<ServiceAccess> &
+  Pick<HostOptions, 'port'>): Promise<HostedService> {
+  return hostService(
+    SERVICES.schemaRegistry,
+    { credentials: null, ...access },
+    { port, isEager: true, onError: printServiceError },
+  )
+}

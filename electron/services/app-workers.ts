@@ -1,0 +1,12 @@
+import type { WorkerEntry } from '#broker/cluster/worker-entries'
+
+/** The worker threads of the app's services. */
+export const APP_WORKERS = {
+  messageReader: {
+    bundle: 'message-reader',
+    source: 'electron/services/messages/reader-worker.ts',
+    heap: 'reader',
+  },
+  schemaReader: { bundle: 'schema-reader', source: 'electron/services/schemas/schemas-worker.ts' },
+  sqlEngine: { bundle: 'sql-engine', source: 'electron/services/sql/sql-worker.ts', heap: 'large' },
+} as const satisfies Record<string, WorkerEntry>
