@@ -13,7 +13,7 @@ import {
   partitionOfKey,
   releaseOf,
   splitBatches,
-} from './index.ts'
+} from './library.ts'
 
 async function occupyPort() {
   const server = net.createServer()

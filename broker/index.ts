@@ -1,18 +1,7 @@
-/** The public API of the broker for the app, scripts and test suites. */
-import { parseRelease } from './base/kafka-releases.ts'
-import {
-  type OffsetQuery,
-  type OffsetResult,
-  type OngoingReassignment,
-  partitionForKey,
-  type RequestOrFactory,
-} from './client/index.ts'
-import type { PortChange } from './cluster/local-cluster-options.ts'
+/** What the app, scripts and tests use of the broker. The released API is `library.ts`. */
 import { tcpNetwork } from './node/node-network.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
-import * as recordBatch from './wire/record-batch.ts'
-import * as batchRecords from './wire/record-batch-records.ts'
 
 export { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
 export * from './client/index.ts'
@@ -51,24 +40,3 @@ export type { BatchHeader } from './wire/record-batch.ts'
 
 /** The runtime for a Kafka client: the system clock, the system's random number generator and TCP. */
 export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const
-
-/** @deprecated Use `systemRuntime`. */
-export const nodeClientRuntime = systemRuntime
-/** @deprecated Use `partitionForKey`. */
-export const partitionOfKey = partitionForKey
-/** @deprecated Use `parseRelease`. */
-export const releaseOf = parseRelease
-/** @deprecated Use `RecordReader`, which fetches and decodes records. */
-export const splitBatches = recordBatch.splitBatches
-/** @deprecated Use `RecordReader`, which fetches and decodes records. */
-export const forEachRecord = batchRecords.forEachRecord
-/** @deprecated Use `PortChange`. */
-export type PortMove = PortChange
-/** @deprecated Use `RequestOrFactory`. */
-export type RequestShape<Request> = RequestOrFactory<Request>
-/** @deprecated Use `OngoingReassignment`. */
-export type ReassignmentUnderWay = OngoingReassignment
-/** @deprecated Use `OffsetQuery`. */
-export type WantedOffset = OffsetQuery
-/** @deprecated Use `OffsetResult`. */
-export type FoundOffset = OffsetResult

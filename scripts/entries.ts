@@ -7,7 +7,7 @@ export const entries = {
   headless: 'electron/headless.ts',
   cluster: 'electron/cluster.ts',
   sql: 'electron/sql.ts',
-  library: 'broker/index.ts',
+  library: 'broker/library.ts',
   ...Object.fromEntries(
     Object.values({ ...CLUSTER_WORKERS, ...APP_WORKERS }).map(({ bundle, source }) => [bundle, source]),
   ),

@@ -1,0 +1,30 @@
+/**
+ * What `import … from 'loupe'` offers: the cluster (`docs/library.md`) and the client (`docs/guides/client.md`). Every
+ * name here is released and must keep working. Loupe's own code imports `index.ts` instead.
+ */
+export * from './client/index.ts'
+export * from './deprecated-exports.ts'
+export {
+  type AdditionalListener,
+  type BatchHeader,
+  type ClientAccess,
+  type ClusterProtocol,
+  createClientRuntime,
+  DataDirectoryError,
+  type Isolation,
+  KAFKA_RELEASES,
+  KafkaError,
+  type KafkaRelease,
+  LocalCluster,
+  NEWEST_RELEASE,
+  NodeStartError,
+  type PortChange,
+  parseRelease,
+  type RecordView,
+  type RunningCluster,
+  type SaslLogin,
+  type StartClusterOptions,
+  startCluster,
+  systemRuntime,
+  type TimerProfile,
+} from './index.ts'
