@@ -6,6 +6,7 @@
  * its partitions, even if another broker becomes the coordinator; a new producer fences all earlier producers with the
  * same transactional id.
  */
+import { assert } from '../base/assert.ts'
 import { delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -370,6 +371,9 @@ export class TransactionCoordinator implements LeadershipListener {
    */
   #writeMarkersAndComplete(shard: TransactionShard, preparedTransaction: Transaction): void {
     const { transactionalId } = preparedTransaction
+    assert(isEnding(preparedTransaction), 'markers are written only for a prepared transaction', {
+      transactionalId,
+    })
     const writeMarkersAndStore = async () => {
       // The client's request may time out before the prepared state is replicated. Continue anyway.
       await this.#retryWhileUnavailable(shard, () => shard.log.waitForCommit())

@@ -2,6 +2,7 @@
  * Writes transaction markers to all partitions of a transaction. Markers for the same broker are sent in one request.
  * Failed writes are retried until every partition has a marker. Deleted partitions are skipped.
  */
+import { assert } from '../base/assert.ts'
 import { type Clock, delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
@@ -80,6 +81,9 @@ export class TransactionMarkerSender {
    * another broker has become the coordinator, or with the signal's reason when `transaction.signal` is aborted.
    */
   async write(transaction: EndedTransaction): Promise<void> {
+    const { producerId, coordinatorEpoch } = transaction
+    assert(producerId >= 0, 'a marker has a producer id', { producerId })
+    assert(coordinatorEpoch >= 0, 'a marker has a coordinator epoch', { coordinatorEpoch })
     const writes = [...transaction.partitions].flatMap(([topic, indexes]) =>
       Array.from(indexes, (partition) => this.#writeMarker(transaction, topic, partition)),
     )

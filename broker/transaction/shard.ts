@@ -7,7 +7,7 @@ import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shard-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { decodeTransactionRecord, encodeTransactionRecord } from './records.ts'
-import type { Transaction } from './transaction.ts'
+import { assertValidChange, type Transaction } from './transaction.ts'
 
 /** Maximum number of transactional ids in one partition. */
 export const MAX_TRANSACTIONS_PER_PARTITION = 100_000
@@ -77,6 +77,7 @@ export class TransactionShard implements CoordinatorShard {
     if (before === undefined && this.#transactions.size >= MAX_TRANSACTIONS_PER_PARTITION) {
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many transactional ids')
     }
+    assertValidChange(before, after)
     const { clock, transactionVersion } = this.#options
     const encodeOptions = { timestampMs: clock.nowMs(), transactionVersion: transactionVersion() }
     this.log.append(encodeTransactionRecord({ transactionalId, transaction: after }, encodeOptions))

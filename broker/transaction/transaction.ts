@@ -1,3 +1,5 @@
+import { assert } from '../base/assert.ts'
+
 /** States of a transaction, as Kafka spells them. */
 export type TransactionState =
   | 'Empty'
@@ -100,6 +102,11 @@ export function withPartitions(
   newPartitions: TransactionPartitions,
   options: { readonly nowMs: number; readonly clientTransactionVersion: number },
 ): Transaction {
+  assert(
+    isEnding(transaction) === false,
+    'partitions are added only before a transaction is prepared',
+    transactionFields(transaction),
+  )
   const isOpen = transaction.state === 'Ongoing'
   const partitions = new Map<string, ReadonlySet<number>>(isOpen ? transaction.partitions : [])
   for (const [topic, indexes] of newPartitions) {
@@ -147,6 +154,11 @@ export interface TransactionEnd {
  * will carry.
  */
 export function prepareTransaction(transaction: Transaction, transactionEnd: TransactionEnd): Transaction {
+  assert(
+    transaction.state === 'Ongoing' || transactionEnd.isCommit === false,
+    'only an open transaction is committed',
+    transactionFields(transaction),
+  )
   const bumpsEpoch = transactionEnd.clientTransactionVersion >= TRANSACTION_V2
   return {
     ...transaction,
@@ -174,6 +186,7 @@ function newLastProducerEpoch(
  * producer id.
  */
 export function completeTransaction(transaction: Transaction, nowMs: number): Transaction {
+  assert(isEnding(transaction), 'only a prepared transaction is completed', transactionFields(transaction))
   const completedTransaction: Transaction = {
     ...transaction,
     state: transaction.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort',
@@ -188,4 +201,45 @@ export function completeTransaction(transaction: Transaction, nowMs: number): Tr
     previousProducerId: transaction.producerId,
     nextProducerId: NO_VALUE,
   }
+}
+
+/** The states that can follow each state. Source: Kafka's TransactionState. */
+const NEXT_STATES: Readonly<Record<TransactionState, readonly TransactionState[]>> = {
+  Empty: ['Empty', 'Ongoing', 'PrepareAbort'],
+  Ongoing: ['Ongoing', 'PrepareCommit', 'PrepareAbort'],
+  PrepareCommit: ['CompleteCommit'],
+  PrepareAbort: ['CompleteAbort'],
+  CompleteCommit: ['Empty', 'Ongoing', 'PrepareAbort'],
+  CompleteAbort: ['Empty', 'Ongoing', 'PrepareAbort'],
+  Dead: ['Empty', 'Ongoing', 'PrepareAbort'],
+}
+
+/** Asserts the invariants of a change. `before` is undefined for a new id, and `after` is null for an expired id. */
+export function assertValidChange(before: Transaction | undefined, after: Transaction | null): void {
+  const fields = { before: before && transactionFields(before), after: after && transactionFields(after) }
+  if (after === null) {
+    assert(before !== undefined, 'only an existing transactional id expires', fields)
+    assert(
+      NEXT_STATES[before.state].includes('Empty'),
+      'only an id without an open transaction expires',
+      fields,
+    )
+    return
+  }
+  assert(after.producerId >= 0, 'a stored transaction has a producer id', fields)
+  assert(after.producerEpoch >= 0, 'a stored transaction has a producer epoch', fields)
+  assert(after.producerEpoch <= MAX_EPOCH, 'a producer epoch fits in 16 bits', fields)
+  if (before === undefined) {
+    assert(after.state === 'Empty', 'a new transactional id has no transaction', fields)
+    return
+  }
+  assert(NEXT_STATES[before.state].includes(after.state), 'a transaction follows its state machine', fields)
+  if (after.producerId === before.producerId)
+    assert(after.producerEpoch >= before.producerEpoch, 'the epoch of a producer id only rises', fields)
+  if (before.state === 'Ongoing')
+    assert(hasPartitions(after, before.partitions), 'every partition of a transaction gets a marker', fields)
+}
+
+function transactionFields({ transactionalId, state, producerId, producerEpoch }: Transaction) {
+  return { transactionalId, state, producerId, producerEpoch }
 }
