@@ -162,7 +162,13 @@ async function measureCollectorCpu(
     platform: { dataDirectory, secretCipher: createFileCipher(dataDirectory), notify: null },
     clock,
     logger: silentLogger,
-    connections: { profiles: () => [], connectedIds: () => [], client: () => client, getName: String },
+    connections: {
+      profiles: () => [],
+      connectedIds: () => [],
+      client: () => client,
+      address: () => ({ access: null }),
+      getName: String,
+    },
     localNodes: () => supervisor.nodes,
   })
   let cpuUsageBefore = process.cpuUsage()

@@ -59,6 +59,11 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
     suggestion: 'use launchThread() or startWorker()',
   },
   {
+    pattern: /\bawait fetch\(/,
+    allowedPaths: /^(scripts|e2e|bench|renderer)\/|[.]test[.]ts$/,
+    suggestion: 'use HttpClient, which knows tunnels, proxies and trust stores',
+  },
+  {
     pattern: /\bipcMain\b|\bipcRenderer\b/,
     allowedPaths: /^electron\/(host\/ipc-host|preload)[.]ts$|^scripts\//,
     suggestion: 'use the MessagePort of ipc-host',

@@ -1,5 +1,5 @@
 /**
- * An HTTP client for schema registries and token endpoints. Unlike `fetch`, it can use the proxy, the SSH tunnel and
+ * The HTTP client for schema registries, token endpoints, metrics and webhooks. Unlike `fetch`, it can use the proxy, the SSH tunnel and
  * the certificates that are configured for a Kafka connection.
  */
 import type http from 'node:http'
@@ -49,6 +49,12 @@ interface OutgoingRequest {
   readonly path?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string | undefined
+  /** Default: 64 MiB. */
+  readonly maxResponseBytes?: number
+  /** Default: true. */
+  readonly followsRedirects?: boolean
+  /** Receives the body of a successful response in chunks. `HttpResponse.text` is then empty. */
+  readonly onText?: (text: string) => void
   readonly signal: AbortSignal
 }
 
@@ -56,6 +62,7 @@ interface OutgoingRequest {
 export interface HttpResponse {
   readonly status: number
   readonly isOk: boolean
+  readonly headers: http.IncomingHttpHeaders
   readonly text: string
 }
 
@@ -78,19 +85,28 @@ export class HttpClient {
 
   /**
    * Sends the request and follows redirects that do not change the HTTP method. Rejects if the connection fails or the
-   * response is larger than 64 MiB.
+   * response is too large.
    */
   async send(request: OutgoingRequest): Promise<HttpResponse> {
     const baseUrl = this.#endpoint.url
     let url = new URL(request.path === undefined ? baseUrl : `${baseUrl.replace(/\/+$/, '')}/${request.path}`)
     for (let redirectCount = 0; ; redirectCount += 1) {
       const response = await this.#sendOnce(url, request)
-      const text = await readText(response)
       const { statusCode: status = 0, headers } = response
+      const isOk = status >= 200 && status < 300
+      const { maxResponseBytes = MAX_RESPONSE_BYTES, followsRedirects = true } = request
+      let text = ''
+      const onText = (isOk ? request.onText : undefined) ?? ((chunk: string) => void (text += chunk))
+      await readText(response, maxResponseBytes, onText)
       const isRedirect =
         request.method === 'GET' ? status >= 300 && status < 400 : status === 307 || status === 308
-      if (!isRedirect || headers.location === undefined || redirectCount === MAX_REDIRECTS)
-        return { status, isOk: status >= 200 && status < 300, text }
+      if (
+        !isRedirect ||
+        !followsRedirects ||
+        headers.location === undefined ||
+        redirectCount === MAX_REDIRECTS
+      )
+        return { status, isOk, headers, text }
       url = new URL(headers.location, url)
     }
   }
@@ -141,16 +157,19 @@ function withoutCredentials(
   }
 }
 
-async function readText(response: AsyncIterable<Buffer>): Promise<string> {
-  const chunks: Buffer[] = []
+async function readText(
+  response: AsyncIterable<Buffer>,
+  maxBytes: number,
+  onText: (text: string) => void,
+): Promise<void> {
+  const decoder = new TextDecoder()
   let sizeBytes = 0
   for await (const chunk of response) {
     sizeBytes += chunk.length
-    if (sizeBytes > MAX_RESPONSE_BYTES)
-      throw new NetworkError('OTHER', `The response is larger than ${MAX_RESPONSE_BYTES / MIB} MiB`)
-    chunks.push(chunk)
+    if (sizeBytes > maxBytes)
+      throw new NetworkError('OTHER', `The response has more than ${maxBytes / MIB} MiB`)
+    onText(decoder.decode(chunk, { stream: true }))
   }
-  return Buffer.concat(chunks).toString('utf8')
 }
 
 /** The pool of connections to one server. */

@@ -1,8 +1,9 @@
 /** Serves the MBeans of a node on 127.0.0.1 for Prometheus and Jolokia clients, and pushes them with OTLP. */
+
 import type { Clock } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
-import { basicAuthorization } from '../http/http-client.ts'
+import { basicAuthorization, HttpClient } from '../http/http-client.ts'
 import { HttpError } from '../http/http-error.ts'
 import { jsonReply } from '../http/http-reply.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
@@ -12,6 +13,7 @@ import type { MBeanRegistry } from '../metrics/mbean-registry.ts'
 import type { Properties } from '../metrics/object-name.ts'
 import { buildOtlpRequest } from '../metrics/otlp.ts'
 import { prometheusText } from '../metrics/prometheus.ts'
+import { tcpNetwork } from './node-network.ts'
 
 const MAX_BULK_REQUESTS = 500
 const MAX_CONNECTIONS = 16
@@ -108,20 +110,20 @@ export function startOtlpPush(
   resource: Properties,
 ): void {
   const startMs = clock.nowMs()
+  const client = new HttpClient({ network: tcpNetwork, clock }, { url, authorization: null })
   let lastProblem: string | null = null
   const pushMetrics = async () => {
     const signal = AbortSignal.timeout(PUSH_INTERVAL_MS)
     const body = JSON.stringify(
       await buildOtlpRequest(registry, { resource, startMs, nowMs: clock.nowMs(), signal }),
     )
-    const response = await fetch(url, {
+    const response = await client.send({
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body,
       signal,
     })
-    await response.body?.cancel()
-    return response.ok ? null : `HTTP status ${response.status}`
+    return response.isOk ? null : `HTTP status ${response.status}`
   }
   const logIfNewProblem = (problem: string | null) => {
     if (problem !== null && problem !== lastProblem) logger.warn('the OTLP push failed', { error: problem })

@@ -1,18 +1,23 @@
 /** Tests metrics and alerts with a real cluster, a real database, and broken endpoints. */
+import { once } from 'node:events'
 import fs from 'node:fs'
+import http from 'node:http'
+import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { pipeline, Transform } from 'node:stream'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger as logger } from '#broker/base/logger'
 import type { HttpReply } from '#broker/http/http-reply'
 import { type HttpServer, openHttpServer } from '#broker/http/http-server'
+import { parseAddress } from '#broker/net/parse-address'
 import type { MetricQuery } from '#contract/metrics'
 import { ConnectionId } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { Database } from '../store/database.ts'
-import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT_SETTINGS, saveConnection } from '../testing/connections-fixture.ts'
 import { Collector } from './metrics/collector.ts'
 import { createTimeGrid, MetricStore } from './metrics/metric-store.ts'
 import { createMetricsService } from './metrics/metrics-service.ts'
@@ -156,6 +161,46 @@ describe('the collector', () => {
     await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow('more than 16 MiB')
     nextReply = new Promise(() => {})
     await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('did not respond in time')
+  })
+
+  it('reaches an endpoint through the proxy of the connection', async () => {
+    const proxy = http.createServer().on('connect', ({ url }, socket) => {
+      socket.write('HTTP/1.1 200 OK\r\n\r\n')
+      const target =
+        url === 'kafka-1.invalid:9404'
+          ? new URL(`${cluster.supervisor.brokers[0]?.metricsUrl}`).host
+          : `${url}`
+      // The broker's endpoint accepts only a loopback name in the Host header.
+      const rewriteHost = new Transform({
+        transform: (chunk, _, done) =>
+          done(null, Buffer.from(chunk.toString('latin1').replace('kafka-1.invalid', 'localhost'), 'latin1')),
+      })
+      pipeline(socket, rewriteHost, net.connect(parseAddress(target)), socket, () => {})
+    })
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void proxy.close())
+    const security = {
+      ...PLAINTEXT_SETTINGS.security,
+      proxy: `http://127.0.0.1:${(proxy.address() as net.AddressInfo).port}`,
+    }
+    const profile = {
+      ...PLAINTEXT_SETTINGS,
+      name: 'proxied',
+      bootstrapServers: cluster.bootstrap,
+      color: 1,
+      environment: 'development',
+      guard: 'open',
+      security,
+    } as const
+    const proxiedId = (await connections.service.save(profile, context)).id as ConnectionId
+    const endpoint = { node: '1', kind: 'jolokia', url: 'http://kafka-1.invalid:9404/jolokia' } as const
+    await service.addEndpoint({ connectionId: proxiedId, endpoint, login: null }, context)
+    const { names } = await service.searchMBeans(
+      { connectionId: proxiedId, node: '1', text: 'BytesInPerSec' },
+      context,
+    )
+    expect(names).toContain('kafka.server:name=BytesInPerSec,type=BrokerTopicMetrics')
+    await connections.service.remove({ connectionId: proxiedId }, context)
   })
 
   it('reads a 64-bit attribute without losing precision', async () => {

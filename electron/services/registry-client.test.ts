@@ -37,6 +37,17 @@ describe('retries', () => {
     expect(paths).toHaveLength(2)
   })
 
+  it('waits as long as Retry-After asks', async () => {
+    const requestTimesMs: number[] = []
+    const { client } = await startRegistry(() =>
+      requestTimesMs.push(performance.now()) === 1
+        ? [429, {}, { 'retry-after': '1' }]
+        : [200, { schema: '"int"' }],
+    )
+    await client.schema(1)
+    expect((requestTimesMs[1] ?? 0) - (requestTimesMs[0] ?? 0)).toBeGreaterThan(900)
+  })
+
   it('gives up, and names the rate limit', async () => {
     const { client } = await startRegistry(() => [429])
     await expect(client.schema(1)).rejects.toMatchObject({

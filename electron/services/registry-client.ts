@@ -17,6 +17,7 @@ const REQUEST_TIMEOUT_MS = 10_000
 
 /** The delay doubles with each retry. Six attempts span about 8 s if the registry does not ask for a longer wait. */
 const FIRST_RETRY_DELAY_MS = 250
+const MAX_RETRY_AFTER_MS = 10_000
 const MAX_THROTTLED_ATTEMPTS = 6
 const MAX_GATEWAY_ERROR_ATTEMPTS = 3
 
@@ -138,9 +139,11 @@ export class RegistryClient {
     for (let attempt = 1; ; attempt += 1) {
       await this.#pacer?.waitForTurn(signal)
       const response = await this.#send(request)
-      const backoffMs = this.#firstRetryDelayMs * 2 ** (attempt - 1)
+      let backoffMs = this.#firstRetryDelayMs * 2 ** (attempt - 1)
       if (response.status === TOO_MANY_REQUESTS) {
         if (attempt >= MAX_THROTTLED_ATTEMPTS) return response
+        const requestedMs = Number(response.headers['retry-after']) * 1_000 || 0
+        backoffMs = Math.max(backoffMs, Math.min(requestedMs, MAX_RETRY_AFTER_MS))
         this.#pacer?.recordRefused(backoffMs)
       } else {
         this.#pacer?.recordAccepted()

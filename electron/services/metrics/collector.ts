@@ -6,6 +6,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
+import type { ClusterAddress } from '../cluster-access.ts'
 import { AlertManager } from './alert-manager.ts'
 import { ClusterSampler } from './cluster-sampler.ts'
 import type { Endpoint } from './endpoint-reader.ts'
@@ -31,6 +32,7 @@ export interface CollectorOptions {
     profiles(): readonly { readonly id: ConnectionId }[]
     connectedIds(): readonly ConnectionId[]
     client(id: ConnectionId): KafkaClient
+    address(id: ConnectionId): Pick<ClusterAddress, 'access'>
     getName(id: ConnectionId): string
   }
   readonly localNodes: () => readonly {
@@ -109,16 +111,23 @@ export class Collector {
         }))
     }
     const endpoints: Endpoint[] = []
-    for (const { encryptedAuthorization, ...endpoint } of this.settings.get(id).endpoints) {
+    for (const { encryptedAuthorization, usesProxy, ...endpoint } of this.settings.get(id).endpoints) {
       // If decryption fails, send no credentials. The endpoint rejects the request, and the UI reports an
       // authentication error.
       const authorization =
         encryptedAuthorization === null
           ? null
           : await platform.secretCipher.decrypt(encryptedAuthorization).catch(() => null)
-      endpoints.push({ ...endpoint, authorization })
+      const { proxy, tls } = this.routeOf(id)
+      endpoints.push({ ...endpoint, authorization, tls, proxy: usesProxy ? proxy : undefined })
     }
     return endpoints
+  }
+
+  /** The tunnel or proxy and the certificates of a connection. @throws the errors of `ClusterAccess.address`. */
+  routeOf(id: ConnectionId): Pick<Endpoint, 'proxy' | 'tls'> {
+    const { access } = this.options.connections.address(id)
+    return { proxy: access?.proxy ?? undefined, tls: access?.tls ?? undefined }
   }
 
   /** Takes a sample, or waits for the sample in progress. Never rejects. */

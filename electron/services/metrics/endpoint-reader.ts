@@ -1,8 +1,9 @@
+import type { HttpEndpoint } from '#broker/http/http-client'
 import type { MBeanSource } from '#contract/metric-catalog'
 import type { MetricsEndpoint } from '#contract/metrics'
 import type { Sample } from './sample.ts'
 
-export interface Endpoint extends MetricsEndpoint {
+export interface Endpoint extends MetricsEndpoint, Pick<HttpEndpoint, 'proxy' | 'tls'> {
   /** The value of the `Authorization` header, or null. */
   readonly authorization: string | null
 }

@@ -97,7 +97,10 @@ async function getMetricsStatus(collector: Collector, id: ConnectionId) {
     sampledAtMs: collector.lastFinishedSampleMs.get(id) ?? null,
     clusterProblem: clusterProblem ?? (currentSamples.length === 0 ? 'The cluster is not connected.' : null),
     storageProblem: collector.storageProblem,
-    endpoints: (await collector.endpointsOf(id)).map(({ node, kind, url }) => ({
+    endpoints: (id === LOCAL_CONNECTION_ID
+      ? await collector.endpointsOf(id)
+      : collector.settings.get(id).endpoints
+    ).map(({ node, kind, url }) => ({
       node,
       kind,
       url,
@@ -141,9 +144,10 @@ function endpointMethods(
       if (connectionId === LOCAL_CONNECTION_ID)
         throw new AppError('invalid-input', 'The local cluster has its own metrics endpoints.')
       const authorization = login && basicAuthorization(login.user, login.password)
-      const samples = await createEndpointReader({ ...endpoint, authorization }, signal).read(
-        mbeanSourcesFor([]),
-      )
+      const samples = await createEndpointReader(
+        { ...endpoint, ...collector.routeOf(connectionId), authorization },
+        signal,
+      ).read(mbeanSourcesFor([]))
       if (samples.length === 0)
         throw new AppError(
           'invalid-input',
@@ -154,7 +158,7 @@ function endpointMethods(
       settings.update(connectionId, {
         endpoints: [
           ...endpointsExceptNode(connectionId, endpoint.node),
-          { ...endpoint, encryptedAuthorization },
+          { ...endpoint, encryptedAuthorization, usesProxy: true },
         ],
       })
       collector.getOrCreateSampler(connectionId).endpointProblems.delete(endpoint.node)

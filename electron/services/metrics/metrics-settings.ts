@@ -9,7 +9,13 @@ import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 
 const ClusterSettings = z.object({
-  endpoints: z.array(MetricsEndpoint.extend({ encryptedAuthorization: z.string().nullable() })),
+  endpoints: z.array(
+    MetricsEndpoint.extend({
+      encryptedAuthorization: z.string().nullable(),
+      /** Absent in endpoints of earlier versions, whose addresses were chosen for a direct connection. */
+      usesProxy: z.boolean().optional(),
+    }),
+  ),
   pins: z.array(PinnedChart),
   rules: z.array(AlertRule),
   history: z.array(Alert),
