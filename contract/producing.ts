@@ -181,7 +181,7 @@ const sendErrors = [
 /** The `producing` service. */
 export const producing = {
   send: mutation({
-    doc: 'Produces one record with acks=all and an idempotent producer; returns its partition and offset.',
+    doc: 'Produces one record with acks=all and, where the cluster allows it, an idempotent producer; returns its partition and offset.',
     input: ProduceInput,
     output: ProducedRecord,
     errors: [...sendErrors],

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
+import { findNearestName } from '#contract/nearest-name'
 import { tokenizeSql } from '#contract/sql-text'
 import { toAppError } from '../cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
@@ -148,28 +149,6 @@ export async function withSqlErrors<T>(activity: string, task: () => Promise<T>)
 
 /** Returns ` Did you mean …?`, or an empty string if no name is similar. */
 export function suggestName(name: string, names: readonly string[]): string {
-  let bestMatch = { name: '', distance: Math.max(3, name.length / 2) }
-  for (const candidate of names) {
-    if (Math.abs(candidate.length - name.length) >= bestMatch.distance) continue
-    const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
-    if (distance < bestMatch.distance) bestMatch = { name: candidate, distance }
-  }
-  return bestMatch.name === '' ? '' : ` Did you mean ${bestMatch.name}?`
-}
-
-function editDistance(left: string, right: string): number {
-  let row = Array.from({ length: right.length + 1 }, (_, index) => index)
-  for (let leftIndex = 0; leftIndex < left.length; leftIndex++) {
-    const nextRow = [leftIndex + 1]
-    for (let rightIndex = 0; rightIndex < right.length; rightIndex++)
-      nextRow.push(
-        Math.min(
-          (nextRow[rightIndex] ?? 0) + 1,
-          (row[rightIndex + 1] ?? 0) + 1,
-          (row[rightIndex] ?? 0) + Number(left[leftIndex] !== right[rightIndex]),
-        ),
-      )
-    row = nextRow
-  }
-  return row.at(-1) ?? 0
+  const nearestName = findNearestName(name, names)
+  return nearestName === null ? '' : ` Did you mean ${nearestName}?`
 }

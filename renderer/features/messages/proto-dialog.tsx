@@ -3,6 +3,7 @@ import { useRef, useState } from 'react'
 import type { PayloadFormat } from '#contract/messages'
 import { MAX_PROTO_CHARACTERS, MAX_PROTO_FILES, ProtoSchema } from '#contract/proto-schema'
 import { errorMessage } from '../../domain/describe-error.tsx'
+import { readTextFile } from '../../domain/read-text-file.ts'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
@@ -32,7 +33,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
   const addFiles = async (pickedFiles: readonly File[]) => {
     if (pickedFiles.some(({ size }) => size > MAX_PROTO_CHARACTERS)) return setFileProblem(TOO_LARGE_MESSAGE)
     const addedFiles = await Promise.all(
-      pickedFiles.map(async (file) => ({ name: file.name, text: await file.text() })),
+      pickedFiles.map(async (file) => ({ name: file.name, text: (await readTextFile(file)).text })),
     )
     const mergedFiles = [...new Map([...files, ...addedFiles].map((file) => [file.name, file])).values()]
     if (!ProtoSchema.shape.files.safeParse(mergedFiles).success) return setFileProblem(TOO_LARGE_MESSAGE)
