@@ -23,7 +23,7 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
     `import { x } from '../groups/groups-service.ts'`,
   ],
   'services-use-the-cluster-as-clients': [
-    'broker/registry/seed.ts',
+    'broker/ecosystem/registry/seed.ts',
     `import { x } from '../log/partition-log.ts'`,
   ],
   'client-is-independent-of-broker': [

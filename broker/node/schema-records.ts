@@ -2,7 +2,7 @@
  * Parses the records of the `_schemas` topic. This module does not import the schema libraries, so that the broker
  * starts fast.
  */
-import type { StoredSchema } from '../registry/registry-types.ts'
+import type { StoredSchema } from '../ecosystem/registry/registry-types.ts'
 
 /**
  * A change to one version of a subject. Soft-deleted versions still pass validation. `stored` is null after a permanent

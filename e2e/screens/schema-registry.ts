@@ -1,6 +1,6 @@
 /** Requests to the schema registry of the local cluster, and direct writes to its topic. */
 import { expect, type Page } from '@playwright/test'
-import { encodeChange } from '#broker/registry/registry-record'
+import { encodeChange } from '#broker/ecosystem/registry/registry-record'
 import { withKafkaClient } from './kafka-client.ts'
 import { goTo } from './shell.ts'
 

@@ -1,9 +1,9 @@
 /**
  * Checks a draft (a schema that the user is editing) against all versions of a subject, for all compatibility levels.
  */
-import { checkCompatibility, type VersionProblem } from '#broker/registry/check-compatibility'
-import type { Incompatibility } from '#broker/registry/formats/schema-format'
-import { schemaFormats } from '#broker/registry/formats/schema-formats'
+import { checkCompatibility, type VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
+import type { Incompatibility } from '#broker/ecosystem/registry/formats/schema-format'
+import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
 import {
   CompatibilityLevel,
   type CompatibilityLevelCheck,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { schemaFormats } from '#broker/registry/formats/schema-formats'
+import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
 import { parseExactJson } from '#broker/serde/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { listFields } from './fields/compare-fields.ts'

@@ -1,6 +1,6 @@
 /** Maps compatibility and syntax errors to positions in the text of a draft (the schema that the user is editing). */
 
-import type { VersionProblem } from '#broker/registry/check-compatibility'
+import type { VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { SchemaType, TextPosition } from '#contract/schemas'
 import {

@@ -1,6 +1,6 @@
 /** Parses schemas with the rules of the built-in registry. */
-import type { ParsedSchema } from '#broker/registry/formats/schema-format'
-import { schemaFormats } from '#broker/registry/formats/schema-formats'
+import type { ParsedSchema } from '#broker/ecosystem/registry/formats/schema-format'
+import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'

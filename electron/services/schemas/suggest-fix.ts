@@ -3,8 +3,8 @@
  * only if the result is valid and solves the problem.
  */
 
-import type { VersionProblem } from '#broker/registry/check-compatibility'
-import { avroFormat } from '#broker/registry/formats/avro/avro-format'
+import type { VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
+import { avroFormat } from '#broker/ecosystem/registry/formats/avro/avro-format'
 import { blankComments } from '#broker/serde/exact-json'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import type { CompatibilityProblem } from '#contract/schemas'

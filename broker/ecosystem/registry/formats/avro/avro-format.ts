@@ -1,0 +1,37 @@
+/** Avro schemas in the registry. */
+
+import { toAvroJson } from '../../../../serde/avro/avro-codec.ts'
+import type { AvroType } from '../../../../serde/avro/avro-type.ts'
+import { type NamedTypes, parseAvroType } from '../../../../serde/avro/parse-avro.ts'
+import { compactJson, parseExactJson, sortedJson } from '../../../../serde/exact-json.ts'
+import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
+import { findReadProblems } from './avro-compatibility.ts'
+import { resolveReferences } from './resolve-references.ts'
+
+/** A parsed Avro schema with its root type. */
+export interface AvroSchema extends ParsedSchema {
+  readonly root: AvroType
+}
+
+/** Parses, normalizes and compares Avro schemas. */
+export const avroFormat: SchemaFormat<AvroSchema> = {
+  type: 'AVRO',
+  parse: (text, references) => {
+    const namedTypes: NamedTypes = new Map()
+    for (const reference of references) parseAvroType(parseExactJson(reference.text), namedTypes)
+    const json = toAvroJson(text)
+    const schema = parseExactJson(json)
+    const root = parseAvroType(schema, namedTypes)
+    const compactText = compactJson(json)
+    return {
+      text: compactText,
+      canonicalKey: compactText,
+      normalizedKey: sortedJson(schema),
+      root,
+      get resolved() {
+        return resolveReferences(compactText, references)
+      },
+    }
+  },
+  findIncompatibilities: (previous, next) => findReadProblems(next.root, previous.root),
+}

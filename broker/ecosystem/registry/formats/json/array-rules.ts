@@ -1,0 +1,153 @@
+/**
+ * JSON Schema compatibility rules for arrays. The additional items of a tuple follow the same rules as the additional
+ * properties of an object.
+ */
+
+import { pointerTo } from '../../../../serde/json/json-reader.ts'
+import type { RuleContext } from './compatibility-rules.ts'
+import { ARRAY_LIMITS, compareLimit, compareLimits, type LimitRule } from './limit-rules.ts'
+import type { ArrayShape, SchemaNode } from './schema-node.ts'
+import {
+  compareAdditional,
+  compareUnevaluated,
+  isOpen,
+  schemaForUnlistedValues,
+} from './unlisted-value-rules.ts'
+
+const ADDITIONAL_ITEMS_ERRORS = {
+  removed: 'ADDITIONAL_ITEMS_REMOVED',
+  narrowed: 'ADDITIONAL_ITEMS_NARROWED',
+} as const
+const UNEVALUATED_ITEMS_ERRORS = {
+  removed: 'UNEVALUATED_ITEMS_REMOVED',
+  narrowed: 'UNEVALUATED_ITEMS_NARROWED',
+} as const
+
+const MAX_CONTAINS: LimitRule = {
+  keyword: 'maxContains',
+  isMaximum: true,
+  addedError: 'MAX_CONTAINS_ADDED',
+  tightenedError: 'MAX_CONTAINS_DECREASED',
+}
+const MIN_CONTAINS: LimitRule = {
+  keyword: 'minContains',
+  isMaximum: false,
+  addedError: 'MIN_CONTAINS_ADDED',
+  tightenedError: 'MIN_CONTAINS_INCREASED',
+}
+
+/** The old and the new schema, each with its parsed array keywords. */
+export interface ArrayPair {
+  readonly previous: SchemaNode
+  readonly next: SchemaNode
+  readonly previousShape: ArrayShape
+  readonly nextShape: ArrayShape
+}
+
+/** Reports the incompatibilities between an old and a new array schema. */
+export function compareArrays(context: RuleContext, pair: ArrayPair): void {
+  const { previous, next, previousShape, nextShape } = pair
+  const { pointer } = next
+  if (nextShape.items !== null) {
+    if (previousShape.items !== null) context.requireCompatible(previousShape.items, nextShape.items)
+    else
+      context.report(
+        'SCHEMA_ADDED',
+        nextShape.items.pointer,
+        'The new schema adds a schema for the array items.',
+      )
+  }
+  comparePrefixItems(context, pair)
+  compareAdditional(context, ADDITIONAL_ITEMS_ERRORS, {
+    previous: previousShape.additionalItems,
+    next: nextShape.additionalItems,
+    path: pointerTo(pointer, 'additionalItems'),
+  })
+  compareUnevaluated(context, UNEVALUATED_ITEMS_ERRORS, {
+    previous: previousShape.unevaluatedItems,
+    next: nextShape.unevaluatedItems,
+    path: pointerTo(pointer, 'unevaluatedItems'),
+  })
+  compareLimits(context, { previous, next }, ARRAY_LIMITS)
+  compareLimit(context, MAX_CONTAINS, {
+    previous: previousShape.maxContains,
+    next: nextShape.maxContains,
+    pointer,
+  })
+  compareLimit(context, MIN_CONTAINS, {
+    previous: previousShape.minContains,
+    next: nextShape.minContains,
+    pointer,
+  })
+  if (next.keywords.uniqueItems === true && previous.keywords.uniqueItems !== true) {
+    context.report(
+      'UNIQUE_ITEMS_ADDED',
+      pointerTo(pointer, 'uniqueItems'),
+      'The new schema requires unique items.',
+    )
+  }
+}
+
+function comparePrefixItems(context: RuleContext, { next, previousShape, nextShape }: ArrayPair): void {
+  const length = Math.max(previousShape.prefixItems.length, nextShape.prefixItems.length)
+  for (let index = 0; index < length; index++) {
+    const [previousItem, nextItem] = [previousShape.prefixItems[index], nextShape.prefixItems[index]]
+    if (previousItem !== undefined && nextItem !== undefined)
+      context.requireCompatible(previousItem, nextItem)
+    else if (previousItem !== undefined) {
+      compareRemovedItem(
+        context,
+        { item: previousItem, index, path: pointerTo(next.pointer, 'items', index) },
+        nextShape,
+      )
+    } else if (nextItem !== undefined) {
+      compareAddedItem(context, { item: nextItem, index, path: nextItem.pointer }, previousShape)
+    }
+  }
+}
+
+interface PrefixItem {
+  readonly item: SchemaNode
+  readonly index: number
+  readonly path: string
+}
+
+function compareRemovedItem(
+  context: RuleContext,
+  { item, index, path }: PrefixItem,
+  nextShape: ArrayShape,
+): void {
+  if (isOpen(nextShape.additionalItems, nextShape.unevaluatedItems)) return
+  const additionalItemsSchema = schemaForUnlistedValues(nextShape.additionalItems, nextShape.unevaluatedItems)
+  if (additionalItemsSchema !== null) {
+    context.requireCompatible(item, additionalItemsSchema)
+    if (context.accepts(item, additionalItemsSchema)) return
+    const message = `The schema of item ${index} is removed, and the schema for additional items does not accept that item’s values.`
+    context.report('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
+  } else if (item.shape.kind !== 'never') {
+    const message = `The schema of item ${index} is removed, and the new schema does not allow additional items.`
+    context.report('ITEM_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)
+  }
+}
+
+function compareAddedItem(
+  context: RuleContext,
+  { item, index, path }: PrefixItem,
+  previousShape: ArrayShape,
+): void {
+  if (isOpen(previousShape.additionalItems, previousShape.unevaluatedItems)) {
+    if (item.shape.kind === 'any') return
+    const message = `The schema of item ${index} is new. The old schema allows any value at this position.`
+    context.report('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)
+    return
+  }
+  const additionalItemsSchema = schemaForUnlistedValues(
+    previousShape.additionalItems,
+    previousShape.unevaluatedItems,
+  )
+  if (additionalItemsSchema === null) return
+  context.requireCompatible(additionalItemsSchema, item)
+  if (context.accepts(additionalItemsSchema, item)) return
+  const message = `The schema of item ${index} is new, and does not accept all values that the old schema allows at this position.`
+  context.report('ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
+}

@@ -1,0 +1,79 @@
+/**
+ * Rules for `oneOf`, `anyOf` and `allOf`. Sum types (`oneOf`, `anyOf`) may gain members. Product types (`allOf`) may
+ * lose members. The members can be in any order.
+ */
+import { sortedJson } from '../../../../serde/exact-json.ts'
+import type { RuleContext } from './compatibility-rules.ts'
+import { maximumMatchingSize } from './maximum-matching.ts'
+import type { CombinedShape, SchemaNode } from './schema-node.ts'
+
+/** Caches the members of each union. Serializing the members is slow, and many comparisons use the same union. */
+const distinctMembersByShape = new WeakMap<CombinedShape, ReadonlyMap<string, SchemaNode>>()
+
+/** The shapes of the old and the new schema. */
+export interface CombinedPair {
+  readonly previousShape: CombinedShape
+  readonly nextShape: CombinedShape
+  /** The location in the new schema, as a JSON pointer. */
+  readonly pointer: string
+}
+
+/** Reports the incompatibilities between an old and a new combined schema. */
+export function compareCombined(
+  context: RuleContext,
+  { previousShape, nextShape, pointer }: CombinedPair,
+): void {
+  if (isCriterionNarrowed(previousShape, nextShape)) {
+    const message = `The schema changes from ${previousShape.criterion} to ${nextShape.criterion}.`
+    context.report('COMBINED_TYPE_CHANGED', pointer, message)
+    return
+  }
+  const previousMembers = distinctMembers(previousShape)
+  const nextMembers = distinctMembers(nextShape)
+  if (previousMembers.size < nextMembers.size && nextShape.criterion === 'allOf') {
+    const message = `allOf has ${nextMembers.size} schemas instead of ${previousMembers.size}. Data must match all of them.`
+    context.report('PRODUCT_TYPE_EXTENDED', pointer, message)
+  } else if (previousMembers.size > nextMembers.size && previousShape.criterion !== 'allOf') {
+    const message = `${nextShape.criterion} has ${nextMembers.size} schemas instead of ${previousMembers.size}.`
+    context.report('SUM_TYPE_NARROWED', pointer, message)
+  }
+  const matchedCount = maximumMatchingSize(previousMembers, nextMembers, (from, to) =>
+    context.accepts(from, to),
+  )
+  if (matchedCount < Math.min(previousMembers.size, nextMembers.size)) {
+    const message = `Only ${matchedCount} of the ${previousMembers.size} schemas in ${previousShape.criterion} have a compatible schema in the new version.`
+    context.report('COMBINED_TYPE_SUBSCHEMAS_CHANGED', pointer, message)
+  }
+}
+
+/**
+ * Returns the members of a combined schema. Replaces each implicit `allOf` (`isImplicit`) with its members, as
+ * Confluent's registry does.
+ */
+export function membersOf({ members }: CombinedShape): readonly SchemaNode[] {
+  return members.flatMap((member) =>
+    member.shape.kind === 'combined' && member.shape.isImplicit ? member.shape.members : [member],
+  )
+}
+
+/** True when the new combining keyword (`oneOf`, `anyOf` or `allOf`) can reject data that the previous one accepts. */
+function isCriterionNarrowed(previousShape: CombinedShape, nextShape: CombinedShape): boolean {
+  if (previousShape.criterion === nextShape.criterion || nextShape.criterion === 'anyOf') return false
+  const [previousHasOneMember, nextHasOneMember] = [
+    membersOf(previousShape).length === 1,
+    membersOf(nextShape).length === 1,
+  ]
+  if (previousHasOneMember && (nextHasOneMember || nextShape.criterion === 'oneOf')) return false
+  return !(nextHasOneMember && previousShape.criterion === 'allOf')
+}
+
+/** Returns the distinct members, keyed by their JSON text. */
+function distinctMembers(shape: CombinedShape): ReadonlyMap<string, SchemaNode> {
+  const cachedMembers = distinctMembersByShape.get(shape)
+  if (cachedMembers !== undefined) return cachedMembers
+  const members = new Map(
+    membersOf(shape).map((member) => [`${member.shape.kind} ${sortedJson(member.keywords)}`, member]),
+  )
+  distinctMembersByShape.set(shape, members)
+  return members
+}

@@ -1,0 +1,68 @@
+/** Rules for strings, numbers, `enum` and `const`. */
+
+import { pointerTo } from '../../../../serde/json/json-reader.ts'
+import type { RuleContext } from './compatibility-rules.ts'
+import { compareNumbers, isJsonNumber, isMultipleOf, numberText } from './json-number.ts'
+import { compareLimits, NUMBER_LIMITS, STRING_LIMITS } from './limit-rules.ts'
+import type { SchemaNode } from './schema-node.ts'
+
+/** The maximum number of removed enum values that an incompatibility message lists. */
+const MAX_LISTED_VALUES = 5
+
+/** Reports added or tightened length limits, and an added or changed `pattern`. */
+export function compareStrings(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
+  compareLimits(context, { previous, next }, STRING_LIMITS)
+  const [previousPattern, nextPattern] = [previous.keywords.pattern, next.keywords.pattern]
+  if (typeof nextPattern !== 'string' || previousPattern === nextPattern) return
+  const path = pointerTo(next.pointer, 'pattern')
+  if (typeof previousPattern !== 'string')
+    context.report('PATTERN_ADDED', path, `The pattern ${nextPattern} is new.`)
+  else
+    context.report('PATTERN_CHANGED', path, `The pattern changes from ${previousPattern} to ${nextPattern}.`)
+}
+
+/** Reports stricter limits, a stricter `multipleOf`, and a change from `number` to `integer`. */
+export function compareNumericSchemas(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
+  compareLimits(context, { previous, next }, NUMBER_LIMITS)
+  compareMultipleOf(context, previous, next)
+  const isNarrowed = isInteger(next) && !isInteger(previous)
+  if (isNarrowed) context.report('TYPE_NARROWED', next.pointer, 'The type changes from number to integer.')
+}
+
+function compareMultipleOf(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
+  const [previousDivisor, nextDivisor] = [previous.keywords.multipleOf, next.keywords.multipleOf]
+  if (!isJsonNumber(nextDivisor)) return
+  const path = pointerTo(next.pointer, 'multipleOf')
+  if (!isJsonNumber(previousDivisor)) {
+    context.report('MULTIPLE_OF_ADDED', path, `multipleOf ${numberText(nextDivisor)} is new.`)
+  } else if (
+    compareNumbers(previousDivisor, nextDivisor) !== 0 &&
+    !isMultipleOf(previousDivisor, nextDivisor)
+  ) {
+    const type = isMultipleOf(nextDivisor, previousDivisor) ? 'MULTIPLE_OF_EXPANDED' : 'MULTIPLE_OF_CHANGED'
+    context.report(
+      type,
+      path,
+      `multipleOf changes from ${numberText(previousDivisor)} to ${numberText(nextDivisor)}.`,
+    )
+  }
+}
+
+/** Compares the values of `enum` or `const`, as JSON text. */
+export function compareEnums(
+  context: RuleContext,
+  { previous, next }: { readonly previous: ReadonlySet<string>; readonly next: ReadonlySet<string> },
+  pointer: string,
+): void {
+  const removedValues = [...previous].filter((value) => !next.has(value))
+  if (removedValues.length === 0) return
+  const type = [...next].every((value) => previous.has(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED'
+  const overflowText =
+    removedValues.length > MAX_LISTED_VALUES ? ` and ${removedValues.length - MAX_LISTED_VALUES} more` : ''
+  const valueListText = `${removedValues.slice(0, MAX_LISTED_VALUES).join(', ')}${overflowText}`
+  context.report(type, pointer, `The new schema does not allow ${valueListText}.`)
+}
+
+function isInteger({ shape }: SchemaNode): boolean {
+  return shape.kind === 'number' && shape.isInteger
+}

@@ -1,0 +1,257 @@
+/**
+ * Finds changes to a `.proto` file that make readers lose or misread old data. The rules, incompatibility types and
+ * paths match Confluent's registry, which follows "Updating a Message Type" in the Protocol Buffers documentation.
+ * Unlike Confluent's registry, Loupe does not compare the messages of imported files, even if they are in the same
+ * package.
+ */
+import protobuf from 'protobufjs'
+import type { ProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
+import type { Incompatibility } from '../schema-format.ts'
+
+/** The wire encoding of each scalar type. A field can change to another type that has the same encoding. */
+const ENCODING_BY_TYPE: Readonly<Record<string, string>> = {
+  int32: 'varint',
+  int64: 'varint',
+  uint32: 'varint',
+  uint64: 'varint',
+  bool: 'varint',
+  enum: 'varint',
+  sint32: 'zigzag varint',
+  sint64: 'zigzag varint',
+  string: 'bytes',
+  bytes: 'bytes',
+  fixed32: '32 bits',
+  sfixed32: '32 bits',
+  fixed64: '64 bits',
+  sfixed64: '64 bits',
+  float: 'float',
+  double: 'double',
+}
+
+type Label = 'optional' | 'required' | 'repeated' | null
+
+/** Returns the incompatible changes from `previous` to `next`. The list is empty if there are none. */
+export function findBreakingChanges(previous: ProtoFile, next: ProtoFile): readonly Incompatibility[] {
+  const packageChange =
+    previous.packageName === next.packageName
+      ? []
+      : [
+          incompatibility(
+            'PACKAGE_CHANGED',
+            '/',
+            `The package ${previous.packageName || '(none)'} was changed to ${next.packageName || '(none)'}.`,
+          ),
+        ]
+  const comparison = new Comparison(previous, next)
+  return [...packageChange, ...comparison.compareTypes(previous.types, next.types, '#')]
+}
+
+class Comparison {
+  readonly #previousFile: ProtoFile
+  readonly #nextFile: ProtoFile
+
+  constructor(previous: ProtoFile, next: ProtoFile) {
+    this.#previousFile = previous
+    this.#nextFile = next
+  }
+
+  compareTypes(
+    previous: readonly protobuf.ReflectionObject[],
+    next: readonly protobuf.ReflectionObject[],
+    path: string,
+  ): readonly Incompatibility[] {
+    const nextMessages = new Map(
+      next.flatMap((type) => (type instanceof protobuf.Type ? [[type.name, type]] : [])),
+    )
+    return previous.flatMap((type) => {
+      if (!(type instanceof protobuf.Type)) return [] // enum changes are safe: readers preserve unknown values
+      const childPath = `${path}/${type.name}`
+      const nextMessage = nextMessages.get(type.name)
+      return nextMessage === undefined
+        ? [incompatibility('MESSAGE_REMOVED', childPath, `The message ${type.name} was removed.`)]
+        : this.#compareMessage(type, nextMessage, childPath)
+    })
+  }
+
+  #compareMessage(previous: protobuf.Type, next: protobuf.Type, path: string): readonly Incompatibility[] {
+    const nextFields = new Map(next.fieldsArray.map((field) => [field.id, field]))
+    const existingFieldProblems = previous.fieldsArray.flatMap((field) => {
+      const nextField = nextFields.get(field.id)
+      const childPath = `${path}/${field.id}`
+      return nextField === undefined
+        ? checkRemovedField(field, nextFields, childPath)
+        : this.#compareField(field, nextField, childPath)
+    })
+    const previousFieldIds = new Set(previous.fieldsArray.map(({ id }) => id))
+    const addedFieldProblems = next.fieldsArray
+      .filter(({ id, required }) => required && !previousFieldIds.has(id))
+      .map(({ id, name }) =>
+        incompatibility(
+          'REQUIRED_FIELD_ADDED',
+          `${path}/${id}`,
+          `Old data does not have the required field ${name}.`,
+        ),
+      )
+    return [
+      ...compareOneofs(previous, next, path),
+      ...existingFieldProblems,
+      ...addedFieldProblems,
+      ...this.compareTypes(previous.nestedArray, next.nestedArray, path),
+    ]
+  }
+
+  #compareField(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
+    const [previousKind, nextKind] = [kindOf(previous), kindOf(next)]
+    if (previousKind !== nextKind)
+      return [
+        incompatibility(
+          'FIELD_KIND_CHANGED',
+          path,
+          `The field ${next.name} was changed from a ${previousKind} to a ${nextKind}.`,
+        ),
+      ]
+    if (previousKind === 'message') return this.#compareMessageNames(previous, next, path)
+    const typeChange = compareEncodings(previous, next, path)
+    if (typeChange.length > 0 || previousKind === 'map') return typeChange
+    return this.#compareLabels(previous, next, path)
+  }
+
+  #compareMessageNames(
+    previous: protobuf.Field,
+    next: protobuf.Field,
+    path: string,
+  ): readonly Incompatibility[] {
+    const [previousName, nextName] = [
+      this.#localName(previous, this.#previousFile),
+      this.#localName(next, this.#nextFile),
+    ]
+    if (previousName === nextName) return []
+    return [
+      incompatibility(
+        'FIELD_NAMED_TYPE_CHANGED',
+        path,
+        `The type of ${next.name} was changed from ${previousName} to ${nextName}.`,
+      ),
+    ]
+  }
+
+  /** Returns the name of the field's message type, without the package of the file. */
+  #localName({ resolvedType, type }: protobuf.Field, { packageName }: ProtoFile): string {
+    const fullName = (resolvedType?.fullName ?? type).replace(/^\./, '')
+    return fullName.startsWith(`${packageName}.`) ? fullName.slice(packageName.length + 1) : fullName
+  }
+
+  /**
+   * Compares the labels (`optional`, `required`, `repeated`) of numeric fields, because a packed list of numbers is
+   * encoded differently from a single number. Ignores fields without a label.
+   */
+  #compareLabels(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
+    const previousLabel = labelOf(previous, this.#previousFile)
+    const nextLabel = labelOf(next, this.#nextFile)
+    if (
+      previousLabel === null ||
+      nextLabel === null ||
+      previousLabel === nextLabel ||
+      encodingOf(next) === 'bytes'
+    )
+      return []
+    return [
+      incompatibility(
+        'FIELD_NUMERIC_LABEL_CHANGED',
+        path,
+        `The numeric field ${next.name} was changed from ${previousLabel} to ${nextLabel}.`,
+      ),
+    ]
+  }
+}
+
+function checkRemovedField(
+  field: protobuf.Field,
+  nextFields: ReadonlyMap<number, protobuf.Field>,
+  path: string,
+): readonly Incompatibility[] {
+  if (field.required)
+    return [incompatibility('REQUIRED_FIELD_REMOVED', path, `The required field ${field.name} was removed.`)]
+  const oneof = declaredOneofOf(field)
+  // Removing a whole oneof is compatible, like removing an optional field.
+  const hasRemainingFields = oneof !== null && oneof.fieldsArray.some(({ id }) => nextFields.has(id))
+  const oneofStillExists =
+    oneof !== null &&
+    [...nextFields.values()].some((nextField) => declaredOneofOf(nextField)?.name === oneof.name)
+  if (!hasRemainingFields && !oneofStillExists) return []
+  return [
+    incompatibility(
+      'ONEOF_FIELD_REMOVED',
+      path,
+      `The field ${field.name} was removed from the oneof ${oneof?.name}.`,
+    ),
+  ]
+}
+
+/** Reports fields that share a oneof in the new schema, although old data can set several of them at once. */
+function compareOneofs(
+  previous: protobuf.Type,
+  next: protobuf.Type,
+  path: string,
+): readonly Incompatibility[] {
+  const previousFieldsById = new Map(previous.fieldsArray.map((field) => [field.id, field]))
+  return next.oneofsArray.flatMap((oneof) => {
+    const previousFields = oneof.fieldsArray.flatMap(({ id }) => previousFieldsById.get(id) ?? [])
+    const movedFields = previousFields.filter((field) => declaredOneofOf(field) === null)
+    const previousOneofsAndFields = new Set(
+      previousFields.map((field) => declaredOneofOf(field)?.name ?? field.id),
+    )
+    if (previousOneofsAndFields.size <= 1) return []
+    const type = movedFields.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF'
+    const names = previousFields.map(({ name }) => name).join(', ')
+    return [
+      incompatibility(
+        type,
+        `${path}/${oneof.name}`,
+        `Old data can set several of the fields ${names}, but the oneof keeps only one.`,
+      ),
+    ]
+  })
+}
+
+/**
+ * Returns the declared oneof of a field, or null. Ignores the synthetic oneof that the parser adds for each `optional`
+ * field in proto3.
+ */
+function declaredOneofOf({ partOf }: protobuf.Field): protobuf.OneOf | null {
+  return partOf === null || partOf === undefined || partOf.isProto3Optional ? null : partOf
+}
+
+function kindOf(field: protobuf.Field): 'map' | 'message' | 'scalar' {
+  if (field.map) return 'map'
+  return field.resolvedType instanceof protobuf.Type ? 'message' : 'scalar'
+}
+
+function encodingOf({ resolvedType, type }: protobuf.Field): string {
+  // The schema can use the qualified or the short message name.
+  if (resolvedType instanceof protobuf.Type) return resolvedType.name
+  return ENCODING_BY_TYPE[resolvedType instanceof protobuf.Enum ? 'enum' : type] ?? type
+}
+
+function compareEncodings(
+  previous: protobuf.Field,
+  next: protobuf.Field,
+  path: string,
+): readonly Incompatibility[] {
+  const hasSameKeyEncoding =
+    !(previous instanceof protobuf.MapField && next instanceof protobuf.MapField) ||
+    ENCODING_BY_TYPE[previous.keyType] === ENCODING_BY_TYPE[next.keyType]
+  if (hasSameKeyEncoding && encodingOf(previous) === encodingOf(next)) return []
+  const message = `The type of ${next.name} was changed from ${previous.type} to ${next.type}, which has a different encoding.`
+  return [incompatibility('FIELD_SCALAR_KIND_CHANGED', path, message)]
+}
+
+function labelOf(field: protobuf.Field, { isProto2 }: ProtoFile): Label {
+  if (field.repeated) return 'repeated'
+  if (field.required) return 'required'
+  return isProto2 || field.options?.['proto3_optional'] === true ? 'optional' : null
+}
+
+function incompatibility(type: string, path: string, message: string): Incompatibility {
+  return { type, path, message }
+}

@@ -1,0 +1,54 @@
+/** The interface that each schema format (Avro, JSON Schema, Protobuf) implements for the registry. */
+import type { ReferencedSchema, SchemaType } from '../../../serde/schema-source.ts'
+
+/** A valid schema. */
+export interface ParsedSchema {
+  /**
+   * The text that the registry stores and returns, without unnecessary white space. Large numbers do not lose
+   * precision.
+   */
+  readonly text: string
+  /**
+   * Identifies the schema's content. Schemas that differ only in white space have the same key. The registry assigns
+   * the same schema id to schemas with the same key.
+   */
+  readonly canonicalKey: string
+  /** Like `canonicalKey`, but also ignores differences in ordering (`normalize=true`). */
+  readonly normalizedKey: string
+  /** The text for clients that request `format=serialized`. Undefined if it equals `text`. */
+  readonly serialized?: string
+  /** The text for clients that request `format=resolved`. Undefined if it equals `text`. */
+  readonly resolved?: string
+}
+
+/** A reason why data written with the old schema cannot be read with the new schema. */
+export interface Incompatibility {
+  /** The kind of the difference, as Confluent's registry names it, for example `READER_FIELD_MISSING_DEFAULT_VALUE`. */
+  readonly type: string
+  /** The location in the new schema, for example `/fields/2`. */
+  readonly path: string
+  /** A human-readable description of the change, with the old and the new value. */
+  readonly message: string
+}
+
+/** STRICT is the default. LENIENT also accepts some JSON Schema changes that affect additional properties. */
+export type CompatibilityPolicy = 'STRICT' | 'LENIENT'
+
+/** The parser and the compatibility rules of a schema format. `Schema` is the type of a parsed schema. */
+export interface SchemaFormat<Schema extends ParsedSchema = ParsedSchema> {
+  readonly type: SchemaType
+  /**
+   * Parses a schema. `references` contains all directly and indirectly referenced schemas, in dependency order.
+   * @throws InvalidSchemaError.
+   */
+  parse(text: string, references: readonly ReferencedSchema[]): Schema
+  /**
+   * Returns the reasons why `next` cannot read data that was written with `previous`. Empty if the schemas are
+   * compatible.
+   */
+  findIncompatibilities(
+    previous: Schema,
+    next: Schema,
+    policy?: CompatibilityPolicy,
+  ): readonly Incompatibility[]
+}

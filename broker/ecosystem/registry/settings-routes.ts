@@ -1,0 +1,153 @@
+/** The `/config` and `/mode` routes, which read and change global, context and subject settings. */
+import { z } from 'zod'
+import type { HttpRequest } from '../../http/http-request.ts'
+import type { HttpRoute } from '../../http/http-routes.ts'
+import type { Registry } from './registry.ts'
+import { RegistryError } from './registry-error.ts'
+import type { RegistryChange } from './registry-record.ts'
+import { isQueryFlagSet, reply } from './registry-reply.ts'
+import { COMPATIBILITY_LEVELS, MODES, RegistryConfig } from './registry-types.ts'
+import { normalizeSubject, parseSubject } from './subject-name.ts'
+
+/**
+ * Returns the subject in the URL. Does not resolve aliases, because an alias has its own settings.
+ */
+const subjectFromUrl = (request: HttpRequest) => normalizeSubject(request.param('subject'))
+
+const ConfigInput = RegistryConfig.extend({ compatibility: z.string().nullish() })
+
+/** Returns the `/config` routes. */
+export function configRoutes(registry: Registry): readonly HttpRoute[] {
+  const getConfig = (subject: string | null, includesInherited: boolean) => {
+    const config = includesInherited
+      ? registry.state.effectiveConfig(subject ?? '')
+      : registry.state.config(subject)
+    if (config === null) {
+      const message = `Subject '${subject}' does not have subject-level compatibility configured`
+      throw new RegistryError(40408, message)
+    }
+    return reply(config)
+  }
+  const putConfig = async (request: HttpRequest, subject: string | null) => {
+    const body = ConfigInput.safeParse(await request.json())
+    if (!body.success) throw new RegistryError(42203, `Invalid config: ${z.prettifyError(body.error)}`)
+    const { compatibility, ...config } = body.data
+    const level = COMPATIBILITY_LEVELS.find((candidate) => candidate === compatibility?.toUpperCase())
+    if (typeof compatibility === 'string' && level === undefined) {
+      const message = `Invalid compatibility level. Valid values are ${COMPATIBILITY_LEVELS.join(', ')}`
+      throw new RegistryError(42203, message)
+    }
+    const value = {
+      ...registry.state.config(subject),
+      ...config,
+      ...(level && { compatibilityLevel: level }),
+    }
+    await registry.writeChanges([{ type: 'config', subject, value }])
+    return reply({ ...config, ...(level && { compatibility: level }) })
+  }
+  const deleteConfig = async (subject: string | null) => {
+    const deletedConfig = registry.state.config(subject)
+    if (deletedConfig === null && subject !== null) return getConfig(subject, false)
+    await registry.writeChanges([{ type: 'config', subject, value: null }])
+    return reply(deletedConfig ?? {})
+  }
+  return [
+    { method: 'GET', path: '/config', handle: () => getConfig(null, true) },
+    { method: 'PUT', path: '/config', handle: (request) => putConfig(request, null) },
+    { method: 'DELETE', path: '/config', handle: () => deleteConfig(null) },
+    {
+      method: 'GET',
+      path: '/config/{subject}',
+      handle: (request) => getConfig(subjectFromUrl(request), isQueryFlagSet(request, 'defaultToGlobal')),
+    },
+    {
+      method: 'PUT',
+      path: '/config/{subject}',
+      handle: (request) => putConfig(request, subjectFromUrl(request)),
+    },
+    {
+      method: 'DELETE',
+      path: '/config/{subject}',
+      handle: (request) => deleteConfig(subjectFromUrl(request)),
+    },
+  ]
+}
+
+/** Returns the `/mode` routes. */
+export function modeRoutes(registry: Registry): readonly HttpRoute[] {
+  /**
+   * If the request has `recursive=true`, returns the changes that remove the mode overrides of all subjects in the
+   * registry or context.
+   */
+  const overrideRemovals = (request: HttpRequest, subject: string | null): readonly RegistryChange[] =>
+    isQueryFlagSet(request, 'recursive')
+      ? registry.state
+          .subjectsWithMode()
+          .filter((otherSubject) => otherSubject !== subject && isInScope(otherSubject, subject))
+          .map((otherSubject) => ({ type: 'mode', subject: otherSubject, value: null }))
+      : []
+  const getMode = (subject: string | null, includesInherited: boolean) => {
+    const mode = includesInherited
+      ? registry.state.effectiveMode(subject ?? '')
+      : registry.state.mode(subject)
+    if (mode === null)
+      throw new RegistryError(40409, `Subject '${subject}' does not have subject-level mode configured`)
+    return reply({ mode })
+  }
+  const putMode = async (request: HttpRequest, subject: string | null) => {
+    const body = z.object({ mode: z.string() }).safeParse(await request.json())
+    const mode = MODES.find((candidate) => candidate === body.data?.mode.toUpperCase())
+    if (mode === undefined)
+      throw new RegistryError(42204, `Invalid mode. Valid values are ${MODES.join(', ')}`)
+    const hasSchemas = registry.state
+      .subjects({ withDeleted: false })
+      .some((otherSubject) => isInScope(otherSubject, subject))
+    if (mode === 'IMPORT' && hasSchemas && !isQueryFlagSet(request, 'force')) {
+      const message = 'Cannot import since found existing subjects. Use force=true to change the mode anyway.'
+      throw new RegistryError(42205, message)
+    }
+    await registry.writeChanges([
+      { type: 'mode', subject, value: mode },
+      ...overrideRemovals(request, subject),
+    ])
+    return reply({ mode })
+  }
+  const deleteMode = async (request: HttpRequest, subject: string | null) => {
+    const mode = registry.state.mode(subject)
+    if (mode === null && subject !== null) return getMode(subject, false)
+    await registry.writeChanges([
+      { type: 'mode', subject, value: null },
+      ...overrideRemovals(request, subject),
+    ])
+    return reply({ mode: mode ?? 'READWRITE' })
+  }
+  return [
+    { method: 'GET', path: '/mode', handle: () => getMode(null, true) },
+    { method: 'PUT', path: '/mode', handle: (request) => putMode(request, null) },
+    { method: 'DELETE', path: '/mode', handle: (request) => deleteMode(request, null) },
+    {
+      method: 'GET',
+      path: '/mode/{subject}',
+      handle: (request) => getMode(subjectFromUrl(request), isQueryFlagSet(request, 'defaultToGlobal')),
+    },
+    {
+      method: 'PUT',
+      path: '/mode/{subject}',
+      handle: (request) => putMode(request, subjectFromUrl(request)),
+    },
+    {
+      method: 'DELETE',
+      path: '/mode/{subject}',
+      handle: (request) => deleteMode(request, subjectFromUrl(request)),
+    },
+  ]
+}
+
+/**
+ * True if the subject belongs to `scope`. The scope is a subject, a context, or null for the whole registry.
+ */
+function isInScope(subject: string, scope: string | null): boolean {
+  if (scope === null || scope === subject) return true
+  const { context, name } = parseSubject(scope)
+  return name === '' && parseSubject(subject).context === context
+}
