@@ -8,7 +8,7 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { createSearchFilter, type RecordFilter, type ScanInput } from '#contract/messages'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { type ScanOptions, scan } from '../electron/services/messages/scan.ts'
-import { createSchemaCache } from '../electron/services/schema-decoders.ts'
+import { createSchemaCache } from '../electron/services/shared/payloads/schema-decoders.ts'
 import { type Metric, median } from './metric.ts'
 
 const RECORD_BYTES = 1_024

@@ -1,8 +1,8 @@
 /** Reading records: scans, live tail and single records for the message browser. */
 
 import { z } from 'zod'
-import { CsvForm } from './csv-text.ts'
 import { mutation, query, stream } from './define.ts'
+import { CsvForm } from './logic/csv-text.ts'
 import { ProtoSchema } from './proto-schema.ts'
 import { SchemaType } from './schemas.ts'
 import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, SizeBytes } from './values.ts'

@@ -2,8 +2,8 @@
  * SQL over topics. DuckDB runs the queries on this machine. Result values are strings, so numbers lose no precision.
  */
 import { z } from 'zod'
-import { CsvForm } from './csv-text.ts'
 import { mutation, query, stream } from './define.ts'
+import { CsvForm } from './logic/csv-text.ts'
 import { Confirmation, ConnectionId, TimestampMs, TopicName } from './values.ts'
 
 /** Number of records that a query reads from each topic if its scope is `newest`. */

@@ -10,7 +10,7 @@ import { jsonReply } from '#broker/http/http-reply'
 import type { HttpRequest } from '#broker/http/http-request'
 import type { HttpRoute } from '#broker/http/http-routes'
 import { type HttpServer, openHttpServer } from '#broker/http/http-server'
-import { asSentence } from './services/sentence.ts'
+import { asSentence } from './services/shared/runtime/sentence.ts'
 
 const MAX_FREEZE_SECONDS = 86_400
 

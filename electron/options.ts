@@ -1,7 +1,7 @@
 /** Parses command-line options with Node's `parseArgs` and validates their values. */
 import path from 'node:path'
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { asSentence } from './services/sentence.ts'
+import { asSentence } from './services/shared/runtime/sentence.ts'
 
 /** Exit code for an invalid command line. */
 export const USAGE_EXIT_CODE = 2

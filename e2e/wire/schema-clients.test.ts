@@ -11,7 +11,7 @@ import type { SchemaType } from '#contract/schemas'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createPayloadEncoder } from '../../electron/services/producing/payload-encoder.ts'
-import { createSchemaCache } from '../../electron/services/schema-decoders.ts'
+import { createSchemaCache } from '../../electron/services/shared/payloads/schema-decoders.ts'
 import { REQUIRES_PYTHON, runPython } from './external-clients.ts'
 import { uniqueName, useCluster, waitUntil } from './wire-cluster.ts'
 

@@ -1,6 +1,7 @@
 /** The output formats of `npm run sql`. */
+
+import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/sql-text'
 import type { SqlFlags } from './sql-flags.ts'
 
 /** Maximum column width in the `table` format. A longer value is printed in full, but does not widen its column. */

@@ -4,9 +4,9 @@
  */
 import { z } from 'zod'
 import type { AppServices } from '#contract'
-import { CsvForm } from '#contract/csv-text'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { CsvForm } from '#contract/logic/csv-text'
 import { SqlScope, SqlStatement } from '#contract/sql'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { SqlService } from '../services/sql/sql-service.ts'

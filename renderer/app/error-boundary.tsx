@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { LoadFailure } from '../domain/describe-error.tsx'
+import { LoadFailure } from '../domain/requests/describe-error.tsx'
 import { Page } from '../ui/page.tsx'
 
 /** Shows an error in place of a page that failed to render. The rest of the window keeps working. */

@@ -1,4 +1,4 @@
-import { useConnectionId } from '../domain/connection-context.tsx'
+import { useConnectionId } from '../domain/connection/connection-context.tsx'
 import { PageLink, useHref } from '../navigation/navigation.tsx'
 import { routes } from '../navigation/routes.ts'
 import { EmptyState } from '../ui/empty-state.tsx'

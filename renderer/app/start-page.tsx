@@ -1,6 +1,6 @@
 import { useRouter } from '@tanstack/react-router'
 import { useEffect } from 'react'
-import { useSettings } from '../domain/settings-context.tsx'
+import { useSettings } from '../domain/app-state/settings-context.tsx'
 import { useOpenPage } from '../navigation/navigation.tsx'
 import { routes } from '../navigation/routes.ts'
 import { lastVisitedHref } from '../navigation/tab-store.ts'

@@ -1,5 +1,5 @@
 import type { AppClient } from '#contract'
-import { findJsonValue, readJsonScalar } from '#contract/json-outline'
+import { findJsonValue, readJsonScalar } from '#contract/logic/json-outline'
 import type { Payload, RecordFilter, RecordPreview, ScanEvent } from '#contract/messages'
 import { nowMs } from '../lib/now.ts'
 import type { FakeCluster, FakeTopic } from './fake-cluster.ts'

@@ -6,9 +6,9 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createQueryClient } from '../app/query-client.ts'
 import { createFixedBackendConnection } from '../bridge/backend-connection.ts'
 import { BackendConnectionProvider } from '../bridge/client-context.tsx'
-import { ConnectionsProvider } from '../domain/connection-context.tsx'
-import { GuardProvider } from '../domain/guarded-action.tsx'
-import { SettingsProvider } from '../domain/settings-context.tsx'
+import { SettingsProvider } from '../domain/app-state/settings-context.tsx'
+import { GuardProvider } from '../domain/changes/guarded-action.tsx'
+import { ConnectionsProvider } from '../domain/connection/connection-context.tsx'
 import { renderWidget } from './render-widget.tsx'
 
 /**

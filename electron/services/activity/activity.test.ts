@@ -7,7 +7,7 @@ import { silentLogger } from '#broker/base/logger'
 import type { ActivityFilter } from '#contract/activity'
 import { ConnectionId } from '#contract/values'
 import { Database, type DatabaseOptions } from '../../store/database.ts'
-import type { NewActivityEntry } from '../cluster-access.ts'
+import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import { ActivityLog } from './activity.ts'
 
 const MATCH_ALL: ActivityFilter = { connectionId: null, search: '', show: 'all', sinceMs: null }

@@ -10,8 +10,8 @@ import { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { ConnectionId } from '#contract/values'
 import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
-import type { NewActivityEntry } from '../cluster-access.ts'
-import { watchValue } from '../watch.ts'
+import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
 
 /** Maximum number of entries. The oldest entries are deleted first. */
 export const MAX_STORED_ENTRIES = 200_000

@@ -9,8 +9,8 @@ import {
   type LoggedChange,
   runLoggedChange,
   withAppErrors,
-} from '../cluster-access.ts'
-import { toConfigEntries } from '../config-entries.ts'
+} from '../shared/cluster/cluster-access.ts'
+import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'
 import { readControllerId } from './read-controller.ts'

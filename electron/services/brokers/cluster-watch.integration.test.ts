@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import type { WatchedNode } from '../watched-nodes.ts'
+import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import { ClusterWatches } from './cluster-watches.ts'
 
 const { clock } = systemRuntime

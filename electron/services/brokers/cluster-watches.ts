@@ -5,9 +5,9 @@
 import type { Clock } from '#broker/base/clock'
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { ClusterAccess } from '../cluster-access.ts'
-import { watchEvents, watchValue } from '../watch.ts'
-import type { WatchedNode, WatchedNodes } from '../watched-nodes.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'
+import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
 import { ClusterWatch } from './cluster-watch.ts'
 import type { EventStore } from './event-store.ts'
 

@@ -1,8 +1,8 @@
 /** The change handlers that create or delete one ACL. */
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
-import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
-import { formatKafkaCommand } from '../cluster-access.ts'
+import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
+import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 

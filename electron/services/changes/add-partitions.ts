@@ -1,7 +1,7 @@
 /** Adds partitions to a topic. */
 import type { ClusterChange } from '#contract/changes'
-import { formatKafkaCommand } from '../cluster-access.ts'
-import { waitForLeaders } from '../wait-for-leaders.ts'
+import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 import type { ChangeHandler } from './change-handler.ts'
 
 export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPartitions' }>> = {

@@ -2,7 +2,7 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { ClusterChange } from '#contract/changes'
-import type { ClusterAddress } from '../cluster-access.ts'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 
 export interface ChangeContext {
   readonly client: KafkaClient

@@ -9,7 +9,7 @@ import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { createConnections, saveConnection } from '../../testing/connections-fixture.ts'
-import type { NewActivityEntry } from '../cluster-access.ts'
+import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import { createChangesService } from './changes-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-changes-'))

@@ -1,8 +1,8 @@
 /** Deletes one or all versions of a schema registry subject. */
 import { z } from 'zod'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
-import { inParallel } from '../in-parallel.ts'
-import { type RegistryReader, subjectPath } from '../registry-reader.ts'
+import { type RegistryReader, subjectPath } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 

@@ -1,8 +1,8 @@
 /** Sets or removes one client quota. */
 import type { ClusterChange } from '#contract/changes'
 import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
-import { formatKafkaCommand } from '../cluster-access.ts'
-import { readQuotas } from '../read-quotas.ts'
+import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
+import { readQuotas } from '../shared/cluster/read-quotas.ts'
 import type { ChangeHandler } from './change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 

@@ -1,7 +1,7 @@
 /** Adds a version to a subject of the schema registry. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
-import { nullIfNotFound, type RegistryReader, subjectPath } from '../registry-reader.ts'
+import { nullIfNotFound, type RegistryReader, subjectPath } from '../shared/payloads/registry-reader.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import {
   createRegistryReader,

@@ -1,11 +1,11 @@
 /** Helpers that are shared by the handlers for schema registry changes. */
 import { AppError } from '#contract/errors'
+import { formatShellCommand } from '#contract/logic/shell-command'
 import type { SchemaText } from '#contract/schemas'
-import { formatShellCommand } from '#contract/shell-command'
-import { toAppError } from '../cluster-access.ts'
-import { inParallel } from '../in-parallel.ts'
-import { RegistryClient } from '../registry-client.ts'
-import { RegistryReader } from '../registry-reader.ts'
+import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import type { ChangeContext, ChangeDescription } from './change-handler.ts'
 
 /** Maximum number of changes that are described in parallel. */

@@ -1,7 +1,7 @@
 /** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
-import { subjectPath } from '../registry-reader.ts'
+import { subjectPath } from '../shared/payloads/registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
 import {
   createRegistryReader,

@@ -1,7 +1,7 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
-import { nullIfNotFound } from '../registry-reader.ts'
+import { nullIfNotFound } from '../shared/payloads/registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
-import { nullIfNotFound, type RegistryReader } from '../registry-reader.ts'
+import { nullIfNotFound, type RegistryReader } from '../shared/payloads/registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 

@@ -2,8 +2,8 @@
 import type { KafkaError } from '#broker'
 import type { ConfigEntry } from '#contract/brokers'
 import type { ClusterChange } from '#contract/changes'
-import { formatItemError, formatKafkaCommand, toAppError } from '../cluster-access.ts'
-import { toConfigEntries } from '../config-entries.ts'
+import { formatItemError, formatKafkaCommand, toAppError } from '../shared/cluster/cluster-access.ts'
+import { toConfigEntries } from '../shared/cluster/config-entries.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 
 type TopicConfigChange = Extract<ClusterChange, { type: 'topicConfig' }>

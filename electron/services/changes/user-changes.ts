@@ -4,7 +4,7 @@
  */
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
-import { formatKafkaCommand } from '../cluster-access.ts'
+import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import type { ChangeContext, ChangeHandler } from './change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 

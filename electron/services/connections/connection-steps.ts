@@ -7,7 +7,7 @@ import { describeError } from '#broker/base/logger'
 import { type NetworkConnection, NetworkError } from '#broker/base/network'
 import { parseAddress } from '#broker/net/parse-address'
 import type { TestStep } from '#contract/connections'
-import { asSentence } from '../sentence.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
 
 /** Timeout of one step. */
 export const STEP_TIMEOUT_MS = 8_000

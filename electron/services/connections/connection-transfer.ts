@@ -6,7 +6,7 @@ import type { AppServices } from '#contract'
 import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import { buildExportFilePath } from '../export-file.ts'
+import { buildExportFilePath } from '../shared/runtime/export-file.ts'
 import {
   decodeConnections,
   encodeConnections,

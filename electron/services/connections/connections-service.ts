@@ -28,8 +28,13 @@ import { type MaskingRules } from '#contract/settings'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
-import type { ClusterAccess, ClusterAddress, GuardedChange, RecordActivity } from '../cluster-access.ts'
-import { watchEvents } from '../watch.ts'
+import type {
+  ClusterAccess,
+  ClusterAddress,
+  GuardedChange,
+  RecordActivity,
+} from '../shared/cluster/cluster-access.ts'
+import { watchEvents } from '../shared/runtime/watch.ts'
 import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
 import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'

@@ -16,8 +16,8 @@ import {
   type SaslMechanism,
   type TestStep,
 } from '#contract/connections'
-import { RegistryClient } from '../registry-client.ts'
-import { asSentence } from '../sentence.ts'
+import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
 import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
 import {
   openAndClose,

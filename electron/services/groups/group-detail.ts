@@ -5,9 +5,14 @@ import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/groups'
-import { formatItemError } from '../cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumLags } from '../group-offsets.ts'
-import { partitionKey, readStartAndEndOffsets } from '../read-offsets.ts'
+import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  computeLag,
+  readGroupsWithOffsets,
+  sumLags,
+} from '../shared/cluster/group-offsets.ts'
+import { partitionKey, readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'

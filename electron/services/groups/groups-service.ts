@@ -11,9 +11,14 @@ import {
   runLoggedChange,
   toAppError,
   withAppErrors,
-} from '../cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumLags } from '../group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../read-offsets.ts'
+} from '../shared/cluster/cluster-access.ts'
+import {
+  COORDINATOR_TIMEOUT_MS,
+  computeLag,
+  readGroupsWithOffsets,
+  sumLags,
+} from '../shared/cluster/group-offsets.ts'
+import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 

@@ -1,7 +1,7 @@
 /** Reads the end offsets of all partitions, and the members and offsets of all groups of a cluster. */
 import type { KafkaClient } from '#broker'
-import { computeLag, readGroupsWithOffsets } from '../group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../read-offsets.ts'
+import { computeLag, readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
+import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** Maximum number of groups per request. */
 const GROUPS_PER_REQUEST = 500

@@ -5,10 +5,10 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Job, JobProgress } from '#contract/jobs'
-import type { RecordActivity } from '../cluster-access.ts'
-import type { JobContext, JobRunner, JobSpec } from '../job-runner.ts'
-import { asSentence } from '../sentence.ts'
-import { watchValue } from '../watch.ts'
+import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { JobContext, JobRunner, JobSpec } from '../shared/runtime/job-runner.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
 
 /** Maximum number of running jobs. */
 export const MAX_RUNNING_JOBS = 20

@@ -24,7 +24,7 @@ import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, NodeAction } from '#contract/local-cluster'
-import type { WatchedNode } from '../watched-nodes.ts'
+import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
 import { createEmptyStatus, toClusterStatus } from './cluster-status.ts'
 import { type DemoDelays, TrafficLog } from './traffic.ts'
 

@@ -1,5 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
-import { buildEscapedTextPattern } from '#contract/escaped-text'
+import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
 
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number

@@ -6,7 +6,7 @@
 import { KafkaError, type PartitionReader } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { ScanInput } from '#contract/messages'
-import { LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
+import { LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 import type { ScanPlanClient } from './scan-ranges.ts'
 
 /** Minimum time between two ListOffsets requests. */

@@ -4,10 +4,10 @@
  * well-formed.
  */
 import { type FileHandle, open, rm } from 'node:fs/promises'
-import type { CsvForm } from '#contract/csv-text'
 import { AppError } from '#contract/errors'
+import type { CsvForm } from '#contract/logic/csv-text'
+import { CSV_HEADER, recordAsCsv, recordAsFlatJson, recordAsJson } from '#contract/logic/record-text'
 import type { ExportFormat, UndecodedRecords } from '#contract/messages'
-import { CSV_HEADER, recordAsCsv, recordAsFlatJson, recordAsJson } from '#contract/record-text'
 import { type ExportRow, isExportRow, toExportRow } from './export-row.ts'
 import { type ScanOptions, scan } from './scan.ts'
 

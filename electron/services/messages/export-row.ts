@@ -1,9 +1,9 @@
 /** A row of an export: a record with its complete payloads. */
 import type { BatchHeader, RecordView } from '#broker'
 import { isJson } from '#broker/serde/text-decoder'
+import type { TextRecord } from '#contract/logic/record-text'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
-import type { TextRecord } from '#contract/record-text'
-import type { DecodedPayload } from '../schema-payload.ts'
+import type { DecodedPayload } from '../shared/payloads/schema-payload.ts'
 import { readPlainText } from './payload.ts'
 import { type RowSource, toRecordRow } from './record-rows.ts'
 

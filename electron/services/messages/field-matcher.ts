@@ -2,7 +2,7 @@
 import type { RecordView } from '#broker'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { compileFieldPredicate } from '#contract/field-path'
+import { compileFieldPredicate } from '#contract/logic/field-path'
 import type { RecordFilter } from '#contract/messages'
 import { DecodedRecord } from './decoded-record.ts'
 

@@ -3,7 +3,7 @@
  * only to text.
  */
 import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#contract/messages'
-import { MASK, type Masker } from '../masker.ts'
+import { MASK, type Masker } from '../shared/payloads/masker.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'
 
 /** Masks a record row for the message grid or for an export. */

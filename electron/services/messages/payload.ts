@@ -9,8 +9,8 @@ import {
   VALUE_CHUNK_BYTES,
   type ValueChunk,
 } from '#contract/messages'
-import { formatHex, isUtf8 } from '../payload-format.ts'
-import type { DecodedPayload } from '../schema-payload.ts'
+import { formatHex, isUtf8 } from '../shared/payloads/payload-format.ts'
+import type { DecodedPayload } from '../shared/payloads/schema-payload.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
 const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4

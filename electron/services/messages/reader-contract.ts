@@ -4,8 +4,8 @@
  */
 import { z } from 'zod'
 import type { RecordAddress } from '#broker'
-import type { CsvForm } from '#contract/csv-text'
 import { query, stream } from '#contract/define'
+import type { CsvForm } from '#contract/logic/csv-text'
 import type {
   ExportFormat,
   PayloadFormats,
@@ -14,7 +14,7 @@ import type {
   ScanInput,
   ValueChunk,
 } from '#contract/messages'
-import type { ClusterAddress } from '../cluster-access.ts'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ExportProgress } from './export-records.ts'
 
 export interface ScanCall extends ClusterAddress {

@@ -3,9 +3,9 @@
  * filters can rule out a whole batch at once, which makes searches fast.
  */
 import type { RecordView } from '#broker'
-import { ANY_CHILD, isIndex } from '#contract/field-path'
+import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
+import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
-import { compileTextPredicate } from '#contract/text-predicate'
 import { compileByteSearch } from './byte-search.ts'
 import { compileFieldMatcher } from './field-matcher.ts'
 import { compilePayloadSearch } from './payload-search.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { readBatchHeader } from '#broker/wire/record-batch'
 import { BatchRecordReader, encodeBatch } from '#broker/wire/record-batch-records'
+import { compileTextPredicate } from '#contract/logic/text-predicate'
 import { createSearchFilter, type RecordFilter, type ScanInput } from '#contract/messages'
-import { compileTextPredicate } from '#contract/text-predicate'
 import { DecodedRecord } from './decoded-record.ts'
 import { RecordMatcher } from './record-matcher.ts'
 

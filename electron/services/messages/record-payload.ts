@@ -9,11 +9,11 @@ import {
   type PayloadSchema,
   VALUE_CHUNK_BYTES,
 } from '#contract/messages'
-import { encodeAs } from '../payload-format.ts'
-import { RecordDecoder } from '../record-decoder.ts'
-import type { SchemaDecoders } from '../schema-decoders.ts'
-import type { PayloadWithDecoder } from '../schema-matcher.ts'
-import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
+import { encodeAs } from '../shared/payloads/payload-format.ts'
+import { RecordDecoder } from '../shared/payloads/record-decoder.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { PayloadWithDecoder } from '../shared/payloads/schema-matcher.ts'
+import { findSchemaPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { decodeValuePrefix, toPayload } from './payload.ts'
 
 export interface PayloadReader {

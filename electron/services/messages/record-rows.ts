@@ -2,7 +2,7 @@
 import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
-import type { DecodedPayload, PayloadPart } from '../schema-payload.ts'
+import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
 import { toPayloadPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {

@@ -13,10 +13,10 @@ import {
   type RecordDetail,
   type ScanInput,
 } from '#contract/messages'
-import { type ClusterAddress, toAppError, withAppErrors } from '../cluster-access.ts'
-import { Masker } from '../masker.ts'
-import type { TopicFormats } from '../record-decoder.ts'
-import type { SchemaDecoders } from '../schema-decoders.ts'
+import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { Masker } from '../shared/payloads/masker.ts'
+import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
 import { exportRecords } from './export-records.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'

@@ -7,8 +7,8 @@ import { type Int64, int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../cluster-access.ts'
-import { partitionKey } from '../read-offsets.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import {
   changeOffsets,
   nonEmptyGroupError,

@@ -6,9 +6,9 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PlannedOffset } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
-import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../cluster-access.ts'
-import type { JobRunner } from '../job-runner.ts'
-import { partitionKey } from '../read-offsets.ts'
+import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { partitionKey } from '../shared/cluster/read-offsets.ts'
+import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import {
   assertGroupIsEmpty,
   assertNoNewCommits,

@@ -1,7 +1,7 @@
 /** Decides the new offset of one partition, with the rules of `kafka-consumer-groups --reset-offsets`. */
 import { clampInt64, type Int64, int64ToJson } from '#broker/base/int64'
 import { countRereadAndSkipped, type PlannedOffset } from '#contract/offsets'
-import { formatItemError } from '../cluster-access.ts'
+import { formatItemError } from '../shared/cluster/cluster-access.ts'
 import type { GroupPosition } from './group-positions.ts'
 
 /** The offset that a reset strategy selects, before it is clamped to the log's offset range. */

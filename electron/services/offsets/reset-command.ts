@@ -1,6 +1,6 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
-import { type ClusterAddress, formatKafkaCommand } from '../cluster-access.ts'
+import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 
 const SECOND_MS = 1_000
 

@@ -6,8 +6,8 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { formatItemError } from '../cluster-access.ts'
-import { createTimeLookup, partitionKey, readStartAndEndOffsets } from '../read-offsets.ts'
+import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { createTimeLookup, partitionKey, readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
 import type { TopicPartition } from './group-positions.ts'
 
 type TimelinesInput = Parameters<AppServices['offsets']['timelines']>[0]

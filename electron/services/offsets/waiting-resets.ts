@@ -7,8 +7,8 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
-import type { JobRunner } from '../job-runner.ts'
-import { watchValue } from '../watch.ts'
+import type { JobRunner } from '../shared/runtime/job-runner.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
 
 /** How often a waiting reset checks whether its group is empty. */
 const CHECK_INTERVAL_MS = 1_000

@@ -8,8 +8,8 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
-import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../encode-text.ts'
-import type { SchemaDecoders } from '../schema-decoders.ts'
+import { type EncodingProblem, type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 
 /**
  * Returns the bytes to produce. Returns null for a null payload, such as a tombstone. @throws AppError with code

@@ -5,9 +5,18 @@ import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
-import { type ClusterAccess, type LoggedChange, runLoggedChange, withAppErrors } from '../cluster-access.ts'
-import { tryEncodeText } from '../encode-text.ts'
-import { createSchemaCache, type SchemaCache, type SchemaDecoders } from '../schema-decoders.ts'
+import {
+  type ClusterAccess,
+  type LoggedChange,
+  runLoggedChange,
+  withAppErrors,
+} from '../shared/cluster/cluster-access.ts'
+import { tryEncodeText } from '../shared/payloads/encode-text.ts'
+import {
+  createSchemaCache,
+  type SchemaCache,
+  type SchemaDecoders,
+} from '../shared/payloads/schema-decoders.ts'
 import { createPayloadEncoder, openCodec, openSchema } from './payload-encoder.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'

@@ -1,8 +1,8 @@
 /** Creates the records of a produce run from its value and header templates. */
 import type { ProducerRecord } from '#broker'
+import { createRunKeyInput, generateRunKey } from '#contract/logic/run-keys'
+import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/template'
 import { type PayloadInput, RUN_HEADER, type RunInput } from '#contract/producing'
-import { createRunKeyInput, generateRunKey } from '#contract/run-keys'
-import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/template'
 import type { PayloadEncoder } from './payload-encoder.ts'
 
 export type RecordFactory = (index: number, nowMs: number) => ProducerRecord

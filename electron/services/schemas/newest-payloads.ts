@@ -6,7 +6,7 @@ import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
-import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
+import { findSchemaPayload, type PayloadPart } from '../shared/payloads/schema-payload.ts'
 
 /** The `maxWaitMs` of each fetch request. */
 const FETCH_WAIT_MS = 100

@@ -4,7 +4,7 @@ import { schemaFormats } from '#broker/ecosystem/registry/formats/schema-formats
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'
-import type { RegistryReader } from '../registry-reader.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
 
 /** A schema with the texts of all schemas that it references. */
 export interface ResolvedSchema {

@@ -1,8 +1,8 @@
 import { systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
-import type { ClusterAddress } from '../cluster-access.ts'
-import { RegistryClient } from '../registry-client.ts'
-import { RegistryReader } from '../registry-reader.ts'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 
 /** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
 const MAX_REGISTRIES = 16

@@ -5,8 +5,8 @@
 
 import type { AppServices } from '#contract'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../cluster-access.ts'
-import type { ServiceThread } from '../service-thread.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { ServiceThread } from '../shared/runtime/service-thread.ts'
 import { createReaderCache } from './reader-cache.ts'
 import type { schemasContract } from './schemas-contract.ts'
 

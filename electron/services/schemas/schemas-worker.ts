@@ -3,7 +3,7 @@ import { silentLogger } from '#broker/base/logger'
 import { runWorker } from '#broker/cluster/run-worker'
 import { createMessagePortTransport } from '../../host/message-port-transport.ts'
 import { serveTransport } from '../../host/rpc-server.ts'
-import { ClientCache } from '../client-cache.ts'
+import { ClientCache } from '../shared/cluster/client-cache.ts'
 import { createSchemaReader } from './schema-reader.ts'
 import { schemasContract } from './schemas-contract.ts'
 

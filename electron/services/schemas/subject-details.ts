@@ -2,8 +2,8 @@
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { SubjectDetails } from '#contract/schemas'
-import { inParallel } from '../in-parallel.ts'
-import type { RegisteredVersion, RegistryReader } from '../registry-reader.ts'
+import type { RegisteredVersion, RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { parseSchema } from './parse-schema.ts'
 
 /** Maximum number of subjects that are read in parallel. Each subject needs up to 3 parallel requests. */

@@ -2,9 +2,9 @@
 import { type KafkaClient, systemRuntime } from '#broker'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
-import { inParallel } from '../in-parallel.ts'
-import type { RegistryReader } from '../registry-reader.ts'
-import type { PayloadPart } from '../schema-payload.ts'
+import type { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { readNewestPayloads } from './newest-payloads.ts'
 
 /** Number of records that are read from each topic to find its schemas. */

@@ -5,8 +5,8 @@
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import type { schemas } from '#contract/schemas'
-import { inParallel } from '../in-parallel.ts'
-import { nullIfNotFound, type RegistryReader } from '../registry-reader.ts'
+import { nullIfNotFound, type RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 import { type LaggingGroupsOptions, readLaggingGroups } from './lagging-groups.ts'
 import { findSubjectTopics } from './subject-topics.ts'
 

@@ -1,8 +1,8 @@
 /** The `settings` service: reads and writes the settings, and notifies every window. */
 import type { AppServices } from '#contract'
 import type { SettingsStore } from '../../store/settings-store.ts'
-import { Masker } from '../masker.ts'
-import { watchValue } from '../watch.ts'
+import { Masker } from '../shared/payloads/masker.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
 
 export function createSettingsService(store: SettingsStore): AppServices['settings'] {
   return {

@@ -3,8 +3,9 @@
  * are not validated.
  */
 import { z } from 'zod'
-import type { CsvForm } from '#contract/csv-text'
 import { query, stream } from '#contract/define'
+import type { CsvForm } from '#contract/logic/csv-text'
+import type { SqlSpan } from '#contract/logic/sql-text'
 import type { PayloadFormats } from '#contract/messages'
 import type {
   SqlColumn,
@@ -18,8 +19,7 @@ import type {
   SqlStatement,
   TopicScan,
 } from '#contract/sql'
-import type { SqlSpan } from '#contract/sql-text'
-import type { ClusterAddress } from '../cluster-access.ts'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import type { ParsedStatement, ScanRequirements } from './parse-statement.ts'
 import type { ProduceTarget } from './produce-target.ts'
 

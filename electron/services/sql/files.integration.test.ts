@@ -3,7 +3,7 @@ import path from 'node:path'
 import zlib from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker'
-import { CsvForm } from '#contract/csv-text'
+import { CsvForm } from '#contract/logic/csv-text'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
 let cluster: RunningCluster

@@ -5,7 +5,7 @@ import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { resolveMetricDefinition } from '#contract/metric-catalog'
 import type { ConnectionId } from '#contract/values'
-import { inParallel } from '../in-parallel.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 
 export interface TableContext extends CallContext {
   readonly services: Omit<AppServices, 'sql'>

@@ -3,9 +3,9 @@
  * and swap day and month. So Loupe reads the file, and gives DuckDB a copy in one fixed layout, with explicit types.
  */
 import fs from 'node:fs/promises'
-import { restoreCsvText } from '#contract/csv-text'
 import { AppError } from '#contract/errors'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
+import { restoreCsvText } from '#contract/logic/csv-text'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import {
   checkRowWidth,
   describeTitleRows,
@@ -13,7 +13,7 @@ import {
   isTotalRow,
   readTable,
   type TableRow,
-} from '#contract/text-table'
+} from '#contract/logic/text-table'
 import { CsvColumn } from './csv-column.ts'
 import type { LoadedTable } from './load-topic.ts'
 

@@ -4,10 +4,10 @@
  */
 import { type OffsetRange, systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
+import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
-import { quoteStringLiteral } from '#contract/sql-text'
-import type { Masker } from '../masker.ts'
-import type { SchemaDecoders } from '../schema-decoders.ts'
+import type { Masker } from '../shared/payloads/masker.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
 import { ParquetWriter } from './parquet-writer.ts'

@@ -1,13 +1,13 @@
 /** Parses a statement with DuckDB, and finds the tables and files that it reads. */
 import { AppError } from '#contract/errors'
-import type { SqlStatement } from '#contract/sql'
 import {
   findSqlParameters,
   quoteStringLiteral,
   type SqlSpan,
   splitSqlStatements,
   tokenizeSql,
-} from '#contract/sql-text'
+} from '#contract/logic/sql-text'
+import type { SqlStatement } from '#contract/sql'
 import type { DuckDbSession } from './duckdb-session.ts'
 import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'

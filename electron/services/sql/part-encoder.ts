@@ -2,9 +2,9 @@
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import { AppError } from '#contract/errors'
-import { type TextEncoding, tryEncodeText } from '../encode-text.ts'
-import { isUtf8 } from '../payload-format.ts'
-import type { SchemaDecoders } from '../schema-decoders.ts'
+import { type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { isUtf8 } from '../shared/payloads/payload-format.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PartEncoding } from './produce-target.ts'
 
 /** Maximum number of NULL fields that are left out of one payload, one at a time. */

@@ -5,8 +5,8 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
-import { decodeTextFile } from '#contract/text-file'
-import { inParallel } from '../in-parallel.ts'
+import { decodeTextFile } from '#contract/logic/text-file'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
 
 const MAX_FILES = 1_000
 const MAX_QUERY_BYTES = 400_000

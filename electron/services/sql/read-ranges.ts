@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises'
 import { type KafkaClient, type OffsetRange, RecordReader, type RecordView, systemRuntime } from '#broker'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import { AppError } from '#contract/errors'
-import { toAppError } from '../cluster-access.ts'
+import { toAppError } from '../shared/cluster/cluster-access.ts'
 
 const FETCH_WAIT_MS = 100
 export const MAX_FAILURE_MS = 10_000

@@ -2,7 +2,7 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { CallContext } from '#contract/define'
-import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/sql-text'
+import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql-text'
 import { ConnectionId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
 import type { FileSource } from './engine-contract.ts'

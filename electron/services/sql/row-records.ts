@@ -3,8 +3,8 @@ import { isUtf8 } from 'node:buffer'
 import type { ProducerRecord } from '#broker'
 import { parseJsonNode } from '#broker/serde/json-node'
 import { AppError } from '#contract/errors'
+import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlProduceOptions, SqlRow } from '#contract/sql'
-import { classifySqlType, formatRowAsJson } from '#contract/sql-text'
 import type { PartEncoder } from './part-encoder.ts'
 
 /** The columns that describe a record. A join repeats them with a suffix. */

@@ -12,7 +12,7 @@ import { parseExactJson } from '#broker/serde/exact-json'
 import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { ProtoSchema } from '#contract/proto-schema'
-import type { SchemaDecoders } from '../schema-decoders.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { findOrAddField, getOrCreateItemShape, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 
 /** Maximum number of fields of a record in a schema. A table in PostgreSQL can have 1,600 columns. */

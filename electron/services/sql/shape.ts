@@ -1,5 +1,5 @@
 /** Type inference. The shape of a field tracks which kinds of values occur in it, and determines its column type. */
-import { quoteIdentifier } from '#contract/sql-text'
+import { quoteIdentifier } from '#contract/logic/sql-text'
 
 /** Bits of `Shape.kinds`. */
 export const Kind = {

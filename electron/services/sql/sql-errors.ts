@@ -2,9 +2,9 @@
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { findNearestName } from '#contract/nearest-name'
-import { tokenizeSql } from '#contract/sql-text'
-import { toAppError } from '../cluster-access.ts'
+import { findNearestName } from '#contract/logic/nearest-name'
+import { tokenizeSql } from '#contract/logic/sql-text'
+import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 
 const MAX_MESSAGE_LENGTH = 600

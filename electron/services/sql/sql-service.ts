@@ -22,10 +22,10 @@ import {
   type TopicScan,
 } from '#contract/sql'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import { APP_WORKERS } from '../app-workers.ts'
-import type { ClusterAccess } from '../cluster-access.ts'
-import type { JobRunner } from '../job-runner.ts'
-import { ServiceThread } from '../service-thread.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
+import type { JobRunner } from '../shared/runtime/job-runner.ts'
+import { ServiceThread } from '../shared/runtime/service-thread.ts'
 import {
   type EngineSettings,
   engineContract,

@@ -3,8 +3,13 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { DuckDBConnection, DuckDBValue } from '@duckdb/node-api'
 import { AppError } from '#contract/errors'
+import {
+  classifySqlType,
+  createCsvFormatter,
+  quoteIdentifier,
+  quoteStringLiteral,
+} from '#contract/logic/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { classifySqlType, createCsvFormatter, quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
 import { DuckDbSession } from './duckdb-session.ts'
 import type { ExportCall, StoredResult } from './engine-contract.ts'
 

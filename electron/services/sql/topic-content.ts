@@ -2,8 +2,9 @@
  * Defines the SQL columns of a topic, and builds the query that loads them from the NDJSON lines that `RecordLineWriter`
  * writes.
  */
+
+import { quoteIdentifier, quoteStringLiteral } from '#contract/logic/sql-text'
 import type { SqlColumn } from '#contract/sql'
-import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
 import { MAX_DATE_MS } from '#contract/values'
 import { emptyShape, type Shape, sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 

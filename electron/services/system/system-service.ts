@@ -5,7 +5,7 @@ import { AppError } from '#contract/errors'
 import type { Platform } from '../../platform/platform.ts'
 import type { Database } from '../../store/database.ts'
 import { listSetAsideFiles } from '../../store/set-aside.ts'
-import { watchValue } from '../watch.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
 import { parseChangelog } from './changelog.ts'
 
 export function createSystemService(options: {

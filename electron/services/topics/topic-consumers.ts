@@ -1,8 +1,8 @@
 /** Finds the groups that read a topic: groups with committed offsets or with assigned partitions. */
 import type { KafkaClient } from '#broker'
 import type { TopicConsumer } from '#contract/topics'
-import { computeLag, readGroupsWithOffsets, sumLags } from '../group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../read-offsets.ts'
+import { computeLag, readGroupsWithOffsets, sumLags } from '../shared/cluster/group-offsets.ts'
+import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** Maximum number of groups to check. */
 const MAX_GROUPS = 1_000

@@ -1,8 +1,8 @@
 /** Finds the group with the highest lag on each topic. */
 import type { KafkaClient } from '#broker'
 import type { TopicLag } from '#contract/topics'
-import { computeLag, readOffsetsOfGroups, sumLags } from '../group-offsets.ts'
-import { partitionKey, readEndOffsets } from '../read-offsets.ts'
+import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
+import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000

@@ -5,7 +5,7 @@
  */
 import type { KafkaClient } from '#broker'
 import { RATE_POINTS, type TopicRates } from '#contract/topics'
-import { LATEST, partitionKey, STATS_TIMEOUT_MS } from '../read-offsets.ts'
+import { LATEST, partitionKey, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -5,8 +5,8 @@ import type { Clock } from '#broker/base/clock'
 import { int64ToJson, maxInt64 } from '#broker/base/int64'
 import type { TopicStats } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
-import { formatItemError } from '../cluster-access.ts'
-import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
+import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
 
 const MAX_TIMESTAMP = -3
 

@@ -14,10 +14,10 @@ import {
   type LoggedChange,
   runLoggedChange,
   withAppErrors,
-} from '../cluster-access.ts'
-import { toConfigEntries } from '../config-entries.ts'
-import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
-import { waitForLeaders } from '../wait-for-leaders.ts'
+} from '../shared/cluster/cluster-access.ts'
+import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
 import { readTopicRates } from './topic-rates.ts'

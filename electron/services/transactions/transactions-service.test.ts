@@ -3,7 +3,7 @@ import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient, KafkaError, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import type { ClusterAccess, GuardedChange } from '../cluster-access.ts'
+import type { ClusterAccess, GuardedChange } from '../shared/cluster/cluster-access.ts'
 import { createTransactionsService } from './transactions-service.ts'
 
 const { clock } = systemRuntime

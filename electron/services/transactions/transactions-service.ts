@@ -6,7 +6,12 @@ import { SECOND_MS } from '#broker/base/units'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/transactions'
-import { type ClusterAccess, type LoggedChange, runLoggedChange, withAppErrors } from '../cluster-access.ts'
+import {
+  type ClusterAccess,
+  type LoggedChange,
+  runLoggedChange,
+  withAppErrors,
+} from '../shared/cluster/cluster-access.ts'
 
 /**
  * How long a transaction can stay open after its timeout before it counts as overdue. The grace period is needed

@@ -1,7 +1,7 @@
 /** The `workspace` service: stores UI state and sends changes to all windows. */
 import type { AppServices } from '#contract'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
-import { watchValue } from '../watch.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
 
 export function createWorkspaceService(store: WorkspaceStore): AppServices['workspace'] {
   return {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useConnectionId, useConnections } from '../../domain/connection-context.tsx'
+import { useConnectionId, useConnections } from '../../domain/connection/connection-context.tsx'
 import type { Command, PaletteTarget } from '../../navigation/feature.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import type { Command, ResourceChoice } from '../../navigation/feature.ts'
 import { useSwitchToPage } from '../../navigation/navigation.tsx'

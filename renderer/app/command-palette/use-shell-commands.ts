@@ -1,8 +1,8 @@
 import { useComputedColorScheme } from '@mantine/core'
 import { useQueryClient } from '@tanstack/react-query'
-import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
-import { useSettings } from '../../domain/settings-context.tsx'
-import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import type { Command } from '../../navigation/feature.ts'
 
 /** Callbacks that open and close the panels and dialogs of the main window. */

@@ -2,7 +2,12 @@ import { useHotkeys } from '@mantine/hooks'
 import { useQueryClient } from '@tanstack/react-query'
 import { Eye, EyeOff } from 'lucide-react'
 import { useLayoutEffect, useRef } from 'react'
-import { HAS_RECORDS_META, MASKING_SHORTCUT, useMasking, useMaskingKey } from '../../domain/use-masking.ts'
+import {
+  HAS_RECORDS_META,
+  MASKING_SHORTCUT,
+  useMasking,
+  useMaskingKey,
+} from '../../domain/records/use-masking.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
 

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../bridge/client-context.tsx'
-import { aclQueries } from '../../domain/acl-queries.ts'
-import { useConnections } from '../../domain/connection-context.tsx'
+import { aclQueries } from '../../domain/acls/acl-queries.ts'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { pageRoutes } from '../../navigation/routes.ts'
 

@@ -1,7 +1,7 @@
 import { useRouter } from '@tanstack/react-router'
 import { ChevronsLeft, ChevronsRight } from 'lucide-react'
 import type { MouseEvent } from 'react'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
 import type { PageRoute } from '../../navigation/routes.ts'
 import { tabStore } from '../../navigation/tab-store.ts'

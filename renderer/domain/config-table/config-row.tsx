@@ -4,7 +4,7 @@ import type { ConfigEntry, ConfigSource } from '#contract/brokers'
 import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { errorMessage } from '../describe-error.tsx'
+import { errorMessage } from '../requests/describe-error.tsx'
 import { conversionHint, readableConfigValue, toRawConfigValue } from './config-text.ts'
 
 const SOURCE_BADGES: Readonly<Record<ConfigSource, readonly [word: string, tone: Tone]>> = {

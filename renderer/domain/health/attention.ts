@@ -8,7 +8,7 @@ import type { AlertListing } from '#contract/metrics'
 import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../../lib/format-number.ts'
-import { formatValue } from '../metric-value.ts'
+import { formatValue } from '../values/metric-value.ts'
 import { capitalize, forecastText } from './forecast-text.ts'
 import type { Absence, Since } from './lag-history.ts'
 

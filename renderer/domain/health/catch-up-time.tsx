@@ -1,5 +1,5 @@
 import type { LagForecast } from '#contract/history'
-import { MissingValue } from '../values.tsx'
+import { MissingValue } from '../values/values.tsx'
 import { formatRoughDuration, NO_ESTIMATE_REASONS } from './forecast-text.ts'
 
 /** A table cell with the time until a group has caught up. `forecast` is undefined before the first sample. */

@@ -2,10 +2,10 @@
 import { useQuery } from '@tanstack/react-query'
 import type { AlertListing } from '#contract/metrics'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../connection-context.tsx'
-import { connectionKey } from '../queries.ts'
-import { useClusterSummary } from '../use-cluster-summary.ts'
-import { useLocalNodes } from '../use-local-nodes.ts'
+import { useClusterSummary } from '../cluster/use-cluster-summary.ts'
+import { useConnectionId } from '../connection/connection-context.tsx'
+import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
+import { connectionKey } from '../requests/queries.ts'
 import type { HealthFacts } from './attention.ts'
 
 /** Both queries read only what the back end has already sampled. */

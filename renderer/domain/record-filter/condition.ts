@@ -7,10 +7,10 @@
  * staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
-import { ANY_CHILD } from '#contract/field-path'
+import { ANY_CHILD } from '#contract/logic/field-path'
 import { FilterOperator, FilterTarget, MAX_FILTER_ALTERNATIVES, type RecordFilter } from '#contract/messages'
 import type { TimeZone } from '../../lib/format-time.ts'
-import { parseTime } from '../parse-time.ts'
+import { parseTime } from '../values/parse-time.ts'
 
 const Comparison = z.object({
   target: FilterTarget,

@@ -2,10 +2,10 @@
  * Collects the JSON fields of the loaded records and the most common values of each field. The filter input suggests
  * these fields and values.
  */
-import { ANY_CHILD, isIndex } from '#contract/field-path'
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/json-outline'
+import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { findNearestName } from '#contract/logic/nearest-name'
 import type { RecordPreview } from '#contract/messages'
-import { findNearestName } from '#contract/nearest-name'
 
 export interface FieldSample {
   readonly path: readonly string[]

@@ -1,5 +1,5 @@
 import type { Acl } from '#contract/acls'
-import { ChangeDialog } from '../../domain/change-dialog.tsx'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { AclPreview } from './acl-preview.tsx'
 

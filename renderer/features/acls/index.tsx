@@ -1,5 +1,5 @@
 import { ShieldCheck } from 'lucide-react'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import type { Command, CommandContext, Feature } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { AclsPage } from './acls-page.tsx'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { ScramMechanism, type ScramUser } from '#contract/users'
-import { ChangeDialog } from '../../domain/change-dialog.tsx'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'

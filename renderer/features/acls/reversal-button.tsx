@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { ChangeDialog } from '../../domain/change-dialog.tsx'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { Button } from '../../ui/button.tsx'
 import { AclPreview } from './acl-preview.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'

@@ -1,6 +1,6 @@
 import type { ActivityEntry } from '#contract/activity'
-import { ValueChange } from '../../domain/value-change.tsx'
-import { Timestamp } from '../../domain/values.tsx'
+import { ValueChange } from '../../domain/changes/value-change.tsx'
+import { Timestamp } from '../../domain/values/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'

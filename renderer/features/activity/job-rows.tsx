@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import type { Job } from '#contract/jobs'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useJobs } from '../../domain/jobs-context.tsx'
+import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent } from '../../lib/format-number.ts'

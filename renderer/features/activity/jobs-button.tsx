@@ -1,6 +1,6 @@
 import { History } from 'lucide-react'
 import type { Job } from '#contract/jobs'
-import { useJobs } from '../../domain/jobs-context.tsx'
+import { useJobs } from '../../domain/app-state/jobs-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { pageRoutes, routes } from '../../navigation/routes.ts'

@@ -1,8 +1,8 @@
 import type { ActivityEntry } from '#contract/activity'
 import type { ClusterChange } from '#contract/changes'
-import { useConnections } from '../../domain/connection-context.tsx'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { useUndo } from '../../domain/use-undo.ts'
+import { useUndo } from '../../domain/changes/use-undo.ts'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 
 /**

@@ -1,7 +1,10 @@
 import { Server } from 'lucide-react'
 import type { ClusterSummary } from '#contract/brokers'
-import { brokerQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
+import {
+  type PaletteTargetSource,
+  useResourcePaletteTargets,
+} from '../../domain/lists/use-palette-targets.ts'
+import { brokerQueries } from '../../domain/requests/queries.ts'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { BrokersPage } from './brokers-page.tsx'

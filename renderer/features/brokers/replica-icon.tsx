@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { brokerColor } from '../../domain/broker-chip.tsx'
+import { brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import type { ReplicaCell, ReplicaRole } from './replica-map.ts'
 
 const ROLE_LABELS: Readonly<Record<ReplicaRole, string>> = {

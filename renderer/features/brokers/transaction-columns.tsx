@@ -1,8 +1,8 @@
 import type { Producer, Transaction } from '#contract/transactions'
-import { Age } from '../../domain/age.tsx'
-import { BrokerChip } from '../../domain/broker-chip.tsx'
-import { TopicLink } from '../../domain/topic-link.tsx'
-import { Count, Duration, OffsetText, Timestamp } from '../../domain/values.tsx'
+import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
+import { TopicLink } from '../../domain/topics/topic-link.tsx'
+import { Age } from '../../domain/values/age.tsx'
+import { Count, Duration, OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { Badge, StateDot, type StateTone } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { useUndo } from '../../domain/use-undo.ts'
+import { useUndo } from '../../domain/changes/use-undo.ts'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'

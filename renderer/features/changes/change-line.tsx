@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ChangePreview } from '#contract/changes'
-import { ValueChange } from '../../domain/value-change.tsx'
+import { ValueChange } from '../../domain/changes/value-change.tsx'
 import { cx } from '../../lib/cx.ts'
 import { StateDot } from '../../ui/badge.tsx'
 

@@ -1,5 +1,5 @@
 import { ListChecks } from 'lucide-react'
-import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 
 /** The title bar button that opens the panel of staged changes. It is hidden if no changes are staged. */

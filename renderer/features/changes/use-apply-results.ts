@@ -1,6 +1,6 @@
 import { useIsMutating } from '@tanstack/react-query'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { useStore } from '../../lib/create-store.ts'
 import { APPLY_MUTATION_KEY, type AppliedLine, applyResultsStore } from './queries.ts'
 

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query'
 import { type KeyboardEvent, useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
 import { conversionHint } from '../../domain/config-table/config-text.ts'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { editableValue, withValue } from './change-value.ts'
 

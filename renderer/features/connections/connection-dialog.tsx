@@ -6,9 +6,9 @@ import {
   type GuardMode,
   NO_CONNECTION_SECURITY,
 } from '#contract/connections'
-import { connectionDialogStore } from '../../domain/connection-dialog-store.ts'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { ENVIRONMENT_LABELS, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/environment.ts'
+import { connectionDialogStore } from '../../domain/connection/connection-dialog-store.ts'
+import { ENVIRONMENT_LABELS, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/connection/environment.ts'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { useStore } from '../../lib/create-store.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'

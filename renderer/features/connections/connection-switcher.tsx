@@ -2,14 +2,14 @@ import { Menu } from '@mantine/core'
 import { Check, ChevronDown, Pencil, Plus } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import type { ConnectionProfile, ConnectionState } from '#contract/connections'
-import { useConnections } from '../../domain/connection-context.tsx'
-import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import {
   connectionColor,
   connectionIndicator,
   ENVIRONMENT_LABELS,
   GUARD_LABELS,
-} from '../../domain/environment.ts'
+} from '../../domain/connection/environment.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'

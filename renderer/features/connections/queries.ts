@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { ConnectionInput } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { connectionQueries } from '../../domain/connection-context.tsx'
+import { connectionQueries } from '../../domain/connection/connection-context.tsx'
 
 export function useSaveConnection() {
   const client = useClient()

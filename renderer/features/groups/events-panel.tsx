@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useState } from 'react'
-import { useSettings } from '../../domain/settings-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { GroupEvent } from './group-events.ts'

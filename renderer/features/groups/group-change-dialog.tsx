@@ -1,10 +1,10 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnection } from '../../domain/connection-context.tsx'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { assertAllChanged } from '../../domain/offsets-result.ts'
-import { groupQueries } from '../../domain/queries.ts'
+import { useConnection } from '../../domain/connection/connection-context.tsx'
+import { assertAllChanged } from '../../domain/groups/offsets-result.ts'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { groupQueries } from '../../domain/requests/queries.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 
 /** A change to a member or to the offsets of a group. */

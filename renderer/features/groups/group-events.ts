@@ -4,7 +4,7 @@
  */
 import type { ActivityEntry } from '#contract/activity'
 import type { MemberSpan } from '#contract/history'
-import { clientsText } from '../../domain/member-segments.ts'
+import { clientsText } from '../../domain/groups/member-segments.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 

@@ -2,6 +2,8 @@
  * Parses the filter of the group list: words in the group id, operators such as `state:empty`, `lag:>0`,
  * `topic:orders`, `members:0` and `kind:consumer`, and the keywords `lagging`, `empty` and `rebalancing`.
  */
+
+import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import {
   type Filter,
   type FilterCondition,
@@ -10,8 +12,7 @@ import {
   numberOperator,
   parseFilter,
   textOperator,
-} from '../../domain/filter-text.ts'
-import { groupStateIndicator } from '../../domain/group-state.ts'
+} from '../../domain/lists/filter-text.ts'
 import type { GroupRow } from './group-row.ts'
 import { kindText } from './group-text.ts'
 

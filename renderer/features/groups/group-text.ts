@@ -1,6 +1,6 @@
 /** UI text for consumer groups and share groups. */
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
-import { groupStateIndicator } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/groups/group-state.ts'
 import { plural } from '../../lib/format-number.ts'
 
 const KIND_LABELS: Readonly<Record<GroupListing['kind'], string>> = {

@@ -1,7 +1,7 @@
 import type { GroupListing } from '#contract/groups'
-import { Age } from '../../domain/age.tsx'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { groupCountText } from '../../domain/missing-groups-text.ts'
+import { groupCountText } from '../../domain/groups/missing-groups-text.ts'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { Age } from '../../domain/values/age.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { StatusBarText } from '../../ui/slots.tsx'
 

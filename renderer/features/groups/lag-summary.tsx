@@ -1,6 +1,6 @@
 import type { GroupDetail } from '#contract/groups'
 import type { GroupHistoryPoint, GroupStats, LagAge } from '#contract/history'
-import { ageText } from '../../domain/lag-age-text.ts'
+import { ageText } from '../../domain/groups/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, useMemo, useRef, useState } from 'react'
 import type { GroupDetail, GroupMember } from '#contract/groups'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { cx } from '../../lib/cx.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'

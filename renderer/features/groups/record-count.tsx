@@ -1,4 +1,4 @@
-import { MissingValue } from '../../domain/values.tsx'
+import { MissingValue } from '../../domain/values/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 
 /** Shows a record count in the monospaced font, so that it matches the offsets in the same table. */

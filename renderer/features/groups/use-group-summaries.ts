@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
 import { type GroupSummary, MAX_SUMMARY_GROUPS } from '#contract/groups'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { groupQueries } from '../../domain/queries.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import {
   type StatsRequest,
   type StatsSource,
   type StatsView,
   useBatchedStats,
-} from '../../domain/use-batched-stats.ts'
+} from '../../domain/lists/use-batched-stats.ts'
+import { groupQueries } from '../../domain/requests/queries.ts'
 
 const VISIBLE_MAX_AGE_MS = 2_000
 

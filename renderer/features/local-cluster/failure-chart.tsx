@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import type { Traffic } from '#contract/local-cluster'
-import { BrokerChip, brokerColor } from '../../domain/broker-chip.tsx'
+import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'

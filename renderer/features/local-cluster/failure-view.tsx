@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { LocalNode } from '#contract/local-cluster'
-import { nodeName } from '../../domain/node-name.ts'
+import { nodeName } from '../../domain/local-cluster/node-name.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 import { nowMs } from '../../lib/now.ts'

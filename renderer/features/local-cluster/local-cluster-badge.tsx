@@ -1,6 +1,6 @@
 import { useContext } from 'react'
-import { useLocalCluster } from '../../domain/local-cluster-context.tsx'
-import { nodeName, nodesByRole } from '../../domain/node-name.ts'
+import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { nodeName, nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import { StaleContext } from '../../ui/stale-context.ts'
 import { nodeStatusBadge, sidebarTone } from './node-status.ts'
 import './local-cluster.css'

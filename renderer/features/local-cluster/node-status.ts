@@ -1,5 +1,10 @@
 import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/local-cluster'
-import { downControllersIfQuorumLost, isServing, nodeName, nodesByRole } from '../../domain/node-name.ts'
+import {
+  downControllersIfQuorumLost,
+  isServing,
+  nodeName,
+  nodesByRole,
+} from '../../domain/local-cluster/node-name.ts'
 import { plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 

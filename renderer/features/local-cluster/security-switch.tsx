@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { useSettings } from '../../domain/settings-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { useClusterActions } from './queries.ts'

@@ -3,7 +3,7 @@ import { MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useStream } from '../../bridge/use-stream.ts'
-import { useClusterMap } from '../../domain/use-cluster-map.ts'
+import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
 import { latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
 
 /**

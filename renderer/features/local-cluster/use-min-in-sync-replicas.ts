@@ -4,7 +4,7 @@ import type { ClusterMap } from '#contract/cluster-map'
 import { MAX_STATS_TOPICS } from '#contract/topics'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { topicQueries } from '../../domain/queries.ts'
+import { topicQueries } from '../../domain/requests/queries.ts'
 
 const REFRESH_MS = 30_000
 

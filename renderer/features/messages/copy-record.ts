@@ -1,7 +1,8 @@
 /** Formats a record as text for the clipboard. */
+
+import type { TextPayload, TextRecord } from '#contract/logic/record-text'
+import { formatShellCommand, kcatSecurityOptions } from '#contract/logic/shell-command'
 import type { Payload, RecordDetail } from '#contract/messages'
-import type { TextPayload, TextRecord } from '#contract/record-text'
-import { formatShellCommand, kcatSecurityOptions } from '#contract/shell-command'
 
 /** Converts a record to the input of `recordAsJson` and `recordAsCsv`. */
 export function toTextRecord(record: RecordDetail): TextRecord {

@@ -1,7 +1,7 @@
 /** Stores which JSON fields the user has added as columns to a topic's record table. */
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
 const MAX_COLUMNS = 20

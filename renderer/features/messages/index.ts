@@ -1,4 +1,4 @@
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import type { Command, CommandContext, Feature } from '../../navigation/feature.ts'
 import { routes } from '../../navigation/routes.ts'
 import { MessagesTab } from './messages-tab.tsx'

@@ -1,6 +1,6 @@
 import { Download, RefreshCw } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { type FieldSamples, sampleFields } from '../../domain/record-filter/field-samples.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
 import type { TopicTabProps } from '../../navigation/feature.ts'

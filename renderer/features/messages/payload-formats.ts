@@ -8,7 +8,7 @@ import {
   type PayloadFormat,
   PayloadFormats,
 } from '#contract/messages'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
 const FORMAT_LABELS: Readonly<Record<DecodedFormat, string>> = {

@@ -2,7 +2,7 @@
  * The context menu for a cell in the record table. Its entries filter by the cell's value, add or remove a column, and
  * copy the record.
  */
-import { findJsonPathAtPosition, readJsonScalar } from '#contract/json-outline'
+import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/json-outline'
 import type { RecordPreview } from '#contract/messages'
 import {
   type Condition,

@@ -3,8 +3,8 @@
  * would look complete.
  */
 import { useState } from 'react'
-import { errorMessage, useIsOutageError } from '../../domain/describe-error.tsx'
-import { formatPartitions } from '../../domain/partition-picker-text.ts'
+import { errorMessage, useIsOutageError } from '../../domain/requests/describe-error.tsx'
+import { formatPartitions } from '../../domain/topics/partition-picker-text.ts'
 import { cx } from '../../lib/cx.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'

@@ -1,6 +1,6 @@
 import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
 import type { AlertRule } from '#contract/metrics'
-import { computeAxisMax, formatValue } from '../../domain/metric-value.ts'
+import { computeAxisMax, formatValue } from '../../domain/values/metric-value.ts'
 import { findMaxValue } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
 import type { ChartContext } from './chart-context.ts'

@@ -1,7 +1,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { z } from 'zod'
 import { getAttributeMetricId } from '#contract/metric-catalog'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'

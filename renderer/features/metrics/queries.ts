@@ -3,7 +3,7 @@ import type { AppClient } from '#contract'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 
 /** How often the metrics status is polled to detect new samples. Charts reload only after a new sample. */
 const STATUS_POLL_INTERVAL_MS = 2_000

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { METRICS, resolveMetricDefinition } from '#contract/metric-catalog'
 import type { AlertRule } from '#contract/metrics'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'

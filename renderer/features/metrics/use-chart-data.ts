@@ -1,4 +1,4 @@
-import { brokerColor } from '../../domain/broker-chip.tsx'
+import { brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { parseBrokerId } from '../../navigation/routes.ts'
 import type { Series, TimeRange, TimeSeries } from '../../ui/charts/time-series.ts'
 import { type ChartContext, nodeLabel } from './chart-context.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { WebAddress } from '#contract/metrics'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { topicQueries } from '../../domain/queries.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { topicQueries } from '../../domain/requests/queries.ts'
 import { SelectField } from '../../ui/select-field.tsx'
 import type { PartitionId, ResetDraft } from './draft.ts'
 

@@ -3,9 +3,9 @@
  * of all selected partitions.
  */
 import type { KeyboardEvent, PointerEvent, Ref } from 'react'
-import type { MemberSegment } from '../../domain/member-segments.ts'
-import { MembershipTimeline } from '../../domain/membership-timeline.tsx'
-import { useSettings } from '../../domain/settings-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import type { MemberSegment } from '../../domain/groups/member-segments.ts'
+import { MembershipTimeline } from '../../domain/groups/membership-timeline.tsx'
 import { cx } from '../../lib/cx.ts'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'

@@ -1,5 +1,5 @@
 import type { GroupHistoryPoint } from '#contract/history'
-import { highestReadRate } from '../../domain/highest-read-rate.ts'
+import { highestReadRate } from '../../domain/groups/highest-read-rate.ts'
 
 /**
  * Estimates the time until the group has no lag. Uses the highest read rate that the group reached while it had lag,

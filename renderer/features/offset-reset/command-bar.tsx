@@ -1,5 +1,5 @@
 import { Download } from 'lucide-react'
-import { formatCsvText } from '#contract/csv-text'
+import { formatCsvText } from '#contract/logic/csv-text'
 import { saveFile } from '../../lib/save-file.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'

@@ -1,6 +1,6 @@
 import { Check, TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useSettings } from '../../domain/settings-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { cx } from '../../lib/cx.ts'
 import { plural } from '../../lib/format-number.ts'
 import { formatTimeOfDay } from '../../lib/format-time.ts'

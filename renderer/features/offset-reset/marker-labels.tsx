@@ -1,4 +1,4 @@
-import { useSettings } from '../../domain/settings-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatDate, formatTimeOfDay } from '../../lib/format-time.ts'

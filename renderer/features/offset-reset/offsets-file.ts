@@ -1,8 +1,7 @@
 /** Reads offsets from a file: a table with topic, partition and offset, or JSON with the same fields. */
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
-import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
-import { parseJsonFile, unwrapText } from '#contract/text-file'
+import { parseJsonFile, unwrapText } from '#contract/logic/text-file'
 import {
   cellText,
   checkRowWidth,
@@ -13,7 +12,8 @@ import {
   readTable,
   SEPARATORS,
   type TableRow,
-} from '#contract/text-table'
+} from '#contract/logic/text-table'
+import { MAX_RESET_PARTITIONS, PartitionOffset } from '#contract/offsets'
 import { TopicName } from '#contract/values'
 import { plural } from '../../lib/format-number.ts'
 

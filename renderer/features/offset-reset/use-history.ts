@@ -3,9 +3,13 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { type GroupHistoryPoint, MAX_HISTORY_POINTS } from '#contract/history'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { type MemberSegment, memberSegments, membershipChangeTimes } from '../../domain/member-segments.ts'
-import { historyQueries } from '../../domain/queries.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import {
+  type MemberSegment,
+  memberSegments,
+  membershipChangeTimes,
+} from '../../domain/groups/member-segments.ts'
+import { historyQueries } from '../../domain/requests/queries.ts'
 import type { TimeWindow } from './time-axis.ts'
 
 /** Length of the recent period in which to look for the group's highest read rate. */

@@ -5,9 +5,9 @@ import type { RecordPreview, ScanInput } from '#contract/messages'
 import { MAX_FIRST_RECORDS } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { connectionKey } from '../../domain/queries.ts'
-import { HAS_RECORDS_META } from '../../domain/use-masking.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
+import { connectionKey } from '../../domain/requests/queries.ts'
 import { type PartitionId, partitionKey } from './draft.ts'
 
 /** Segments of the React Query cache keys. */

@@ -1,8 +1,11 @@
 import { Braces } from 'lucide-react'
 import type { AppClient } from '#contract'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
-import { schemaQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import {
+  type PaletteTargetSource,
+  useResourcePaletteTargets,
+} from '../../domain/lists/use-palette-targets.ts'
+import { schemaQueries } from '../../domain/requests/queries.ts'
 import type { Command, CommandContext, Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { SchemasPage } from './schemas-page.tsx'

@@ -2,7 +2,7 @@ import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { DraftCheck, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
-import { schemaQueries } from '../../domain/queries.ts'
+import { schemaQueries } from '../../domain/requests/queries.ts'
 
 /**
  * How often a subject's usage is refreshed. The interval is long, because usage changes slowly and each request samples

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { MAX_RESTORED_VERSIONS } from '#contract/changes'
 import { useClient } from '../../bridge/client-context.tsx'
-import { ChangeDialog } from '../../domain/change-dialog.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { subjectQueries } from './queries.ts'
 

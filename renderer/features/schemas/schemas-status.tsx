@@ -1,5 +1,5 @@
-import { Age } from '../../domain/age.tsx'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { Age } from '../../domain/values/age.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Stat } from '../../ui/page.tsx'

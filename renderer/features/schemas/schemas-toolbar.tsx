@@ -1,5 +1,5 @@
 import { type CompatibilityLevel, SchemaType } from '#contract/schemas'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'

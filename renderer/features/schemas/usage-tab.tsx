@@ -1,6 +1,6 @@
 import type { UseQueryResult } from '@tanstack/react-query'
 import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
-import { TopicLink } from '../../domain/topic-link.tsx'
+import { TopicLink } from '../../domain/topics/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { GroupImpact } from './evolve/group-impact.tsx'
 import type { SubjectUsage } from './queries.ts'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../bridge/client-context.tsx'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'

@@ -1,15 +1,15 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { z } from 'zod'
 import type { Settings } from '#contract/settings'
-import { useConnections } from '../../domain/connection-context.tsx'
-import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import {
   connectionColor,
   connectionIndicator,
   ENVIRONMENT_LABELS,
   GUARD_LABELS,
-} from '../../domain/environment.ts'
-import { useSettings } from '../../domain/settings-context.tsx'
+} from '../../domain/connection/environment.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'

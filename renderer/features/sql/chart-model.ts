@@ -2,8 +2,9 @@
  * Converts the rows of a query result to chart points. Values are converted to floating point here, so the chart can be
  * less precise than the result grid.
  */
+
+import { classifySqlType } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { classifySqlType } from '#contract/sql-text'
 
 const MAX_LINE_POINTS = 1_000
 const MAX_BARS = 40

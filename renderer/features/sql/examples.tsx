@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { topicQueries } from '../../domain/queries.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { topicQueries } from '../../domain/requests/queries.ts'
 import { quoteIfNeeded } from './completion.ts'
 
 const SHOP_EXAMPLES = [

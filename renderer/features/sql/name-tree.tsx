@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
-import { useTopicStats } from '../../domain/use-topic-stats.ts'
+import { useTopicStats } from '../../domain/topics/use-topic-stats.ts'
 import { cx } from '../../lib/cx.ts'
 import { formatCompact } from '../../lib/format-number.ts'
 import { ContextMenu, type MenuAction } from '../../ui/menu.tsx'

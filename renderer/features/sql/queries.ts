@@ -2,7 +2,7 @@ import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { SqlStatement } from '#contract/sql'
 import type { ConnectionId } from '#contract/values'
-import { HAS_RECORDS_META } from '../../domain/use-masking.ts'
+import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 
 const COLUMNS_STALE_TIME_MS = 60_000
 /**

@@ -1,7 +1,7 @@
 import { CircleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
-import { useSettings } from '../../domain/settings-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { memo } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { asStringList, asText } from '../../lib/local-store.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'

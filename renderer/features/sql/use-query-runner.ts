@@ -3,11 +3,11 @@
  * started it.
  */
 import { useQueryClient } from '@tanstack/react-query'
+import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#contract/logic/sql-text'
 import type { SqlProgress, SqlScope, SqlStatement } from '#contract/sql'
-import { findSqlParameters, type SqlSpan, splitSqlStatements } from '#contract/sql-text'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { onTabClosed, usePageState, writePageState } from '../../navigation/page-state.ts'
 import type { TextRange } from '../../ui/code-editor/code-editor-props.ts'
 import { sqlQueries } from './queries.ts'

@@ -1,8 +1,8 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
-import { quoteStringLiteral } from '#contract/sql-text'
+import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnections } from '../../domain/connection-context.tsx'
-import { topicQueries } from '../../domain/queries.ts'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { topicQueries } from '../../domain/requests/queries.ts'
 import { findReferencedTables, quoteIfNeeded, type Vocabulary } from './completion.ts'
 import { sqlQueries } from './queries.ts'
 

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { useApplyChanges } from '../../domain/changes/use-apply-changes.ts'
 import { ConfigTable } from '../../domain/config-table/config-table.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
-import { topicQueries } from '../../domain/queries.ts'
-import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
-import { useApplyChanges } from '../../domain/use-apply-changes.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { topicQueries } from '../../domain/requests/queries.ts'
 
 export function ConfigurationTab({ name }: { readonly name: string }) {
   const client = useClient()

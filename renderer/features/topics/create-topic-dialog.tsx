@@ -1,5 +1,5 @@
-import { errorMessage } from '../../domain/describe-error.tsx'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'

@@ -1,4 +1,4 @@
-import { commandConfigArgs, formatShellCommand } from '#contract/shell-command'
+import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
 import { toRawConfigValue } from '../../domain/config-table/config-text.ts'
 import { plural } from '../../lib/format-number.ts'
 import { checkTopicName } from './topic-name.ts'

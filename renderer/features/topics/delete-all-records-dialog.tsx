@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useDeleteAllRecords } from './queries.ts'

@@ -1,8 +1,11 @@
 import { Rows3 } from 'lucide-react'
 import type { TopicSummary } from '#contract/topics'
-import { useGuardedAction } from '../../domain/guarded-action.tsx'
-import { topicQueries } from '../../domain/queries.ts'
-import { type PaletteTargetSource, useResourcePaletteTargets } from '../../domain/use-palette-targets.ts'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import {
+  type PaletteTargetSource,
+  useResourcePaletteTargets,
+} from '../../domain/lists/use-palette-targets.ts'
+import { topicQueries } from '../../domain/requests/queries.ts'
 import type { Command, CommandContext, Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { TopicPage } from './topic-page.tsx'

@@ -1,6 +1,6 @@
 import type { PartitionDetail } from '#contract/topics'
-import { BrokerChip, ReplicaChips } from '../../domain/broker-chip.tsx'
-import { Bytes, Count, MissingValue, OffsetText } from '../../domain/values.tsx'
+import { BrokerChip, ReplicaChips } from '../../domain/cluster/broker-chip.tsx'
+import { Bytes, Count, MissingValue, OffsetText } from '../../domain/values/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { RatioBar } from '../../ui/progress.tsx'
 import { relativeSize } from './topic-totals.ts'

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import type { PartitionDetail } from '#contract/topics'
-import { BrokerChip, brokerColor } from '../../domain/broker-chip.tsx'
+import { BrokerChip, brokerColor } from '../../domain/cluster/broker-chip.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
 
 /** The heat map shows at most this many partitions. The table view has no limit. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { z } from 'zod'
 import type { PartitionDetail, TopicDetail } from '#contract/topics'
-import { useConnectionId } from '../../domain/connection-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { plural } from '../../lib/format-number.ts'
 import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'

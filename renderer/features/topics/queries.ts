@@ -1,8 +1,8 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { type CreateTopicInput, MAX_STATS_TOPICS } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { brokerQueries, topicQueries } from '../../domain/queries.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'
 
 /**
  * Returns a function that invalidates all cached topic and broker queries. Call that function after changing a topic.

@@ -1,5 +1,5 @@
-import { useStagedChanges } from '../../domain/staged-changes-context.tsx'
-import { Count } from '../../domain/values.tsx'
+import { useStagedChanges } from '../../domain/changes/staged-changes-context.tsx'
+import { Count } from '../../domain/values/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { Badge } from '../../ui/badge.tsx'
 

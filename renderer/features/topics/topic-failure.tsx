@@ -1,6 +1,6 @@
 import { AppError } from '#contract/errors'
-import { useConnectionId } from '../../domain/connection-context.tsx'
-import { LoadFailure } from '../../domain/describe-error.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'

@@ -12,7 +12,7 @@ import {
   parseFilter,
   textOperator,
   tokenizeFilter,
-} from '../../domain/filter-text.ts'
+} from '../../domain/lists/filter-text.ts'
 import type { TopicRow } from './topic-row.ts'
 
 export interface TopicFilter {

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
-import { ListCount, ListFilter, QuickFilters } from '../../domain/list-filter.tsx'
-import { Bytes } from '../../domain/values.tsx'
+import { ListCount, ListFilter, QuickFilters } from '../../domain/lists/list-filter.tsx'
+import { Bytes } from '../../domain/values/values.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'

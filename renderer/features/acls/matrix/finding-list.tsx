@@ -1,6 +1,6 @@
 import type { Acl } from '#contract/acls'
 import { MAX_CHANGES } from '#contract/changes'
-import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'

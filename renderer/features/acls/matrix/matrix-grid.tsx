@@ -8,7 +8,7 @@ import {
   type OperationDecision,
   toKafkaCliName,
 } from '#contract/acls'
-import { grantReason } from '../../../domain/resource-access.tsx'
+import { grantReason } from '../../../domain/acls/resource-access.tsx'
 import type { PermissionCheckForm } from '../permission-check.ts'
 
 /**

@@ -6,7 +6,7 @@ import {
   type QuotaEntity,
   QuotaName,
 } from '#contract/quotas'
-import { ChangeDialog } from '../../../domain/change-dialog.tsx'
+import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
 import { formatQuotaForInput, parseQuota, QUOTA_TEXTS, quotaAppliesToEntity } from './quota-values.ts'

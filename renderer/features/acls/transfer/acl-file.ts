@@ -1,8 +1,8 @@
 /** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
 import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
-import { type CsvForm, formatCsvText } from '#contract/csv-text'
-import { formatShellCommand } from '#contract/shell-command'
-import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/text-file'
+import { type CsvForm, formatCsvText } from '#contract/logic/csv-text'
+import { formatShellCommand } from '#contract/logic/shell-command'
+import { lineNumberAt, parseJsonFile, unwrapText } from '#contract/logic/text-file'
 import {
   cellText,
   checkRowWidth,
@@ -10,7 +10,7 @@ import {
   filledWidth,
   normalizeColumnName,
   readTable,
-} from '#contract/text-table'
+} from '#contract/logic/text-table'
 import { parseAclCommands } from './parse-acl-commands.ts'
 
 export type AclFormat = 'csv' | 'json' | 'sh'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { errorMessage } from '../../../domain/describe-error.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Segmented, type SegmentedOption } from '../../../ui/segmented.tsx'

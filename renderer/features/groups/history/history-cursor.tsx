@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, useState } from 'react'
 import type { GroupHistoryPoint } from '#contract/history'
-import { useSettings } from '../../../domain/settings-context.tsx'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { formatInteger } from '../../../lib/format-number.ts'
 import { formatTimeOfDay } from '../../../lib/format-time.ts'
 import { nearestIndex, type TimeRange } from '../../../ui/charts/time-series.ts'

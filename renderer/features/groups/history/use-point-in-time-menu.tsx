@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { useConnectionId } from '../../../domain/connection-context.tsx'
-import { useSettings } from '../../../domain/settings-context.tsx'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { copyText } from '../../../lib/clipboard.ts'
 import { formatDateTime, formatIso } from '../../../lib/format-time.ts'
 import { useOpenPage } from '../../../navigation/navigation.tsx'

@@ -1,5 +1,5 @@
 /** Finds the filter matches to highlight in record keys and values. */
-import { buildEscapedTextPattern } from '#contract/escaped-text'
+import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
 import { alternativesOf, type Condition } from '../../../domain/record-filter/condition.ts'
 
 /** The range of a match in the text: `start` is inclusive, `end` is exclusive. */

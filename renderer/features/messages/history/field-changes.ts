@@ -1,5 +1,5 @@
 /** Finds the differences between two records with the same key. */
-import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/json-outline'
+import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
 import type { PayloadPreview } from '#contract/messages'
 
 export interface FieldChange {

@@ -1,9 +1,9 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef } from 'react'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
-import { errorMessage } from '../../../domain/describe-error.tsx'
 import { pathText } from '../../../domain/record-filter/condition.ts'
-import { Timestamp } from '../../../domain/values.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { Timestamp } from '../../../domain/values/values.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { useFilterActions } from '../filter-actions.ts'
 import { compareRecordValues, type FieldChange, type RecordValueChange } from './field-changes.ts'

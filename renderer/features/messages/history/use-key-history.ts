@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { AppError } from '#contract/errors'
 import type { RecordDetail, RecordPreview, ScanInput } from '#contract/messages'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 
 /** Maximum number of records that are listed for a key. */

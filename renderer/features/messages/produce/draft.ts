@@ -1,9 +1,9 @@
 /** The draft: the record that the user is editing in the Produce panel. */
 
+import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { ProtoSchema } from '#contract/proto-schema'
-import { hasTemplateExpression } from '#contract/template'
 import { bytesToHex, decodeUtf8 } from './bytes.ts'
 
 /** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */

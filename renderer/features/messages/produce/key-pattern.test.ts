@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { createRunKeyInput } from '#contract/logic/run-keys'
 import type { FormatName } from '#contract/messages'
-import { createRunKeyInput } from '#contract/run-keys'
 import { createKeyPattern } from './key-pattern.ts'
 
 it.each<readonly [FormatName | undefined, string | undefined, string]>([

@@ -2,11 +2,11 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { KEY_PLACEHOLDERS } from '#contract/logic/run-keys'
 import type { FormatName } from '#contract/messages'
 import type { PayloadInput } from '#contract/producing'
-import { KEY_PLACEHOLDERS } from '#contract/run-keys'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { nowMs } from '../../../lib/now.ts'
 import { isWindowFormat } from '../payload-formats.ts'
 import { type DraftEncoding, toEncodingInput } from './draft.ts'

@@ -1,11 +1,11 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
+import { createRunKeyInput, generateRunKey } from '#contract/logic/run-keys'
+import { parseTemplate, type TemplateExpression } from '#contract/logic/template'
 import type { PayloadInput, RunKeys } from '#contract/producing'
-import { createRunKeyInput, generateRunKey } from '#contract/run-keys'
-import { parseTemplate, type TemplateExpression } from '#contract/template'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { useConnectionId } from '../../../domain/connection-context.tsx'
-import { connectionKey } from '../../../domain/queries.ts'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { connectionKey } from '../../../domain/requests/queries.ts'
 
 const RECORD_COUNT = 3
 

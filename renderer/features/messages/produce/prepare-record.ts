@@ -3,8 +3,8 @@
  * key, value and headers.
  */
 
+import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/logic/template'
 import type { PayloadInput, ProduceInput } from '#contract/producing'
-import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/template'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { bytesToBase64, parseHex, utf8Size } from './bytes.ts'

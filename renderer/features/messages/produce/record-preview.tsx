@@ -1,6 +1,6 @@
 import type { PayloadInput } from '#contract/producing'
-import { PayloadText } from '../../../domain/payload-text.tsx'
-import { Bytes } from '../../../domain/values.tsx'
+import { PayloadText } from '../../../domain/records/payload-text.tsx'
+import { Bytes } from '../../../domain/values/values.tsx'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { looksLikeJson } from './json-problem.ts'
 import type { PrepareResult } from './prepare-record.ts'

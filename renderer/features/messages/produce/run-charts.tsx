@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { RunStatus } from '#contract/producing'
-import { useSettings } from '../../../domain/settings-context.tsx'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { createStore } from '../../../lib/create-store.ts'
 import { formatRate } from '../../../lib/format-bytes.ts'
 import { formatDuration } from '../../../lib/format-duration.ts'

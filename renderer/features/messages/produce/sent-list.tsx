@@ -1,4 +1,4 @@
-import { Timestamp } from '../../../domain/values.tsx'
+import { Timestamp } from '../../../domain/values/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import type { SentEntry } from './sent-store.ts'
 

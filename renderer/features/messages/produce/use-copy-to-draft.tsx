@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useState } from 'react'
 import type { RecordDetail } from '#contract/messages'
-import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { draftFromRecord, type ProduceDraft } from './draft.ts'
 import { useDraft } from './draft-store.ts'

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import type { ScanEnd, SeekPosition } from '#contract/messages'
-import { parseTime, type TimeContext } from '../../../domain/parse-time.ts'
+import { parseTime, type TimeContext } from '../../../domain/values/parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */
 export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })

@@ -2,9 +2,9 @@
  * Evaluates a filter against rows that are already loaded. A row contains only a preview of its record, so the result
  * can be unknown.
  */
-import { compileFieldPredicate } from '#contract/field-path'
+import { compileFieldPredicate } from '#contract/logic/field-path'
+import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { FilterTarget, PayloadPreview, RecordFilter, RecordPreview } from '#contract/messages'
-import { compileTextPredicate } from '#contract/text-predicate'
 
 /** Returns whether the row matches, or null if its preview is not enough to decide. */
 export type RowPredicate = (row: RecordPreview) => boolean | null

@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { useClient } from '../../../bridge/client-context.tsx'
-import { useMaskingKey } from '../../../domain/use-masking.ts'
+import { useMaskingKey } from '../../../domain/records/use-masking.ts'
 import { useStore } from '../../../lib/create-store.ts'
 import { useCurrentPage } from '../../../navigation/navigation.tsx'
 import type { ScanRequest, ScanSnapshot } from './scan-session.ts'

@@ -1,5 +1,5 @@
 import type { LaggingGroup } from '#contract/schemas'
-import { GroupLink } from '../../../domain/topic-link.tsx'
+import { GroupLink } from '../../../domain/topics/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { formatInteger } from '../../../lib/format-number.ts'
 import { unreadRecordColumns } from './unread-record-columns.ts'

@@ -1,5 +1,5 @@
-import { ChangeDialog } from '../../../domain/change-dialog.tsx'
-import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { ChangeDialog } from '../../../domain/changes/change-dialog.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'

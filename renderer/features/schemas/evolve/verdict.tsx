@@ -1,4 +1,4 @@
-import { errorMessage } from '../../../domain/describe-error.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'

@@ -1,0 +1,88 @@
+/** Converts records to JSON and CSV, for the clipboard and for exports. */
+
+import type { PayloadKind, RecordPreview } from '../messages.ts'
+import { type CsvForm, formatCsvText } from './csv-text.ts'
+
+const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/
+
+/** A complete key, value or header. */
+export interface TextPayload {
+  readonly kind: PayloadKind
+  /** The complete text; base64 for `binary`. */
+  readonly text: string
+}
+
+/** A complete record. */
+export interface TextRecord extends Pick<RecordPreview, 'partition' | 'offset' | 'timestampMs'> {
+  readonly key: TextPayload
+  readonly value: TextPayload
+  readonly headers: readonly { readonly key: string; readonly value: TextPayload }[]
+}
+
+/**
+ * Returns the record as one line of JSON. JSON payloads are copied without parsing, so numbers keep all digits.
+ * A binary payload is encoded as base64, and marked with an additional field such as `"valueEncoding":"base64"`.
+ */
+export function recordAsJson({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}}`
+}
+
+/**
+ * Returns the record as one line of flat JSON, for export to a table. The key, the value and the list of headers are
+ * each encoded as a string.
+ */
+export function recordAsFlatJson({
+  partition,
+  offset,
+  timestampMs,
+  key,
+  value,
+  headers,
+}: TextRecord): string {
+  const formatColumn = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${formatColumn(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${formatColumn(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}}`
+}
+
+/** The header line of CSV files. */
+export const CSV_HEADER = 'partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding\r\n'
+
+/**
+ * Returns the record as a line of CSV (RFC 4180). A null payload is an empty cell, and an empty payload is `""`. In
+ * both forms, a payload that is a number is written unchanged.
+ */
+export function recordAsCsv(
+  { partition, offset, timestampMs, key, value, headers }: TextRecord,
+  form: CsvForm = 'spreadsheet',
+): string {
+  const cells = [
+    partition,
+    offset,
+    timestampMs,
+    payloadAsCsv(key, form),
+    formatCsvText(headersAsJson(headers), form),
+    payloadAsCsv(value, form),
+  ]
+  const encodings = [key, value].map(({ kind }) => (kind === 'binary' ? 'base64' : ''))
+  return `${[...cells, ...encodings].join(',')}\r\n`
+}
+
+/** Returns the headers as a JSON array. An object would lose headers that have the same key. */
+function headersAsJson(headers: TextRecord['headers']): string {
+  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${formatEncodingField('value', value)}}`).join(',')}]`
+}
+
+function payloadAsJson({ kind, text }: TextPayload): string {
+  if (kind === 'null') return 'null'
+  // Replacing line breaks is safe, because in valid JSON they never occur inside strings.
+  return kind === 'json' ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text)
+}
+
+/** Returns the JSON field that marks a binary payload as base64, so that it cannot be mistaken for text. */
+function formatEncodingField(part: 'key' | 'value', { kind }: TextPayload): string {
+  return kind === 'binary' ? `,"${part}Encoding":"base64"` : ''
+}
+
+function payloadAsCsv({ kind, text }: TextPayload, form: CsvForm): string {
+  if (kind === 'empty') return '""'
+  return JSON_NUMBER.test(text) ? text : formatCsvText(text, form)
+}

@@ -1,0 +1,306 @@
+/** Tests the `schemasService` service with a real cluster and its registry. */
+
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { silentLogger } from '#broker/base/logger'
+import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { AppError } from '#contract/errors'
+import type { DraftImpact, SchemaText } from '#contract/schemas'
+import type { ConnectionId } from '#contract/values'
+import { schemasContract } from '../services/schemas/schemas-contract.ts'
+import { createSchemasService } from '../services/schemas/schemas-service.ts'
+import { APP_WORKERS } from '../services/shared/runtime/app-workers.ts'
+import { ServiceThread } from '../services/shared/runtime/service-thread.ts'
+import { createConnections, PLAINTEXT_SETTINGS } from '../testing/connections-fixture.ts'
+
+const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schemas-'))
+const connections = createConnections(dataDirectory)
+const thread = new ServiceThread({
+  entry: APP_WORKERS.schemaReader,
+  contract: schemasContract,
+  logger: silentLogger,
+})
+const schemasService = createSchemasService(connections, thread)
+const context = () => ({ signal: new AbortController().signal })
+
+let cluster: RunningCluster
+let connectionId: ConnectionId
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  connectionId = await saveConnectionWithRegistry(cluster.schemaRegistry ?? null)
+})
+afterAll(async () => {
+  await thread.dispose()
+  await connections.dispose()
+  await cluster.stop()
+  fs.rmSync(dataDirectory, { recursive: true, force: true })
+})
+
+async function saveConnectionWithRegistry(
+  schemaRegistry: string | null,
+  bootstrapServers = cluster.bootstrap,
+): Promise<ConnectionId> {
+  const savedConnection = await connections.service.save(
+    {
+      name: `registry ${schemaRegistry}`,
+      bootstrapServers,
+      color: 1,
+      environment: 'development',
+      guard: 'open',
+      ...PLAINTEXT_SETTINGS,
+      schemaRegistry,
+    },
+    context(),
+  )
+  return savedConnection.id as ConnectionId // the cast is safe, because the service returns a valid connection id
+}
+
+const avroRecordSchema = (name: string, ...fields: readonly object[]): SchemaText => ({
+  type: 'AVRO',
+  text: JSON.stringify({ type: 'record', name, fields }, null, 2),
+  references: [],
+})
+const idField = { name: 'id', type: 'long' }
+const zipField = { name: 'zip', type: 'string' }
+const noteField = { name: 'note', type: 'string' }
+
+const adminClient = () => connections.client(connectionId).admin
+
+async function callRegistry(method: string, pathname: string, body?: object): Promise<void> {
+  const response = await fetch(`${cluster.schemaRegistry}/${pathname}`, {
+    method,
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+  })
+  expect([response.status, await response.text()]).toEqual([200, expect.anything()])
+}
+
+function registerSchema(subject: string, { text, references }: SchemaText): Promise<void> {
+  return callRegistry('POST', `subjects/${subject}/versions`, { schema: text, references })
+}
+
+describe('the schemas service', () => {
+  it('lists subjects and returns their details, even if one of the requested subjects does not exist', async () => {
+    await registerSchema('address', avroRecordSchema('Address', zipField))
+    const homeField = { name: 'home', type: 'Address' }
+    const references = [{ name: 'Address', subject: 'address', version: 1 }]
+    await registerSchema('customers-value', {
+      ...avroRecordSchema('Customer', idField, homeField),
+      references,
+    })
+    await adminClient().createTopics([{ name: 'customers', partitionCount: 1, replicationFactor: 1 }])
+    await callRegistry('PUT', 'config/customers-value', { compatibility: 'FULL' })
+    const { subjects, compatibility } = await schemasService.list(
+      { connectionId, withDeleted: false },
+      context(),
+    )
+    expect({ subjects, compatibility }).toEqual({
+      subjects: ['address', 'customers-value'],
+      compatibility: 'BACKWARD',
+    })
+    const names = ['customers-value', 'missing', 'address']
+    await expect(schemasService.details({ connectionId, subjects: names }, context())).resolves.toMatchObject(
+      [
+        { topics: ['customers'], compatibility: 'FULL', isCompatibilityInherited: false, error: null },
+        { error: 'The subject missing does not exist.' },
+        { latestVersion: 1, referencedByCount: 1, isCompatibilityInherited: true, error: null },
+      ],
+    )
+  })
+
+  it('finds subjects by a field and by a schema id', async () => {
+    const search = async (text: string) =>
+      (await schemasService.search({ connectionId, text }, context())).map(({ subject, match }) => [
+        subject,
+        match,
+      ])
+    await expect(search('ZIP')).resolves.toEqual([['address', 'zip']])
+    await expect(search('hom')).resolves.toEqual([['customers-value', 'home']])
+    await expect(search('1')).resolves.toEqual([['address', 'id 1']])
+    await expect(search('nothing')).resolves.toEqual([])
+  })
+
+  it('checks an edited schema against all compatibility levels, and reports the position and a suggested fix for each problem', async () => {
+    const draft = avroRecordSchema('Address', zipField, { name: 'city', type: 'string' })
+    const checkResult = await schemasService.check({ connectionId, subject: 'address', draft }, context())
+    if (checkResult.type !== 'valid') throw new AppError('internal', checkResult.message)
+    expect(checkResult.changes).toEqual([{ path: 'city', change: 'added', before: null, after: 'string' }])
+    expect(checkResult.levels.map(({ level, problemCount }) => [level, problemCount])).toEqual([
+      ['NONE', 0],
+      ['BACKWARD', 1],
+      ['BACKWARD_TRANSITIVE', 1],
+      ['FORWARD', 0],
+      ['FORWARD_TRANSITIVE', 0],
+      ['FULL', 1],
+      ['FULL_TRANSITIVE', 1],
+    ])
+    expect(checkResult.levels[1]?.problems[0]).toMatchObject({
+      version: 1,
+      position: { line: 10, column: 15 },
+      fix: { label: 'Add a default to city', edit: { text: ', "default": ""' } },
+    })
+    const invalidDraft = { ...draft, text: '{"type": "record",\n  "name" "Address"}' }
+    await expect(
+      schemasService.check({ connectionId, subject: 'address', draft: invalidDraft }, context()),
+    ).resolves.toEqual({
+      type: 'invalid',
+      message: 'A colon is expected here.',
+      position: { line: 2, column: 10 },
+    })
+  })
+
+  it('compares versions, and shows deleted versions', async () => {
+    const subject = 'compared'
+    await registerSchema(
+      subject,
+      avroRecordSchema('Order', idField, { name: 'note', type: 'string', default: '' }),
+    )
+    await registerSchema(
+      subject,
+      avroRecordSchema('Order', idField, { name: 'text', aliases: ['note'], type: 'string', default: 'x' }),
+    )
+    const comparison = await schemasService.compare({ connectionId, subject, from: 1, to: 2 }, context())
+    expect(comparison.changes).toEqual([
+      { path: 'text', change: 'renamed', before: 'note', after: 'text' },
+      { path: 'text', change: 'default', before: '""', after: '"x"' },
+    ])
+    await callRegistry('DELETE', `subjects/${subject}/versions/1`)
+    await expect(schemasService.versions({ connectionId, subject }, context())).resolves.toMatchObject([
+      { version: 2, isDeleted: false },
+      { version: 1, isDeleted: true },
+    ])
+  })
+
+  it('decodes existing records with an edited schema, and estimates the group lag for each schema version', async () => {
+    const subject = 'payments-value'
+    const schemaV1 = avroRecordSchema('Payment', idField, {
+      name: 'card',
+      type: ['null', 'string'],
+      default: null,
+    })
+    const schemaV2 = avroRecordSchema('Payment', idField)
+    await registerSchema(subject, schemaV1)
+    await registerSchema(subject, schemaV2)
+    await adminClient().createTopics([{ name: 'payments', partitionCount: 2, replicationFactor: 1 }])
+    const versions = await schemasService.versions({ connectionId, subject }, context())
+    const schemaIdOfVersion = (version: number) =>
+      versions.find((candidate) => candidate.version === version)?.id ?? 0
+    const producer = connections.client(connectionId).producer()
+    const send = (schema: SchemaText, schemaId: number, payment: object) => {
+      const value = withSchemaFrame(
+        schemaId,
+        openSchemaCodec({ ...schema, references: [] }).encode(JSON.stringify(payment)),
+      )
+      return producer.send({ topic: 'payments', partition: 0, key: null, value })
+    }
+    for (let index = 0; index < 30; index += 1)
+      await send(schemaV1, schemaIdOfVersion(1), { id: index, card: index < 10 ? null : '4242' })
+    for (let index = 0; index < 10; index += 1) await send(schemaV2, schemaIdOfVersion(2), { id: index })
+    await producer.close()
+
+    const draft = avroRecordSchema('Payment', idField, noteField, {
+      name: 'country',
+      type: 'string',
+      default: 'DE',
+    })
+    const impactUpdates: DraftImpact[] = []
+    const input = { connectionId, subject, draft, recordCount: 1_000 }
+    for await (const impactUpdate of schemasService.impact(input, context())) impactUpdates.push(impactUpdate)
+    expect(impactUpdates.at(-1)).toEqual({
+      topics: ['payments'],
+      readCount: 40,
+      failedCount: 40,
+      failure: expect.stringContaining('note'),
+      fields: [
+        { path: 'note', effect: 'missingWithoutDefault', records: 40, example: null },
+        { path: 'card', effect: 'lost', records: 20, example: '"4242"' },
+        { path: 'country', effect: 'defaulted', records: 40, example: '"DE"' },
+      ],
+    })
+
+    await adminClient().alterGroupOffsets('billing', [
+      { topic: 'payments', partition: 0, offset: 5 },
+      { topic: 'payments', partition: 1, offset: 0 },
+    ])
+    await expect(schemasService.usage({ connectionId, subject }, context())).resolves.toEqual({
+      references: [],
+      referencedBy: [],
+      topics: ['payments'],
+      groups: [
+        {
+          groupId: 'billing',
+          topic: 'payments',
+          lagRecords: 35,
+          versions: [
+            { version: 2, records: 10 },
+            { version: 1, records: 25 },
+          ],
+        },
+      ],
+    })
+    await expect(
+      schemasService.usage({ connectionId, subject: 'address' }, context()),
+    ).resolves.toMatchObject({
+      referencedBy: [{ subject: 'customers-value', version: 1 }],
+      groups: [],
+    })
+    const inferredSchema = await schemasService.inferSchema(
+      { connectionId, topic: 'payments', type: 'JSON' },
+      context(),
+    )
+    expect(JSON.parse(inferredSchema.text)).toMatchObject({
+      properties: { id: { type: 'integer' } },
+      required: ['id'],
+    })
+    await expect(
+      schemasService.inferSchema({ connectionId, topic: 'customers', type: 'AVRO' }, context()),
+    ).rejects.toMatchObject({ code: 'not-found' })
+  })
+
+  it('finds the topics and records of subjects that use a record name strategy, even if the records identify their schema by GUID', async () => {
+    await adminClient().createTopics([{ name: 'events', partitionCount: 1, replicationFactor: 1 }])
+    const producer = connections.client(connectionId).producer()
+    const sendWithGuid = async (subject: string, schema: SchemaText, text: string) => {
+      await registerSchema(subject, schema)
+      const response = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions/1`)
+      const { guid } = (await response.json()) as { guid: string } // the registry API documents this response shape
+      const frame = Buffer.from(`01${guid.replaceAll('-', '')}`, 'hex')
+      const value = openSchemaCodec({ ...schema, references: [] }).encode(text)
+      const headers = [{ key: '__value_schema_id', value: frame }]
+      await producer.send({ topic: 'events', partition: 0, key: Buffer.from('k'), value, headers })
+    }
+    await sendWithGuid('Opened', avroRecordSchema('Opened', idField, noteField), '{"id":1,"note":"a"}')
+    await sendWithGuid('events-Closed', avroRecordSchema('Closed', zipField), '{"zip":"8001"}')
+    await producer.close()
+    await adminClient().alterGroupOffsets('audit', [{ topic: 'events', partition: 0, offset: 0 }])
+    // A different address gets a new client, so that the records sampled in earlier tests are not reused.
+    const newConnectionId = await saveConnectionWithRegistry(
+      `${cluster.schemaRegistry}/`,
+      cluster.bootstrap.replace('127.0.0.1', 'localhost'),
+    )
+    for (const subject of ['Opened', 'events-Closed'])
+      await expect(
+        schemasService.usage({ connectionId: newConnectionId, subject }, context()),
+      ).resolves.toMatchObject({
+        topics: ['events'],
+        groups: [{ groupId: 'audit', lagRecords: 2, versions: [{ version: 1, records: 1 }] }],
+      })
+    const input = {
+      connectionId: newConnectionId,
+      subject: 'Opened',
+      draft: avroRecordSchema('Opened', idField),
+      recordCount: 10,
+    }
+    const impactUpdates: DraftImpact[] = []
+    for await (const impactUpdate of schemasService.impact(input, context())) impactUpdates.push(impactUpdate)
+    expect(impactUpdates.at(-1)).toMatchObject({
+      readCount: 1,
+      failedCount: 0,
+      fields: [{ path: 'note', effect: 'lost', records: 1 }],
+    })
+  })
+})

@@ -1,0 +1,193 @@
+/**
+ * Defines `ClusterAccess`, which gives services the Kafka client of a connection and checks its write protection. The
+ * connections service implements this interface. This file also converts Kafka errors to messages for the user.
+ */
+
+import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { NetworkError } from '#broker/base/network'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import type { ClusterChange } from '#contract/changes'
+import { AppError, type AppErrorCode } from '#contract/errors'
+import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-command'
+import { type MaskingRules } from '#contract/settings'
+import type { ConnectionId } from '#contract/values'
+import { asSentence } from '../runtime/sentence.ts'
+
+/** A change that is subject to the connection's write protection. */
+export interface GuardedChange {
+  readonly connectionId: ConnectionId
+  /** The change as text, for example `delete topic`. */
+  readonly action: string
+  /** The name that the user must type if the connection requires typed confirmation. */
+  readonly objectName: string
+  readonly confirmation?: string | undefined
+}
+
+/** Everything that a worker thread needs to connect to a cluster. */
+export interface ClusterAddress {
+  readonly bootstrapServers: readonly string[]
+  /** The TLS, SASL and proxy settings; null if the connection uses none. */
+  readonly access: ClientAccess | null
+  /** Null if the connection has no schema registry. */
+  readonly schemaRegistry: HttpEndpoint | null
+  /**
+   * The folder that contains the certificates and client properties. Used in the CLI commands that the UI shows (see
+   * `getClientConfigFolder`).
+   */
+  readonly securityFolder?: string | undefined
+  /**
+   * The masking rules, or undefined if masking is off. Use `Masker` to apply the rules to every record that is shown or
+   * exported.
+   */
+  readonly masking?: MaskingRules | undefined
+}
+
+/** An entry to add to the activity log. */
+export interface NewActivityEntry {
+  readonly connectionId: ConnectionId
+  /** `change` by default. */
+  readonly kind?: 'change' | 'job'
+  /** For example `Delete topic`. */
+  readonly action: string
+  readonly objectName: string
+  readonly before: string | null
+  readonly after: string | null
+  /** Null when the change succeeded. */
+  readonly error: string | null
+  /** The equivalent Kafka CLI command. */
+  readonly command: string | null
+  /** The change that restores the previous value. */
+  readonly undo?: ClusterChange | null
+  /** The applied change. If it equals the `undo` of an earlier entry, that entry is marked as undone. */
+  readonly change?: ClusterChange
+}
+
+/** Writes an entry to the activity log. Never fails and returns immediately. */
+export type RecordActivity = (entry: NewActivityEntry) => void
+
+export interface ClusterAccess {
+  /** @throws AppError with code `not-found` or `not-connected`. */
+  client(connectionId: ConnectionId): KafkaClient
+  /** Returns the settings that a worker thread needs to connect to the cluster. Throws the same errors as `client`. */
+  address(connectionId: ConnectionId): ClusterAddress
+  /**
+   * Checks that the change is allowed. @throws AppError with code `read-only`, `confirmation-required` or `not-found`.
+   */
+  checkWriteProtection(change: GuardedChange): void
+  /** Writes a successful or failed change to the activity log. */
+  readonly recordActivity: RecordActivity
+}
+
+/**
+ * A change that is written to the activity log. `log.command` is the CLI tool and its arguments, without
+ * `--bootstrap-server`.
+ */
+export interface LoggedChange<T> extends GuardedChange {
+  readonly log: {
+    readonly action: string
+    readonly command: readonly string[] | null
+    /** Describes the result for the log. It must set `error` if part of the change failed. */
+    readonly outcome: (result: T) => { readonly after: string | null; readonly error?: string | null }
+  }
+}
+
+/** Checks the write protection, makes the change, and writes the result to the activity log. */
+export async function runLoggedChange<T>(
+  access: ClusterAccess,
+  change: LoggedChange<T>,
+  run: () => Promise<T>,
+): Promise<T> {
+  access.checkWriteProtection(change)
+  const { connectionId, objectName, log } = change
+  const logOutcome = ({ after, error = null }: ReturnType<typeof log.outcome>) =>
+    access.recordActivity({
+      connectionId,
+      action: log.action,
+      objectName,
+      before: null,
+      after,
+      error,
+      command: log.command === null ? null : formatKafkaCommand(access.address(connectionId), log.command),
+    })
+  try {
+    const result = await run()
+    logOutcome(log.outcome(result))
+    return result
+  } catch (error) {
+    logOutcome({ after: null, error: describeError(toAppError(error, log.action)) })
+    throw error
+  }
+}
+
+/** Returns a Kafka CLI command for a POSIX shell: the tool, the bootstrap servers, and the other arguments. */
+export function formatKafkaCommand(
+  { bootstrapServers, securityFolder }: Pick<ClusterAddress, 'bootstrapServers' | 'securityFolder'>,
+  [tool = '', ...args]: readonly string[],
+): string {
+  return formatShellCommand([
+    tool,
+    '--bootstrap-server',
+    bootstrapServers.join(','),
+    ...commandConfigArgs(securityFolder),
+    ...args,
+  ])
+}
+
+const APP_ERROR_CODES: Readonly<Record<string, AppErrorCode>> = {
+  UNKNOWN_TOPIC_OR_PARTITION: 'not-found',
+  UNKNOWN_TOPIC_ID: 'not-found',
+  GROUP_ID_NOT_FOUND: 'not-found',
+  OFFSET_OUT_OF_RANGE: 'not-found',
+  RESOURCE_NOT_FOUND: 'not-found',
+  TOPIC_ALREADY_EXISTS: 'already-exists',
+  INVALID_TOPIC_EXCEPTION: 'invalid-input',
+  INVALID_PARTITIONS: 'invalid-input',
+  INVALID_REPLICATION_FACTOR: 'invalid-input',
+  INVALID_REPLICA_ASSIGNMENT: 'invalid-input',
+  INVALID_CONFIG: 'invalid-input',
+  INVALID_REQUEST: 'invalid-input',
+  INVALID_RECORD: 'invalid-input',
+  INVALID_TIMESTAMP: 'invalid-input',
+  MESSAGE_TOO_LARGE: 'invalid-input',
+  REQUEST_TIMED_OUT: 'timeout',
+  NETWORK_EXCEPTION: 'not-connected',
+  BROKER_NOT_AVAILABLE: 'not-connected',
+  SASL_AUTHENTICATION_FAILED: 'not-connected',
+  UNSUPPORTED_SASL_MECHANISM: 'not-connected',
+}
+
+/** Converts a Kafka error to an `AppError`. Other errors are returned unchanged. */
+export function toAppError(error: unknown, operationName: string): unknown {
+  if (error instanceof AppError) return error
+  if (error instanceof NetworkError) {
+    return new AppError('not-connected', `${operationName} failed: ${asSentence(error.message)}`, {
+      isRetriable: true,
+      cause: error,
+    })
+  }
+  if (!(error instanceof KafkaError)) return error
+  const message = `${operationName} failed: ${asSentence(error.message)} (${error.errorName})`
+  return new AppError(APP_ERROR_CODES[error.errorName] ?? 'broker-error', message, {
+    isRetriable: error.isRetriable,
+    detail: { kafkaError: error.errorName },
+    cause: error,
+  })
+}
+
+/**
+ * Runs `task` and converts its Kafka errors. The error message starts with `operationName`, for example `Listing
+ * topics`.
+ */
+export async function withAppErrors<T>(operationName: string, task: () => Promise<T>): Promise<T> {
+  try {
+    return await task()
+  } catch (error) {
+    throw toAppError(error, operationName)
+  }
+}
+
+/** Formats an error that affects only one item of a result, such as one partition. */
+export function formatItemError(error: KafkaError | null): string | null {
+  return error === null ? null : `${asSentence(describeError(error))} (${error.errorName})`
+}

@@ -1,0 +1,61 @@
+/** Encodes the text that a user has entered as a key or value. */
+import { PayloadError } from '#broker/serde/payload-error'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { InvalidSchemaError } from '#broker/serde/schema-source'
+import type { FormatName } from '#contract/messages'
+import { TimeLimitError, TimeLimiter } from '../../messages/time-limit.ts'
+import { encodeAs } from './payload-format.ts'
+
+/** Time limit for the validation of one payload. */
+const VALIDATION_TIMEOUT_MS = 2_000
+
+/** Without a schema and a format, the text is encoded as UTF-8. */
+export interface TextEncoding {
+  readonly format?: FormatName | undefined
+  /** `id` is null for `.proto` files. */
+  readonly schema?: { readonly codec: SchemaCodec; readonly id: number | null } | undefined
+}
+
+/** Why a text cannot be encoded, and the range of the error in the text. */
+export interface EncodingProblem {
+  readonly message: string
+  readonly start: number
+  readonly end: number
+}
+
+export function tryEncodeText(
+  text: string,
+  { format = 'text', schema }: TextEncoding,
+): Buffer | EncodingProblem {
+  try {
+    return encodeAs(text, format, schema === undefined ? null : (json) => encodeWithSchema(json, schema))
+  } catch (error) {
+    if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
+    const range = error instanceof PayloadError ? error.range : null
+    return { message: error.message, start: range?.start ?? 0, end: range?.end ?? text.length }
+  }
+}
+
+function encodeWithSchema(json: string, { codec, id }: NonNullable<TextEncoding['schema']>): Buffer {
+  const payload = codec.needsTimeLimit === true ? encodeInTime(json, codec) : codec.encode(json)
+  return id === null ? payload : withSchemaFrame(id, payload)
+}
+
+let timeLimiter: TimeLimiter | null = null
+
+function encodeInTime(json: string, codec: SchemaCodec): Buffer {
+  let payload: Buffer = Buffer.alloc(0)
+  timeLimiter ??= new TimeLimiter()
+  try {
+    timeLimiter.run(VALIDATION_TIMEOUT_MS, () => {
+      payload = codec.encode(json)
+    })
+    return payload
+  } catch (error) {
+    if (!(error instanceof TimeLimitError)) throw error
+    throw new PayloadError(
+      `The validation did not finish within ${VALIDATION_TIMEOUT_MS / 1_000} s. A pattern or a recursive reference in the schema is too slow for this value.`,
+    )
+  }
+}

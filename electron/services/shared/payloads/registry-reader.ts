@@ -1,0 +1,286 @@
+/** Reads subjects, versions and compatibility levels from a schema registry. */
+
+import { z } from 'zod'
+import { qualifyReferences } from '#broker/ecosystem/registry/subject-name'
+import { AppError } from '#contract/errors'
+import { CompatibilityLevel, type SchemaReference, SchemaType } from '#contract/schemas'
+import { inParallel } from '../runtime/in-parallel.ts'
+import type { RegistryClient } from './registry-client.ts'
+
+/** Maximum number of parallel requests for the versions of a subject. */
+const MAX_PARALLEL_REQUESTS = 8
+
+/** How long a version is cached. Cache entries must expire, because a subject can be deleted and re-created. */
+const VERSION_CACHE_TTL_MS = 60_000
+
+/** How long the list of latest versions is cached. */
+const LATEST_VERSIONS_CACHE_TTL_MS = 30_000
+
+/** Confluent's registry returns at most this many schemas per response. */
+const PAGE_SIZE = 1_000
+
+const SUBJECTS_PAGE_SIZE = 10_000
+
+/** Maximum number of subjects that a search covers. */
+const MAX_SEARCHED_SUBJECTS = 50_000
+
+/** Maximum number of subjects of a registry. */
+const MAX_SUBJECTS = 500_000
+
+/** Maximum total length of the cached schema texts. */
+const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
+
+const VersionReply = z.object({
+  version: z.number().int(),
+  id: z.number().int(),
+  guid: z.string().nullish(),
+  schema: z.string(),
+  schemaType: SchemaType.default('AVRO'),
+  references: z
+    .array(z.object({ name: z.string(), subject: z.string(), version: z.number().int() }))
+    .nullish(),
+})
+
+const VersionNumbers = z.array(z.number().int())
+
+/** Most registries call the field `compatibilityLevel`; some call it `compatibility`. */
+const ConfigReply = z
+  .object({ compatibilityLevel: CompatibilityLevel.nullish(), compatibility: CompatibilityLevel.nullish() })
+  .transform(({ compatibilityLevel, compatibility }) => compatibilityLevel ?? compatibility ?? null)
+
+/** A version of a subject, with the text of its schema. */
+export interface RegisteredVersion {
+  readonly version: number
+  readonly id: number
+  /** Null if the registry has no GUIDs. */
+  readonly guid: string | null
+  readonly type: SchemaType
+  readonly text: string
+  readonly references: readonly SchemaReference[]
+}
+
+/** The latest version of a subject. */
+export interface LatestVersion extends RegisteredVersion {
+  readonly subject: string
+}
+
+const LatestReply = z.array(VersionReply.extend({ subject: z.string() }))
+
+interface CachedVersion {
+  readonly value: Promise<RegisteredVersion>
+  readonly cachedAtMs: number
+  characterCount: number
+}
+
+/** The path of a subject in the REST API. */
+export function subjectPath(subject: string): string {
+  return `subjects/${encodeURIComponent(subject)}`
+}
+
+export class RegistryReader {
+  readonly client: RegistryClient
+  readonly #nowMs: () => number
+  readonly #versionCache = new Map<string, CachedVersion>()
+  #cachedCharacters = 0
+  #latestVersionsCache: {
+    readonly value: Promise<readonly LatestVersion[]>
+    readonly cachedAtMs: number
+  } | null = null
+
+  constructor(client: RegistryClient, nowMs: () => number) {
+    this.client = client
+    this.#nowMs = nowMs
+  }
+
+  /** The names of all subjects of all contexts, sorted. */
+  async subjects({
+    withDeleted,
+    signal,
+  }: {
+    readonly withDeleted: boolean
+    readonly signal: AbortSignal
+  }): Promise<string[]> {
+    const names = new Set<string>()
+    // A registry can return fewer names than requested, or ignore the parameters. Only a page without a new name
+    // shows that the list is complete.
+    for (let previousSize = -1; names.size > previousSize; ) {
+      if (names.size > MAX_SUBJECTS)
+        throw new AppError('unsupported', `The schema registry has more than ${MAX_SUBJECTS} subjects.`)
+      previousSize = names.size
+      const path = `subjects?${withDeleted ? 'deleted=true&' : ''}offset=${names.size}&limit=${SUBJECTS_PAGE_SIZE}`
+      for (const name of await this.client.request(z.array(z.string()), { path, signal })) names.add(name)
+    }
+    return [...names].filter((name) => name !== '').sort()
+  }
+
+  /**
+   * Returns the compatibility level that is set directly on a subject or context, or null if none is set. Pass null as
+   * `subject` for the global level.
+   */
+  async explicitLevel(subject: string | null, signal: AbortSignal): Promise<CompatibilityLevel | null> {
+    const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
+    return nullIfNotFound(this.client.request(ConfigReply, { path, signal }))
+  }
+
+  /** Returns the global compatibility level of the registry, or null if the user may not read it. */
+  globalLevel(signal: AbortSignal): Promise<CompatibilityLevel | null> {
+    return nullIfForbidden(this.explicitLevel(null, signal).then((level) => level ?? 'BACKWARD'))
+  }
+
+  /**
+   * Returns the effective compatibility level of a subject: its own, its context's, or `globalLevel`. The level is null
+   * if the user may not read it.
+   */
+  async level(
+    subject: string,
+    {
+      globalLevel,
+      signal,
+    }: { readonly globalLevel: CompatibilityLevel | null; readonly signal: AbortSignal },
+  ): Promise<{ readonly level: CompatibilityLevel | null; readonly isInherited: boolean }> {
+    const read = async () => {
+      const subjectLevel = await this.explicitLevel(subject, signal)
+      if (subjectLevel !== null) return { level: subjectLevel, isInherited: false }
+      const context = /^:\.[^:]*:/.exec(subject)?.[0]
+      const contextLevel = context === undefined ? null : await this.explicitLevel(context, signal)
+      // This request needs only a permission on the subject.
+      const path = `config/${encodeURIComponent(subject)}?defaultToGlobal=true`
+      const level =
+        contextLevel ??
+        globalLevel ??
+        (await nullIfNotFound(this.client.request(ConfigReply, { path, signal })))
+      return { level, isInherited: true }
+    }
+    return (await nullIfForbidden(read())) ?? { level: null, isInherited: true }
+  }
+
+  /**
+   * The ids of the schemas that reference a version of a subject. Empty if the registry does not support the
+   * `referencedby` endpoint.
+   */
+  async referencingIds(subject: string, version: number, signal: AbortSignal): Promise<readonly number[]> {
+    const path = `${subjectPath(subject)}/versions/${version}/referencedby`
+    return (await nullIfNotFound(this.client.request(z.array(z.number().int()), { path, signal }))) ?? []
+  }
+
+  /** The version numbers of a subject, ascending. Empty if the subject does not exist. */
+  async versionNumbers(
+    subject: string,
+    { withDeleted, signal }: { readonly withDeleted: boolean; readonly signal: AbortSignal },
+  ): Promise<readonly number[]> {
+    const path = `${subjectPath(subject)}/versions${withDeleted ? '?deleted=true' : ''}`
+    const numbers = (await nullIfNotFound(this.client.request(VersionNumbers, { path, signal }))) ?? []
+    return numbers.toSorted((a, b) => a - b)
+  }
+
+  /** Reads a version of a subject, even if it is soft-deleted.  @throws AppError with code `not-found`. */
+  version(subject: string, version: number): Promise<RegisteredVersion> {
+    const key = `${version} ${subject}`
+    const cacheEntry = this.#versionCache.get(key)
+    if (cacheEntry !== undefined && this.#nowMs() - cacheEntry.cachedAtMs < VERSION_CACHE_TTL_MS)
+      return cacheEntry.value
+    this.#evict(key)
+    const entry: CachedVersion = {
+      value: this.#load(subject, version),
+      cachedAtMs: this.#nowMs(),
+      characterCount: 0,
+    }
+    this.#versionCache.set(key, entry)
+    entry.value.then(
+      ({ text }) => this.#addToCacheSize(key, entry, text.length),
+      () => this.#evict(key), // the next request tries again
+    )
+    return entry.value
+  }
+
+  /** Reads several versions, in the given order. */
+  versions(subject: string, versionNumbers: readonly number[]): Promise<RegisteredVersion[]> {
+    return inParallel(versionNumbers, MAX_PARALLEL_REQUESTS, (number) => this.version(subject, number))
+  }
+
+  /**
+   * The latest version of each subject, for searches. Cached for 30 s. Empty if the registry lacks the `/schemas`
+   * endpoint.
+   */
+  latestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
+    const cacheEntry = this.#latestVersionsCache
+    if (cacheEntry !== null && this.#nowMs() - cacheEntry.cachedAtMs < LATEST_VERSIONS_CACHE_TTL_MS)
+      return cacheEntry.value
+    const value = this.#loadLatest(signal)
+    this.#latestVersionsCache = { value, cachedAtMs: this.#nowMs() }
+    value.catch(() => {
+      this.#latestVersionsCache = null // the next request tries again
+    })
+    return value
+  }
+
+  async #loadLatest(signal: AbortSignal): Promise<readonly LatestVersion[]> {
+    const latestBySubject = new Map<string, LatestVersion>()
+    while (latestBySubject.size < MAX_SEARCHED_SUBJECTS) {
+      const path = `schemas?latestOnly=true&offset=${latestBySubject.size}&limit=${PAGE_SIZE}`
+      const page = (await nullIfNotFound(this.client.request(LatestReply, { path, signal }))) ?? []
+      const previousSize = latestBySubject.size
+      for (const reply of page)
+        latestBySubject.set(reply.subject, {
+          subject: reply.subject,
+          ...toRegisteredVersion(reply.subject, reply),
+        })
+      // Some registries ignore the `offset` parameter and always return all schemas.
+      if (latestBySubject.size === previousSize) break
+    }
+    return [...latestBySubject.values()]
+  }
+
+  async #load(subject: string, version: number): Promise<RegisteredVersion> {
+    const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
+    return toRegisteredVersion(subject, await this.client.request(VersionReply, { path }))
+  }
+
+  #addToCacheSize(key: string, entry: CachedVersion, characterCount: number): void {
+    if (this.#versionCache.get(key) !== entry) return
+    entry.characterCount = characterCount
+    this.#cachedCharacters += characterCount
+    for (const oldestKey of this.#versionCache.keys()) {
+      if (this.#cachedCharacters <= MAX_CACHED_CHARACTERS) break
+      this.#evict(oldestKey)
+    }
+  }
+
+  #evict(key: string): void {
+    this.#cachedCharacters -= this.#versionCache.get(key)?.characterCount ?? 0
+    this.#versionCache.delete(key)
+  }
+}
+
+function toRegisteredVersion(
+  subject: string,
+  { version, id, guid, schema, schemaType, references }: z.output<typeof VersionReply>,
+): RegisteredVersion {
+  return {
+    version,
+    id,
+    guid: guid ?? null,
+    type: schemaType,
+    text: schema,
+    references: qualifyReferences(references ?? [], subject),
+  }
+}
+
+/** Returns the result of `request`, or null if the registry responds with 404. */
+export async function nullIfNotFound<Value>(request: Promise<Value>): Promise<Value | null> {
+  try {
+    return await request
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'not-found') return null
+    throw error
+  }
+}
+
+async function nullIfForbidden<Value>(request: Promise<Value>): Promise<Value | null> {
+  try {
+    return await request
+  } catch (error) {
+    if (error instanceof AppError && error.detail['httpStatus'] === 403) return null
+    throw error
+  }
+}

@@ -1,0 +1,180 @@
+/**
+ * Loads and caches the decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded
+ * first. Failures are cached briefly. As a result, thousands of records with the same unknown schema id cause only one
+ * request, and an unreachable registry causes only one timeout.
+ */
+import { z } from 'zod'
+import type { Clock } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { AppError } from '#contract/errors'
+import type { ClusterAddress } from '../cluster/cluster-access.ts'
+import { RegistryClient } from './registry-client.ts'
+import { nullIfNotFound, subjectPath } from './registry-reader.ts'
+
+/** Timeout of each attempt of a registry request. */
+const SCHEMA_TIMEOUT_MS = 3_000
+
+/** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
+const MAX_REGISTRIES = 16
+
+/** Maximum number of decoders. The oldest is removed first. */
+const MAX_DECODERS = 2_000
+
+/** After this time, a schema that could not be loaded is requested again. */
+const FAILURE_CACHE_TTL_MS = 30_000
+
+/** After this time, requests to an unreachable registry are retried. */
+const OUTAGE_BACKOFF_MS = 10_000
+
+/**
+ * Maximum number of cached failures. At this limit, no new schemas are requested. Such a large number of failures
+ * suggests that the payloads are arbitrary binary data that starts with a magic byte by chance.
+ */
+const MAX_FAILURES = 50
+
+/** After this time, a schema may have gained a subject. */
+const SUBJECTS_FRESH_MS = 2_000
+
+type MonotonicClock = Pick<Clock, 'monotonicMs'>
+
+/** Returns the cached decoders for the registry of a cluster, or null if the cluster has no registry. */
+export type SchemaCache = (address: Pick<ClusterAddress, 'schemaRegistry'>) => SchemaDecoders | null
+
+export function createSchemaCache(clock: MonotonicClock): SchemaCache {
+  const cache = new Map<string, SchemaDecoders>()
+  return ({ schemaRegistry }) => {
+    if (schemaRegistry === null) return null
+    const key = JSON.stringify(schemaRegistry)
+    const decoders =
+      cache.get(key) ??
+      new SchemaDecoders(new RegistryClient(schemaRegistry, { timeoutMs: SCHEMA_TIMEOUT_MS }), clock)
+    cache.set(key, decoders)
+    const [oldestKey] = cache.keys()
+    if (cache.size > MAX_REGISTRIES && oldestKey !== undefined) cache.delete(oldestKey)
+    return decoders
+  }
+}
+
+export type SchemaDecoder =
+  | { readonly schema: SchemaText; readonly codec: SchemaCodec }
+  /** Why payloads with this schema cannot be decoded. */
+  | { readonly reason: string; readonly cause?: FailureCause }
+
+/** `missing`: the registry does not know the id. `outage`: a later request may succeed. */
+type FailureCause = 'missing' | 'outage' | 'invalid'
+
+/** The subjects that use a schema. */
+export interface SchemaSubjects {
+  /** Null if the registry did not tell. */
+  readonly names: readonly string[] | null
+  /** If true, `load` requests the subjects again. */
+  readonly isStale: boolean
+}
+
+interface Failure {
+  readonly reason: string
+  readonly cause: FailureCause
+  readonly expiresAtMs: number
+}
+
+export class SchemaDecoders {
+  readonly registry: RegistryClient
+  readonly #clock: MonotonicClock
+  readonly #decoders = new Map<SchemaIdOrGuid, SchemaDecoder>()
+  readonly #failures = new Map<SchemaIdOrGuid, Failure>()
+  readonly #subjects = new Map<SchemaIdOrGuid, { names: SchemaSubjects['names']; loadedAtMs: number }>()
+  /** The loads in progress. The partitions of a scan need the same schema at the same time. */
+  readonly #loads = new Map<SchemaIdOrGuid, Promise<SchemaDecoder>>()
+  #outage: Failure | null = null
+
+  constructor(registry: RegistryClient, clock: MonotonicClock) {
+    this.registry = registry
+    this.#clock = clock
+  }
+
+  /** Returns the cached decoder or failure for a schema, or undefined if the schema must be loaded first. */
+  find(key: SchemaIdOrGuid): SchemaDecoder | undefined {
+    const decoder = this.#decoders.get(key)
+    if (decoder !== undefined) return decoder
+    const nowMs = this.#clock.monotonicMs()
+    for (const [failedKey, { expiresAtMs }] of this.#failures)
+      if (expiresAtMs <= nowMs) this.#failures.delete(failedKey)
+    const failure = this.#failures.get(key)
+    if (failure !== undefined) return failure
+    if (this.#outage !== null && this.#outage.expiresAtMs > nowMs) return this.#outage
+    if (this.#failures.size < MAX_FAILURES) return undefined
+    return {
+      reason: `Schema ${key} was not requested, because ${MAX_FAILURES} other schema lookups have just failed.`,
+      cause: 'outage',
+    }
+  }
+
+  /** Returns the subjects of a loaded schema, or undefined if the schema must be loaded first. */
+  findSubjects(key: SchemaIdOrGuid): SchemaSubjects | undefined {
+    const entry = this.#subjects.get(key)
+    return (
+      entry && {
+        names: entry.names,
+        isStale: this.#clock.monotonicMs() - entry.loadedAtMs > SUBJECTS_FRESH_MS,
+      }
+    )
+  }
+
+  /** Returns the id of the latest version of a subject, or null if there is none. @throws AppError. */
+  async findLatestId(subject: string): Promise<number | null> {
+    const path = `${subjectPath(subject)}/versions/latest`
+    return (await nullIfNotFound(this.registry.request(z.object({ id: z.int() }), { path })))?.id ?? null
+  }
+
+  /** Loads a schema and its subjects. Never rejects: after a failure, `find` returns the reason. */
+  load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
+    const load = this.#loads.get(key) ?? this.#load(key).finally(() => this.#loads.delete(key))
+    this.#loads.set(key, load)
+    return load
+  }
+
+  async #load(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
+    const decoder = this.find(key) ?? (await this.#loadDecoder(key))
+    if ('reason' in decoder || this.findSubjects(key)?.isStale === false) return decoder
+    // The subjects are optional: not every registry lists them, and not every user may read them.
+    const versions = await this.registry.listSubjectVersions(key).catch(() => null)
+    const names = versions?.map(({ subject }) => subject) ?? this.#subjects.get(key)?.names ?? null
+    if (this.#decoders.has(key)) this.#subjects.set(key, { names, loadedAtMs: this.#clock.monotonicMs() })
+    return decoder
+  }
+
+  async #loadDecoder(key: SchemaIdOrGuid): Promise<SchemaDecoder> {
+    try {
+      const schema = await this.registry.schema(key)
+      const decoder = { schema, codec: openSchemaCodec(schema) }
+      this.#decoders.set(key, decoder)
+      const [oldestKey] = this.#decoders.keys()
+      if (this.#decoders.size > MAX_DECODERS && oldestKey !== undefined) {
+        this.#decoders.delete(oldestKey)
+        this.#subjects.delete(oldestKey)
+      }
+      return decoder
+    } catch (error) {
+      return this.#cacheFailure(key, error)
+    }
+  }
+
+  #cacheFailure(key: SchemaIdOrGuid, error: unknown): Failure {
+    const nowMs = this.#clock.monotonicMs()
+    const { code = null, isRetriable = false } = error instanceof AppError ? error : {}
+    if (isRetriable || code === 'not-connected' || code === 'timeout') {
+      this.#outage = { reason: describeError(error), cause: 'outage', expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
+      return this.#outage
+    }
+    const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS
+    const failure: Failure =
+      code === 'not-found'
+        ? { reason: `The schema registry has no schema with the id ${key}.`, cause: 'missing', expiresAtMs }
+        : { reason: `Schema ${key} cannot be used: ${describeError(error)}`, cause: 'invalid', expiresAtMs }
+    this.#failures.set(key, failure)
+    return failure
+  }
+}

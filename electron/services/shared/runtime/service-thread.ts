@@ -1,0 +1,88 @@
+/** Runs services in a worker thread. The thread starts on the first call. If it exits, the next call restarts it. */
+import { describeError, type Logger } from '#broker/base/logger'
+import { type RunningWorker, startWorker } from '#broker/cluster/start-worker'
+import type { WorkerEntry } from '#broker/cluster/worker-entries'
+import { type ClientHandle, createClient } from '#contract/client'
+import type { Client, Contract } from '#contract/define'
+import { createMessagePortTransport } from '../../../host/message-port-transport.ts'
+
+interface Thread<C extends Contract> {
+  readonly worker: RunningWorker
+  readonly handle: ClientHandle<C>
+}
+
+export interface ServiceThreadOptions<C extends Contract> {
+  readonly entry: WorkerEntry
+  /**
+   * The methods that the thread serves. Pending calls fail with the error code `disconnected` when the thread exits.
+   */
+  readonly contract: C
+  readonly logger: Logger
+}
+
+export class ServiceThread<C extends Contract> {
+  readonly #options: ServiceThreadOptions<C>
+  #thread: Promise<Thread<C>> | null = null
+
+  constructor(options: ServiceThreadOptions<C>) {
+    this.#options = options
+  }
+
+  /** Starts the thread in advance, so that the first call does not wait several hundred milliseconds for it. */
+  prepare(): void {
+    this.#start().catch((error: unknown) =>
+      this.#options.logger.warn('failed to start a worker thread', { error: describeError(error) }),
+    )
+  }
+
+  async client(): Promise<Client<C>> {
+    return (await this.#start()).handle.client
+  }
+
+  /** Calls a streaming method of the thread and yields its items. A cancelled stream ends without an error. */
+  async *stream<Item>(
+    { signal }: { readonly signal: AbortSignal },
+    openStream: (client: Client<C>) => AsyncIterable<Item>,
+  ): AsyncGenerator<Item> {
+    const client = await this.client()
+    try {
+      yield* openStream(client)
+    } catch (error) {
+      if (!signal.aborted) throw error
+    }
+  }
+
+  async dispose(): Promise<void> {
+    const thread = await this.#thread?.catch(() => null)
+    await thread?.worker.stop()
+  }
+
+  #start(): Promise<Thread<C>> {
+    this.#thread ??= this.#launch()
+    return this.#thread
+  }
+
+  async #launch(): Promise<Thread<C>> {
+    const { entry, contract, logger } = this.#options
+    try {
+      const worker = await startWorker(entry, { name: entry.bundle, data: null })
+      const handle = createClient(
+        contract,
+        createMessagePortTransport(worker.port, (message) => message),
+      )
+      void worker.whenEnded.then((error) => {
+        this.#thread = null
+        handle.close()
+        if (error !== null)
+          logger.error('a worker thread exited with an error', {
+            thread: entry.bundle,
+            error: describeError(error),
+          })
+      })
+      return { worker, handle }
+    } catch (error) {
+      this.#thread = null
+      throw error
+    }
+  }
+}

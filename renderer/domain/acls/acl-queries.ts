@@ -1,0 +1,51 @@
+import { queryOptions, skipToken } from '@tanstack/react-query'
+import type { AppClient } from '#contract'
+import type { AccessCheckRequest, MatrixRequest } from '#contract/acls'
+import type { ConnectionId } from '#contract/values'
+import { connectionKey } from '../requests/queries.ts'
+
+const REFETCH_INTERVAL_MS = 10_000
+
+export const aclQueries = {
+  all: (id: ConnectionId) => [...connectionKey(id), 'acls'] as const,
+  list: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'list'],
+      queryFn: ({ signal }) => client.acls.list({ connectionId: id }, { signal }),
+      refetchInterval: REFETCH_INTERVAL_MS,
+    }),
+  users: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'users'],
+      queryFn: ({ signal }) => client.users.list({ connectionId: id }, { signal }),
+      refetchInterval: REFETCH_INTERVAL_MS,
+    }),
+  quotas: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'quotas'],
+      queryFn: ({ signal }) => client.quotas.list({ connectionId: id }, { signal }),
+      refetchInterval: REFETCH_INTERVAL_MS,
+    }),
+  matrix: (client: AppClient, id: ConnectionId, question: MatrixRequest) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'matrix', question],
+      queryFn: async ({ signal }) => ({
+        question,
+        rows: await client.acls.matrix({ connectionId: id, question }, { signal }),
+      }),
+      refetchInterval: REFETCH_INTERVAL_MS,
+    }),
+  /** Checks one permission. The query is disabled while `question` is null. */
+  checkAccess: (client: AppClient, id: ConnectionId, question: AccessCheckRequest | null) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'checkAccess', question],
+      queryFn:
+        question === null
+          ? skipToken
+          : async ({ signal }) => ({
+              question,
+              answer: await client.acls.checkAccess({ connectionId: id, question }, { signal }),
+            }),
+      refetchInterval: REFETCH_INTERVAL_MS,
+    }),
+}

@@ -1,0 +1,20 @@
+import { createContext, type ReactNode, useCallback, useContext } from 'react'
+import type { Job } from '#contract/jobs'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useLatest } from '../../bridge/use-stream.ts'
+
+const NO_JOBS: readonly Job[] = []
+const JobsContext = createContext<readonly Job[]>(NO_JOBS)
+
+/** Subscribes to job updates once and shares the jobs with all components. */
+export function JobsProvider({ children }: { readonly children: ReactNode }) {
+  const client = useClient()
+  const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
+  const { latest = NO_JOBS } = useLatest(openStream)
+  return <JobsContext value={latest}>{children}</JobsContext>
+}
+
+/** Returns the running and finished jobs of all connections, oldest first. */
+export function useJobs(): readonly Job[] {
+  return useContext(JobsContext)
+}

@@ -1,0 +1,68 @@
+import { type ReactNode, useState } from 'react'
+import { type ClusterChange, getConfirmationText, isPermanentDeletion } from '#contract/changes'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { useConnection } from '../connection/connection-context.tsx'
+import { errorMessage } from '../requests/describe-error.tsx'
+import { useGuardedAction } from './guarded-action.tsx'
+import { StageButton } from './stage-button.tsx'
+import { useApplyChanges } from './use-apply-changes.ts'
+
+export interface ChangeDialogProps {
+  readonly title: string
+  readonly confirmLabel: string
+  /** The changes to apply. Empty while the user has not changed anything. */
+  readonly changes: readonly ClusterChange[]
+  /**
+   * A validation error. While it is set, the user cannot apply the changes. The dialog shows the error only after the
+   * user first tries to confirm.
+   */
+  readonly problem?: string | null
+  readonly children: ReactNode
+  readonly onClose: () => void
+  /** Called after the changes are applied or staged. */
+  readonly onDone?: (result: 'applied' | 'staged') => void
+}
+
+/**
+ * Asks for confirmation, then applies or stages the changes. For a deletion, the user must type the resource's name.
+ */
+export function ChangeDialog(props: ChangeDialogProps) {
+  const { title, confirmLabel, changes, problem = null, children, onClose, onDone } = props
+  const { name, guard } = useConnection()
+  const { readOnlyReason } = useGuardedAction()
+  const apply = useApplyChanges()
+  const [isSubmitted, setIsSubmitted] = useState(false)
+  const finish = (result: 'applied' | 'staged') => {
+    onClose()
+    onDone?.(result)
+  }
+  const hasDeletion = changes.some(isPermanentDeletion)
+  const confirmationName = getConfirmationText(changes, name)
+  const submit = () => {
+    setIsSubmitted(true)
+    if (readOnlyReason !== null || problem !== null) return
+    if (changes.length === 0) onClose()
+    else apply.mutate({ changes, confirmation: confirmationName }, { onSuccess: () => finish('applied') })
+  }
+  return (
+    <ConfirmDialog
+      title={title}
+      confirmLabel={confirmLabel}
+      isDanger={hasDeletion}
+      {...(problem === null && (hasDeletion || guard === 'typed') ? { nameToType: confirmationName } : {})}
+      isBusy={apply.isPending}
+      problem={
+        readOnlyReason ?? (isSubmitted ? problem : null) ?? (apply.isError ? errorMessage(apply.error) : null)
+      }
+      onCancel={onClose}
+      aside={
+        changes.length > 0 && (
+          <StageButton changes={changes} disabledReason={readOnlyReason} onStaged={() => finish('staged')} />
+        )
+      }
+      onConfirm={submit}
+    >
+      {children}
+    </ConfirmDialog>
+  )
+}

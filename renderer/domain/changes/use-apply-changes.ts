@@ -1,0 +1,36 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import type { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../connection/connection-context.tsx'
+import { connectionKey } from '../requests/queries.ts'
+
+/**
+ * Returns a mutation that applies changes directly, without staging them. If any change fails, the mutation rejects
+ * with the first error.
+ */
+export function useApplyChanges() {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const queryClient = useQueryClient()
+  return useMutation({
+    mutationFn: async (input: {
+      readonly changes: readonly ClusterChange[]
+      readonly confirmation?: string
+    }) => {
+      const { changes, ...rest } = input
+      const results = await client.changes.apply({
+        connectionId,
+        changes: changes.map((change) => ({ change })),
+        ...rest,
+      })
+      const errors = results.flatMap(({ error }) => error ?? [])
+      const [firstError] = errors
+      if (firstError === undefined) return
+      const messagePrefix =
+        changes.length === 1 ? '' : `${errors.length} of ${changes.length} changes failed. `
+      throw new AppError('broker-error', messagePrefix + firstError)
+    },
+    onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
+  })
+}

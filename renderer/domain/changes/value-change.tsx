@@ -1,0 +1,21 @@
+import { formatInteger } from '../../lib/format-number.ts'
+import { readableConfigValue } from '../config-table/config-text.ts'
+
+export interface ValueChangeProps {
+  /** The changed property, such as the name of a config. */
+  readonly property: string
+  readonly before: string | null
+  readonly after: string | null
+}
+
+/** Shows the values before and after a change, in readable units. The tooltip shows the exact values. */
+export function ValueChange({ property, before, after }: ValueChangeProps) {
+  const formatValue = (value: string) =>
+    readableConfigValue(property, value) ?? (/^\d{1,15}$/.test(value) ? formatInteger(Number(value)) : value)
+  return (
+    <span className="truncate" title={`${property}: ${before ?? 'none'} → ${after ?? 'none'}`}>
+      <span className="muted">{before === null ? 'none' : formatValue(before)} →</span>{' '}
+      <strong>{after === null ? 'none' : formatValue(after)}</strong>
+    </span>
+  )
+}

@@ -1,0 +1,55 @@
+import type { ClusterMap } from '#contract/cluster-map'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { plural } from '../../lib/format-number.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Timestamp } from '../values/values.tsx'
+import './cluster-events.css'
+
+/**
+ * Shows the latest period in which partitions had no leader. If the cluster metadata could not be refreshed, also shows
+ * the error.
+ */
+export function UnavailabilityBanner({ map }: { readonly map: ClusterMap }) {
+  const { unavailability, error, atMs } = map
+  const hasData = map.brokers.length > 0
+  return (
+    <>
+      {error !== null && (
+        <div className="event-strip" role="status">
+          <StateDot tone="notice" label="Out of date" />
+          <span className="truncate" title={error}>
+            The cluster did not respond; retrying.{' '}
+            {hasData && (
+              <>
+                The data was last updated at <Timestamp ms={atMs} />.{' '}
+              </>
+            )}
+            {error}
+          </span>
+        </div>
+      )}
+      {unavailability !== null && (
+        <div className="event-strip" role="status">
+          {unavailability.openCount > 0 ? (
+            <>
+              <StateDot tone="bad" label="Unavailable" />
+              <span>
+                {plural(unavailability.openCount, 'partition')} without a leader since{' '}
+                <Timestamp ms={unavailability.sinceMs} />
+              </span>
+            </>
+          ) : (
+            <>
+              <StateDot tone="good" label="Available" />
+              <span>
+                At <Timestamp ms={unavailability.sinceMs} />{' '}
+                {plural(unavailability.partitionCount, 'partition')} lost their leader; the longest time
+                without a leader was {formatDuration(unavailability.longestMs)}
+              </span>
+            </>
+          )}
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,95 @@
+import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
+import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo } from 'react'
+import type { AppClient } from '#contract'
+import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/connections'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useStream } from '../../bridge/use-stream.ts'
+
+export const connectionQueries = {
+  all: ['connections'] as const,
+  list: (client: AppClient) =>
+    queryOptions({
+      queryKey: [...connectionQueries.all, 'list'],
+      queryFn: ({ signal }) => client.connections.list({}, { signal }),
+      staleTime: 30_000,
+    }),
+}
+
+export interface Connections {
+  readonly profiles: readonly ConnectionProfile[]
+  readonly states: ReadonlyMap<string, ConnectionState>
+  readonly currentId: ConnectionId
+  /** Undefined while the connections load, or if the connection in the URL does not exist. */
+  readonly current: ConnectionProfile | undefined
+  readonly isLoaded: boolean
+}
+
+const ConnectionsContext = createContext<Connections>({
+  profiles: [],
+  states: new Map(),
+  currentId: LOCAL_CONNECTION_ID,
+  current: undefined,
+  isLoaded: false,
+})
+
+/** Maximum number of buffered state changes. Only the latest change of each connection is used. */
+const MAX_STATE_CHANGES = 1_000
+
+/** Provides all connections with their states, and the current connection. */
+export function ConnectionsProvider(props: { readonly currentId: string; readonly children: ReactNode }) {
+  const client = useClient()
+  const { data } = useQuery(connectionQueries.list(client))
+  const openStream = useCallback((signal: AbortSignal) => client.connections.watch({}, { signal }), [client])
+  const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, shouldReopen: true })
+  const queryClient = useQueryClient()
+  const localState = items.findLast(({ id }) => id === LOCAL_CONNECTION_ID)?.state
+  // Reload the profiles when the state of the local cluster changes, because its profile has an address only while the
+  // cluster is running.
+  useEffect(() => {
+    if (localState !== undefined) void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
+  }, [queryClient, localState])
+  const value = useMemo((): Connections => {
+    const profiles = data ?? []
+    return {
+      profiles,
+      states: new Map(items.map((state) => [state.id, state])),
+      currentId: ConnectionId.parse(props.currentId),
+      current: profiles.find(({ id }) => id === props.currentId),
+      isLoaded: data !== undefined,
+    }
+  }, [data, items, props.currentId])
+  return <ConnectionsContext value={value}>{props.children}</ConnectionsContext>
+}
+
+export function useConnections(): Connections {
+  return useContext(ConnectionsContext)
+}
+
+/** Returns the id of the current connection. */
+export function useConnectionId(): ConnectionId {
+  return useContext(ConnectionsContext).currentId
+}
+
+export interface CurrentConnection {
+  readonly id: ConnectionId
+  readonly name: string
+  readonly guard: GuardMode
+  readonly profile: ConnectionProfile | undefined
+  /** True if the list of connections is loaded and does not contain this connection. */
+  readonly isUnknown: boolean
+  readonly state: ConnectionState | undefined
+}
+
+export function useConnection(): CurrentConnection {
+  const { currentId, current, states, isLoaded } = useContext(ConnectionsContext)
+  return {
+    id: currentId,
+    name: current?.name ?? currentId,
+    // Treat the connection as read-only until its profile has loaded.
+    guard: current?.guard ?? 'readOnly',
+    profile: current,
+    isUnknown: isLoaded && current === undefined,
+    state: states.get(currentId),
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * Loads the statistics of topics or groups, such as size and lag, in batches. Statistics of visible rows are loaded
+ * first. Statistics of other rows are loaded only if a sort order or a filter needs them. The statistics are stored in
+ * the query cache, so all pages share them.
+ */
+import { type QueryKey, replaceEqualDeep, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
+import { nowMs } from '../../lib/now.ts'
+
+/** Refresh interval for off-screen rows, when sorting or filtering needs their statistics. */
+const OFF_SCREEN_MAX_AGE_MS = 60_000
+const IDLE_POLL_INTERVAL_MS = 500
+const SLOW_AFTER_MS = 4_000
+const RETRY_BACKOFF_MS = 5_000
+
+export interface LoadedStats<T> {
+  readonly stats: T
+  readonly readAtMs: number
+}
+
+export type LoadedStatsByName<T> = ReadonlyMap<string, LoadedStats<T>>
+
+/** The source of the statistics. Memoize it with `useMemo`, because passing a different source restarts the loading. */
+export interface StatsSource<T> {
+  readonly queryKey: QueryKey
+  readonly maxBatchSize: number
+  /** Maximum age of the statistics of visible rows. */
+  readonly visibleMaxAgeMs: number
+  readonly fetchStats: (names: string[], signal: AbortSignal) => Promise<readonly T[]>
+  readonly nameOf: (stats: T) => string
+}
+
+export interface StatsRequest {
+  /** The names of the topics or groups in the visible rows. */
+  readonly visibleNames: readonly string[]
+  /** The names of all topics or groups in the list. Used only if `needsAllRows` is true. */
+  readonly allNames: readonly string[]
+  readonly needsAllRows: boolean
+}
+
+export interface StatsView<T> {
+  readonly statsByName: LoadedStatsByName<T>
+  /** The error of the last batch, or null. */
+  readonly error: unknown
+  /** True if the current batch takes longer than `SLOW_AFTER_MS`. */
+  readonly isSlow: boolean
+}
+
+export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest): StatsView<T> {
+  const { visibleNames, allNames, needsAllRows } = request
+  const queryClient = useQueryClient()
+  const [error, setError] = useState<unknown>(null)
+  const [isSlow, setIsSlow] = useState(false)
+  const { data } = useQuery<LoadedStatsByName<T>>({
+    queryKey: source.queryKey,
+    queryFn: () => new Map(),
+    enabled: false,
+    initialData: () => new Map(),
+  })
+
+  useEffect(() => {
+    const controller = new AbortController()
+    const readCache = () => queryClient.getQueryData<LoadedStatsByName<T>>(source.queryKey) ?? new Map()
+    void loadRepeatedly({
+      source,
+      signal: controller.signal,
+      getNextBatch: () => selectNextBatch(source, readCache(), { visibleNames, allNames, needsAllRows }),
+      onBatchLoaded: (batch) => {
+        setError(null)
+        queryClient.setQueryData<LoadedStatsByName<T>>(source.queryKey, addBatch(source, readCache(), batch))
+      },
+      onError: setError,
+      onSlowChange: setIsSlow,
+    })
+    return () => controller.abort()
+  }, [source, queryClient, visibleNames, allNames, needsAllRows])
+  return { statsByName: data, error, isSlow }
+}
+
+/**
+ * Returns the names to load next. Visible rows with missing or stale statistics come first. Returns an empty list if
+ * all statistics are up to date.
+ */
+function selectNextBatch<T>(
+  { visibleMaxAgeMs, maxBatchSize }: StatsSource<T>,
+  cachedStats: LoadedStatsByName<T>,
+  { visibleNames, allNames, needsAllRows }: StatsRequest,
+): string[] {
+  const now = nowMs()
+  const isOlderThan = (maxAgeMs: number) => (name: string) =>
+    now - (cachedStats.get(name)?.readAtMs ?? 0) > maxAgeMs
+  const staleVisibleNames = visibleNames.filter(isOlderThan(visibleMaxAgeMs)).slice(0, maxBatchSize)
+  if (staleVisibleNames.length > 0 || !needsAllRows) return staleVisibleNames
+  const uncachedNames = allNames.filter((name) => !cachedStats.has(name)).slice(0, maxBatchSize)
+  return uncachedNames.length > 0
+    ? uncachedNames
+    : allNames.filter(isOlderThan(OFF_SCREEN_MAX_AGE_MS)).slice(0, maxBatchSize)
+}
+
+function addBatch<T>(
+  { nameOf }: StatsSource<T>,
+  cachedStats: LoadedStatsByName<T>,
+  batch: readonly T[],
+): LoadedStatsByName<T> {
+  const readAtMs = nowMs()
+  const updatedStats = new Map(cachedStats)
+  for (const stats of batch) {
+    const name = nameOf(stats)
+    // Keep the old object if nothing changed, so that the row does not re-render.
+    updatedStats.set(name, { stats: replaceEqualDeep(cachedStats.get(name)?.stats, stats), readAtMs })
+  }
+  return updatedStats
+}
+
+interface StatsLoopOptions<T> {
+  readonly source: StatsSource<T>
+  readonly signal: AbortSignal
+  readonly getNextBatch: () => string[]
+  readonly onBatchLoaded: (batch: readonly T[]) => void
+  readonly onError: (error: unknown) => void
+  readonly onSlowChange: (isSlow: boolean) => void
+}
+
+async function loadRepeatedly<T>(options: StatsLoopOptions<T>): Promise<void> {
+  const { source, signal, getNextBatch, onBatchLoaded, onError, onSlowChange } = options
+  while (!signal.aborted) {
+    const names = document.hidden ? [] : getNextBatch()
+    if (names.length === 0) {
+      await wait(IDLE_POLL_INTERVAL_MS, signal)
+      continue
+    }
+    const timer = setTimeout(() => onSlowChange(true), SLOW_AFTER_MS)
+    try {
+      const batch = await source.fetchStats(names, signal)
+      if (!signal.aborted) onBatchLoaded(batch)
+    } catch (error) {
+      // The caller of `useBatchedStats` shows the error.
+      if (!signal.aborted) onError(error)
+      await wait(RETRY_BACKOFF_MS, signal)
+    } finally {
+      clearTimeout(timer)
+      if (!signal.aborted) onSlowChange(false)
+    }
+  }
+}
+
+function wait(ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = () => {
+      clearTimeout(timer)
+      signal.removeEventListener('abort', finish)
+      resolve()
+    }
+    const timer = setTimeout(finish, ms)
+    signal.addEventListener('abort', finish)
+  })
+}

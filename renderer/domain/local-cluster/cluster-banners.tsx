@@ -1,0 +1,90 @@
+/**
+ * Banners for operations in progress on the local cluster: a rolling restart, a broker removal, or a simulated network
+ * partition.
+ */
+import { useMutation } from '@tanstack/react-query'
+import type { BrokerRemoval, LocalClusterStatus } from '#contract/local-cluster'
+import { useClient } from '../../bridge/client-context.tsx'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { plural } from '../../lib/format-number.ts'
+import { nowMs } from '../../lib/now.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import { Progress } from '../../ui/progress.tsx'
+import { RollingRestartBanner } from './rolling-restart.tsx'
+import '../cluster/cluster-events.css'
+
+/** How long the result of an operation stays visible. */
+const RESULT_VISIBLE_MS = 60_000
+
+const RESULT_LABELS = {
+  done: 'Broker removed',
+  cancelled: 'Removal cancelled',
+  failed: 'Removal failed',
+} as const
+
+export function ClusterBanners({ status }: { readonly status: LocalClusterStatus | undefined }) {
+  if (status === undefined) return null
+  return (
+    <>
+      <RollingRestartBanner rollingRestart={status.rollingRestart} />
+      <BrokerRemovalBanner removal={status.removal} />
+      <NetworkPartitionBanner nodeGroups={status.isolatedNodeGroups} />
+    </>
+  )
+}
+
+/**
+ * Shows the progress of a broker removal and a button to cancel it. Afterwards, briefly shows the result.
+ */
+function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | null }) {
+  const client = useClient()
+  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelBrokerRemoval({}) })
+  if (removal === null) return null
+  const { state, nodeId, movedCount, replicaCount, startedAtMs, endedAtMs } = removal
+  const progressText = `${movedCount} of ${plural(replicaCount, 'replica')}`
+  if (state === 'done' || state === 'cancelled' || state === 'failed') {
+    if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
+    const durationMs = (endedAtMs ?? startedAtMs) - startedAtMs
+    return (
+      <div className="event-strip" role="status">
+        <StateDot tone={state === 'done' ? 'good' : 'notice'} label={RESULT_LABELS[state]} />
+        <span className="truncate">
+          Broker {nodeId}: {progressText} moved in {formatDuration(durationMs)}. {removal.error}
+        </span>
+      </div>
+    )
+  }
+  return (
+    <div className="event-strip" role="status">
+      <StateDot tone="busy" label={`Removing broker ${nodeId}`} />
+      <span>{state === 'moving' ? `${progressText} in sync on other brokers` : 'stopping the broker'}</span>
+      <Progress ratio={replicaCount === 0 ? 0 : movedCount / replicaCount} label="Replicas moved" />
+      <span className="fill" />
+      {state === 'moving' && (
+        <Button isSmall isBusy={cancel.isPending} onClick={() => cancel.mutate()}>
+          Keep broker {nodeId}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Shows the simulated network partition, and a button that ends it. */
+function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly (readonly number[])[] }) {
+  const client = useClient()
+  const reconnect = useMutation({ mutationFn: () => client.localCluster.cutOff({ groups: [] }) })
+  if (nodeGroups.length === 0) return null
+  return (
+    <div className="event-strip" role="status">
+      <StateDot tone="notice" label="Network partition" />
+      <span className="truncate">
+        No traffic between {nodeGroups.map((group) => group.join(', ')).join(' and ')}.
+      </span>
+      <span className="fill" />
+      <Button isSmall isBusy={reconnect.isPending} onClick={() => reconnect.mutate()}>
+        Reconnect
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,115 @@
+/** The confirmation dialog and the progress banner for a rolling restart of the local cluster. */
+import { useMutation } from '@tanstack/react-query'
+import { type ReactNode, useState } from 'react'
+import type { LocalClusterStatus, RollingRestart } from '#contract/local-cluster'
+import { useClient } from '../../bridge/client-context.tsx'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { plural } from '../../lib/format-number.ts'
+import { nowMs } from '../../lib/now.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import type { MenuEntry } from '../../ui/menu.tsx'
+import { Progress } from '../../ui/progress.tsx'
+import { errorMessage } from '../requests/describe-error.tsx'
+import '../cluster/cluster-events.css'
+
+/** How long the banner shows the result after the restart has ended. */
+const RESULT_VISIBLE_MS = 60_000
+
+/** Returns the menu entry for a rolling restart, and its confirmation dialog, which the caller must render. */
+export function useRollingRestart(status: LocalClusterStatus | undefined): {
+  readonly entry: MenuEntry
+  readonly dialog: ReactNode
+} {
+  const client = useClient()
+  const [isDialogOpen, setDialogOpen] = useState(false)
+  const mutation = useMutation({
+    mutationFn: () => client.localCluster.rollingRestart({}),
+    onSuccess: () => setDialogOpen(false),
+  })
+  const isClusterRunning = status?.state === 'running'
+  const isRestarting = status?.rollingRestart?.state === 'running'
+  return {
+    entry: {
+      id: 'rolling',
+      label: 'Rolling restart…',
+      disabledReason: isRestarting
+        ? 'A rolling restart is already running.'
+        : isClusterRunning
+          ? null
+          : 'All nodes must be running.',
+      onSelect: () => setDialogOpen(true),
+    },
+    dialog: isDialogOpen && (
+      <ConfirmDialog
+        title="Restart the brokers one by one"
+        confirmLabel="Restart"
+        isBusy={mutation.isPending}
+        problem={mutation.isError ? errorMessage(mutation.error) : null}
+        onCancel={() => {
+          mutation.reset()
+          setDialogOpen(false)
+        }}
+        onConfirm={() => mutation.mutate()}
+      >
+        <p className="secondary">
+          Each broker transfers the leadership of its partitions to other brokers, shuts down and starts
+          again. The next broker restarts only after all replicas are in sync again. Partitions with several
+          replicas stay available. Partitions with a single replica are unavailable while their broker
+          restarts. If you cancel the rolling restart, the current broker still completes its restart.
+        </p>
+      </ConfirmDialog>
+    ),
+  }
+}
+
+/**
+ * Shows the progress of the rolling restart, with a button to cancel it. After the restart, shows the result for a
+ * short time.
+ */
+export function RollingRestartBanner({ rollingRestart }: { readonly rollingRestart: RollingRestart | null }) {
+  const client = useClient()
+  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelRollingRestart({}) })
+  if (rollingRestart === null) return null
+  const { state, nodeId, doneCount, brokerCount, endedAtMs, startedAtMs } = rollingRestart
+  if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
+  const progressText = `${doneCount} of ${plural(brokerCount, 'broker')}`
+  if (state !== 'running') {
+    const durationMs = (endedAtMs ?? startedAtMs) - startedAtMs
+    return (
+      <div className="event-strip" role="status">
+        <StateDot tone={state === 'done' ? 'good' : 'notice'} label={RESULT_LABELS[state]} />
+        <span className="truncate">
+          {progressText} restarted in {formatDuration(durationMs)}. {rollingRestart.error}
+        </span>
+      </div>
+    )
+  }
+  return (
+    <div className="event-strip" role="status">
+      <StateDot tone="busy" label="Rolling restart" />
+      <span>
+        {rollingRestart.step === 'restarting' ? `restarting broker ${nodeId}` : waitingText(rollingRestart)},{' '}
+        {progressText} done
+      </span>
+      <Progress ratio={doneCount / brokerCount} label="Brokers restarted" />
+      <span className="fill" />
+      <Button isSmall isBusy={cancel.isPending} onClick={() => cancel.mutate()}>
+        Cancel
+      </Button>
+    </div>
+  )
+}
+
+const RESULT_LABELS = {
+  done: 'Rolling restart done',
+  cancelled: 'Cancelled',
+  failed: 'Rolling restart failed',
+} as const
+
+function waitingText({ outOfSyncCount }: RollingRestart): string {
+  return outOfSyncCount === 0
+    ? 'waiting until all replicas are in sync'
+    : `waiting for ${plural(outOfSyncCount, 'partition')} to be in sync`
+}

@@ -1,0 +1,52 @@
+import { useContext } from 'react'
+import { AppError } from '#contract/errors'
+import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
+import { OutageContext } from '../../ui/stale-context.ts'
+
+/** Returns the error message for the user. */
+export function errorMessage(error: unknown): string {
+  return error instanceof AppError
+    ? error.message
+    : 'An internal error occurred in Loupe. Reload the page. If the error occurs again, report it.'
+}
+
+/** The error codes that requests return during a cluster outage. */
+const OUTAGE_CODES: ReadonlySet<string> = new Set(['not-connected', 'timeout', 'disconnected'])
+
+/** Returns true if the outage banner is visible and the error is a symptom of that outage. */
+export function useIsOutageError(error: unknown): boolean {
+  return useContext(OutageContext) && error instanceof AppError && OUTAGE_CODES.has(error.code)
+}
+
+export interface LoadFailureProps {
+  /** The name of the data that failed to load, for example `Topics`. */
+  readonly what: string
+  readonly error: unknown
+  readonly onRetry?: () => void
+  /** An additional sentence that is shown during a cluster outage. */
+  readonly outageNote?: string
+}
+
+/** Shows an error in place of the data that failed to load. */
+export function LoadFailure({ what, error, onRetry, outageNote }: LoadFailureProps) {
+  if (useIsOutageError(error))
+    return (
+      <EmptyState title={`${what} cannot be loaded now`}>
+        The page loads when the cluster responds. {outageNote}
+      </EmptyState>
+    )
+  return (
+    <ErrorState
+      title={`${what} failed to load`}
+      message={errorMessage(error)}
+      onRetry={onRetry}
+      details={errorDetails(error)}
+    />
+  )
+}
+
+function errorDetails(error: unknown): Record<string, string> {
+  if (!(error instanceof AppError)) return error instanceof Error ? { error: error.message } : {}
+  const detailEntries = Object.entries(error.detail).map(([name, value]) => [name, String(value)] as const)
+  return { code: error.code, ...Object.fromEntries(detailEntries) }
+}

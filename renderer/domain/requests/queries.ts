@@ -1,0 +1,175 @@
+/**
+ * Queries that several features use. Features share the cached results, so they always show the same values. The keys
+ * of all queries for a connection start with `connectionKey`, so that they can be invalidated at once.
+ */
+import { queryOptions } from '@tanstack/react-query'
+import type { AppClient } from '#contract'
+import { AppError } from '#contract/errors'
+import type { ConnectionId } from '#contract/values'
+import { nowMs } from '../../lib/now.ts'
+
+/** Refresh interval of visible lists. */
+const LIST_REFRESH_INTERVAL_MS = 5_000
+/**
+ * If the topic lag query returns at least this many entries, it is refreshed less often. The query is expensive because
+ * it fetches the offsets of all groups.
+ */
+const SLOW_REFRESH_THRESHOLD = 1_000
+const SLOW_REFRESH_INTERVAL_MS = 30_000
+/** Refresh interval of detail views, such as one topic. */
+export const DETAIL_REFRESH_INTERVAL_MS = 2_000
+
+/** Sampling interval of the metrics history. */
+const SAMPLE_INTERVAL_MS = 10_000
+
+export const connectionKey = (id: ConnectionId) => ['connection', id] as const
+
+export const brokerQueries = {
+  all: (id: ConnectionId) => [...connectionKey(id), 'brokers'] as const,
+  summary: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...brokerQueries.all(id), 'summary'],
+      queryFn: ({ signal }) => client.brokers.summary({ connectionId: id }, { signal }),
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
+    }),
+  quorum: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...brokerQueries.all(id), 'quorum'],
+      queryFn: ({ signal }) => client.brokers.quorum({ connectionId: id }, { signal }),
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
+    }),
+  configs: (client: AppClient, id: ConnectionId, brokerId: number) =>
+    queryOptions({
+      queryKey: [...brokerQueries.all(id), 'configs', brokerId],
+      queryFn: ({ signal }) => client.brokers.configs({ connectionId: id, brokerId }, { signal }),
+    }),
+}
+
+export const topicQueries = {
+  all: (id: ConnectionId) => [...connectionKey(id), 'topics'] as const,
+  list: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'list'],
+      queryFn: ({ signal }) => client.topics.list({ connectionId: id }, { signal }),
+      refetchInterval: LIST_REFRESH_INTERVAL_MS,
+    }),
+  lags: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'lags'],
+      queryFn: ({ signal }) => client.topics.lags({ connectionId: id }, { signal }),
+      refetchInterval: ({ state }) =>
+        (state.data?.lags.length ?? 0) < SLOW_REFRESH_THRESHOLD
+          ? LIST_REFRESH_INTERVAL_MS
+          : SLOW_REFRESH_INTERVAL_MS,
+    }),
+  get: (client: AppClient, id: ConnectionId, name: string) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'get', name],
+      queryFn: ({ signal }) => client.topics.get({ connectionId: id, name }, { signal }),
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
+    }),
+  /** The statistics of one topic. They need six Kafka requests, so use this query only for values that rarely change. */
+  summaryStats: (client: AppClient, id: ConnectionId, name: string) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'summary-stats', name],
+      queryFn: ({ signal }) => client.topics.stats({ connectionId: id, names: [name] }, { signal }),
+      refetchInterval: SLOW_REFRESH_INTERVAL_MS,
+    }),
+  configs: (client: AppClient, id: ConnectionId, name: string) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'configs', name],
+      queryFn: ({ signal }) => client.topics.configs({ connectionId: id, name }, { signal }),
+    }),
+  consumers: (client: AppClient, id: ConnectionId, name: string) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'consumers', name],
+      queryFn: ({ signal }) => client.topics.consumers({ connectionId: id, name }, { signal }),
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
+    }),
+}
+
+export const groupQueries = {
+  all: (id: ConnectionId) => [...connectionKey(id), 'groups'] as const,
+  list: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...groupQueries.all(id), 'list'],
+      queryFn: ({ signal }) => client.groups.list({ connectionId: id }, { signal }),
+      refetchInterval: LIST_REFRESH_INTERVAL_MS,
+    }),
+  summaries: (client: AppClient, id: ConnectionId, groupIds: readonly string[]) =>
+    queryOptions({
+      queryKey: [...groupQueries.all(id), 'summaries', groupIds],
+      queryFn: ({ signal }) =>
+        client.groups.summaries({ connectionId: id, groupIds: [...groupIds] }, { signal }),
+      refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
+      enabled: groupIds.length > 0,
+    }),
+}
+
+export const schemaQueries = {
+  all: (id: ConnectionId) => [...connectionKey(id), 'schemas'] as const,
+  /** The names of all subjects. Fails with the error code `unsupported` if the connection has no schema registry. */
+  list: (client: AppClient, id: ConnectionId, withDeleted = false) =>
+    queryOptions({
+      queryKey: [...schemaQueries.all(id), 'list', withDeleted],
+      queryFn: ({ signal }) => client.schemas.list({ connectionId: id, withDeleted }, { signal }),
+      refetchInterval: ({ state }) =>
+        state.error instanceof AppError && state.error.code === 'unsupported'
+          ? false
+          : LIST_REFRESH_INTERVAL_MS,
+    }),
+  /** All versions of a subject, newest first. */
+  versions: (client: AppClient, id: ConnectionId, subject: string) =>
+    queryOptions({
+      queryKey: [...schemaQueries.all(id), 'versions', subject],
+      queryFn: ({ signal }) => client.schemas.versions({ connectionId: id, subject }, { signal }),
+      refetchInterval: LIST_REFRESH_INTERVAL_MS,
+    }),
+}
+
+export const historyQueries = {
+  all: (id: ConnectionId) => [...connectionKey(id), 'history'] as const,
+  storageProblem: (client: AppClient) =>
+    queryOptions({
+      queryKey: ['history-storage-problem'],
+      queryFn: ({ signal }) => client.history.storageProblem({}, { signal }),
+      refetchInterval: SAMPLE_INTERVAL_MS,
+    }),
+  groups: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...historyQueries.all(id), 'groups'],
+      queryFn: ({ signal }) => client.history.groups({ connectionId: id }, { signal }),
+      refetchInterval: SAMPLE_INTERVAL_MS,
+    }),
+  /** The lag and throughput of a group over the last `spanMs` milliseconds. */
+  group: (
+    client: AppClient,
+    id: ConnectionId,
+    request: Pick<HistoryInput, 'groupId' | 'partition' | 'pointCount'> & { readonly spanMs: number },
+  ) =>
+    queryOptions({
+      queryKey: [...historyQueries.all(id), 'group', request],
+      queryFn: async ({ signal }) => {
+        const { spanMs, ...input } = request
+        const toMs = nowMs()
+        const range = { fromMs: toMs - spanMs, toMs }
+        return {
+          range,
+          ...(await client.history.group({ connectionId: id, ...input, ...range }, { signal })),
+        }
+      },
+      refetchInterval: SAMPLE_INTERVAL_MS,
+    }),
+  /** The members of a group over the last `spanMs` milliseconds. */
+  members: (client: AppClient, id: ConnectionId, groupId: string, spanMs: number) =>
+    queryOptions({
+      queryKey: [...historyQueries.all(id), 'members', groupId, spanMs],
+      queryFn: ({ signal }) => {
+        const toMs = nowMs()
+        return client.history.members({ connectionId: id, groupId, fromMs: toMs - spanMs, toMs }, { signal })
+      },
+      refetchInterval: SAMPLE_INTERVAL_MS,
+    }),
+}
+
+type HistoryInput = Parameters<AppClient['history']['group']>[0]

@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react'
+import type { TopicStats } from '#contract/topics'
+import { formatInteger } from '../../lib/format-number.ts'
+import { MissingValue } from '../values/values.tsx'
+import { recordCountPrefix } from './record-count-prefix.ts'
+
+/** Shows the record count of a topic, prefixed with ≈ or ≥ if the count is not exact. */
+export function RecordCount({ stats }: { readonly stats: TopicStats }) {
+  const { recordCount } = stats
+  if (recordCount === null) return <MissingValue reason="no partition could be read" />
+  const { symbol, reason } = recordCountPrefix(stats)
+  return (
+    <span className={recordCount === 0 && symbol === '' ? 'muted nowrap' : 'nowrap'} title={reason}>
+      {symbol !== '' && `${symbol} `}
+      {formatInteger(recordCount)}
+    </span>
+  )
+}
+
+interface AtLeastProps {
+  readonly isPartial: boolean
+  readonly children: ReactNode
+}
+
+/** Prefixes a sum with ≥ if some partitions could not be read. */
+export function AtLeast({ isPartial, children }: AtLeastProps) {
+  if (!isPartial) return children
+  return (
+    <span className="nowrap" title="Excludes the partitions that could not be read">
+      ≥ {children}
+    </span>
+  )
+}

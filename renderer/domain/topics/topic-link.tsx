@@ -1,0 +1,57 @@
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes, type TopicTab } from '../../navigation/routes.ts'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
+import { useConnectionId } from '../connection/connection-context.tsx'
+import '../domain.css'
+
+/** A topic name with a link to the topic. */
+export function TopicLink({ name, tab }: { readonly name: string; readonly tab?: TopicTab }) {
+  const connectionId = useConnectionId()
+  return (
+    <PageLink
+      className="object-link mono truncate"
+      title={name}
+      aria-label={name}
+      to={routes.topic(connectionId, name, tab === undefined ? {} : { tab })}
+      keepsTabState
+    >
+      <MiddleTruncatedText text={name} />
+    </PageLink>
+  )
+}
+
+/** A group id with a link to the group. */
+export function GroupLink({ groupId }: { readonly groupId: string }) {
+  const connectionId = useConnectionId()
+  return (
+    <PageLink
+      className="object-link mono truncate"
+      title={groupId}
+      {...(groupId === '' ? {} : { 'aria-label': groupId })}
+      to={routes.group(connectionId, groupId)}
+    >
+      {groupId === '' ? '(empty id)' : <MiddleTruncatedText text={groupId} />}
+    </PageLink>
+  )
+}
+
+export interface SubjectLinkProps {
+  readonly subject: string
+  /** If undefined, the link opens the latest version. */
+  readonly version?: number
+}
+
+/** A schema registry subject name with a link to its page. */
+export function SubjectLink({ subject, version }: SubjectLinkProps) {
+  const connectionId = useConnectionId()
+  return (
+    <PageLink
+      className="object-link mono truncate"
+      title={subject}
+      aria-label={subject}
+      to={routes.schema(connectionId, subject, version === undefined ? {} : { version })}
+    >
+      <MiddleTruncatedText text={subject} />
+    </PageLink>
+  )
+}

@@ -1,0 +1,29 @@
+import type { MetricUnit } from '#contract/metric-catalog'
+import { formatBytes } from '../../lib/format-bytes.ts'
+import { formatCompact } from '../../lib/format-number.ts'
+import { roundUpAxisMax } from '../../ui/charts/axis.ts'
+
+/** Formats a value and returns the number and the unit separately. The unit is empty for a plain count. */
+export function formatValueParts(value: number, unit: MetricUnit): readonly [string, string] {
+  if (unit.startsWith('bytes')) {
+    const [, number = '', unitLabel = ''] = /^(.*)\s(\S+)$/.exec(formatBytes(Math.round(value))) ?? []
+    return [number.replace(/\.0+$/, ''), unit.replace('bytes', unitLabel)]
+  }
+  if (unit === 'ms' && value >= 1_000) return [formatValueParts(value / 1_000, 'count')[0], 's']
+  const number =
+    Math.abs(value) < 10 ? String(Number(value.toPrecision(2))) : formatCompact(Math.round(value))
+  return [number, unit === 'count' ? '' : unit]
+}
+
+/** Formats a value with its unit, in a short form for axes and legends. */
+export function formatValue(value: number, unit: MetricUnit): string {
+  const [number, unitLabel] = formatValueParts(value, unit)
+  const suffix = unitLabel.replace('records', '')
+  return suffix === '' || suffix === '/s' ? number + suffix : `${number}\u00a0${suffix}`
+}
+
+/** Returns the upper bound of the value axis: the next round number at or above `maximum`, in the displayed unit. */
+export function computeAxisMax(maximum: number, unit: MetricUnit): number {
+  const factor = unit.startsWith('bytes') && maximum >= 1 ? 1_024 ** Math.floor(Math.log2(maximum) / 10) : 1
+  return roundUpAxisMax(maximum / factor) * factor
+}

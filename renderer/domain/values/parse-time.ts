@@ -1,0 +1,76 @@
+/**
+ * Parses times that the user enters: `14:30`, `yesterday`, `yesterday 9:00`, `2026-03-01 09:15:30`, `2 h ago`, ISO
+ * 8601, epoch milliseconds.
+ */
+
+import { dayBounds, formatDate, type TimeZone } from '../../lib/format-time.ts'
+import type { RecordTime } from '../../lib/record-time.ts'
+
+const MINUTE_MS = 60_000
+const DAY_MS = 1_440 * MINUTE_MS
+
+/** The length of each time unit in milliseconds, keyed by the first letter of the unit. `m` means minutes. */
+const UNITS_MS: Readonly<Record<string, number>> = {
+  s: 1_000,
+  m: MINUTE_MS,
+  h: 60 * MINUTE_MS,
+  d: DAY_MS,
+  w: 7 * DAY_MS,
+}
+
+const RELATIVE_TIME_PATTERN = /^(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?|w|weeks?)(?:\s+ago)?$/
+
+/** Shorter numbers are not accepted as epoch milliseconds. The smallest 12-digit timestamp is in 1973. */
+const MIN_EPOCH_DIGITS = 12
+
+/** Maximum number of digits of a 64-bit integer. */
+const MAX_EPOCH_DIGITS = 19
+
+export interface TimeContext {
+  readonly timeZone: TimeZone
+  readonly nowMs: number
+}
+
+/**
+ * Returns epoch milliseconds, or null if the text is not a time. A number of 12 to 19 digits is an epoch timestamp.
+ * Such a number is returned unchanged, even if it is in microseconds or nanoseconds. A time without a date refers to
+ * the current day.
+ */
+export function parseTime(text: string, context: TimeContext): RecordTime | null {
+  const trimmedText = text.trim()
+  if (trimmedText === 'now') return context.nowMs
+  const [, amount, unit = ''] = RELATIVE_TIME_PATTERN.exec(trimmedText) ?? []
+  if (amount !== undefined)
+    return Math.max(0, context.nowMs - Number(amount) * (UNITS_MS[unit.charAt(0)] ?? 0))
+  if (/^\d+$/.test(trimmedText)) return parseEpoch(trimmedText)
+  const [, day, timeText, zone] =
+    /^(?:(\d{4}-\d\d-\d\d|today|yesterday)[ T]?)?(\d{1,2}:\d\d(?::\d\d(?:\.\d{1,3})?)?)?(Z|[+-]\d\d:?\d\d)?$/.exec(
+      trimmedText,
+    ) ?? []
+  if (day === undefined && timeText === undefined) return null
+  const timeOfDay = (timeText ?? '00:00').padStart(5, '0')
+  const zoneSuffix = zone ?? (context.timeZone === 'utc' ? 'Z' : '')
+  const date = resolveDate(day ?? 'today', context)
+  // Reject dates such as February 31, which JavaScript rolls over into March.
+  if (new Date(date).getUTCDate() !== Number(date.slice(-2))) return null
+  const timeMs = Date.parse(`${date}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${zoneSuffix}`)
+  return Number.isNaN(timeMs) ? null : timeMs
+}
+
+function resolveDate(day: string, { timeZone, nowMs }: TimeContext): string {
+  if (day === 'today') return formatDate(nowMs, timeZone)
+  // Use the last millisecond before today. Subtracting 24 hours could be wrong, because a day can have 23 or 25 hours.
+  if (day === 'yesterday') return formatDate(dayBounds(nowMs, timeZone).fromMs - 1, timeZone)
+  return day
+}
+
+/**
+ * Parses an epoch timestamp. Returns large values as strings, because a JavaScript number cannot represent all
+ * timestamps in nanoseconds.
+ */
+function parseEpoch(digits: string): RecordTime | null {
+  if (digits.length < MIN_EPOCH_DIGITS || digits.length > MAX_EPOCH_DIGITS) return null
+  const value = BigInt(digits)
+  if (BigInt.asIntN(64, value) !== value) return null
+  return Number.isSafeInteger(Number(value)) ? Number(value) : String(value)
+}

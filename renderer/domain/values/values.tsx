@@ -1,0 +1,150 @@
+/** Components for formatted values. Each shows a short text, with the exact value in a tooltip. */
+
+import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
+import { formatAgo, formatDuration } from '../../lib/format-duration.ts'
+import { formatCompact, formatInteger, plural } from '../../lib/format-number.ts'
+import { formatDate, formatDateTime, formatIso, formatTimeOfDay } from '../../lib/format-time.ts'
+import { nowMs } from '../../lib/now.ts'
+import { guessTimeUnit, type ProbableTime, type RecordTime } from '../../lib/record-time.ts'
+import { useSettings } from '../app-state/settings-context.tsx'
+import '../domain.css'
+
+/** A dash for a missing value. The tooltip explains why it is missing. */
+export function MissingValue({ reason = 'unknown' }: { readonly reason?: string }) {
+  return (
+    <span className="muted" title={reason}>
+      <span aria-hidden="true">–</span>
+      <span className="visually-hidden">{reason}</span>
+    </span>
+  )
+}
+
+export function Count({ value }: { readonly value: number | null }) {
+  return value === null ? <MissingValue /> : <span className="figure">{formatInteger(value)}</span>
+}
+
+/** Shows an offset without rounding. The tooltip shows it without thousands separators. */
+export function OffsetText({ value }: { readonly value: number | string | null }) {
+  if (value === null || Number(value) < 0) return <MissingValue />
+  return (
+    <span className="mono figure" title={String(value)}>
+      {formatInteger(value)}
+    </span>
+  )
+}
+
+export function Bytes({ value }: { readonly value: number | null }) {
+  if (value === null || value < 0) return <MissingValue />
+  return (
+    <span className={value === 0 ? 'muted figure' : 'figure'} title={`${formatInteger(value)} B`}>
+      {formatBytes(value)}
+    </span>
+  )
+}
+
+export function Rate({ value, unit = 'rec' }: { readonly value: number | null; readonly unit?: string }) {
+  if (value === null) return <MissingValue reason="available after the second measurement" />
+  return <span className={value === 0 ? 'muted figure' : 'figure'}>{formatRate(value, unit)}</span>
+}
+
+export function Duration({ ms }: { readonly ms: number | null }) {
+  if (ms === null) return <MissingValue />
+  return (
+    <span className="figure" title={`${formatInteger(Math.round(ms))} ms`}>
+      {formatDuration(ms)}
+    </span>
+  )
+}
+
+export interface TimestampProps {
+  readonly ms: RecordTime | null
+  /**
+   * `time`: the time, with the date if it is not today. `short`: the same, but omits the milliseconds when the date is
+   * shown. `full`: date and time. `timeOfDay`: the time, with the date only for screen readers. `ago`: relative time.
+   */
+  readonly form?: 'time' | 'short' | 'full' | 'timeOfDay' | 'ago'
+}
+
+/**
+ * Shows a time in the time zone that is selected in the settings. The tooltip shows the ISO time with its UTC offset.
+ */
+export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
+  const { timeZone } = useSettings().settings
+  if (time === null || Number(time) < 0) return <MissingValue reason="no timestamp" />
+  const probableTime = guessTimeUnit(time)
+  if (probableTime !== null) return <TooLargeTimestamp time={time} probableTime={probableTime} form={form} />
+  const ms = Number(time)
+  const now = nowMs()
+  const date = formatDate(ms, timeZone)
+  const needsDate = form === 'full' || date !== formatDate(now, timeZone)
+  const ago = formatAgo(now - ms)
+  const timeOfDay = formatTimeOfDay(ms, timeZone)
+  const displayedTime = needsDate && form === 'short' ? timeOfDay.slice(0, 8) : timeOfDay
+  return (
+    <time
+      className={form === 'ago' ? 'figure' : 'mono figure'}
+      dateTime={new Date(ms).toISOString()}
+      title={form === 'ago' ? formatIso(ms, timeZone) : `${ago} · ${formatIso(ms, timeZone)} · ${ms}`}
+    >
+      {needsDate && form === 'timeOfDay' && <span className="visually-hidden">{date} </span>}
+      {form === 'ago' ? ago : `${needsDate && form !== 'timeOfDay' ? `${date} ` : ''}${displayedTime}`}
+    </time>
+  )
+}
+
+/**
+ * Renders a timestamp that is too large to be in epoch milliseconds. Shows the raw number, and the date that results
+ * from reading it as microseconds or nanoseconds.
+ */
+function TooLargeTimestamp({
+  time,
+  probableTime,
+  form,
+}: {
+  readonly time: RecordTime
+  readonly probableTime: ProbableTime
+  readonly form: NonNullable<TimestampProps['form']>
+}) {
+  const { timeZone } = useSettings().settings
+  const probableDateText = `Probably ${probableTime.unit}: ${formatDateTime(probableTime.timestampMs, timeZone)}`
+  const reason = `Too large for milliseconds. ${probableDateText}`
+  if (form === 'ago') {
+    return (
+      <span className="muted nowrap" title={`${time}: ${reason}`}>
+        not in ms
+      </span>
+    )
+  }
+  return (
+    <>
+      <span className="mono figure" title={reason}>
+        {time}
+      </span>
+      {form === 'full' && <span className="secondary"> {probableDateText}</span>}
+    </>
+  )
+}
+
+export interface LagBadgeProps {
+  readonly value: number | null
+  /** True if the lag of some partitions is unknown. The value is then a lower bound. */
+  readonly isPartial?: boolean
+}
+
+/** Shows consumer lag as a number of records. */
+export function LagBadge({ value, isPartial = false }: LagBadgeProps) {
+  if (value === null)
+    return <MissingValue reason={isPartial ? 'the end offsets could not be read' : 'no committed offset'} />
+  return (
+    <span
+      className={value === 0 ? 'lag lag--none' : value < HIGH_LAG_THRESHOLD ? 'lag' : 'lag lag--high'}
+      title={`${isPartial ? 'At least ' : ''}${plural(value, 'record')} behind${isPartial ? ': some partitions could not be read' : ''}`}
+    >
+      {isPartial && '≥ '}
+      {value === 0 ? '0' : formatCompact(value)}
+    </span>
+  )
+}
+
+/** The lag is highlighted if it is at least this value. */
+const HIGH_LAG_THRESHOLD = 10_000
