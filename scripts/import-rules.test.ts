@@ -22,9 +22,17 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
     'electron/services/topics/seed.ts',
     `import { x } from '../groups/groups-service.ts'`,
   ],
-  'services-use-the-cluster-as-clients': [
+  'shared-imports-no-service': [
+    'electron/services/shared/runtime/seed.ts',
+    `import { x } from '../../groups/groups-service.ts'`,
+  ],
+  'ecosystem-uses-the-cluster-as-a-client': [
     'broker/ecosystem/registry/seed.ts',
-    `import { x } from '../log/partition-log.ts'`,
+    `import { x } from '../../log/partition-log.ts'`,
+  ],
+  'ecosystem-parts-are-independent': [
+    'broker/ecosystem/connect/seed.ts',
+    `import { x } from '../registry/registry.ts'`,
   ],
   'client-is-independent-of-broker': [
     'broker/client/seed.ts',

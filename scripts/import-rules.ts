@@ -54,10 +54,7 @@ function forbidSiblingImports(name: string, comment: string, folder: RegExp): Im
 
 const NODE_BUILTIN = /^node:/
 
-/**
- * The broker's internal folders. Code that acts as a client of the cluster (registry, connect, sql) must not import
- * them.
- */
+/** The broker's internal folders. */
 const ENGINE_FOLDERS =
   'log|raft|metadata|controller|replication|coordinator|group|share|transaction|telemetry|handlers|node|cluster'
 
@@ -110,17 +107,32 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbidSiblingImports(
     'services-are-independent',
-    'Services do not import each other. They receive other services as arguments.',
-    /^electron\/services\/([^/]+)\//,
+    'Services do not import each other. They receive other services as arguments, and share code through shared/.',
+    /^electron\/services\/(?!shared\/)([^/]+)\//,
   ),
   forbid(
-    'services-use-the-cluster-as-clients',
-    'registry/, connect/ and sql/ must use the cluster over TCP, like any client.',
+    'shared-imports-no-service',
+    'services/shared/ is used by all services, so it imports none of them.',
     {
-      from: /^broker\/(registry|connect|sql)\//,
-      to: new RegExp(`^broker/(${ENGINE_FOLDERS})/`),
-      allowedTargets: /^broker\/cluster\/run-worker[.]ts$/,
+      from: /^electron\/services\/shared\//,
+      to: /^electron\/services\/(?!shared\/)/,
+      allowedSources: TEST_FILE,
     },
+  ),
+  forbid(
+    'ecosystem-uses-the-cluster-as-a-client',
+    'ecosystem/ reaches the brokers over TCP, like any client.',
+    {
+      from: /^broker\/ecosystem\//,
+      to: /^broker\/(?!(base|client|config|ecosystem|http|metrics|security|serde|wire)\/)/,
+      allowedSources: TEST_FILE,
+      allowedTargets: /^broker\/cluster\/(start-worker|worker-entries)[.]ts$/,
+    },
+  ),
+  forbidSiblingImports(
+    'ecosystem-parts-are-independent',
+    'The parts of ecosystem/ do not import each other.',
+    /^broker\/ecosystem\/([^/]+)\//,
   ),
   forbid('client-is-independent-of-broker', 'The Kafka client does not depend on the broker.', {
     from: /^broker\/client\//,
