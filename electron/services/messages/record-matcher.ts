@@ -5,9 +5,9 @@
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
+import { TimeLimitError, TimeLimiter } from '../shared/runtime/time-limit.ts'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
-import { TimeLimitError, TimeLimiter } from './time-limit.ts'
 
 /** Time limit for one call of `runWithTimeLimit`, which normally takes a few milliseconds. */
 const RUN_TIMEOUT_MS = 2_000

@@ -91,7 +91,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
             const selectedFiles = [...(currentTarget.files ?? [])]
             currentTarget.value = '' // reset, so that choosing the same file again fires a change event
             if (selectedFiles.length > 0)
-              addFiles(selectedFiles).catch(() => setFileProblem('A file could not be read.'))
+              addFiles(selectedFiles).catch((cause: unknown) => setFileProblem(errorMessage(cause)))
           }}
         />
         {messageType !== null && (

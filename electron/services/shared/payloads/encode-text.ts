@@ -4,7 +4,7 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { FormatName } from '#contract/messages'
-import { TimeLimitError, TimeLimiter } from '../../messages/time-limit.ts'
+import { TimeLimitError, TimeLimiter } from '../runtime/time-limit.ts'
 import { encodeAs } from './payload-format.ts'
 
 /** Time limit for the validation of one payload. */
