@@ -1,7 +1,7 @@
 /**
  * Builds the UI to `dist/renderer`. Paths are relative, so that the same files work with `file:` and over HTTP. The UI
  * imports only the Monaco modules that it needs (see `ui/code-editor`), so the bundle excludes about eighty unused
- * languages. `renderer/testing/preview.html` is available in development only.
+ * languages.
  */
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
@@ -15,12 +15,7 @@ export default defineConfig({
   // Monaco and Recharts are loaded by dynamic imports. The modules that import them are listed here, so that Vite
   // pre-bundles both libraries at startup instead of on first use.
   optimizeDeps: {
-    entries: [
-      'index.html',
-      'testing/preview.html',
-      'ui/code-editor/monaco.ts',
-      'ui/charts/time-series-plot.tsx',
-    ],
+    entries: ['index.html', 'ui/code-editor/monaco.ts', 'ui/charts/time-series-plot.tsx'],
   },
   build: {
     outDir: '../dist/renderer',

@@ -73,11 +73,3 @@ export function createBackendConnection(openTransport: () => Promise<Transport>)
   void connect()
   return { store, retry: () => void connect() }
 }
-
-/** Creates a connection that is always open and uses the given client. Previews and tests use it. */
-export function createFixedBackendConnection(client: AppClient): BackendConnection {
-  return {
-    store: createStore<BackendConnectionState>({ state: 'open', client, failedAttempts: 0, authError: null }),
-    retry: () => {},
-  }
-}

@@ -1,8 +1,20 @@
 import { expect, it } from 'vitest'
-import type { AppClient } from '#contract'
-import { createFakeClient } from '../../testing/fake-client.ts'
+import type { ConnectionState } from '#contract/connections'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
+import { type ClientOverrides, LOCAL_PROFILE, streamOf } from '../../testing/stub-client.ts'
 import { useConnection } from './connection-context.tsx'
+
+const CONNECTED: ConnectionState = {
+  id: LOCAL_PROFILE.id,
+  state: 'connected',
+  clusterId: 'cluster',
+  brokerCount: 1,
+  upBrokerCount: 1,
+  kafkaVersion: '4.1',
+  error: null,
+  failingSinceMs: null,
+  nextCheckMs: null,
+}
 
 function BootstrapServersOutput() {
   const { profile } = useConnection()
@@ -10,18 +22,14 @@ function BootstrapServersOutput() {
 }
 
 it('reloads the bootstrap servers of the local cluster after the cluster has started', async () => {
-  const fakeClient = createFakeClient({ latencyMs: 0 })
   const clusterStarted = Promise.withResolvers<void>()
   let bootstrapServers = ''
-  const client: AppClient = {
-    ...fakeClient,
+  const client: ClientOverrides = {
     connections: {
-      ...fakeClient.connections,
-      list: async (input) =>
-        (await fakeClient.connections.list(input)).map((profile) => ({ ...profile, bootstrapServers })),
+      list: async () => [{ ...LOCAL_PROFILE, bootstrapServers }],
       async *watch(input, options) {
         await clusterStarted.promise
-        yield* fakeClient.connections.watch(input, options)
+        yield* streamOf(CONNECTED)(input, options)
       },
     },
   }

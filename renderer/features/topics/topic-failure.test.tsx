@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
-import { createFakeClient } from '../../testing/fake-client.ts'
 import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { OutageContext } from '../../ui/stale-context.ts'
 import { TopicFailure } from './topic-failure.tsx'
@@ -10,7 +9,6 @@ it('says that the draft in the Produce panel is kept if the cluster is unreachab
     <OutageContext value={true}>
       <TopicFailure name="orders" error={new AppError('timeout', 'No response.')} onRetry={() => {}} />
     </OutageContext>,
-    createFakeClient({ latencyMs: 0 }),
   )
   await expect.element(screen.getByText('The topic cannot be loaded now')).toBeVisible()
   await expect.element(screen.getByText(/your draft in the Produce panel are kept/)).toBeVisible()

@@ -2,8 +2,8 @@ import { describe, expect, it, vi } from 'vitest'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Payload, RecordDetail, RecordPreview } from '#contract/messages'
-import { createFakeClient } from '../../../testing/fake-client.ts'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
+import type { ClientOverrides } from '../../../testing/stub-client.ts'
 import { slotRefs } from '../../../ui/slots.tsx'
 import { RecordInspector } from './record-inspector.tsx'
 
@@ -15,6 +15,25 @@ const payload = (kind: Payload['kind'], text: string | null, base64: string | nu
   undecodedReason: kind === 'binary' ? 'The bytes are not valid UTF-8.' : null,
 })
 
+const textPayload = (kind: Payload['kind'], text: string) => payload(kind, text, btoa(text))
+
+const RECORD: RecordDetail = {
+  topic: 'orders',
+  topicId: null,
+  partition: 2,
+  offset: 1,
+  timestampMs: 1_700_000_000_000,
+  timestampType: 'createTime',
+  leaderEpoch: 4,
+  compression: 'lz4',
+  producerId: 4_001,
+  isTransactional: false,
+  sizeBytes: 96,
+  key: textPayload('text', 'c-15'),
+  value: textPayload('json', '{"orderId":1,"items":[{"sku":"lamp"}]}'),
+  headers: [{ key: 'traceparent', value: textPayload('text', '00-4bf92f35-01') }],
+}
+
 /** Renders the inspector for one record, in a panel of the given width. */
 async function renderInspector(
   offset: number,
@@ -22,14 +41,11 @@ async function renderInspector(
   width = 1_000,
   readValue: AppClient['messages']['readValue'] | null = null,
 ) {
-  const fakeClient = createFakeClient({ latencyMs: 0 })
   const address = { topicId: null, partition: 2, offset }
   const row = { ...address } as RecordPreview // the inspector uses only the address
-  const client: AppClient = {
-    ...fakeClient,
+  const client: ClientOverrides = {
     messages: {
-      ...fakeClient.messages,
-      get: async (input) => ({ ...(await fakeClient.messages.get(input)), ...overrides }),
+      get: async () => ({ ...RECORD, offset, ...overrides }),
       ...(readValue === null ? {} : { readValue }),
     },
   }
@@ -69,20 +85,23 @@ describe('the record inspector', () => {
   })
 
   it('stops showing a record after its topic was deleted and created again', async () => {
-    const fakeClient = createFakeClient({ latencyMs: 0 })
     let currentTopicId = 'old'
-    const client: AppClient = {
-      ...fakeClient,
+    const client: ClientOverrides = {
       topics: {
-        ...fakeClient.topics,
-        get: async (input) => ({ ...(await fakeClient.topics.get(input)), topicId: currentTopicId }),
+        get: async ({ name }) => ({
+          name,
+          topicId: currentTopicId,
+          isInternal: false,
+          replicationFactor: 1,
+          cleanupPolicy: null,
+          partitions: [],
+        }),
       },
       messages: {
-        ...fakeClient.messages,
         get: async (input) => {
           if (input.topicId !== currentTopicId)
             throw new AppError('not-found', 'The topic was created again.')
-          return fakeClient.messages.get(input)
+          return RECORD
         },
       },
     }

@@ -3,9 +3,8 @@ import { userEvent } from 'vitest/browser'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { Payload, RecordDetail } from '#contract/messages'
-
-import { createFakeClient } from '../../../testing/fake-client.ts'
 import { renderWithClient } from '../../../testing/render-with-client.tsx'
+import type { ClientOverrides } from '../../../testing/stub-client.ts'
 import { ProducePanel } from './produce-panel.tsx'
 import { useCopyToDraft } from './use-copy-to-draft.tsx'
 
@@ -25,12 +24,9 @@ async function renderProducePanel(
   topic: string,
   options: { readonly sendError?: AppError; readonly recordOverrides?: Partial<RecordDetail> } = {},
 ) {
-  const fakeClient = createFakeClient({ latencyMs: 0 })
   const sendRequests: Parameters<AppClient['producing']['send']>[0][] = []
-  const client: AppClient = {
-    ...fakeClient,
+  const client: ClientOverrides = {
     producing: {
-      ...fakeClient.producing,
       partitionsOf: async ({ keys }) =>
         keys.map((keyInput) => (keyInput.type === 'text' ? keyInput.text.length % 6 : null)),
       send: async (input) => {
