@@ -31,6 +31,13 @@ describe('flags on Electron’s command line', () => {
     expect(extractLoupeArguments(['electron', '.', '--data-dir', '/d'], false)).toEqual([])
   })
 
+  it('set the port of the local cluster and the sampling interval', () => {
+    expect(parseAppFlags(['--cluster-port=0', '--sample-seconds=2'])).toMatchObject({
+      clusterPort: 0,
+      sampleIntervalMs: 2_000,
+    })
+  })
+
   it.each([
     [['--data-dir']],
     [['--data-dir', '']],
@@ -38,6 +45,9 @@ describe('flags on Electron’s command line', () => {
     [['--brokers', '0']],
     [['--brokers=many']],
     [['--port', '70000']],
+    [['--cluster-port', '65530']],
+    [['--sample-seconds', '0']],
+    [['--sample-seconds', '11']],
     [['--tpyo']],
   ])('are rejected when they are invalid: %j', (argv) => {
     expect(() => parseAppFlags(argv)).toThrow(UsageError)

@@ -8,7 +8,11 @@ export interface AppFlags {
   readonly dataDirectory: string
   /** If undefined, the broker count from the app's settings is used. */
   readonly brokerCount: number | undefined
+  /** The port of the local cluster's first broker; 0 selects free ports. */
+  readonly clusterPort: number | undefined
   readonly isDemoAllowed: boolean
+  /** The time between two samples of history and metrics. */
+  readonly sampleIntervalMs: number | undefined
   /** If true, the app opens neither a window nor a browser. */
   readonly isHeadless: boolean
   /** Why the app runs in a browser instead of an Electron window. The UI shows this text. */
@@ -19,21 +23,30 @@ export interface AppFlags {
 
 export const APP_HELP = `npm start -- [options]
 
-  --headless       open neither a window nor a browser; serve the app on 127.0.0.1 and print its address
-  --port PORT      port on which the app is served (default: a free port)
-  --data-dir DIR   directory for settings, connections and the local cluster
-  --brokers N      number of brokers in the local cluster, 1 to 9 (default: as in the settings, initially 3)
-  --no-demo        no demo data
-  --version        print the version and exit
-  --help           print this help and exit
+  --headless            open neither a window nor a browser; serve the app on 127.0.0.1 and print its address
+  --port PORT           port on which the app is served (default: a free port)
+  --data-dir DIR        directory for settings, connections and the local cluster
+  --brokers N           number of brokers in the local cluster, 1 to 9 (default: as in the settings, initially 3)
+  --cluster-port PORT   port of the local cluster's first broker; 0 picks free ports (default: 9092)
+  --no-demo             no demo data
+  --sample-seconds N    time between two samples of history and metrics, 1 to 10 (default: 10)
+  --version             print the version and exit
+  --help                print this help and exit
 `
+
+const MAX_BROKERS = 9
+
+/** The buckets of the charts are sized for the default interval. With a longer interval, some buckets would be empty. */
+const MAX_SAMPLE_SECONDS = 10
 
 const FLAGS = {
   headless: { type: 'boolean', default: false },
   port: { type: 'string', default: '0' },
   'data-dir': { type: 'string' },
   brokers: { type: 'string' },
+  'cluster-port': { type: 'string' },
   'no-demo': { type: 'boolean', default: false },
+  'sample-seconds': { type: 'string' },
   notice: { type: 'string' },
   version: { type: 'boolean', default: false },
   help: { type: 'boolean', default: false },
@@ -63,14 +76,19 @@ export function extractLoupeArguments(argv: readonly string[], isPackaged: boole
 /** @throws UsageError for an unknown flag or an invalid value. */
 export function parseAppFlags(argv: readonly string[]): AppFlags {
   const values = parseOptions(argv, FLAGS)
+  const parseOptionalInteger = (
+    name: 'brokers' | 'cluster-port' | 'sample-seconds',
+    min: number,
+    max: number,
+  ) => (values[name] === undefined ? undefined : parseIntegerOption(values[name], { name, min, max }))
+  const sampleSeconds = parseOptionalInteger('sample-seconds', 1, MAX_SAMPLE_SECONDS)
   return {
     port: parseIntegerOption(values.port, { name: 'port', min: 0, max: 65_535 }),
     dataDirectory: parseDataDirectoryOption(values['data-dir'], defaultDataDirectory),
-    brokerCount:
-      values.brokers === undefined
-        ? undefined
-        : parseIntegerOption(values.brokers, { name: 'brokers', min: 1, max: 9 }),
+    brokerCount: parseOptionalInteger('brokers', 1, MAX_BROKERS),
+    clusterPort: parseOptionalInteger('cluster-port', 0, 65_536 - MAX_BROKERS),
     isDemoAllowed: !values['no-demo'],
+    sampleIntervalMs: sampleSeconds === undefined ? undefined : sampleSeconds * 1_000,
     isHeadless: values.headless,
     notice: values.notice ?? null,
     shouldPrintHelp: values.help,

@@ -66,6 +66,10 @@ export interface AppOptions {
   readonly logger: Logger
   /** Overrides the broker count in the settings, for this run of the app only. */
   readonly brokerCount?: number | undefined
+  /** Overrides the default port of the local cluster's first broker. */
+  readonly clusterPort?: number | undefined
+  /** Overrides the time between two samples of history and metrics. */
+  readonly sampleIntervalMs?: number | undefined
   /** If false, the app starts with the demo data disabled, regardless of the settings. */
   readonly isDemoAllowed: boolean
   /** Prints one line in the terminal. */
@@ -165,7 +169,7 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     logger: logger.child('local-cluster'),
     dataDirectory: resolveClusterDirectory(platform.dataDirectory),
     isEphemeral: false,
-    port: LOCAL_CLUSTER_PORT,
+    port: context.clusterPort ?? LOCAL_CLUSTER_PORT,
     onPortsChanged: (portChange) => context.printNotice(formatPortChangeNotice(portChange)),
     brokerCount: () => context.brokerCount ?? settings.value.localBrokerCount,
     isSecured: settings.value.isLocalClusterSecured,
@@ -211,7 +215,7 @@ function createConnections(
 
 /** Creates the background tasks that monitor clusters: broker state, rolling restarts, metrics and offset history. */
 function createMonitors(
-  { platform, logger, clock, resources }: AppContext,
+  { platform, logger, clock, resources, sampleIntervalMs }: AppContext,
   { database, clusterHost, connections }: CoreComponents,
 ) {
   const eventStore = new EventStore({ database, logger: logger.child('events') })
@@ -234,6 +238,7 @@ function createMonitors(
     platform,
     clock,
     logger: logger.child('metrics'),
+    intervalMs: sampleIntervalMs,
     connections,
     localNodes: () => clusterHost.metricsNodes,
   })
@@ -243,6 +248,7 @@ function createMonitors(
     store: historyStore,
     clock,
     logger: logger.child('history'),
+    intervalMs: sampleIntervalMs,
     onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
     connectedIds: () => connections.connectedIds(),
     client: (connectionId) => connections.client(connectionId),

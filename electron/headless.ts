@@ -29,7 +29,9 @@ async function main(flags: AppFlags): Promise<void> {
     platform: createHeadlessPlatform(flags),
     logger,
     brokerCount: flags.brokerCount,
+    clusterPort: flags.clusterPort,
     isDemoAllowed: flags.isDemoAllowed,
+    sampleIntervalMs: flags.sampleIntervalMs,
     printNotice,
   })
   let host: HttpHost

@@ -74,7 +74,9 @@ function start(flags: AppFlags): void {
       platform: createElectronPlatform(flags.dataDirectory),
       logger,
       brokerCount: flags.brokerCount,
+      clusterPort: flags.clusterPort,
       isDemoAllowed: flags.isDemoAllowed,
+      sampleIntervalMs: flags.sampleIntervalMs,
       printNotice,
     })
     serveWindows({

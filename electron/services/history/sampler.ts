@@ -7,7 +7,7 @@ import type { HistoryStore } from './history-store.ts'
 import { type OffsetsSnapshot, readOffsetsSnapshot, type SampledMember } from './read-snapshot.ts'
 import { computeSamples, type Sample } from './snapshot-samples.ts'
 
-/** Minimum time between two samples of a cluster. */
+/** The default for the minimum time between two samples of a cluster. */
 export const SAMPLE_INTERVAL_MS = 10_000
 
 /**
@@ -28,6 +28,7 @@ export interface SamplerOptions {
   readonly store: HistoryStore
   readonly clock: Clock
   readonly logger: Logger
+  readonly intervalMs?: number | undefined
   /** Returns the ids of the connected clusters. */
   readonly connectedIds: () => readonly ConnectionId[]
   /** @throws AppError with code `not-connected`. */
@@ -60,7 +61,7 @@ export class HistorySampler {
     this.#options = options
     const { clock } = options
     this.#cancelTimers = [
-      clock.every(SAMPLE_INTERVAL_MS, () => this.#sampleAll()),
+      clock.every(options.intervalMs ?? SAMPLE_INTERVAL_MS, () => this.#sampleAll()),
       clock.every(RETENTION_CHECK_INTERVAL_MS, () => this.#applyRetention()),
     ]
   }

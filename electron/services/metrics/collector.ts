@@ -20,14 +20,16 @@ import { MetricsSettings } from './metrics-settings.ts'
 const CLEANUP_INTERVAL_MS = 3_600_000
 const FIRST_CLEANUP_DELAY_MS = 300_000
 
-/** Minimum time between two samples. Rates over a shorter interval would be imprecise. */
-const MIN_SAMPLE_INTERVAL_MS = 2_000
+/** Minimum time between two samples, as a fraction of the interval. Rates over a shorter time would be imprecise. */
+const MIN_INTERVAL_FRACTION = 0.2
 
 export interface CollectorOptions {
   readonly store: MetricStore
   readonly platform: Pick<Platform, 'dataDirectory' | 'secretCipher' | 'notify'>
   readonly clock: Clock
   readonly logger: Logger
+  /** The time between two samples; `METRICS_INTERVAL_MS` by default. */
+  readonly intervalMs?: number | undefined
   readonly connections: {
     profiles(): readonly { readonly id: ConnectionId }[]
     connectedIds(): readonly ConnectionId[]
@@ -73,7 +75,7 @@ export class Collector {
         logger.warn('failed to delete old metrics', { error: describeError(error) }),
       )
     this.#cancelTimers = [
-      clock.every(METRICS_INTERVAL_MS, () => {
+      clock.every(options.intervalMs ?? METRICS_INTERVAL_MS, () => {
         for (const id of connections.connectedIds()) void this.sample(id)
       }),
       clock.after(FIRST_CLEANUP_DELAY_MS, cleanUp),
@@ -145,9 +147,9 @@ export class Collector {
   }
 
   async #sample(id: ConnectionId): Promise<void> {
-    const { store, clock, logger } = this.options
+    const { store, clock, logger, intervalMs = METRICS_INTERVAL_MS } = this.options
     const sampler = this.getOrCreateSampler(id)
-    if (Math.abs(clock.nowMs() - (sampler.sampledAtMs ?? 0)) < MIN_SAMPLE_INTERVAL_MS) return
+    if (Math.abs(clock.nowMs() - (sampler.sampledAtMs ?? 0)) < intervalMs * MIN_INTERVAL_FRACTION) return
     try {
       const batch = await sampler.sample()
       if (this.#abortController.signal.aborted) return
