@@ -7,6 +7,7 @@ export interface Metric {
     | 'CPU-ms/MB'
     | 'CPU-ms/s'
     | 'ms'
+    | 'ns'
     | 'MB'
     | 'calls/s'
     | 'items/s'

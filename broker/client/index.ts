@@ -19,11 +19,15 @@ export type { Consumer, ConsumerOptions, ConsumerRecord } from './consumer/consu
 export type { FetchQuery } from './fetch-batches.ts'
 export { KafkaClient, type RequestOrFactory } from './kafka-client.ts'
 export { murmur2, partitionForKey } from './partitioner.ts'
+export { BatchSendError } from './producer/bulk-send.ts'
 export type {
+  BatchRecord,
+  BulkProducer,
   Producer,
   ProducerOptions,
   ProducerRecord,
   SendOptions,
+  SentBatch,
   SentRecord,
   TransactionalGroup,
   TransactionalProducer,

@@ -1,61 +1,86 @@
 /**
- * The producer: accepts records, selects a partition for each record, and collects the records in batches for
- * the sender. It buffers at most `maxBufferedBytes` of records. When the buffer is full, `send` waits. Every accepted
- * record succeeds or fails exactly once, at the latest when the producer is closed.
+ * The producer: accepts records, and passes them to the accumulator when there is buffer space and their topic's
+ * metadata is known. It buffers at most `maxBufferedBytes` of records. When the buffer is full, calls wait in order.
+ * Every accepted call succeeds or fails exactly once, at the latest when the producer is closed.
  */
 
 import { assert } from '../../base/assert.ts'
 import { type Deferred, deferred } from '../../base/deferred.ts'
-import { type Int64, toInt64 } from '../../base/int64.ts'
 import { KIB, MIB } from '../../base/units.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import type { RecordInput } from '../../wire/record.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'
-import { partitionForKey } from '../partitioner.ts'
-import { partitionKey } from '../send-items.ts'
-import { PartitionQueue } from './partition-queue.ts'
-import { type PendingRecord, ProducerBatch, recordSizeBytes } from './producer-batch.ts'
+import { BulkSend } from './bulk-send.ts'
+import { normalizeTimestamp, type PendingRecord, recordSizeBytes } from './producer-batch.ts'
 import { IdempotentProducerIdSource, type ProducerIdSource } from './producer-id.ts'
-import type { Producer, ProducerOptions, ProducerRecord, SendOptions, SentRecord } from './producer-types.ts'
+import type {
+  BatchRecord,
+  Producer,
+  ProducerOptions,
+  ProducerRecord,
+  SendOptions,
+  SentBatch,
+  SentRecord,
+} from './producer-types.ts'
+import { RecordAccumulator } from './record-accumulator.ts'
 import { Sender } from './sender.ts'
 import { TopicMetadataLoader } from './topic-metadata-loader.ts'
 
 /** Default time that `send` may wait for buffer space and metadata (like `max.block.ms`). */
 const DEFAULT_SEND_TIMEOUT_MS = 60_000
-/** Maximum number of `send` calls that wait for buffer space. */
-const MAX_WAITING_SENDS = 100_000
+/** While this many records wait for buffer space, further calls are rejected. */
+const MAX_WAITING_RECORDS = 100_000
 
 const DEFAULT_LINGER_MS = 5
 const DEFAULT_BATCH_BYTES = 64 * KIB
 const DEFAULT_MAX_BUFFERED_BYTES = 32 * MIB
 const DEFAULT_DELIVERY_TIMEOUT_MS = 120_000
 
-/** Tracks the records that the producer accepted between two `flush` calls. */
+/** Tracks the calls that the producer accepted between two `flush` calls. */
 interface FlushGroup {
   unfinishedCount: number
   isSealed: boolean
   readonly whenDone: Deferred<void>
 }
 
+/** The records of one `send` or `sendBatch` call. */
+interface CallRecords {
+  readonly topic: string
+  /** The highest partition that a record names, or null. */
+  readonly partition: number | null
+  readonly records: readonly PendingRecord[]
+  readonly sizeBytes: number
+}
+
+/** A `send` or `sendBatch` call whose promise is not settled. */
+interface PendingCall<Sent = never> extends CallRecords {
+  /** True if the records count towards the buffer limit. */
+  isBufferReserved: boolean
+  /** Cancels the timeout of the call. Called after the records are added to batches. */
+  readonly cancelTimeout: () => void
+  readonly isSettled: () => boolean
+  /** Settles the promise. Only the first call has an effect. */
+  readonly complete: (outcome: Sent | Error) => void
+}
+
 /** The implementation of `Producer`. */
 export class KafkaProducer implements Producer {
   readonly #core: ClientCore
-  readonly #queues = new Map<string, PartitionQueue>()
+  readonly #accumulator: RecordAccumulator
   readonly #sender: Sender
   readonly #topicMetadataLoader: TopicMetadataLoader
   readonly #onClose: () => void
-  readonly #batchBytes: number
   readonly #maxBufferedBytes: number
-  readonly #stickyPartitionByTopic = new Map<string, number>()
   /**
-   * Records that are waiting for buffer space, oldest first. Cancelled and timed-out records stay here until
-   * `#admitWaitingRecords` drops them.
+   * Calls that are waiting for buffer space, oldest first. Cancelled and timed-out calls stay here until
+   * `#admitWaitingCalls` drops them.
    */
-  #recordsWaitingForBuffer: PendingRecord[] = []
-  readonly #unfinishedRecords = new Set<PendingRecord>()
+  #callsWaitingForBuffer: PendingCall[] = []
+  #waitingRecordCount = 0
+  readonly #unfinishedCalls = new Set<PendingCall>()
   #bufferedBytes = 0
-  #lastBatchOrdinal = 0
+  /** Shared by the `waitForBufferSpace` calls. Null if there are none. */
+  #whenBufferHasSpace: Deferred<void> | null = null
   #currentFlushGroup = newFlushGroup()
   /** Resolves when all earlier `flush` calls have completed. */
   #flushPromise: Promise<unknown> = Promise.resolve()
@@ -78,15 +103,15 @@ export class KafkaProducer implements Producer {
     const isIdempotent = options.isIdempotent ?? acks === -1
     this.#core = core
     this.#onClose = onClose
-    this.#batchBytes = options.batchBytes ?? DEFAULT_BATCH_BYTES
+    this.#accumulator = new RecordAccumulator(core.runtime, options.batchBytes ?? DEFAULT_BATCH_BYTES)
     this.#maxBufferedBytes = options.maxBufferedBytes ?? DEFAULT_MAX_BUFFERED_BYTES
-    this.#topicMetadataLoader = new TopicMetadataLoader(core)
+    this.#topicMetadataLoader = new TopicMetadataLoader(core, options.allowAutoTopicCreation ?? true)
     this.#sender = new Sender(core, {
       acks,
       compression: options.compression ?? 'none',
       lingerMs: options.lingerMs ?? DEFAULT_LINGER_MS,
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? DEFAULT_DELIVERY_TIMEOUT_MS,
-      queues: this.#queues,
+      queues: this.#accumulator.queues,
       producerIdSource: options.identity ?? (isIdempotent ? new IdempotentProducerIdSource(core) : null),
       isIdempotenceOptional:
         isIdempotent && options.isIdempotent === undefined && options.identity === undefined,
@@ -102,23 +127,55 @@ export class KafkaProducer implements Producer {
         timestampMs: normalizeTimestamp(record.timestampMs) ?? Math.floor(this.#core.runtime.clock.nowMs()),
         ...(record.headers === undefined ? {} : { headers: record.headers }),
       }
-      const rejection = this.#findRejectionReason(input, options)
-      if (rejection !== null) {
-        reject(rejection.reason)
-        return
-      }
-      const details = {
-        topic: record.topic,
-        partition: record.partition ?? null,
+      const partition = record.partition ?? null
+      const sizeBytes = recordSizeBytes(input)
+      const pendingRecord: PendingRecord = {
+        partition,
         input,
-        sizeBytes: recordSizeBytes(input),
+        sizeBytes,
+        onWriteStateChange: options.onWriteStateChange ?? options.onDoubt ?? null,
+        isSettled: () => call.isSettled(),
+        complete: (outcome) => call.complete(outcome),
       }
-      this.#addToBuffer(this.#createPendingRecord(details, options, { resolve, reject }))
+      this.#throwIfNotAccepting(options)
+      const error = this.#checkRecord(pendingRecord)
+      if (error !== null) throw error
+      const callRecords = { topic: record.topic, partition, records: [pendingRecord], sizeBytes }
+      const call = this.#createCall(callRecords, options, { resolve, reject })
+      this.#addToBuffer(call)
     })
   }
 
+  sendBatch(topic: string, records: readonly BatchRecord[], options: CallOptions = {}): Promise<SentBatch> {
+    return new Promise((resolve, reject) => {
+      this.#throwIfNotAccepting(options)
+      if (records.length === 0) {
+        resolve({ topic, partitions: [], offsets: [] })
+        return
+      }
+      const nowMs = Math.floor(this.#core.runtime.clock.nowMs())
+      const bulk = new BulkSend(topic, records, { nowMs, check: this.#checkRecord })
+      const call = this.#createCall(bulk, options, { resolve, reject })
+      bulk.call = call
+      this.#addToBuffer(call)
+    })
+  }
+
+  hasBufferSpace(): boolean {
+    return this.#callsWaitingForBuffer.length === 0 && this.#bufferedBytes < this.#maxBufferedBytes
+  }
+
+  async waitForBufferSpace(options: CallOptions = {}): Promise<void> {
+    if (this.hasBufferSpace()) return
+    const scope = this.#core.scope(options, DEFAULT_SEND_TIMEOUT_MS)
+    while (!this.hasBufferSpace()) {
+      this.#whenBufferHasSpace ??= deferred()
+      await scope.race(this.#whenBufferHasSpace.promise, 'Waiting for buffer space')
+    }
+  }
+
   async flush(): Promise<void> {
-    if (this.#unfinishedRecords.size === 0) return
+    if (this.#unfinishedCalls.size === 0) return
     const flushGroup = this.#currentFlushGroup
     this.#currentFlushGroup = newFlushGroup()
     flushGroup.isSealed = true
@@ -137,7 +194,7 @@ export class KafkaProducer implements Producer {
     if (this.#closeReason !== null) return
     const closeReason = new KafkaError('NETWORK_EXCEPTION', 'The producer was closed')
     this.#closeReason = closeReason
-    while (this.#unfinishedRecords.size > 0) await this.flush()
+    while (this.#unfinishedCalls.size > 0) await this.flush()
     this.abort(closeReason)
   }
 
@@ -148,7 +205,7 @@ export class KafkaProducer implements Producer {
 
   /** Restarts the sequence numbers of every partition. Call this method only when no batch is in flight. */
   restartSequences(): void {
-    for (const queue of this.#queues.values()) {
+    for (const queue of this.#accumulator.queues) {
       const batchesWithUnknownOutcome = queue.restartSequence()
       assert(batchesWithUnknownOutcome.length === 0, 'all earlier batches have succeeded or failed')
     }
@@ -158,170 +215,134 @@ export class KafkaProducer implements Producer {
   abort(reason: KafkaError): void {
     this.#closeReason ??= reason
     this.#sender.stop()
-    this.#recordsWaitingForBuffer = []
-    for (const record of this.#unfinishedRecords) record.complete(reason)
+    this.#callsWaitingForBuffer = []
+    this.#waitingRecordCount = 0
+    for (const call of this.#unfinishedCalls) call.complete(reason)
     this.#onClose()
   }
 
-  /** Creates the `PendingRecord` that tracks one `send` call and settles its promise exactly once. */
-  #createPendingRecord(
-    details: Pick<PendingRecord, 'topic' | 'partition' | 'input' | 'sizeBytes'>,
-    options: SendOptions,
-    promise: {
-      readonly resolve: (sentRecord: SentRecord) => void
-      readonly reject: (reason: unknown) => void
-    },
-  ): PendingRecord {
+  /** Starts to track a call. The call's promise is settled exactly once. */
+  #createCall<Sent>(
+    { topic, partition, records, sizeBytes }: CallRecords,
+    options: CallOptions,
+    promise: { readonly resolve: (sent: Sent) => void; readonly reject: (reason: unknown) => void },
+  ): PendingCall<Sent> {
     const flushGroup = this.#currentFlushGroup
     const { signal, timeoutMs = DEFAULT_SEND_TIMEOUT_MS } = options
     let cancelTimeout = () => {}
-    const settleRecord = (settlePromise: () => void) => {
-      if (!this.#unfinishedRecords.has(record)) return
+    const settleCall = (settlePromise: () => void) => {
+      if (!this.#unfinishedCalls.has(call)) return
       cancelTimeout()
       signal?.removeEventListener('abort', onAbort)
-      this.#releaseRecord(record, flushGroup)
+      this.#releaseCall(call, flushGroup)
       settlePromise()
     }
-    const record: PendingRecord = {
-      ...details,
+    const call: PendingCall<Sent> = {
+      topic,
+      partition,
+      records,
+      sizeBytes,
       isBufferReserved: false,
-      cancelSendTimeout: () => cancelTimeout(),
-      isSettled: () => !this.#unfinishedRecords.has(record),
-      onWriteStateChange: options.onWriteStateChange ?? options.onDoubt ?? null,
+      cancelTimeout: () => cancelTimeout(),
+      isSettled: () => !this.#unfinishedCalls.has(call),
       complete: (outcome) =>
-        settleRecord(() => (outcome instanceof Error ? promise.reject(outcome) : promise.resolve(outcome))),
+        settleCall(() => (outcome instanceof Error ? promise.reject(outcome) : promise.resolve(outcome))),
     }
     const onAbort = () => {
-      settleRecord(() => promise.reject(signal?.reason))
+      settleCall(() => promise.reject(signal?.reason))
       this.#sender.dropCancelledRecords()
     }
     signal?.addEventListener('abort', onAbort, { once: true })
     flushGroup.unfinishedCount += 1
-    this.#unfinishedRecords.add(record)
-    if (this.#isBufferFull(record) || this.#topicMetadataLoader.cachedTopic(record) === null) {
-      const timeoutMessage = `The record could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic was not available`
+    this.#unfinishedCalls.add(call)
+    if (this.#mustWaitForBuffer(call) || this.#topicMetadataLoader.cachedTopic(call) === null) {
+      const timeoutMessage = `The ${records.length === 1 ? 'record' : 'records'} could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic was not available`
       cancelTimeout = this.#core.runtime.clock.after(timeoutMs, () =>
-        record.complete(new KafkaError('REQUEST_TIMED_OUT', timeoutMessage)),
+        call.complete(new KafkaError('REQUEST_TIMED_OUT', timeoutMessage)),
       )
     }
-    return record
+    return call
   }
 
-  #findRejectionReason(input: RecordInput, { signal }: CallOptions): { readonly reason: unknown } | null {
-    if (this.#closeReason !== null) return { reason: this.#closeReason }
-    if (signal?.aborted) return { reason: signal.reason }
-    if (typeof input.timestampMs === 'number' && !Number.isSafeInteger(input.timestampMs)) {
-      return {
-        reason: new KafkaError('INVALID_TIMESTAMP', 'The timestamp is not a whole number of milliseconds'),
-      }
-    }
-    const sizeBytes = recordSizeBytes(input)
-    if (sizeBytes > this.#maxBufferedBytes) {
-      return {
-        reason: new KafkaError('MESSAGE_TOO_LARGE', 'The record is larger than the buffer of the producer'),
-      }
-    }
-    if (this.#recordsWaitingForBuffer.length < MAX_WAITING_SENDS) return null
-    return {
-      reason: new KafkaError(
-        'REQUEST_TIMED_OUT',
-        `${MAX_WAITING_SENDS} records are already waiting for buffer space`,
-      ),
-    }
-  }
-
-  #isBufferFull(record: PendingRecord): boolean {
-    return (
-      this.#recordsWaitingForBuffer.length > 0 ||
-      this.#bufferedBytes + record.sizeBytes > this.#maxBufferedBytes
+  #throwIfNotAccepting({ signal }: CallOptions): void {
+    if (this.#closeReason !== null) throw this.#closeReason
+    signal?.throwIfAborted()
+    if (this.#waitingRecordCount < MAX_WAITING_RECORDS) return
+    throw new KafkaError(
+      'REQUEST_TIMED_OUT',
+      `${this.#waitingRecordCount} records are already waiting for buffer space`,
     )
   }
 
-  #addToBuffer(record: PendingRecord): void {
-    if (this.#isBufferFull(record)) this.#recordsWaitingForBuffer.push(record)
-    else this.#reserveAndAppend(record)
+  readonly #checkRecord = ({ input, sizeBytes }: PendingRecord): KafkaError | null => {
+    if (typeof input.timestampMs === 'number' && !Number.isSafeInteger(input.timestampMs))
+      return new KafkaError('INVALID_TIMESTAMP', 'The timestamp is not a whole number of milliseconds')
+    if (sizeBytes > this.#maxBufferedBytes)
+      return new KafkaError('MESSAGE_TOO_LARGE', 'The record is larger than the buffer of the producer')
+    return null
   }
 
-  #reserveAndAppend(record: PendingRecord): void {
-    this.#bufferedBytes += record.sizeBytes
-    record.isBufferReserved = true
-    const topic = this.#topicMetadataLoader.cachedTopic(record)
+  /** An empty buffer takes a call of any size, because the call would otherwise wait forever. */
+  #fitsInBuffer({ sizeBytes }: PendingCall): boolean {
+    return this.#bufferedBytes === 0 || this.#bufferedBytes + sizeBytes <= this.#maxBufferedBytes
+  }
+
+  #mustWaitForBuffer(call: PendingCall): boolean {
+    return this.#callsWaitingForBuffer.length > 0 || !this.#fitsInBuffer(call)
+  }
+
+  #addToBuffer(call: PendingCall): void {
+    if (this.#mustWaitForBuffer(call)) {
+      this.#callsWaitingForBuffer.push(call)
+      this.#waitingRecordCount += call.records.length
+    } else this.#reserveAndAppend(call)
+  }
+
+  #reserveAndAppend(call: PendingCall): void {
+    this.#bufferedBytes += call.sizeBytes
+    call.isBufferReserved = true
+    const topic = this.#topicMetadataLoader.cachedTopic(call)
     if (topic !== null) {
-      this.#append(record, topic)
+      this.#append(call, topic)
       return
     }
-    this.#topicMetadataLoader.lookUp(record, (topicOrError) => {
-      if (!this.#unfinishedRecords.has(record)) return
-      if (topicOrError instanceof Error) record.complete(topicOrError)
-      else this.#append(record, topicOrError)
+    this.#topicMetadataLoader.lookUp(call, (topicOrError) => {
+      if (call.isSettled()) return
+      if (topicOrError instanceof Error) call.complete(topicOrError)
+      else this.#append(call, topicOrError)
     })
   }
 
-  #append(record: PendingRecord, topic: TopicMetadata): void {
-    const partition = record.partition ?? this.#choosePartition(record, topic)
-    const key = partitionKey({ topic: topic.name, partition })
-    let queue = this.#queues.get(key)
-    if (queue === undefined) {
-      queue = new PartitionQueue(topic.name, partition)
-      this.#queues.set(key, queue)
-    }
-    const wasQueueEmpty = queue.waitingBatches.length === 0
-    const isNewBatch = queue.append(record, this.#batchBytes, () => {
-      this.#lastBatchOrdinal += 1
-      const createdAtMs = this.#core.runtime.clock.monotonicMs()
-      return new ProducerBatch({ topic: topic.name, partition, createdAtMs, ordinal: this.#lastBatchOrdinal })
-    })
-    record.cancelSendTimeout()
-    // The previous batch is full, so select a new sticky partition for the next record without a key.
-    if (isNewBatch && !wasQueueEmpty) this.#stickyPartitionByTopic.delete(topic.name)
-    if (isNewBatch || queue.waitingBatches.at(-1)?.isSealed === true) this.#sender.wake()
+  #append(call: PendingCall, topic: TopicMetadata): void {
+    call.cancelTimeout()
+    if (this.#accumulator.append(call.records, topic)) this.#sender.wake()
   }
 
-  #choosePartition(record: PendingRecord, topic: TopicMetadata): number {
-    const { key } = record.input
-    if (key !== null) return partitionForKey(key, topic.partitions.length)
-    const stickyPartition = this.#stickyPartitionByTopic.get(topic.name)
-    if (stickyPartition !== undefined && stickyPartition < topic.partitions.length) {
-      const lastBatch = this.#queues
-        .get(partitionKey({ topic: topic.name, partition: stickyPartition }))
-        ?.waitingBatches.at(-1)
-      if (lastBatch !== undefined && !lastBatch.isSealed) return stickyPartition
-    }
-    const partitionsWithLeader = topic.partitions.filter(({ leaderId }) => leaderId >= 0)
-    const candidates = partitionsWithLeader.length > 0 ? partitionsWithLeader : topic.partitions
-    const index =
-      stickyPartition === undefined ? this.#core.runtime.random.below(candidates.length) : stickyPartition + 1
-    const partition = candidates[index % candidates.length]?.partition ?? 0
-    this.#stickyPartitionByTopic.set(topic.name, partition)
-    return partition
-  }
-
-  #releaseRecord(record: PendingRecord, flushGroup: FlushGroup): void {
-    this.#unfinishedRecords.delete(record)
-    if (record.isBufferReserved) this.#bufferedBytes -= record.sizeBytes
+  #releaseCall(call: PendingCall, flushGroup: FlushGroup): void {
+    this.#unfinishedCalls.delete(call)
+    if (call.isBufferReserved) this.#bufferedBytes -= call.sizeBytes
     flushGroup.unfinishedCount -= 1
     if (flushGroup.isSealed && flushGroup.unfinishedCount === 0) flushGroup.whenDone.resolve()
-    this.#admitWaitingRecords()
+    this.#admitWaitingCalls()
+    if (this.#whenBufferHasSpace === null || !this.hasBufferSpace()) return
+    this.#whenBufferHasSpace.resolve()
+    this.#whenBufferHasSpace = null
   }
 
-  #admitWaitingRecords(): void {
+  #admitWaitingCalls(): void {
     let dequeuedCount = 0
-    for (const waitingRecord of this.#recordsWaitingForBuffer) {
-      if (this.#unfinishedRecords.has(waitingRecord)) {
-        if (this.#bufferedBytes + waitingRecord.sizeBytes > this.#maxBufferedBytes) break
-        this.#reserveAndAppend(waitingRecord)
+    for (const call of this.#callsWaitingForBuffer) {
+      if (!call.isSettled()) {
+        if (!this.#fitsInBuffer(call)) break
+        this.#reserveAndAppend(call)
       }
       dequeuedCount += 1
+      this.#waitingRecordCount -= call.records.length
     }
-    if (dequeuedCount > 0) this.#recordsWaitingForBuffer.splice(0, dequeuedCount)
+    if (dequeuedCount > 0) this.#callsWaitingForBuffer.splice(0, dequeuedCount)
   }
 }
 
 function newFlushGroup(): FlushGroup {
   return { unfinishedCount: 0, isSealed: false, whenDone: deferred() }
-}
-
-/** Converts a bigint timestamp to a number if no precision is lost. */
-function normalizeTimestamp(timestampMs: Int64 | undefined): Int64 | undefined {
-  return typeof timestampMs === 'bigint' ? toInt64(timestampMs) : timestampMs
 }

@@ -48,13 +48,17 @@ export class PartitionQueue {
    * Adds a record to the last batch, or to a new batch that `createBatch` returns. Returns true if a new batch was
    * created.
    */
-  append(record: PendingRecord, maxBatchBytes: number, createBatch: () => ProducerBatch): boolean {
+  append(
+    record: PendingRecord,
+    maxBatchBytes: number,
+    createBatch: (queue: PartitionQueue) => ProducerBatch,
+  ): boolean {
     let batch = this.waitingBatches.at(-1)
     const hasSpace =
       batch !== undefined && !batch.isSealed && batch.sizeBytes + record.sizeBytes <= maxBatchBytes
     if (batch === undefined || !hasSpace) {
       if (batch !== undefined) batch.isSealed = true
-      batch = createBatch()
+      batch = createBatch(this)
       this.waitingBatches.push(batch)
     }
     batch.add(record)

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts'
-import type { Int64 } from '../../base/int64.ts'
+import { type Int64, toInt64 } from '../../base/int64.ts'
 import type { CompressionName } from '../../wire/compression/codec.ts'
 import type { RecordInput } from '../../wire/record.ts'
 import { encodeBatch } from '../../wire/record-batch-records.ts'
@@ -8,21 +8,16 @@ import type { SentRecord } from './producer-types.ts'
 /** Estimated size of a record without its key, value and headers. */
 const RECORD_OVERHEAD_BYTES = 24
 
-/** A record whose `send` has not completed. */
+/** A record that has neither succeeded nor failed. */
 export interface PendingRecord {
-  readonly topic: string
   /** Null if the partitioner selects the partition. */
   readonly partition: number | null
   readonly input: RecordInput
   readonly sizeBytes: number
-  /** True if this record counts towards the producer's buffer limit. */
-  isBufferReserved: boolean
-  /** Cancels the timeout of `send`. Called after the record is added to a batch. */
-  readonly cancelSendTimeout: () => void
-  /** Returns true if the promise of `send` is settled, for example because the call was cancelled or timed out. */
+  /** Returns true if the promise of the record's call is settled, for example because the call was cancelled. */
   readonly isSettled: () => boolean
   readonly onWriteStateChange: ((mayBeWritten: boolean) => void) | null
-  /** Resolves or rejects the promise of `send`. Only the first call has an effect. */
+  /** Reports the result of the record. It has no effect if the call is settled. */
   readonly complete: (outcome: SentRecord | Error) => void
 }
 
@@ -39,6 +34,11 @@ export function recordSizeBytes(input: RecordInput): number {
   let sizeBytes = RECORD_OVERHEAD_BYTES + (input.key?.length ?? 0) + (input.value?.length ?? 0)
   for (const { key, value } of input.headers ?? []) sizeBytes += key.length + (value?.length ?? 0) + 4
   return sizeBytes
+}
+
+/** Converts a bigint timestamp to a number if no precision is lost. */
+export function normalizeTimestamp(timestampMs: Int64 | undefined): Int64 | undefined {
+  return typeof timestampMs === 'bigint' ? toInt64(timestampMs) : timestampMs
 }
 
 /** A batch of records for one partition. */

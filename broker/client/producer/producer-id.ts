@@ -23,7 +23,7 @@ export interface ProducerIdSource {
    */
   canSendTo(partition: TopicPartition, onChange: () => void): boolean
   /** Discards the current producer id. Called after a failed batch has left a gap in the sequence numbers. */
-  reset(): void
+  reset(cause: Error | null): void
   /**
    * Requests a new producer id, unless a request is already pending. During the backoff after a failed request, returns
    * the time of the next attempt; otherwise returns `Infinity`.

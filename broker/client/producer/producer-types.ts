@@ -26,6 +26,8 @@ export interface ProducerOptions {
   readonly maxBufferedBytes?: number
   /** Maximum time between `send` and the acknowledgement of the record; default 120,000 ms. */
   readonly deliveryTimeoutMs?: number
+  /** If false, a record for a missing topic fails, even if the broker creates topics automatically. Default: true. */
+  readonly allowAutoTopicCreation?: boolean
 }
 
 /**
@@ -53,6 +55,31 @@ export interface SentRecord {
   readonly timestampMs: Int64
 }
 
+/** A record of a `sendBatch` call. */
+export type BatchRecord = Omit<ProducerRecord, 'topic'>
+
+/** The result of `sendBatch`. The lists have one entry per record, in the order of the call. See `SentRecord`. */
+export interface SentBatch {
+  readonly topic: string
+  readonly partitions: readonly number[]
+  readonly offsets: readonly number[]
+}
+
+/** Sends many records with one call, and reports whether the buffer can take more. */
+export interface BulkProducer {
+  /**
+   * Sends records to one topic, and resolves when all are acknowledged. The records of a partition keep their order,
+   * also across `send` and `sendBatch` calls. If a record is invalid or names a missing partition, no record is sent.
+   * If delivery fails for some records, rejects with `BatchSendError`. Timeouts and cancellation work as in `send`.
+   * Records that exceed `maxBufferedBytes` together wait until the buffer is empty.
+   */
+  sendBatch(topic: string, records: readonly BatchRecord[], options?: CallOptions): Promise<SentBatch>
+  /** Returns false if the buffer is full, so that further records would have to wait. */
+  hasBufferSpace(): boolean
+  /** Resolves when `hasBufferSpace` is true. Rejects with REQUEST_TIMED_OUT after `timeoutMs` (default 60,000). */
+  waitForBufferSpace(options?: CallOptions): Promise<void>
+}
+
 /** Options of one `send`. */
 export interface SendOptions extends CallOptions {
   /**
@@ -65,7 +92,7 @@ export interface SendOptions extends CallOptions {
 }
 
 /** Sends records. Do not change the buffers of a record before `send` resolves or rejects. */
-export interface Producer {
+export interface Producer extends BulkProducer {
   /**
    * Resolves when the record is acknowledged. Rejects with REQUEST_TIMED_OUT if there is no buffer space
    * or metadata within `timeoutMs` (default 60,000). If delivery fails, rejects with the error of the last attempt. If
@@ -95,10 +122,10 @@ export interface TransactionalGroup {
 }
 
 /**
- * Writes records and commits consumer offsets atomically. After a failed `send` or `sendOffsets`, the transaction can
- * only be aborted. After PRODUCER_FENCED, the producer can only be closed.
+ * Writes records and commits consumer offsets atomically. After a failed `send`, `sendBatch` or `sendOffsets`, the
+ * transaction can only be aborted. After PRODUCER_FENCED, the producer can only be closed.
  */
-export interface TransactionalProducer {
+export interface TransactionalProducer extends BulkProducer {
   /**
    * Fences earlier producers of the transactional id and ends their open transactions. `begin` does this automatically
    * if `init` has not been called. In a consume-transform-produce job, call `init` before you poll, because committed

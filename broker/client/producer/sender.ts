@@ -44,7 +44,7 @@ export interface SenderOptions {
   readonly compression: CompressionName
   readonly lingerMs: number
   readonly deliveryTimeoutMs: number
-  readonly queues: ReadonlyMap<string, PartitionQueue>
+  readonly queues: readonly PartitionQueue[]
   /** Null for a producer that is not idempotent. */
   readonly producerIdSource: ProducerIdSource | null
   /** If true, the sender continues without a producer id where idempotence is not available. */
@@ -132,7 +132,7 @@ export class Sender {
     const queuesByLeader = new Map<number, PartitionQueue[]>()
     let wakeAtMs = Number.POSITIVE_INFINITY
     let needsMetadata = false
-    for (const queue of this.#options.queues.values()) {
+    for (const queue of this.#options.queues) {
       if (!this.#canSend(queue)) continue
       const sendTimeMs = this.#nextSendTimeMs(queue)
       if (sendTimeMs > nowMs) {
@@ -271,11 +271,11 @@ export class Sender {
     })
     batch.lastError = outcome
     if (decision.isOutcomeUnknown) batch.isOutcomeUnknown = true
-    if (decision.needsNewProducerId) this.#producerIdSource?.reset()
+    if (decision.needsNewProducerId) this.#producerIdSource?.reset(outcome)
     if (!batch.isOutcomeUnknown) batch.notifyWriteState(false)
     if (decision.action === 'resend' && batch.isAbandoned) {
       queue.finishBatch(batch)
-      if (batch.sequence !== null) this.#producerIdSource?.reset()
+      if (batch.sequence !== null) this.#producerIdSource?.reset(batch.lastError)
       return
     }
     switch (decision.action) {
@@ -314,7 +314,7 @@ export class Sender {
    */
   #removeCancelledRecords(): void {
     this.#hasCancelledRecords = false
-    for (const queue of this.#options.queues.values()) {
+    for (const queue of this.#options.queues) {
       if (queue.hasPendingRetries) {
         this.#hasCancelledRecords = true
         continue
@@ -322,7 +322,7 @@ export class Sender {
       for (const batch of queue.waitingBatches.slice()) {
         if (batch.isAbandoned) {
           queue.remove(batch)
-          if (batch.sequence !== null) this.#producerIdSource?.reset()
+          if (batch.sequence !== null) this.#producerIdSource?.reset(batch.lastError)
         } else if (batch.sequence === null) batch.removeSettledRecords()
       }
     }
@@ -331,11 +331,11 @@ export class Sender {
   /** Fails the waiting batches whose delivery timeout has expired. */
   #failExpiredBatches(nowMs: number): void {
     const createdBeforeMs = nowMs - this.#options.deliveryTimeoutMs
-    for (const queue of this.#options.queues.values()) {
+    for (const queue of this.#options.queues) {
       if (queue.hasPendingRetries) continue
       for (const batch of queue.waitingBatches.filter(({ createdAtMs }) => createdAtMs <= createdBeforeMs)) {
         queue.remove(batch)
-        if (batch.sequence !== null) this.#producerIdSource?.reset()
+        if (batch.sequence !== null) this.#producerIdSource?.reset(batch.lastError)
         batch.fail(
           batch.lastError ??
             new KafkaError(
@@ -349,7 +349,7 @@ export class Sender {
 
   #nextExpiryMs(): number {
     let earliestExpiryMs = Number.POSITIVE_INFINITY
-    for (const { waitingBatches } of this.#options.queues.values()) {
+    for (const { waitingBatches } of this.#options.queues) {
       if (waitingBatches[0] !== undefined)
         earliestExpiryMs = Math.min(
           earliestExpiryMs,
@@ -367,14 +367,13 @@ export class Sender {
     const producerIdSource = this.#producerIdSource
     const { queues, isIdempotenceOptional } = this.#options
     if (producerIdSource === null || producerIdSource.current !== null) return Number.POSITIVE_INFINITY
-    const allQueues = [...queues.values()]
     if (
-      allQueues.every(({ isEmpty }) => isEmpty) ||
-      allQueues.some(({ batchesInFlight }) => batchesInFlight.length > 0)
+      queues.every(({ isEmpty }) => isEmpty) ||
+      queues.some(({ batchesInFlight }) => batchesInFlight.length > 0)
     ) {
       return Number.POSITIVE_INFINITY
     }
-    for (const queue of allQueues) {
+    for (const queue of queues) {
       for (const batch of queue.restartSequence()) {
         batch.fail(
           new KafkaError(
@@ -392,7 +391,7 @@ export class Sender {
           this.#producerIdSource = null
           return
         }
-        for (const queue of allQueues) {
+        for (const queue of queues) {
           for (const batch of queue.waitingBatches.slice()) {
             queue.remove(batch)
             batch.fail(error)
@@ -406,9 +405,7 @@ export class Sender {
    * Requests metadata if a refresh is due. Returns the time of the next refresh, or `Infinity` if no timer is needed.
    */
   #refreshMetadataIfDue(nowMs: number): number {
-    const topics = [...this.#options.queues.values()]
-      .filter(({ isEmpty }) => !isEmpty)
-      .map(({ topic }) => topic)
+    const topics = this.#options.queues.filter(({ isEmpty }) => !isEmpty).map(({ topic }) => topic)
     if (topics.length === 0) return Number.POSITIVE_INFINITY
     if (this.#isRefreshingMetadata) return Number.POSITIVE_INFINITY
     if (this.#nextMetadataRefreshAtMs > nowMs) return this.#nextMetadataRefreshAtMs

@@ -20,7 +20,10 @@ export class TopicMetadataLoader {
     { readonly partition: number | null; readonly notify: LookupListener }[]
   >()
 
-  constructor(core: ClientCore) {
+  readonly #allowAutoTopicCreation: boolean
+
+  constructor(core: ClientCore, allowAutoTopicCreation: boolean) {
+    this.#allowAutoTopicCreation = allowAutoTopicCreation
     this.#core = core
   }
 
@@ -62,7 +65,7 @@ export class TopicMetadataLoader {
     return withRetries(this.#core.runtime, scope, {
       attempt: async () => {
         const { topics } = await this.#core.metadata(
-          { topics: [name], fresh: true, allowAutoTopicCreation: true },
+          { topics: [name], fresh: true, allowAutoTopicCreation: this.#allowAutoTopicCreation },
           scope,
         )
         const topic = topics.get(name)
@@ -72,7 +75,9 @@ export class TopicMetadataLoader {
         return topic
       },
       attemptLimit: (error) =>
-        isKafkaError(error, MISSING_TOPIC_ERRORS) ? MAX_MISSING_TOPIC_ATTEMPTS : maxAttemptsForError(error),
+        this.#allowAutoTopicCreation && isKafkaError(error, MISSING_TOPIC_ERRORS)
+          ? MAX_MISSING_TOPIC_ATTEMPTS
+          : maxAttemptsForError(error),
     })
   }
 }

@@ -110,8 +110,9 @@ export class TransactionSession implements ProducerIdSource {
     return false
   }
 
-  reset(): void {
-    this.fail(new KafkaError('TRANSACTION_ABORTABLE', 'A batch of the transaction was not written'))
+  reset(cause: Error | null): void {
+    const message = `A batch of the transaction was not written${cause === null ? '' : `: ${cause.message}`}`
+    this.fail(new KafkaError('TRANSACTION_ABORTABLE', message, { cause: cause ?? undefined }))
   }
 
   requestProducerId(listener: {

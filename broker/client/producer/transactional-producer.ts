@@ -3,7 +3,7 @@
  * and a `TransactionSession` to communicate with the coordinator. Calls that are not allowed in the current transaction
  * state are rejected.
  */
-import { assert } from '../../base/assert.ts'
+import { describeError } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { OffsetToCommit } from '../admin/admin.ts'
 import type { CallScope } from '../call-scope.ts'
@@ -11,7 +11,9 @@ import type { ClientCore } from '../client-core.ts'
 import type { CallOptions } from '../client-types.ts'
 import { KafkaProducer } from './kafka-producer.ts'
 import type {
+  BatchRecord,
   ProducerRecord,
+  SentBatch,
   SentRecord,
   TransactionalGroup,
   TransactionalProducer,
@@ -64,12 +66,34 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   send(record: ProducerRecord, options: CallOptions = {}): Promise<SentRecord> {
+    return this.#sendInTransaction((sendOptions) => this.#producer.send(record, sendOptions), options)
+  }
+
+  sendBatch(topic: string, records: readonly BatchRecord[], options: CallOptions = {}): Promise<SentBatch> {
+    return this.#sendInTransaction(
+      (sendOptions) => this.#producer.sendBatch(topic, records, sendOptions),
+      options,
+    )
+  }
+
+  hasBufferSpace(): boolean {
+    return this.#producer.hasBufferSpace()
+  }
+
+  waitForBufferSpace(options?: CallOptions): Promise<void> {
+    return this.#producer.waitForBufferSpace(options)
+  }
+
+  #sendInTransaction<Sent>(
+    send: (options: CallOptions) => Promise<Sent>,
+    options: CallOptions,
+  ): Promise<Sent> {
     const stateError = this.#findStateError()
     if (stateError !== null) return Promise.reject(stateError)
     const { signal, ...sendOptions } = options
     if (signal?.aborted) return Promise.reject(signal.reason)
     // An accepted record is part of the transaction. If the caller cancels the send, the whole transaction fails.
-    const sendPromise = this.#producer.send(record, sendOptions).catch((error: unknown) => {
+    const sendPromise = send(sendOptions).catch((error: unknown) => {
       this.#session.fail(asKafkaError(error))
       this.#producer.sendDueBatches()
       throw error
@@ -179,6 +203,8 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
 }
 
 function asKafkaError(error: unknown): KafkaError {
-  assert(error instanceof KafkaError, 'a record fails with a KafkaError')
-  return error
+  if (error instanceof KafkaError) return error
+  return new KafkaError('TRANSACTION_ABORTABLE', `A record was not sent: ${describeError(error)}`, {
+    cause: error,
+  })
 }

@@ -1,0 +1,129 @@
+/**
+ * The records of one `sendBatch` call. The call has one promise, one timeout and one reservation in the producer's
+ * buffer, so each record costs only one small object.
+ */
+import type { Int64 } from '../../base/int64.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
+import type { RecordInput } from '../../wire/record.ts'
+import { normalizeTimestamp, type PendingRecord, recordSizeBytes } from './producer-batch.ts'
+import type { BatchRecord, SentBatch, SentRecord } from './producer-types.ts'
+
+/** Some or all records of a `sendBatch` call failed. `errorName` and `cause` are those of the first failure. */
+export class BatchSendError extends KafkaError {
+  /** The error of each failed record, by its index in the call. The other records were written. */
+  readonly errorByIndex: ReadonlyMap<number, Error>
+  /** The partition and the offset of a failed record are -1. */
+  readonly sent: SentBatch
+
+  constructor(sent: SentBatch, errorByIndex: ReadonlyMap<number, Error>) {
+    const [cause] = errorByIndex.values()
+    super(
+      cause instanceof KafkaError ? cause.errorName : 'UNKNOWN_SERVER_ERROR',
+      `${errorByIndex.size} of ${sent.offsets.length} records for ${sent.topic} failed: ${cause?.message}`,
+      { cause },
+    )
+    this.errorByIndex = errorByIndex
+    this.sent = sent
+  }
+}
+
+/** Collects the results of the records of one call. */
+export class BulkSend {
+  readonly topic: string
+  readonly records: BulkRecord[] = []
+  /** The highest partition that a record names, or null if the partitioner selects all partitions. */
+  readonly partition: number | null
+  readonly sizeBytes: number
+  /** Settles the call. The producer sets it before it adds the records to batches. */
+  call: {
+    readonly isSettled: () => boolean
+    readonly complete: (outcome: SentBatch | Error) => void
+  } | null = null
+  readonly #partitions: number[]
+  readonly #offsets: number[]
+  readonly #errorByIndex = new Map<number, Error>()
+  #unfinishedCount: number
+
+  /** @throws KafkaError if `options.check` rejects a record, or a record names an invalid partition. */
+  constructor(
+    topic: string,
+    records: readonly BatchRecord[],
+    options: { readonly nowMs: number; readonly check: (record: PendingRecord) => KafkaError | null },
+  ) {
+    let highestPartition = -1
+    let sizeBytes = 0
+    for (const input of records) {
+      const record = new BulkRecord(this, input, options.nowMs)
+      const error = options.check(record) ?? findPartitionError(topic, record.partition)
+      if (error !== null) throw new KafkaError(error.errorName, `Record ${record.index}: ${error.message}`)
+      highestPartition = Math.max(highestPartition, record.partition ?? -1)
+      sizeBytes += record.sizeBytes
+      this.records.push(record)
+    }
+    this.topic = topic
+    this.partition = highestPartition < 0 ? null : highestPartition
+    this.sizeBytes = sizeBytes
+    this.#unfinishedCount = records.length
+    this.#partitions = new Array<number>(records.length).fill(-1)
+    this.#offsets = this.#partitions.slice()
+  }
+
+  /** Stores the result of one record. The last result settles the call. */
+  completeRecord(index: number, outcome: SentRecord | Error): void {
+    if (outcome instanceof Error) this.#errorByIndex.set(index, outcome)
+    else {
+      this.#partitions[index] = outcome.partition
+      this.#offsets[index] = outcome.offset
+    }
+    this.#unfinishedCount -= 1
+    if (this.#unfinishedCount > 0) return
+    const sent = { topic: this.topic, partitions: this.#partitions, offsets: this.#offsets }
+    this.call?.complete(this.#errorByIndex.size === 0 ? sent : new BatchSendError(sent, this.#errorByIndex))
+  }
+}
+
+const NO_HEADERS: NonNullable<RecordInput['headers']> = []
+
+/** A record of a `BulkSend`. It is its own `input`, which saves an object. */
+class BulkRecord implements PendingRecord, RecordInput {
+  readonly key: Buffer | null
+  readonly value: Buffer | null
+  readonly headers: NonNullable<RecordInput['headers']>
+  readonly timestampMs: Int64
+  readonly partition: number | null
+  readonly sizeBytes: number
+  readonly index: number
+  readonly #bulk: BulkSend
+
+  constructor(bulk: BulkSend, record: BatchRecord, nowMs: number) {
+    this.key = record.key
+    this.value = record.value
+    this.headers = record.headers ?? NO_HEADERS
+    this.timestampMs = normalizeTimestamp(record.timestampMs) ?? nowMs
+    this.partition = record.partition ?? null
+    this.sizeBytes = recordSizeBytes(this)
+    this.index = bulk.records.length
+    this.#bulk = bulk
+  }
+
+  get input(): RecordInput {
+    return this
+  }
+
+  get onWriteStateChange(): null {
+    return null
+  }
+
+  isSettled(): boolean {
+    return this.#bulk.call?.isSettled() ?? false
+  }
+
+  complete(outcome: SentRecord | Error): void {
+    this.#bulk.completeRecord(this.index, outcome)
+  }
+}
+
+function findPartitionError(topic: string, partition: number | null): KafkaError | null {
+  if (partition === null || (Number.isInteger(partition) && partition >= 0)) return null
+  return new KafkaError('UNKNOWN_TOPIC_OR_PARTITION', `${topic} has no partition ${partition}`)
+}
