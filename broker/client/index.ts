@@ -3,6 +3,7 @@ export type * from './admin/admin.ts'
 export { getDynamicConfigs } from './admin/configs-admin.ts'
 export type { Assignment, Assignor, GroupMember } from './assignors/assignor.ts'
 export { ASSIGNORS, type AssignorName } from './assignors/index.ts'
+export { createTaskAssignor, type TaskAssignorOptions } from './assignors/task-assignor.ts'
 export type {
   BrokerAddress,
   CallOptions,
@@ -15,8 +16,19 @@ export type {
   TopicPartition,
 } from './client-types.ts'
 export type { CommittingMember } from './consumer/commit-offsets.ts'
-export type { Consumer, ConsumerOptions, ConsumerRecord } from './consumer/consumer-types.ts'
+export type { CompactedTopicOptions, CompactedTopicReader } from './consumer/compacted-topic-reader.ts'
+export type {
+  CommittedPosition,
+  Consumer,
+  ConsumerBatch,
+  ConsumerOptions,
+  ConsumerRecord,
+  PollOptions,
+  RebalanceListener,
+  StartPosition,
+} from './consumer/consumer-types.ts'
 export type { FetchQuery } from './fetch-batches.ts'
+export type * from './group/group-types.ts'
 export { KafkaClient, type RequestOrFactory } from './kafka-client.ts'
 export { murmur2, partitionForKey } from './partitioner.ts'
 export { BatchSendError } from './producer/bulk-send.ts'

@@ -12,10 +12,13 @@ import type { Admin } from './admin/admin.ts'
 import { createAdmin } from './admin/create-admin.ts'
 import { ClientCore } from './client-core.ts'
 import type { CallOptions, ClusterMetadata, FetchedPartition, KafkaClientOptions } from './client-types.ts'
+import { type CompactedTopicOptions, CompactedTopicReader } from './consumer/compacted-topic-reader.ts'
 import type { Consumer, ConsumerOptions } from './consumer/consumer-types.ts'
 import { KafkaConsumer } from './consumer/kafka-consumer.ts'
 import { isKafkaError, STALE_METADATA_ERRORS } from './failures.ts'
 import { FetchConnections, type FetchQuery } from './fetch-batches.ts'
+import type { RunGroupMemberOptions } from './group/group-types.ts'
+import { runGroupMember } from './group/run-group-member.ts'
 import { KafkaProducer } from './producer/kafka-producer.ts'
 import type {
   Producer,
@@ -111,6 +114,22 @@ export class KafkaClient {
     })
     this.#openProducersAndConsumers.add(consumer)
     return consumer
+  }
+
+  /**
+   * Takes part in a group with any protocol type, such as `connect`, until `signal` is aborted. Then leaves the group
+   * and resolves. Rejects if a callback fails or the group refuses the member, for example with
+   * INCONSISTENT_GROUP_PROTOCOL.
+   */
+  async runGroupMember(options: RunGroupMemberOptions): Promise<void> {
+    this.#throwIfClosed()
+    await runGroupMember(this.#core, options)
+  }
+
+  /** Creates a reader for a compacted topic. It sends no request before its first `catchUp`. */
+  compactedTopicReader(options: CompactedTopicOptions): CompactedTopicReader {
+    this.#throwIfClosed()
+    return new CompactedTopicReader(this, this.#core, options)
   }
 
   /**

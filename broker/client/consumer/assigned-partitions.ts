@@ -2,9 +2,7 @@ import type { TopicPartition } from '../client-types.ts'
 import type { PartitionReader } from '../records/partition-reader.ts'
 import type { RecordReader } from '../records/record-reader.ts'
 import { partitionKey } from '../send-items.ts'
-
-/** The position at which the consumer starts to read a partition. */
-export type StartPosition = number | 'earliest' | 'latest' | 'committed'
+import type { StartPosition } from './consumer-types.ts'
 
 /**
  * The state of one partition that is assigned to a consumer. Each assignment creates new objects, so the consumer can
@@ -27,7 +25,7 @@ export interface AssignedPartition extends TopicPartition {
 /** The partitions that a consumer reads. */
 export class AssignedPartitions {
   readonly #recordReader: RecordReader
-  #partitionsByKey = new Map<string, AssignedPartition>()
+  readonly #partitionsByKey = new Map<string, AssignedPartition>()
 
   constructor(reader: RecordReader) {
     this.#recordReader = reader
@@ -35,6 +33,10 @@ export class AssignedPartitions {
 
   get assignedPartitions(): readonly AssignedPartition[] {
     return [...this.#partitionsByKey.values()]
+  }
+
+  get topicPartitions(): TopicPartition[] {
+    return this.assignedPartitions.map(({ topic, partition }) => ({ topic, partition }))
   }
 
   get(partition: TopicPartition): AssignedPartition | undefined {
@@ -46,9 +48,9 @@ export class AssignedPartitions {
     return this.#partitionsByKey.get(partitionKey(partition)) === partition
   }
 
-  /** Replaces the assignment. */
-  replace(partitions: readonly (TopicPartition & { readonly start: StartPosition })[]): void {
-    this.clear()
+  /** Adds partitions to the assignment. */
+  add(partitions: readonly (TopicPartition & { readonly start: StartPosition })[]): void {
+    this.remove(partitions)
     for (const { topic, partition, start } of partitions) {
       const assignedPartition: AssignedPartition = {
         topic,
@@ -71,6 +73,7 @@ export class AssignedPartitions {
   seek(partition: AssignedPartition, start: StartPosition): void {
     partition.start = start
     partition.seekCount += 1
+    partition.lastLeaderEpoch = -1
     if (typeof start === 'number' && partition.reader !== null) partition.reader.seek({ offset: start })
     else if (typeof start === 'number') {
       partition.reader = this.#recordReader.open(partition, { offset: start })
@@ -86,9 +89,15 @@ export class AssignedPartitions {
     if (partition.reader !== null) partition.reader.isPaused = isPaused
   }
 
-  clear(): void {
-    for (const { reader } of this.#partitionsByKey.values())
+  remove(partitions: readonly TopicPartition[]): void {
+    for (const partition of partitions) {
+      const reader = this.get(partition)?.reader ?? null
       if (reader !== null) this.#recordReader.remove(reader)
-    this.#partitionsByKey = new Map()
+      this.#partitionsByKey.delete(partitionKey(partition))
+    }
+  }
+
+  clear(): void {
+    this.remove(this.assignedPartitions)
   }
 }

@@ -3,6 +3,7 @@ import type { Logger } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
+import type { RecordVisitor } from '../records/fetched-batches.ts'
 import type { PartitionReader } from '../records/partition-reader.ts'
 import {
   type ReadFailure,
@@ -11,9 +12,9 @@ import {
   TopicReplacedError,
 } from '../records/record-reader.ts'
 import { type AssignedPartition, AssignedPartitions } from './assigned-partitions.ts'
-import type { ConsumerRecord } from './consumer-types.ts'
+import type { ConsumerBatch, ConsumerOptions, ConsumerRecord } from './consumer-types.ts'
 
-/** Maximum time that the leader waits for records before it responds to a fetch (`fetch.max.wait.ms`). */
+/** Default time that the leader waits for records before it responds to a fetch (`fetch.max.wait.ms`). */
 const FETCH_WAIT_MS = 500
 
 /** Reads the assigned partitions of one consumer. */
@@ -28,7 +29,7 @@ export class ConsumerReader {
   constructor(
     core: Pick<ClientCore, 'runtime' | 'requestTimeoutMs' | 'logger'>,
     source: RecordSource,
-    options: {
+    options: ConsumerOptions & {
       readonly isolation: Isolation
       readonly autoOffsetReset: 'earliest' | 'latest' | 'none'
       /** Called when records have arrived, a fetch has failed or a fetch is due. */
@@ -37,11 +38,15 @@ export class ConsumerReader {
   ) {
     this.#logger = core.logger
     this.#autoOffsetReset = options.autoOffsetReset
+    const { fetchMaxWaitMs = FETCH_WAIT_MS } = options
     this.#recordReader = new RecordReader(source, {
       runtime: core.runtime,
       isolation: options.isolation,
-      maxWaitMs: FETCH_WAIT_MS,
-      fetchTimeoutMs: core.requestTimeoutMs * 2 + FETCH_WAIT_MS,
+      maxWaitMs: fetchMaxWaitMs,
+      minBytes: options.fetchMinBytes,
+      maxBytes: options.fetchMaxBytes,
+      partitionMaxBytes: options.partitionFetchMaxBytes,
+      fetchTimeoutMs: core.requestTimeoutMs * 2 + fetchMaxWaitMs,
       outOfRange: 'report',
       onChange: options.onChange,
       onFailure: (partition, failure) => this.#handleFailure(partition, failure),
@@ -62,36 +67,71 @@ export class ConsumerReader {
   /** Returns at most `limit` fetched records. If there are no records, throws the stored read error, if any. */
   takeRecords(limit: number): ConsumerRecord[] {
     const records: ConsumerRecord[] = []
-    const { assignedPartitions } = this.partitions
-    // Each call starts with a different partition, so that a busy partition does not starve the others.
-    this.#firstPartitionIndex += 1
-    for (let index = 0; index < assignedPartitions.length && records.length < limit; index += 1) {
-      const partition = assignedPartitions[(this.#firstPartitionIndex + index) % assignedPartitions.length]
-      if (partition !== undefined && !partition.isPaused) this.#takeFromPartition(partition, limit, records)
+    for (const assignedPartition of this.#findReadablePartitions()) {
+      if (records.length >= limit) break
+      const { topic, partition } = assignedPartition
+      this.#read(assignedPartition, (view, { partitionLeaderEpoch: leaderEpoch }) => {
+        const { offset, timestampMs, key, value, headers } = view.toRecord()
+        records.push({ offset, timestampMs, key, value, headers, topic, partition, leaderEpoch })
+        assignedPartition.lastLeaderEpoch = leaderEpoch
+        return records.length < limit
+      })
     }
-    if (records.length === 0 && this.#pendingError !== null) {
-      const failure = this.#pendingError
-      this.#pendingError = null
-      throw failure
-    }
+    if (records.length === 0) this.#throwIfFailed()
     return records
   }
 
-  #takeFromPartition(assignedPartition: AssignedPartition, limit: number, records: ConsumerRecord[]): void {
-    const { reader, topic, partition } = assignedPartition
+  /** Throws the stored read error, if any. Otherwise, returns a batch for each partition that has fetched records. */
+  takeBatches(): ConsumerBatch[] {
+    this.#throwIfFailed()
+    return this.#findReadablePartitions().map((assignedPartition) => ({
+      topic: assignedPartition.topic,
+      partition: assignedPartition.partition,
+      read: (visit) => this.#readBatch(assignedPartition, visit),
+    }))
+  }
+
+  #findReadablePartitions(): AssignedPartition[] {
+    const partitions = this.partitions.assignedPartitions.filter(
+      ({ reader, isPaused }) => !isPaused && reader?.hasBufferedBatches === true,
+    )
+    if (partitions.length === 0) return partitions
+    // Each call starts with a different partition, so that a busy partition does not starve the others.
+    this.#firstPartitionIndex += 1
+    return [...partitions.splice(this.#firstPartitionIndex % partitions.length), ...partitions]
+  }
+
+  #readBatch(assignedPartition: AssignedPartition, visit: Parameters<ConsumerBatch['read']>[0]): void {
+    if (!this.partitions.isAssigned(assignedPartition)) return
+    const visitErrors: unknown[] = []
+    this.#read(assignedPartition, (view, batch) => {
+      try {
+        const result = visit(view, batch) ?? true
+        if (result !== 'again') assignedPartition.lastLeaderEpoch = batch.partitionLeaderEpoch
+        return result
+      } catch (error) {
+        // The position must stay before a record that the application has not processed.
+        visitErrors.push(error)
+        return 'again'
+      }
+    })
+    if (visitErrors.length > 0) throw visitErrors[0]
+  }
+
+  #read({ reader }: AssignedPartition, visit: RecordVisitor): void {
     if (reader === null) return
     try {
-      reader.read((view, batch) => {
-        assignedPartition.lastLeaderEpoch = batch.partitionLeaderEpoch
-        const { offset, timestampMs, key, value, headers } = view.toRecord()
-        const leaderEpoch = batch.partitionLeaderEpoch
-        records.push({ offset, timestampMs, key, value, headers, topic, partition, leaderEpoch })
-        return records.length < limit
-      })
+      reader.read(visit)
     } catch (error) {
       this.#storeFailure(reader, error)
       this.#recordReader.refetch(reader)
     }
+  }
+
+  #throwIfFailed(): void {
+    const failure = this.#pendingError
+    this.#pendingError = null
+    if (failure !== null) throw failure
   }
 
   #handleFailure(partitionReader: PartitionReader, { error, isPermanent }: ReadFailure): void {

@@ -1,10 +1,11 @@
 /**
  * Finds the start positions of a consumer: the committed offset or, if the group has no committed offset, the
- * start or end of the partition.
+ * start or end of the partition, or the first record at or after a time.
  */
 import { clampInt64 } from '../../base/int64.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import type { OffsetResult } from '../admin/admin.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, listOffsets } from '../admin/offsets-admin.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
@@ -12,6 +13,7 @@ import type { Isolation, TopicPartition } from '../client-types.ts'
 import { errorFromCode, throwIfError } from '../failures.ts'
 import { groupByTopic, partitionKey } from '../send-items.ts'
 import type { AssignedPartition, AssignedPartitions } from './assigned-partitions.ts'
+import type { CommittedPosition } from './consumer-types.ts'
 
 /** First OffsetFetch version with a list of groups. */
 const FIRST_VERSION_FOR_SEVERAL_GROUPS = 8
@@ -48,18 +50,11 @@ export async function findPositions(
     await seekToCommittedOffsets(core, { partitions, partitionsToSeek: partitionsStartingAtCommit }, options)
   const partitionsToReset = partitionsWithoutPosition.filter(
     (partition) =>
-      partition.reader === null && partitions.isAssigned(partition) && typeof partition.start === 'string',
+      partition.reader === null && partitions.isAssigned(partition) && partition.start !== 'committed',
   )
   const seekCountsBefore = new Map(partitionsToReset.map((partition) => [partition, partition.seekCount]))
-  const results = await listOffsets(
-    core,
-    partitionsToReset.map(({ topic, partition, start }) => ({
-      topic,
-      partition,
-      timestampMs: start === 'earliest' ? EARLIEST_TIMESTAMP : LATEST_TIMESTAMP,
-    })),
-    { scope, isolation: options.isolation },
-  )
+  const starts = partitionsToReset.map(({ topic, partition, start }) => ({ topic, partition, start }))
+  const results = await findOffsets(core, starts, options)
   let firstError: KafkaError | null = null
   for (const [index, { offset, error }] of results.entries()) {
     const partition = partitionsToReset[index]
@@ -69,6 +64,33 @@ export async function findPositions(
     else firstError ??= error
   }
   if (firstError !== null) throw firstError
+}
+
+/** Returns one result per partition. A partition without a record at or after the requested time starts at its end. */
+async function findOffsets(
+  core: ClientCore,
+  starts: readonly Pick<AssignedPartition, 'topic' | 'partition' | 'start'>[],
+  options: PositionOptions & { readonly scope: CallScope },
+): Promise<OffsetResult[]> {
+  // The ends are read before the times, so that a record that arrives between the two requests is not skipped.
+  const bounds = await listOffsets(
+    core,
+    starts.map(({ start, ...partition }) => ({
+      ...partition,
+      timestampMs: start === 'earliest' ? EARLIEST_TIMESTAMP : LATEST_TIMESTAMP,
+    })),
+    options,
+  )
+  const timeQueries = starts.flatMap(({ start, ...partition }) =>
+    typeof start === 'object' ? [{ ...partition, ...start }] : [],
+  )
+  const resultByKey = new Map(
+    (await listOffsets(core, timeQueries, options)).map((result) => [partitionKey(result), result]),
+  )
+  return bounds.map((bound) => {
+    const result = resultByKey.get(partitionKey(bound))
+    return result !== undefined && (result.error !== null || result.offset >= 0) ? result : bound
+  })
 }
 
 /** Seeks to the committed offsets. Uses `autoOffsetReset` for partitions that have no committed offset. */
@@ -85,11 +107,11 @@ async function seekToCommittedOffsets(
   const seekCountsBefore = new Map(partitionsToSeek.map((partition) => [partition, partition.seekCount]))
   const offsets =
     groupId === null
-      ? new Map<string, number>()
+      ? new Map<string, CommittedPosition>()
       : await fetchCommittedOffsets(core, { groupId, partitions: partitionsToSeek }, scope)
   for (const partition of partitionsToSeek) {
     if (seekCountsBefore.get(partition) !== partition.seekCount || !partitions.isAssigned(partition)) continue
-    const offset = offsets.get(partitionKey(partition)) ?? -1
+    const offset = offsets.get(partitionKey(partition))?.offset ?? -1
     if (offset >= 0) partitions.seek(partition, offset)
     else if (autoOffsetReset !== 'none') partitions.seek(partition, autoOffsetReset)
     else {
@@ -101,15 +123,12 @@ async function seekToCommittedOffsets(
   }
 }
 
-/**
- * Returns the committed offsets by partition. A partition without a committed offset is either absent from the map or
- * has the value -1.
- */
-function fetchCommittedOffsets(
+/** Returns the committed offsets by partition key. Waits while a transaction that commits one of them is open. */
+export function fetchCommittedOffsets(
   core: ClientCore,
   query: { readonly groupId: string; readonly partitions: readonly TopicPartition[] },
   scope: CallScope,
-): Promise<Map<string, number>> {
+): Promise<Map<string, CommittedPosition>> {
   const { groupId, partitions } = query
   return core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const topics = groupByTopic(partitions).map(([name, items]) => ({
@@ -128,15 +147,16 @@ function fetchCommittedOffsets(
     )
     const group = response.groups[0] ?? response
     throwIfError(group.errorCode)
-    const offsets = new Map<string, number>()
+    const offsets = new Map<string, CommittedPosition>()
     for (const { name, partitions: partitionResults } of group.topics) {
       for (const partitionResult of partitionResults) {
         const error = errorFromCode(partitionResult.errorCode)
         if (error !== null) throw error
-        offsets.set(
-          partitionKey({ topic: name, partition: partitionResult.partitionIndex }),
-          clampInt64(partitionResult.committedOffset),
-        )
+        if (partitionResult.committedOffset < 0) continue
+        offsets.set(partitionKey({ topic: name, partition: partitionResult.partitionIndex }), {
+          offset: clampInt64(partitionResult.committedOffset),
+          metadata: partitionResult.metadata ?? '',
+        })
       }
     }
     return offsets

@@ -1,30 +1,43 @@
 /**
  * Implements the consumer. `poll` starts background work to join the group, find positions and fetch records. When a
- * background task or a fetch completes, it wakes the waiting `poll` call. Apart from fetches, at most one background
- * task runs at a time.
+ * background task or a fetch completes, it wakes the waiting `poll` call.
  */
 import { ChangeNotifier } from '../../base/change-notifier.ts'
+import { delay } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicPartition } from '../client-types.ts'
-import { METADATA_MAX_AGE_MS } from '../metadata-cache.ts'
+import type { TransactionalGroup } from '../producer/producer-types.ts'
 import type { RecordSource } from '../records/record-reader.ts'
-import { backoffMs } from '../retry.ts'
 import type { AssignedPartitions } from './assigned-partitions.ts'
+import { BackgroundTask, type TaskContext } from './background-task.ts'
 import { type CommittingMember, commitOffsets } from './commit-offsets.ts'
 import { ConsumerReader } from './consumer-reader.ts'
-import type { Consumer, ConsumerOptions, ConsumerRecord } from './consumer-types.ts'
+import type {
+  Consumer,
+  ConsumerBatch,
+  ConsumerOptions,
+  ConsumerRecord,
+  PollOptions,
+  RebalanceListener,
+  StartPosition,
+} from './consumer-types.ts'
 import { findPositions, type PositionOptions } from './find-positions.ts'
-import { GroupMembership } from './group-membership.ts'
+import { GroupSubscription } from './group-subscription.ts'
 
-const DEFAULT_SESSION_TIMEOUT_MS = 45_000
-const DEFAULT_REBALANCE_TIMEOUT_MS = 60_000
-const DEFAULT_HEARTBEAT_INTERVAL_MS = 3_000
 const DEFAULT_MAX_POLL_RECORDS = 500
 const DEFAULT_MAX_WAIT_MS = 500
 /** Timeout for the final commit, which runs before the consumer revokes its partitions or leaves the group. */
 const FINAL_COMMIT_TIMEOUT_MS = 5_000
+/**
+ * While polls return buffered records, the application's loop never waits for I/O. After this time, `poll` yields to
+ * the event loop, so that heartbeats are sent.
+ */
+const MAX_BUSY_MS = 50
+
+type Offsets = readonly (TopicPartition & { readonly offset: number; readonly metadata?: string })[]
 
 /** The implementation of `Consumer`. */
 export class KafkaConsumer implements Consumer {
@@ -33,17 +46,19 @@ export class KafkaConsumer implements Consumer {
   readonly #positionOptions: PositionOptions
   readonly #reader: ConsumerReader
   readonly #onClose: () => void
+  readonly #taskContext: TaskContext
+  readonly #positionsTask: BackgroundTask
+  /** Aborted when `close` is called. Rebalance callbacks can still commit until `#stopController` is aborted. */
+  readonly #closeController = new AbortController()
   readonly #stopController = new AbortController()
-  #membership: GroupMembership | null = null
-  /** The background task that joins the group or finds positions. Null if no task is running. */
-  #backgroundTask: Promise<void> | null = null
-  #taskBackoffEndMs = 0
-  #failedTaskCount = 0
+  #subscription: GroupSubscription | null = null
   #pendingError: Error | null = null
   #pendingAutoCommit: Promise<void> | null = null
   #nextAutoCommitAtMs: number
-  #nextPartitionCountCheckAtMs: number
   #isPolling = false
+  #lastPollEndMs = 0
+  /** The time since which polls have returned records without a pause. Null after an empty poll. */
+  #busySinceMs: number | null = null
   /** Wakes the waiting `poll` call. */
   readonly #changeNotifier = new ChangeNotifier()
 
@@ -52,6 +67,7 @@ export class KafkaConsumer implements Consumer {
     options: ConsumerOptions,
     dependencies: { readonly source: RecordSource; readonly onClose: () => void },
   ) {
+    const onChange = () => this.#changeNotifier.notify()
     this.#core = core
     this.#options = options
     this.#onClose = dependencies.onClose
@@ -60,17 +76,28 @@ export class KafkaConsumer implements Consumer {
       isolation: options.isolation ?? 'readUncommitted',
       autoOffsetReset: options.autoOffsetReset ?? 'latest',
     }
+    const { isolation, autoOffsetReset } = this.#positionOptions
     this.#reader = new ConsumerReader(core, dependencies.source, {
-      ...this.#positionOptions,
-      onChange: () => this.#changeNotifier.notify(),
+      ...options,
+      isolation,
+      autoOffsetReset,
+      onChange,
     })
-    const nowMs = core.runtime.clock.monotonicMs()
-    this.#nextAutoCommitAtMs = nowMs + (options.autoCommitIntervalMs ?? 0)
-    this.#nextPartitionCountCheckAtMs = nowMs + METADATA_MAX_AGE_MS
+    this.#taskContext = {
+      core,
+      onChange,
+      onError: (error) => {
+        this.#pendingError = error
+      },
+    }
+    this.#positionsTask = new BackgroundTask(this.#taskContext)
+    this.#nextAutoCommitAtMs = core.runtime.clock.monotonicMs() + (options.autoCommitIntervalMs ?? 0)
   }
 
-  async subscribe(topics: readonly string[]): Promise<void> {
-    this.#throwIfClosed()
+  async subscribe(topics: readonly string[] | RegExp, listener: RebalanceListener = {}): Promise<void> {
+    // The caller of `unsubscribe` receives its error.
+    if (this.#subscription?.leaving) await this.unsubscribe().catch(() => {})
+    this.#closeController.signal.throwIfAborted()
     const { groupId } = this.#options
     if (groupId === undefined || groupId === '') {
       throw new KafkaError(
@@ -78,85 +105,72 @@ export class KafkaConsumer implements Consumer {
         'Subscribing requires a group id. Without a group id, call assign instead',
       )
     }
-    if (this.#membership === null) this.#partitions.clear()
-    this.#membership ??= new GroupMembership(this.#core, {
-      groupId,
-      groupInstanceId: this.#options.groupInstanceId ?? null,
-      sessionTimeoutMs: this.#options.sessionTimeoutMs ?? DEFAULT_SESSION_TIMEOUT_MS,
-      rebalanceTimeoutMs: this.#options.rebalanceTimeoutMs ?? DEFAULT_REBALANCE_TIMEOUT_MS,
-      heartbeatIntervalMs: this.#options.heartbeatIntervalMs ?? DEFAULT_HEARTBEAT_INTERVAL_MS,
-      assignors: this.#options.assignors ?? ['range', 'roundrobin'],
-      onChange: () => this.#changeNotifier.notify(),
-    })
-    this.#membership.setTopics(topics)
-    this.#changeNotifier.notify()
+    if (this.#subscription === null) {
+      const context = {
+        ...this.#taskContext,
+        partitions: this.#partitions,
+        isStalled: () => this.#isStalled(),
+        autoCommit: () => this.#commitFinalPositions(),
+      }
+      this.#subscription = new GroupSubscription(context, { ...this.#options, groupId })
+      this.#partitions.clear()
+    }
+    this.#subscription.subscribe(topics, listener)
   }
 
-  assign(
-    partitions: readonly (TopicPartition & { readonly offset: number | 'earliest' | 'latest' })[],
-  ): void {
-    this.#throwIfClosed()
-    if (this.#membership !== null) {
+  async unsubscribe(): Promise<void> {
+    this.#closeController.signal.throwIfAborted()
+    await this.#releasePartitions()
+  }
+
+  assign(partitions: readonly (TopicPartition & { readonly offset: StartPosition })[]): void {
+    this.#closeController.signal.throwIfAborted()
+    if (this.#subscription !== null) {
       throw new KafkaError(
         'INVALID_REQUEST',
         'Cannot call assign after subscribe: the group assigns the partitions of this consumer',
       )
     }
-    this.#partitions.replace(
+    for (const { offset } of partitions) this.#checkPosition(offset)
+    this.#partitions.clear()
+    this.#partitions.add(
       partitions.map(({ topic, partition, offset }) => ({ topic, partition, start: offset })),
     )
     this.#changeNotifier.notify()
   }
 
-  async poll(
-    options: CallOptions & { readonly maxWaitMs?: number } = {},
-  ): Promise<readonly ConsumerRecord[]> {
-    this.#throwIfClosed()
-    options.signal?.throwIfAborted()
-    if (this.#isPolling)
-      throw new KafkaError('INVALID_REQUEST', 'Another poll call of this consumer is still in progress')
-    this.#isPolling = true
-    try {
-      const { clock } = this.#core.runtime
-      const waitMs = Math.min(
-        options.maxWaitMs ?? DEFAULT_MAX_WAIT_MS,
-        options.timeoutMs ?? Number.POSITIVE_INFINITY,
-      )
-      const deadlineMs = clock.monotonicMs() + waitMs
-      this.#autoCommitIfDue()
-      this.#checkPartitionCountsIfDue()
-      for (;;) {
-        const backoffEndMs = this.#startDueWork()
-        const records = this.#reader.takeRecords(this.#options.maxPollRecords ?? DEFAULT_MAX_POLL_RECORDS)
-        if (records.length > 0) {
-          this.#reader.sendFetches()
-          return records
-        }
-        this.#throwIfFailed()
-        const remainingMs =
-          Math.min(deadlineMs, Math.max(backoffEndMs, clock.monotonicMs() + 1)) - clock.monotonicMs()
-        if (deadlineMs <= clock.monotonicMs()) return []
-        await this.#changeNotifier.wait(clock, remainingMs, options.signal)
-        this.#throwIfClosed()
-      }
-    } finally {
-      this.#isPolling = false
-    }
+  poll(options: PollOptions = {}): Promise<readonly ConsumerRecord[]> {
+    return this.#poll(options, () =>
+      this.#reader.takeRecords(this.#options.maxPollRecords ?? DEFAULT_MAX_POLL_RECORDS),
+    )
   }
 
-  async commit(
-    offsets?: readonly (TopicPartition & { readonly offset: number; readonly metadata?: string })[],
-    options: CallOptions = {},
-  ): Promise<void> {
-    this.#throwIfClosed()
-    await this.#commit(offsets ?? this.#positions(), this.#core.scope(options))
+  pollBatches(options: PollOptions = {}): Promise<readonly ConsumerBatch[]> {
+    return this.#poll(options, () => this.#reader.takeBatches())
+  }
+
+  async commit(offsets?: Offsets, options: CallOptions = {}): Promise<void> {
+    this.#stopController.signal.throwIfAborted()
+    await this.#commit(offsets ?? this.positions(), this.#core.scope(options))
   }
 
   position(topic: string, partition: number): number | null {
     return this.#partitions.get({ topic, partition })?.reader?.offset ?? null
   }
 
-  seek(topic: string, partition: number, offset: number): void {
+  positions(): (TopicPartition & { readonly offset: number; readonly leaderEpoch: number })[] {
+    return this.#partitions.assignedPartitions.flatMap(({ topic, partition, reader, lastLeaderEpoch }) =>
+      reader === null ? [] : [{ topic, partition, offset: reader.offset, leaderEpoch: lastLeaderEpoch }],
+    )
+  }
+
+  lag(topic: string, partition: number): number | null {
+    const reader = this.#partitions.get({ topic, partition })?.reader ?? null
+    if (reader === null || reader.readableEndOffset === null) return null
+    return Math.max(0, reader.readableEndOffset - reader.offset)
+  }
+
+  seek(topic: string, partition: number, offset: StartPosition): void {
     const assignedPartition = this.#partitions.get({ topic, partition })
     if (assignedPartition === undefined) {
       throw new KafkaError(
@@ -164,6 +178,7 @@ export class KafkaConsumer implements Consumer {
         `${topic}-${partition} is not assigned to this consumer`,
       )
     }
+    this.#checkPosition(offset)
     this.#partitions.seek(assignedPartition, offset)
     this.#changeNotifier.notify()
   }
@@ -177,31 +192,48 @@ export class KafkaConsumer implements Consumer {
   }
 
   assignment(): readonly TopicPartition[] {
-    return this.#partitions.assignedPartitions.map(({ topic, partition }) => ({ topic, partition }))
+    return this.#partitions.topicPartitions
   }
 
   member(): CommittingMember | null {
-    return this.#membership?.member ?? null
+    return this.#subscription?.membership.member ?? null
+  }
+
+  async groupMetadata(options: CallOptions = {}): Promise<TransactionalGroup> {
+    this.#stopController.signal.throwIfAborted()
+    const groupId = this.#requireGroupId()
+    const subscription = this.#subscription
+    if (subscription === null) return { groupId, member: null }
+    await subscription.waitForJoin(this.#core.scope(options))
+    const member = subscription.membership.lastMember
+    if (member === null) throw notJoinedError()
+    return { groupId, member }
+  }
+
+  isRebalancing(): boolean {
+    return this.#subscription?.isRebalancing ?? false
   }
 
   async close(): Promise<void> {
-    if (this.#stopController.signal.aborted) return
-    const membership = this.#membership
-    this.#stopController.abort(new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed'))
+    if (this.#closeController.signal.aborted) return
+    const reason = new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed')
+    this.#closeController.abort(reason)
     this.#changeNotifier.notify()
     this.#reader.close()
-    if (this.#isAutoCommitEnabled) await this.#commitIgnoringErrors()
-    membership?.stop()
-    await this.#backgroundTask
-    await membership?.leave()
-    this.#onClose()
+    try {
+      await this.#releasePartitions()
+    } finally {
+      this.abort(reason)
+    }
   }
 
   /** Closes the consumer immediately, without notifying the group. */
   abort(reason: KafkaError): void {
+    this.#closeController.abort(reason)
     this.#stopController.abort(reason)
     this.#reader.close()
-    this.#membership?.stop()
+    this.#positionsTask.cancel()
+    this.#subscription?.stop()
     this.#changeNotifier.notify()
     this.#onClose()
   }
@@ -210,108 +242,132 @@ export class KafkaConsumer implements Consumer {
     return this.#reader.partitions
   }
 
-  get #isAutoCommitEnabled(): boolean {
-    return (this.#options.autoCommitIntervalMs ?? null) !== null
+  async #poll<Item>(options: PollOptions, take: () => readonly Item[]): Promise<readonly Item[]> {
+    this.#closeController.signal.throwIfAborted()
+    options.signal?.throwIfAborted()
+    if (this.#isPolling)
+      throw new KafkaError('INVALID_REQUEST', 'Another poll call of this consumer is still in progress')
+    const { clock } = this.#core.runtime
+    const { maxWaitMs = DEFAULT_MAX_WAIT_MS, timeoutMs = Number.POSITIVE_INFINITY } = options
+    const deadlineMs = clock.monotonicMs() + Math.min(maxWaitMs, timeoutMs)
+    this.#isPolling = true
+    try {
+      if (this.#busySinceMs !== null && clock.monotonicMs() - this.#busySinceMs >= MAX_BUSY_MS) {
+        this.#busySinceMs = null
+        await delay(clock, 0, options.signal)
+      }
+      this.#autoCommitIfDue()
+      for (;;) {
+        this.#closeController.signal.throwIfAborted()
+        if (this.#subscription?.hasChanges) {
+          await this.#applyChanges(this.#subscription)
+          continue
+        }
+        const dueAtMs = this.#startDueWork()
+        const items = take()
+        if (items.length > 0) {
+          this.#reader.sendFetches()
+          this.#busySinceMs ??= clock.monotonicMs()
+          return items
+        }
+        this.#busySinceMs = null
+        this.#throwIfFailed()
+        const nowMs = clock.monotonicMs()
+        if (deadlineMs <= nowMs) return []
+        // Reading can discard batches without records, which makes room for another fetch.
+        this.#reader.sendFetches()
+        await this.#changeNotifier.wait(
+          clock,
+          Math.min(deadlineMs, Math.max(dueAtMs, nowMs + 1)) - nowMs,
+          options.signal,
+        )
+      }
+    } finally {
+      this.#isPolling = false
+      this.#lastPollEndMs = clock.monotonicMs()
+    }
   }
 
-  /**
-   * Starts a rejoin, a position lookup and fetches, as needed. Returns the time at which the backoff of a failed
-   * background task ends, or `Infinity` if there is no backoff.
-   */
+  async #applyChanges(subscription: GroupSubscription): Promise<void> {
+    // A lookup for a revoked partition could otherwise delay the lookups for the next assignment.
+    this.#positionsTask.cancel()
+    await subscription.applyChanges()
+  }
+
+  /** Starts a rejoin, a position lookup and fetches, as needed. Returns the time of the next work, or `Infinity`. */
   #startDueWork(): number {
-    const nowMs = this.#core.runtime.clock.monotonicMs()
-    const membershipFailure = this.#membership?.takeFatalError() ?? null
-    if (membershipFailure !== null) this.#pendingError = membershipFailure
-    if (this.#backgroundTask === null && nowMs >= this.#taskBackoffEndMs) {
-      if (this.#membership?.needsRejoin) this.#runBackgroundTask(() => this.#rejoin())
-      else if (this.#partitions.assignedPartitions.some(({ reader }) => reader === null))
-        this.#runBackgroundTask(() => this.#findPositions())
+    let dueAtMs = this.#subscription?.startDueWork() ?? Number.POSITIVE_INFINITY
+    if (this.#partitions.assignedPartitions.some(({ reader }) => reader === null)) {
+      const lookUp = (signal: AbortSignal) =>
+        findPositions(this.#core, this.#partitions, {
+          ...this.#positionOptions,
+          scope: this.#core.scope({ signal }),
+        })
+      dueAtMs = Math.min(dueAtMs, this.#positionsTask.start(lookUp))
     }
-    const backoffEndMs =
-      this.#backgroundTask === null && this.#taskBackoffEndMs > nowMs
-        ? this.#taskBackoffEndMs
-        : Number.POSITIVE_INFINITY
     this.#reader.sendFetches()
-    return backoffEndMs
+    return dueAtMs
   }
 
-  /**
-   * Runs the background task. After a temporary error, `poll` restarts the task when the backoff ends. Any other error
-   * makes the next `poll` reject.
-   */
-  #runBackgroundTask(task: () => Promise<void>): void {
-    const { clock, random } = this.#core.runtime
-    this.#backgroundTask = task()
-      .then(() => {
-        this.#failedTaskCount = 0
-      })
-      .catch((error: unknown) => {
-        if (this.#stopController.signal.aborted) return
-        const isTemporary =
-          error instanceof KafkaError && (error.isRetriable || error.errorName === 'BROKER_NOT_AVAILABLE')
-        if (isTemporary) this.#core.logger.warn('retrying after a temporary error', { reason: error.message })
-        else this.#pendingError = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
-        this.#taskBackoffEndMs = clock.monotonicMs() + backoffMs(this.#failedTaskCount, random)
-        this.#failedTaskCount += 1
-      })
-      .finally(() => {
-        this.#backgroundTask = null
-        this.#changeNotifier.notify()
-      })
-  }
-
-  /** Revokes all partitions, joins the group, and finds the start positions of the newly assigned partitions. */
-  async #rejoin(): Promise<void> {
-    const membership = this.#membership
-    if (membership === null) return
-    if (this.#isAutoCommitEnabled) await this.#commitIgnoringErrors()
-    this.#partitions.clear()
-    const assignment = await membership.join()
-    this.#partitions.replace(
-      [...assignment].flatMap(([topic, partitions]) =>
-        partitions.map((partition) => ({ topic, partition, start: 'committed' as const })),
-      ),
-    )
-    await this.#findPositions()
-  }
-
-  #findPositions(): Promise<void> {
-    const scope = this.#core.scope({ signal: this.#stopController.signal })
-    return findPositions(this.#core, this.#partitions, { ...this.#positionOptions, scope })
-  }
-
-  #positions(): (TopicPartition & { readonly offset: number; readonly leaderEpoch: number })[] {
-    return this.#partitions.assignedPartitions.flatMap(({ topic, partition, reader, lastLeaderEpoch }) =>
-      reader === null ? [] : [{ topic, partition, offset: reader.offset, leaderEpoch: lastLeaderEpoch }],
-    )
-  }
-
-  async #commit(
-    offsets: readonly (TopicPartition & { readonly offset: number; readonly metadata?: string })[],
-    scope: ReturnType<ClientCore['scope']>,
-  ): Promise<void> {
-    const { groupId } = this.#options
-    if (groupId === undefined) throw new KafkaError('INVALID_GROUP_ID', 'Committing requires a group id')
-    if (offsets.length === 0) return
-    const member = this.#membership?.member ?? null
-    if (this.#membership !== null && member === null) {
-      throw new KafkaError(
-        'REBALANCE_IN_PROGRESS',
-        'The consumer is joining its group; call poll before commit',
-      )
+  async #releasePartitions(): Promise<void> {
+    const subscription = this.#subscription
+    try {
+      await (subscription === null ? this.#commitFinalPositions() : subscription.leave())
+    } finally {
+      if (this.#subscription === subscription) {
+        this.#subscription = null
+        this.#partitions.clear()
+      }
     }
+  }
+
+  #isStalled(): boolean {
+    const { maxPollIntervalMs = Number.POSITIVE_INFINITY } = this.#options
+    if (this.#isPolling || this.#subscription?.leaving) return false
+    return this.#core.runtime.clock.monotonicMs() - this.#lastPollEndMs > maxPollIntervalMs
+  }
+
+  #checkPosition(position: StartPosition): void {
+    if (position === 'committed') this.#requireGroupId()
+    // ListOffsets gives negative timestamps another meaning.
+    if (
+      typeof position === 'object' &&
+      !(Number.isSafeInteger(position.timestampMs) && position.timestampMs >= 0)
+    )
+      throw new KafkaError(
+        'INVALID_TIMESTAMP',
+        `${position.timestampMs} is not a time in milliseconds since 1970`,
+      )
+  }
+
+  #requireGroupId(): string {
+    const { groupId } = this.#options
+    if (groupId === undefined)
+      throw new KafkaError('INVALID_GROUP_ID', 'Committed offsets require a group id')
+    return groupId
+  }
+
+  async #commit(offsets: Offsets, scope: CallScope): Promise<void> {
+    const groupId = this.#requireGroupId()
+    if (offsets.length === 0) return
+    const subscription = this.#subscription
+    if (subscription?.membership.isJoining) await subscription.waitForJoin(scope)
+    const member = subscription?.membership.member ?? null
+    if (subscription !== null && member === null) throw notJoinedError()
     const outcomes = await commitOffsets(this.#core, { groupId, member, offsets }, scope)
     const firstError = outcomes.find(({ error }) => error !== null)?.error ?? null
     if (firstError === null) return
-    this.#membership?.handleCommitError(firstError)
+    subscription?.membership.handleCommitError(firstError, member)
     throw firstError
   }
 
-  async #commitIgnoringErrors(): Promise<void> {
-    const offsets = this.#positions()
+  async #commitFinalPositions(): Promise<void> {
+    if ((this.#options.autoCommitIntervalMs ?? null) === null) return
+    const offsets = this.positions()
+    const scope = this.#core.scope({}, FINAL_COMMIT_TIMEOUT_MS)
     try {
-      await this.#pendingAutoCommit
-      await this.#commit(offsets, this.#core.scope({}, FINAL_COMMIT_TIMEOUT_MS))
+      if (this.#pendingAutoCommit !== null) await scope.race(this.#pendingAutoCommit, 'The previous commit')
+      await this.#commit(offsets, scope)
     } catch (error) {
       this.#core.logger.warn('could not commit offsets', { reason: describeError(error) })
     }
@@ -322,10 +378,10 @@ export class KafkaConsumer implements Consumer {
     const nowMs = this.#core.runtime.clock.monotonicMs()
     if (autoCommitIntervalMs === null || this.#pendingAutoCommit !== null || nowMs < this.#nextAutoCommitAtMs)
       return
-    if (this.#backgroundTask !== null || this.#positions().length === 0) return
+    if (this.isRebalancing() || this.positions().length === 0) return
     this.#nextAutoCommitAtMs = nowMs + autoCommitIntervalMs
     const scope = this.#core.scope({ signal: this.#stopController.signal })
-    this.#pendingAutoCommit = this.#commit(this.#positions(), scope)
+    this.#pendingAutoCommit = this.#commit(this.positions(), scope)
       .catch((error: unknown) => {
         if (this.#stopController.signal.aborted) return
         this.#core.logger.warn('could not commit offsets', { reason: describeError(error) })
@@ -333,16 +389,6 @@ export class KafkaConsumer implements Consumer {
       .finally(() => {
         this.#pendingAutoCommit = null
       })
-  }
-
-  #checkPartitionCountsIfDue(): void {
-    const nowMs = this.#core.runtime.clock.monotonicMs()
-    if (this.#membership === null || nowMs < this.#nextPartitionCountCheckAtMs) return
-    this.#nextPartitionCountCheckAtMs = nowMs + METADATA_MAX_AGE_MS
-    this.#membership.checkPartitionCounts().catch((error: unknown) => {
-      if (this.#stopController.signal.aborted) return
-      this.#core.logger.debug('could not check partition counts', { reason: describeError(error) })
-    })
   }
 
   #setPaused(partitions: readonly TopicPartition[], isPaused: boolean): void {
@@ -358,8 +404,8 @@ export class KafkaConsumer implements Consumer {
     this.#pendingError = null
     if (failure !== null) throw failure
   }
+}
 
-  #throwIfClosed(): void {
-    this.#stopController.signal.throwIfAborted()
-  }
+function notJoinedError(): KafkaError {
+  return new KafkaError('REBALANCE_IN_PROGRESS', 'The consumer is joining its group; call poll before commit')
 }

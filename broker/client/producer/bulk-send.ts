@@ -64,7 +64,7 @@ export class BulkSend {
     this.partition = highestPartition < 0 ? null : highestPartition
     this.sizeBytes = sizeBytes
     this.#unfinishedCount = records.length
-    this.#partitions = new Array<number>(records.length).fill(-1)
+    this.#partitions = records.map(() => -1)
     this.#offsets = this.#partitions.slice()
   }
 

@@ -86,6 +86,12 @@ export interface RecordReaderOptions {
   readonly markAbortedRecords?: boolean
   /** Maximum time that the leader waits for records. */
   readonly maxWaitMs: number
+  /** The leader waits, for at most `maxWaitMs`, until it has this many bytes; default 1. */
+  readonly minBytes?: number | undefined
+  /** Maximum size of a response; default 16 MiB. */
+  readonly maxBytes?: number | undefined
+  /** Maximum size of one partition in a response. Default: its share of `maxBytes`, between 64 KiB and 1 MiB. */
+  readonly partitionMaxBytes?: number | undefined
   /** Timeout for one fetch, including `maxWaitMs`. */
   readonly fetchTimeoutMs: number
   /**
@@ -241,7 +247,13 @@ export class RecordReader {
   }
 
   async #fetch(leader: number, partitions: readonly PartitionReader[]): Promise<void> {
-    const { maxWaitMs, fetchTimeoutMs, runtime } = this.#options
+    const {
+      maxWaitMs,
+      fetchTimeoutMs,
+      runtime,
+      minBytes = MIN_FETCH_BYTES,
+      maxBytes = MAX_FETCH_BYTES,
+    } = this.#options
     const [firstPartition] = partitions
     const isolation =
       firstPartition === undefined ? this.#options.isolation : this.#fetchIsolationFor(firstPartition)
@@ -253,8 +265,10 @@ export class RecordReader {
         seekCount: partition.seekCount,
       }),
     )
-    const bytesPerPartition = Math.floor(MAX_FETCH_BYTES / partitions.length)
-    const partitionMaxBytes = Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, bytesPerPartition))
+    const bytesPerPartition = Math.floor(maxBytes / partitions.length)
+    const partitionMaxBytes =
+      this.#options.partitionMaxBytes ??
+      Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, bytesPerPartition))
     this.#leadersWithFetchInFlight.add(leader)
     for (const partition of partitions) {
       partition.isFetching = true
@@ -264,8 +278,8 @@ export class RecordReader {
       const partitionResponses = await this.#source.fetchBatches({
         broker: leader,
         maxWaitMs,
-        minBytes: MIN_FETCH_BYTES,
-        maxBytes: MAX_FETCH_BYTES,
+        minBytes,
+        maxBytes,
         isolation,
         partitions: fetches.map(({ partition, offset }) => ({
           topic: partition.topic,

@@ -1,89 +1,106 @@
 /**
- * The membership of a consumer in a classic group. Joins the group, assigns partitions if the member is the leader,
- * sends heartbeats, and leaves the group. The member rejoins during a rebalance, and when the coordinator rejects its
- * member id or generation. This class does not handle records or positions.
+ * The membership in a classic group of any protocol type. Joins the group, sends heartbeats, and leaves the group. Its
+ * owner calls `join` whenever `needsRejoin` is true. This class does not know what the group assigns.
  *
  * Heartbeat, JoinGroup and SyncGroup use a dedicated connection. Heartbeats pause
  * while the member joins. Source: KIP-62, KIP-345, KIP-394.
  */
+import { assert } from '../../base/assert.ts'
 import { type CancelTimer, delay } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
-import { encodeConsumerSubscription } from '../../wire/consumer-protocol.ts'
 import { heartbeat } from '../../wire/generated/heartbeat.ts'
-import { type JoinGroupResponse, joinGroup } from '../../wire/generated/join-group.ts'
+import { joinGroup } from '../../wire/generated/join-group.ts'
 import { leaveGroup } from '../../wire/generated/leave-group.ts'
+import { syncGroup } from '../../wire/generated/sync-group.ts'
 import { errorNameOf, KafkaError } from '../../wire/kafka-error.ts'
-import type { Assignment } from '../assignors/assignor.ts'
-import type { AssignorName } from '../assignors/index.ts'
 import type { ClientCore } from '../client-core.ts'
+import type { CommittingMember } from '../consumer/commit-offsets.ts'
 import { COORDINATOR_ERRORS, isKafkaError, throwIfError } from '../failures.ts'
 import { backoffMs } from '../retry.ts'
-import type { CommittingMember } from './commit-offsets.ts'
-import { syncMember } from './group-sync.ts'
+import type { GroupGeneration, GroupMemberOptions, GroupProtocol } from './group-types.ts'
 
 /** The settings of a group member. */
-export interface MembershipOptions {
+export interface MembershipOptions extends GroupMemberOptions {
   readonly groupId: string
-  readonly groupInstanceId: string | null
-  readonly sessionTimeoutMs: number
-  readonly rebalanceTimeoutMs: number
-  readonly heartbeatIntervalMs: number
-  readonly assignors: readonly AssignorName[]
   /** Called when the member needs to rejoin the group. */
   readonly onChange: () => void
+  /** Checked before each heartbeat. If it returns true, the member gives up its assignment. */
+  readonly isStalled?: () => boolean
 }
 
-const PROTOCOL_TYPE = 'consumer'
-/**
- * Version of ConsumerProtocolSubscription. Every client can read version 0. Later versions add the owned partitions,
- * which this client does not need: it uses the eager protocol, so it owns no partitions when it joins.
- */
-const SUBSCRIPTION_VERSION = 0
+const DEFAULT_SESSION_TIMEOUT_MS = 45_000
+const DEFAULT_REBALANCE_TIMEOUT_MS = 60_000
+const DEFAULT_HEARTBEAT_INTERVAL_MS = 3_000
+const NO_GENERATION = -1
 const LEAVE_TIMEOUT_MS = 5_000
 /** First LeaveGroup version with a list of members. */
 const FIRST_VERSION_WITH_MEMBER_LIST = 3
 
-/** The membership of one consumer. */
+/** The membership of one member. */
 export class GroupMembership {
   readonly #core: ClientCore
-  readonly #options: MembershipOptions
+  readonly #options: Required<Omit<MembershipOptions, 'groupInstanceId'>> & {
+    readonly groupInstanceId: string | null
+  }
   readonly #connectionName: string
   readonly #stopController = new AbortController()
-  #topics: readonly string[] = []
   #memberId = ''
+  #generationId = NO_GENERATION
   #currentMember: CommittingMember | null = null
+  #lastMember: CommittingMember | null = null
   #needsRejoin = true
   #isJoining = false
+  #isLost = false
   #fatalError: KafkaError | null = null
   #cancelHeartbeat: CancelTimer = () => {}
-  /**
-   * The partition counts that this member used when it computed the assignment as group leader. Null if this member is
-   * not the leader.
-   */
-  #partitionCountsAtAssignment: ReadonlyMap<string, number> | null = null
 
   constructor(core: ClientCore, options: MembershipOptions) {
     this.#core = core
-    this.#options = options
+    this.#options = {
+      ...options,
+      groupInstanceId: options.groupInstanceId ?? null,
+      sessionTimeoutMs: options.sessionTimeoutMs ?? DEFAULT_SESSION_TIMEOUT_MS,
+      rebalanceTimeoutMs: options.rebalanceTimeoutMs ?? DEFAULT_REBALANCE_TIMEOUT_MS,
+      heartbeatIntervalMs: options.heartbeatIntervalMs ?? DEFAULT_HEARTBEAT_INTERVAL_MS,
+      isStalled: options.isStalled ?? (() => false),
+    }
     this.#connectionName = core.newConnectionName('group')
   }
 
-  /** The member id and the current generation, or null if the consumer is not a member of the group. */
+  /** The member id and the current generation, or null while the member joins and after a loss. */
   get member(): CommittingMember | null {
     return this.#currentMember
+  }
+
+  /** Like `member`, but keeps its last value. The coordinator rejects it if it is outdated. */
+  get lastMember(): CommittingMember | null {
+    return this.#lastMember
+  }
+
+  /** The last generation that the member has joined, even if SyncGroup then failed. -1 after a loss. */
+  get generationId(): number {
+    return this.#generationId
+  }
+
+  get isJoining(): boolean {
+    return this.#isJoining
   }
 
   get needsRejoin(): boolean {
     return this.#needsRejoin && !this.#isJoining
   }
 
-  /** Changes the subscribed topics. The change takes effect at the next join. */
-  setTopics(topics: readonly string[]): void {
-    this.#topics = [...topics]
-    this.#needsRejoin = true
+  /** True if other members may have this member's assignment. It stays true until `acknowledgeLoss`. */
+  get isLost(): boolean {
+    return this.#isLost
   }
 
-  /** Makes the member rejoin the group at the next `poll`. */
+  /** Confirms that the owner has given up its assignment, so that the member can join again. */
+  acknowledgeLoss(): void {
+    this.#isLost = false
+  }
+
+  /** Makes the member rejoin the group. */
   requestRejoin(): void {
     this.#needsRejoin = true
     this.#options.onChange()
@@ -91,8 +108,10 @@ export class GroupMembership {
 
   /**
    * Handles an OffsetCommit error. Requests a rejoin if the group is rebalancing or no longer recognizes this member.
+   * Ignores the error if the member has started another join since it sent the commit.
    */
-  handleCommitError(error: KafkaError): void {
+  handleCommitError(error: KafkaError, member: CommittingMember | null): void {
+    if (member !== this.#currentMember) return
     if (error.errorName === 'REBALANCE_IN_PROGRESS') this.requestRejoin()
     else if (isKafkaError(error, MEMBERSHIP_LOST_ERRORS)) this.#onMembershipLost(error)
   }
@@ -105,10 +124,11 @@ export class GroupMembership {
   }
 
   /**
-   * Joins the group and returns this member's assignment. Retries without a time limit. Rejects after a non-retriable
-   * error, or when `stop` is called.
+   * Joins the group and returns this member's assignment. Retries without a time limit. Returns null if the membership
+   * was lost, because the owner must handle that first. Rejects after a non-retriable error, or when `stop` is called.
    */
-  async join(): Promise<Assignment> {
+  async join(protocol: GroupProtocol): Promise<GroupGeneration | null> {
+    assert(!this.#isLost, 'a loss is acknowledged before the next join')
     this.#cancelHeartbeat()
     this.#isJoining = true
     this.#needsRejoin = false
@@ -116,43 +136,37 @@ export class GroupMembership {
     try {
       for (let attempt = 0; ; attempt += 1) {
         try {
-          return await this.#joinOnce()
+          return await this.#joinOnce(protocol)
         } catch (error) {
           this.#stopController.signal.throwIfAborted()
+          const isLost =
+            isKafkaError(error, MEMBERSHIP_LOST_ERRORS) && error.errorName !== 'FENCED_INSTANCE_ID'
+          if (isLost) this.#onMembershipLost(error)
           await this.#prepareJoinRetry(error, attempt)
+          if (isLost) return null
         }
       }
     } catch (error) {
-      this.#needsRejoin = true
+      // No heartbeats follow a failed join, so the coordinator gives the assignment to other members.
+      this.#onMembershipLost(null)
       throw error
     } finally {
       this.#isJoining = false
     }
   }
 
-  /**
-   * Requests a rejoin if a topic's partition count has changed since the last assignment. Only the group leader runs
-   * this check.
-   */
-  async checkPartitionCounts(): Promise<void> {
-    const partitionCounts = this.#partitionCountsAtAssignment
-    if (partitionCounts === null || this.#currentMember === null) return
-    const scope = this.#core.scope({ signal: this.#stopController.signal }, this.#core.requestTimeoutMs)
-    const { topics } = await this.#core.metadata({ topics: [...partitionCounts.keys()] }, scope)
-    const hasChanged = [...partitionCounts].some(([name, count]) => {
-      const topic = topics.get(name)
-      return topic !== undefined && topic.error === null && topic.partitions.length !== count
-    })
-    if (hasChanged && partitionCounts === this.#partitionCountsAtAssignment) this.requestRejoin()
-  }
-
   /** Leaves the group. Sends a LeaveGroup request if the member is not static. */
   async leave(): Promise<void> {
     this.stop()
-    const memberId = this.#memberId
     this.#currentMember = null
-    if (memberId === '' || this.#options.groupInstanceId !== null) return
-    const { groupId } = this.#options
+    await this.#sendLeave('the member was closed')
+  }
+
+  async #sendLeave(reason: string): Promise<void> {
+    const memberId = this.#memberId
+    const { groupId, groupInstanceId } = this.#options
+    if (memberId === '' || groupInstanceId !== null) return
+    this.#memberId = ''
     const scope = this.#core.scope({}, LEAVE_TIMEOUT_MS)
     try {
       await this.#core.coordinators.withCoordinator(groupId, scope, async (broker) => {
@@ -160,7 +174,7 @@ export class GroupMembership {
           leaveGroup,
           (version) =>
             version >= FIRST_VERSION_WITH_MEMBER_LIST
-              ? { groupId, members: [{ memberId, reason: 'the consumer was closed' }] }
+              ? { groupId, members: [{ memberId, reason }] }
               : { groupId, memberId },
           { broker, scope },
         )
@@ -175,20 +189,22 @@ export class GroupMembership {
   /** Stops the heartbeats, aborts a pending join and closes the dedicated connection. Does not send LeaveGroup. */
   stop(): void {
     this.#cancelHeartbeat()
-    this.#stopController.abort(new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed'))
+    this.#stopController.abort(new KafkaError('NETWORK_EXCEPTION', 'The member has left its group'))
     this.#core.pool.closeByName(this.#connectionName)
   }
 
-  async #joinOnce(): Promise<Assignment> {
-    const { groupId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, assignors } = this.#options
-    const subscriptionBytes = encodeConsumerSubscription({ topics: this.#topics }, SUBSCRIPTION_VERSION)
+  async #joinOnce(protocol: GroupProtocol): Promise<GroupGeneration> {
+    const { groupId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs } = this.#options
     const scope = this.#core.scope(
       { signal: this.#stopController.signal },
       rebalanceTimeoutMs + 2 * this.#core.requestTimeoutMs,
     )
     const broker = (await this.#core.coordinators.find([groupId], scope)).get(groupId)
     if (typeof broker !== 'number') throw broker ?? new KafkaError('COORDINATOR_NOT_AVAILABLE')
-    const response = await this.#core.request(
+    const protocols = await scope.race(Promise.resolve(protocol.protocols()), 'Preparing to join the group')
+    const requestOptions = { broker, scope, connectionName: this.#connectionName, waitMs: rebalanceTimeoutMs }
+    const { protocolType } = protocol
+    const joined = await this.#core.request(
       joinGroup,
       () => ({
         groupId,
@@ -196,55 +212,46 @@ export class GroupMembership {
         rebalanceTimeoutMs,
         memberId: this.#memberId,
         groupInstanceId,
-        protocolType: PROTOCOL_TYPE,
-        protocols: assignors.map((name) => ({ name, metadata: subscriptionBytes })),
+        protocolType,
+        protocols,
       }),
-      { broker, scope, connectionName: this.#connectionName, waitMs: rebalanceTimeoutMs },
+      requestOptions,
     )
-    if (response.memberId !== '') this.#memberId = response.memberId
-    throwIfError(response.errorCode)
-    const member = { memberId: this.#memberId, generationId: response.generationId, groupInstanceId }
-    const { assignment, partitionCounts } = await syncMember(this.#core, {
-      groupId,
-      member,
-      joinResponse: response,
-      broker,
-      connectionName: this.#connectionName,
-      waitMs: rebalanceTimeoutMs,
-      scope,
-    })
-    this.#onJoinComplete(response, member, partitionCounts)
-    return assignment
-  }
-
-  #onJoinComplete(
-    response: JoinGroupResponse,
-    member: CommittingMember,
-    partitionCounts: ReadonlyMap<string, number> | null,
-  ): void {
+    if (joined.memberId !== '') this.#memberId = joined.memberId
+    throwIfError(joined.errorCode)
+    this.#generationId = joined.generationId
+    const member = { memberId: this.#memberId, generationId: joined.generationId, groupInstanceId }
+    const isLeader = joined.leader === member.memberId
+    const protocolName = joined.protocolName ?? ''
+    const assignmentByMemberId =
+      isLeader && !joined.skipAssignment
+        ? await scope.race(Promise.resolve(protocol.assign(joined.members, protocolName)), 'The assignment')
+        : []
+    const assignments = [...assignmentByMemberId].map(([memberId, assignment]) => ({ memberId, assignment }))
+    const synced = await this.#core.request(
+      syncGroup,
+      () => ({ groupId, ...member, protocolType: joined.protocolType, protocolName, assignments }),
+      requestOptions,
+    )
+    throwIfError(synced.errorCode)
     this.#currentMember = member
-    this.#partitionCountsAtAssignment = partitionCounts
+    this.#lastMember = member
     this.#core.logger.info('joined the group', {
-      groupId: this.#options.groupId,
+      groupId,
       memberId: member.memberId,
       generationId: member.generationId,
-      isLeader: response.leader === member.memberId,
+      isLeader,
     })
     this.#scheduleHeartbeat(this.#options.heartbeatIntervalMs)
+    return { member, isLeader, protocolName, assignment: synced.assignment }
   }
 
   /** Prepares the next attempt to join after a temporary error. Rethrows permanent errors. */
   async #prepareJoinRetry(error: unknown, attempt: number): Promise<void> {
     if (!(error instanceof KafkaError)) throw error
     if (error.errorName === 'MEMBER_ID_REQUIRED') return
-    if (error.errorName === 'UNKNOWN_MEMBER_ID' || error.errorName === 'ILLEGAL_GENERATION') {
-      this.#memberId = ''
-    } else if (error.isRetriable || REJOIN_ERRORS.has(error.errorName)) {
-      this.#core.logger.debug('rejoining the group', {
-        groupId: this.#options.groupId,
-        reason: error.message,
-      })
-    } else throw error
+    if (!error.isRetriable && !REJOIN_ERRORS.has(error.errorName)) throw error
+    this.#core.logger.debug('rejoining the group', { groupId: this.#options.groupId, reason: error.message })
     if (isKafkaError(error, COORDINATOR_ERRORS)) this.#core.coordinators.invalidate(this.#options.groupId)
     const { clock, random } = this.#core.runtime
     await delay(clock, backoffMs(attempt, random), this.#stopController.signal)
@@ -260,6 +267,12 @@ export class GroupMembership {
     const member = this.#currentMember
     if (member === null) return
     const { groupId, sessionTimeoutMs, heartbeatIntervalMs } = this.#options
+    if (this.#options.isStalled()) {
+      this.#core.logger.warn('leaving the group, because the application has stopped polling', { groupId })
+      this.#onMembershipLost(null)
+      await this.#sendLeave('the poll interval was exceeded')
+      return
+    }
     let nextDelayMs = heartbeatIntervalMs
     try {
       const timeoutMs = Math.min(this.#core.requestTimeoutMs, sessionTimeoutMs)
@@ -287,13 +300,14 @@ export class GroupMembership {
     if (this.#currentMember === member && !this.#isJoining) this.#scheduleHeartbeat(nextDelayMs)
   }
 
-  /** Called when the coordinator rejects the member id, the instance id or the generation. */
-  #onMembershipLost(error: KafkaError): void {
+  /** `error` is the coordinator's rejection, or null if the member itself gives up. */
+  #onMembershipLost(error: KafkaError | null): void {
     this.#cancelHeartbeat()
     this.#currentMember = null
-    this.#partitionCountsAtAssignment = null
-    if (error.errorName === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
-    if (error.errorName === 'FENCED_INSTANCE_ID') this.#fatalError = error
+    this.#generationId = NO_GENERATION
+    this.#isLost = true
+    if (error?.errorName === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
+    if (error?.errorName === 'FENCED_INSTANCE_ID') this.#fatalError = error
     this.requestRejoin()
   }
 }
@@ -308,4 +322,6 @@ const MEMBERSHIP_LOST_ERRORS: ReadonlySet<KafkaError['errorName']> = new Set<Kaf
 const REJOIN_ERRORS: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError['errorName']>([
   'REBALANCE_IN_PROGRESS',
   'BROKER_NOT_AVAILABLE',
+  'ILLEGAL_GENERATION',
+  'UNKNOWN_MEMBER_ID',
 ])
