@@ -45,8 +45,14 @@ export type {
   TransactionalProducer,
   TransactionalProducerOptions,
 } from './producer/producer-types.ts'
+export {
+  fromJavaProperties,
+  type JavaPropertiesOptions,
+  type MappedProperties,
+} from './properties/java-properties.ts'
 export type { BatchFilter, RecordVisitor, UnreadableBatch } from './records/fetched-batches.ts'
 export type { PartitionReader } from './records/partition-reader.ts'
 export { type OffsetRange, planRanges, type RangeEnd, type RangeStart } from './records/plan-ranges.ts'
+export { type PartitionRange, type PollRangesOptions, pollRanges } from './records/poll-ranges.ts'
 export { type FoundRecord, type RecordAddress, readRecord } from './records/read-record.ts'
 export { type ReadFailure, RecordReader, TopicReplacedError } from './records/record-reader.ts'

@@ -5,7 +5,7 @@
  */
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
-import { type Consumer, KafkaClient } from '../client/index.ts'
+import { type CompactedTopicReader, KafkaClient } from '../client/index.ts'
 import type { StoredSchema } from '../ecosystem/registry/registry-types.ts'
 import { schemaGuid } from '../ecosystem/registry/schema-guid.ts'
 import type { SchemaLookup } from '../handlers/produce/schema-lookup.ts'
@@ -29,7 +29,7 @@ export interface SchemaCacheOptions {
 export class SchemaCache implements SchemaLookup {
   readonly #options: SchemaCacheOptions
   #client: KafkaClient | null = null
-  #consumer: Consumer | null = null
+  #reader: CompactedTopicReader | null = null
   /** For each subject, maps each version to its schema id. */
   readonly #schemaIdsBySubject = new Map<string, Map<number, number>>()
   readonly #recordNamesBySchemaId = new Map<number, string>()
@@ -88,37 +88,19 @@ export class SchemaCache implements SchemaLookup {
       runtime,
       logger,
     })
-    try {
-      const query = { topic: SCHEMAS_TOPIC, partition: 0, timestampMs: -1 }
-      const listOptions = { isolation: 'readCommitted', timeoutMs: READ_TIMEOUT_MS } as const
-      const [latestOffsetResult] = await this.#client.admin.listOffsets([query], listOptions)
-      if (latestOffsetResult?.error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return // no schema has been registered yet
-      if (latestOffsetResult === undefined || latestOffsetResult.error !== null)
-        throw latestOffsetResult?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
-      await this.#readUntil(this.#client, latestOffsetResult.offset)
-    } catch (error) {
-      await this.#consumer?.close()
-      this.#consumer = null
-      if (!(error instanceof KafkaError)) throw error
-      throw new KafkaError('REQUEST_TIMED_OUT', `The registered schemas cannot be read: ${error.message}`)
-    }
-  }
-
-  async #readUntil(client: KafkaClient, endOffset: number): Promise<void> {
-    const { clock } = this.#options.runtime
-    const deadlineMs = clock.monotonicMs() + READ_TIMEOUT_MS
-    if (this.#consumer === null) {
-      this.#consumer = client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
-      this.#consumer.assign([{ topic: SCHEMAS_TOPIC, partition: 0, offset: 'earliest' }])
-    }
-    const consumer = this.#consumer
-    while ((consumer.position(SCHEMAS_TOPIC, 0) ?? 0) < endOffset) {
-      const maxWaitMs = deadlineMs - clock.monotonicMs()
-      if (maxWaitMs <= 0) throw new KafkaError('REQUEST_TIMED_OUT')
-      for (const { key, value } of await consumer.poll({ maxWaitMs })) {
+    this.#reader ??= this.#client.compactedTopicReader({
+      topic: SCHEMAS_TOPIC,
+      isFollowing: false,
+      onRecord: ({ key, value }) => {
         const change = parseSchemaChange(key, value)
         if (change !== null) this.#applySchemaChange(change.subject, change.version, change.stored)
-      }
+      },
+    })
+    try {
+      await this.#reader.catchUp({ timeoutMs: READ_TIMEOUT_MS })
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error
+      throw new KafkaError('REQUEST_TIMED_OUT', `The registered schemas cannot be read: ${error.message}`)
     }
   }
 

@@ -45,6 +45,21 @@ export interface Admin {
   ): Promise<readonly PartitionOutcome[]>
   listReassignments(options?: CallOptions): Promise<readonly OngoingReassignment[]>
   /**
+   * Starts to move replicas to other log directories of their brokers. Returns one result per move, in the same order.
+   * A move has finished when `describeLogDirs` no longer lists a future replica.
+   */
+  alterReplicaLogDirs(
+    moves: readonly LogDirMove[],
+    options?: CallOptions,
+  ): Promise<readonly (LogDirMove & PartitionOutcome)[]>
+  /**
+   * Returns the settings that limit the bandwidth of moves, and the settings that restore the current state. It changes
+   * nothing, so the caller can store the plan first. Call it before the moves start.
+   */
+  planThrottles(moves: ThrottledMoves, options?: CallOptions): Promise<ThrottlePlan>
+  /** Applies one of the two lists of a `ThrottlePlan`. After a failure, the call can be repeated. */
+  setThrottles(settings: readonly ThrottleSetting[], options?: CallOptions): Promise<void>
+  /**
    * Returns the node id of the active controller, or null if there is none. In KRaft mode, the active controller is the
    * leader of the metadata quorum, and is not necessarily a broker. In ZooKeeper mode, it is always a broker.
    */
@@ -55,6 +70,10 @@ export interface Admin {
   unregisterBroker(brokerId: number, options?: CallOptions): Promise<void>
   /** Lists the transactions of all coordinators. */
   listTransactions(options?: CallOptions): Promise<TransactionListing>
+  /**
+   * Fences the current producers of transactional ids, and aborts their open transactions. Returns one result per id.
+   */
+  fenceProducers(transactionalIds: readonly string[], options?: CallOptions): Promise<readonly NamedOutcome[]>
   /** Describes the active producers of partitions and their open transactions. */
   describeProducers(
     partitions: readonly TopicPartition[],
@@ -140,8 +159,15 @@ export interface Admin {
    * UNSUPPORTED_VERSION.
    */
   describeGroups(groupIds: readonly string[], options?: CallOptions): Promise<readonly GroupDescription[]>
-  /** Returns the committed offsets of groups. For share groups, use `listShareGroupOffsets`. */
-  listGroupOffsets(groupIds: readonly string[], options?: CallOptions): Promise<readonly GroupOffsets[]>
+  /**
+   * Returns the committed offsets of groups. For share groups, use `listShareGroupOffsets`. With `requireStable` (Kafka
+   * 2.5 and later), waits for open transactions that commit offsets of a group. If they do not end in time, the result
+   * of the group has the error UNSTABLE_OFFSET_COMMIT.
+   */
+  listGroupOffsets(
+    groupIds: readonly string[],
+    options?: CallOptions & { readonly requireStable?: boolean },
+  ): Promise<readonly GroupOffsets[]>
   /** Returns the start offsets and the lag of share groups. Fails with UNSUPPORTED_VERSION before Kafka 4.1. */
   listShareGroupOffsets(
     groupIds: readonly string[],
@@ -236,6 +262,32 @@ export interface OngoingReassignment extends TopicPartition {
   readonly replicas: readonly number[]
   readonly addingReplicas: readonly number[]
   readonly removingReplicas: readonly number[]
+}
+
+/** Moves the replica on one broker to the log directory with this absolute path. */
+export interface LogDirMove extends TopicPartition {
+  readonly brokerId: number
+  readonly path: string
+}
+
+/** The moves to throttle. The limit applies to each broker. */
+export interface ThrottledMoves {
+  readonly reassignments?: readonly Reassignment[]
+  readonly logDirMoves?: readonly LogDirMove[]
+  readonly bytesPerSecond: number
+}
+
+/** One config of a topic or a broker. A null value removes it. */
+export interface ThrottleSetting {
+  readonly resource: ConfigResource
+  readonly name: string
+  readonly value: string | null
+}
+
+/** The settings to apply before and after moves. Plain data, so it can be stored. */
+export interface ThrottlePlan {
+  readonly throttled: readonly ThrottleSetting[]
+  readonly previous: readonly ThrottleSetting[]
 }
 
 /** The metadata quorum, as reported by its leader. */
@@ -426,6 +478,15 @@ export interface BrokerLogDirs {
   readonly totalBytes: number
   readonly usableBytes: number
   readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number; readonly offsetLag: number })[]
+  /** The replicas by log directory. A future replica is the copy that a move to this directory is writing. */
+  readonly directories: readonly {
+    readonly path: string
+    readonly error: KafkaError | null
+    readonly replicas: readonly (TopicPartition & {
+      readonly sizeBytes: number
+      readonly isFuture: boolean
+    })[]
+  }[]
 }
 
 /** The groups from all brokers that responded. `failedBrokers` lists the brokers whose request failed. */

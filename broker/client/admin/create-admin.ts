@@ -6,7 +6,7 @@ import { alterConfigs, describeConfigs } from './configs-admin.ts'
 import { electPreferredLeaders } from './elections-admin.ts'
 import { alterGroupOffsets, deleteGroupOffsets, listGroupOffsets } from './group-offsets-admin.ts'
 import { deleteGroups, describeGroups, listGroups, removeGroupMember } from './groups-admin.ts'
-import { describeLogDirs } from './log-dirs-admin.ts'
+import { alterReplicaLogDirs, describeLogDirs } from './log-dirs-admin.ts'
 import { listOffsets } from './offsets-admin.ts'
 import { describePlacement } from './placement-admin.ts'
 import { describeQuorum, findController, unregisterBroker } from './quorum-admin.ts'
@@ -18,8 +18,14 @@ import {
   deleteShareGroupOffsets,
   listShareGroupOffsets,
 } from './share-groups-admin.ts'
+import { planThrottles, setThrottles } from './throttles-admin.ts'
 import { createPartitions, createTopics, deleteRecords, deleteTopics } from './topics-admin.ts'
-import { abortTransaction, describeProducers, listTransactions } from './transactions-admin.ts'
+import {
+  abortTransaction,
+  describeProducers,
+  fenceProducers,
+  listTransactions,
+} from './transactions-admin.ts'
 
 /** Creates an admin client that uses the connections of `core`. */
 export function createAdmin(core: ClientCore): Admin {
@@ -31,6 +37,11 @@ export function createAdmin(core: ClientCore): Admin {
     alterReassignments: (reassignments, options) =>
       alterReassignments(core, reassignments, core.scope(options)),
     listReassignments: (options) => listReassignments(core, core.scope(options)),
+    alterReplicaLogDirs: (moves, options) => alterReplicaLogDirs(core, moves, core.scope(options)),
+    planThrottles: (moves, options) => planThrottles(core, moves, core.scope(options)),
+    setThrottles: (settings, options) => setThrottles(core, settings, core.scope(options)),
+    fenceProducers: (transactionalIds, options) =>
+      fenceProducers(core, transactionalIds, core.scope(options)),
     findController: (options) => findController(core, core.scope(options)),
     describeQuorum: (options) => describeQuorum(core, core.scope(options)),
     unregisterBroker: (brokerId, options) => unregisterBroker(core, brokerId, core.scope(options)),
@@ -72,7 +83,12 @@ export function createAdmin(core: ClientCore): Admin {
       describeLogDirs(core, { brokerIds, partitions: options?.partitions ?? null }, core.scope(options)),
     listGroups: (options) => listGroups(core, core.scope(options)),
     describeGroups: (groupIds, options) => describeGroups(core, groupIds, core.scope(options)),
-    listGroupOffsets: (groupIds, options) => listGroupOffsets(core, groupIds, core.scope(options)),
+    listGroupOffsets: (groupIds, options) =>
+      listGroupOffsets(
+        core,
+        { groupIds, requireStable: options?.requireStable ?? false },
+        core.scope(options),
+      ),
     listShareGroupOffsets: (groupIds, options) => listShareGroupOffsets(core, groupIds, core.scope(options)),
     alterGroupOffsets: (groupId, offsets, options) =>
       alterGroupOffsets(core, { groupId, offsets }, core.scope(options)),

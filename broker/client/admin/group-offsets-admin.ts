@@ -18,6 +18,8 @@ const FIRST_VERSION_FOR_SEVERAL_GROUPS = 8
  * topics.
  */
 const LAST_VERSION_BY_NAME = 9
+/** First OffsetFetch version with `requireStable` (KIP-447). */
+const FIRST_VERSION_WITH_REQUIRE_STABLE = 7
 
 interface TopicOffsets {
   readonly name: string
@@ -33,7 +35,7 @@ interface TopicOffsets {
 /** Returns all committed offsets of each group, in the requested order. */
 export async function listGroupOffsets(
   core: ClientCore,
-  groupIds: readonly string[],
+  { groupIds, requireStable }: { readonly groupIds: readonly string[]; readonly requireStable: boolean },
   scope: CallScope,
 ): Promise<GroupOffsets[]> {
   const handlers = coordinatorHandlers<CommittedOffset[]>(core, scope, async (broker, items) => {
@@ -44,19 +46,26 @@ export async function listGroupOffsets(
       const response = await core.request(
         offsetFetch,
         (version) => {
+          if (requireStable && version < FIRST_VERSION_WITH_REQUIRE_STABLE)
+            throw new KafkaError('UNSUPPORTED_VERSION', 'Stable offsets require Kafka 2.5 or later')
           if (version < FIRST_VERSION_FOR_SEVERAL_GROUPS) requestedGroupIds = remainingGroupIds.slice(0, 1)
           return version < FIRST_VERSION_FOR_SEVERAL_GROUPS
-            ? { groupId: requestedGroupIds[0] ?? '', topics: null }
-            : { groups: requestedGroupIds.map((groupId) => ({ groupId, topics: null })) }
+            ? { groupId: requestedGroupIds[0] ?? '', topics: null, requireStable }
+            : { groups: requestedGroupIds.map((groupId) => ({ groupId, topics: null })), requireStable }
         },
         { broker, scope, maxVersion: LAST_VERSION_BY_NAME },
       )
       const groups =
         response.groups.length > 0 ? response.groups : [{ ...response, groupId: requestedGroupIds[0] ?? '' }]
       for (const group of groups) {
+        const offsets = toCommittedOffsets(group.topics)
+        // An error of the whole group makes `sendItems` retry.
+        const unstableError = offsets.find(
+          ({ error }) => error?.errorName === 'UNSTABLE_OFFSET_COMMIT',
+        )?.error
         outcomes.set(
           group.groupId,
-          errorFromCode(group.errorCode, null, 'Describe') ?? toCommittedOffsets(group.topics),
+          errorFromCode(group.errorCode, null, 'Describe') ?? unstableError ?? offsets,
         )
       }
       remainingGroupIds = remainingGroupIds.slice(requestedGroupIds.length)

@@ -1,3 +1,4 @@
+import { alterReplicaLogDirs as alterReplicaLogDirsApi } from '../../wire/generated/alter-replica-log-dirs.ts'
 import {
   type DescribeLogDirsResponse,
   describeLogDirs as describeLogDirsApi,
@@ -7,8 +8,8 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode } from '../failures.ts'
-import { groupByTopic, sendItems } from '../send-items.ts'
-import type { BrokerLogDirs } from './admin.ts'
+import { groupByTopic, partitionKey, sendItems } from '../send-items.ts'
+import type { BrokerLogDirs, LogDirMove, PartitionOutcome } from './admin.ts'
 
 /**
  * Returns the replica sizes on each broker, in the order of `brokerIds`. If `partitions` is null, returns all replicas.
@@ -51,9 +52,49 @@ export async function describeLogDirs(
   })
   return [...outcomes].map(([brokerId, outcome]) =>
     outcome instanceof KafkaError
-      ? { brokerId, error: outcome, totalBytes: -1, usableBytes: -1, replicas: [] }
+      ? { brokerId, error: outcome, totalBytes: -1, usableBytes: -1, replicas: [], directories: [] }
       : outcome,
   )
+}
+
+/** Sends AlterReplicaLogDirs to the broker of each move. Returns one result per move, in the requested order. */
+export async function alterReplicaLogDirs(
+  core: ClientCore,
+  moves: readonly LogDirMove[],
+  scope: CallScope,
+): Promise<(LogDirMove & PartitionOutcome)[]> {
+  const outcomes = await sendItems<LogDirMove, null>(core, scope, {
+    items: moves,
+    handlers: {
+      route: (items) => Promise.resolve(new Map(items.map((move) => [move, move.brokerId]))),
+      sendRequest: async (broker, items) => {
+        const dirs = [...new Set(items.map(({ path }) => path))].map((path) => ({
+          path,
+          topics: groupByTopic(items.filter((move) => move.path === path)).map(([name, topicMoves]) => ({
+            name,
+            partitions: topicMoves.map(({ partition }) => partition),
+          })),
+        }))
+        const { results } = await core.request(alterReplicaLogDirsApi, () => ({ dirs }), { broker, scope })
+        const codeByKey = new Map(
+          results.flatMap(({ topicName: topic, partitions }) =>
+            partitions.map(
+              ({ partitionIndex, errorCode }) =>
+                [partitionKey({ topic, partition: partitionIndex }), errorCode] as const,
+            ),
+          ),
+        )
+        return new Map(
+          items.flatMap((move) => {
+            const code = codeByKey.get(partitionKey(move))
+            return code === undefined ? [] : [[move, errorFromCode(code, null, 'Alter')] as const]
+          }),
+        )
+      },
+      onFailure: () => core.invalidateMetadata(),
+    },
+  })
+  return [...outcomes].map(([move, error]) => ({ ...move, error }))
 }
 
 /**
@@ -74,6 +115,18 @@ function combineLogDirs(brokerId: number, response: DescribeLogDirsResponse): Br
     error: failedDirectory === undefined ? null : errorFromCode(failedDirectory.errorCode),
     totalBytes,
     usableBytes,
+    directories: response.results.map(({ logDir, errorCode, topics }) => ({
+      path: logDir,
+      error: errorFromCode(errorCode),
+      replicas: topics.flatMap(({ name, partitions }) =>
+        partitions.map(({ partitionIndex, partitionSize, isFutureKey }) => ({
+          topic: name,
+          partition: partitionIndex,
+          sizeBytes: partitionSize,
+          isFuture: isFutureKey,
+        })),
+      ),
+    })),
     replicas: response.results.flatMap((directory) =>
       directory.topics.flatMap(({ name, partitions }) =>
         partitions

@@ -1,6 +1,7 @@
-/** Lists transactions, describes producers and aborts hanging transactions. */
+/** Lists transactions, describes and fences producers, and aborts hanging transactions. */
 import { describeProducers as describeProducersApi } from '../../wire/generated/describe-producers.ts'
 import { describeTransactions as describeTransactionsApi } from '../../wire/generated/describe-transactions.ts'
+import { initProducerId } from '../../wire/generated/init-producer-id.ts'
 import { listTransactions as listTransactionsApi } from '../../wire/generated/list-transactions.ts'
 import { writeTxnMarkers as writeTxnMarkersApi } from '../../wire/generated/write-txn-markers.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -11,6 +12,7 @@ import { errorFromCode, throwIfError } from '../failures.ts'
 import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type {
   HangingTransaction,
+  NamedOutcome,
   PartitionOutcome,
   PartitionProducers,
   TransactionDescription,
@@ -70,6 +72,33 @@ async function fetchTransactions(
         partitions.map((partition) => ({ topic, partition })),
       ),
     }))
+}
+
+/** Bumps the producer epoch of each transactional id with InitProducerId, as Java's `Admin.fenceProducers` does. */
+export async function fenceProducers(
+  core: ClientCore,
+  transactionalIds: readonly string[],
+  scope: CallScope,
+): Promise<NamedOutcome[]> {
+  const outcomes: NamedOutcome[] = []
+  for (const transactionalId of transactionalIds) {
+    try {
+      await core.transactionCoordinators.withCoordinator(transactionalId, scope, async (broker) => {
+        const request = { transactionalId, transactionTimeoutMs: core.requestTimeoutMs }
+        throwIfError(
+          (await core.request(initProducerId, () => request, { broker, scope })).errorCode,
+          null,
+          'Write',
+        )
+      })
+      outcomes.push({ name: transactionalId, error: null })
+    } catch (error) {
+      scope.signal.throwIfAborted()
+      if (!(error instanceof KafkaError)) throw error
+      outcomes.push({ name: transactionalId, error })
+    }
+  }
+  return outcomes
 }
 
 /** Describes the active producers of partitions. Returns one result per partition, in the requested order. */

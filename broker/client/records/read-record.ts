@@ -1,9 +1,8 @@
-import { ChangeNotifier } from '../../base/change-notifier.ts'
-import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { RecordView } from '../../wire/record.ts'
 import type { BatchHeader } from '../../wire/record-batch.ts'
 import type { CallOptions, TopicPartition } from '../client-types.ts'
-import { RecordReader, type RecordReaderOptions, type RecordSource } from './record-reader.ts'
+import { pollRanges } from './poll-ranges.ts'
+import type { RecordReaderOptions, RecordSource } from './record-reader.ts'
 
 /** Default time limit to read a record. It is long enough for the election of a new leader. */
 const DEFAULT_TIMEOUT_MS = 10_000
@@ -39,41 +38,27 @@ export async function readRecord(
   options: CallOptions & Pick<RecordReaderOptions, 'runtime'>,
 ): Promise<FoundRecord | null> {
   const { runtime, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = options
-  const changeNotifier = new ChangeNotifier()
-  let permanentError: KafkaError | null = null
-  let isBeyondEnd = false
-  const recordReader = new RecordReader(source, {
+  const range = { ...address, from: address.offset, to: address.offset + 1 }
+  const polls = pollRanges(source, [range], {
     runtime,
+    signal,
     isolation: 'readUncommitted',
     maxWaitMs: FETCH_WAIT_MS,
-    fetchTimeoutMs: timeoutMs,
     maxFailureMs: timeoutMs,
     outOfRange: 'report',
-    onChange: () => changeNotifier.notify(),
     onFailure: (_partition, { error, failingForMs, isPermanent }) => {
-      if (error.errorName === 'OFFSET_NOT_AVAILABLE') isBeyondEnd = failingForMs >= HIGH_WATERMARK_WAIT_MS
-      else if (isPermanent) permanentError = error
+      if (error.errorName === 'OFFSET_NOT_AVAILABLE')
+        return failingForMs >= HIGH_WATERMARK_WAIT_MS ? 'skip' : 'retry'
+      return isPermanent ? error : 'retry'
     },
   })
-  const partitionReader = recordReader.open(address, {
-    offset: address.offset,
-    endOffset: address.offset + 1,
-  })
-  partitionReader.topicId = address.topicId
   let foundRecord: FoundRecord | null = null
-  try {
-    while (foundRecord === null && !partitionReader.isAtEnd) {
-      recordReader.sendFetches()
-      partitionReader.read((record, batch) => {
-        foundRecord = { record, batch, topicId: partitionReader.topicId }
-        return false
-      })
-      if (foundRecord !== null || partitionReader.isAtEnd || isBeyondEnd) break
-      if (permanentError !== null) throw permanentError
-      await changeNotifier.wait(runtime.clock, timeoutMs, signal)
-    }
-    return foundRecord
-  } finally {
-    recordReader.close()
+  for await (const [partition] of polls) {
+    partition?.read((record, batch) => {
+      foundRecord = { record, batch, topicId: partition.topicId }
+      return false
+    })
+    if (foundRecord !== null) break
   }
+  return foundRecord
 }

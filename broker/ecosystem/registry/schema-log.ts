@@ -4,10 +4,10 @@
  * other registries, and reads the topic to its end. A commit therefore succeeds only if the registry has seen all
  * earlier changes. This keeps schema ids unique.
  */
-import { assert } from '../../base/assert.ts'
-import { describeError, type Logger } from '../../base/logger.ts'
+import { delay } from '../../base/clock.ts'
+import type { Logger } from '../../base/logger.ts'
 import { MIB } from '../../base/units.ts'
-import { KafkaClient, type KafkaClientOptions } from '../../client/index.ts'
+import { type CompactedTopicReader, KafkaClient, type KafkaClientOptions } from '../../client/index.ts'
 import type { TransactionalProducer } from '../../client/producer/producer-types.ts'
 import type { Acl } from '../../security/acl.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -27,8 +27,9 @@ const MAX_WRITE_ATTEMPTS = 12
 const FIRST_RETRY_DELAY_MS = 25
 const MAX_RETRY_DELAY_MS = 1_000
 
-/** Maximum duration of a poll. It is also the delay after a failed poll. */
-const POLL_MS = 500
+/** A broker learns of a new topic shortly after its creation. These values limit the wait for that. */
+const MAX_TOPIC_LOOKUPS = 20
+const TOPIC_LOOKUP_DELAY_MS = 100
 
 /** Timeout for reading and applying committed records. */
 const READ_TIMEOUT_MS = 15_000
@@ -45,15 +46,10 @@ export class SchemaLog {
   readonly state = new RegistryState()
   readonly #options: SchemaLogOptions
   readonly #client: KafkaClient
-  readonly #abortController = new AbortController()
+  readonly #reader: CompactedTopicReader
   #producer: TransactionalProducer | null = null
-  /** Offset after the last applied record. */
-  #position = 0
-  #waiters: { readonly offset: number; readonly resolve: () => void }[] = []
   /** The promise of the most recently queued write. Writes run sequentially. */
   #lastWrite: Promise<unknown> = Promise.resolve()
-  /** The background task that consumes the topic. It is null until the topic exists. */
-  #readLoop: Promise<void> | null = null
   /** True after the records that existed at startup have been applied. */
   #isLoaded = false
 
@@ -61,28 +57,27 @@ export class SchemaLog {
     this.#options = options
     const { bootstrapServers, runtime, logger } = options
     this.#client = new KafkaClient({ bootstrapServers, clientId: 'schema-registry', runtime, logger })
+    this.#reader = this.#client.compactedTopicReader({
+      topic: SCHEMAS_TOPIC,
+      onRecord: ({ key, value }) => {
+        const change = decodeChange(key, value)
+        if (change !== null) this.state.apply(change)
+      },
+    })
   }
 
   /**
-   * Starts the read loop and waits until it reaches the end of `_schemas`. Does nothing after it has succeeded once, or
+   * Starts to follow the topic, and waits until the reader reaches the end of `_schemas`. Does nothing after it has succeeded once, or
    * if the topic does not exist yet (the first write creates it). Rejects with KafkaError.
    */
   async load(): Promise<void> {
-    if (this.#isLoaded) return
-    const { topics } = await this.#client.metadata({ topics: [SCHEMAS_TOPIC], fresh: true })
-    const error = topics.get(SCHEMAS_TOPIC)?.error ?? null
-    if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return
-    if (error !== null) throw error
-    this.#readLoop ??= this.#runReadLoop()
-    await this.refresh()
-    this.#isLoaded = true
+    if (!this.#isLoaded && (await this.#reader.catchUp({ timeoutMs: READ_TIMEOUT_MS }))) this.#isLoaded = true
   }
 
   async stop(): Promise<void> {
-    this.#abortController.abort()
     await this.#lastWrite.catch(() => {})
     await this.#producer?.close().catch(() => {}) // the cluster might already be down
-    await this.#readLoop
+    await this.#reader.close()
     await this.#client.close()
   }
 
@@ -94,17 +89,6 @@ export class SchemaLog {
   /** Returns the cluster id, or null if the cluster has none. */
   async clusterId(): Promise<string | null> {
     return (await this.#client.admin.describeCluster()).clusterId
-  }
-
-  /** Waits until all records that were committed before this call are applied to `state`. */
-  async refresh(): Promise<void> {
-    const [endOffsetResult] = await this.#client.admin.listOffsets(
-      [{ topic: SCHEMAS_TOPIC, partition: 0, timestampMs: -1 }],
-      { isolation: 'readCommitted' },
-    )
-    assert(endOffsetResult !== undefined, 'listOffsets must return one result per query')
-    if (endOffsetResult.error !== null) throw endOffsetResult.error
-    await this.#waitUntilApplied(endOffsetResult.offset)
   }
 
   /**
@@ -140,7 +124,7 @@ export class SchemaLog {
         // topic to its end.
         const { clock, random } = this.#options.runtime
         const delayMs = random.next() * Math.min(MAX_RETRY_DELAY_MS, FIRST_RETRY_DELAY_MS * 2 ** attempt)
-        await new Promise<void>((resolve) => void clock.after(delayMs, resolve))
+        await delay(clock, delayMs)
       }
     }
   }
@@ -151,14 +135,10 @@ export class SchemaLog {
    */
   async #openProducer(): Promise<TransactionalProducer> {
     if (this.#producer !== null) return this.#producer
-    if (this.#readLoop === null) {
-      await this.#createTopic()
-      // `load` would not start the loop if it asked a broker that does not know the new topic yet.
-      this.#readLoop ??= this.#runReadLoop()
-    }
+    if (!this.#isLoaded) await this.#createTopic()
     const producer = this.#client.transactionalProducer({ transactionalId: TRANSACTIONAL_ID, lingerMs: 0 })
     await producer.init()
-    await this.refresh()
+    await this.#catchUpWithExistingTopic()
     this.#producer = producer
     return producer
   }
@@ -186,55 +166,16 @@ export class SchemaLog {
       changes.map((change) => producer.send({ topic: SCHEMAS_TOPIC, partition: 0, ...encodeChange(change) })),
     )
     await producer.commit()
-    await this.#waitUntilApplied(Math.max(...sendResults.map(({ offset }) => offset)) + 1)
+    const offset = Math.max(...sendResults.map((sent) => sent.offset))
+    await this.#reader.waitUntilApplied({ partition: 0, offset }, { timeoutMs: READ_TIMEOUT_MS })
   }
 
-  async #runReadLoop(): Promise<void> {
-    const consumer = this.#client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
-    consumer.assign([{ topic: SCHEMAS_TOPIC, partition: 0, offset: 'earliest' }])
-    while (!this.#abortController.signal.aborted) {
-      try {
-        const records = await consumer.poll({ maxWaitMs: POLL_MS, signal: this.#abortController.signal })
-        for (const { key, value } of records) {
-          const change = decodeChange(key, value)
-          if (change !== null) this.state.apply(change)
-        }
-        this.#updatePosition(consumer.position(SCHEMAS_TOPIC, 0) ?? this.#position)
-      } catch (error) {
-        if (this.#abortController.signal.aborted) break
-        this.#options.logger.warn('reading the schemas failed; trying again', { error: describeError(error) })
-        await new Promise<void>((resolve) => void this.#options.runtime.clock.after(POLL_MS, resolve))
-      }
+  async #catchUpWithExistingTopic(): Promise<void> {
+    for (let lookup = 1; !(await this.#reader.catchUp({ timeoutMs: READ_TIMEOUT_MS })); lookup += 1) {
+      if (lookup === MAX_TOPIC_LOOKUPS)
+        throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION', `The topic ${SCHEMAS_TOPIC} does not exist`)
+      await delay(this.#options.runtime.clock, TOPIC_LOOKUP_DELAY_MS)
     }
-    await consumer.close()
-  }
-
-  #updatePosition(position: number): void {
-    this.#position = position
-    const readyWaiters = this.#waiters.filter(({ offset }) => offset <= position)
-    this.#waiters = this.#waiters.filter(({ offset }) => offset > position)
-    for (const { resolve } of readyWaiters) resolve()
-  }
-
-  /**
-   * Waits until all records before `offset` are applied. Rejects with KafkaError REQUEST_TIMED_OUT after
-   * `READ_TIMEOUT_MS`.
-   */
-  #waitUntilApplied(offset: number): Promise<void> {
-    if (this.#position >= offset) return Promise.resolve()
-    return new Promise((resolve, reject) => {
-      const cancelTimeout = this.#options.runtime.clock.after(READ_TIMEOUT_MS, () => {
-        this.#waiters = this.#waiters.filter((otherWaiter) => otherWaiter !== waiter)
-        reject(new KafkaError('REQUEST_TIMED_OUT', 'The schemas could not be read'))
-      })
-      const waiter = {
-        offset,
-        resolve: () => {
-          cancelTimeout()
-          resolve()
-        },
-      }
-      this.#waiters.push(waiter)
-    })
+    this.#isLoaded = true
   }
 }
