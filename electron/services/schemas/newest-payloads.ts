@@ -1,6 +1,5 @@
 /** Reads the keys or values of the newest records of a topic. */
-import { type KafkaClient, planRanges, RecordReader, type RecordView } from '#broker'
-import { ChangeNotifier } from '#broker/base/change-notifier'
+import { type KafkaClient, type PartitionReader, planRanges, pollRanges, type RecordView } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
@@ -54,50 +53,34 @@ export async function* readNewestPayloads(
   )
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => to > from)
   const recordsPerPartition = Math.max(1, Math.floor(recordCount / Math.max(1, nonEmptyRanges.length)))
-  const changeNotifier = new ChangeNotifier()
-  const reader = new RecordReader(client, {
+  const ranges = nonEmptyRanges
+    .slice(0, recordCount)
+    .map(({ partition, from, to }) => ({
+      topic,
+      partition,
+      from: Math.max(from, to - recordsPerPartition),
+      to,
+    }))
+  const polls = pollRanges(client, ranges, {
     runtime,
+    signal,
     isolation: 'readCommitted',
     maxWaitMs: FETCH_WAIT_MS,
-    fetchTimeoutMs: MAX_FAILURE_MS,
     maxFailureMs: MAX_FAILURE_MS,
     outOfRange: 'continue',
-    onChange: () => changeNotifier.notify(),
-    onFailure: (partitionReader, { isPermanent }) => {
-      if (isPermanent) openReaders.delete(partitionReader)
-      changeNotifier.notify()
-    },
+    onFailure: (_partition, { isPermanent }) => (isPermanent ? 'skip' : 'retry'),
   })
-  const openReaders = new Set(
-    nonEmptyRanges
-      .slice(0, recordCount)
-      .map(({ partition, from, to }) =>
-        reader.open(
-          { topic, partition },
-          { offset: Math.max(from, to - recordsPerPartition), endOffset: to },
-        ),
-      ),
-  )
-  try {
-    while (openReaders.size > 0) {
-      reader.sendFetches()
-      const chunk = readChunk(openReaders, options.part)
-      if (chunk.length > 0) yield chunk
-      else if (openReaders.size > 0) await changeNotifier.wait(runtime.clock, MAX_FAILURE_MS, signal)
-      signal.throwIfAborted()
-    }
-  } finally {
-    reader.close()
+  for await (const readers of polls) {
+    const chunk = readChunk(readers, options.part)
+    if (chunk.length > 0) yield chunk
   }
 }
 
-type PartitionReaders = Set<ReturnType<RecordReader['open']>>
-
-/** Reads the records that have arrived. Removes fully read partitions from `openReaders`. */
-function readChunk(openReaders: PartitionReaders, part: PayloadPart | null): readonly RecordPayload[] {
+/** Reads the records that have arrived. */
+function readChunk(readers: readonly PartitionReader[], part: PayloadPart | null): readonly RecordPayload[] {
   const payloads: RecordPayload[] = []
   let sizeBytes = 0
-  for (const partitionReader of openReaders) {
+  for (const partitionReader of readers) {
     partitionReader.read((record) => {
       for (const payload of payloadsOf(record, part)) {
         payloads.push(payload)
@@ -105,7 +88,6 @@ function readChunk(openReaders: PartitionReaders, part: PayloadPart | null): rea
       }
       return sizeBytes < MAX_CHUNK_BYTES
     })
-    if (partitionReader.isAtEnd) openReaders.delete(partitionReader)
     if (sizeBytes >= MAX_CHUNK_BYTES) break
   }
   return payloads

@@ -3,8 +3,7 @@
  * aborts the read.
  */
 import { setImmediate } from 'node:timers/promises'
-import { type KafkaClient, type OffsetRange, RecordReader, type RecordView, systemRuntime } from '#broker'
-import { ChangeNotifier } from '#broker/base/change-notifier'
+import { type KafkaClient, type OffsetRange, pollRanges, type RecordView, systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 
@@ -37,60 +36,40 @@ export async function readRanges({
   topic,
   ranges,
   maxRecords = Number.POSITIVE_INFINITY,
-  signal: callSignal,
+  signal,
   visit,
 }: ReadRangesOptions): Promise<void> {
-  const changeNotifier = new ChangeNotifier()
-  const failureController = new AbortController()
-  const signal = AbortSignal.any([callSignal, failureController.signal])
-  const reader = new RecordReader(client, {
-    runtime: systemRuntime,
-    isolation: 'readCommitted',
-    outOfRange: 'continue',
-    maxWaitMs: FETCH_WAIT_MS,
-    maxFailureMs: MAX_FAILURE_MS,
-    fetchTimeoutMs: MAX_FAILURE_MS,
-    onChange: () => changeNotifier.notify(),
-    onFailure: ({ partition }, { error, isPermanent }) => {
-      if (!isPermanent) return
-      failureController.abort(
-        error.errorName.startsWith('UNKNOWN_TOPIC')
+  if (maxRecords <= 0) return
+  const polls = pollRanges(
+    client,
+    ranges.map((range) => ({ ...range, topic })),
+    {
+      runtime: systemRuntime,
+      signal,
+      isolation: 'readCommitted',
+      outOfRange: 'continue',
+      maxWaitMs: FETCH_WAIT_MS,
+      maxFailureMs: MAX_FAILURE_MS,
+      maxOpenPartitions: MAX_OPEN_PARTITIONS,
+      onFailure: ({ partition }, { error, isPermanent }) => {
+        if (!isPermanent) return 'retry'
+        return error.errorName.startsWith('UNKNOWN_TOPIC')
           ? new AppError('not-found', `The topic ${topic} was deleted while the query read it.`)
-          : toAppError(error, `Reading partition ${partition} of ${topic}`),
-      )
+          : toAppError(error, `Reading partition ${partition} of ${topic}`)
+      },
     },
-  })
-  const pendingRanges = ranges.filter(({ from, to }) => to > from)
-  const openReaders = new Set<ReturnType<RecordReader['open']>>()
+  )
   let recordCount = 0
-  try {
-    while (openReaders.size + pendingRanges.length > 0 && recordCount < maxRecords) {
-      signal.throwIfAborted()
-      for (const { partition, from, to } of pendingRanges.splice(0, MAX_OPEN_PARTITIONS - openReaders.size))
-        openReaders.add(reader.open({ topic, partition }, { offset: from, endOffset: to }))
-      reader.sendFetches()
-      const readyReader = [...openReaders].find(
-        ({ hasBufferedBatches, isAtEnd }) => hasBufferedBatches || isAtEnd,
-      )
-      if (readyReader === undefined) {
-        await changeNotifier.wait(systemRuntime.clock, MAX_FAILURE_MS, signal)
-        continue
-      }
-      let pendingVisit: Promise<unknown> | null = null
-      readyReader.read((record) => {
-        pendingVisit = visit(record, readyReader.partition)
-        if (pendingVisit !== null) return 'again'
-        recordCount += 1
-        return recordCount < maxRecords && recordCount % RECORDS_PER_YIELD !== 0
-      })
-      if (readyReader.isAtEnd) {
-        openReaders.delete(readyReader)
-        reader.remove(readyReader)
-      }
-      await (pendingVisit ?? setImmediate())
-    }
-  } finally {
-    reader.close()
+  for await (const [reader] of polls) {
+    let pendingVisit: Promise<unknown> | null = null
+    reader?.read((record) => {
+      pendingVisit = visit(record, reader.partition)
+      if (pendingVisit !== null) return 'again'
+      recordCount += 1
+      return recordCount < maxRecords && recordCount % RECORDS_PER_YIELD !== 0
+    })
+    if (recordCount >= maxRecords) return
+    await (pendingVisit ?? setImmediate())
   }
 }
 
