@@ -52,8 +52,10 @@ for (const toolchain of new Set(selectedPrograms.map((program) => program.toolch
   if (problem?.shouldSkip) reportSkipped(toolchain, toolchainPrograms, problem.reason)
   else {
     for (const program of toolchainPrograms) {
-      const reason = program.skipReason?.() ?? null
-      if (reason === null) await runForEachBrokerCount(program, problem?.reason ?? null)
+      let programProblem = problem
+      for (const name of program.otherToolchains ?? []) programProblem ??= await prepareToolchain(name)
+      const reason = programProblem?.shouldSkip ? programProblem.reason : (program.skipReason?.() ?? null)
+      if (reason === null) await runForEachBrokerCount(program, programProblem?.reason ?? null)
       else reportSkipped(program.name, [program], reason)
     }
   }

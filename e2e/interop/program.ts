@@ -20,6 +20,8 @@ export interface RunContext {
 export interface Program {
   readonly name: string
   readonly toolchain: ToolchainName
+  /** Further toolchains that the program needs. */
+  readonly otherToolchains?: readonly ToolchainName[]
   /**
    * The package name in the toolchain's dependency file, such as `go.mod`. The result table shows the version of this
    * package.

@@ -8,6 +8,7 @@ import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
 import { metricsPrograms } from './metrics.ts'
 import { metricsAgentPrograms } from './metrics-agents.ts'
+import { mixedGroupPrograms } from './mixed-group.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import { oldKafkaProgram } from './old-kafka.ts'
 import type { Program, RunContext } from './program.ts'
@@ -142,6 +143,7 @@ export const programs: readonly Program[] = [
   ...recordTools,
   ...clusterTools,
   ...javaPrograms,
+  ...mixedGroupPrograms,
   apacheKafkaProgram,
   oldKafkaProgram,
   ...metricsPrograms,
