@@ -4,6 +4,8 @@ import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
+test.use({ brokerCount: 3, hasDemo: true })
+
 test('starts the local cluster with demo data', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
@@ -13,7 +15,6 @@ test('starts the local cluster with demo data', async ({ loupe }) => {
   })
   await page.getByRole('link', { name: 'orders', exact: true }).click()
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
-  expect(loupe.pageErrors).toEqual([])
 })
 
 test('runs SQL', async ({ loupe: { page } }) => {

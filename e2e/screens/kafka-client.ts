@@ -32,7 +32,7 @@ const MAX_BUFFERED_BYTES = 128 * 1024 * 1024
 
 /** Creates a topic with records. */
 export async function createTopic(client: KafkaClient, topic: NewTopic): Promise<void> {
-  const { name, partitionCount = 1, replicationFactor = 3, configs = new Map(), values } = topic
+  const { name, partitionCount = 1, replicationFactor = 1, configs = new Map(), values } = topic
   const [createResult] = await client.admin.createTopics([
     { name, partitionCount, replicationFactor, configs },
   ])

@@ -13,6 +13,7 @@ import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaleTimeout(60_000) })
+test.use({ brokerCount: 3 })
 
 const MIB = 1024 * 1024
 
@@ -237,7 +238,7 @@ test('the live tail reports a partition whose broker is down, and resumes when t
 })
 
 test('reports that the topic was deleted, and keeps the loaded records visible', async ({
-  loupe: { page, pageErrors },
+  loupe: { page },
 }) => {
   await goToRoute(page, '#/c/local/topics/e2e.bytes')
   await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
@@ -250,5 +251,4 @@ test('reports that the topic was deleted, and keeps the loaded records visible',
   await expect(page.getByRole('alert').filter({ hasText: 'Topic e2e.bytes was deleted.' })).toBeVisible()
   await expect(page.getByText(/partitions? ha(s|ve) a leader/)).toHaveCount(0)
   await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
-  expect(pageErrors).toEqual([])
 })

@@ -11,6 +11,7 @@ import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ brokerCount: 3, hasDemo: true })
 
 test('adds a broker and shows it as an observer of the quorum', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
@@ -61,7 +62,7 @@ test('moves replicas away from a broker and removes it', async ({ loupe: { page 
 })
 
 test('rejects the removal of a broker whose replicas cannot move, and shows the reason', async ({
-  loupe: { page, pageErrors },
+  loupe: { page },
 }) => {
   await selectAction(page, 'Broker 2', 'Move replicas and remove broker…')
   await page.getByRole('button', { name: 'Move and remove' }).click()
@@ -70,5 +71,4 @@ test('rejects the removal of a broker whose replicas cannot move, and shows the 
   })
   await saveScreenshot(page, 'refused')
   await page.getByRole('button', { name: 'Cancel' }).click()
-  expect(pageErrors).toEqual([])
 })

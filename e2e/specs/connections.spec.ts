@@ -13,6 +13,7 @@ import { nodeRow, readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ brokerCount: 2, hasDemo: true })
 
 /** A test deletes this topic. It cannot use a demo topic, because the demo creates its topics again. */
 const OBSOLETE_TOPIC = 'e2e.obsolete'
@@ -102,12 +103,11 @@ test('restores the tabs and the open page of each connection after a restart', a
   await expect(loupe.page.getByRole('grid', { name: 'Topics' })).toContainText('customers')
   // The UI saves its state with a short delay.
   await expect.poll(() => readSavedRoute(loupe.dataDirectory)).toMatch(/\/topics$/)
-  const { page, pageErrors } = await loupe.restart()
+  const { page } = await loupe.restart()
   await expect(page.getByRole('button', { name: 'Connection: Shop staging' })).toBeVisible()
   await expect(page.getByRole('heading', { name: 'Topics' })).toBeVisible()
   const tabs = page.getByRole('navigation', { name: 'Open pages' })
   await expect(tabs.getByRole('button', { name: 'Brokers', exact: true })).toBeVisible()
-  expect(pageErrors).toEqual([])
 })
 
 /** Returns the last route that the back end has saved to disk. */

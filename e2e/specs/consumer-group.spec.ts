@@ -3,7 +3,7 @@
  */
 import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
 import { expect, test } from '../fixtures.ts'
-import { waitForDemoTopic } from '../screens/demo-topic.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 import { findCoordinatorAddress } from '../wire/raw-calls.ts'
@@ -15,8 +15,11 @@ const TOPIC = 'orders'
 test('shows the epochs of the members, and the partitions to be revoked or assigned', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
-  const bootstrapClient = await RawClient.connect(await readBrokerAddress(page))
-  await waitForDemoTopic(bootstrapClient, TOPIC)
+  const bootstrap = await readBrokerAddress(page)
+  await withKafkaClient(bootstrap, (client) =>
+    createTopic(client, { name: TOPIC, partitionCount: 6, values: [] }),
+  )
+  const bootstrapClient = await RawClient.connect(bootstrap)
   const coordinatorClient = await RawClient.connect(await findCoordinatorAddress(bootstrapClient, GROUP))
   const sendHeartbeat = (memberId: string, memberEpoch: number) =>
     coordinatorClient.call(

@@ -2,6 +2,8 @@
 
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -25,6 +27,9 @@ test('keeps the result of a connection test and the dialog buttons in the viewpo
 
 test('reports that a topic already exists while the user types its name', async ({ loupe }) => {
   const { page } = loupe
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: 'orders', values: [] }),
+  )
   await goTo(page, 'Topics')
   await expect(page.getByRole('link', { name: 'orders', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Create topic' }).click()

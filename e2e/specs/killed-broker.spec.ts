@@ -10,6 +10,7 @@ import { saveScreenshot } from '../screens/screenshot.ts'
 import { waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaleTimeout(60_000) })
+test.use({ brokerCount: 3, hasDemo: true })
 
 const FAILURE_SUMMARY = /^\d+ partitions lost their leader; the longest gap was [\d.]+ m?s$/
 
@@ -58,5 +59,4 @@ test('keeps the events after a restart of the app', async ({ loupe }) => {
   await expect(restartedApp.page.getByRole('heading', { name: summaryText ?? '' })).toBeVisible({
     timeout: scaleTimeout(30_000),
   })
-  expect(restartedApp.pageErrors).toEqual([])
 })

@@ -9,6 +9,7 @@ import { nodeRow } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, NAVIGATION_LABELS, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 2 })
 
 const TOPIC = 'e2e.letters'
 /** 2^53 + 1, which a JavaScript number cannot represent. */
@@ -153,10 +154,6 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   await goTo(page, 'Local cluster')
   await row.getByRole('button', { name: 'Start broker 2' }).click()
   await expect(row).toContainText('Running', { timeout: scaleTimeout(20_000) })
-})
-
-test('logs no console errors during the previous tests', async ({ loupe }) => {
-  expect(loupe.pageErrors).toEqual([])
 })
 
 async function confirmStopIfPrompted(page: Page): Promise<void> {

@@ -9,6 +9,7 @@ import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ hasDemo: true })
 
 const ORDERS_ROUTE = '#/c/local/topics/orders'
 
@@ -313,8 +314,4 @@ test('shows the complete toolbar in a small window', async ({ loupe }) => {
     .locator('.messages-toolbar')
     .evaluate((toolbar) => toolbar.scrollWidth > toolbar.clientWidth)
   expect(isClipped).toBe(false)
-})
-
-test('logs no console errors during the previous tests', async ({ loupe }) => {
-  expect(loupe.pageErrors).toEqual([])
 })

@@ -9,8 +9,7 @@ import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
-/** A long timeout, because a rate is computed from two samples, which are taken 10 seconds apart. */
-const SAMPLING_TIMEOUT = { timeout: 60_000 }
+test.use({ sampleSeconds: 1 })
 
 const openDashboard = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Dashboards' }).getByRole('tab', { name }).click()
@@ -45,14 +44,13 @@ test('charts an MBean, fires an alert, and zooms in on a time range', { tag: '@e
   await page.getByRole('button', { name: 'Save rule' }).click()
   await expect(page.getByRole('region', { name: 'BrokerState Value' }).locator('.metric-now > b')).toHaveText(
     '3',
-    SAMPLING_TIMEOUT,
   )
   await expectAccessible(page)
 
   await openDashboard(page, 'Alerts')
   await expect(
     page.getByRole('table', { name: 'History' }).getByRole('row', { name: /BrokerState/ }),
-  ).toContainText('Firing', SAMPLING_TIMEOUT)
+  ).toContainText('Firing')
   await selectMenuItem(page, 'BrokerState Value actions', 'Silence for 1 hour')
   await expect(page.getByText(/Silenced until/)).toBeVisible()
   await openDashboard(page, 'Pinned')
@@ -60,7 +58,7 @@ test('charts an MBean, fires an alert, and zooms in on a time range', { tag: '@e
 
   await openDashboard(page, 'Health')
   const handlerIdleChart = page.getByRole('region', { name: 'Request handler idle' })
-  await expect(handlerIdleChart).toContainText(/\d+ %, lowest/, SAMPLING_TIMEOUT)
+  await expect(handlerIdleChart).toContainText(/\d+ %, lowest/)
   await page.getByRole('slider').press('ArrowRight')
   await expect(handlerIdleChart.locator('.metric-readout')).toContainText('%')
   await expectAccessible(page)
@@ -83,7 +81,7 @@ test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { pag
   await openDashboard(page, 'Quorum')
   await expect(
     page.getByRole('region', { name: 'Active controllers' }).locator('.recharts-area'),
-  ).toBeAttached(SAMPLING_TIMEOUT)
+  ).toBeAttached()
   expect(await downloadAndRead('Active controllers', 'Save as CSV')).toMatch(
     /^time,Active controllers \(count\)\n.*Z,\n.*Z,1\n/s,
   )
@@ -115,7 +113,7 @@ test('shows charts for a remote cluster that has no metrics endpoint, and then a
     environment: 'Staging',
   })
   await page.getByRole('link', { name: 'Metrics', exact: true }).first().click()
-  await expect(page.locator('.metric-now > b').first()).toHaveText('0', SAMPLING_TIMEOUT)
+  await expect(page.locator('.metric-now > b').first()).toHaveText('0')
   await saveScreenshot(page, 'metrics-remote')
   await page.getByRole('button', { name: 'Add a metrics endpoint' }).first().click()
   const addEndpoint = async (path: string) => {

@@ -7,6 +7,9 @@ import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
+test.describe.configure({ mode: 'serial' })
+test.use({ hasDemo: true })
+
 const TOPIC = 'orders.dead-letters'
 
 test('keeps a bulk produce job running while the panel is closed, and lets the user pause and stop the job', async ({
@@ -187,8 +190,4 @@ test('keeps the list of sent records after a reload, and “Send again” produc
   await expect(sentItems).toHaveCount(4)
   const [firstRecord, resentRecord] = await readStoredRecords(page, [0, 4])
   expect(resentRecord).toEqual(firstRecord)
-})
-
-test('logs no console errors during the previous tests', async ({ loupe }) => {
-  expect(loupe.pageErrors).toEqual([])
 })

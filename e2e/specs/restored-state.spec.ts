@@ -5,6 +5,7 @@ import { expect, test } from '../fixtures.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ hasDemo: true })
 
 test('keeps the selected topics while another tab is open', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)

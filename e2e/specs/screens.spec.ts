@@ -8,6 +8,9 @@ import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
+test.describe.configure({ mode: 'serial' })
+test.use({ brokerCount: 3, hasDemo: true, sampleSeconds: 2 })
+
 /** Each entry contains the name of a screen, its route, and a text that appears when its data has loaded. */
 const SCREENS = [
   ['overview', '#/c/local/overview', 'clicks'],

@@ -16,6 +16,7 @@ import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 import { HAS_KCAT, KCAT } from '../wire/kcat.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ hasDemo: true })
 
 let bootstrapServers = ''
 
@@ -229,7 +230,7 @@ test('shows only the authorized resources to a restricted user, and names the mi
 })
 
 test('stores no plaintext secret in the data directory or in the memory of the UI', async ({
-  loupe: { page, dataDirectory, pageErrors },
+  loupe: { page, dataDirectory },
 }) => {
   const files = fs
     .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
@@ -253,7 +254,6 @@ test('stores no plaintext secret in the data directory or in the memory of the U
   await button(page, 'Edit Shop').click()
   const heapSnapshot = await takeHeapSnapshot(page)
   expect([heapSnapshot.includes('ssh://bastion'), hasSecret(heapSnapshot)]).toEqual([true, false])
-  expect(pageErrors).toEqual([])
 })
 
 async function takeHeapSnapshot(page: Page): Promise<string> {

@@ -8,6 +8,8 @@ import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 import { RawClient } from '../wire/raw-client.ts'
 import { ShareGroupResults, ShareReader } from '../wire/share-reader.ts'
 
+test.use({ hasDemo: true })
+
 const GROUP = 'label-printers'
 const TOPIC = 'orders'
 

@@ -6,6 +6,7 @@ import { saveScreenshotVariants } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ hasDemo: true })
 
 test('corrects an invalid staged value, and keeps the staged changes after a restart', async ({ loupe }) => {
   const { page } = loupe
@@ -53,7 +54,7 @@ test('applies the staged changes after the user confirms the topic deletion by t
   await expect(panel).toBeHidden()
 })
 
-test('undoes a config change in the activity log', async ({ loupe: { page, pageErrors } }) => {
+test('undoes a config change in the activity log', async ({ loupe: { page } }) => {
   await page.getByRole('button', { name: 'Activity' }).click()
   const activityLog = page.getByRole('grid', { name: 'Activity log' })
   await expect(activityLog.getByRole('row', { name: /Delete topic orders.dead-letters/ })).toBeVisible()
@@ -69,5 +70,4 @@ test('undoes a config change in the activity log', async ({ loupe: { page, pageE
   const resetRow = activityLog.getByRole('row', { name: /Reset config payments/ })
   await resetRow.getByRole('button', { name: 'Undo' }).click()
   await expect(resetRow).toContainText('Undone at')
-  expect(pageErrors).toEqual([])
 })

@@ -5,6 +5,7 @@ import { nodeRow } from '../screens/local-cluster.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+test.use({ brokerCount: 3, hasDemo: true })
 
 test('shows the consumer group with the highest lag for each topic, and filters for topics without consumer groups', async ({
   loupe: { page },
