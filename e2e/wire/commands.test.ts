@@ -10,10 +10,11 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { REQUIRES_LINUX } from '#broker/testing/requirements'
 import { scaleTimeout } from '#broker/testing/time-limits'
+import { commandScript } from '../../electron/testing/command-script.ts'
 
 const repositoryRoot = path.resolve(import.meta.dirname, '../..')
-const CLUSTER_SCRIPT = path.join(repositoryRoot, 'electron/cluster.ts')
-const HEADLESS_SCRIPT = path.join(repositoryRoot, 'electron/headless.ts')
+const CLUSTER_SCRIPT = commandScript('cluster')
+const HEADLESS_SCRIPT = commandScript('headless')
 const RESPONSE_TIMEOUT_MS = scaleTimeout(15_000)
 
 /** A script that starts a command like `scripts/bootstrap.mjs` does, but skips the install and build steps. */

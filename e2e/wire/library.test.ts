@@ -1,12 +1,11 @@
 /** Tests `startCluster()`: its options, and which files it leaves behind after `stop()`. */
-import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { startCluster } from '#broker/start-cluster'
-import { skipUnless } from '#broker/testing/requirements'
+import { REQUIRES_BUILD, runTypeScriptProgram } from './typescript-project.ts'
 
 describe('startCluster', () => {
   const temporaryFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-library-'))
@@ -78,21 +77,7 @@ describe('startCluster', () => {
     await cluster.stop()
   })
 
-  const repositoryRoot = path.resolve(import.meta.dirname, '../..')
-  const requiresBuild = skipUnless(
-    fs.existsSync(path.join(repositoryRoot, 'dist/main/library.js')),
-    'the library is not built; run npm run build',
-  )
-  it('compiles and runs in a TypeScript project that has Loupe as a local dependency', requiresBuild, () => {
-    const projectDirectory = path.join(temporaryFolder, 'project')
-    const nodeModulesDirectory = path.join(projectDirectory, 'node_modules')
-    fs.mkdirSync(nodeModulesDirectory, { recursive: true })
-    fs.symlinkSync(repositoryRoot, path.join(nodeModulesDirectory, 'loupe'), 'junction') // like `npm install <folder>`, which creates a symlink
-    fs.symlinkSync(
-      path.join(repositoryRoot, 'node_modules/@types'),
-      path.join(nodeModulesDirectory, '@types'),
-      'junction',
-    )
+  it('compiles and runs in a TypeScript project that has Loupe as a local dependency', REQUIRES_BUILD, () => {
     const programSource = `
       import { startCluster, type StartClusterOptions } from 'loupe'
       const options: StartClusterOptions = { brokers: 1 }
@@ -102,36 +87,9 @@ describe('startCluster', () => {
       await cluster.stop()
       // @ts-expect-error The types do not allow a string.
       const refused: StartClusterOptions = { brokers: 'one' }`
-    const compilerOptions = {
-      module: 'nodenext',
-      target: 'es2022',
-      strict: true,
-      types: ['node'],
-      noEmitOnError: true,
-    }
-    const files = {
-      'package.json': JSON.stringify({ type: 'module' }),
-      'tsconfig.json': JSON.stringify({ compilerOptions, files: ['program.ts'] }),
-      'program.ts': programSource,
-    }
-    for (const [name, text] of Object.entries(files))
-      fs.writeFileSync(path.join(projectDirectory, name), text)
-    const runNode = (...args: string[]) => {
-      const { status, stdout, stderr } = spawnSync(process.execPath, args, {
-        cwd: projectDirectory,
-        encoding: 'utf8',
-      })
-      return { status, stdout, stderr }
-    }
-    expect(runNode(path.join(repositoryRoot, 'node_modules/typescript/bin/tsc'))).toEqual({
-      status: 0,
-      stdout: '',
-      stderr: '',
-    })
-    const programResult = runNode('program.js')
+    const programResult = runTypeScriptProgram(programSource)
     expect(programResult).toMatchObject({ status: 0, stderr: '' })
     expect(programResult.stdout).toMatch(/^127\.0\.0\.1:\d+$/)
-    fs.rmSync(projectDirectory, { recursive: true })
   })
 
   it.each([

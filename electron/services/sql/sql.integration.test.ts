@@ -9,6 +9,7 @@ import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { getFormatsStorageKey } from '#contract/messages'
 import { readLocalAddress } from '../../platform/local-address.ts'
+import { commandScript } from '../../testing/command-script.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { readRanges } from './read-ranges.ts'
@@ -456,7 +457,7 @@ describe('results', () => {
 
   it('prints only the result rows to stdout for a command-line query', async () => {
     const args = [
-      'electron/sql.ts',
+      commandScript('sql'),
       'SELECT id, city FROM orders',
       '--format',
       'csv',
@@ -473,7 +474,7 @@ describe('results', () => {
     const text = "SELECT city, repeat('é', 100000) FROM orders JOIN 'ids.csv' USING (id)"
     fs.writeFileSync(path.join(app.dataDirectory, 'ids.csv'), 'id\n1\n')
     const env = { ...process.env, INIT_CWD: app.dataDirectory, LOUPE_HOME: app.dataDirectory }
-    const args = ['electron/sql.ts', text, '--format=csv', '--connection=Shop']
+    const args = [commandScript('sql'), text, '--format=csv', '--connection=Shop']
     expect((await promisify(execFile)(process.execPath, args, { env })).stdout).toBe(
       `Gent,${'é'.repeat(100_000)}\n`,
     )

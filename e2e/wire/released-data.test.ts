@@ -1,0 +1,220 @@
+/**
+ * Opens a data directory that a released version wrote, and finds its content. LOUPE_RELEASES names the folder with the
+ * archive. Each suite works on its own copy.
+ */
+import { execFileSync } from 'node:child_process'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type ConsumerRecord, KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { silentLogger } from '#broker/base/logger'
+import { skipUnless } from '#broker/testing/requirements'
+import { GroupId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { type App, createApp } from '../../electron/compose.ts'
+import { resolveClusterDirectory } from '../../electron/platform/data-directory.ts'
+import { createHeadlessPlatform } from '../../electron/platform/headless/headless-platform.ts'
+
+const RELEASES_FOLDER = process.env['LOUPE_RELEASES'] ?? ''
+const REQUIRES_RELEASES = skipUnless(
+  RELEASES_FOLDER !== '',
+  'LOUPE_RELEASES does not name a folder with the data of released versions',
+)
+const CLUSTER_ID = 'x_wjd9eaR265E3yPa8S0nw'
+const LATEST_TIMESTAMP = -1
+const CALL_CONTEXT = { signal: new AbortController().signal }
+
+/**
+ * Records, offsets and transactional ids expire after 7 days. The brokers look for them at these intervals, so with an
+ * interval of a day the test does not depend on the age of the archive.
+ */
+const CONFIGS_WITHOUT_EXPIRY = {
+  'log.retention.check.interval.ms': 86_400_000,
+  'offsets.retention.check.interval.ms': 86_400_000,
+  'transaction.remove.expired.transaction.cleanup.interval.ms': 86_400_000,
+}
+
+/** Unpacks the archive before the tests of a suite, and returns the data directory. */
+function useReleasedData(): () => string {
+  let folder = ''
+  beforeAll(() => {
+    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-release-'))
+    execFileSync('tar', ['-xzf', path.resolve(RELEASES_FOLDER, 'data-4e2c4201.tar.gz'), '-C', folder])
+    return () => fs.rmSync(folder, { recursive: true, force: true })
+  })
+  return () => path.join(folder, 'data')
+}
+
+describe('the cluster of release 4e2c4201', REQUIRES_RELEASES, () => {
+  const dataDirectory = useReleasedData()
+  let cluster: RunningCluster
+  let client: KafkaClient
+  beforeAll(async () => {
+    cluster = await startCluster({
+      brokers: 3,
+      port: 0,
+      dataDir: resolveClusterDirectory(dataDirectory()),
+      configs: CONFIGS_WITHOUT_EXPIRY,
+    })
+    client = new KafkaClient({
+      bootstrapServers: cluster.bootstrap.split(','),
+      clientId: 'release',
+      runtime: systemRuntime,
+    })
+  })
+  afterAll(async () => {
+    await client.close()
+    await cluster.stop()
+  })
+
+  /** Returns all records of a topic. */
+  async function readTopic(
+    topic: string,
+    isolation: 'readCommitted' | 'readUncommitted' = 'readUncommitted',
+  ) {
+    const { topics } = await client.metadata({ topics: [topic] })
+    const partitions = (topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition }))
+    const logEnds = await client.admin.listOffsets(
+      partitions.map((partition) => ({ ...partition, timestampMs: LATEST_TIMESTAMP })),
+    )
+    const consumer = client.consumer({ isolation })
+    consumer.assign(partitions.map((partition) => ({ ...partition, offset: 'earliest' })))
+    const records: ConsumerRecord[] = []
+    await expect
+      .poll(async () => {
+        records.push(...(await consumer.poll({ maxWaitMs: 100 })))
+        return logEnds.map(({ partition }) => consumer.position(topic, partition))
+      })
+      .toEqual(logEnds.map(({ offset }) => offset))
+    await consumer.close()
+    return { partitionCount: partitions.length, records }
+  }
+
+  async function readConfigs(name: string) {
+    const [topic] = await client.admin.describeConfigs([{ type: 'topic', name }])
+    return Object.fromEntries(topic?.configs.map((config) => [config.name, config.value]) ?? [])
+  }
+
+  it('keeps its id', async () => {
+    expect(await client.admin.describeCluster()).toMatchObject({ clusterId: CLUSTER_ID })
+  })
+
+  it('contains the records, headers and configs of a topic', async () => {
+    const { partitionCount, records } = await readTopic('sales')
+    expect(partitionCount).toBe(3)
+    const lines = records.map(({ key, value, headers }) =>
+      [key, value, ...headers.map((header) => [header.key, header.value].join('='))].join(' '),
+    )
+    const expectedLines = Array.from(
+      { length: 30 },
+      (_, id) => `o-${id} {"id":${id},"cents":${id * 100}} source=fixture`,
+    )
+    expect(lines.toSorted()).toEqual(expectedLines.toSorted())
+    expect(await readConfigs('sales')).toMatchObject({ 'max.message.bytes': '2000000' })
+  })
+
+  it('contains the latest values of a compacted topic with gzip batches', async () => {
+    const { records } = await readTopic('prices')
+    expect(
+      Object.fromEntries(records.map(({ key, value }) => [String(key), value?.toString() ?? null])),
+    ).toEqual({
+      lamp: '3',
+      desk: '2',
+      sofa: null,
+    })
+    expect(await readConfigs('prices')).toMatchObject({ 'cleanup.policy': 'compact' })
+  })
+
+  it('contains a committed and an aborted transaction, and their transactional id', async () => {
+    const readValues = async (isolation: 'readCommitted' | 'readUncommitted') =>
+      (await readTopic('ledger', isolation)).records.map(({ value }) => String(value)).toSorted()
+    expect(await readValues('readCommitted')).toEqual(['committed-0', 'committed-1'])
+    expect(await readValues('readUncommitted')).toEqual([
+      'aborted-0',
+      'aborted-1',
+      'committed-0',
+      'committed-1',
+    ])
+    await expect
+      .poll(async () => (await client.admin.listTransactions()).transactions)
+      .toContainEqual(expect.objectContaining({ transactionalId: 'ledger-writer', state: 'CompleteAbort' }))
+  })
+
+  it('contains the offsets of a group', async () => {
+    const [group] = await client.admin.listGroupOffsets(['invoicing'])
+    expect(
+      group?.partitions.map(({ topic, partition, offset }) => `${topic}-${partition} ${offset}`).toSorted(),
+    ).toEqual(['sales-0 2', 'sales-1 6', 'sales-2 7'])
+  })
+})
+
+describe('the app data of release 4e2c4201', REQUIRES_RELEASES, () => {
+  const dataDirectory = useReleasedData()
+  const connectionId = LOCAL_CONNECTION_ID
+  let app: App
+  beforeAll(async () => {
+    app = await createApp({
+      platform: createHeadlessPlatform({ dataDirectory: dataDirectory(), notice: null }),
+      logger: silentLogger,
+      clusterPort: 0,
+      isDemoAllowed: true,
+      printNotice: () => {},
+    })
+    await app.startLocalCluster()
+  })
+  afterAll(() => app.dispose())
+
+  it('starts the same cluster, and sets no file aside', async () => {
+    const { localCluster, system } = app.services
+    expect(await readFirst(localCluster.watch({}, CALL_CONTEXT))).toMatchObject({
+      state: 'running',
+      clusterId: CLUSTER_ID,
+      brokerCount: 3,
+    })
+    expect(await readFirst(system.watchStorage({}, CALL_CONTEXT))).toEqual({
+      setAsideFiles: [],
+      databaseProblem: null,
+    })
+  })
+
+  it('contains the versions of a subject', async () => {
+    await expect
+      .poll(() => app.services.schemas.versions({ connectionId, subject: 'invoices-value' }, CALL_CONTEXT))
+      .toMatchObject([2, 1].map((version) => ({ version, id: version, type: 'AVRO' })))
+  })
+
+  it('contains the connection, the settings and the saved query', async () => {
+    const { connections, settings, sql } = app.services
+    expect(await connections.list({}, CALL_CONTEXT)).toMatchObject([
+      { id: connectionId },
+      { name: 'Staging EU' },
+    ])
+    expect(await settings.get({}, CALL_CONTEXT)).toMatchObject({
+      theme: 'dark',
+      density: 'comfortable',
+      timeZone: 'utc',
+      scanLimit: 1_234,
+    })
+    expect(await sql.saved({}, CALL_CONTEXT)).toEqual([
+      { name: 'shop/revenue', text: expect.stringContaining('sales') },
+    ])
+  })
+
+  it('contains the activity log, and the snapshot of an offset reset', async () => {
+    const { activity, offsets } = app.services
+    const filter = { connectionId: null, search: '', show: 'all', sinceMs: null } as const
+    const { entries } = await readFirst(activity.watch(filter, CALL_CONTEXT))
+    expect(entries).toHaveLength(6)
+    expect(entries).toContainEqual(
+      expect.objectContaining({ action: expect.stringMatching(/reset/i), objectName: 'invoicing' }),
+    )
+    expect(
+      await offsets.snapshots({ connectionId, groupId: GroupId.parse('invoicing') }, CALL_CONTEXT),
+    ).toMatchObject([{ partitionCount: 1 }])
+  })
+})
+
+async function readFirst<Item>(stream: AsyncIterable<Item>): Promise<Item> {
+  for await (const item of stream) return item
+  throw new TypeError('the stream ended without an item')
+}
