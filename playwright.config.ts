@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test'
 import { scaleTimeout, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
+import { FILE_GROUPS, listTestFiles } from './scripts/test-tiers.ts'
 
 /** Selects the main user flows: tests with the tag `@electron`, and all tests in the two spec files named here. */
 const MAIN_USER_FLOWS = [/@electron/, /(main-tasks|restored-state)\.spec/]
@@ -8,18 +9,18 @@ const MAIN_USER_FLOWS = [/@electron/, /(main-tasks|restored-state)\.spec/]
 export default defineConfig({
   testDir: 'e2e/specs',
   fullyParallel: false,
-  workers: 1,
+  // One app and its page do not keep two cores busy.
+  workers: 2,
   timeout: scaleTimeout(90_000),
   expect: { timeout: WAIT_TIMEOUT_MS },
-  retries: 0,
   reporter: [['list'], ['json']],
   projects: [
-    { name: 'chromium', metadata: { host: 'http' } },
+    { name: 'chromium', testMatch: listTestFiles(FILE_GROUPS.browser) },
     // The UI is the same in the browser and in Electron, so only the main user flows are repeated in Electron.
-    { name: 'electron', grep: MAIN_USER_FLOWS, metadata: { host: 'electron' } },
+    { name: 'electron', grep: MAIN_USER_FLOWS },
     // `npm run interop` starts the cluster for these tests.
-    { name: 'kafka', testDir: 'e2e/kafka', metadata: { host: 'http' } },
-    { name: 'packaged', testDir: 'e2e/packaged', metadata: { host: 'electron' } },
+    { name: 'kafka', testDir: 'e2e/kafka' },
+    { name: 'packaged', testDir: 'e2e/packaged' },
     // Playwright empties the output directory before each run, so separate directories keep the earlier failures.
   ].map((project) => ({ ...project, outputDir: `test-results/${project.name}` })),
 })

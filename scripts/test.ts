@@ -1,111 +1,97 @@
 /**
- * `npm test`: static checks, unit tests, component tests, tests with Kafka clients, and end-to-end tests. Tests that cannot
- * run print SKIPPED and the reason. The last line is `N passed, N failed`, followed by `, N skipped` if any tests were
+ * Runs the tiers of `test-tiers.ts` that the arguments name. A failed step does not stop the run. Tests that cannot run
+ * print SKIPPED and the reason. The last line is `N passed, N failed`, followed by `, N skipped` if any tests were
  * skipped.
  */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { runStaticChecks } from './check.ts'
-import { runStep } from './steps.ts'
-import {
-  addCounts,
-  readPlaywrightReport,
-  readPlaywrightSkips,
-  readVitestFailures,
-  readVitestReport,
-  readVitestSkips,
-  type TestCounts,
-  ZERO_COUNTS,
-} from './test-counts.ts'
+import { runStep, type StepResult } from './steps.ts'
+import { formatSummary, readPlaywrightReport, readVitestReport, type TestReport } from './test-reports.ts'
+import { TIERS, type Tier } from './test-tiers.ts'
 import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 
+type Environment = Readonly<Record<string, string>>
+
+const args = process.argv.slice(2)
+const tiers = TIERS.filter((tier) => args.includes(tier))
+if (tiers.length === 0 || tiers.length < args.length) {
+  process.stderr.write('This command takes no arguments. CONTRIBUTING.md explains how to run single tests.\n')
+  process.exit(2)
+}
+
 const reportFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
-const reportPath = (name: string) => path.join(reportFolder, `${name}.json`)
-let counts: TestCounts = ZERO_COUNTS
-
-// Each static check counts as one test.
-for (const { isOk } of await runStaticChecks())
-  counts = addCounts(counts, { passed: isOk ? 1 : 0, failed: isOk ? 0 : 1, skipped: 0 })
-
-await runStep('unit tests', [
-  'vitest',
-  'run',
-  '--reporter=default',
-  '--reporter=json',
-  `--outputFile=${reportPath('unit')}`,
-])
-counts = addCounts(counts, readVitestReport(reportPath('unit')))
-
+const reports: TestReport[] = []
 const kcat = findKcat()
 // Each test that needs kcat counts as skipped in its own report.
 if (kcat.path === null) process.stdout.write(`\nSKIPPED kcat tests: ${kcat.reason}\n`)
-await runStep(
-  'tests with Kafka clients',
-  [
-    'vitest',
-    'run',
-    '--config',
-    'vitest.wire.config.ts',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile=${reportPath('wire')}`,
-  ],
-  { LOUPE_KCAT: kcat.path ?? '', LOUPE_BUNDLED_WORKERS: '1' },
-)
-counts = addCounts(counts, readVitestReport(reportPath('wire')))
-
 const chromium = findChromium()
-if (chromium.path === null) {
-  reportSkipped('component tests', chromium.reason)
-  reportSkipped('end-to-end tests in Chromium', chromium.reason)
-} else {
-  await runStep('component tests', [
-    'vitest',
-    'run',
-    '--config',
-    'vitest.components.config.ts',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile=${reportPath('components')}`,
-  ])
-  counts = addCounts(counts, readVitestReport(reportPath('components')))
-  await runEndToEndTests('chromium', { LOUPE_CHROMIUM: chromium.path, LOUPE_KCAT: kcat.path ?? '' })
-}
 
-const electron = findElectronRuntime()
-if (electron.path === null) reportSkipped('end-to-end tests in Electron', electron.reason)
-else {
-  const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }
-  await runEndToEndTests('electron', env)
-  if (process.platform === 'linux') {
-    const { isOk } = await runStep('package', ['node', 'scripts/package.ts'], env)
-    if (isOk) await runEndToEndTests('packaged', env)
-    else counts = addCounts(counts, { passed: 0, failed: 1, skipped: 0 })
-  } else reportSkipped('the packaged app', 'this test runs on Linux only')
-}
+for (const tier of tiers) await runTier(tier)
 
-const vitestReports = ['unit', 'wire', 'components'].map(reportPath)
-const playwrightReports = ['chromium', 'electron', 'packaged'].map(reportPath)
-const skips = [...vitestReports.flatMap(readVitestSkips), ...playwrightReports.flatMap(readPlaywrightSkips)]
-process.stdout.write('\n')
-for (const skip of skips) process.stdout.write(`SKIPPED ${skip}\n`)
-// Print the failures again, because CI may keep only the end of the output.
-for (const failure of vitestReports.flatMap(readVitestFailures)) process.stdout.write(`\nFAILED ${failure}\n`)
+fs.rmSync(reportFolder, { recursive: true })
+process.stdout.write(formatSummary(reports))
+process.exitCode = reports.some(({ failures }) => failures.length > 0) ? 1 : 0
 
-const skippedText = counts.skipped > 0 ? `, ${counts.skipped} skipped` : ''
-process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed${skippedText}\n`)
-process.exitCode = counts.failed === 0 ? 0 : 1
-
-async function runEndToEndTests(project: string, env: Readonly<Record<string, string>>): Promise<void> {
-  await runStep(`end to end in ${project}`, ['playwright', 'test', `--project=${project}`], {
+async function runTier(tier: Tier): Promise<void> {
+  const env = { LOUPE_TEST_TIER: tier, LOUPE_KCAT: kcat.path ?? '' }
+  if (tier === 'fast') {
+    for (const result of await runStaticChecks()) countStep(result)
+    await runVitest('unit tests', 'vitest.config.ts')
+    if (chromium.path === null) countSkipped('component tests', chromium.reason)
+    else await runVitest('component tests', 'vitest.components.config.ts')
+  }
+  await runVitest(`${tier} tests with a cluster`, 'vitest.wire.config.ts', {
     ...env,
-    PLAYWRIGHT_JSON_OUTPUT_NAME: reportPath(project),
+    LOUPE_BUNDLED_WORKERS: '1',
   })
-  counts = addCounts(counts, readPlaywrightReport(reportPath(project)))
+  const browserStep = `${tier} tests in Chromium`
+  if (chromium.path === null) countSkipped(browserStep, chromium.reason)
+  else await runPlaywright(browserStep, 'chromium', { ...env, LOUPE_CHROMIUM: chromium.path })
+  if (tier === 'slow') await runElectronTests()
 }
 
-function reportSkipped(testName: string, reason: string): void {
-  process.stdout.write(`\nSKIPPED ${testName}: ${reason}\n`)
-  counts = addCounts(counts, { passed: 0, failed: 0, skipped: 1 })
+async function runElectronTests(): Promise<void> {
+  const electron = findElectronRuntime()
+  if (electron.path === null) return countSkipped('tests in Electron', electron.reason)
+  const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }
+  await runPlaywright('tests in Electron', 'electron', env)
+  if (process.platform !== 'linux') return countSkipped('the packaged app', 'this test runs on Linux only')
+  const packageResult = await runStep('package', ['node', 'scripts/package.ts'], env)
+  countStep(packageResult)
+  if (packageResult.isOk) await runPlaywright('the packaged app', 'packaged', env)
+}
+
+async function runVitest(name: string, config: string, env: Environment = {}): Promise<void> {
+  const file = path.join(reportFolder, `${name}.json`.replaceAll(' ', '-'))
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile=${file}`]
+  countRun(
+    await runStep(name, ['vitest', 'run', `--config=${config}`, ...reporters], env),
+    readVitestReport(file),
+  )
+}
+
+async function runPlaywright(name: string, project: string, env: Environment): Promise<void> {
+  const file = path.join(reportFolder, `${name}.json`)
+  const result = await runStep(name, ['playwright', 'test', `--project=${project}`, '--retries=1'], {
+    ...env,
+    PLAYWRIGHT_JSON_OUTPUT_NAME: file,
+  })
+  countRun(result, readPlaywrightReport(file))
+}
+
+/** A runner can fail without a failed test, for example after an unhandled error. This counts as one failure. */
+function countRun(result: StepResult, report: TestReport): void {
+  reports.push(report)
+  if (!result.isOk && report.failures.length === 0) countStep(result)
+}
+
+/** Counts a step as one test. */
+function countStep({ name, isOk }: StepResult): void {
+  reports.push({ passedCount: isOk ? 1 : 0, failures: isOk ? [] : [name], skips: [], flakes: [] })
+}
+
+function countSkipped(name: string, reason: string): void {
+  reports.push({ passedCount: 0, failures: [], skips: [`${name}: ${reason}`], flakes: [] })
 }

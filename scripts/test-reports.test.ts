@@ -4,12 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
-import {
-  readPlaywrightReport,
-  readPlaywrightSkips,
-  readVitestReport,
-  readVitestSkips,
-} from './test-counts.ts'
+import { formatSummary, readPlaywrightReport, readVitestReport } from './test-reports.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -25,10 +20,10 @@ describe('a suite', skipUnless(false, 'no kcat'), () => {
 
 const PLAYWRIGHT_FILE = `
 const { test } = require(${JSON.stringify(path.join(root, 'node_modules/@playwright/test'))})
-test.describe.configure({ mode: 'serial' })
 test('one test', () => test.info().skip(true, 'no kcat'))
 test('runs', () => test.info().skip(false, 'unused'))
-test.describe('a suite', () => {
+test('second attempt', () => test.expect(test.info().retry).toBe(1))
+test.describe.serial('a suite', () => {
   test('fails', () => test.expect(1).toBe(2))
   test('last test', () => {})
 })
@@ -43,27 +38,47 @@ it('reads the reason of each skipped test from the report of a real Vitest run',
   const args = [vitest, 'run', '--globals', '--pool=threads', '--reporter=json', `--outputFile=${report}`]
   await promisify(execFile)(process.execPath, args, { cwd: folder })
 
-  expect(readVitestReport(report)).toEqual({ passed: 1, failed: 0, skipped: 3 })
-  expect(readVitestSkips(report).map((line) => line.split('a.test.js: ')[1])).toEqual([
+  const { skips, ...rest } = readVitestReport(report)
+  expect(rest).toEqual({ passedCount: 1, failures: [], flakes: [] })
+  expect(skips.map((line) => line.split('a.test.js: ')[1])).toEqual([
     'one test: no Java',
     'a suite case 1: no kcat',
     'a suite case 2: no kcat',
   ])
 })
 
-it('reads the reason of each skipped test from the report of a real Playwright run', async () => {
+it('reads the skipped, flaky and failed tests from the report of a real Playwright run', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-skips-'))
   onTestFinished(() => fs.rmSync(folder, { recursive: true }))
   fs.writeFileSync(path.join(folder, 'a.spec.js'), PLAYWRIGHT_FILE)
   const report = path.join(folder, 'report.json')
-  const args = [path.join(root, 'node_modules/@playwright/test/cli.js'), 'test', '--reporter=json']
+  const args = [
+    path.join(root, 'node_modules/@playwright/test/cli.js'),
+    'test',
+    '--reporter=json',
+    '--retries=1',
+  ]
   const env = { ...process.env, PLAYWRIGHT_JSON_OUTPUT_NAME: report }
   const run = promisify(execFile)(process.execPath, args, { cwd: folder, env })
   await expect(run).rejects.toMatchObject({ code: 1 })
 
-  expect(readPlaywrightReport(report)).toEqual({ passed: 1, failed: 1, skipped: 2 })
-  expect(readPlaywrightSkips(report)).toEqual([
-    'a.spec.js: one test: no kcat',
-    'a.spec.js: last test: an earlier test failed',
+  const lines = formatSummary([readPlaywrightReport(report)]).split('\n')
+  expect(lines.filter((line) => /^(SKIPPED|FLAKY|FAILED) /.test(line))).toEqual([
+    'SKIPPED a.spec.js: one test: no kcat',
+    'SKIPPED a.spec.js: last test: an earlier test failed',
+    'FLAKY a.spec.js: second attempt',
+    'FAILED a.spec.js: fails',
   ])
+  expect(lines.slice(-2)).toEqual(['2 passed, 1 failed, 2 skipped', ''])
+})
+
+it('counts a missing report as one failure, and adds up the counts of all reports', () => {
+  const passedReport = { passedCount: 3, failures: [], skips: [], flakes: [] }
+  const reports = [
+    passedReport,
+    readVitestReport('missing.json'),
+    readPlaywrightReport('missing.json'),
+    passedReport,
+  ]
+  expect(formatSummary(reports)).toMatch(/\n6 passed, 2 failed\n$/)
 })

@@ -1,0 +1,53 @@
+/**
+ * Assigns each test file to one tier. `npm test` runs the fast tier, and `npm run test:slow` the slow tier. The static
+ * checks, the unit tests and the component tests are always fast. The tests in Electron are always slow.
+ */
+import fs from 'node:fs'
+import path from 'node:path'
+
+export const TIERS = ['fast', 'slow'] as const
+export type Tier = (typeof TIERS)[number]
+
+interface FileGroup {
+  readonly pattern: string
+  readonly defaultTier: Tier
+  /** The files that belong to the other tier, by name without folder and extensions. */
+  readonly exceptions: readonly string[]
+}
+
+export const FILE_GROUPS = {
+  integration: {
+    pattern: '{broker,electron}/**/*.integration.test.ts',
+    defaultTier: 'fast',
+    exceptions: ['development-security', 'large-json-schemas', 'local-cluster-service', 'offset-failover'],
+  },
+  /** The fast tier has one file for each third-party client, and the checks of the released versions. */
+  wire: {
+    pattern: 'e2e/wire/**/*.test.ts',
+    defaultTier: 'slow',
+    exceptions: ['kafkajs', 'kcat', 'platformatic', 'schema-clients', 'released-data', 'released-names'],
+  },
+  /** The fast tier has the main user journeys. */
+  browser: {
+    pattern: 'e2e/specs/**/*.spec.ts',
+    defaultTier: 'slow',
+    exceptions: ['main-tasks', 'offset-reset', 'schemas', 'sql'],
+  },
+} as const satisfies Record<string, FileGroup>
+
+const root = path.resolve(import.meta.dirname, '..')
+
+/** Returns the files of a group that belong to the tier in LOUPE_TEST_TIER, or all of them if it is not set. */
+export function listTestFiles(group: FileGroup, tier = process.env['LOUPE_TEST_TIER']): string[] {
+  return fs
+    .globSync(group.pattern, { cwd: root })
+    .map((file) => file.replaceAll(path.sep, '/'))
+    .filter(
+      (file) =>
+        tier === undefined || (tier === group.defaultTier) !== group.exceptions.includes(testName(file)),
+    )
+}
+
+export function testName(file: string): string {
+  return path.basename(file).replace(/\..*/, '')
+}
