@@ -167,7 +167,7 @@ async function measureCollectorCpu(
       connectedIds: () => [],
       client: () => client,
       address: () => ({ access: null }),
-      getName: String,
+      profileOf: (name) => ({ name }),
     },
     localNodes: () => supervisor.nodes,
   })

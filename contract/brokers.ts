@@ -73,6 +73,12 @@ export const ConfigEntry = z.object({
 })
 export type ConfigEntry = z.infer<typeof ConfigEntry>
 
+/**
+ * The text that the user types to confirm a leader election. An election affects many partitions, so there is no single
+ * object name to type.
+ */
+export const ELECTION_CONFIRMATION_TEXT = 'preferred leaders'
+
 /** The `brokers` service: brokers, replica placement and the metadata quorum. */
 export const brokers = {
   summary: query({
@@ -107,7 +113,9 @@ export const brokers = {
   }),
   electPreferred: mutation({
     doc: 'Elects the preferred leader of each partition whose preferred replica is in sync.',
+    effect: 'cluster-change',
     input: z.object({ connectionId: ConnectionId, confirmation: Confirmation }),
+    label: () => ({ action: 'elect the preferred leaders', objectName: ELECTION_CONFIRMATION_TEXT }),
     output: ElectionResult,
     errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],
   }),

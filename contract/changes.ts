@@ -130,12 +130,14 @@ export const changes = {
   }),
   stage: mutation({
     doc: 'Adds changes to the plan. A new change replaces a staged change that modifies the same property of the same object.',
+    effect: 'local-setting',
     input: z.object({ connectionId: ConnectionId, changes: Changes }),
     output: z.object({}),
     errors: ['invalid-input', 'read-only'],
   }),
   unstage: mutation({
     doc: 'Removes changes from the plan. Targets that are not in the plan are ignored.',
+    effect: 'local-setting',
     input: z.object({ connectionId: ConnectionId, targets: z.array(z.string()).max(MAX_CHANGES) }),
     output: z.object({}),
     errors: [],
@@ -148,6 +150,7 @@ export const changes = {
   }),
   apply: mutation({
     doc: 'Applies changes in the given order. Permanent deletions run last, and only if all other changes succeeded. Returns the results in the requested order and removes applied changes from the plan.',
+    effect: 'destroys-data',
     input: z.object({
       connectionId: ConnectionId,
       changes: z
@@ -164,6 +167,13 @@ export const changes = {
         .min(1)
         .max(MAX_CHANGES),
       confirmation: Confirmation,
+    }),
+    label: ({ changes }, connectionName) => ({
+      action: changes.length === 1 ? 'make this change' : `make ${changes.length} changes`,
+      objectName: getConfirmationText(
+        changes.map(({ change }) => change),
+        connectionName,
+      ),
     }),
     output: z.array(ChangeResult),
     errors: ['not-connected', 'read-only', 'confirmation-required'],

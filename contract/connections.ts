@@ -347,30 +347,35 @@ export const connections = {
   }),
   save: mutation({
     doc: 'Creates a connection to a remote cluster, or replaces the connection with the same id. The connection `local` cannot be replaced.',
+    effect: 'local-setting',
     input: ConnectionInput,
     output: ConnectionProfile,
     errors: ['invalid-input', 'not-found'],
   }),
   remove: mutation({
     doc: 'Deletes a remote connection and closes its sockets. The cluster itself does not change.',
+    effect: 'local-setting',
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({}),
     errors: ['not-found', 'invalid-input'],
   }),
   duplicate: mutation({
     doc: 'Saves a copy of a remote connection and its secrets under an unused name.',
+    effect: 'local-setting',
     input: z.object({ connectionId: ConnectionId }),
     output: ConnectionProfile,
     errors: ['not-found', 'invalid-input'],
   }),
   export: mutation({
     doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. If `folder` is an empty string, the file is written to the download folder.',
+    effect: 'local-setting',
     input: z.object({ folder: z.string().max(4_096), passphrase: z.string().max(1_000) }),
     output: z.object({ filePath: z.string() }),
     errors: ['invalid-input'],
   }),
   import: mutation({
     doc: 'Adds the connections of an exported file. Never changes a saved connection. If `isPreview` is true, nothing is saved.',
+    effect: 'local-setting',
     input: z.object({
       text: z.string().max(MAX_IMPORT_CHARACTERS),
       passphrase: z.string().max(1_000),
@@ -399,6 +404,7 @@ export const connections = {
   }),
   retry: mutation({
     doc: 'Checks the connection immediately, without waiting for the next periodic check, and returns its new state.',
+    effect: 'local-setting',
     input: z.object({ connectionId: ConnectionId }),
     output: ConnectionState,
     errors: ['not-found', 'not-connected'],

@@ -24,10 +24,28 @@ export interface Query<I extends Schema = Schema, O extends Schema = Schema> {
   readonly errors: readonly AppErrorCode[]
 }
 
+/**
+ * What a mutation changes. `local-setting` stays on this computer: settings, files and jobs. The other two reach the
+ * cluster of the input's `connectionId`, or the local cluster if the input has none, and are subject to its write
+ * protection. `destroys-data` can remove records, offsets or other objects for good.
+ */
+export type Effect = 'local-setting' | 'cluster-change' | 'destroys-data'
+
+/** How write protection names a change to the user. */
+export interface ChangeLabel {
+  /** Completes "To …", for example `delete the group`. */
+  readonly action: string
+  /** The text that the user must type if the connection requires typed confirmation. */
+  readonly objectName: string
+}
+
 /** A method that changes data. The transport never retries it. */
 export interface Mutation<I extends Schema = Schema, O extends Schema = Schema> {
   readonly kind: 'mutation'
   readonly doc: string
+  readonly effect: Effect
+  /** Without a label, the user confirms a cluster change with the name of the connection. */
+  label?(input: z.output<I>, connectionName: string): ChangeLabel
   readonly input: I
   readonly output: O
   readonly errors: readonly AppErrorCode[]

@@ -142,7 +142,9 @@ export const groups = {
   }),
   delete: mutation({
     doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects the deletion while the group has members.',
+    effect: 'destroys-data',
     input: z.object({ ...GroupIdentityFields, confirmation: Confirmation }),
+    label: ({ groupId }) => ({ action: 'delete the group', objectName: groupId }),
     output: z.object({}),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),

@@ -513,6 +513,7 @@ export const messages = {
   }),
   export: mutation({
     doc: 'Starts a job that writes complete records to a new file.',
+    effect: 'local-setting',
     input: ExportInput,
     output: z.object({ jobId: z.string(), filePath: z.string() }),
     errors: ['not-connected', 'not-found', 'invalid-input'],

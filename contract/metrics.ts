@@ -196,6 +196,7 @@ export const metrics = {
   }),
   addEndpoint: mutation({
     doc: 'Tests an endpoint and saves it. If the node already has an endpoint, the new endpoint replaces it. The credentials are stored encrypted.',
+    effect: 'local-setting',
     input: ConnectionRequest.extend({
       endpoint: MetricsEndpoint,
       login: z.object({ user: z.string().max(1_000), password: z.string().max(1_000) }).nullable(),
@@ -205,12 +206,14 @@ export const metrics = {
   }),
   removeEndpoint: mutation({
     doc: 'Removes an endpoint. The samples that were collected from it are kept.',
+    effect: 'local-setting',
     input: ConnectionRequest.extend({ node: NodeName }),
     output: z.object({}),
     errors: [],
   }),
   pin: mutation({
     doc: 'Pins a chart to the dashboard, or unpins it. If the chart shows an MBean attribute, Loupe samples that attribute while the chart is pinned.',
+    effect: 'local-setting',
     input: ConnectionRequest.extend({ pin: PinnedChart, isPinned: z.boolean() }),
     output: z.object({}),
     errors: ['invalid-input'],
@@ -223,18 +226,21 @@ export const metrics = {
   }),
   saveRule: mutation({
     doc: 'Adds a rule, or replaces the rule with the same id.',
+    effect: 'local-setting',
     input: ConnectionRequest.extend({ rule: AlertRule }),
     output: z.object({}),
     errors: ['invalid-input'],
   }),
   deleteRule: mutation({
     doc: 'Deletes a rule. If the rule is firing, its alert is resolved.',
+    effect: 'local-setting',
     input: ConnectionRequest.extend({ id: z.string() }),
     output: z.object({}),
     errors: [],
   }),
   setWebhook: mutation({
     doc: 'Sends a test message to a webhook, and stores its URL in encrypted form. A null `url` removes the webhook.',
+    effect: 'local-setting',
     input: ConnectionRequest.extend({ url: WebAddress.nullable() }),
     output: z.object({}),
     errors: ['broker-error', 'invalid-input'],

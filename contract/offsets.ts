@@ -162,6 +162,11 @@ const OffsetChangeFields = {
   confirmation: Confirmation,
 }
 
+const labelOffsetChange = ({ groupId }: { readonly groupId: string }) => ({
+  action: 'change the offsets',
+  objectName: groupId,
+})
+
 /** The `offsets` service. */
 export const offsets = {
   plan: query({
@@ -222,13 +227,17 @@ export const offsets = {
   }),
   apply: mutation({
     doc: 'Saves a snapshot of the current offsets, commits the new offsets and reads them back. Kafka rejects the commit while the group has members. Creates the group if it does not exist.',
+    effect: 'cluster-change',
     input: z.object(OffsetChangeFields),
+    label: labelOffsetChange,
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   applyWhenEmpty: mutation({
     doc: 'Waits until the group has no members, computes the plan again and applies it. Replaces any reset that is already waiting for this group. Runs in the back end as a job that the user can cancel.',
+    effect: 'cluster-change',
     input: z.object({ ...PlanInput, reason: Reason, confirmation: Confirmation }),
+    label: labelOffsetChange,
     output: z.object({}),
     errors: ['not-connected', 'read-only', 'confirmation-required'],
   }),
@@ -245,6 +254,7 @@ export const offsets = {
   }),
   stopWaiting: mutation({
     doc: 'Cancels a reset that waits for the group to become empty. Has no effect if the reset is already applied.',
+    effect: 'local-setting',
     input: z.object(GroupIdentityFields),
     output: z.object({}),
     errors: [],
@@ -257,12 +267,14 @@ export const offsets = {
   }),
   saveSnapshot: mutation({
     doc: 'Saves the current offsets of a group. Does not change the cluster.',
+    effect: 'local-setting',
     input: z.object({ ...GroupIdentityFields, reason: Reason }),
     output: OffsetSnapshot,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'unsupported'],
   }),
   restore: mutation({
     doc: 'Restores the offsets and metadata of a snapshot. If the snapshot lists a partition without an offset, the current offset of that partition is deleted. Partitions that are not in the snapshot do not change.',
+    effect: 'cluster-change',
     input: z.object({
       ...GroupIdentityFields,
       snapshotId: z.string(),
@@ -276,23 +288,28 @@ export const offsets = {
         .optional(),
       confirmation: Confirmation,
     }),
+    label: labelOffsetChange,
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   deleteTopicOffsets: mutation({
     doc: 'Deletes the committed offsets of a group for one topic. Kafka rejects the deletion while the group is subscribed to the topic.',
+    effect: 'destroys-data',
     input: z.object({ ...GroupIdentityFields, topic: z.string(), confirmation: Confirmation }),
+    label: labelOffsetChange,
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   removeMember: mutation({
     doc: 'Removes a member from a group. If the client is still running, it rejoins the group.',
+    effect: 'cluster-change',
     input: z.object({
       ...GroupIdentityFields,
       memberId: z.string(),
       instanceId: z.string().nullable(),
       confirmation: Confirmation,
     }),
+    label: ({ groupId }) => ({ action: 'remove a member', objectName: groupId }),
     output: z.object({}),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),

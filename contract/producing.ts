@@ -182,7 +182,9 @@ const sendErrors = [
 export const producing = {
   send: mutation({
     doc: 'Produces one record with acks=all and, where the cluster allows it, an idempotent producer; returns its partition and offset.',
+    effect: 'cluster-change',
     input: ProduceInput,
+    label: ({ topic }) => ({ action: 'produce', objectName: topic }),
     output: ProducedRecord,
     errors: [...sendErrors],
   }),
@@ -227,12 +229,15 @@ export const producing = {
   }),
   startRun: mutation({
     doc: 'Starts a bulk produce run, which continues after the window closes. Each topic can have one run at a time.',
+    effect: 'cluster-change',
     input: RunInput,
+    label: ({ topic }) => ({ action: 'produce', objectName: topic }),
     output: z.object({ id: z.string(), jobId: z.string() }),
     errors: [...sendErrors, 'already-exists'],
   }),
   changeRun: mutation({
     doc: 'Changes the rate or the number of records of a run, or pauses or resumes it.',
+    effect: 'local-setting',
     input: z.object({
       id: z.string(),
       ratePerSecond: RunRate.optional(),

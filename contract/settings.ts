@@ -76,6 +76,7 @@ export const settings = {
   get: query({ doc: 'All settings.', input: z.object({}), output: Settings, errors: [] }),
   update: mutation({
     doc: 'Changes the given settings and returns all settings.',
+    effect: 'local-setting',
     input: Settings.partial(),
     output: Settings,
     errors: ['invalid-input'],

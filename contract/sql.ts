@@ -194,6 +194,7 @@ export const sql = {
   }),
   export: mutation({
     doc: 'Writes a result to a new file. A relative path is resolved against `filesFolder` (see `catalog`).',
+    effect: 'local-setting',
     input: z.object({
       runId: RunId,
       format: SqlExportFormat,
@@ -212,7 +213,9 @@ export const sql = {
   }),
   produce: mutation({
     doc: 'Checks all rows of a result, and then starts a job that produces them in the format of the topic. The columns `_key`, `_headers` and `_timestamp` become the key, the headers and the timestamp.',
+    effect: 'cluster-change',
     input: ProduceRowsInput.extend({ confirmation: Confirmation }),
+    label: ({ topic }) => ({ action: 'produce records', objectName: topic }),
     output: z.object({ jobId: z.string() }),
     errors: [...errors, 'read-only', 'confirmation-required'],
   }),
@@ -248,6 +251,7 @@ export const sql = {
   }),
   pin: mutation({
     doc: 'Pins or unpins a result. Pinned results stay on disk.',
+    effect: 'local-setting',
     input: z.object({ runId: RunId, isPinned: z.boolean() }),
     output: EmptyObject,
     errors,
@@ -260,12 +264,14 @@ export const sql = {
   }),
   save: mutation({
     doc: 'Saves a query as a `.sql` file. If `text` is null, deletes the saved query.',
+    effect: 'local-setting',
     input: z.object({ name: SavedQueryName, text: SqlText.nullable() }),
     output: EmptyObject,
     errors,
   }),
   deleteSnapshots: mutation({
     doc: 'Deletes the snapshots of all topics.',
+    effect: 'local-setting',
     input: EmptyObject,
     output: EmptyObject,
     errors,

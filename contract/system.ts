@@ -59,6 +59,7 @@ export const system = {
   }),
   openExternal: mutation({
     doc: 'Opens an https page in the default browser.',
+    effect: 'local-setting',
     input: z.object({ url: z.url({ protocol: /^https$/ }) }),
     output: z.object({}),
     errors: ['unsupported', 'invalid-input'],

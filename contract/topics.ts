@@ -178,7 +178,9 @@ export const topics = {
   }),
   create: mutation({
     doc: 'Creates a topic; resolves when its partitions have leaders.',
+    effect: 'cluster-change',
     input: CreateTopicInput,
+    label: ({ name }) => ({ action: 'create a topic', objectName: name }),
     output: z.object({ name: z.string(), topicId: z.string().nullable() }),
     errors: [
       'broker-error',
@@ -192,6 +194,7 @@ export const topics = {
   }),
   deleteRecords: mutation({
     doc: 'Permanently deletes the records before the given offset of each partition. The offset -1 deletes all records.',
+    effect: 'destroys-data',
     input: z.object({
       ...TopicIdentityFields,
       partitions: z
@@ -200,6 +203,7 @@ export const topics = {
         .max(10_000),
       confirmation: Confirmation,
     }),
+    label: ({ name }) => ({ action: 'delete records', objectName: name }),
     output: z.array(
       z.object({ partition: PartitionIndex, startOffset: Offset.nullable(), error: z.string().nullable() }),
     ),

@@ -82,6 +82,7 @@ export const transactions = {
   }),
   abort: mutation({
     doc: 'Writes an abort marker for one producer to one partition. Bypasses the transaction coordinator.',
+    effect: 'destroys-data',
     input: z.object({
       connectionId: ConnectionId,
       topic: z.string(),
@@ -89,6 +90,7 @@ export const transactions = {
       producerId: Int64,
       confirmation: Confirmation,
     }),
+    label: ({ topic, partition }) => ({ action: 'abort a transaction', objectName: `${topic}-${partition}` }),
     output: z.object({}),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),

@@ -18,6 +18,7 @@ export const workspace = {
   }),
   write: mutation({
     doc: 'Stores the given values. If more than 2,000 values or 128 MiB are stored, the oldest values are removed.',
+    effect: 'local-setting',
     input: z.object({ values: StoredValues }),
     output: z.object({}),
     errors: ['invalid-input'],

@@ -20,6 +20,7 @@ import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
+import { protectServices } from './services/connections/write-protection.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
 import { createHistoryService } from './services/history/history-service.ts'
 import { HistoryStore } from './services/history/history-store.ts'
@@ -283,7 +284,7 @@ function createServices(
     logger: logger.child('sql'),
   })
   resources.defer(() => sql.dispose())
-  const services: AppServices = {
+  const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: createLocalClusterService(clusterHost, rollingRestarts),
     brokers: createBrokersService(connections, watches),
@@ -310,7 +311,6 @@ function createServices(
     schemas: createSchemasService(connections, schemaThread),
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
-      getConnectionName: (connectionId) => connections.getName(connectionId),
       clock,
     }),
     sql: sql.service,
@@ -319,7 +319,7 @@ function createServices(
     settings: createSettingsService(settings),
     system: createSystemService({ platform, database, changelog: readChangelog() }),
     workspace: createWorkspaceService(workspace),
-  }
+  })
   return { services, sql }
 }
 

@@ -24,7 +24,13 @@ const contract = {
       output: z.number(),
       errors: [],
     }),
-    fail: mutation({ doc: 'Fails.', input: z.object({}), output: z.object({}), errors: ['not-found'] }),
+    fail: mutation({
+      doc: 'Fails.',
+      effect: 'local-setting',
+      input: z.object({}),
+      output: z.object({}),
+      errors: ['not-found'],
+    }),
     crash: query({ doc: 'Crashes.', input: z.object({}), output: z.object({}), errors: [] }),
     wrongShape: query({
       doc: 'Returns a result of the wrong type.',

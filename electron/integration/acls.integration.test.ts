@@ -2,6 +2,7 @@
  * Tests ACLs, SCRAM users and quotas on a secured cluster, and checks that Loupe's authorization decisions match the
  * broker's.
  */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -14,6 +15,7 @@ import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
 import { createAclsService } from '../services/acls/acls-service.ts'
 import { createChangesService } from '../services/changes/changes-service.ts'
+import { protectServices } from '../services/connections/write-protection.ts'
 import { createQuotasService } from '../services/quotas/quotas-service.ts'
 import type { NewActivityEntry } from '../services/shared/cluster/cluster-access.ts'
 import { createUsersService } from '../services/users/users-service.ts'
@@ -25,11 +27,12 @@ const activityEntries: NewActivityEntry[] = []
 const connections = createConnections(dataDirectory, (entry) => activityEntries.push(entry))
 const context = () => ({ signal: new AbortController().signal })
 const aclsService = createAclsService(connections)
-const changesService = createChangesService(connections, {
-  plans: new StagedChangesStore(dataDirectory, silentLogger),
-  getConnectionName: (id) => connections.getName(id),
-  clock: systemRuntime.clock,
-})
+const changesService = protectServices(connections, {
+  changes: createChangesService(connections, {
+    plans: new StagedChangesStore(dataDirectory, silentLogger),
+    clock: systemRuntime.clock,
+  }),
+}).changes
 
 let cluster: RunningCluster
 let adminConnectionId: ConnectionId

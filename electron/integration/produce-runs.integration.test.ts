@@ -1,4 +1,5 @@
 /** Tests produce runs with a real cluster. A produce run generates many records from one template. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -6,9 +7,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { z } from 'zod'
 import { type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
 import type { RunInput, RunStatus } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
 import type { Connections } from '../services/connections/connections-service.ts'
+import { protectServices } from '../services/connections/write-protection.ts'
 import { JobManager } from '../services/jobs/jobs.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
@@ -25,13 +28,14 @@ const readerThread = new ReaderThread(silentLogger)
 let cluster: RunningCluster
 let connections: Connections
 let connectionId: ConnectionId
-let producingService: ProducingService
+let producingService: AppServices['producing']
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
-  producingService = new ProducingService(connections, { clock, startJob: (spec) => jobManager.start(spec) })
+  const producing = new ProducingService(connections, { clock, startJob: (spec) => jobManager.start(spec) })
+  producingService = protectServices(connections, { producing }).producing
 })
 
 afterAll(async () => {

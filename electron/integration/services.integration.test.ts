@@ -1,4 +1,5 @@
 /** Tests the services against a real cluster, using the same calls as the UI. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -10,6 +11,7 @@ import type { ConnectionId } from '#contract/values'
 import { createBrokersService } from '../services/brokers/brokers-service.ts'
 import { ClusterWatches } from '../services/brokers/cluster-watches.ts'
 import type { Connections } from '../services/connections/connections-service.ts'
+import { protectServices } from '../services/connections/write-protection.ts'
 import { createGroupsService } from '../services/groups/groups-service.ts'
 import { JobManager } from '../services/jobs/jobs.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
@@ -36,7 +38,7 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 2 })
   connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
-  topicsService = createTopicsService(connections, clock)
+  topicsService = protectServices(connections, { topics: createTopicsService(connections, clock) }).topics
   messagesService = createMessagesService(connections, {
     records: readerThread.records,
     clock: systemRuntime.clock,

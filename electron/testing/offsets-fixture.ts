@@ -1,4 +1,5 @@
 /** A test fixture that runs the offsets service against a real cluster and a real database. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -7,6 +8,7 @@ import { silentLogger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { GuardMode } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
+import { protectServices } from '../services/connections/write-protection.ts'
 import { JobManager } from '../services/jobs/jobs.ts'
 import { createRecordsService } from '../services/messages/records-service.ts'
 import { createOffsetsService } from '../services/offsets/offsets-service.ts'
@@ -45,7 +47,7 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
     clientFor: () => client,
     schemasFor: () => null,
   })
-  const service = createOffsetsService(connections, {
+  const offsets = createOffsetsService(connections, {
     clock,
     scan: (input, options) => records.scan({ ...connections.address(connectionId), input }, options),
     jobs: new JobManager({ clock, recordActivity: () => {} }),
@@ -55,7 +57,7 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
     cluster,
     client,
     connectionId,
-    service,
+    service: protectServices(connections, { offsets }).offsets,
     database,
     activity,
     connect,

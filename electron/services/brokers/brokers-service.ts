@@ -2,7 +2,9 @@
 import type { ClusterMetadata } from '#broker'
 import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
+import { ELECTION_CONFIRMATION_TEXT } from '#contract/brokers'
 import { AppError } from '#contract/errors'
+import type { ConnectionId } from '#contract/values'
 import {
   type ClusterAccess,
   formatItemError,
@@ -20,9 +22,9 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
   return {
     map: ({ connectionId }, { signal }) => watches.watchClusterMap(connectionId, signal),
     events: ({ connectionId }, { signal }) => watches.watchClusterEvents(connectionId, signal),
-    electPreferred: ({ connectionId, confirmation }, { signal }) =>
+    electPreferred: ({ connectionId }, { signal }) =>
       withAppErrors('Electing the preferred leaders', () =>
-        runLoggedChange(access, toElectionChange({ connectionId, confirmation }), async () => {
+        runLoggedChange(access, toElectionChange(connectionId), async () => {
           const outcomes = await access.client(connectionId).admin.electPreferredLeaders(null, { signal })
           return {
             electedCount: outcomes.filter(({ isElected }) => isElected).length,
@@ -100,12 +102,6 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
   }
 }
 
-/**
- * The text that the user types to confirm a leader election. An election affects many partitions, so there is no single
- * object name to type.
- */
-const ELECTION_CONFIRMATION_TEXT = 'preferred leaders'
-
 /** If a broker does not respond within this time, its disk usage is shown as unknown. */
 const LOG_DIRS_TIMEOUT_MS = 4_000
 
@@ -147,12 +143,9 @@ export function countReplicas(
 
 type ElectionResult = Awaited<ReturnType<AppServices['brokers']['electPreferred']>>
 
-function toElectionChange(
-  input: Pick<LoggedChange<ElectionResult>, 'connectionId' | 'confirmation'>,
-): LoggedChange<ElectionResult> {
+function toElectionChange(connectionId: ConnectionId): LoggedChange<ElectionResult> {
   return {
-    ...input,
-    action: 'elect the preferred leaders',
+    connectionId,
     objectName: ELECTION_CONFIRMATION_TEXT,
     log: {
       action: 'Elect leaders',

@@ -1,4 +1,5 @@
 /** Tests previewing, staging and applying changes against a real cluster. */
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -9,6 +10,7 @@ import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { createConnections, saveConnection } from '../../testing/connections-fixture.ts'
+import { protectServices } from '../connections/write-protection.ts'
 import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import { createChangesService } from './changes-service.ts'
 
@@ -21,11 +23,12 @@ let unprotectedConnectionId: ConnectionId
 const activityEntries: NewActivityEntry[] = []
 
 const createService = () =>
-  createChangesService(connections, {
-    plans: new StagedChangesStore(dataDirectory, silentLogger),
-    getConnectionName: (id) => connections.getName(id),
-    clock: systemRuntime.clock,
-  })
+  protectServices(connections, {
+    changes: createChangesService(connections, {
+      plans: new StagedChangesStore(dataDirectory, silentLogger),
+      clock: systemRuntime.clock,
+    }),
+  }).changes
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })

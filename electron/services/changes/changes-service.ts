@@ -1,6 +1,6 @@
 /**
- * The `changes` service: stages and applies changes. A change does not have to be staged before it is applied. Write
- * protection is checked once per call, not once per change. The activity log contains every applied or failed change.
+ * The `changes` service: stages and applies changes. A change does not have to be staged before it is applied.
+ * The activity log contains every applied or failed change.
  */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
@@ -8,7 +8,6 @@ import {
   type ChangePreview,
   type ChangeResult,
   type ClusterChange,
-  getConfirmationText,
   isPermanentDeletion,
   MAX_CHANGES,
 } from '#contract/changes'
@@ -66,13 +65,12 @@ type ApplyInput = Parameters<ChangesService['apply']>[0]
 
 export interface ChangesOptions {
   readonly plans: StagedChangesStore
-  readonly getConnectionName: (connectionId: ConnectionId) => string
   readonly clock: Clock
 }
 
 export function createChangesService(
   access: ClusterAccess,
-  { plans, getConnectionName, clock }: ChangesOptions,
+  { plans, clock }: ChangesOptions,
 ): ChangesService {
   const passwords = new StagedPasswords()
   const createContext = (
@@ -126,7 +124,6 @@ export function createChangesService(
       withAppErrors('Applying the changes', async () => {
         const { connectionId } = input
         const changes = input.changes.map(({ change }) => change)
-        checkWriteProtection(access, input, getConnectionName(connectionId))
         const results = await applyChanges(access, input, createContext(connectionId, changes, signal))
         unstage(
           connectionId,
@@ -135,15 +132,6 @@ export function createChangesService(
         return results
       }),
   }
-}
-
-/** @throws AppError with code `read-only` or `confirmation-required`. */
-function checkWriteProtection(access: ClusterAccess, input: ApplyInput, connectionName: string): void {
-  const { connectionId, confirmation } = input
-  const changes = input.changes.map(({ change }) => change)
-  const objectName = getConfirmationText(changes, connectionName)
-  const action = changes.length === 1 ? 'make this change' : `make ${changes.length} changes`
-  access.checkWriteProtection({ connectionId, action, objectName, confirmation })
 }
 
 /** Reads the current values and returns one description for each change, in the same order. */

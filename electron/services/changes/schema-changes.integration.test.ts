@@ -16,7 +16,6 @@ const context = () => ({ signal: new AbortController().signal })
 const connections = createConnections(dataDirectory)
 const service = createChangesService(connections, {
   plans: new StagedChangesStore(dataDirectory, silentLogger),
-  getConnectionName: (id) => connections.getName(id),
   clock: systemRuntime.clock,
 })
 

@@ -28,12 +28,7 @@ import { type MaskingRules } from '#contract/settings'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
-import type {
-  ClusterAccess,
-  ClusterAddress,
-  GuardedChange,
-  RecordActivity,
-} from '../shared/cluster/cluster-access.ts'
+import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
 import { watchEvents } from '../shared/runtime/watch.ts'
 import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
 import { createConnectionTransfer } from './connection-transfer.ts'
@@ -150,7 +145,7 @@ export class Connections implements ClusterAccess {
   }
 
   client(connectionId: ConnectionId): KafkaClient {
-    const { bootstrapServers, name } = this.#requireProfile(connectionId)
+    const { bootstrapServers, name } = this.profileOf(connectionId)
     if (bootstrapServers === '') {
       throw new AppError('not-connected', `${name} is not running. Start it on the Local cluster page.`, {
         isRetriable: true,
@@ -192,7 +187,7 @@ export class Connections implements ClusterAccess {
 
   address(connectionId: ConnectionId): ClusterAddress {
     this.client(connectionId) // this also starts the periodic health checks of the connection
-    const profile = this.#requireProfile(connectionId)
+    const profile = this.profileOf(connectionId)
     return {
       bootstrapServers: splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
@@ -210,30 +205,7 @@ export class Connections implements ClusterAccess {
     return openClient.registry
   }
 
-  checkWriteProtection(change: GuardedChange): void {
-    const { guard, name } = this.#requireProfile(change.connectionId)
-    const { confirmation } = change
-    if (guard === 'readOnly') {
-      throw new AppError(
-        'read-only',
-        `${name} is read-only. To ${change.action}, first edit the “Changes” setting of the connection.`,
-      )
-    }
-    const isConfirmed =
-      guard === 'open' || (guard === 'ask' ? Boolean(confirmation) : confirmation === change.objectName)
-    if (isConfirmed) return
-    const instruction = guard === 'typed' ? `type its name, ${change.objectName}` : 'confirm it'
-    throw new AppError('confirmation-required', `To ${change.action} on ${name}, ${instruction}.`, {
-      detail: { guard, objectName: change.objectName },
-    })
-  }
-
   readonly recordActivity: RecordActivity = (entry) => this.#options.recordActivity(entry)
-
-  /** Returns the name of a connection. @throws AppError with code `not-found`. */
-  getName(connectionId: ConnectionId): string {
-    return this.#requireProfile(connectionId).name
-  }
 
   /**
    * Returns the ids of the connections that passed their last health check. Includes the local cluster while it is
@@ -292,7 +264,8 @@ export class Connections implements ClusterAccess {
     }
   }
 
-  #requireProfile(id: ConnectionId): ConnectionProfile {
+  /** @throws AppError with code `not-found`. */
+  profileOf(id: ConnectionId): ConnectionProfile {
     const profile = id === LOCAL_CONNECTION_ID ? this.#localProfile() : this.#options.profiles.get(id)
     if (profile === undefined)
       throw new AppError('not-found', `The connection ${id} does not exist. It may have been removed.`)
@@ -307,7 +280,7 @@ export class Connections implements ClusterAccess {
   #buildAccess(id: ConnectionId): ClientAccess | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
     try {
-      return buildClientAccess(this.#requireProfile(id).security, this.#options.secrets.get(id))
+      return buildClientAccess(this.profileOf(id).security, this.#options.secrets.get(id))
     } catch (error) {
       this.#setState({ ...createIdleState(id), state: 'failed', error: describeError(error) })
       throw error
@@ -327,7 +300,7 @@ export class Connections implements ClusterAccess {
         'invalid-input',
         'The local cluster cannot be edited here. Its settings are on the Local cluster page.',
       )
-    if (input.id !== undefined) this.#requireProfile(input.id)
+    if (input.id !== undefined) this.profileOf(input.id)
     else if (profiles.all().length >= MAX_PROFILES)
       throw new AppError('invalid-input', `At most ${MAX_PROFILES} connections can be saved.`)
     const isNameTaken = this.profiles().some(
@@ -341,13 +314,13 @@ export class Connections implements ClusterAccess {
     await this.#options.secrets.put(id, secrets)
     profiles.put({ ...input, id, kind: 'remote', savedSecrets: [] })
     this.#closeClient(id)
-    return this.profiles().find((profile) => profile.id === id) ?? this.#requireProfile(id)
+    return this.profiles().find((profile) => profile.id === id) ?? this.profileOf(id)
   }
 
   #remove(id: ConnectionId): Record<string, never> {
     if (id === LOCAL_CONNECTION_ID)
       throw new AppError('invalid-input', 'The local cluster cannot be removed.')
-    this.#requireProfile(id)
+    this.profileOf(id)
     this.#options.profiles.remove(id)
     this.#options.secrets.remove(id)
     this.#closeClient(id)
@@ -390,7 +363,7 @@ export class Connections implements ClusterAccess {
     this.client(id)
     const brokers = this.#openClients.get(id)?.brokers ?? []
     const knownAddresses = new Set(brokers.map(({ address }) => address))
-    const otherAddresses = splitBootstrapServers(this.#requireProfile(id)).filter(
+    const otherAddresses = splitBootstrapServers(this.profileOf(id)).filter(
       (address) => !knownAddresses.has(address),
     )
     return [...brokers, ...otherAddresses.map((address) => ({ brokerId: null, address }))]

@@ -69,8 +69,7 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
     delete: (input, { signal }) =>
       withAppErrors(`Deleting group ${input.groupId}`, () => {
         const change = {
-          ...input,
-          action: 'delete the group',
+          connectionId: input.connectionId,
           objectName: input.groupId,
           log: {
             action: 'Delete group',

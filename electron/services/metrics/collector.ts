@@ -35,7 +35,7 @@ export interface CollectorOptions {
     connectedIds(): readonly ConnectionId[]
     client(id: ConnectionId): KafkaClient
     address(id: ConnectionId): Pick<ClusterAddress, 'access'>
-    getName(id: ConnectionId): string
+    profileOf(id: ConnectionId): { readonly name: string }
   }
   readonly localNodes: () => readonly {
     readonly nodeId: number
@@ -67,7 +67,7 @@ export class Collector {
     this.alerts = new AlertManager({
       ...options,
       settings: this.settings,
-      connectionNameOf: (id) => connections.getName(id),
+      connectionNameOf: (id) => connections.profileOf(id).name,
       signal,
     })
     const cleanUp = () =>

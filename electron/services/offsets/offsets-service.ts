@@ -166,19 +166,7 @@ function resolveTopics(
   })
 }
 
-function checkWriteProtection(
-  access: ClusterAccess,
-  input: {
-    readonly connectionId: ConnectionId
-    readonly groupId: string
-    readonly confirmation?: string | undefined
-  },
-): void {
-  access.checkWriteProtection({ ...input, action: 'change the offsets', objectName: input.groupId })
-}
-
 async function applyOffsets({ access, changeRunner }: Context, input: InputOf<'apply'>, signal: AbortSignal) {
-  checkWriteProtection(access, input)
   const { connectionId, groupId, offsets, reason } = input
   return changeRunner.run(input, async () => {
     const client = access.client(connectionId)
@@ -191,7 +179,6 @@ async function applyOffsets({ access, changeRunner }: Context, input: InputOf<'a
 
 async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>, signal: AbortSignal) {
   const { access, changeRunner, waitingResets } = context
-  checkWriteProtection(access, input)
   const { connectionId, groupId, reason } = input
   const client = access.client(connectionId)
   const plan =
@@ -233,7 +220,6 @@ async function restoreSnapshot(
   input: InputOf<'restore'>,
   signal: AbortSignal,
 ) {
-  checkWriteProtection(access, input)
   const { connectionId, groupId, snapshotId } = input
   return changeRunner.run(input, async () => {
     const snapshotOffsets = await snapshots.loadOffsets({ connectionId, groupId }, snapshotId)
@@ -257,7 +243,6 @@ async function deleteTopicOffsets(
   input: InputOf<'deleteTopicOffsets'>,
   signal: AbortSignal,
 ) {
-  checkWriteProtection(access, input)
   const { connectionId, groupId, topic } = input
   return changeRunner.run(input, async () => {
     const groupState = await readPositions(
@@ -288,7 +273,6 @@ async function deleteTopicOffsets(
 
 async function removeMember({ access }: Context, input: InputOf<'removeMember'>, signal: AbortSignal) {
   const { connectionId, groupId, memberId, instanceId } = input
-  access.checkWriteProtection({ ...input, action: 'remove a member', objectName: groupId })
   await access.client(connectionId).admin.removeGroupMember(groupId, { memberId, instanceId }, { signal })
   access.recordActivity({
     connectionId,

@@ -53,13 +53,12 @@ export class ProduceRunManager {
     this.#startJob = dependencies.startJob
   }
 
-  /** @throws AppError with code `read-only`, `confirmation-required`, `already-exists` or `not-found`; KafkaError. */
+  /** @throws AppError with code `confirmation-required`, `already-exists` or `not-found`; KafkaError. */
   async start(
     { confirmation, ...input }: RunInput,
     signal: AbortSignal,
   ): Promise<{ id: string; jobId: string }> {
     const { connectionId, topic, partition } = input
-    this.#access.checkWriteProtection({ connectionId, action: 'produce', objectName: topic, confirmation })
     if (input.total > MAX_UNCONFIRMED_RECORDS && !confirmation) {
       throw new AppError(
         'confirmation-required',

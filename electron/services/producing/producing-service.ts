@@ -54,8 +54,7 @@ export class ProducingService implements ProduceService {
         this.#schemaDecodersFor(input.connectionId),
       )
       const change: LoggedChange<Awaited<ReturnType<typeof produceRecord>>> = {
-        ...input,
-        action: 'produce',
+        connectionId: input.connectionId,
         objectName: input.topic,
         log: {
           action: 'Produce',

@@ -356,9 +356,8 @@ export class SqlService {
   }
 
   async #produce(input: Parameters<AppServices['sql']['produce']>[0], context: CallContext) {
-    const { connectionId, topic, confirmation } = input
-    const { access, jobs } = this.#dependencies
-    access.checkWriteProtection({ connectionId, action: 'produce records', objectName: topic, confirmation })
+    const { connectionId, topic } = input
+    const { jobs } = this.#dependencies
     const call = await this.#createProduceCall(input, context)
     const { problem } = await (await this.#getEngine()).planProduce(call, context)
     if (problem !== null) throw new AppError('invalid-input', `${problem} Nothing was written.`)

@@ -122,8 +122,7 @@ function toCreationChange(input: CreateTopicInput): LoggedChange<unknown> {
     String(replicationFactor),
   ]
   return {
-    ...input,
-    action: 'create a topic',
+    connectionId: input.connectionId,
     objectName: name,
     log: {
       action: 'Create topic',
@@ -137,8 +136,7 @@ function toRecordDeletionChange(
   input: Parameters<TopicsService['deleteRecords']>[0],
 ): LoggedChange<readonly { readonly error: string | null }[]> {
   return {
-    ...input,
-    action: 'delete records',
+    connectionId: input.connectionId,
     objectName: input.name,
     log: {
       action: 'Delete records',

@@ -3,7 +3,7 @@ import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient, KafkaError, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import type { ClusterAccess, GuardedChange } from '../shared/cluster/cluster-access.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import { createTransactionsService } from './transactions-service.ts'
 
 const { clock } = systemRuntime
@@ -13,7 +13,6 @@ const context = { signal: new AbortController().signal }
 describe('the transactions service with a real cluster', () => {
   let cluster: RunningCluster
   let client: KafkaClient
-  const guardedChanges: GuardedChange[] = []
   beforeAll(async () => {
     cluster = await startCluster({ brokers: 1, logLevel: 'error' })
     client = new KafkaClient({
@@ -33,7 +32,6 @@ describe('the transactions service with a real cluster', () => {
       {
         client: () => client,
         address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
-        checkWriteProtection: (change) => void guardedChanges.push(change),
         recordActivity: () => {},
       },
       clock,
@@ -70,7 +68,6 @@ describe('the transactions service with a real cluster', () => {
       producerId: openProducer?.producerId ?? -1,
     }
     await service.abort(abortInput, context)
-    expect(guardedChanges).toMatchObject([{ objectName: 'orders-1' }])
     await expect
       .poll(async () => (await service.overview({ connectionId }, context)).producers[0]?.openSinceOffset)
       .toBeNull()
@@ -118,7 +115,6 @@ describe('a transaction', () => {
     const access = {
       client: () => client as unknown as KafkaClient,
       address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
-      checkWriteProtection: () => {},
       recordActivity: () => {},
     } satisfies ClusterAccess
     return createTransactionsService(access, { ...clock, nowMs: () => 1_000_000 }).overview(

@@ -73,8 +73,7 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
 
 function toAbortChange(input: Parameters<AppServices['transactions']['abort']>[0]): LoggedChange<unknown> {
   return {
-    ...input,
-    action: 'abort a transaction',
+    connectionId: input.connectionId,
     objectName: `${input.topic}-${input.partition}`,
     log: {
       action: 'Abort transaction',

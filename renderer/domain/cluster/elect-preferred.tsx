@@ -1,3 +1,4 @@
+import { ELECTION_CONFIRMATION_TEXT } from '#contract/brokers'
 import type { ChangeRequest } from '../changes/guarded-action.tsx'
 
 /**
@@ -14,6 +15,6 @@ export const PREFERRED_ELECTION_CONFIRMATION: ChangeRequest = {
     </p>
   ),
   confirmLabel: 'Elect',
-  objectName: 'preferred leaders',
+  objectName: ELECTION_CONFIRMATION_TEXT,
   alwaysNeedsConfirmation: true,
 }

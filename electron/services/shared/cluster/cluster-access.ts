@@ -1,5 +1,5 @@
 /**
- * Defines `ClusterAccess`, which gives services the Kafka client of a connection and checks its write protection. The
+ * Defines `ClusterAccess`, which gives services the Kafka client of a connection and the activity log. The
  * connections service implements this interface. This file also converts Kafka errors to messages for the user.
  */
 
@@ -13,16 +13,6 @@ import { commandConfigArgs, formatShellCommand } from '#contract/logic/shell-com
 import { type MaskingRules } from '#contract/settings'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from '../runtime/sentence.ts'
-
-/** A change that is subject to the connection's write protection. */
-export interface GuardedChange {
-  readonly connectionId: ConnectionId
-  /** The change as text, for example `delete topic`. */
-  readonly action: string
-  /** The name that the user must type if the connection requires typed confirmation. */
-  readonly objectName: string
-  readonly confirmation?: string | undefined
-}
 
 /** Everything that a worker thread needs to connect to a cluster. */
 export interface ClusterAddress {
@@ -71,10 +61,6 @@ export interface ClusterAccess {
   client(connectionId: ConnectionId): KafkaClient
   /** Returns the settings that a worker thread needs to connect to the cluster. Throws the same errors as `client`. */
   address(connectionId: ConnectionId): ClusterAddress
-  /**
-   * Checks that the change is allowed. @throws AppError with code `read-only`, `confirmation-required` or `not-found`.
-   */
-  checkWriteProtection(change: GuardedChange): void
   /** Writes a successful or failed change to the activity log. */
   readonly recordActivity: RecordActivity
 }
@@ -83,7 +69,9 @@ export interface ClusterAccess {
  * A change that is written to the activity log. `log.command` is the CLI tool and its arguments, without
  * `--bootstrap-server`.
  */
-export interface LoggedChange<T> extends GuardedChange {
+export interface LoggedChange<T> {
+  readonly connectionId: ConnectionId
+  readonly objectName: string
   readonly log: {
     readonly action: string
     readonly command: readonly string[] | null
@@ -92,13 +80,12 @@ export interface LoggedChange<T> extends GuardedChange {
   }
 }
 
-/** Checks the write protection, makes the change, and writes the result to the activity log. */
+/** Makes the change and writes the result to the activity log. */
 export async function runLoggedChange<T>(
   access: ClusterAccess,
   change: LoggedChange<T>,
   run: () => Promise<T>,
 ): Promise<T> {
-  access.checkWriteProtection(change)
   const { connectionId, objectName, log } = change
   const logOutcome = ({ after, error = null }: ReturnType<typeof log.outcome>) =>
     access.recordActivity({
