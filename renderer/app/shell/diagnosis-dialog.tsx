@@ -1,6 +1,5 @@
-import { useCallback } from 'react'
 import type { BrokerDiagnosis, TestStep } from '#contract/connections'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -18,12 +17,8 @@ const STEPS = [
 
 /** Shows which step fails for each broker: name resolution, TCP connection, or the ApiVersions request. */
 export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
-  const client = useClient()
   const { id, name } = useConnection()
-  const openStream = useCallback(
-    (signal: AbortSignal) => client.connections.diagnose({ connectionId: id }, { signal }),
-    [client, id],
-  )
+  const openStream = useContractStream('connections.diagnose', { connectionId: id })
   const { latest = [], error, state, restart } = useStream(openStream, { capacity: 1 })
   return (
     <Dialog

@@ -1,6 +1,6 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import type { SetAsideFile } from '#contract/system'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import { Button } from '../../ui/button.tsx'
@@ -25,8 +25,7 @@ const FILE_CONTENTS: Readonly<Record<string, string>> = {
 
 /** Reports stored data that Loupe cannot read: files that were set aside, and a database that does not open. */
 export function StorageBanner() {
-  const client = useClient()
-  const { latest } = useLatest(useCallback((signal) => client.system.watchStorage({}, { signal }), [client]))
+  const { latest } = useLatest(useContractStream('system.watchStorage', {}))
   const [dismissedPaths, setDismissedPaths] = useState(() => readStored(DISMISSED_KEY, asStringList) ?? [])
   if (latest === undefined) return null
   const { setAsideFiles, databaseProblem } = latest

@@ -2,7 +2,7 @@ import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { AccessCheckRequest, MatrixRequest } from '#contract/acls'
 import type { ConnectionId } from '#contract/values'
-import { connectionKey } from '../requests/queries.ts'
+import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 
 const REFETCH_INTERVAL_MS = 10_000
 
@@ -10,20 +10,17 @@ export const aclQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'acls'] as const,
   list: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...aclQueries.all(id), 'list'],
-      queryFn: ({ signal }) => client.acls.list({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'acls.list', { connectionId: id }),
       refetchInterval: REFETCH_INTERVAL_MS,
     }),
   users: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...aclQueries.all(id), 'users'],
-      queryFn: ({ signal }) => client.users.list({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'users.list', { connectionId: id }),
       refetchInterval: REFETCH_INTERVAL_MS,
     }),
   quotas: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...aclQueries.all(id), 'quotas'],
-      queryFn: ({ signal }) => client.quotas.list({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'quotas.list', { connectionId: id }),
       refetchInterval: REFETCH_INTERVAL_MS,
     }),
   matrix: (client: AppClient, id: ConnectionId, question: MatrixRequest) =>

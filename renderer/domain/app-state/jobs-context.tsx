@@ -1,6 +1,6 @@
-import { createContext, type ReactNode, useCallback, useContext } from 'react'
+import { createContext, type ReactNode, useContext } from 'react'
 import type { Job } from '#contract/jobs'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 
 const NO_JOBS: readonly Job[] = []
@@ -8,8 +8,7 @@ const JobsContext = createContext<readonly Job[]>(NO_JOBS)
 
 /** Subscribes to job updates once and shares the jobs with all components. */
 export function JobsProvider({ children }: { readonly children: ReactNode }) {
-  const client = useClient()
-  const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
+  const openStream = useContractStream('jobs.watch', {})
   const { latest = NO_JOBS } = useLatest(openStream)
   return <JobsContext value={latest}>{children}</JobsContext>
 }

@@ -1,6 +1,7 @@
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react'
 import { DEFAULT_SETTINGS, type Settings } from '#contract/settings'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { densityStore } from '../../ui/density.ts'
 
@@ -20,7 +21,7 @@ const SettingsContext = createContext<SettingsControl>({
 
 export function SettingsProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
-  const openStream = useCallback((signal: AbortSignal) => client.settings.watch({}, { signal }), [client])
+  const openStream = useContractStream('settings.watch', {})
   const { latest } = useLatest(openStream)
   const [unsavedChanges, setUnsavedChanges] = useState<Partial<Settings>>({})
   const settings = useMemo(

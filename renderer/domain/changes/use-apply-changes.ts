@@ -2,8 +2,8 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
-import { connectionKey } from '../requests/queries.ts'
 
 /**
  * Returns a mutation that applies changes directly, without staging them. If any change fails, the mutation rejects

@@ -2,8 +2,8 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { type ClusterChange, getChangedObjectName, getConfirmationText } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnection } from '../connection/connection-context.tsx'
-import { connectionKey } from '../requests/queries.ts'
 import { useGuardedAction } from './guarded-action.tsx'
 
 /**

@@ -1,7 +1,7 @@
-import { useCallback, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import type { ConnectionId } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { formatInteger } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
@@ -29,13 +29,9 @@ const eventKey = ({ sequence }: ClusterEvent): number => sequence
 
 /** Lists leader elections, ISR changes, and state changes of brokers and nodes, newest first. */
 export function EventFeed({ connectionId }: { readonly connectionId: ConnectionId }) {
-  const client = useClient()
   const [category, setCategory] = useState<EventCategory | 'all'>('all')
   const [filterText, setFilterText] = useState('')
-  const openStream = useCallback(
-    (signal: AbortSignal) => client.brokers.events({ connectionId }, { signal }),
-    [client, connectionId],
-  )
+  const openStream = useContractStream('brokers.events', { connectionId })
   const { items, state } = useStream(openStream, {
     capacity: MAX_RETAINED_EVENTS,
     shouldReopen: true,

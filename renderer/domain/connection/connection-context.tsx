@@ -1,9 +1,10 @@
 import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
-import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo } from 'react'
+import { createContext, type ReactNode, useContext, useEffect, useMemo } from 'react'
 import type { AppClient } from '#contract'
 import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 
 export const connectionQueries = {
@@ -40,7 +41,7 @@ const MAX_STATE_CHANGES = 1_000
 export function ConnectionsProvider(props: { readonly currentId: string; readonly children: ReactNode }) {
   const client = useClient()
   const { data } = useQuery(connectionQueries.list(client))
-  const openStream = useCallback((signal: AbortSignal) => client.connections.watch({}, { signal }), [client])
+  const openStream = useContractStream('connections.watch', {})
   const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, shouldReopen: true })
   const queryClient = useQueryClient()
   const localState = items.findLast(({ id }) => id === LOCAL_CONNECTION_ID)?.state

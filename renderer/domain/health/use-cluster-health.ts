@@ -1,11 +1,12 @@
 /** Loads the facts from which every page derives the health of the cluster. */
+
 import { useQuery } from '@tanstack/react-query'
 import type { AlertListing } from '#contract/metrics'
 import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useClusterSummary } from '../cluster/use-cluster-summary.ts'
 import { useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalNodes } from '../local-cluster/use-local-nodes.ts'
-import { connectionKey } from '../requests/queries.ts'
 import type { HealthFacts } from './attention.ts'
 
 /** Both queries read only what the back end has already sampled. */
@@ -30,8 +31,7 @@ export function useGroupStats() {
   const client = useClient()
   const connectionId = useConnectionId()
   return useQuery({
-    queryKey: [...connectionKey(connectionId), 'history', 'groups'],
-    queryFn: ({ signal }) => client.history.groups({ connectionId }, { signal }),
+    ...contractQuery(client, 'history.groups', { connectionId }),
     // The list is empty until the first sample exists, so poll more often until then.
     refetchInterval: ({ state }) =>
       state.data?.length === 0 ? FAST_REFRESH_INTERVAL_MS : REFRESH_INTERVAL_MS,

@@ -1,14 +1,13 @@
-import { createContext, type ReactNode, useCallback, useContext } from 'react'
+import { createContext, type ReactNode, useContext } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 
 const LocalClusterContext = createContext<LocalClusterStatus | undefined>(undefined)
 
 /** Subscribes to the status of the local cluster once and shares it with all components. */
 export function LocalClusterProvider({ children }: { readonly children: ReactNode }) {
-  const client = useClient()
-  const openStream = useCallback((signal: AbortSignal) => client.localCluster.watch({}, { signal }), [client])
+  const openStream = useContractStream('localCluster.watch', {})
   const { latest } = useLatest(openStream)
   return <LocalClusterContext value={latest}>{children}</LocalClusterContext>
 }

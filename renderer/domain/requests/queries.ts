@@ -1,11 +1,12 @@
 /**
- * Queries that several features use. Features share the cached results, so they always show the same values. The keys
- * of all queries for a connection start with `connectionKey`, so that they can be invalidated at once.
+ * Queries that several features use. Features share the cached results, so they always show the same values.
  */
+
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
+import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { nowMs } from '../../lib/now.ts'
 
 /** Refresh interval of visible lists. */
@@ -22,41 +23,32 @@ export const DETAIL_REFRESH_INTERVAL_MS = 2_000
 /** Sampling interval of the metrics history. */
 const SAMPLE_INTERVAL_MS = 10_000
 
-export const connectionKey = (id: ConnectionId) => ['connection', id] as const
-
 export const brokerQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'brokers'] as const,
   summary: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...brokerQueries.all(id), 'summary'],
-      queryFn: ({ signal }) => client.brokers.summary({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'brokers.summary', { connectionId: id }),
       refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
   quorum: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...brokerQueries.all(id), 'quorum'],
-      queryFn: ({ signal }) => client.brokers.quorum({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'brokers.quorum', { connectionId: id }),
       refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
   configs: (client: AppClient, id: ConnectionId, brokerId: number) =>
-    queryOptions({
-      queryKey: [...brokerQueries.all(id), 'configs', brokerId],
-      queryFn: ({ signal }) => client.brokers.configs({ connectionId: id, brokerId }, { signal }),
-    }),
+    contractQuery(client, 'brokers.configs', { connectionId: id, brokerId }),
 }
 
 export const topicQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'topics'] as const,
   list: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...topicQueries.all(id), 'list'],
-      queryFn: ({ signal }) => client.topics.list({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'topics.list', { connectionId: id }),
       refetchInterval: LIST_REFRESH_INTERVAL_MS,
     }),
   lags: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...topicQueries.all(id), 'lags'],
-      queryFn: ({ signal }) => client.topics.lags({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'topics.lags', { connectionId: id }),
       refetchInterval: ({ state }) =>
         (state.data?.lags.length ?? 0) < SLOW_REFRESH_THRESHOLD
           ? LIST_REFRESH_INTERVAL_MS
@@ -64,26 +56,20 @@ export const topicQueries = {
     }),
   get: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
-      queryKey: [...topicQueries.all(id), 'get', name],
-      queryFn: ({ signal }) => client.topics.get({ connectionId: id, name }, { signal }),
+      ...contractQuery(client, 'topics.get', { connectionId: id, name }),
       refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
   /** The statistics of one topic. They need six Kafka requests, so use this query only for values that rarely change. */
   summaryStats: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
-      queryKey: [...topicQueries.all(id), 'summary-stats', name],
-      queryFn: ({ signal }) => client.topics.stats({ connectionId: id, names: [name] }, { signal }),
+      ...contractQuery(client, 'topics.stats', { connectionId: id, names: [name] }),
       refetchInterval: SLOW_REFRESH_INTERVAL_MS,
     }),
   configs: (client: AppClient, id: ConnectionId, name: string) =>
-    queryOptions({
-      queryKey: [...topicQueries.all(id), 'configs', name],
-      queryFn: ({ signal }) => client.topics.configs({ connectionId: id, name }, { signal }),
-    }),
+    contractQuery(client, 'topics.configs', { connectionId: id, name }),
   consumers: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
-      queryKey: [...topicQueries.all(id), 'consumers', name],
-      queryFn: ({ signal }) => client.topics.consumers({ connectionId: id, name }, { signal }),
+      ...contractQuery(client, 'topics.consumers', { connectionId: id, name }),
       refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
     }),
 }
@@ -92,15 +78,12 @@ export const groupQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'groups'] as const,
   list: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...groupQueries.all(id), 'list'],
-      queryFn: ({ signal }) => client.groups.list({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'groups.list', { connectionId: id }),
       refetchInterval: LIST_REFRESH_INTERVAL_MS,
     }),
   summaries: (client: AppClient, id: ConnectionId, groupIds: readonly string[]) =>
     queryOptions({
-      queryKey: [...groupQueries.all(id), 'summaries', groupIds],
-      queryFn: ({ signal }) =>
-        client.groups.summaries({ connectionId: id, groupIds: [...groupIds] }, { signal }),
+      ...contractQuery(client, 'groups.summaries', { connectionId: id, groupIds: [...groupIds] }),
       refetchInterval: DETAIL_REFRESH_INTERVAL_MS,
       enabled: groupIds.length > 0,
     }),
@@ -111,8 +94,7 @@ export const schemaQueries = {
   /** The names of all subjects. Fails with the error code `unsupported` if the connection has no schema registry. */
   list: (client: AppClient, id: ConnectionId, withDeleted = false) =>
     queryOptions({
-      queryKey: [...schemaQueries.all(id), 'list', withDeleted],
-      queryFn: ({ signal }) => client.schemas.list({ connectionId: id, withDeleted }, { signal }),
+      ...contractQuery(client, 'schemas.list', { connectionId: id, withDeleted }),
       refetchInterval: ({ state }) =>
         state.error instanceof AppError && state.error.code === 'unsupported'
           ? false
@@ -121,8 +103,7 @@ export const schemaQueries = {
   /** All versions of a subject, newest first. */
   versions: (client: AppClient, id: ConnectionId, subject: string) =>
     queryOptions({
-      queryKey: [...schemaQueries.all(id), 'versions', subject],
-      queryFn: ({ signal }) => client.schemas.versions({ connectionId: id, subject }, { signal }),
+      ...contractQuery(client, 'schemas.versions', { connectionId: id, subject }),
       refetchInterval: LIST_REFRESH_INTERVAL_MS,
     }),
 }
@@ -137,8 +118,7 @@ export const historyQueries = {
     }),
   groups: (client: AppClient, id: ConnectionId) =>
     queryOptions({
-      queryKey: [...historyQueries.all(id), 'groups'],
-      queryFn: ({ signal }) => client.history.groups({ connectionId: id }, { signal }),
+      ...contractQuery(client, 'history.groups', { connectionId: id }),
       refetchInterval: SAMPLE_INTERVAL_MS,
     }),
   /** The lag and throughput of a group over the last `spanMs` milliseconds. */

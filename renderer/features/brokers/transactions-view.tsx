@@ -4,10 +4,10 @@ import type { AppClient } from '#contract'
 import type { Producer, Transaction, TransactionOverview } from '#contract/transactions'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey, contractQuery } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
@@ -23,8 +23,7 @@ const REFETCH_INTERVAL_MS = 2_000
 
 const overviewQuery = (client: AppClient, id: ConnectionId) =>
   queryOptions({
-    queryKey: [...connectionKey(id), 'transactions'],
-    queryFn: ({ signal }) => client.transactions.overview({ connectionId: id }, { signal }),
+    ...contractQuery(client, 'transactions.overview', { connectionId: id }),
     refetchInterval: REFETCH_INTERVAL_MS,
   })
 

@@ -2,8 +2,8 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { ChangePreview, ChangeResult, ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { createStore } from '../../lib/create-store.ts'
 
 /** The mutation key for applying changes. */

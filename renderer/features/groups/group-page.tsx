@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
-import { useCallback, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import type { GroupDetail } from '#contract/groups'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { type StreamView, useLatest } from '../../bridge/use-stream.ts'
 import { ResourceAccess } from '../../domain/acls/resource-access.tsx'
 import { BrokerChip } from '../../domain/cluster/broker-chip.tsx'
@@ -68,11 +69,11 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const openStream = useCallback(
-    (signal: AbortSignal) =>
-      client.groups.watch({ connectionId, groupId, intervalMs: WATCH_INTERVAL_MS }, { signal }),
-    [client, connectionId, groupId],
-  )
+  const openStream = useContractStream('groups.watch', {
+    connectionId,
+    groupId,
+    intervalMs: WATCH_INTERVAL_MS,
+  })
   const detailStream = useLatest(openStream)
   const detail = detailStream.latest
   const groupsQuery = useQuery(groupQueries.list(client, connectionId))

@@ -1,6 +1,6 @@
-import { useCallback, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import type { LocalNode, LogLine } from '#contract/local-cluster'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { NodeChip } from '../../domain/local-cluster/node-chip.tsx'
@@ -37,16 +37,14 @@ type LogNode = Pick<LocalNode, 'id' | 'role'>
  * Scrolling back to the end turns the switch on again.
  */
 export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
-  const client = useClient()
   const { timeZone } = useSettings().settings
   const [nodeFilter, setNodeFilter] = useState<string>('all')
   const [minLevel, setMinLevel] = useState<Level>('info')
   const [filterText, setFilterText] = useState('')
   const [isFollowing, setIsFollowing] = useState(true)
-  const openStream = useCallback(
-    (signal: AbortSignal) =>
-      client.localCluster.logs(nodeFilter === 'all' ? {} : { nodeId: Number(nodeFilter) }, { signal }),
-    [client, nodeFilter],
+  const openStream = useContractStream(
+    'localCluster.logs',
+    nodeFilter === 'all' ? {} : { nodeId: Number(nodeFilter) },
   )
   const { items, state, clear } = useStream(openStream, { capacity: MAX_LINES, shouldReopen: true })
   const roleByNodeId = useMemo(() => new Map(nodes.map(({ id, role }) => [id, role])), [nodes])

@@ -1,7 +1,7 @@
-import { useCallback, useMemo } from 'react'
+import { useMemo } from 'react'
 import { MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
 import { latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
@@ -11,11 +11,7 @@ import { latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failur
  * failure.
  */
 export function useLatestFailure(isRunning: boolean) {
-  const client = useClient()
-  const openStream = useCallback(
-    (signal: AbortSignal) => client.brokers.events({ connectionId: LOCAL_CONNECTION_ID }, { signal }),
-    [client],
-  )
+  const openStream = useContractStream('brokers.events', { connectionId: LOCAL_CONNECTION_ID })
   const { items: events } = useStream(openStream, {
     capacity: MAX_RETAINED_EVENTS,
     shouldReopen: true,

@@ -1,8 +1,9 @@
 import { useMutation } from '@tanstack/react-query'
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import type { Job } from '#contract/jobs'
 import type { ExportFormat, ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
@@ -102,8 +103,7 @@ export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportD
 
 /** Returns the current state of a background job, or undefined until the job stream reports the job. */
 function useJob(jobId: string | undefined): Job | undefined {
-  const client = useClient()
-  const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
+  const openStream = useContractStream('jobs.watch', {})
   const { latest } = useStream(openStream, { capacity: 1, shouldReopen: true })
   return latest?.find(({ id }) => id === jobId)
 }

@@ -1,11 +1,12 @@
 /** Reports a field of the filter that no record has. A typing error would otherwise look like a valid answer. */
+
 import { useQuery } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { alternativesOf, type Condition, pathText } from '../../domain/record-filter/condition.ts'
 import { findNearestField, sampleFields } from '../../domain/record-filter/field-samples.ts'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { SEARCH_READ_LIMIT } from './scan/scan-request.ts'

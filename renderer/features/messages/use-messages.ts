@@ -1,11 +1,12 @@
 /** State of the message browser: filter and range settings, the running scan, and the histogram. */
+
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useRef } from 'react'
 import { type Histogram, MAX_KEY_SAMPLES, type PayloadFormat, type ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'

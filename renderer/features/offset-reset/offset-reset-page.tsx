@@ -1,5 +1,5 @@
-import { useCallback, useEffect, useState } from 'react'
-import { useClient } from '../../bridge/client-context.tsx'
+import { useEffect, useState } from 'react'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { LoadFailure } from '../../domain/requests/describe-error.tsx'
@@ -131,13 +131,12 @@ function parseDraft(value: unknown): ResetDraft | null {
  * Returns the members of the group, or undefined while they load. Returns an empty list if the group does not exist.
  */
 function useMembers(groupId: string): ResetPlan['members'] | undefined {
-  const client = useClient()
   const connectionId = useConnectionId()
-  const watch = useCallback(
-    (signal: AbortSignal) =>
-      client.groups.watch({ connectionId, groupId, intervalMs: MEMBERS_POLL_INTERVAL_MS }, { signal }),
-    [client, connectionId, groupId],
-  )
+  const watch = useContractStream('groups.watch', {
+    connectionId,
+    groupId,
+    intervalMs: MEMBERS_POLL_INTERVAL_MS,
+  })
   const { latest, error } = useLatest(watch)
   return error?.code === 'not-found' ? [] : latest?.members
 }

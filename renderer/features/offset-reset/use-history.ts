@@ -1,8 +1,10 @@
 /** Loads the recorded history of a consumer group: its members, and its read and write rates over time. */
+
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { type GroupHistoryPoint, MAX_HISTORY_POINTS } from '#contract/history'
 import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import {
   type MemberSegment,
@@ -29,8 +31,7 @@ export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): 
   const client = useClient()
   const connectionId = useConnectionId()
   const membersQuery = useQuery({
-    queryKey: [...historyQueries.all(connectionId), 'reset-members', groupId, fromMs, toMs],
-    queryFn: ({ signal }) => client.history.members({ connectionId, groupId, fromMs, toMs }, { signal }),
+    ...contractQuery(client, 'history.members', { connectionId, groupId, fromMs, toMs }),
     retry: false,
     placeholderData: keepPreviousData,
   })

@@ -1,13 +1,14 @@
 /** Loads the records at and around the new offsets of a planned reset. */
+
 import { keepPreviousData, type QueryClient, useQuery } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { MAX_FIRST_RECORDS } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { type PartitionId, partitionKey } from './draft.ts'
 
 /** Segments of the React Query cache keys. */

@@ -1,10 +1,12 @@
 /** The actions of the reset page: apply, apply when the group is empty, stop waiting, undo. */
+
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useCallback, useEffect } from 'react'
+import { useEffect } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import { OffsetsResult, PlannedOffset } from '#contract/offsets'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
@@ -213,10 +215,7 @@ function useScheduledReset(
 ): ScheduledResetStatus {
   const client = useClient()
   const { id: connectionId } = useConnection()
-  const openStream = useCallback(
-    (signal: AbortSignal) => client.offsets.waiting({ connectionId, groupId }, { signal }),
-    [client, connectionId, groupId],
-  )
+  const openStream = useContractStream('offsets.waiting', { connectionId, groupId })
   const { latest } = useLatest(openStream)
   const [pendingReset, setPendingReset] = usePageState<z.infer<typeof ScheduledReset> | null>(
     'reset.waiting',

@@ -1,10 +1,11 @@
 /** Loads the timelines of the visible partitions, and chooses the time window that the axis shows. */
+
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { PlannedOffset } from '#contract/offsets'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { nowMs } from '../../lib/now.ts'
 import { type PartitionId, partitionKey, type ResetDraft, resetTimeMs } from './draft.ts'
 import { type PartitionTimeline, timeAtOffset, toPartitionTimeline } from './partition-timeline.ts'

@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
-import { useCallback, useMemo } from 'react'
+import { useMemo } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
 import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
@@ -116,17 +117,13 @@ function useReplicaProblems(summary: ClusterSummary | undefined): {
   readonly map: ClusterMap | undefined
   readonly outOfSyncSinceMs: number | null
 } {
-  const client = useClient()
   const { id: connectionId } = useConnection()
   const hasProblem =
     summary !== undefined &&
     (summary.leaderlessCount > 0 ||
       summary.underReplicatedCount > 0 ||
       summary.brokers.some(({ isFenced }) => isFenced))
-  const openStream = useCallback(
-    (signal: AbortSignal) => client.brokers.events({ connectionId }, { signal }),
-    [client, connectionId],
-  )
+  const openStream = useContractStream('brokers.events', { connectionId })
   const { latest } = useClusterMap(connectionId, hasProblem)
   const { items: clusterEvents } = useStream(openStream, {
     capacity: MAX_RETAINED_EVENTS,

@@ -1,14 +1,15 @@
 /** Queries for the history of the last hour. Loupe samples the cluster every ten seconds. */
+
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { AppClient } from '#contract'
 import type { GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { isLagging, type LagHistory } from '../../domain/health/attention.ts'
 import { findAbsence, findLagStart } from '../../domain/health/lag-history.ts'
-import { connectionKey } from '../../domain/requests/queries.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 

@@ -2,6 +2,7 @@ import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { DraftCheck, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { schemaQueries } from '../../domain/requests/queries.ts'
 
 /**
@@ -24,8 +25,7 @@ export interface CheckedDraft {
 export const subjectQueries = {
   search: (client: AppClient, id: ConnectionId, text: string) =>
     queryOptions({
-      queryKey: [...schemaQueries.all(id), 'search', text],
-      queryFn: ({ signal }) => client.schemas.search({ connectionId: id, text }, { signal }),
+      ...contractQuery(client, 'schemas.search', { connectionId: id, text }),
       enabled: text !== '',
     }),
   details: (client: AppClient, id: ConnectionId, subject: string) =>
@@ -48,14 +48,12 @@ export const subjectQueries = {
     input: { subject: string; from: number | null; to: number },
   ) =>
     queryOptions({
-      queryKey: [...schemaQueries.all(id), 'compare', input],
-      queryFn: ({ signal }) => client.schemas.compare({ connectionId: id, ...input }, { signal }),
+      ...contractQuery(client, 'schemas.compare', { connectionId: id, ...input }),
       staleTime: Number.POSITIVE_INFINITY,
     }),
   usage: (client: AppClient, id: ConnectionId, subject: string) =>
     queryOptions({
-      queryKey: [...schemaQueries.all(id), 'usage', subject],
-      queryFn: ({ signal }) => client.schemas.usage({ connectionId: id, subject }, { signal }),
+      ...contractQuery(client, 'schemas.usage', { connectionId: id, subject }),
       staleTime: USAGE_REFRESH_INTERVAL_MS,
       refetchInterval: USAGE_REFRESH_INTERVAL_MS,
     }),

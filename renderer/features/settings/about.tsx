@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -8,13 +9,9 @@ import { Properties } from '../../ui/page.tsx'
 /** Shows the version of Loupe, its runtime environment and the changelog. */
 export function About() {
   const client = useClient()
-  const infoQuery = useQuery({
-    queryKey: ['system', 'info'],
-    queryFn: ({ signal }) => client.system.info({}, { signal }),
-  })
+  const infoQuery = useQuery(contractQuery(client, 'system.info', {}))
   const releaseNotesQuery = useQuery({
-    queryKey: ['system', 'whatsNew'],
-    queryFn: ({ signal }) => client.system.whatsNew({}, { signal }),
+    ...contractQuery(client, 'system.whatsNew', {}),
     staleTime: Number.POSITIVE_INFINITY,
   })
   if (infoQuery.isError) return <p className="secondary">{errorMessage(infoQuery.error)}</p>

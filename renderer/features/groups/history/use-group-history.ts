@@ -1,7 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useCallback, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { z } from 'zod'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { memberSegments, membershipChangeTimes } from '../../../domain/groups/member-segments.ts'
@@ -48,11 +49,12 @@ export function useGroupHistory(groupId: string, partition: PartitionId | null) 
   })
   const membersQuery = useQuery(historyQueries.members(client, connectionId, groupId, EVENTS_SPAN_MS))
   const [sinceMs] = useState(() => nowMs() - EVENTS_SPAN_MS)
-  const watchActivity = useCallback(
-    (signal: AbortSignal) =>
-      client.activity.watch({ connectionId, search: groupId, show: 'changes', sinceMs }, { signal }),
-    [client, connectionId, groupId, sinceMs],
-  )
+  const watchActivity = useContractStream('activity.watch', {
+    connectionId,
+    search: groupId,
+    show: 'changes',
+    sinceMs,
+  })
   const activity = useLatest(watchActivity).latest
   return {
     range,

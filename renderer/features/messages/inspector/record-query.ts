@@ -2,8 +2,8 @@ import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { Payload, PayloadFormats, RecordDetail, ValueChunk } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
+import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
-import { connectionKey } from '../../../domain/requests/queries.ts'
 import { nextFrame } from '../../../lib/next-frame.ts'
 
 export interface RecordAddress {

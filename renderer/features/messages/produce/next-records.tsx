@@ -4,8 +4,8 @@ import { createRunKeyInput, generateRunKey } from '#contract/logic/run-keys'
 import { parseTemplate, type TemplateExpression } from '#contract/logic/template'
 import type { PayloadInput, RunKeys } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { connectionKey } from '../../../domain/requests/queries.ts'
 
 const RECORD_COUNT = 3
 

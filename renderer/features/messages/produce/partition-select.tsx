@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import type { PayloadInput } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { connectionKey } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
-import { connectionKey } from '../../../domain/requests/queries.ts'
 import { SelectField } from '../../../ui/select-field.tsx'
 
 /** The dropdown shows a search field if the topic has more partitions than this. */

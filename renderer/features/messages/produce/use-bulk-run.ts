@@ -1,7 +1,8 @@
 import { useMutation } from '@tanstack/react-query'
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { MAX_UNCONFIRMED_RECORDS, type PayloadInput, type RunStatus } from '#contract/producing'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { useContractStream } from '../../../bridge/contract-requests.ts'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -38,10 +39,7 @@ export function useBulkRun(topic: string): RunControl {
   const connectionId = useConnectionId()
   const { confirm } = useGuardedAction()
   const [problem, setProblem] = useState<string | null>(null)
-  const openStream = useCallback(
-    (signal: AbortSignal) => client.producing.watchRun({ connectionId, topic }, { signal }),
-    [client, connectionId, topic],
-  )
+  const openStream = useContractStream('producing.watchRun', { connectionId, topic })
   const run = useLatest(openStream).latest ?? null
   const startMutation = useMutation({
     mutationFn: (input: Parameters<typeof client.producing.startRun>[0]) => client.producing.startRun(input),
