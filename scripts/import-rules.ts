@@ -78,10 +78,15 @@ export const importRules: readonly ImportRule[] = [
     to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!zod$)/,
     allowedSources: TEST_FILE,
   }),
-  forbid('renderer-imports-only-contract', 'The UI calls services through contract/.', {
-    from: /^renderer\//,
-    to: /^(broker|electron|e2e|scripts)\//,
-  }),
+  forbid(
+    'renderer-imports-only-contract',
+    'The UI calls services through contract/. It shares only the JSON parser.',
+    {
+      from: /^renderer\//,
+      to: /^(broker|electron|e2e|scripts)\//,
+      allowedTargets: /^broker\/serde\/(json-node|payload-error)[.]ts$/,
+    },
+  ),
   forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {
     from: /^renderer\//,
     to: NODE_BUILTIN,

@@ -1,6 +1,7 @@
 /**
- * Parses JSON for the encoders. Unlike `JSON.parse`, this parser preserves the original text of numbers, the order of
- * keys, and the position of each value.
+ * The exact JSON parser of the encoders, the schema editor and the UI. Unlike `JSON.parse`, it preserves the original
+ * text of numbers and strings, the order of keys, and the position of each value. The UI bundles this file, so it
+ * imports nothing but its error.
  */
 import { PayloadError } from './payload-error.ts'
 
@@ -16,7 +17,7 @@ export type JsonNode = Range &
     | { readonly kind: 'null' }
     | { readonly kind: 'boolean'; readonly value: boolean }
     | { readonly kind: 'number'; readonly text: string }
-    | { readonly kind: 'string'; readonly value: string }
+    | { readonly kind: 'string'; readonly value: string; readonly text: string }
     | { readonly kind: 'array'; readonly items: readonly JsonNode[] }
     | { readonly kind: 'object'; readonly entries: readonly JsonEntry[] }
   )
@@ -24,11 +25,13 @@ export type JsonNode = Range &
 /** One key of a JSON object and its value. */
 export interface JsonEntry {
   readonly key: string
+  /** The key as written, with its quotes. */
+  readonly keyText: string
   readonly value: JsonNode
 }
 
 /** Maximum nesting depth of objects and arrays. */
-const MAX_DEPTH = 500
+export const MAX_JSON_DEPTH = 500
 
 const WHITESPACE = /[ \t\r\n]*/y
 // oxlint-disable-next-line no-control-regex -- JSON does not allow control characters in strings
@@ -36,11 +39,17 @@ const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
 const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.+-])/y
 
 /** Parses JSON text into a tree of nodes. @throws PayloadError with the position of the first syntax error. */
-export function parseJsonNode(text: string): JsonNode {
-  const parser = new Parser(text)
+export function parseJsonNode(text: string, { allowsDuplicateKeys = false } = {}): JsonNode {
+  const parser = new Parser(text, allowsDuplicateKeys)
   const node = parser.readValue(0)
   parser.expectEnd()
   return node
+}
+
+/** Returns the line and the column of a character offset. Both start at 1. */
+export function positionAt(text: string, offset: number): { line: number; column: number } {
+  const textBefore = text.slice(0, offset)
+  return { line: textBefore.split('\n').length, column: offset - textBefore.lastIndexOf('\n') }
 }
 
 /** Returns the value of a key, or undefined if the node is not an object or lacks the key. */
@@ -98,16 +107,18 @@ function childContaining(node: JsonNode, { start, end }: Range): { step: string;
 
 class Parser {
   readonly #text: string
+  readonly #allowsDuplicateKeys: boolean
   #offset = 0
 
-  constructor(text: string) {
+  constructor(text: string, allowsDuplicateKeys: boolean) {
+    this.#allowsDuplicateKeys = allowsDuplicateKeys
     this.#text = text
   }
 
   readValue(depth: number): JsonNode {
     this.#consume(WHITESPACE)
     const start = this.#offset
-    if (depth > MAX_DEPTH) this.#fail(`JSON can be nested at most ${MAX_DEPTH} levels deep.`)
+    if (depth > MAX_JSON_DEPTH) this.#fail(`JSON can be nested at most ${MAX_JSON_DEPTH} levels deep.`)
     const firstChar = this.#text[start]
     if (firstChar === '{') {
       const entries = this.#readEntries(depth)
@@ -118,7 +129,7 @@ class Parser {
       this.#readList(']', () => items.push(this.readValue(depth + 1)))
       return { kind: 'array', items, start, end: this.#offset }
     }
-    if (firstChar === '"') return { kind: 'string', value: this.#readString(), start, end: this.#offset }
+    if (firstChar === '"') return { kind: 'string', ...this.#readString(), start, end: this.#offset }
     const scalar = this.#consume(SCALAR)
     if (scalar === null) return this.#fail('A JSON value is expected here.')
     const range = { start, end: this.#offset }
@@ -139,13 +150,13 @@ class Parser {
     this.#readList('}', () => {
       if (this.#text[this.#offset] !== '"') this.#fail('A key in double quotes is expected here.')
       const start = this.#offset
-      const key = this.#readString()
+      const { value: key, text: keyText } = this.#readString()
       if (keys.has(key)) throw new PayloadError(`The key ${key} occurs twice.`, { start, end: this.#offset })
-      keys.add(key)
+      if (!this.#allowsDuplicateKeys) keys.add(key)
       this.#consume(WHITESPACE)
       if (this.#text[this.#offset] !== ':') this.#fail('A colon is expected here.')
       this.#offset += 1
-      entries.push({ key, value: this.readValue(depth + 1) })
+      entries.push({ key, keyText, value: this.readValue(depth + 1) })
     })
     return entries
   }
@@ -170,10 +181,10 @@ class Parser {
     }
   }
 
-  #readString(): string {
+  #readString(): { value: string; text: string } {
     const source = this.#consume(STRING)
     if (source === null) return this.#fail('This string is not valid JSON.')
-    return JSON.parse(source) as string // `STRING` matches only string literals
+    return { value: JSON.parse(source) as string, text: source } // `STRING` matches only string literals
   }
 
   #consume(pattern: RegExp): string | null {

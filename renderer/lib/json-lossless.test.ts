@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { formatJson, MAX_JSON_DEPTH, parseJson, tokenizeJson } from './json-lossless.ts'
+import { MAX_JSON_DEPTH } from '#broker/serde/json-node'
+import { formatJson, parseJson, tokenizeJson } from './json-lossless.ts'
 
 const roundTrip = (text: string) => {
   const parseResult = parseJson(text)
@@ -23,21 +24,21 @@ describe('parseJson', () => {
 
   it('decodes escape sequences in strings and keys', () => {
     const parseResult = parseJson('"a\\n\\u0041"')
-    expect(parseResult.isOk && parseResult.root.type === 'string' && parseResult.root.value).toBe('a\nA')
+    expect(parseResult.isOk && parseResult.root.kind === 'string' && parseResult.root.value).toBe('a\nA')
   })
 
   it.each([
-    ['', 'The document ends too early'],
-    ['{', 'Expected a key in double quotes'],
-    ['{a:1}', 'Expected a key in double quotes'],
-    ['[1,]', 'Expected a value'],
-    ['[1 2]', 'Expected ","'],
-    ['01', 'Not a number'],
-    ['1.', 'Not a number'],
-    ['"\u0001"', 'A string is not closed, or contains a control character or an invalid escape sequence'],
-    ['"abc', 'A string is not closed, or contains a control character or an invalid escape sequence'],
-    ['1 2', 'Unexpected text after the end of the document'],
-    ['tru', 'Expected a value'],
+    ['', 'A JSON value is expected here.'],
+    ['{', 'A key in double quotes is expected here.'],
+    ['{a:1}', 'A key in double quotes is expected here.'],
+    ['[1,]', 'A JSON value is expected here.'],
+    ['[1 2]', 'A comma or ] is expected here.'],
+    ['01', 'A JSON value is expected here.'],
+    ['1.', 'A JSON value is expected here.'],
+    ['"\u0001"', 'This string is not valid JSON.'],
+    ['"abc', 'This string is not valid JSON.'],
+    ['1 2', 'The JSON document must end here.'],
+    ['tru', 'A JSON value is expected here.'],
   ])('reports a problem for %j', (text, message) => {
     expect(roundTrip(text)).toBe(message)
   })
@@ -49,7 +50,7 @@ describe('parseJson', () => {
 
   it('rejects deeply nested documents', () => {
     const deepDocument = '['.repeat(MAX_JSON_DEPTH + 2)
-    expect(roundTrip(deepDocument)).toContain('Nested deeper')
+    expect(roundTrip(deepDocument)).toContain('nested at most')
   })
 })
 

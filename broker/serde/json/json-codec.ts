@@ -91,7 +91,8 @@ class ValueNodes {
   }
 
   find(value: unknown, parent: unknown, key: unknown): JsonNode {
-    if (typeof value === 'string') return { kind: 'string', value, start: 0, end: 0 } // it can be the name of a property
+    if (typeof value === 'string')
+      return { kind: 'string', value, text: JSON.stringify(value), start: 0, end: 0 } // it can be the name of a property
     return this.#childrenByParent.get(parent)?.get(key) ?? this.#root
   }
 

@@ -187,7 +187,10 @@ function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
  */
 function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
   if (node.kind !== 'object' || isWellKnown(type)) return node
-  const withSingleField = (key: string, value: JsonNode): JsonNode => ({ ...node, entries: [{ key, value }] })
+  const withSingleField = (key: string, value: JsonNode): JsonNode => ({
+    ...node,
+    entries: [{ key, keyText: JSON.stringify(key), value }],
+  })
   const isInvalid = (key: string, value: JsonNode) =>
     typeof tryEncode(type, withSingleField(key, value)) === 'string'
   const invalidEntry = node.entries.find(({ key, value }) => isInvalid(key, value))

@@ -10,8 +10,8 @@ import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { createConnections, saveConnection } from '../../testing/connections-fixture.ts'
-import { protectServices } from '../connections/write-protection.ts'
 import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
+import { protectServices } from '../shared/cluster/write-protection.ts'
 import { createChangesService } from './changes-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-changes-'))

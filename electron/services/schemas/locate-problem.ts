@@ -1,16 +1,11 @@
 /** Maps compatibility and syntax errors to positions in the text of a draft (the schema that the user is editing). */
 
 import type { VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-node'
+import { PayloadError } from '#broker/serde/payload-error'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { SchemaType, TextPosition } from '#contract/schemas'
-import {
-  type JsonNode,
-  JsonTextError,
-  parseJsonText,
-  positionAt,
-  splitJsonPointer,
-  stringAt,
-} from './json-text.ts'
+import { nameOf, parseJsonText, splitJsonPointer } from './json-text.ts'
 import { findDeclarationOffset } from './protobuf-declarations.ts'
 
 /** JSON text and its syntax tree. */
@@ -24,7 +19,7 @@ export function tryParseJsonText(text: string): ParsedJsonText | null {
   try {
     return { text, root: parseJsonText(text) }
   } catch (error) {
-    if (error instanceof JsonTextError) return null
+    if (error instanceof PayloadError) return null
     throw error
   }
 }
@@ -33,11 +28,11 @@ export function tryParseJsonText(text: string): ParsedJsonText | null {
  * Returns the node at a JSON pointer, or null. If the path passes through a reference to a named type, returns the node
  * of that reference.
  */
-export function nodeAt({ text, root }: ParsedJsonText, steps: readonly string[]): JsonNode | null {
+export function nodeAt({ root }: ParsedJsonText, steps: readonly string[]): JsonNode | null {
   let node = root
   for (const step of steps) {
-    if (stringAt(text, node) !== null) return node
-    const child = node.children?.get(step)
+    if (node.kind === 'string') return node
+    const child = node.kind === 'array' ? node.items[Number(step)] : getJsonProperty(node, step)
     if (child === undefined) return null
     node = child
   }
@@ -62,14 +57,12 @@ export function translateAvroPath(
       continue
     }
     const field = nodeAt(from, steps.slice(0, index + 1))
-    const name = stringAt(from.text, field?.children?.get('name'))
+    const name = nameOf(field)
     const fields = nodeAt(to, translatedSteps)
-    if (name === null || fields === null || fields.children === null) break // the type is defined elsewhere
-    const matchingField = [...fields.children].find(
-      ([, candidate]) => stringAt(to.text, candidate.children?.get('name')) === name,
-    )
-    if (matchingField === undefined) return null
-    translatedSteps.push(matchingField[0])
+    if (name === null || fields?.kind !== 'array') break // the type is defined elsewhere
+    const fieldIndex = fields.items.findIndex((candidate) => nameOf(candidate) === name)
+    if (fieldIndex < 0) return null
+    translatedSteps.push(String(fieldIndex))
   }
   return translatedSteps
 }
@@ -102,7 +95,7 @@ export function locateProblem(problem: VersionProblem, texts: ComparedSchemaText
   const steps = needsTranslation ? translateAvroPath(path, registeredJson, draftJson) : splitJsonPointer(path)
   const node = steps === null ? null : nodeAt(draftJson, steps)
   if (node === null) return null
-  return positionAt(draft, (node.children?.get('name') ?? node).start)
+  return positionAt(draft, (getJsonProperty(node, 'name') ?? node).start)
 }
 
 function escapeStep(step: string): string {
@@ -128,7 +121,7 @@ export function describeSchemaError(
     const node = pointer === undefined ? null : nodeAt({ text, root }, splitJsonPointer(pointer))
     return { message, position: node === null ? null : positionAt(text, node.start) }
   } catch (syntaxError) {
-    if (!(syntaxError instanceof JsonTextError)) throw syntaxError
-    return { message: syntaxError.message, position: positionAt(text, syntaxError.offset) }
+    if (!(syntaxError instanceof PayloadError)) throw syntaxError
+    return { message: syntaxError.message, position: positionAt(text, syntaxError.range?.start ?? 0) }
   }
 }

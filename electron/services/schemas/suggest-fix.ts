@@ -6,10 +6,10 @@
 import type { VersionProblem } from '#broker/ecosystem/registry/check-compatibility'
 import { avroFormat } from '#broker/ecosystem/registry/formats/avro/avro-format'
 import { blankComments } from '#broker/serde/exact-json'
+import { getJsonProperty, type JsonNode, positionAt } from '#broker/serde/json-node'
 import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-source'
 import type { CompatibilityProblem } from '#contract/schemas'
-import type { JsonNode } from './json-text.ts'
-import { positionAt, stringAt } from './json-text.ts'
+import { childrenOf, nameOf } from './json-text.ts'
 import { nodeAt, type ParsedJsonText, problemSteps, translateAvroPath } from './locate-problem.ts'
 
 /** Larger drafts get no suggestions, because verifying a suggestion parses the whole draft again. */
@@ -68,9 +68,9 @@ function findReplacement(problem: VersionProblem, { draft, registered }: AvroTex
  * nullable with the default `null`.
  */
 function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null {
-  const name = stringAt(draft.text, field.children?.get('name'))
-  const type = field.children?.get('type')
-  const lastChild = [...(field.children?.values() ?? [])].at(-1)
+  const name = nameOf(field)
+  const type = getJsonProperty(field, 'type')
+  const lastChild = childrenOf(field).at(-1)
   if (name === null || type === undefined || lastChild === undefined) return null
   const zeroDefault = zeroValueOf(JSON.parse(blankComments(draft.text.slice(type.start, type.end))))
   if (zeroDefault !== null)
@@ -126,10 +126,10 @@ function restoreField(
   { draft, registered }: Pick<AvroTexts, 'draft' | 'registered'>,
   { steps, problemNode }: { readonly steps: readonly string[]; readonly problemNode: JsonNode },
 ): Replacement | null {
-  const name = stringAt(registered.text, problemNode.children?.get('name'))
+  const name = nameOf(problemNode)
   const fieldsSteps = translateAvroPath(`/${steps.slice(0, -1).join('/')}`, registered, draft)
   const fields = fieldsSteps === null ? null : nodeAt(draft, fieldsSteps)
-  if (name === null || fields === null || fields.children === null) return null
+  if (name === null || fields?.kind !== 'array') return null
   const text = registered.text.slice(problemNode.start, problemNode.end)
   return { label: `Keep the field ${name}`, ...appendItem(fields, text) }
 }
@@ -140,10 +140,9 @@ function restoreSymbols(
   registeredSymbols: JsonNode | null,
   registered: ParsedJsonText,
 ): Replacement | null {
-  if (symbols.children === null || registeredSymbols === null || registeredSymbols.children === null)
-    return null
+  if (symbols.kind !== 'array' || registeredSymbols?.kind !== 'array') return null
   const textsOf = ({ text }: ParsedJsonText, node: JsonNode) =>
-    [...(node.children?.values() ?? [])].map(({ start, end }) => text.slice(start, end))
+    childrenOf(node).map(({ start, end }) => text.slice(start, end))
   const draftSymbols = new Set(textsOf(draft, symbols))
   const missingSymbols = textsOf(registered, registeredSymbols).filter((symbol) => !draftSymbols.has(symbol))
   const names = missingSymbols.map((symbol) => symbol.slice(1, -1)).join(', ')
@@ -152,7 +151,7 @@ function restoreSymbols(
 
 /** Returns the text edit that appends an item to a JSON array. */
 function appendItem(list: JsonNode, text: string): Omit<Replacement, 'label'> {
-  const lastChild = [...(list.children?.values() ?? [])].at(-1)
+  const lastChild = childrenOf(list).at(-1)
   const insertOffset = lastChild?.end ?? list.start + 1
   return { start: insertOffset, end: insertOffset, text: lastChild === undefined ? text : `, ${text}` }
 }

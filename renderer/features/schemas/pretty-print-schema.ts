@@ -24,10 +24,10 @@ interface LayoutNode {
 }
 
 function toLayoutNode(node: JsonNode): LayoutNode {
-  switch (node.type) {
+  switch (node.kind) {
     case 'object': {
-      const children = node.entries.map(({ keySource, value }) => ({
-        key: `${keySource}: `,
+      const children = node.entries.map(({ keyText, value }) => ({
+        key: `${keyText}: `,
         value: toLayoutNode(value),
       }))
       return { line: toSingleLine(children, ['{ ', ' }']), children, brackets: ['{', '}'] }
@@ -35,7 +35,7 @@ function toLayoutNode(node: JsonNode): LayoutNode {
     case 'array': {
       const children = node.items.map((item) => ({ key: '', value: toLayoutNode(item) }))
       // A list of objects, such as the fields of an Avro record, always has one object per line.
-      const isArrayOfObjects = node.items.length > 0 && node.items.every(({ type }) => type === 'object')
+      const isArrayOfObjects = node.items.length > 0 && node.items.every(({ kind }) => kind === 'object')
       return {
         line: isArrayOfObjects ? null : toSingleLine(children, ['[', ']']),
         children,
@@ -44,7 +44,7 @@ function toLayoutNode(node: JsonNode): LayoutNode {
     }
     case 'string':
     case 'number':
-      return { line: node.source, children: [], brackets: ['', ''] }
+      return { line: node.text, children: [], brackets: ['', ''] }
     case 'boolean':
       return { line: String(node.value), children: [], brackets: ['', ''] }
     case 'null':

@@ -74,7 +74,7 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
     if (problem !== null)
       problems.push({
         part: 'value',
-        message: `The value is not valid JSON. Line ${problem.line}: ${problem.message}.`,
+        message: `The value is not valid JSON. Line ${problem.line}: ${problem.message}`,
         canSendAsText: !hasSchema,
       })
   }

@@ -81,9 +81,9 @@ export function isNumeric({ kind }: FieldType): boolean {
 export function hasType(node: JsonNode, type: FieldType): boolean {
   if (type.enum !== undefined)
     return type.enum.some((symbol) => JSON.stringify(symbol) === formatJson(node, 0))
-  if (node.type === 'object' && type.kind === 'object')
+  if (node.kind === 'object' && type.kind === 'object')
     return (type.required ?? []).every((name) => node.entries.some(({ key }) => key === name))
-  return node.type === (isNumeric(type) ? 'number' : type.kind)
+  return node.kind === (isNumeric(type) ? 'number' : type.kind)
 }
 
 const EMPTY_VALUES: Readonly<Record<string, string>> = {

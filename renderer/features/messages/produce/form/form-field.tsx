@@ -40,7 +40,7 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
     setSelectedBranch(branch)
     onChange(initialValueJson(types[branch], form.root))
   }
-  const isNested = node?.type === type.kind && (node.type === 'object' || node.type === 'array')
+  const isNested = node?.kind === type.kind && (node.kind === 'object' || node.kind === 'array')
   return (
     <div className="value-form-field">
       <div className="value-form-row">
@@ -80,14 +80,14 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
           <IconButton isSmall label={`Remove ${path}`} icon={<X size={13} />} onClick={onRemove} />
         )}
       </div>
-      {form.problem !== null && form.problem.start === node?.span.start && (
+      {form.problem !== null && form.problem.start === node?.start && (
         <p className="payload-file-problem" role="alert">
           {form.problem.message}
         </p>
       )}
       {isNested && (
         <div className="value-form-fields">
-          {node.type === 'object' ? (
+          {node.kind === 'object' ? (
             <ObjectFields {...props} type={type} node={node} />
           ) : (
             <ArrayItems {...props} type={type} node={node} />
@@ -111,7 +111,7 @@ function findBranchIndex(node: JsonNode | undefined, types: readonly FieldType[]
 
 type NestedProps<Type> = ValueProps & {
   readonly type: FieldType
-  readonly node: Extract<JsonNode, { type: Type }>
+  readonly node: Extract<JsonNode, { kind: Type }>
 }
 
 /** Renders the fields of a JSON object, which represents either a record type or a map. */
@@ -119,7 +119,7 @@ function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedP
   const { properties = {}, required = [], additionalProperties } = type
   const isMap = type.properties === undefined
   const replaceEntry = (index: number, entry: readonly [string, string] | null) => {
-    const texts = entries.map(({ keySource, value }) => `${keySource}:${formatJson(value, 0)}`)
+    const texts = entries.map(({ keyText, value }) => `${keyText}:${formatJson(value, 0)}`)
     const insertedTexts = entry === null ? [] : [`${JSON.stringify(entry[0])}:${entry[1]}`]
     onChange(`{${texts.toSpliced(index < 0 ? texts.length : index, 1, ...insertedTexts).join(',')}}`)
   }

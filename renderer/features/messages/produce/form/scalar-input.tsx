@@ -33,7 +33,7 @@ export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
     const options = [...values].map((value) => ({ value, label: value.replace(/^"|"$/g, '') }))
     return <SelectField ariaLabel={path} value={valueJson} options={options} onChange={onChange} />
   }
-  const value = node.type === 'string' ? node.value : valueJson
+  const value = node.kind === 'string' ? node.value : valueJson
   // A string with line breaks is read-only here, because a single-line input would remove them.
   if ((type.kind !== 'string' && !isNumeric(type)) || /[\r\n]/.test(value))
     return (
@@ -67,5 +67,5 @@ export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
  */
 function isJsonNumber(text: string): boolean {
   const parseResult = parseJson(text)
-  return parseResult.isOk && parseResult.root.type === 'number'
+  return parseResult.isOk && parseResult.root.kind === 'number'
 }

@@ -57,7 +57,7 @@ export function ValueForm({ text, textSchema, problem, onChange }: ValueFormProp
 }
 
 function countValues(node: JsonNode): number {
-  if (node.type === 'array') return node.items.reduce((sum, item) => sum + countValues(item), 1)
-  if (node.type === 'object') return node.entries.reduce((sum, { value }) => sum + countValues(value), 1)
+  if (node.kind === 'array') return node.items.reduce((sum, item) => sum + countValues(item), 1)
+  if (node.kind === 'object') return node.entries.reduce((sum, { value }) => sum + countValues(value), 1)
   return 1
 }

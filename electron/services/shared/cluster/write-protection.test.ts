@@ -5,9 +5,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
 import { contract } from '#contract'
 import type { Area, Mutation } from '#contract/define'
-import { type App, createApp } from '../../compose.ts'
-import { createHeadlessPlatform } from '../../platform/headless/headless-platform.ts'
-import { PLAINTEXT_SETTINGS } from '../../testing/connections-fixture.ts'
+import { type App, createApp } from '../../../compose.ts'
+import { createHeadlessPlatform } from '../../../platform/headless/headless-platform.ts'
+import { PLAINTEXT_SETTINGS } from '../../../testing/connections-fixture.ts'
 
 const context = { signal: new AbortController().signal }
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-protection-'))

@@ -1,9 +1,13 @@
 /** Applies the write protection of connections to every mutation whose declared effect reaches a cluster. */
 import { type AppServices, contract } from '#contract'
+import type { ConnectionProfile } from '#contract/connections'
 import type { Area, CallContext, Mutation } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import type { Connections } from './connections-service.ts'
+
+interface Profiles {
+  profileOf(connectionId: ConnectionId): ConnectionProfile
+}
 
 interface ChangeInput {
   readonly connectionId?: ConnectionId
@@ -14,7 +18,7 @@ type Method = (input: ChangeInput, context: CallContext) => unknown
 
 /** Returns the given services with write protection. Their cluster mutations check it before they do anything else. */
 export function protectServices<Services extends Partial<AppServices>>(
-  connections: Pick<Connections, 'profileOf'>,
+  connections: Profiles,
   services: Services,
 ): Pick<AppServices, keyof Services & keyof AppServices> {
   const protect = (area: Area, service: Readonly<Record<string, Method>>) =>
@@ -37,11 +41,7 @@ export function protectServices<Services extends Partial<AppServices>>(
 }
 
 /** @throws AppError with code `read-only`, `confirmation-required` or `not-found`. */
-function checkWriteProtection(
-  connections: Pick<Connections, 'profileOf'>,
-  mutation: Mutation,
-  input: ChangeInput,
-): void {
+function checkWriteProtection(connections: Profiles, mutation: Mutation, input: ChangeInput): void {
   const { connectionId = LOCAL_CONNECTION_ID, confirmation } = input
   const { guard, name } = connections.profileOf(connectionId)
   if (guard === 'open') return
