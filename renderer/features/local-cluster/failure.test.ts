@@ -136,6 +136,18 @@ describe('latestFailure', () => {
     expect(failure?.events.at(-1)?.timeMs).toBe(START_MS + 12_000)
   })
 
+  it('excludes the elections after a restart of the app', () => {
+    const events = createEvents([
+      [0, nodeStarted(101)],
+      [1_000, nodeKilled()],
+      [3_000, leaderElected('orders', 1, 1, 2_000)],
+      [5_000, nodeStarted()],
+      [9_000, nodeStarted(101)],
+      [9_500, leaderElected('clicks', 0, 1, 4_000)],
+    ])
+    expect(latestFailure(events, undefined)?.events).toEqual(events.slice(1, 4))
+  })
+
   it('reports fencing as the cause if the broker process is still running', () => {
     expect(latestFailure(createEvents([[0, brokerFenced(2)]]), undefined)?.cause.kind).toBe('fenced')
   })

@@ -61,7 +61,8 @@ export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap |
   const failureEndTimeMs =
     recoveryTimeMs === undefined ? Number.POSITIVE_INFINITY : recoveryTimeMs + AFTER_RECOVERY_MS
   const clusterStopTimeMs =
-    laterEvents.find((event) => isClusterStop(events, event))?.timeMs ?? Number.POSITIVE_INFINITY
+    laterEvents.find((event) => isClusterStop(events, event) || isAppRestart(events, event))?.timeMs ??
+    Number.POSITIVE_INFINITY
   const failureEvents = laterEvents.filter(
     ({ timeMs }) => timeMs <= failureEndTimeMs && timeMs < clusterStopTimeMs,
   )
@@ -166,6 +167,15 @@ function isClusterStop(events: readonly ClusterEvent[], event: ClusterEvent): bo
       other.sequence !== event.sequence &&
       Math.abs(other.timeMs - event.timeMs) < CLUSTER_STOP_WINDOW_MS,
   )
+}
+
+/** When the app quits, it records no stop events. After its next start, a node that was running starts again. */
+function isAppRestart(events: readonly ClusterEvent[], { what, sequence }: ClusterEvent): boolean {
+  if (what.kind !== 'node' || what.change !== 'started') return false
+  const previousEvent = events.findLast(
+    (other) => other.sequence < sequence && other.what.kind === 'node' && other.what.nodeId === what.nodeId,
+  )
+  return previousEvent !== undefined && isRecovery(previousEvent.what, what.nodeId)
 }
 
 function isNodeStop({ what }: ClusterEvent): boolean {
