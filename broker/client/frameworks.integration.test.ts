@@ -290,7 +290,7 @@ describe('a rebalance', () => {
     await consumer.subscribe(['custom'], {
       onAssigned() {
         consumer.seek('custom', 0, 2)
-        throw new Error('no state')
+        throw new RangeError('no state')
       },
     })
     await expect(pollValues(consumer, 1)).rejects.toThrow('no state')
@@ -327,7 +327,7 @@ describe('reading', () => {
     batch?.read(({ offset }) => (offset === 2 ? 'again' : true))
     expect([consumer.position('batches', 0), consumer.lag('batches', 0)]).toEqual([2, 3])
     const failAtThree = ({ offset }: { readonly offset: number }) => {
-      if (offset === 3) throw new Error('bad record')
+      if (offset === 3) throw new RangeError('bad record')
     }
     expect(() => batch?.read(failAtThree)).toThrow('bad record')
     await consumer.commit()
@@ -380,7 +380,7 @@ describe('reading', () => {
     const reader = client.compactedTopicReader({
       topic: 'state',
       onRecord({ value }) {
-        if (shouldFail) throw new Error('cannot apply')
+        if (shouldFail) throw new RangeError('cannot apply')
         values.push(value?.toString() ?? null)
       },
     })

@@ -1,6 +1,7 @@
 /** The public API of the Kafka client. Other folders import only this file. */
 export type * from './admin/admin.ts'
 export { getDynamicConfigs } from './admin/configs-admin.ts'
+export type * from './admin/storage-types.ts'
 export type { Assignment, Assignor, GroupMember } from './assignors/assignor.ts'
 export { ASSIGNORS, type AssignorName } from './assignors/index.ts'
 export { createTaskAssignor, type TaskAssignorOptions } from './assignors/task-assignor.ts'

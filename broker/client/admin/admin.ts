@@ -16,6 +16,13 @@ import type {
   Isolation,
   TopicPartition,
 } from '../client-types.ts'
+import type {
+  BrokerLogDirs,
+  LogDirMove,
+  ThrottledMoves,
+  ThrottlePlan,
+  ThrottleSetting,
+} from './storage-types.ts'
 
 /** The operations of the admin client. */
 export interface Admin {
@@ -264,32 +271,6 @@ export interface OngoingReassignment extends TopicPartition {
   readonly removingReplicas: readonly number[]
 }
 
-/** Moves the replica on one broker to the log directory with this absolute path. */
-export interface LogDirMove extends TopicPartition {
-  readonly brokerId: number
-  readonly path: string
-}
-
-/** The moves to throttle. The limit applies to each broker. */
-export interface ThrottledMoves {
-  readonly reassignments?: readonly Reassignment[]
-  readonly logDirMoves?: readonly LogDirMove[]
-  readonly bytesPerSecond: number
-}
-
-/** One config of a topic or a broker. A null value removes it. */
-export interface ThrottleSetting {
-  readonly resource: ConfigResource
-  readonly name: string
-  readonly value: string | null
-}
-
-/** The settings to apply before and after moves. Plain data, so it can be stored. */
-export interface ThrottlePlan {
-  readonly throttled: readonly ThrottleSetting[]
-  readonly previous: readonly ThrottleSetting[]
-}
-
 /** The metadata quorum, as reported by its leader. */
 export interface QuorumDescription {
   /** -1 if there is no leader. */
@@ -466,27 +447,6 @@ export interface OffsetResult extends TopicPartition {
   readonly timestampMs: Int64
   readonly leaderEpoch: number
   readonly error: KafkaError | null
-}
-
-/**
- * The disk usage of one broker, in bytes. `totalBytes` and `usableBytes` are the size and the free space of the disk.
- * They are -1 if the broker does not report them (before Kafka 3.3).
- */
-export interface BrokerLogDirs {
-  readonly brokerId: number
-  readonly error: KafkaError | null
-  readonly totalBytes: number
-  readonly usableBytes: number
-  readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number; readonly offsetLag: number })[]
-  /** The replicas by log directory. A future replica is the copy that a move to this directory is writing. */
-  readonly directories: readonly {
-    readonly path: string
-    readonly error: KafkaError | null
-    readonly replicas: readonly (TopicPartition & {
-      readonly sizeBytes: number
-      readonly isFuture: boolean
-    })[]
-  }[]
 }
 
 /** The groups from all brokers that responded. `failedBrokers` lists the brokers whose request failed. */

@@ -9,7 +9,8 @@ import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorFromCode } from '../failures.ts'
 import { groupByTopic, partitionKey, sendItems } from '../send-items.ts'
-import type { BrokerLogDirs, LogDirMove, PartitionOutcome } from './admin.ts'
+import type { PartitionOutcome } from './admin.ts'
+import type { BrokerLogDirs, LogDirMove } from './storage-types.ts'
 
 /**
  * Returns the replica sizes on each broker, in the order of `brokerIds`. If `partitions` is null, returns all replicas.

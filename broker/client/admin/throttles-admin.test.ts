@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { FakeBroker } from '../../testing/fake-broker.ts'
 import { describeConfigs } from '../../wire/generated/describe-configs.ts'
 import { createTestClient, serveMetadata } from '../testing/client-fixture.ts'
-import type { ThrottleSetting } from './admin.ts'
+import type { ThrottleSetting } from './storage-types.ts'
 
 const TOPIC_CONFIG_SOURCE = 1
 

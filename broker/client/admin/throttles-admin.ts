@@ -6,8 +6,9 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { groupByTopic } from '../send-items.ts'
-import type { ConfigResource, ThrottledMoves, ThrottlePlan, ThrottleSetting } from './admin.ts'
+import type { ConfigResource } from './admin.ts'
 import { alterConfigs, describeConfigs, getDynamicConfigs } from './configs-admin.ts'
+import type { ThrottledMoves, ThrottlePlan, ThrottleSetting } from './storage-types.ts'
 
 const RATE_CONFIGS = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate']
 const LOG_DIR_RATE_CONFIG = 'replica.alter.log.dirs.io.max.bytes.per.second'

@@ -53,9 +53,10 @@ export async function readRanges({
       maxOpenPartitions: MAX_OPEN_PARTITIONS,
       onFailure: ({ partition }, { error, isPermanent }) => {
         if (!isPermanent) return 'retry'
-        return error.errorName.startsWith('UNKNOWN_TOPIC')
-          ? new AppError('not-found', `The topic ${topic} was deleted while the query read it.`)
-          : toAppError(error, `Reading partition ${partition} of ${topic}`)
+        if (error.errorName.startsWith('UNKNOWN_TOPIC'))
+          return new AppError('not-found', `The topic ${topic} was deleted while the query read it.`)
+        const appError = toAppError(error, `Reading partition ${partition} of ${topic}`)
+        return appError instanceof Error ? appError : error
       },
     },
   )
