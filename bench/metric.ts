@@ -1,3 +1,5 @@
+import fs from 'node:fs'
+
 /** One result of a benchmark. Prefer CPU time to wall-clock time, because it varies less on a shared machine. */
 export interface Metric {
   readonly metric: string
@@ -26,4 +28,14 @@ export interface Metric {
  */
 export function median(values: readonly number[]): number {
   return values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)] ?? Number.NaN
+}
+
+/** Reads the resident memory of a process from `/proc`. Returns null on systems other than Linux. */
+export function readResidentMemoryMb(pid: number | undefined): number | null {
+  try {
+    const [, kib] = /VmRSS:\s+(\d+) kB/.exec(fs.readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []
+    return kib === undefined ? null : (Number(kib) * 1_024) / 1_000_000
+  } catch {
+    return null // not Linux
+  }
 }

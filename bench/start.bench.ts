@@ -3,9 +3,8 @@
  * accept requests.
  */
 import { spawn } from 'node:child_process'
-import fs from 'node:fs'
 import path from 'node:path'
-import { type Metric, median } from './metric.ts'
+import { type Metric, median, readResidentMemoryMb } from './metric.ts'
 
 const bundlePath = path.resolve(import.meta.dirname, '../dist/main/cluster.js')
 const RUN_COUNT = 5
@@ -55,14 +54,4 @@ export async function run(): Promise<readonly Metric[] | null> {
           },
         ]),
   ]
-}
-
-/** Reads the resident memory of a process from `/proc`. Returns null on systems other than Linux. */
-function readResidentMemoryMb(pid: number | undefined): number | null {
-  try {
-    const [, kib] = /VmRSS:\s+(\d+) kB/.exec(fs.readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []
-    return kib === undefined ? null : (Number(kib) * 1_024) / 1_000_000
-  } catch {
-    return null // not Linux
-  }
 }

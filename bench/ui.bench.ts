@@ -1,6 +1,6 @@
 /**
  * Measures the speed of the UI in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000
- * records, and a value of 20 MB. With `--record`, the results are also written to `docs/reference/budgets.md`.
+ * records, and a value of 20 MB.
  */
 
 import { spawn } from 'node:child_process'

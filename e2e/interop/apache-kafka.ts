@@ -67,10 +67,7 @@ export async function startApacheKafka(
   )
   const startedNodes: StartedCommand[] = []
   for (const node of nodes) {
-    const config = customizeConfig(buildServerConfig(run, { ...node, controllerPort }))
-    const configPath = writeServerConfig(run, `server-${node.id}`, config)
-    const formatArgs = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
-    await run.commands.run(javaCommand('kafka.tools.StorageTool', formatArgs))
+    const configPath = await formatKafkaNode(run, { ...node, controllerPort }, customizeConfig)
     // Java reads `krb5.conf` only if a listener uses Kerberos.
     const env = {
       JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}`,
@@ -83,8 +80,28 @@ export async function startApacheKafka(
   return bootstrap
 }
 
+/** Writes the config of a node and formats its log directory. Returns the path of the config. */
+export async function formatKafkaNode(
+  run: Pick<RunContext, 'brokerCount' | 'folder' | 'commands'>,
+  node: Parameters<typeof buildServerConfig>[1],
+  customizeConfig = (config: ServerConfig) => config,
+): Promise<string> {
+  const configPath = writeServerConfig(
+    run,
+    `server-${node.id}`,
+    customizeConfig(buildServerConfig(run, node)),
+  )
+  const formatArgs = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
+  await run.commands.run(javaCommand('kafka.tools.StorageTool', formatArgs))
+  return configPath
+}
+
 /** Writes a properties file into the folder of the run, and returns its path. */
-export function writeServerConfig({ folder }: RunContext, name: string, config: ServerConfig): string {
+export function writeServerConfig(
+  { folder }: Pick<RunContext, 'folder'>,
+  name: string,
+  config: ServerConfig,
+): string {
   const file = path.join(folder, `${name}.properties`)
   fs.writeFileSync(
     file,
@@ -96,7 +113,7 @@ export function writeServerConfig({ folder }: RunContext, name: string, config: 
 }
 
 function buildServerConfig(
-  { brokerCount, folder }: RunContext,
+  { brokerCount, folder }: Pick<RunContext, 'brokerCount' | 'folder'>,
   node: { readonly id: number; readonly port: number; readonly controllerPort: number },
 ): ServerConfig {
   const isController = node.id === 1

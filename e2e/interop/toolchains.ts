@@ -178,8 +178,12 @@ export function readPinnedVersion(name: ToolchainName, packageName: string): str
 }
 
 /** Returns the command that runs a Java test program or a main class from the downloaded jars. */
-export function javaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
-  return { file: 'java', args: [...JVM_OPTIONS, '-cp', JAVA_CLASS_PATH, mainClass, ...args] }
+export function javaCommand(
+  mainClass: string,
+  args: readonly string[],
+  jvmOptions = JVM_OPTIONS,
+): Pick<Command, 'file' | 'args'> {
+  return { file: 'java', args: [...jvmOptions, '-cp', JAVA_CLASS_PATH, mainClass, ...args] }
 }
 
 /** Returns the command that runs a main class of Apache Kafka 2.8 or its ZooKeeper. */
