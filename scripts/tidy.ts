@@ -136,12 +136,13 @@ function checkFile({ name, text }: SourceFile): string[] {
 
 /**
  * Checks that every export of `broker/` and `contract/` has a doc comment. If several exports have the same name, such as
- * a zod schema and its type, only the first one needs a comment.
+ * a zod schema and its type, only the first one needs a comment. An API's `doc` string is its comment.
  */
 function checkDocComments({ name, text }: SourceFile): string[] {
   if (!/^(broker|contract)\//.test(name) || /\/generated\/|[.]test[.]ts$/.test(name)) return []
   const seenExports = new Set<string>()
   return [...text.matchAll(EXPORT_DECLARATION)].flatMap(([, commentEnd, exportName = '']) => {
+    if (text.includes(`export const ${exportName} = api({`)) return []
     const isRepeated = seenExports.has(exportName)
     seenExports.add(exportName)
     return commentEnd !== undefined || isRepeated ? [] : [`${name}: add a doc comment to ${exportName}`]

@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int16, int32, int64, records, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Appends record batches to partitions. */
 export const produce = api({
   key: 0,
   name: 'Produce',

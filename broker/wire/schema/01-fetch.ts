@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int8, int32, int64, records, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Reads record batches from partitions. */
 export const fetch = api({
   key: 1,
   name: 'Fetch',

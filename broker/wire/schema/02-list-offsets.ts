@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int8, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns offsets for timestamps, or the start or end offset of a partition. */
 export const listOffsets = api({
   key: 2,
   name: 'ListOffsets',

@@ -1,7 +1,6 @@
 import { api, array, bool, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the brokers, the topics and the leader of each partition. */
 export const metadata = api({
   key: 3,
   name: 'Metadata',

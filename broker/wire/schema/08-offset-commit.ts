@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int32, int64, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Commits offsets of a group. */
 export const offsetCommit = api({
   key: 8,
   name: 'OffsetCommit',

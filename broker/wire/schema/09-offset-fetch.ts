@@ -1,7 +1,6 @@
 import { api, array, bool, int32, int64, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the committed offsets of groups. */
 export const offsetFetch = api({
   key: 9,
   name: 'OffsetFetch',

@@ -1,7 +1,6 @@
 import { api, array, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the coordinator of a group or a transactional id. */
 export const findCoordinator = api({
   key: 10,
   name: 'FindCoordinator',

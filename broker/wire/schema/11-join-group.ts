@@ -1,7 +1,6 @@
 import { api, array, bool, bytes, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Joins a classic group and waits for the end of the rebalance. */
 export const joinGroup = api({
   key: 11,
   name: 'JoinGroup',

@@ -1,7 +1,6 @@
 import { api, int32, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Keeps a member of a classic group alive. */
 export const heartbeat = api({
   key: 12,
   name: 'Heartbeat',

@@ -1,7 +1,6 @@
 import { api, array, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Removes members from a classic group. */
 export const leaveGroup = api({
   key: 13,
   name: 'LeaveGroup',

@@ -1,9 +1,6 @@
 import { api, array, bytes, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/**
- * The group leader sends the assignments of a classic group. Every member receives one assignment.
- */
 export const syncGroup = api({
   key: 14,
   name: 'SyncGroup',

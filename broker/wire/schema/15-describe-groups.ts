@@ -1,7 +1,6 @@
 import { api, array, bool, bytes, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Describes classic groups and their members. */
 export const describeGroups = api({
   key: 15,
   name: 'DescribeGroups',

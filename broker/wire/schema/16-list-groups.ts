@@ -1,7 +1,6 @@
 import { api, array, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Lists the groups that this broker coordinates. */
 export const listGroups = api({
   key: 16,
   name: 'ListGroups',

@@ -1,7 +1,6 @@
 import { api, array, string } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Selects the SASL mechanism. */
 export const saslHandshake = api({
   key: 17,
   name: 'SaslHandshake',

@@ -1,7 +1,6 @@
 import { api, array, bool, clampedInt64, int16, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the supported versions of each API, and the feature levels of the cluster. */
 export const apiVersions = api({
   key: 18,
   name: 'ApiVersions',

@@ -1,7 +1,6 @@
 import { api, array, bool, int8, int16, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Creates topics. */
 export const createTopics = api({
   key: 19,
   name: 'CreateTopics',

@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Deletes topics by name or id. */
 export const deleteTopics = api({
   key: 20,
   name: 'DeleteTopics',

@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Deletes all records before an offset. */
 export const deleteRecords = api({
   key: 21,
   name: 'DeleteRecords',

@@ -1,7 +1,6 @@
 import { api, clampedInt64, int16, int32, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Assigns a producer id and a producer epoch. */
 export const initProducerId = api({
   key: 22,
   name: 'InitProducerId',

@@ -1,7 +1,6 @@
 import { api, array, bool, clampedInt64, int16, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Adds partitions to a transaction, or verifies that they belong to it. */
 export const addPartitionsToTxn = api({
   key: 24,
   name: 'AddPartitionsToTxn',

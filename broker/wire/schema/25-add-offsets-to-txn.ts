@@ -1,7 +1,6 @@
 import { api, clampedInt64, int16, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Adds the committed offsets of a group to a transaction. */
 export const addOffsetsToTxn = api({
   key: 25,
   name: 'AddOffsetsToTxn',

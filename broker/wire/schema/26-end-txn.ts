@@ -1,7 +1,6 @@
 import { api, bool, clampedInt64, int16, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Commits or aborts a transaction. */
 export const endTxn = api({
   key: 26,
   name: 'EndTxn',

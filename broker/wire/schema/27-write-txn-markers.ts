@@ -1,7 +1,6 @@
 import { api, array, bool, int8, int16, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Writes transaction markers to partitions. */
 export const writeTxnMarkers = api({
   key: 27,
   name: 'WriteTxnMarkers',

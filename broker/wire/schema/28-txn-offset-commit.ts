@@ -1,7 +1,6 @@
 import { api, array, int16, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Commits offsets of a group in a transaction. */
 export const txnOffsetCommit = api({
   key: 28,
   name: 'TxnOffsetCommit',

@@ -1,7 +1,6 @@
 import { api, array, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the ACLs that match a filter. */
 export const describeAcls = api({
   key: 29,
   name: 'DescribeAcls',

@@ -1,7 +1,6 @@
 import { api, array, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Creates ACLs. */
 export const createAcls = api({
   key: 30,
   name: 'CreateAcls',

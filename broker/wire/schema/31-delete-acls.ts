@@ -1,7 +1,6 @@
 import { api, array, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Deletes the ACLs that match filters. */
 export const deleteAcls = api({
   key: 31,
   name: 'DeleteAcls',

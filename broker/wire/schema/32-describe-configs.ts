@@ -1,7 +1,6 @@
 import { api, array, bool, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the configs of topics, brokers, groups and other resources. */
 export const describeConfigs = api({
   key: 32,
   name: 'DescribeConfigs',

@@ -1,7 +1,6 @@
 import { api, array, bool, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Replaces all configs of a resource. */
 export const alterConfigs = api({
   key: 33,
   name: 'AlterConfigs',

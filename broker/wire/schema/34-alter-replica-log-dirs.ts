@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Moves replicas between the log directories of a broker. */
 export const alterReplicaLogDirs = api({
   key: 34,
   name: 'AlterReplicaLogDirs',

@@ -1,7 +1,6 @@
 import { api, array, bool, clampedInt64, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the sizes of the log directories and replicas of a broker. */
 export const describeLogDirs = api({
   key: 35,
   name: 'DescribeLogDirs',

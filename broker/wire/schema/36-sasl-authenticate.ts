@@ -1,7 +1,6 @@
 import { api, bytes, clampedInt64 } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
 
-/** Sends one message of the SASL authentication. */
 export const saslAuthenticate = api({
   key: 36,
   name: 'SaslAuthenticate',

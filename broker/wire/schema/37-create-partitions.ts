@@ -1,7 +1,6 @@
 import { api, array, bool, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Adds partitions to topics. */
 export const createPartitions = api({
   key: 37,
   name: 'CreatePartitions',

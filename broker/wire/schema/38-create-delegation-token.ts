@@ -1,7 +1,6 @@
 import { api, array, bytes, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Creates a delegation token, with which a client can authenticate as the owner (KIP-48). */
 export const createDelegationToken = api({
   key: 38,
   name: 'CreateDelegationToken',

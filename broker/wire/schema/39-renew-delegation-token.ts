@@ -1,7 +1,6 @@
 import { api, bytes, int64 } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Renews a delegation token. */
 export const renewDelegationToken = api({
   key: 39,
   name: 'RenewDelegationToken',

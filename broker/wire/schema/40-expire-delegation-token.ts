@@ -1,7 +1,6 @@
 import { api, bytes, int64 } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Changes the expiry time of a delegation token, or expires it immediately. */
 export const expireDelegationToken = api({
   key: 40,
   name: 'ExpireDelegationToken',

@@ -1,7 +1,6 @@
 import { api, array, bytes, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Lists delegation tokens. */
 export const describeDelegationToken = api({
   key: 41,
   name: 'DescribeDelegationToken',

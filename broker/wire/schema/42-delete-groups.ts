@@ -1,7 +1,6 @@
 import { api, array, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Deletes groups without members. */
 export const deleteGroups = api({
   key: 42,
   name: 'DeleteGroups',

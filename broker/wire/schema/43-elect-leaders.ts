@@ -1,7 +1,6 @@
 import { api, array, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Starts leader elections. */
 export const electLeaders = api({
   key: 43,
   name: 'ElectLeaders',

@@ -1,7 +1,6 @@
 import { api, array, bool, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Starts or cancels partition reassignments. */
 export const alterPartitionReassignments = api({
   key: 45,
   name: 'AlterPartitionReassignments',

@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the active partition reassignments. */
 export const listPartitionReassignments = api({
   key: 46,
   name: 'ListPartitionReassignments',

@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Deletes committed offsets of a group. */
 export const offsetDelete = api({
   key: 47,
   name: 'OffsetDelete',

@@ -1,7 +1,6 @@
 import { api, array, bool, float64, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the quotas that match a filter. */
 export const describeClientQuotas = api({
   key: 48,
   name: 'DescribeClientQuotas',

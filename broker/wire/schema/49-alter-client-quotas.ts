@@ -1,7 +1,6 @@
 import { api, array, bool, float64, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Sets and removes client quotas. */
 export const alterClientQuotas = api({
   key: 49,
   name: 'AlterClientQuotas',

@@ -1,7 +1,6 @@
 import { api, array, bytes, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Sets and removes SCRAM credentials. */
 export const alterUserScramCredentials = api({
   key: 51,
   name: 'AlterUserScramCredentials',

@@ -1,7 +1,6 @@
 import { api, array, bool, clampedInt64, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Requests a vote in an election of the metadata quorum. */
 export const vote = api({
   key: 52,
   name: 'Vote',

@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Announces the leader of an epoch to the voters. */
 export const beginQuorumEpoch = api({
   key: 53,
   name: 'BeginQuorumEpoch',

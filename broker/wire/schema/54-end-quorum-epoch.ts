@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Announces to the voters that the leader resigns. */
 export const endQuorumEpoch = api({
   key: 54,
   name: 'EndQuorumEpoch',

@@ -23,7 +23,6 @@ const replicaState = struct({
   ),
 })
 
-/** Returns the leader, the voters and the observers of the metadata quorum. */
 export const describeQuorum = api({
   key: 55,
   name: 'DescribeQuorum',

@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int8, int32, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Changes the in-sync replicas of partitions. The leader of the partitions sends this request. */
 export const alterPartition = api({
   key: 56,
   name: 'AlterPartition',

@@ -1,7 +1,6 @@
 import { api, array, bool, int8, int16, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Changes the finalized levels of features. */
 export const updateFeatures = api({
   key: 57,
   name: 'UpdateFeatures',

@@ -1,7 +1,6 @@
 import { api, bytes } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
 
-/** Forwards a client request to the controller, together with the principal of the client (KIP-590). */
 export const envelope = api({
   key: 58,
   name: 'Envelope',

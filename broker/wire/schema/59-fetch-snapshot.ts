@@ -10,7 +10,6 @@ const snapshotId = struct(
   'The requested snapshot.',
 )
 
-/** Reads part of a snapshot of the metadata log. */
 export const fetchSnapshot = api({
   key: 59,
   name: 'FetchSnapshot',

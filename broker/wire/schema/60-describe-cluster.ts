@@ -1,7 +1,6 @@
 import { api, array, bool, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the brokers or the controllers of the cluster. */
 export const describeCluster = api({
   key: 60,
   name: 'DescribeCluster',

@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the active producers of partitions. */
 export const describeProducers = api({
   key: 61,
   name: 'DescribeProducers',

@@ -1,7 +1,6 @@
 import { api, array, bool, clampedInt64, int16, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Registers a broker with the controller. */
 export const brokerRegistration = api({
   key: 62,
   name: 'BrokerRegistration',

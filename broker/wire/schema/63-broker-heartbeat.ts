@@ -1,7 +1,6 @@
 import { api, array, bool, clampedInt64, int32, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Renews the registration of a broker. The response states whether the broker is fenced. */
 export const brokerHeartbeat = api({
   key: 63,
   name: 'BrokerHeartbeat',

@@ -1,7 +1,6 @@
 import { api, int32 } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Removes the registration of a broker. */
 export const unregisterBroker = api({
   key: 64,
   name: 'UnregisterBroker',

@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int16, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Describes transactions. */
 export const describeTransactions = api({
   key: 65,
   name: 'DescribeTransactions',

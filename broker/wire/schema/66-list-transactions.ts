@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Lists the transactions that this broker coordinates. */
 export const listTransactions = api({
   key: 66,
   name: 'ListTransactions',

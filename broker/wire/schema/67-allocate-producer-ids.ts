@@ -1,7 +1,6 @@
 import { api, clampedInt64, int32 } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Allocates a block of producer ids to a broker. */
 export const allocateProducerIds = api({
   key: 67,
   name: 'AllocateProducerIds',

@@ -13,7 +13,6 @@ const assignmentFields = {
   ),
 }
 
-/** Describes groups that use the consumer rebalance protocol (KIP-848). */
 export const consumerGroupDescribe = api({
   key: 69,
   name: 'ConsumerGroupDescribe',

@@ -1,7 +1,6 @@
 import { api, array, bool, int8, int32, string, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns the metrics that a client should push to the broker. */
 export const getTelemetrySubscriptions = api({
   key: 71,
   name: 'GetTelemetrySubscriptions',

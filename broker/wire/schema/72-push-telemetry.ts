@@ -1,7 +1,6 @@
 import { api, bool, bytes, int8, int32, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Sends the metrics of a client to the broker. */
 export const pushTelemetry = api({
   key: 72,
   name: 'PushTelemetry',

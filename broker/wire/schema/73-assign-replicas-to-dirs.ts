@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int32, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Reports to the controller which log directories contain the replicas of a broker. */
 export const assignReplicasToDirs = api({
   key: 73,
   name: 'AssignReplicasToDirs',

@@ -1,7 +1,6 @@
 import { api, array, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Lists the resources that have configs. */
 export const listConfigResources = api({
   key: 74,
   name: 'ListConfigResources',

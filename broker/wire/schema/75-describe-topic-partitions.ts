@@ -1,7 +1,6 @@
 import { api, array, bool, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
 
-/** Returns topics and partitions, one page at a time. */
 export const describeTopicPartitions = api({
   key: 75,
   name: 'DescribeTopicPartitions',

@@ -1,7 +1,6 @@
 import { api, array, bool, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Describes share groups and their members. */
 export const shareGroupDescribe = api({
   key: 77,
   name: 'ShareGroupDescribe',

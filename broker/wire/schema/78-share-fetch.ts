@@ -14,7 +14,6 @@ import {
 import { acknowledgementBatches, currentLeader, nodeEndpoints, shareSession } from './share-fields.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Acquires records for a member of a share group. The request can also acknowledge records. */
 export const shareFetch = api({
   key: 78,
   name: 'ShareFetch',

@@ -2,7 +2,6 @@ import { api, array, bool, int32, struct, uuid } from './schema-dsl.ts'
 import { acknowledgementBatches, currentLeader, nodeEndpoints, shareSession } from './share-fields.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Acknowledges records of a share group. */
 export const shareAcknowledge = api({
   key: 79,
   name: 'ShareAcknowledge',

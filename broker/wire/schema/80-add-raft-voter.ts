@@ -1,7 +1,6 @@
 import { api, array, bool, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Adds a voter to the metadata quorum (KIP-853). */
 export const addRaftVoter = api({
   key: 80,
   name: 'AddRaftVoter',

@@ -1,7 +1,6 @@
 import { api, int32, string, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
-/** Removes a voter from the metadata quorum (KIP-853). */
 export const removeRaftVoter = api({
   key: 81,
   name: 'RemoveRaftVoter',

@@ -1,7 +1,6 @@
 import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
 
-/** Initializes the state of share partitions. */
 export const initializeShareGroupState = api({
   key: 83,
   name: 'InitializeShareGroupState',

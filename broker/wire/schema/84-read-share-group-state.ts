@@ -2,7 +2,6 @@ import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-
 import { stateBatches, topicsToRead } from './share-fields.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
 
-/** Reads the state of share partitions. */
 export const readShareGroupState = api({
   key: 84,
   name: 'ReadShareGroupState',

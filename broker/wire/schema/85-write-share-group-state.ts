@@ -2,7 +2,6 @@ import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-
 import { stateBatches } from './share-fields.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
 
-/** Writes the state of share partitions. */
 export const writeShareGroupState = api({
   key: 85,
   name: 'WriteShareGroupState',

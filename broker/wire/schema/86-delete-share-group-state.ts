@@ -1,7 +1,6 @@
 import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
 
-/** Deletes the state of share partitions. */
 export const deleteShareGroupState = api({
   key: 86,
   name: 'DeleteShareGroupState',

@@ -2,7 +2,6 @@ import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-
 import { topicsToRead } from './share-fields.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
 
-/** Reads the start offsets of share partitions. */
 export const readShareGroupStateSummary = api({
   key: 87,
   name: 'ReadShareGroupStateSummary',

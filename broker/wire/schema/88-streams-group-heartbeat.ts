@@ -19,7 +19,6 @@ const topicPartitions = array(
   { name: 'TopicPartition' },
 )
 
-/** Joins or leaves a Streams group, or keeps a member of the group alive (KIP-1071). */
 export const streamsGroupHeartbeat = api({
   key: 88,
   name: 'StreamsGroupHeartbeat',

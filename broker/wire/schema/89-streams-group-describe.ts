@@ -15,7 +15,6 @@ const assignmentFields = {
   warmupTasks: taskIds('Warm-up tasks.'),
 }
 
-/** Describes Streams groups (KIP-1071). */
 export const streamsGroupDescribe = api({
   key: 89,
   name: 'StreamsGroupDescribe',
