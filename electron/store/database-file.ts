@@ -22,6 +22,9 @@ const INSTANCE_OPTIONS = {
 /** The suffix of DuckDB's write-ahead log, which contains the changes since the last checkpoint. */
 const LOG_SUFFIX = '.wal'
 
+/** The suffix of the file that says why the database must be set aside at the next start. */
+const DAMAGE_SUFFIX = '.damaged'
+
 // DuckDB errors have no codes, so their text decides.
 const LOCKED = /Could not set lock|already open in|being used by another process/i
 const LOG_NOT_REPLAYED = /replaying WAL|WAL file/i
@@ -62,11 +65,36 @@ export async function openDatabaseFile(
     })
     .catch(async (error: unknown) => {
       if (!isDamage(error, DAMAGED)) throw error
-      const renamedFile = setAside(file, error, options.logger)
-      if (fs.existsSync(log)) fs.renameSync(log, renamedFile + LOG_SUFFIX)
+      setAsideWithLog(file, error, options.logger)
       await createFile(file, options)
       return open()
     })
+}
+
+/**
+ * DuckDB finds a damaged block only when a statement reads it. Returns true for such an error, and marks the file for
+ * `setAsideIfMarked`. The file cannot be replaced at once, because the stores hold ids of its rows.
+ */
+export function markIfDamaged(file: string, error: unknown): boolean {
+  if (!isDamage(error, /Corrupt database file/i)) return false
+  try {
+    fs.writeFileSync(file + DAMAGE_SUFFIX, describeError(error), { mode: 0o600 })
+  } catch {
+    // The disk may be full. The next start finds the damage again.
+  }
+  return true
+}
+
+export function setAsideIfMarked(file: string, logger: Logger): void {
+  const marker = file + DAMAGE_SUFFIX
+  if (!fs.existsSync(marker)) return
+  if (fs.existsSync(file)) setAsideWithLog(file, fs.readFileSync(marker, 'utf8'), logger)
+  fs.rmSync(marker)
+}
+
+function setAsideWithLog(file: string, cause: unknown, logger: Logger): void {
+  const renamedFile = setAside(file, cause, logger)
+  if (fs.existsSync(file + LOG_SUFFIX)) fs.renameSync(file + LOG_SUFFIX, renamedFile + LOG_SUFFIX)
 }
 
 /** Runs statements in one transaction. No other statement may use the connection meanwhile. */

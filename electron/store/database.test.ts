@@ -173,6 +173,24 @@ describe('Database', () => {
     expect(listSetAsideFiles(copy)).toMatchObject([{ name: 'loupe.duckdb.wal' }])
   })
 
+  it('reports a damaged block, and sets the file aside at the next start', async () => {
+    const directory = createDirectory()
+    const first = open(directory)
+    await first.run(
+      'CREATE TABLE noise AS SELECT md5(i::VARCHAR) AS text FROM range(100000) t(i); CHECKPOINT',
+    )
+    await first.close()
+    const bytes = fs.readFileSync(fileIn(directory))
+    bytes.fill(7, bytes.length >> 1, (bytes.length >> 1) + 200)
+    fs.writeFileSync(fileIn(directory), bytes)
+    const second = open(directory)
+    await expect(second.run('SELECT max(md5(text)) FROM noise')).rejects.toThrow(/is damaged. Restart Loupe/)
+    expect(second.problem).toMatch(/is damaged/)
+    await second.close()
+    expect(await readActions(open(directory))).toEqual([])
+    expect(listSetAsideFiles(directory)).toMatchObject([{ reason: expect.stringMatching(/Corrupt/) }])
+  })
+
   it('sets a damaged file aside, with the reason', async () => {
     const directory = createDirectory()
     fs.writeFileSync(fileIn(directory), 'not a database'.repeat(1_000))

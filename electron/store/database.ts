@@ -7,7 +7,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type * as DuckDB from '@duckdb/node-api'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { isDiskFull, isLocked, openDatabaseFile, runInTransaction } from './database-file.ts'
+import {
+  isDiskFull,
+  isLocked,
+  markIfDamaged,
+  openDatabaseFile,
+  runInTransaction,
+  setAsideIfMarked,
+} from './database-file.ts'
 import { DATABASE_MIGRATIONS } from './database-migrations.ts'
 
 /** How long the first attempt waits for another program, such as a virus scanner, to release the file. */
@@ -44,6 +51,8 @@ export class Database {
   readonly #file: string
   readonly #listeners = new Set<() => void>()
   #problem: string | null = null
+  /** Set when a statement has found a damaged block. */
+  #damage: string | null = null
   #openPromise: Promise<OpenDatabase> | null = null
   #closePromise: Promise<void> = Promise.resolve()
   #lastScan: Promise<unknown> = Promise.resolve()
@@ -53,12 +62,12 @@ export class Database {
     this.#file = path.join(options.dataDirectory, 'loupe.duckdb')
   }
 
-  /** The reason why the last attempt to open the file failed, or null. */
+  /** The reason why the last attempt to open the file failed or why the file is damaged, or null. */
   get problem(): string | null {
-    return this.#problem
+    return this.#problem ?? this.#damage
   }
 
-  /** Calls `listener` after each attempt to open the file. */
+  /** Calls `listener` after each attempt to open the file, and when damage is found. */
   onOpenAttempt(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)
@@ -161,7 +170,10 @@ export class Database {
         this.#openPromise = null
         this.#closePromise = closeWhenIdle(database)
       }
-      throw error
+      if (!markIfDamaged(this.#file, error)) throw error
+      this.#damage = `${this.#file} is damaged. Restart Loupe: it then keeps this file under another name, and starts a new one.`
+      for (const listener of this.#listeners) listener()
+      throw new AppError('unsupported', this.#damage, { cause: error })
     } finally {
       database.runningStatements.delete(taskPromise)
     }
@@ -192,6 +204,7 @@ export class Database {
       logger,
     } = this.#options
     const duckdb = await load()
+    if (this.#damage === null) setAsideIfMarked(this.#file, logger)
     // Only the first attempt waits, so that a lasting lock does not delay every statement.
     const deadlineMs = performance.now() + (this.#problem === null ? LOCK_WAIT_MS : 0)
     for (;;) {
