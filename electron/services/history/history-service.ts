@@ -217,6 +217,7 @@ async function readGroupStats(
       forecast: forecastLag(
         lagRecords === null ? [] : [...earlierSamples, { timeSeconds: snapshotTimeSeconds, lagRecords }],
         { readPerSecond: consumedPerSecond, writtenPerSecond: producedPerSecond },
+        group.hasUncommittedPartition,
       ),
       sampledAtMs: timeMs,
     }

@@ -37,3 +37,13 @@ it('estimates the catch-up time of a lag that falls steadily', () => {
 it('does not say that a group keeps up if it reads nothing', () => {
   expect(forecast([200, 400, 600], 0).trend).toBe('rising')
 })
+
+it('gives no catch-up time while the lag of an assigned partition is unknown', () => {
+  const samples = [700, 600, 500, 400, 300, 200, 100].map((lagRecords, index) => ({
+    timeSeconds: index * 10,
+    lagRecords,
+  }))
+  const rates = { readPerSecond: 10, writtenPerSecond: 0 }
+  expect(forecastLag(samples, rates).secondsUntilCaughtUp).toBeCloseTo(10)
+  expect(forecastLag(samples, rates, true)).toMatchObject({ trend: 'unclear', secondsUntilCaughtUp: null })
+})

@@ -28,10 +28,14 @@ const withoutEstimate = (trend: LagForecast['trend']): LagForecast => ({
   secondsUntilCaughtUp: null,
 })
 
-/** `samples` are sorted by time. The rates are those of the same period, or null if they are unknown. */
+/**
+ * `samples` are sorted by time. The rates are those of the same period, or null if they are unknown. If `isPartial`,
+ * the samples lack the lag of some partitions, so they cannot tell when the group catches up.
+ */
 export function forecastLag(
   samples: readonly LagSample[],
   rates: { readonly readPerSecond: number | null; readonly writtenPerSecond: number | null },
+  isPartial = false,
 ): LagForecast {
   const [first] = samples
   const [previous, latest] = [samples.at(-2), samples.at(-1)]
@@ -50,6 +54,7 @@ export function forecastLag(
   const isStillMoving = Math.sign(latest.lagRecords - previous.lagRecords) === Math.sign(slope)
   if (!(fit >= MIN_LINE_FIT) || !isStillMoving) return withoutEstimate('unclear')
   if (slope > 0) return { trend: 'rising', changePerSecond: slope, secondsUntilCaughtUp: null }
+  if (isPartial) return withoutEstimate('unclear')
   const seconds = latest.lagRecords / -slope
   return {
     trend: 'falling',

@@ -30,6 +30,8 @@ export interface GroupSample {
   readonly state?: string
   readonly members: readonly SampledMember[]
   readonly partitions: readonly GroupPartitionSample[]
+  /** True if a member has a partition with records but no committed offset. Its lag is unknown. */
+  readonly hasUncommittedPartition?: boolean
 }
 
 /** The state of a cluster at one time. Groups that could not be read are omitted. */
@@ -70,6 +72,7 @@ export async function readOffsetsSnapshot(
         groupId: group.groupId,
         state: group.state,
         members: group.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost })),
+        hasUncommittedPartition: hasUncommittedPartition({ group, offsets }, endOffsets),
         partitions: offsets.map((offset) => ({
           topic: offset.topic,
           partition: offset.partition,
@@ -77,4 +80,15 @@ export async function readOffsetsSnapshot(
         })),
       })),
   }
+}
+
+function hasUncommittedPartition(
+  { group, offsets }: Pick<Awaited<ReturnType<typeof readGroupsWithOffsets>>[number], 'group' | 'offsets'>,
+  endOffsets: OffsetsSnapshot['endOffsets'],
+): boolean {
+  const committedKeys = new Set(offsets.filter(({ offset }) => offset !== null).map(partitionKey))
+  return group.members
+    .flatMap(({ assignment }) => assignment)
+    .flatMap(({ topic, partitions }) => partitions.map((partition) => partitionKey({ topic, partition })))
+    .some((key) => !committedKeys.has(key) && (endOffsets.get(key) ?? 0) > 0)
 }

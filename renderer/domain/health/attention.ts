@@ -51,6 +51,8 @@ export interface HealthFacts {
   /** The controllers that are down, if the quorum has lost its majority. Otherwise empty. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
+  /** True if the lag of the groups could not be loaded. */
+  readonly isLagUnknown?: boolean
   readonly rules: AlertListing['rules']
 }
 

@@ -18,8 +18,9 @@ export function HealthVerdict({ facts, isFailed, namesProblems = false }: Health
   if (facts === undefined) return <Skeleton width={280} />
   const items = findAttentionItems(facts)
   const [mostSeriousItem] = items
-  const partitionsText = describePartitionHealth(facts.summary)
-  if (mostSeriousItem === undefined) return <StateDot tone="good" label={partitionsText} />
+  const partitionsText = `${describePartitionHealth(facts.summary)}${facts.isLagUnknown ? '. Lag was not checked' : ''}`
+  if (mostSeriousItem === undefined)
+    return <StateDot tone={facts.isLagUnknown ? 'unknown' : 'good'} label={partitionsText} />
   const text = namesProblems ? items.map(({ title }) => title).join('. ') : partitionsText
   return (
     <>

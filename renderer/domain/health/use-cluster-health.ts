@@ -22,7 +22,14 @@ export function useClusterHealth() {
   const facts: HealthFacts | undefined =
     summary === undefined || groupStats.isPending || alerts.isPending
       ? undefined
-      : { summary, nodes, lostControllers, groups: groupStats.data ?? [], rules: alerts.data?.rules ?? [] }
+      : {
+          summary,
+          nodes,
+          lostControllers,
+          groups: groupStats.data ?? [],
+          rules: alerts.data?.rules ?? [],
+          isLagUnknown: groupStats.isError,
+        }
   return { summaryQuery, summary, facts }
 }
 

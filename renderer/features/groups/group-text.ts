@@ -81,7 +81,7 @@ const CONSUMER_GROUP_TEXT: GroupOffsetText = {
   header: 'Committed',
   hint: 'The offset that the group reads next',
   name: 'committed offset',
-  missingOffset: 'no committed offset',
+  missingOffset: 'no commit',
   missingOffsetExplanation: 'No offset is committed: a consumer starts according to its auto.offset.reset.',
   lagHint: 'End offset minus committed offset',
   lagUnit: 'behind',
