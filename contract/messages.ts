@@ -210,6 +210,9 @@ export const RecordDetail = z.object({
 })
 export type RecordDetail = z.infer<typeof RecordDetail>
 
+/** The names that lead to a field (see `field-path.ts`). */
+const FieldPath = z.array(z.string().max(4_096)).min(1).max(100)
+
 /** The part of a record that a filter compares. */
 export const FilterTarget = z.discriminatedUnion('type', [
   /** Key, value and headers. */
@@ -217,8 +220,10 @@ export const FilterTarget = z.discriminatedUnion('type', [
   z.object({ type: z.literal('key') }),
   z.object({ type: z.literal('value') }),
   z.object({ type: z.literal('header'), name: z.string().max(4_096) }),
-  /** A field of a JSON value. `path` lists the names that lead to it (see `field-path.ts`). */
-  z.object({ type: z.literal('field'), path: z.array(z.string().max(4_096)).min(1).max(100) }),
+  /** A field of a JSON value. */
+  z.object({ type: z.literal('field'), path: FieldPath }),
+  /** A field of a JSON key. */
+  z.object({ type: z.literal('keyField'), path: FieldPath }),
   z.object({ type: z.enum(['partition', 'offset', 'time']) }),
 ])
 export type FilterTarget = z.infer<typeof FilterTarget>

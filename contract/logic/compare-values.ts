@@ -3,7 +3,8 @@
  * text.
  */
 
-const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/
+/** Matches a whole text that is a JSON number. */
+export const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/
 
 /** Maximum number of digits that a JavaScript number always stores without rounding. */
 const SAFE_DIGITS = 15

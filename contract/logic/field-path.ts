@@ -1,6 +1,7 @@
 /** Finds the JSON values that the field of a filter condition refers to. The back end and the UI use the same rules. */
 
 import type { FilterOperator, RecordFilter } from '../messages.ts'
+import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from './json-outline.ts'
 import { compileTextPredicate } from './text-predicate.ts'
 
@@ -15,7 +16,13 @@ export function isIndex(segment: string): boolean {
   return /^\d+$/.test(segment)
 }
 
-const ORDERING_OPERATORS: ReadonlySet<FilterOperator> = new Set(['less', 'atMost', 'greater', 'atLeast'])
+/** The operators that compare sizes. */
+export const ORDERING_OPERATORS: ReadonlySet<FilterOperator> = new Set([
+  'less',
+  'atMost',
+  'greater',
+  'atLeast',
+])
 
 /** Tests whether any value of a field satisfies a comparison. */
 export interface FieldPredicate {
@@ -31,9 +38,10 @@ export function compileFieldPredicate(
   filter: Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive'>,
 ): FieldPredicate {
   const predicate = compileTextPredicate(filter)
-  // As text, `null` and `[1]` would be greater than every number.
+  // As text, `null` and `[1]` would be greater than every number, and every number less than `abc`.
+  const isNumber = JSON_NUMBER_PATTERN.test(filter.value)
   const isComparable = ({ type }: JsonSpan) =>
-    !ORDERING_OPERATORS.has(filter.operator) || type === 'number' || type === 'string'
+    !ORDERING_OPERATORS.has(filter.operator) || (type === 'number' && isNumber) || type === 'string'
   const test = (text: string, pathInText: readonly string[]) =>
     findFieldValues(text, pathInText, filter.isCaseSensitive).some(
       (span) => isComparable(span) && predicate(readJsonScalar(text, span)),

@@ -3,7 +3,7 @@
  * filters can rule out a whole batch at once, which makes searches fast.
  */
 import type { RecordView } from '#broker'
-import { ANY_CHILD, isIndex } from '#contract/logic/field-path'
+import { ANY_CHILD, compileFieldPredicate, isIndex } from '#contract/logic/field-path'
 import { compileTextPredicate } from '#contract/logic/text-predicate'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
 import { compileByteSearch } from './byte-search.ts'
@@ -68,7 +68,10 @@ function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): Re
 function compileTargetTest(filter: RecordFilter): RecordTest {
   const { target } = filter
   if (target.type === 'field') return compileFieldTest(target.path, filter)
-  const condition = compileTextPredicate(filter)
+  const condition =
+    target.type === 'keyField'
+      ? compileFieldPredicate(target.path, filter).inDocument
+      : compileTextPredicate(filter)
   if (target.type === 'header' && filter.operator === 'exists') {
     // A header with a null value still counts as existing.
     return {
@@ -117,6 +120,7 @@ function readTarget(
     case 'time':
       return [String(record.timestampMs)]
     case 'key':
+    case 'keyField':
       return toTextList(record.key())
     case 'value':
       return toTextList(record.value())

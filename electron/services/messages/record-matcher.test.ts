@@ -251,3 +251,17 @@ describe('with an explicit key format', () => {
     expect(matchingOffsets({ predicate: 'Number(key) > 42', formats }, records)).toEqual([1])
   })
 })
+
+it('tests the fields of a JSON key, and orders a number only against a number', () => {
+  const records = ['{"group":"mine"}', '{"group":"other"}', 'mine', null].map((key) => ({
+    key,
+    value: '{"group":"mine","n":5}',
+    headers: [],
+  }))
+  const find = (filter: Pick<RecordFilter, 'target' | 'operator' | 'value'>) =>
+    matchingOffsets({ filters: [{ ...filter, isNegated: false, isCaseSensitive: false }] }, records)
+  expect(find({ target: { type: 'keyField', path: ['group'] }, operator: 'equals', value: 'mine' })).toEqual([
+    0,
+  ])
+  expect(find({ target: { type: 'field', path: ['n'] }, operator: 'less', value: 'abc' })).toEqual([])
+})

@@ -64,7 +64,7 @@ function formatExportResult(
     failedPartitions.length > 0 && `Partitions ${failedPartitions.join(', ')} could not be read completely.`,
     skippedBatchCount > 0 && `Damaged batches were skipped: ${skippedBatchCount}.`,
     undecoded !== null &&
-      `${countText(undecoded.count)} could not be decoded. Such records are filtered and written as raw bytes. ${undecoded.reason}`,
+      `${countText(undecoded.count)} could not be decoded. Conditions saw only the raw bytes, so matches may be missing. Those that matched are written as raw bytes. ${undecoded.reason}`,
   ]
     .filter(Boolean)
     .join(' ')

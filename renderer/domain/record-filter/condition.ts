@@ -7,7 +7,7 @@
  * staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
-import { ANY_CHILD } from '#contract/logic/field-path'
+import { ANY_CHILD, ORDERING_OPERATORS } from '#contract/logic/field-path'
 import { FilterOperator, FilterTarget, MAX_FILTER_ALTERNATIVES, type RecordFilter } from '#contract/messages'
 import type { TimeZone } from '../../lib/format-time.ts'
 import { parseTime } from '../values/parse-time.ts'
@@ -138,6 +138,8 @@ export function targetText(target: FilterTarget): string {
       return `header ${quoteIfNeeded(target.name)}`
     case 'field':
       return pathText(target.path)
+    case 'keyField':
+      return `key.${target.path.map(quoteIfNeeded).join('.')}`
     default:
       return target.type
   }
@@ -181,6 +183,10 @@ export function conditionText(condition: Condition): string {
     .join(' or ')
 }
 
+/** `10 000` as Loupe prints it, or with another separator that cannot be a decimal mark. */
+const NUMBER_WITH_SPACES = /^-?[1-9]\d{0,2}(?:[\s_'’]\d{3})+(?:[.]\d+)?$/
+const NUMBER_WITH_COMMA = /^-?\d[\d.]*,[\d.,]*\d$/
+
 interface FilterContext {
   readonly isCaseSensitive: boolean
   readonly timeZone: TimeZone
@@ -215,7 +221,13 @@ function toComparisonFilter(
       ? `“${value}” is not a time. Enter 14:30, yesterday, 2 h ago, or 2026-03-01 09:15.`
       : { ...filter, value: String(timestampMs) }
   }
-  if ((target.type === 'partition' || target.type === 'offset') && !/^\d{1,19}$/.test(value)) {
+  const isPosition = target.type === 'partition' || target.type === 'offset'
+  if (isPosition || ORDERING_OPERATORS.has(operator)) {
+    if (NUMBER_WITH_SPACES.test(value)) return { ...filter, value: value.replaceAll(/[^-.\d]/g, '') }
+    if (NUMBER_WITH_COMMA.test(value))
+      return `“${value}” can mean two numbers. Leave out thousands separators, and use a point for decimals.`
+  }
+  if (isPosition && !/^\d{1,19}$/.test(value)) {
     return `“${value}” is not a number. Example: ${target.type} ${comparisonText({ target, operator, isNegated })} 12.`
   }
   return operator === 'matches' ? (validateRegex(value) ?? filter) : filter
@@ -243,6 +255,7 @@ function parseTarget(text: string): FilterTarget | null {
       return { type: text }
     default: {
       const path = parsePath(text)
+      if (text.startsWith('key.')) return path.includes('') ? null : { type: 'keyField', path: path.slice(1) }
       const names = (path[0] === 'value' || path[0] === '$') && path.length > 1 ? path.slice(1) : path
       return names.length === 0 || names.includes('') ? null : { type: 'field', path: names }
     }

@@ -56,7 +56,9 @@ function repeatComparison(clauses: Clauses, valueText: string): Clauses | null {
 function parseAnd(text: string, depth: number): Clauses | null {
   const clauses: Clauses[number][] = []
   for (const part of split(text, AND)) {
-    const partClauses = parseOperand(part, depth)
+    // In `status = paid or shipped and id < 10`, the list of values binds more tightly than `and`.
+    const hasValueList = part !== text && split(part, OR).length > 1
+    const partClauses = hasValueList ? parseOr(part, depth) : parseOperand(part, depth)
     if (partClauses === null) return part === text ? null : parseComparison(text)
     clauses.push(...partClauses)
   }
@@ -75,8 +77,15 @@ function parseOperand(text: string, depth: number): Clauses | null {
 }
 
 function parseComparison(text: string): Clauses | null {
-  const draft = parseCondition(text)
+  const draft = parseCondition(text) ?? parseNegation(text)
   return draft !== null && isComplete(draft) ? [[draft]] : null
+}
+
+/** Reads `not status = paid`, for the operators that a chip can show negated. */
+function parseNegation(text: string): Comparison | null {
+  const draft = /^not\s/i.test(text) ? parseCondition(text.slice('not'.length)) : null
+  if (draft === null || !['equals', 'exists', 'matches'].includes(draft.operator)) return null
+  return { ...draft, isNegated: !draft.isNegated }
 }
 
 /** Splits at each `separator` that is outside quotation marks, parentheses and brackets. */

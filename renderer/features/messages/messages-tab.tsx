@@ -203,6 +203,11 @@ function RecordsPane({
           change({ range: { from: formatDateTime(fromMs, timeZone), to: formatDateTime(toMs, timeZone) } })
         }
       />
+      <UnknownFieldNotes
+        scan={scan}
+        conditions={view.conditions}
+        onChange={(conditions) => change({ conditions })}
+      />
       <RecordGrid
         {...rest}
         scan={scan}
@@ -220,11 +225,6 @@ function RecordsPane({
         onRetry={refresh}
       />
       <RecreatedTopicNote topic={topic} rows={scan.model.rows} onRefresh={refresh} />
-      <UnknownFieldNotes
-        scan={scan}
-        conditions={view.conditions}
-        onChange={(conditions) => change({ conditions })}
-      />
       <ScanNotes scan={scan} partitionCount={partitionCount} onRetry={refresh} />
     </div>
   )

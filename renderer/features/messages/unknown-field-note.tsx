@@ -2,6 +2,7 @@
 
 import { useQuery } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
+import { compileFieldPredicate } from '#contract/logic/field-path'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -71,16 +72,23 @@ function UnknownFieldNote(props: {
     retry: false,
   })
   if (data === undefined || data === null) return null
-  const { checkedCount, isWholeRange, nearestPath } = data
+  const { checkedCount, isWholeRange, isInKeys, nearestPath } = data
   const subject = isWholeRange ? 'No record' : `None of the newest ${plural(checkedCount, 'record')}`
   return (
     <div className="scan-note" role="status">
       <span className="fill">
         {subject} has the field <span className="mono">{pathText(path)}</span>.
+        {isInKeys && ` The keys have it: use key.${pathText(path)}.`}
         {nearestPath !== null && ` Did you mean ${pathText(nearestPath)}?`}
       </span>
       {nearestPath !== null && (
-        <Button isSmall onClick={() => onRename(nearestPath)}>
+        <Button
+          isSmall
+          onClick={() => {
+            onRename(nearestPath)
+            document.querySelector<HTMLInputElement>('[data-filter-box] input')?.focus() // the button disappears
+          }}
+        >
           Use {pathText(nearestPath)}
         </Button>
       )}
@@ -123,6 +131,9 @@ async function checkField(
     readLimit: SEARCH_READ_LIMIT,
   })
   if (rows.length > 0 || checkedCount === 0 || hasGaps) return null
-  const samples = sampleFields((await read({ limit: SAMPLE_RECORD_COUNT, readLimit: null })).rows)
-  return { checkedCount, isWholeRange, nearestPath: findNearestField(path, samples) }
+  const sample = (await read({ limit: SAMPLE_RECORD_COUNT, readLimit: null })).rows
+  const { inDocument } = compileFieldPredicate(path, { operator: 'exists', value: '', isCaseSensitive })
+  const isInKeys = sample.some(({ key }) => key.kind === 'json' && !key.isTruncated && inDocument(key.text))
+  const nearestPath = isInKeys ? null : findNearestField(path, sampleFields(sample))
+  return { checkedCount, isWholeRange, isInKeys, nearestPath }
 }

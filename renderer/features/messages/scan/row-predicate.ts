@@ -23,9 +23,7 @@ function compileComparison(filter: RecordFilter): RowPredicate {
   // could freeze the UI.
   if (filter.operator === 'matches') return () => null
   const textPredicate =
-    target.type === 'field'
-      ? compileFieldPredicate(target.path, filter).inDocument
-      : compileTextPredicate(filter)
+    'path' in target ? compileFieldPredicate(target.path, filter).inDocument : compileTextPredicate(filter)
   const isSubstringSearch = filter.operator === 'contains'
   return (row) => {
     const { texts, isComplete } = getFilterInput(row, filter.target, isSubstringSearch)
@@ -76,6 +74,8 @@ function getFilterInput(row: RecordPreview, target: FilterTarget, isSubstringSea
       return row.headerCount === 0 ? NO_TEXTS : UNKNOWN
     case 'field':
       return documentTexts(row.value)
+    case 'keyField':
+      return documentTexts(row.key)
   }
 }
 
