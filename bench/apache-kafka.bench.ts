@@ -90,7 +90,7 @@ async function measureServer(
     value: readResidentMemoryMb(server.pid) ?? Number.NaN,
   })
   try {
-    while (spawnSync('kcat', ['-L', '-m', '0.1', '-b', bootstrap], { stdio: 'ignore' }).status !== 0) {
+    while (spawnSync('kcat', ['-L', '-b', bootstrap], { stdio: 'ignore' }).status !== 0) {
       if (performance.now() - startedAtMs > START_TIMEOUT_MS) throw new TypeError(`${file} did not start`)
       await sleep(POLL_INTERVAL_MS)
     }

@@ -181,7 +181,8 @@ function isSameOrigin({ headers }: http.IncomingMessage): boolean {
 }
 
 function checkToken({ headers }: http.IncomingMessage, token: string | undefined): void {
-  if (token === undefined || isSameSecret(headers.authorization ?? '', `Bearer ${token}`)) return
+  const authorization = (headers.authorization ?? '').replace(/^bearer /i, 'Bearer ') // RFC 9110 ignores the case
+  if (token === undefined || isSameSecret(authorization, `Bearer ${token}`)) return
   throw new HttpError(401, 'The token is missing or wrong.', { 'www-authenticate': 'Bearer' })
 }
 

@@ -34,7 +34,7 @@ export function describeTopicHealth({ partitions }: TopicDetail): {
   const underReplicatedPartitions = partitions.filter(
     ({ replicas, inSyncReplicas, leaderId }) => leaderId >= 0 && inSyncReplicas.length < replicas.length,
   )
-  const leaderText = `${formatInteger(partitions.length - leaderlessPartitions.length)}/${plural(partitions.length, 'partition')} have a leader`
+  const leaderText = `${formatInteger(partitions.length - leaderlessPartitions.length)}/${plural(partitions.length, 'partition has', 'partitions have')} a leader`
   if (leaderlessPartitions.length > 0)
     return {
       tone: 'bad',

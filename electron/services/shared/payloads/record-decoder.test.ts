@@ -185,7 +185,10 @@ describe('bytes that start like a schema id', () => {
   it('wait for a registry that is overloaded, without blaming the schema', async () => {
     const { schemas, clock, schema } = createSchemas('"string"', [])
     schema.mockRejectedValueOnce(new AppError('broker-error', 'Too many requests.', { isRetriable: true }))
-    expect(await schemas.load(1)).toMatchObject({ reason: 'Too many requests.', cause: 'outage' })
+    expect(await schemas.load(1)).toMatchObject({
+      reason: 'Too many requests. Loupe waits 10 s before it asks again.',
+      cause: 'outage',
+    })
     expect(schemas.find(2)).toMatchObject({ cause: 'outage' })
     clock.nowMs += 10_001
     expect(await schemas.load(1)).toHaveProperty('codec')

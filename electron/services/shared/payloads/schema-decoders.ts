@@ -11,6 +11,7 @@ import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster/cluster-access.ts'
+import { asSentence } from '../runtime/sentence.ts'
 import { RegistryClient } from './registry-client.ts'
 import { nullIfNotFound, subjectPath } from './registry-reader.ts'
 
@@ -166,7 +167,8 @@ export class SchemaDecoders {
     const nowMs = this.#clock.monotonicMs()
     const { code = null, isRetriable = false } = error instanceof AppError ? error : {}
     if (isRetriable || code === 'not-connected' || code === 'timeout') {
-      this.#outage = { reason: describeError(error), cause: 'outage', expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
+      const reason = `${asSentence(describeError(error))} Loupe waits ${OUTAGE_BACKOFF_MS / 1_000} s before it asks again.`
+      this.#outage = { reason, cause: 'outage', expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
       return this.#outage
     }
     const expiresAtMs = nowMs + FAILURE_CACHE_TTL_MS
