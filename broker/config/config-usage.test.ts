@@ -11,9 +11,12 @@ import { CONFIGS_WITHOUT_EFFECT } from './without-effect.ts'
 
 const ROOT = path.resolve(import.meta.dirname, '..')
 
-/** Files that mention config names but do not read the values, such as config definitions and tests. */
+/**
+ * Files that mention config names but do not read the values, such as config definitions and tests. Some properties of
+ * the client have the same name as a broker config.
+ */
 const IGNORED_FILES =
-  /\.test\.ts$|^testing\/|^wire\/|^config\/(.*-configs|alter|without-effect)\.ts$|^(start-options|timer-profiles)\.ts$/
+  /\.test\.ts$|^testing\/|^wire\/|^client\/|^config\/(.*-configs|alter|without-effect)\.ts$|^(start-options|timer-profiles)\.ts$/
 
 /**
  * These files copy configs into typed settings. A config in these files has an effect only if another file reads the

@@ -53,14 +53,12 @@ export async function* readNewestPayloads(
   )
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => to > from)
   const recordsPerPartition = Math.max(1, Math.floor(recordCount / Math.max(1, nonEmptyRanges.length)))
-  const ranges = nonEmptyRanges
-    .slice(0, recordCount)
-    .map(({ partition, from, to }) => ({
-      topic,
-      partition,
-      from: Math.max(from, to - recordsPerPartition),
-      to,
-    }))
+  const ranges = nonEmptyRanges.slice(0, recordCount).map(({ partition, from, to }) => ({
+    topic,
+    partition,
+    from: Math.max(from, to - recordsPerPartition),
+    to,
+  }))
   const polls = pollRanges(client, ranges, {
     runtime,
     signal,
