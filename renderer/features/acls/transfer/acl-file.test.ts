@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { type Acl, aclText } from '#contract/acls'
 import { CsvForm } from '#contract/logic/csv-text'
 import { formatAcls, parseAcls } from './acl-file.ts'
+import { listAclWarnings } from './acl-warnings.ts'
 
 const HEADER = 'principal,resourceType,pattern,resourceName,operation,permission,host'
 
@@ -75,9 +76,44 @@ it.each([
     'Line 2 contains \ufffd, so it was read in the wrong encoding',
   ],
   [`${HEADER}\nUser:CN=a,O=b,TOPIC,LITERAL,t,READ,DENY,*`, 'Line 2 has 8 cells'],
-  [`${HEADER}\nUser:a,TOPIC,LITERAL,t,READ,DENY`, 'Line 2 has no valid host'],
+  [
+    `${HEADER}\nUser:a,TOPIC,LITERAL,t,READ,DENY`,
+    'Line 2 has no host. Write an IP address, or * for all hosts.',
+  ],
+  [`${HEADER}\nUser:a,TOPIC,,t,READ,DENY,*`, 'Line 2 has no pattern. Write one of LITERAL, PREFIXED.'],
+  [`${HEADER}\nbob,TOPIC,LITERAL,t,READ,DENY,*`, 'no valid principal: "bob". Write a type and a name'],
   [`${HEADER},Host\nUser:a,TOPIC,LITERAL,t,READ,DENY,10.0.0.1,*`, 'host twice'],
   ['User:a,TOPIC,LITERAL,t,READ,DENY,*', 'needs a header'],
 ])('rejects %s', (text, problem) => {
   expect(parseAcls(text)).toEqual({ acls: [], problem: expect.stringContaining(problem) })
+})
+
+it('reads a trailing * as a prefix only if the entry has no pattern', () => {
+  const header = 'principal,resourceType,resourceName,operation,permission'
+  expect(parseAcls(`${header}\nUser:a,Topic,orders*,Read,Allow\nUser:a,Topic,*,Read,Allow`)).toMatchObject({
+    acls: [
+      { pattern: 'PREFIXED', resourceName: 'orders' },
+      { pattern: 'LITERAL', resourceName: '*' },
+    ],
+    note: expect.stringContaining('“orders*”, is a prefix'),
+  })
+  expect(parseAcls(`${header},pattern\nUser:a,Topic,orders*,Read,Allow,Literal`).acls).toMatchObject([
+    { pattern: 'LITERAL', resourceName: 'orders*' },
+  ])
+})
+
+it.each<readonly [Partial<Acl>, string | null]>([
+  [{}, null],
+  [{ principal: 'User:*', pattern: 'LITERAL', resourceName: '*', host: '0:0:0:0:0:0:0:1' }, null],
+  [{ principal: 'user:eve' }, 'Write User:eve.'],
+  [{ principal: 'User: eve' }, 'Write User:eve.'],
+  [{ principal: 'User:app-*' }, 'no prefixes for principals'],
+  [{ pattern: 'LITERAL', resourceName: 'orders*' }, 'write “orders” with the pattern PREFIXED'],
+  [{ resourceName: '*' }, 'Use the pattern LITERAL'],
+  [{ resourceType: 'TOPIC', resourceName: ' salaries' }, 'matches no topic'],
+  [{ resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'prod' }, 'Write kafka-cluster'],
+  [{ host: 'localhost' }, 'not an IP address'],
+])('warns once if an ACL with %j does not match as meant', (fields, warning) => {
+  const acl = { ...ACL, ...fields }
+  expect(listAclWarnings([acl, acl])).toEqual(warning === null ? [] : [expect.stringContaining(warning)])
 })

@@ -33,6 +33,13 @@ const FIELD_ALIASES = new Map<string, keyof Acl>([
   ['permissiontype', 'permission'],
 ])
 
+/** What to write in the fields that are free text. */
+const FIELD_ADVICE: Partial<Record<keyof Acl, string>> = {
+  principal: 'Write a type and a name, such as User:billing',
+  resourceName: 'Write a name of at most 1,024 characters, or * for all',
+  host: 'Write an IP address, or * for all hosts',
+}
+
 export function formatAcls(acls: readonly Acl[], format: AclFormat, form: CsvForm = 'spreadsheet'): string {
   switch (format) {
     case 'json':
@@ -54,8 +61,14 @@ export function formatAcls(acls: readonly Acl[], format: AclFormat, form: CsvFor
 interface ParsedAcls {
   readonly acls: readonly Acl[]
   readonly problem: string | null
-  /** Names the lines and columns that were skipped. */
+  /** Names the lines and columns that were skipped, and what was assumed. */
   readonly note?: string | undefined
+}
+
+interface AclEntry {
+  readonly acl: Acl
+  /** True if the entry has no pattern, and its name ends in `*`. */
+  readonly isPrefixAssumed: boolean
 }
 
 /** Parses ACLs in any supported format. If any ACL is invalid, returns an error message and no ACLs. */
@@ -73,9 +86,8 @@ function readAcls(text: string): Omit<ParsedAcls, 'problem'> {
     throw new SyntaxError(
       `Line ${lineNumberAt(text, text.indexOf('\ufffd'))} contains \ufffd, so it was read in the wrong encoding. Open the original file, or save it as UTF-8.`,
     )
-  const fromObjects = (objects: readonly unknown[]) => ({
-    acls: objects.map((object, index) => toAcl(Object.entries(object ?? {}), `ACL ${index + 1}`)),
-  })
+  const fromObjects = (objects: readonly unknown[]) =>
+    collectAcls(objects.map((object, index) => toAcl(Object.entries(object ?? {}), `ACL ${index + 1}`)))
   if (/^\s*[[{]/.test(text)) return fromObjects([parseJsonFile(text)].flat())
   if (/^[ \t]*[^\s,#]*kafka-acls(\.\w+)?\s/m.test(text)) return fromObjects(parseAclCommands(text))
   return readAclTable(text)
@@ -94,7 +106,7 @@ function readAclTable(text: string): Omit<ParsedAcls, 'problem'> {
   // Next to all the fields, another column cannot be a misspelled field.
   const hasAllFields = COLUMNS.every((column) => names.map(findField).includes(column))
   const ignoredNames = hasAllFields ? names.filter((name) => findField(name) === undefined) : []
-  const acls = rows
+  const entries = rows
     .slice(headerIndex + 1)
     .filter(({ cells }) => cells.join() !== header.cells.join())
     .map((row) => {
@@ -109,7 +121,19 @@ function readAclTable(text: string): Omit<ParsedAcls, 'problem'> {
     describeTitleRows(rows.slice(0, headerIndex)) ?? [],
     ignoredNames.filter(Boolean).map((name) => `The column “${name}” is ignored.`),
   ]
-  return { acls, note: notes.flat().join(' ') || undefined }
+  return collectAcls(entries, notes.flat())
+}
+
+function collectAcls(
+  entries: readonly AclEntry[],
+  notes: readonly string[] = [],
+): Omit<ParsedAcls, 'problem'> {
+  const prefix = entries.find(({ isPrefixAssumed }) => isPrefixAssumed)?.acl.resourceName
+  const prefixNotes =
+    prefix === undefined
+      ? []
+      : [`Without a pattern, a name that ends in *, such as “${prefix}*”, is a prefix.`]
+  return { acls: entries.map(({ acl }) => acl), note: [...notes, ...prefixNotes].join(' ') || undefined }
 }
 
 function findField(name: string): keyof Acl | undefined {
@@ -120,7 +144,7 @@ function findField(name: string): keyof Acl | undefined {
 }
 
 /** @throws SyntaxError if the ACL is invalid. The message starts with `place`, and names the invalid field. */
-function toAcl(entries: readonly (readonly [string, unknown])[], place: string): Acl {
+function toAcl(entries: readonly (readonly [string, unknown])[], place: string): AclEntry {
   const fields = new Map<keyof Acl, unknown>()
   for (const [key, value] of entries) {
     const name = findField(key)
@@ -128,13 +152,28 @@ function toAcl(entries: readonly (readonly [string, unknown])[], place: string):
     if (name === undefined)
       throw new SyntaxError(`${place} has the unknown field “${key}”. The fields are ${COLUMNS.join(', ')}.`)
     if (fields.has(name)) throw new SyntaxError(`${place} has the field ${name} twice.`)
-    const schema = Acl.shape[name]
     const isSameOption = (option: string) =>
       normalizeColumnName(option) === normalizeColumnName(String(value))
-    fields.set(name, 'options' in schema ? schema.options.find(isSameOption) : value)
+    fields.set(name, listOptions(name).find(isSameOption) ?? value)
   }
   const parseResult = Acl.safeParse({ host: ACL_WILDCARD, pattern: 'LITERAL', ...Object.fromEntries(fields) })
-  if (parseResult.success) return parseResult.data
-  const [issue] = parseResult.error.issues
-  throw new SyntaxError(`${place} has no valid ${issue?.path.join('.')}. ${issue?.message}`)
+  if (!parseResult.success) {
+    const name = Acl.keyof().parse(parseResult.error.issues[0]?.path[0])
+    const value = fields.get(name) ?? ''
+    const problem = value === '' ? `no ${name}` : `no valid ${name}: ${JSON.stringify(value).slice(0, 80)}`
+    const advice = FIELD_ADVICE[name] ?? `Write one of ${listOptions(name).join(', ')}`
+    throw new SyntaxError(`${place} has ${problem}. ${advice}.`)
+  }
+  const acl = parseResult.data
+  // As in the dialog that adds ACLs, a trailing `*` means a prefix.
+  const isPrefixAssumed = !fields.has('pattern') && /.\*$/.test(acl.resourceName)
+  return {
+    acl: isPrefixAssumed ? { ...acl, pattern: 'PREFIXED', resourceName: acl.resourceName.slice(0, -1) } : acl,
+    isPrefixAssumed,
+  }
+}
+
+function listOptions(field: keyof Acl): readonly string[] {
+  const schema = Acl.shape[field]
+  return 'options' in schema ? schema.options : []
 }

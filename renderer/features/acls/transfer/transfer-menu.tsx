@@ -13,6 +13,7 @@ import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { TextArea } from '../../../ui/text-field.tsx'
 import { AclPreview } from '../acl-preview.tsx'
 import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
+import { listAclWarnings } from './acl-warnings.ts'
 
 /** Imports and exports ACLs. */
 export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
@@ -62,6 +63,7 @@ function ImportDialog({
   const existingKeys = new Set(existingAcls.map(aclKey))
   const missingAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
   const aclsToAdd = missingAcls.slice(0, MAX_CHANGES)
+  const warnings = listAclWarnings(aclsToAdd)
   return (
     <ChangeDialog
       title="Import ACLs"
@@ -89,6 +91,13 @@ function ImportDialog({
         </p>
       )}
       {note !== undefined && <p className="secondary">{note}</p>}
+      {warnings.length > 0 && (
+        <ul className="acl-warnings" aria-label="Warnings" aria-live="polite">
+          {warnings.map((warning) => (
+            <li key={warning}>{warning}</li>
+          ))}
+        </ul>
+      )}
       {aclsToAdd.length > 0 && <AclPreview label="ACLs to add" acls={aclsToAdd} />}
     </ChangeDialog>
   )

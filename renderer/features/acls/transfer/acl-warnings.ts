@@ -1,0 +1,42 @@
+/** Finds ACLs that Kafka stores without an error, but that do not match what their author meant. */
+import { ACL_WILDCARD, type Acl, CLUSTER_RESOURCE_NAME } from '#contract/acls'
+import { TopicName } from '#contract/values'
+
+const MAX_WARNINGS = 5
+
+/** Returns one sentence for each doubtful principal, resource and host. */
+export function listAclWarnings(acls: readonly Acl[]): readonly string[] {
+  const warnings = [
+    ...new Set(acls.flatMap((acl) => [checkPrincipal(acl), checkResource(acl), checkHost(acl)])),
+  ].filter((warning) => warning !== null)
+  return warnings.length > MAX_WARNINGS
+    ? [...warnings.slice(0, MAX_WARNINGS), `Warnings that are not shown: ${warnings.length - MAX_WARNINGS}.`]
+    : warnings
+}
+
+function checkPrincipal({ principal }: Acl): string | null {
+  const usualForm = principal.trim().replace(/^user\s*:\s*/i, 'User:')
+  if (usualForm !== principal)
+    return `“${principal}” does not match ${usualForm}, because Kafka compares case and spaces. Write ${usualForm}.`
+  return /:.+\*$/.test(principal)
+    ? `“${principal}” is not a pattern: Kafka has no prefixes for principals. List each principal.`
+    : null
+}
+
+function checkResource({ resourceType, pattern, resourceName: name }: Acl): string | null {
+  if (name === ACL_WILDCARD)
+    return pattern === 'PREFIXED' ? 'The prefix “*” is not a wildcard. Use the pattern LITERAL.' : null
+  if (name.endsWith('*'))
+    return `The * in “${name}” is not a wildcard. For a prefix, write “${name.slice(0, -1)}” with the pattern PREFIXED.`
+  if (resourceType === 'TOPIC' && !TopicName.safeParse(name).success)
+    return `“${name}” matches no topic: a topic name contains only letters, digits, dots, underscores and dashes.`
+  if (resourceType === 'CLUSTER' && pattern === 'LITERAL' && name !== CLUSTER_RESOURCE_NAME)
+    return `“${name}” matches no cluster. Write ${CLUSTER_RESOURCE_NAME}.`
+  return name === name.trim() ? null : `The spaces around “${name}” are part of the name.`
+}
+
+function checkHost({ host }: Acl): string | null {
+  return host === ACL_WILDCARD || /^(\d{1,3}(\.\d{1,3}){3}|([\da-f]*:){2}[\w:.%]*)$/i.test(host)
+    ? null
+    : `The host “${host}” is not an IP address. Kafka compares it with the address of the client.`
+}
