@@ -20,6 +20,8 @@ it.each([
   ['orders,0,1200\nTotal,0,1200', 'Line 2 was skipped as a total.'],
   ['orders;0;1.200', 'Line 1: “1.200” was read as 1200.'],
   ['orders,0,1 200', 'Line 1: “1 200” was read as 1200.'],
+  ['orders,0,1200\norders,1,-1', 'Line 2 has no offset (-1) and was skipped.'],
+  ['orders;0;1,200\norders;0;1.200', 'Line 1: “1,200” was read as 1200. Line 2: “1.200” was read as 1200.'],
   ['orders,0,1200\norders,1,-', 'Line 2 has no offset and was skipped.'],
   [
     'Offsets of billing\n\ntopic,partition,offset\norders,0,1200',
@@ -46,6 +48,9 @@ it.each([
   ['orders,x,5', 'Line 1: “x” is not a valid partition.'],
   ['orders,0,1,200', 'Line 1 has 4 cells'],
   ['orders,0,1.23E+15', '“1.23E+15” is not a valid offset.'],
+  ['orders,0,-2', '“-2” is not a valid offset.'],
+  ['orders,-1,5', '“-1” is not a valid partition.'],
+  ['[{"topic":"a","partition":0,"offset":-1}]', 'The file has no offsets.'],
   ['orders,0,1.5', '“1.5” is not a valid offset.'],
   ['orders,0,9223372036854775808', 'is not a valid offset.'],
   ['orders,0,5\norders,0,6', 'Line 2 has a second offset for partition 0 of orders.'],

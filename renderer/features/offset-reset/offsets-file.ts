@@ -47,6 +47,8 @@ const JsonOffsets = z.union([
 ])
 
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([,.'’\s])\d{3}(\1\d{3})*$/
+/** Number of offsets with thousands separators that a note names. */
+const MAX_NAMED_OFFSETS = 3
 
 export function parseOffsetsFile(text: string): ParsedOffsets | { readonly problem: string } {
   try {
@@ -121,8 +123,9 @@ function toOffsets(
   entries: readonly OffsetEntry[],
   layoutNotes: readonly (string | null | undefined)[],
 ): ParsedOffsets {
-  // Kafka's tools print `-` for a partition without a committed offset.
-  const hasNoOffset = ({ offset }: OffsetEntry) => ['', '-'].includes(offset.trim())
+  // For a partition without a committed offset, Kafka's tools print `-`, and its protocol has -1.
+  const hasNoOffset = ({ offset }: OffsetEntry) =>
+    ['', '-'].includes(offset.trim()) || parseInteger(offset) === -1
   const offsets = new Map<string, PartitionOffset>()
   for (const entry of entries.filter((candidate) => !hasNoOffset(candidate))) {
     const partitionOffset = toPartitionOffset(entry)
@@ -135,14 +138,22 @@ function toOffsets(
   if (offsets.size > MAX_RESET_PARTITIONS)
     throw invalid(`The file has more than ${MAX_RESET_PARTITIONS} partitions.`)
   const [skipped, ...otherSkipped] = entries.filter(hasNoOffset)
-  const grouped = entries.find(({ offset }) => GROUPED_DIGITS.test(offset))
   const notes = [
     skipped &&
-      `${skipped.place} has no offset and was skipped${otherSkipped.length > 0 ? `, like ${plural(otherSkipped.length, 'other partition')}` : ''}.`,
-    grouped && `${grouped.place}: “${grouped.offset}” was read as ${parseInteger(grouped.offset)}.`,
+      `${skipped.place} has no offset${parseInteger(skipped.offset) === -1 ? ' (-1)' : ''} and was skipped${otherSkipped.length > 0 ? `, like ${plural(otherSkipped.length, 'other partition')}` : ''}.`,
+    describeGroupedDigits(entries),
     ...layoutNotes,
   ]
   return { offsets: [...offsets.values()], notes: notes.flatMap((note) => note ?? []) }
+}
+
+function describeGroupedDigits(entries: readonly OffsetEntry[]): string | null {
+  const sentences = entries
+    .filter(({ offset }) => GROUPED_DIGITS.test(offset.trim()))
+    .map(({ place, offset }) => `${place}: “${offset}” was read as ${parseInteger(offset)}.`)
+  const otherCount = sentences.length - MAX_NAMED_OFFSETS
+  const rest = otherCount > 0 ? ` Loupe read ${plural(otherCount, 'other offset')} in the same way.` : ''
+  return sentences.slice(0, MAX_NAMED_OFFSETS).join(' ') + rest || null
 }
 
 function toPartitionOffset(entry: OffsetEntry): PartitionOffset {
@@ -153,14 +164,17 @@ function toPartitionOffset(entry: OffsetEntry): PartitionOffset {
   })
   if (parseResult.success) return parseResult.data
   const field = PartitionOffset.keyof().parse(parseResult.error.issues[0]?.path[0])
-  const advice = field === 'topic' ? '' : ' Write a whole number with all its digits.'
+  const advice = field === 'topic' ? '' : ' Write a whole number from 0, with all its digits.'
   throw invalid(`${entry.place}: “${entry[field].slice(0, 80)}” is not a valid ${field}.${advice}`)
 }
 
-/** Returns the `Int64` form, or null. An exponent is rejected, because a spreadsheet writes it for a rounded number. */
+/**
+ * Returns the `Int64` form, or null. An exponent is rejected, because a spreadsheet writes it for a rounded number.
+ * The only negative number is -1, which means no offset.
+ */
 function parseInteger(cell: string): number | string | null {
   const text = cell.trim()
   const digits = GROUPED_DIGITS.test(text) ? text.replace(/\D/g, '') : text.replace(/[.,]00?$/, '')
-  if (!/^-?\d+$/.test(digits)) return null
+  if (!/^(\d+|-1)$/.test(digits)) return null
   return Number.isSafeInteger(Number(digits)) ? Number(digits) : digits
 }

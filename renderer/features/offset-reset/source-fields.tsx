@@ -45,7 +45,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
   const { timeZone } = useSettings().settings
   const input = useRef<HTMLInputElement>(null)
   const [problem, setProblem] = useState<string | null>(null)
-  const [notes, setNotes] = useState('')
+  const [notes, setNotes] = useState<readonly string[]>([])
   const { data, refetch } = useQuery({
     queryKey: [...groupQueries.all(connectionId), 'snapshots', groupId],
     queryFn: ({ signal }) => client.offsets.snapshots({ connectionId, groupId }, { signal }),
@@ -67,7 +67,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     const parseResult = parseOffsetsFile((await readTextFile(file)).text)
     if ('problem' in parseResult) return rejectFile(parseResult.problem)
     setProblem(null)
-    setNotes(parseResult.notes.join(' '))
+    setNotes(parseResult.notes)
     onChange({ ...draft, file: { name: file.name, offsets: [...parseResult.offsets] }, moved: [] })
   }
   const problemText =
@@ -75,15 +75,16 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
   const placeholder = draft.file?.name ?? (options.length === 0 ? 'No snapshots' : 'Select a snapshot')
   return (
     <>
-      <SelectField
-        ariaLabel="Snapshot"
-        width={280}
-        value={draft.file === null ? (draft.snapshotId ?? '') : ''}
-        options={[{ value: '', label: placeholder }, ...options]}
-        onChange={(id) => {
-          if (id !== '') onChange({ ...draft, snapshotId: id, file: null, moved: [] })
-        }}
-      />
+      <div className="reset-snapshot">
+        <SelectField
+          ariaLabel="Snapshot"
+          value={draft.file === null ? (draft.snapshotId ?? '') : ''}
+          options={[{ value: '', label: placeholder }, ...options]}
+          onChange={(id) => {
+            if (id !== '') onChange({ ...draft, snapshotId: id, file: null, moved: [] })
+          }}
+        />
+      </div>
       <Button
         icon={<FolderOpen size={13} />}
         title="CSV with topic, partition and offset, or JSON"
@@ -109,14 +110,16 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
         }}
       />
       {problemText !== null && (
-        <span className="reset-problem truncate" role="alert" title={problemText}>
+        <p className="reset-problem reset-file-notes" role="alert">
           {problemText}
-        </span>
+        </p>
       )}
-      {problemText === null && draft.file !== null && notes !== '' && (
-        <span className="reset-problem truncate" role="status" title={notes}>
-          {notes}
-        </span>
+      {problemText === null && draft.file !== null && notes.length > 0 && (
+        <div className="reset-problem reset-file-notes" role="status">
+          {notes.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+        </div>
       )}
     </>
   )
