@@ -18,6 +18,8 @@ export interface TableRow {
 /** A table in a text. */
 export interface TextTable {
   readonly separator: string
+  /** True if the text was taken for one column of numbers such as `1,5`, although it could be two columns. */
+  readonly isDecimalColumn: boolean
   /** The rows above the table that are not empty, such as a title or a comment. */
   readonly titleRows: readonly TableRow[]
   /**
@@ -40,14 +42,18 @@ export function readTable(fileText: string, separators = SEPARATORS): TextTable 
   const unwrappedText = unwrapText(fileText)
   const [prefix = '', declaredSeparator] = /^"?sep=(.)"?[,;\t]*(?=[\r\n])/i.exec(unwrappedText) ?? []
   const text = unwrappedText.slice(prefix.length)
-  const layouts = (declaredSeparator === undefined ? separators : [declaredSeparator]).map((separator) =>
+  const isDecimalColumn = declaredSeparator === undefined && hasOnlyDecimalCommas(text)
+  // A spreadsheet that writes decimal commas separates with semicolons, so its single column has no quotes.
+  const knownSeparator = isDecimalColumn ? ';' : declaredSeparator
+  const layouts = (knownSeparator === undefined ? separators : [knownSeparator]).map((separator) =>
     measureLayout(text, separator),
   )
   const { separator, titleRows, firstLine } =
     layouts.filter(({ fit }) => fit > 0).toSorted((a, b) => b.fit - a.fit)[0] ??
-    measureLayout(text, declaredSeparator ?? ',')
+    measureLayout(text, knownSeparator ?? ',')
   return {
     separator,
+    isDecimalColumn,
     titleRows,
     *rows() {
       for (const row of splitRows(text, separator)) if (row.line >= firstLine) yield row
@@ -125,6 +131,18 @@ function measureLayout(text: string, separator: string) {
     firstLine: sample[titleRows.length]?.line ?? 1,
     fit: isTable ? matchingRows.length ** 2 / sample.length : 0,
   }
+}
+
+/** True for one name directly above numbers, of which some have a comma that is not in quotes. */
+function hasOnlyDecimalCommas(text: string): boolean {
+  const [header, ...rows] = sampleRows(text, ',')
+  return (
+    header?.cells.length === 1 &&
+    /^[^;\t|]*\p{L}[^;\t|]*$/u.test(header.cells[0] ?? '') &&
+    rows[0]?.line === header.line + 1 &&
+    rows.some(({ cells }) => cells.length === 2) &&
+    rows.every(({ cells }) => /^-?(\d+|\d{1,3}(\.\d{3})+)(,\d+)?$/.test(cells.join()))
+  )
 }
 
 function sampleRows(text: string, separator: string): TableRow[] {

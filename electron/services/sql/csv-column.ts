@@ -96,6 +96,8 @@ export class CsvColumn {
   readonly #numbers = { integerDigits: 0, scale: 0, fitsBigint: true, fitsDouble: true, needsDouble: false }
   #hasLongNumber = false
   readonly #seenValues = new Set<string>()
+  /** The `strptime` formats of the times that follow dates in a local order. */
+  readonly #clockFormats = new Set<string>()
 
   /** True if the column has values, and all of them are numbers, dates or truth values. */
   get isTyped(): boolean {
@@ -122,6 +124,8 @@ export class CsvColumn {
       this.#readings.some(isNumberReading) &&
       value.replace(/\D/g, '').length > DOUBLE_DIGITS
     if (this.#readings[0] === READINGS.number) this.#measureNumber(value)
+    else if (this.#readings.includes(READINGS.dayFirstWithTime) || this.#readings[0] === READINGS.shortYear)
+      this.#clockFormats.add(clockFormatOf(value))
   }
 
   /** `column` is the SQL name of the text column. `separator` tells which decimal marks the file can have. */
@@ -130,7 +134,10 @@ export class CsvColumn {
     const asText = (note: string | null = null) => ({ expression: column, note })
     if (reading === undefined || this.#example === null) return asText()
     const example = `“${this.#example}”`
-    const dateAdvice = (format: string) => `Convert it, for example with strptime(${column}, '${format}').`
+    const dateAdvice = (dateFormat: string) => {
+      const formats = [...this.#clockFormats].map((clock) => `'${dateFormat}${clock}'`).join(', ')
+      return `Convert it, for example with strptime(${column}, ${this.#clockFormats.size > 1 ? `[${formats}]` : formats}).`
+    }
     const mark = /[-/.]/.exec(this.#example)?.[0]
     if (reading === READINGS.shortYear)
       return asText(
@@ -210,6 +217,14 @@ export class CsvColumn {
 export function isExactDouble(number: string): boolean {
   const digitsOf = (text: string) => text.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '')
   return digitsOf(Number(number).toExponential()) === digitsOf(number)
+}
+
+/** Returns the `strptime` format of the time after a date, or an empty text if there is no time. */
+function clockFormatOf(value: string): string {
+  const [clock, seconds, fraction, halfDay] = / \d\d?:\d\d(:\d\d(\.\d+)?)?( [AP]M)?/.exec(value) ?? []
+  if (clock === undefined) return ''
+  const rest = `:%M${seconds ? ':%S' : ''}${fraction ? '.%f' : ''}`
+  return halfDay ? ` %I${rest} %p` : ` %H${rest}`
 }
 
 /** Some programs put quotes around every cell, including the empty ones. */

@@ -96,6 +96,49 @@ it('keeps the first row of a file without a header', async () => {
   })
 })
 
+it.each([
+  ['price\n1,5\n2,25', ['price'], [['1.5'], ['2.25']], 'add the first line “sep=,”'],
+  ['price\n7\n1.250,5', ['price'], [['7.0'], ['1250.5']], 'decimal comma'],
+  ['sep=,\nPoints\n1,5', ['column0', 'column1'], [['1', '5']], 'skipped as a title'],
+  ['name\nDoe, Jo\nRoe, Al', ['Doe', 'Jo'], [['Roe', 'Al']], 'add the first line “sep=;”'],
+  [
+    'sku,2023,2024\nlamp,1,2',
+    ['sku', '2023', '2024'],
+    [['lamp', '1', '2']],
+    "read_csv('a.csv', header = false)",
+  ],
+  [
+    '1990,2020\n1985,2015',
+    ['column0', 'column1'],
+    [
+      ['1990', '2020'],
+      ['1985', '2015'],
+    ],
+    'header = true',
+  ],
+])('says what it assumes about the layout of %j', async (content, names, rows, note) => {
+  expect(await query(content)).toMatchObject({
+    columns: names.map((name) => ({ name })),
+    rows,
+    notes: expect.arrayContaining([expect.stringContaining(note)]),
+  })
+})
+
+it('follows the overrides that its notes suggest', async () => {
+  expect((await query('sep=;\nname\nDoe, Jo\nRoe, Al')).rows).toEqual([['Doe, Jo'], ['Roe, Al']])
+  expect((await query('sku,1,2\nlamp,3,4', "FROM read_csv('a.csv', header = true)")).rows).toHaveLength(1)
+})
+
+it.each(['03/04/2024 10:00', '3/4/2024\n3/4/2024 1:05:09 PM', '03-04-24 10:00:01.5'])(
+  'suggests a conversion that works for %j',
+  async (values) => {
+    const content = `since\n${values}`
+    const [conversion] = /strptime\(.*\)/.exec((await query(content)).notes.join()) ?? []
+    const { rows } = await query(content, `SELECT DISTINCT ${conversion}::DATE FROM 'a.csv'`)
+    expect(rows).toEqual([['2024-03-04']])
+  },
+)
+
 it('says when DuckDB guesses the types', async () => {
   const notesOf = async (table: string) => (await query('n\n1\n', `FROM ${table}`)).notes
   for (const table of ["read_csv('a.csv', header = true)", "'a*.csv'"])

@@ -13,6 +13,7 @@ import {
   isTotalRow,
   readTable,
   type TableRow,
+  type TextTable,
 } from '#contract/logic/text-table'
 import { CsvColumn } from './csv-column.ts'
 import type { LoadedTable } from './load-topic.ts'
@@ -22,7 +23,11 @@ const WRITE_CHARACTERS = 1024 * 1024
 const MAX_COLUMNS = 10_000
 
 /** @throws AppError with code `invalid-input` if the text is not a table. */
-export async function loadCsv(text: string, copyFile: string, signal: AbortSignal): Promise<LoadedTable> {
+export async function loadCsv(
+  { text, fileName }: { readonly text: string; readonly fileName: string },
+  copyFile: string,
+  signal: AbortSignal,
+): Promise<LoadedTable> {
   const table = readTable(text)
   const rows = table.rows()
   const firstRow = rows.next().value
@@ -38,7 +43,12 @@ export async function loadCsv(text: string, copyFile: string, signal: AbortSigna
     const column = copy.columns[index]
     return column?.isTyped && cell !== null ? [column.fits(cell)] : []
   })
-  const hasHeader = typedCells.length === 0 || typedCells.includes(false)
+  // A single row has no other rows to compare with.
+  const isSingleDataRow = lastRow === null && firstRow.cells.some((cell) => /^-?\d[\d.,]*$/.test(cell ?? ''))
+  const looksLikeData = isSingleDataRow || (typedCells.length > 0 && !typedCells.includes(false))
+  const hasYearHeader = looksLikeData && isYearHeader(firstRow, copy)
+  const hasHeader = !looksLikeData || hasYearHeader
+  const override = `write read_csv(${quoteStringLiteral(fileName)}, header = ${!hasHeader})`
   const firstLine = hasHeader ? '' : copy.formatRow(firstRow)
   const firstFile = `${copyFile}-first`
   await fs.writeFile(firstFile, firstLine)
@@ -54,10 +64,13 @@ export async function loadCsv(text: string, copyFile: string, signal: AbortSigna
     max_line_size = ${copy.maxLineBytes}, buffer_size = ${copy.maxLineBytes * 4},
     columns = {${names.map((name) => `${quoteStringLiteral(name)}: 'VARCHAR'`).join(', ')}})`
   const notes = [
-    describeTitleRows(table.titleRows),
+    describeLayout(table, firstRow),
+    hasYearHeader
+      ? `Line ${firstRow.line} was read as a header with years. If it is data, ${override}.`
+      : null,
     hasHeader
       ? null
-      : `Line ${firstRow.line} looks like data, not like a header. The columns are named column0, column1 and so on.`,
+      : `Line ${firstRow.line} looks like data, not like a header. The columns are named column0, column1 and so on. If it is the header, ${override}.`,
     hasHeader && firstRow.cells.slice(1, columnNames.length).includes(null)
       ? `The header in line ${firstRow.line} has empty cells. If it continues in the next line, join the two lines.`
       : null,
@@ -73,6 +86,32 @@ export async function loadCsv(text: string, copyFile: string, signal: AbortSigna
     files: [copyFile],
     notes: notes.flatMap((note) => note ?? []),
   }
+}
+
+function describeLayout(
+  { isDecimalColumn, titleRows, separator }: TextTable,
+  firstRow: TableRow,
+): string | null {
+  if (isDecimalColumn)
+    return 'The file was read as one column. If its commas separate columns, add the first line “sep=,”.'
+  const titleNote = describeTitleRows(titleRows)
+  const [title] = titleRows
+  return title?.cells.length === 1 && title.line + 1 === firstRow.line
+    ? `${titleNote} If it is the header of a single column, add the first line “sep=${separator === ';' ? ',' : ';'}”.`
+    : titleNote
+}
+
+/** True for a row such as `sku,2023,2024`: its numbers are different years, unlike those of the last row. */
+function isYearHeader({ cells }: TableRow, { columns, lastRow }: TableCopy): boolean {
+  const indexes = [...cells.keys()].filter((index) => columns[index]?.isTyped && cells[index] !== null)
+  const areYears = (row: TableRow['cells']) =>
+    indexes.every((index) => /^(19|20)\d\d$/.test(row[index] ?? ''))
+  return (
+    indexes.length > 1 &&
+    new Set(indexes.map((index) => cells[index])).size === indexes.length &&
+    areYears(cells) &&
+    !areYears(lastRow?.cells ?? [])
+  )
 }
 
 /** Formats the rows for the copy, and collects what their values say about the columns. */

@@ -43,7 +43,10 @@ export async function loadFile(
       ],
     }
   const { text, note } = decodeTextFile(name, bytes)
-  const table = await (isCsv ? loadCsv : loadJson)(text, copyFile, signal).catch((error: unknown) => {
+  const loading = isCsv
+    ? loadCsv({ text, fileName: name }, copyFile, signal)
+    : loadJson(text, copyFile, signal)
+  const table = await loading.catch((error: unknown) => {
     throw error instanceof AppError
       ? new AppError(error.code, `${name}: ${error.message}`, { cause: error })
       : error

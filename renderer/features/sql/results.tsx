@@ -27,6 +27,7 @@ import { sqlQueries } from './queries.ts'
 import { ResultChart } from './result-chart.tsx'
 import { ExportDialog, FORMAT_NAMES } from './result-dialogs.tsx'
 import { ResultGrid } from './result-grid.tsx'
+import { ResultNotes } from './result-notes.tsx'
 import { formatSnapshotTime } from './scan-text.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
@@ -153,13 +154,7 @@ function Result({
           </Button>
         </MenuButton>
       </div>
-      {result.notes.length > 0 && (
-        <ul className="sql-notes" aria-label="Notes" tabIndex={0}>
-          {[...new Set(result.notes)].map((note) => (
-            <li key={note}>{note}</li>
-          ))}
-        </ul>
-      )}
+      <ResultNotes notes={result.notes} />
       {(pinMutation.error !== null || message !== '') && (
         <p className="sql-bar" role="status">
           {pinMutation.error === null ? message : errorMessage(pinMutation.error)}
