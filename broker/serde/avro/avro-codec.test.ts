@@ -182,7 +182,7 @@ describe('invalid JSON text', () => {
     ['{"f0":9223372036854775808,"f1":[],"f2":null}', '9223372036854775808', /range of long/],
     ['{"f0":1,"f1":["A","B"],"f2":null}', '"B"', /E must be one of A/],
     ['{"f0":1,"f1":[],"f2":"2026-02-30"}', '"2026-02-30"', /a date such as "2026-12-24"/],
-    ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /R has no field g/],
+    ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /^The record R has no field g/],
     ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R requires the field f2/],
     ['{"f0":1,}', '}', /key in double quotes/],
   ])('%s: the error includes the location', (text, invalidPart, message) => {

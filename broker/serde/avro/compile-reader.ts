@@ -186,7 +186,7 @@ function enumReader(writerType: EnumType, readerType: EnumType): AvroReader {
     const text = symbolJsonByIndex[index]
     if (typeof text === 'string') return text
     throw new PayloadError(
-      `${readerType.fullName} has no symbol ${writerType.symbols[index]} and no default.`,
+      `The enum ${readerType.fullName} has no symbol ${writerType.symbols[index]} and no default.`,
     )
   }
 }

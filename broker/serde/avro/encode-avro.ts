@@ -92,14 +92,17 @@ class Encoder extends AvroWriter {
     if (node.kind !== 'object') return throwTypeMismatch(type, node)
     const unknownField = node.entries.find(({ key }) => !type.fields.some(({ name }) => name === key))
     if (unknownField !== undefined)
-      throw new PayloadError(`${type.fullName} has no field ${unknownField.key}.`, unknownField.value)
+      throw new PayloadError(
+        `The record ${type.fullName} has no field ${unknownField.key}.`,
+        unknownField.value,
+      )
     const values = new Map(node.entries.map(({ key, value }) => [key, value]))
     for (const field of type.fields) {
       const value = values.get(field.name)
       if (value !== undefined) this.write(field.type, value)
       else if (field.defaultValue !== undefined)
         this.writeFixed(encodeDefault(field.type, field.defaultValue).bytes)
-      else throw new PayloadError(`${type.fullName} requires the field ${field.name}.`, node)
+      else throw new PayloadError(`The record ${type.fullName} requires the field ${field.name}.`, node)
     }
   }
 
@@ -198,7 +201,7 @@ function durationBytes(text: string): Buffer | null {
 function symbolIndex(type: EnumType, node: JsonNode): number {
   const index = node.kind === 'string' ? type.symbols.indexOf(node.value) : -1
   if (index >= 0) return index
-  throw new PayloadError(`${type.fullName} must be one of ${type.symbols.join(', ')}.`, node)
+  throw new PayloadError(`The enum ${type.fullName} must be one of ${type.symbols.join(', ')}.`, node)
 }
 
 function parseInteger(type: PrimitiveType, node: JsonNode): Int64 {

@@ -1,12 +1,12 @@
 /** Converts CBOR (RFC 8949) to JSON text and back. Decoding works on tokens, so that it accepts any tag and any key. */
-import { encode, type Token, Tokenizer, Type } from 'cborg'
+import { encode, Token, Tokenizer, Type } from 'cborg'
 import { describeError } from '../../base/logger.ts'
 import { formatScaled, parseBigInteger } from '../avro/decimal.ts'
-import { parseJsonNode } from '../json-node.ts'
+import { type JsonNode, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import { FIXED_SIZE_CODECS } from './fixed-size.ts'
 import type { FormatCodec } from './format-codec.ts'
-import { fromJsonNode, MAX_VALUE_DEPTH, toJsonText } from './json-values.ts'
+import { formatFloat, isFloat, MAX_VALUE_DEPTH, parseNumber, toJsonText } from './json-values.ts'
 
 const Tag = { epochTime: 1, bigInteger: 2, negativeBigInteger: 3, decimal: 4, uuid: 37 } as const
 
@@ -23,16 +23,34 @@ export const cborCodec: FormatCodec = {
     }
     throw new PayloadError('There are extra bytes after the CBOR value.')
   },
-  encode: (text) => {
-    const value = fromJsonNode(parseJsonNode(text), (entries) => new Map(entries))
-    return Buffer.from(encode(value, { mapSorter: () => 0 })) // the keys keep their order
-  },
+  encode: (text) =>
+    Buffer.from(
+      encode(toValue(parseJsonNode(text)), {
+        mapSorter: () => 0, // the keys keep their order
+        typeEncoders: { Object: (value: unknown) => (value instanceof Token ? value : null) },
+      }),
+    ),
+}
+
+/** A float becomes a token, because the library would write the number 1.0 as an integer. */
+function toValue(node: JsonNode): unknown {
+  switch (node.kind) {
+    case 'array':
+      return node.items.map(toValue)
+    case 'object':
+      return new Map(node.entries.map(({ key, value }) => [key, toValue(value)]))
+    case 'number':
+      return isFloat(node) ? new Token(Type.float, parseNumber(node)) : parseNumber(node)
+    default:
+      return node.kind === 'null' ? null : node.value
+  }
 }
 
 function readValue(tokens: Tokenizer, token: Token, depth: number): string {
   if (depth > MAX_VALUE_DEPTH) throw new PayloadError(`it is nested more than ${MAX_VALUE_DEPTH} levels deep`)
   if (token.type === Type.break) throw new PayloadError('a break is not expected here')
   if (token.type === Type.tag) return readTagged(tokens, Number(token.value), depth + 1)
+  if (token.type === Type.float) return formatFloat(Number(token.value))
   const isMap = token.type === Type.map
   if (!isMap && token.type !== Type.array) return toJsonText(token.value)
   const count = Number(token.value) // Infinity if a break ends the list

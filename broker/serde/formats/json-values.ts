@@ -6,6 +6,8 @@ import { PayloadError } from '../payload-error.ts'
 /** Maximum nesting depth of arrays and maps in a binary payload. */
 export const MAX_VALUE_DEPTH = 200
 
+type NumberNode = Extract<JsonNode, { kind: 'number' }>
+
 /** Formats a value as JSON. Bytes become base64 text. NaN and the infinities become strings. */
 export function toJsonText(value: unknown): string {
   if (value === undefined) return 'null'
@@ -18,32 +20,28 @@ export function toJsonText(value: unknown): string {
   return `{${members.join(',')}}`
 }
 
-/**
- * Converts parsed JSON to a value. An integer beyond 32 bits becomes a `bigint`.
- * @throws PayloadError for a number that neither a 64-bit integer nor a double can hold.
- */
-export function fromJsonNode(node: JsonNode, toObject: (entries: [string, unknown][]) => unknown): unknown {
-  switch (node.kind) {
-    case 'null':
-      return null
-    case 'number':
-      return parseNumber(node)
-    case 'array':
-      return node.items.map((item) => fromJsonNode(item, toObject))
-    case 'object':
-      return toObject(node.entries.map(({ key, value }) => [key, fromJsonNode(value, toObject)]))
-    default:
-      return node.value
-  }
+/** Formats a float as JSON that is encoded as a float again: `1.0`. NaN and the infinities become strings. */
+export function formatFloat(value: number): string {
+  if (!Number.isFinite(value)) return `"${value}"`
+  return Object.is(value, -0) ? '-0.0' : String(value).replace(/^-?\d+$/, '$&.0')
+}
+
+/** True if the number has a point or an exponent, even if its value is whole. */
+export function isFloat({ text }: NumberNode): boolean {
+  return !/^-?\d+$/.test(text)
 }
 
 /** The shortest text of a double has at most this many significant digits. */
 const MAX_DOUBLE_DIGITS = 17
 
-function parseNumber(node: Extract<JsonNode, { kind: 'number' }>): number | bigint {
+/**
+ * An integer beyond 32 bits becomes a `bigint`.
+ * @throws PayloadError for a number that neither a 64-bit integer nor a double can hold.
+ */
+export function parseNumber(node: NumberNode): number | bigint {
   const { text } = node
   const number = Number(text)
-  if (!/^-?\d+$/.test(text)) {
+  if (isFloat(node)) {
     const digits = text.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '')
     if (Number.isFinite(number) && digits.length <= MAX_DOUBLE_DIGITS) return number
     throw new PayloadError('The format stores this number as a double, which would round it.', node)

@@ -1,32 +1,23 @@
-/** Converts MessagePack to JSON text and back. */
-import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, ExtensionCodec, encode } from '@msgpack/msgpack'
+/**
+ * Converts MessagePack to JSON text and back. The library converts only scalars. In its JavaScript values, the float 1.0
+ * would become an integer and numeric keys would be sorted. It also allocates an array before it reads the items.
+ */
+import { Decoder, decodeTimestampToTimeSpec, Encoder, EXT_TIMESTAMP, ExtensionCodec } from '@msgpack/msgpack'
 import { describeError } from '../../base/logger.ts'
-import { parseJsonNode } from '../json-node.ts'
+import { type JsonNode, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { FormatCodec } from './format-codec.ts'
-import { fromJsonNode, MAX_VALUE_DEPTH, toJsonText } from './json-values.ts'
+import { formatFloat, isFloat, MAX_VALUE_DEPTH, parseNumber, toJsonText } from './json-values.ts'
 
 /** The codec of MessagePack. */
 export const messagePackCodec: FormatCodec = {
   decode: (bytes) => {
-    if (skipValue(bytes, 0, 0) !== bytes.length)
-      throw new PayloadError(
-        `The bytes are not one complete MessagePack value of at most ${MAX_VALUE_DEPTH} levels.`,
-      )
-    return withPayloadErrors(() =>
-      toJsonText(decode(bytes, { useBigInt64: true, extensionCodec, mapKeyConverter })),
-    )
+    const cursor = { bytes, position: 0 }
+    const text = readValue(cursor, 0)
+    if (cursor.position === bytes.length) return text
+    throw incompleteError()
   },
-  encode: (text) => {
-    const value = fromJsonNode(parseJsonNode(text), Object.fromEntries)
-    return withPayloadErrors(() =>
-      Buffer.from(encode(value, { useBigInt64: true, maxDepth: MAX_VALUE_DEPTH })),
-    )
-  },
-}
-
-function mapKeyConverter(key: unknown): string {
-  return typeof key === 'string' ? key : toJsonText(key)
+  encode: (text) => Buffer.concat(encodeValue(parseJsonNode(text), 0)),
 }
 
 /** The library converts a timestamp to a `Date`, which would lose the nanoseconds. */
@@ -41,13 +32,9 @@ extensionCodec.register({
   },
 })
 
-function withPayloadErrors<Result>(run: () => Result): Result {
-  try {
-    return run()
-  } catch (error) {
-    throw new PayloadError(`The value is not valid in MessagePack: ${describeError(error)}.`)
-  }
-}
+const decoder = new Decoder({ useBigInt64: true, extensionCodec })
+const encoder = new Encoder({ useBigInt64: true })
+const floatEncoder = new Encoder({ forceIntegerToFloat: true })
 
 /** For the type bytes from 0xc0 to 0xdf: the size of the length field, and the number of further fixed bytes. */
 const LENGTH_BYTES = [
@@ -55,22 +42,72 @@ const LENGTH_BYTES = [
 ]
 const FIXED_BYTES = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17]
 
-/**
- * Returns the end of the value at `start`, or Infinity if the value is incomplete or nested too deeply. The library
- * allocates an array before it reads the items, so a few wrong lengths could use up the memory.
- */
-function skipValue(bytes: Buffer, start: number, depth: number): number {
+function readValue(cursor: { readonly bytes: Buffer; position: number }, depth: number): string {
+  const { bytes, position: start } = cursor
   const type = bytes[start]
-  if (type === undefined || depth > MAX_VALUE_DEPTH) return Number.POSITIVE_INFINITY
-  if (type < 0x80 || type >= 0xe0) return start + 1
-  if (type >= 0xa0 && type < 0xc0) return start + 1 + (type & 0x1f)
+  if (type === undefined || depth > MAX_VALUE_DEPTH) throw incompleteError()
   const lengthBytes = LENGTH_BYTES[type - 0xc0] ?? 0
-  let position = start + 1 + lengthBytes
-  if (position > bytes.length) return Number.POSITIVE_INFINITY
-  const length = lengthBytes > 0 ? bytes.readUIntBE(start + 1, lengthBytes) : type < 0xa0 ? type & 0x0f : 0
-  if (type >= 0xc0 && type < 0xdc) return position + length + (FIXED_BYTES[type - 0xc0] ?? 0)
-  const isMap = type < 0x90 || type >= 0xde
-  for (let count = isMap ? 2 * length : length; count > 0 && position <= bytes.length; count -= 1)
-    position = skipValue(bytes, position, depth + 1)
-  return position
+  cursor.position += 1 + lengthBytes
+  if (cursor.position > bytes.length) throw incompleteError()
+  const shortLength = type < 0x80 || type >= 0xc0 ? 0 : type & (type < 0xa0 ? 0x0f : 0x1f)
+  const length = lengthBytes > 0 ? bytes.readUIntBE(start + 1, lengthBytes) : shortLength
+  const isMap = type >> 4 === 0x8 || type === 0xde || type === 0xdf
+  if (!isMap && type >> 4 !== 0x9 && type !== 0xdc && type !== 0xdd) {
+    cursor.position += length + (FIXED_BYTES[type - 0xc0] ?? 0)
+    if (cursor.position > bytes.length) throw incompleteError()
+    return readScalar(bytes.subarray(start, cursor.position))
+  }
+  const items: string[] = []
+  while (items.length < length) {
+    const item = readValue(cursor, depth + 1)
+    if (isMap)
+      items.push(`${item.startsWith('"') ? item : JSON.stringify(item)}:${readValue(cursor, depth + 1)}`)
+    else items.push(item)
+  }
+  return isMap ? `{${items.join(',')}}` : `[${items.join(',')}]`
+}
+
+function readScalar(bytes: Buffer): string {
+  try {
+    const value = decoder.decode(bytes)
+    return bytes[0] === 0xca || bytes[0] === 0xcb ? formatFloat(Number(value)) : toJsonText(value)
+  } catch (error) {
+    throw new PayloadError(`The value is not valid in MessagePack: ${describeError(error)}.`)
+  }
+}
+
+function incompleteError(): PayloadError {
+  return new PayloadError(
+    `The bytes are not one complete MessagePack value of at most ${MAX_VALUE_DEPTH} levels.`,
+  )
+}
+
+function encodeValue(node: JsonNode, depth: number): Uint8Array[] {
+  if (depth > MAX_VALUE_DEPTH)
+    throw new PayloadError(`The value is nested more than ${MAX_VALUE_DEPTH} levels deep.`, node)
+  switch (node.kind) {
+    case 'array':
+      return [
+        encodeLength(node.items.length, 0x90, 0xdc),
+        ...node.items.flatMap((item) => encodeValue(item, depth + 1)),
+      ]
+    case 'object':
+      return [
+        encodeLength(node.entries.length, 0x80, 0xde),
+        ...node.entries.flatMap(({ key, value }) => [encoder.encode(key), ...encodeValue(value, depth + 1)]),
+      ]
+    case 'number':
+      return [(isFloat(node) ? floatEncoder : encoder).encode(parseNumber(node))]
+    default:
+      return [encoder.encode(node.kind === 'null' ? null : node.value)]
+  }
+}
+
+/** `shortType` contains a length below 16. `longType` is followed by 16 bits, and the next type by 32 bits. */
+function encodeLength(length: number, shortType: number, longType: number): Uint8Array {
+  if (length < 16) return Uint8Array.of(shortType + length)
+  const lengthBytes = length < 2 ** 16 ? 2 : 4
+  const bytes = Buffer.alloc(1 + lengthBytes, lengthBytes === 2 ? longType : longType + 1)
+  bytes.writeUIntBE(length, 1, lengthBytes)
+  return bytes
 }

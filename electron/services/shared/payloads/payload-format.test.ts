@@ -22,6 +22,9 @@ describe('a selected format', () => {
     ['uuid', '00112233445566778899aabbccddeeff', '00112233-4455-6677-8899-aabbccddeeff'],
     ['messagepack', '82a371747903a3736b75a24142', '{"qty":3,"sku":"AB"}'],
     ['messagepack', '92cfffffffffffffffffd38000000000000000', '[18446744073709551615,-9223372036854775808]'],
+    ['messagepack', '82a132cb3ff0000000000000a13101', '{"2":1.0,"1":1}'],
+    ['messagepack', `dc0010${'c0'.repeat(16)}`, JSON.stringify(Array(16).fill(null))],
+    ['cbor', '83f93c0001f98000', '[1.0,1,-0.0]'],
     ['cbor', 'a263736b756241426371747903', '{"sku":"AB","qty":3}'],
     ['cbor', '831bfffffffffffffffff6f93e00', '[18446744073709551615,null,1.5]'],
     ['time-window', '757365722d370000018bcfe56800', `{"key":"user-7",${START}}`],
@@ -50,6 +53,7 @@ describe('a selected format', () => {
   it.each<readonly [Format, string, string]>([
     ['messagepack', '8201c40200ff02cb7ff8000000000000', '{"1":"AP8=","2":"NaN"}'],
     ['messagepack', 'd7ff000000046553f100', '"2023-11-14T22:13:20.000000001Z"'],
+    ['messagepack', '92d40501ff', '[{"type":5,"data":"AQ=="},-1]'],
     ['messagepack', 'd6ff6553f100', '"2023-11-14T22:13:20Z"'],
     ['cbor', 'bf019f0102ff6161d9123441ffff', '{"1":[1,2],"a":"/w=="}'],
     [

@@ -92,3 +92,10 @@ export function describeExpectedText(format: FormatName = 'text'): string {
   if (format === 'text') return 'JSON or any text.'
   return `${isJsonFormat(format) ? 'JSON' : 'The value'}, to be sent as ${formatLabel(format)}.`
 }
+
+/** Returns a warning if automatic detection will not recognise the value. It needs a map whose first key is a word. */
+export function describeUndetectedValue(text: string, format: FormatName = 'text'): string | null {
+  return isJsonFormat(format) && /^\s*([^\s{]|\{\s*(\}|"[^A-Za-z_@$]))/.test(text)
+    ? `Loupe detects ${formatLabel(format)} only in maps with named fields. To see this value decoded, select the format in Options.`
+    : null
+}

@@ -5,11 +5,12 @@ import { Bytes } from '../../../domain/values/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorProps, TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
+import { useFilterActions } from '../filter-actions.ts'
 import { type DraftEncoding, type PayloadDraft, withMode } from './draft.ts'
 import { EncodingPickers } from './encoding-pickers.tsx'
 import { ValueForm } from './form/value-form.tsx'
 import { findTemplateProblem, looksLikeJson } from './json-problem.ts'
-import { describeExpectedText, isJsonFormat } from './payload-format.ts'
+import { describeExpectedText, describeUndetectedValue, isJsonFormat } from './payload-format.ts'
 import { FileInput } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
 import { useEncodingCheck, useSchemaDescription } from './schema-text.ts'
@@ -39,6 +40,9 @@ export function ValueEditor(props: ValueEditorProps) {
   const isPlainText = (encoding.format ?? 'text') === 'text'
   const canShowForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
   const showsForm = canShowForm && draft.isForm === true
+  const isDetected = useFilterActions().formats.value === 'auto' && encoding.schema === null
+  const warning =
+    isDetected && draft.mode === 'text' ? describeUndetectedValue(draft.text, encoding.format) : null
   return (
     <div className="produce-value">
       <div className="produce-row">
@@ -98,6 +102,7 @@ export function ValueEditor(props: ValueEditorProps) {
         <ValueContent {...props} isForm={showsForm} schemaProblem={check?.problem ?? null} />
       </div>
       {isPreview && props.preview}
+      {warning !== null && <p className="produce-none">{warning}</p>}
     </div>
   )
 }
