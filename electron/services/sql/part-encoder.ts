@@ -1,9 +1,10 @@
 /** Encodes the text of a result cell or row as a key or value of the target topic. */
+import { isInternalFormat } from '#broker/serde/formats/internal-records'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import { AppError } from '#contract/errors'
 import { type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
-import { isUtf8 } from '../shared/payloads/payload-format.ts'
+import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import type { PartEncoding } from './produce-target.ts'
 
@@ -44,6 +45,13 @@ export class PartEncoder {
   get takesAnyBytes(): boolean {
     const { schema, format = 'auto' } = this.#encoding
     return schema === undefined && (isUtf8(format) || format === 'hex')
+  }
+
+  /** True if bytes that SQL did not decode can be written as they are, without breaking the consumers of the topic. */
+  acceptsBytes(bytes: Buffer): boolean {
+    const { schema, format = 'auto' } = this.#encoding
+    if (schema !== undefined || isInternalFormat(format)) return false
+    return isUtf8(format) || format === 'hex' || 'text' in decodeAs(bytes, format)
   }
 
   /**

@@ -5,11 +5,29 @@ import { AppError } from '#contract/errors'
 import type { FormatName, PayloadFormats, RecordDetail, RecordPreview } from '#contract/messages'
 import type { EncodingSchema } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
+import { isUtf8 } from '../shared/payloads/payload-format.ts'
 
 /** Number of newest records that show the format of a topic. Some of them can be tombstones or lack a key. */
 const SAMPLE_RECORDS = 20
 
 const SCHEMA_TYPE_NAMES = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON' } as const
+
+/** The other formats are written in capitals, such as CBOR and ISO-8859-1. */
+const FORMAT_NAMES: Partial<Record<FormatName, string>> = {
+  auto: 'UTF-8 text',
+  registry: 'UTF-8 text',
+  text: 'UTF-8 text',
+  hex: 'hex digits',
+  int16: 'Short',
+  int32: 'Integer',
+  int64: 'Long',
+  float32: 'Float',
+  float64: 'Double',
+  messagepack: 'MessagePack',
+  'time-window': 'a time window',
+  'session-window': 'a session window',
+  'window-store': 'a window store key',
+}
 
 /** The encoding of keys or values. */
 export interface PartEncoding {
@@ -49,6 +67,24 @@ export async function findProduceTarget(context: TargetContext): Promise<Produce
   }
 }
 
+/**
+ * Warns if a topic that the query read has a binary format or a schema, but the target gets text because nothing says
+ * otherwise, as in an empty topic.
+ */
+export function describeLostEncoding(
+  part: 'key' | 'value',
+  { source, target }: Readonly<Record<'source' | 'target', ProduceTarget>>,
+): string | null {
+  const { format, schema, description } = source[part]
+  const isTargetText = target[part].format === 'auto' && target[part].schema === null
+  if (!isTargetText || (schema === null && (isUtf8(format) || format === 'hex'))) return null
+  const advice =
+    schema !== null && 'id' in schema
+      ? `register the schema as ${target.topic}-${part}`
+      : `select it in Options on the Messages tab of ${target.topic}`
+  return `The ${part}s of ${source.topic} are encoded as ${description}, but ${target.topic} gets text. To keep the format, ${advice}.`
+}
+
 /** The selected format comes first, then the subject of the topic, and then the format of its newest record. */
 async function findEncoding(
   part: 'key' | 'value',
@@ -70,7 +106,7 @@ async function findEncoding(
   const withoutSchema = {
     format,
     schema: null,
-    description: isAutomatic || format === 'text' ? 'UTF-8 text' : format,
+    description: FORMAT_NAMES[format] ?? format.toUpperCase(),
   }
   if (!isAutomatic && !format.includes('window')) return withoutSchema
   const subject = `${topic}-${part}`

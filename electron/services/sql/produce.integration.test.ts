@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker'
-import { getFormatsStorageKey } from '#contract/messages'
+import { getFormatsStorageKey, type PayloadFormats } from '#contract/messages'
 import type { SqlProduceOptions } from '#contract/sql'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 
@@ -39,6 +39,11 @@ async function produce(text: string, topic: string, options?: SqlProduceOptions)
     const job = jobs.find(({ id }) => id === jobId)
     if (job !== undefined && job.state !== 'running') return expect(job).toMatchObject({ state: 'done' })
   }
+}
+
+function selectFormats(topic: string, formats: PayloadFormats) {
+  const values = { [getFormatsStorageKey(app.connectionId, topic)]: JSON.stringify(formats) }
+  return app.services.workspace.write({ values }, CALL_CONTEXT)
 }
 
 async function readRecord(topic: string, offset = 0) {
@@ -133,20 +138,33 @@ it.each([
 
 it('encodes in the format that is selected for the topic', async () => {
   await app.createTopic('counts')
-  await app.services.workspace.write(
-    {
-      values: {
-        [getFormatsStorageKey(app.connectionId, 'counts')]: JSON.stringify({ key: 'int64', value: 'int32' }),
-      },
-    },
-    CALL_CONTEXT,
-  )
+  await selectFormats('counts', { key: 'int64', value: 'int32' })
   await produce('SELECT 42 AS _key, 7 AS _value', 'counts')
   const { key, value } = await readRecord('counts')
   expect([key, value].map(({ base64 }) => Buffer.from(base64 ?? '', 'base64').toString('hex'))).toEqual([
     '000000000000002a',
     '00000007',
   ])
+})
+
+it('warns if Long keys become text, until the target has the format', async () => {
+  for (const topic of ['longs', 'empty']) await app.createTopic(topic)
+  await app.produce('longs', [{ key: Buffer.from('000000000000002a', 'hex'), value: Buffer.from('a') }])
+  await selectFormats('longs', { key: 'int64', value: 'auto' })
+  const input = await inputFor('SELECT _key, _value FROM longs', 'empty')
+  expect((await app.services.sql.planProduce(input, CALL_CONTEXT)).notes).toEqual([
+    expect.stringContaining('The keys of longs are encoded as Long, but empty gets text.'),
+  ])
+  await selectFormats('empty', { key: 'int64', value: 'auto' })
+  expect(await app.services.sql.planProduce(input, CALL_CONTEXT)).toMatchObject({ key: 'Long', notes: [] })
+})
+
+it('writes _bytes unchanged if they are valid in the format of the topic', async () => {
+  await app.createTopic('packed')
+  await selectFormats('packed', { key: 'auto', value: 'messagepack' })
+  await expect(produce("SELECT '0x9201' AS _bytes", 'packed')).rejects.toThrow('WHERE _bytes IS NULL')
+  await produce("SELECT '0x920102' AS _bytes", 'packed')
+  expect((await readRecord('packed')).value.base64).toBe(Buffer.from('920102', 'hex').toString('base64'))
 })
 
 it('uses the schema of the newest record if the topic has no subject', async () => {

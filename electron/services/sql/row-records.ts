@@ -91,10 +91,11 @@ export class RowRecords {
       this.counts.withWholeValue += 1
       return encoder.encodeCell(text)
     } else if (this.#cell(row, '_bytes') !== null) {
-      if (encoder.takesAnyBytes && isHex(text)) return Buffer.from(text.slice(2), 'hex')
+      const bytes = Buffer.from(text.slice(2), 'hex')
+      if (isHex(text) && encoder.acceptsBytes(bytes)) return bytes
       throw new AppError(
         'invalid-input',
-        'Its value was not decoded. Exclude such rows with WHERE _bytes IS NULL.',
+        'Its value was not decoded, and its bytes may not fit the schema or format of the topic. Exclude such rows with WHERE _bytes IS NULL.',
       )
     }
     const { bytes, omitsFields } = encoder.encodeObject(text ?? this.#fieldsAsJson(row))

@@ -18,7 +18,7 @@ import {
   type SqlResult,
   type SqlRun,
   type SqlScope,
-  type SqlStatement,
+  SqlStatement,
   type TopicScan,
 } from '#contract/sql'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
@@ -37,7 +37,7 @@ import {
 } from './engine-contract.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
-import { findProduceTarget } from './produce-target.ts'
+import { describeLostEncoding, findProduceTarget, type ProduceTarget } from './produce-target.ts'
 import { listFiles, readQueries, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
@@ -51,6 +51,9 @@ const DEFAULT_LIMITS: SqlLimits = {
   resultRows: MAX_RESULT_ROWS,
   timeoutMs: 120_000,
 }
+
+/** Number of a statement's topics whose formats are compared with the topic to which its result is produced. */
+const MAX_COMPARED_TOPICS = 4
 
 const MASKING_NOTE =
   'Masking was on: conditions, joins and GROUP BY used the masked records. Files are not masked.'
@@ -117,8 +120,7 @@ export class SqlService {
         )
         return { filePath }
       },
-      planProduce: async (input, context) =>
-        (await this.#getEngine()).planProduce(await this.#createProduceCall(input, context), context),
+      planProduce: (input, context) => this.#planProduce(input, context),
       produce: (input, context) => this.#produce(input, context),
       columns: async (input, context) =>
         (await this.#getEngine()).columns(
@@ -353,6 +355,39 @@ export class SqlService {
       },
       nowMs: clock.nowMs(),
     }
+  }
+
+  async #planProduce(input: Parameters<AppServices['sql']['planProduce']>[0], context: CallContext) {
+    const call = await this.#createProduceCall(input, context)
+    const plan = await (await this.#getEngine()).planProduce(call, context)
+    const sources = await this.#findSourceEncodings(input.runId, context).catch((error: unknown) => {
+      // A stored result can be produced even if its topics are deleted or unreachable.
+      if (error instanceof AppError) return []
+      throw error
+    })
+    const parts = plan.key === null ? (['value'] as const) : (['key', 'value'] as const)
+    const notes = sources.flatMap((source) =>
+      parts.flatMap((part) => describeLostEncoding(part, { source, target: call.target }) ?? []),
+    )
+    return { ...plan, notes: [...new Set(notes), ...plan.notes] }
+  }
+
+  async #findSourceEncodings(runId: string, context: CallContext): Promise<ProduceTarget[]> {
+    const run = this.#history.runs.find(({ id }) => id === runId)
+    if (run === undefined) return []
+    const { tables } = await this.#resolveTables(SqlStatement.parse(run), this.#settings.filesFolder, context)
+    const topics = [...tables.values()].flatMap((table) => ('state' in table ? [] : table))
+    return Promise.all(
+      topics.slice(0, MAX_COMPARED_TOPICS).map(async ({ connectionId, topic }) =>
+        findProduceTarget({
+          services: this.#dependencies.services(),
+          connectionId,
+          topic,
+          formats: await this.#readFormats(connectionId, topic),
+          signal: context.signal,
+        }),
+      ),
+    )
   }
 
   async #produce(input: Parameters<AppServices['sql']['produce']>[0], context: CallContext) {
