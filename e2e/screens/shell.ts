@@ -16,20 +16,18 @@ export const NAVIGATION_LABELS = [
 
 /** Leaves the welcome page if it is open, and waits until the local cluster and the demo data generator are running. */
 export async function waitForLocalCluster(page: Page): Promise<void> {
-  const openButton = page.getByRole('button', { name: 'Open local cluster' })
-  const topicsLink = page.getByRole('link', { name: 'Topics', exact: true })
-  await expect(topicsLink).toBeVisible({ timeout: scaleTimeout(30_000) })
-  await page.waitForTimeout(300) // the welcome page may still be opening
-  if (await openButton.isVisible()) await openButton.click()
+  const startTimeout = { timeout: scaleTimeout(30_000) }
+  await expect(page).toHaveURL(/#\/./, startTimeout) // the start page redirects
+  if (page.url().endsWith('#/welcome')) await page.getByRole('button', { name: 'Open local cluster' }).click()
   await goTo(page, 'Local cluster')
   // Look only at broker rows: the controller shows its address earlier, but clients cannot connect to it.
   const brokerRows = page.getByRole('row', { name: /^Broker \d/ })
-  await expect(brokerRows.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaleTimeout(30_000) })
+  await expect(brokerRows.getByText('127.0.0.1:').first()).toBeVisible(startTimeout)
   const demo = page.locator('.cluster-demo', { hasText: 'Demo data' })
   // The tooltip shows the produce rate. The rate is 0 until the demo data generator has created its topics and sent
   // records.
   if (await demo.getByRole('switch').isChecked())
-    await expect(demo).toHaveAttribute('title', /^[1-9]/, { timeout: scaleTimeout(30_000) })
+    await expect(demo).toHaveAttribute('title', /^[1-9]/, startTimeout)
 }
 
 export async function goTo(page: Page, name: (typeof NAVIGATION_LABELS)[number]): Promise<void> {

@@ -145,7 +145,6 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   await goTo(page, 'Local cluster')
   const row = nodeRow(page, 'Broker 2')
   await row.getByRole('button', { name: 'Stop broker 2' }).click()
-  await confirmStopIfPrompted(page)
   await expect(row).toContainText('Stopped')
   await goTo(page, 'Overview')
   const problem = page.getByRole('listitem').filter({ hasText: 'Broker 2 is down' })
@@ -155,12 +154,6 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   await row.getByRole('button', { name: 'Start broker 2' }).click()
   await expect(row).toContainText('Running', { timeout: scaleTimeout(20_000) })
 })
-
-async function confirmStopIfPrompted(page: Page): Promise<void> {
-  const dialog = page.getByRole('dialog')
-  await page.waitForTimeout(200) // the confirmation dialog may still be opening
-  if (await dialog.isVisible()) await dialog.getByRole('button', { name: /^Stop/ }).click()
-}
 
 async function typeIntoEditor(page: Page, editor: Locator, text: string): Promise<void> {
   await editor.click()
