@@ -9,6 +9,9 @@ import { createStore } from '../../lib/create-store.ts'
 /** The mutation key for applying changes. */
 export const APPLY_MUTATION_KEY = ['changes', 'apply'] as const
 
+/** A failed preview is requested again at this interval, because the cluster may still be starting. */
+const RETRY_INTERVAL_MS = 2_000
+
 /** A staged change together with its preview from the back end. */
 export interface StagedLine {
   readonly change: ClusterChange
@@ -34,6 +37,7 @@ export function usePreviews(changes: readonly ClusterChange[]) {
     },
     enabled: changes.length > 0,
     placeholderData: (previousData) => previousData,
+    refetchInterval: ({ state }) => (state.error === null ? false : RETRY_INTERVAL_MS),
   })
 }
 
