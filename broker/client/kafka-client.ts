@@ -10,6 +10,7 @@ import type { ApiCodec } from '../wire/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Admin } from './admin/admin.ts'
 import { createAdmin } from './admin/create-admin.ts'
+import { checkClientOptions } from './check-arguments.ts'
 import { ClientCore } from './client-core.ts'
 import type { CallOptions, ClusterMetadata, FetchedPartition, KafkaClientOptions } from './client-types.ts'
 import { type CompactedTopicOptions, CompactedTopicReader } from './consumer/compacted-topic-reader.ts'
@@ -45,6 +46,7 @@ export class KafkaClient {
    * servers.
    */
   constructor(options: KafkaClientOptions) {
+    checkClientOptions(options)
     this.#core = new ClientCore(options)
     this.#fetchConnections = new FetchConnections(this.#core)
     this.admin = createAdmin(this.#core)

@@ -7,6 +7,7 @@ import { delay } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
+import { checkChoice } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicPartition } from '../client-types.ts'
 import type { TransactionalGroup } from '../producer/producer-types.ts'
@@ -67,6 +68,8 @@ export class KafkaConsumer implements Consumer {
     options: ConsumerOptions,
     dependencies: { readonly source: RecordSource; readonly onClose: () => void },
   ) {
+    checkChoice('isolation', options.isolation, ['readCommitted', 'readUncommitted'])
+    checkChoice('autoOffsetReset', options.autoOffsetReset, ['earliest', 'latest', 'none'])
     const onChange = () => this.#changeNotifier.notify()
     this.#core = core
     this.#options = options
@@ -95,6 +98,8 @@ export class KafkaConsumer implements Consumer {
   }
 
   async subscribe(topics: readonly string[] | RegExp, listener: RebalanceListener = {}): Promise<void> {
+    if (typeof topics === 'string')
+      throw new KafkaError('INVALID_REQUEST', 'subscribe takes a list of topics or a RegExp')
     // The caller of `unsubscribe` receives its error.
     if (this.#subscription?.leaving) await this.unsubscribe().catch(() => {})
     this.#closeController.signal.throwIfAborted()

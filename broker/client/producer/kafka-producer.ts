@@ -7,7 +7,9 @@
 import { assert } from '../../base/assert.ts'
 import { type Deferred, deferred } from '../../base/deferred.ts'
 import { KIB, MIB } from '../../base/units.ts'
+import { COMPRESSION_NAMES } from '../../wire/compression/codec.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { checkChoice, checkRecordBytes } from '../check-arguments.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { CallOptions, TopicMetadata } from '../client-types.ts'
 import { BulkSend } from './bulk-send.ts'
@@ -96,6 +98,7 @@ export class KafkaProducer implements Producer {
     },
     onClose: () => void,
   ) {
+    checkChoice('compression', options.compression, COMPRESSION_NAMES)
     const acks = options.acks ?? -1
     if (options.isIdempotent === true && acks !== -1) {
       throw new KafkaError('INVALID_REQUIRED_ACKS', 'An idempotent producer requires acks -1')
@@ -121,6 +124,7 @@ export class KafkaProducer implements Producer {
 
   send(record: ProducerRecord, options: SendOptions = {}): Promise<SentRecord> {
     return new Promise((resolve, reject) => {
+      checkRecordBytes(record)
       const input = {
         key: record.key,
         value: record.value,
@@ -153,6 +157,7 @@ export class KafkaProducer implements Producer {
         resolve({ topic, partitions: [], offsets: [] })
         return
       }
+      for (const record of records) checkRecordBytes(record)
       const nowMs = Math.floor(this.#core.runtime.clock.nowMs())
       const bulk = new BulkSend(topic, records, { nowMs, check: this.#checkRecord })
       const call = this.#createCall(bulk, options, { resolve, reject })
@@ -256,7 +261,7 @@ export class KafkaProducer implements Producer {
     flushGroup.unfinishedCount += 1
     this.#unfinishedCalls.add(call)
     if (this.#mustWaitForBuffer(call) || this.#topicMetadataLoader.cachedTopic(call) === null) {
-      const timeoutMessage = `The ${records.length === 1 ? 'record' : 'records'} could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic was not available`
+      const timeoutMessage = `The ${records.length === 1 ? 'record' : 'records'} could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic ${topic} was not available`
       cancelTimeout = this.#core.runtime.clock.after(timeoutMs, () =>
         call.complete(new KafkaError('REQUEST_TIMED_OUT', timeoutMessage)),
       )

@@ -3,8 +3,10 @@
  * ignored, or refused because ignoring it would change the data. A missing property leaves the default of this client,
  * which can differ from Java's.
  */
+
 import { DAY_MS } from '../../base/units.ts'
 import type { ClientAccess } from '../../net/secured-network.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
 import type { AssignorName } from '../assignors/index.ts'
 import type { KafkaClientOptions } from '../client-types.ts'
 import type { ConsumerOptions } from '../consumer/consumer-types.ts'
@@ -50,6 +52,8 @@ export function fromJavaProperties(
   properties: Readonly<Record<string, string | number | boolean>>,
   { prefixes = [''], readFile }: JavaPropertiesOptions = {},
 ): MappedProperties {
+  if (typeof properties === 'string')
+    throw new KafkaError('INVALID_CONFIG', 'Pass the properties as an object, not as text')
   const values = new Map<string, string>()
   for (const prefix of prefixes) {
     for (const [name, value] of Object.entries(properties)) {
