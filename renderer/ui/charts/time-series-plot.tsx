@@ -78,6 +78,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
           ticks={timeAxisTicks.ticksMs}
           tickFormatter={timeAxisTicks.format}
           height={TIME_AXIS_HEIGHT}
+          minTickGap={24}
           tickSize={3}
           tickMargin={1}
           tick={TICK_STYLE}

@@ -27,6 +27,7 @@ const DISTRIBUTIONS = [
 export function BulkSettingsForm({ settings, isRunning, onChange, children }: BulkSettingsFormProps) {
   const numberInputProps = (name: 'ratePerSecond' | 'total' | 'count' | 'seed') => ({
     value: settings[name],
+    isRunning,
     onChange: (value: number) => onChange({ ...settings, [name]: value }),
   })
   return (
@@ -75,22 +76,29 @@ interface NumberInputProps {
   readonly min: number
   readonly max: number
   readonly value: number
+  readonly isRunning: boolean
   readonly onChange: (value: number) => void
 }
 
 /**
- * A number field. It calls `onChange` only on blur or Enter, so that an active bulk run never uses a partly typed
+ * A number field. During a run, it calls `onChange` only on blur or Enter, so that the run never uses a partly typed
  * number.
  */
-function NumberInput({ label, width, min, max, value, onChange }: NumberInputProps) {
+function NumberInput({ label, width, min, max, value, isRunning, onChange }: NumberInputProps) {
   const [pendingText, setPendingText] = useState<string | null>(null)
   const text = pendingText ?? formatInteger(value)
-  const number = Number(text.replace(/\s/g, ''))
-  const isValid = text.trim() !== '' && Number.isInteger(number) && number >= min && number <= max
+  const parse = (input: string) => {
+    const number = Number(input.replace(/\s/g, ''))
+    return input.trim() !== '' && Number.isInteger(number) && number >= min && number <= max ? number : null
+  }
+  const isValid = parse(text) !== null
+  const report = (input: string) => {
+    const number = parse(input)
+    if (number !== null && number !== value) onChange(number)
+  }
   const commit = () => {
-    if (!isValid) return
-    setPendingText(null)
-    if (number !== value) onChange(number)
+    if (isValid) setPendingText(null)
+    report(text)
   }
   return (
     <div style={{ width }}>
@@ -99,10 +107,15 @@ function NumberInput({ label, width, min, max, value, onChange }: NumberInputPro
         isData
         value={text}
         error={isValid ? null : `${formatInteger(min)} to ${formatInteger(max)}`}
-        onChange={setPendingText}
+        onChange={(input) => {
+          setPendingText(input)
+          if (!isRunning) report(input)
+        }}
         onBlur={commit}
         onKeyDown={(event) => {
-          if (event.key === 'Enter') commit()
+          if (event.key !== 'Enter') return
+          if (isValid) commit()
+          else event.stopPropagation() // Ctrl+Enter must not start a run with the previous number
         }}
       />
     </div>

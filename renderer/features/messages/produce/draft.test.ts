@@ -193,3 +193,13 @@ describe('a JSON syntax error in a template', () => {
     expect(findTemplateProblem(text.replace(', "c": ', ''))).toBeNull()
   })
 })
+
+it('refuses a blank value that has a format, but sends one that is chosen to be empty', () => {
+  const problemsOf = (value: Partial<ProduceDraft['value']>) =>
+    prepareRecord({ ...EMPTY_DRAFT, value: { ...EMPTY_DRAFT.value, ...value } }, { seed: 1, nowMs: 0 })
+      .problems
+  const format = 'messagepack'
+  expect(problemsOf({ mode: 'text', format })).toMatchObject([{ message: expect.stringContaining('blank') }])
+  expect(problemsOf({ mode: 'empty', format })).toEqual([])
+  expect(problemsOf({ mode: 'text' })).toEqual([])
+})

@@ -67,8 +67,12 @@ export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValue
   const key = prepare(isKeyBlank ? { ...draft.key, mode: 'null' } : draft.key, 'key', context)
   const keyText = key.input.type === 'text' ? key.input.text : ''
   const value = prepare(draft.value, 'value', { ...context, key: keyText })
-  const hasSchema =
-    value.input.type === 'text' && (value.input.schema !== undefined || isJsonFormat(value.input.format))
+  const { schema, format } = toEncodingInput(draft.value)
+  const hasSchema = draft.value.mode === 'text' && (schema !== undefined || isJsonFormat(format))
+  if (hasSchema && value.input.type === 'empty') {
+    const message = 'The value is blank. Enter a value, or choose Empty or Null.'
+    problems.push({ part: 'value', message, canSendAsText: false })
+  }
   if (value.problem === null && value.input.type === 'text') {
     const problem = findJsonProblem(value.input.text)
     if (problem !== null)
