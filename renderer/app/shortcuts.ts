@@ -28,8 +28,16 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     title: 'Messages',
     shortcuts: [
       { keys: 'mod+Enter', description: 'Search all records in the selected range, or produce the record' },
-      { keys: 'mod+.', description: 'Stop the search or the live tail' },
+      { keys: 'mod+.', description: 'Stop the search, the live tail or the produce run' },
       { keys: 'Home', description: 'Show the newest records of the live tail' },
+    ],
+  },
+  {
+    title: 'Editors',
+    shortcuts: [
+      { keys: 'mod+Enter', description: 'Run the SQL query' },
+      { keys: 'mod+s', description: 'Save the SQL query' },
+      { keys: 'mod+.', description: 'Apply the suggested fix to a schema' },
     ],
   },
   {

@@ -70,7 +70,8 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
         actionForUnmodifiedKey(event, handlersRef.current)
       if (action === null || action === undefined) return
       event.preventDefault()
-      action()
+      // A dialog belongs to its page, so the page must not change behind it.
+      if (document.querySelector('.dialog-form') === null) action()
     }
     window.addEventListener('keydown', onKeyDownCapture, true)
     window.addEventListener('keydown', onKeyDown)

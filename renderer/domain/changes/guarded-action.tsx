@@ -107,6 +107,6 @@ function readOnlyReason(connection: {
 }): string | null {
   if (connection.isUnknown) return `The connection ${connection.name} does not exist.`
   return connection.isReadOnly
-    ? `${connection.name} is read-only. Change the protection mode of the connection in the settings.`
+    ? `${connection.name} is read-only. Edit the “Changes” setting of the connection.`
     : null
 }

@@ -60,7 +60,7 @@ export function About() {
           <ul className="settings-news">
             {release.entries.map((entry) => (
               <li key={entry.text}>
-                <span className="muted">{entry.type}</span> {entry.text}
+                <span className="muted">{entry.type}:</span> {entry.text}
               </li>
             ))}
           </ul>
