@@ -34,12 +34,15 @@ export async function startWorker<Data>(
   const worker = launchThread(entry, { name, workerData, transferList: [port2] })
   let isStopping = false
   const whenEnded = new Promise<unknown>((resolve) => {
-    worker.once('error', resolve)
+    // A crashed thread keeps its ports until it exits, so the error is reported only then.
+    let crash: unknown = null
+    worker.once('error', (error) => (crash = error))
     worker.once('exit', (code) =>
       resolve(
-        isStopping
-          ? null
-          : new AssertionError('a worker exits only after it was asked to stop', { name, code }),
+        crash ??
+          (isStopping
+            ? null
+            : new AssertionError('a worker exits only after it was asked to stop', { name, code })),
       ),
     )
   })
