@@ -363,7 +363,9 @@ describe('reading topics', () => {
   })
 
   it('exposes cluster metadata as tables', async () => {
-    await app.services.metrics.status({ connectionId: app.connectionId }, CALL_CONTEXT) // waits for the first sample
+    // The call waits for the first sample.
+    const status = await app.services.metrics.status({ connectionId: app.connectionId }, CALL_CONTEXT)
+    expect(status).toMatchObject({ clusterProblem: null, storageProblem: null })
     expect(
       await queryRows("SELECT DISTINCT value::INT, unit FROM kafka.metrics WHERE metric = 'brokers'"),
     ).toEqual([['1', 'count']])
