@@ -200,3 +200,16 @@ describe('Database', () => {
     expect(fs.statSync(file?.path ?? '').size).toBe(14_000)
   })
 })
+
+it('runs statements that start together one at a time, in order', async () => {
+  const database = open(createDirectory())
+  await database.run('CREATE TABLE numbers (n INTEGER)')
+  const counts = Array.from({ length: 50 }, async (_, n) => {
+    const [, rows] = await Promise.all([
+      database.append('numbers', [[n]]),
+      database.run('SELECT count(*)::INTEGER AS count FROM numbers WHERE n >= $1', [0]),
+    ])
+    return rows[0]?.['count']
+  })
+  expect(await Promise.all(counts)).toEqual(counts.map((_, n) => n + 1))
+})

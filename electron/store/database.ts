@@ -55,6 +55,7 @@ export class Database {
   #damage: string | null = null
   #openPromise: Promise<OpenDatabase> | null = null
   #closePromise: Promise<void> = Promise.resolve()
+  #lastStatement: Promise<unknown> = Promise.resolve()
   #lastScan: Promise<unknown> = Promise.resolve()
 
   constructor(options: DatabaseOptions) {
@@ -78,7 +79,7 @@ export class Database {
    * DuckDB is not available.
    */
   run(sql: string, values: readonly SqlValue[] = []): Promise<readonly SqlRow[]> {
-    return this.#withDatabase(async ({ connection }) =>
+    return this.#enqueueStatement(async ({ connection }) =>
       (await connection.runAndReadAll(sql, [...values])).getRowObjects(),
     )
   }
@@ -118,7 +119,7 @@ export class Database {
    * column types. Throws an `unsupported` error if DuckDB is not available.
    */
   append(table: string, rows: readonly (readonly SqlValue[])[]): Promise<void> {
-    return this.#withDatabase(async ({ connection }) => {
+    return this.#enqueueStatement(async ({ connection }) => {
       const appender = await connection.createAppender(table)
       try {
         for (const row of rows) {
@@ -136,11 +137,18 @@ export class Database {
   }
 
   async close(): Promise<void> {
-    await this.#lastScan
+    await Promise.all([this.#lastStatement, this.#lastScan])
     await this.#closePromise
     const openDatabase = await this.#openPromise?.catch(() => null)
     this.#openPromise = null
     if (openDatabase) await closeWhenIdle(openDatabase)
+  }
+
+  /** Runs one statement at a time, because DuckDB can cancel a statement when another starts on its connection. */
+  #enqueueStatement<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
+    const result = this.#lastStatement.then(() => this.#withDatabase(task))
+    this.#lastStatement = result.catch(() => null) // the caller receives the error
+    return result
   }
 
   #enqueueScan<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
