@@ -5,6 +5,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
+import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -21,7 +22,7 @@ const RECORD_SIZES = [100, 1_024] as const
 /** The first run of each load only warms up the compilers. */
 const RUNS = ['warm-up', 'a', 'b', 'c'] as const
 const IDLE_MS = 3_000
-const POLL_INTERVAL_MS = 50
+const POLL_INTERVAL_MS = 20
 const START_TIMEOUT_MS = 120_000
 /** The unit of the CPU times in `/proc/PID/stat`. */
 const CLOCK_TICK_MS = 10
@@ -90,7 +91,7 @@ async function measureServer(
     value: readResidentMemoryMb(server.pid) ?? Number.NaN,
   })
   try {
-    while (spawnSync('kcat', ['-L', '-b', bootstrap], { stdio: 'ignore' }).status !== 0) {
+    while (!(await isServing(port))) {
       if (performance.now() - startedAtMs > START_TIMEOUT_MS) throw new TypeError(`${file} did not start`)
       await sleep(POLL_INTERVAL_MS)
     }
@@ -115,6 +116,17 @@ async function measureServer(
     server.kill('SIGKILL')
     await whenExited
   }
+}
+
+/** Asks kcat only when the port is open, because after a refused connection kcat waits for a whole second. */
+async function isServing(port: number): Promise<boolean> {
+  const socket = net.connect(port, '127.0.0.1')
+  const isOpen = await once(socket, 'connect').then(
+    () => true,
+    () => false,
+  )
+  socket.destroy()
+  return isOpen && spawnSync('kcat', ['-L', '-b', `127.0.0.1:${port}`], { stdio: 'ignore' }).status === 0
 }
 
 /** With its default queue size and waits, kcat would spend most of a run asleep, whatever the server. */

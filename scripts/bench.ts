@@ -24,7 +24,7 @@ for (const name of fs
     continue
   }
   for (const { metric, unit, value, budget } of metrics) {
-    const goal = budget === undefined ? '' : ` (goal: ${budget})`
+    const goal = budget === undefined ? '' : ` (goal: ${Number(budget.toFixed(2))})`
     process.stdout.write(
       `  ${metric.padEnd(70)} ${value.toFixed(value < 10 ? 2 : 0).padStart(10)} ${unit}${goal}\n`,
     )
