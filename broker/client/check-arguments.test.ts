@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '../index.ts'
+import { checkRecordBytes } from './check-arguments.ts'
 import { KafkaClient } from './kafka-client.ts'
 
 const options = { bootstrapServers: ['127.0.0.1:1'], clientId: 'test', runtime: systemRuntime }
@@ -24,4 +25,10 @@ it.each<[string, (client: KafkaClient) => unknown]>([
   const client = new KafkaClient(options)
   onTestFinished(() => client.close())
   await expect((async () => call(client))()).rejects.toThrow(message)
+})
+
+it('accepts null headers and a plain Uint8Array, as released versions did', () => {
+  expect(() =>
+    checkRecordBytes(untyped({ key: null, value: new Uint8Array(2), headers: null })),
+  ).not.toThrow()
 })

@@ -25,7 +25,7 @@ export function checkChoice(name: string, value: string | undefined, choices: re
 export function checkRecordBytes({ key, value, headers }: BatchRecord): void {
   checkBytes('The key', key)
   checkBytes('The value', value)
-  if (headers === undefined) return
+  if (headers === undefined || headers === null) return
   if (!(Symbol.iterator in headers))
     throw new KafkaError('INVALID_RECORD', 'headers must be a list of { key, value }')
   for (const header of headers) checkBytes('The value of a header', header.value)
