@@ -1,9 +1,8 @@
 /** Converts records to JSON and CSV, for the clipboard and for exports. */
 
 import type { PayloadKind, RecordPreview } from '../messages.ts'
+import { JSON_NUMBER_PATTERN } from './compare-values.ts'
 import { type CsvForm, formatCsvText } from './csv-text.ts'
-
-const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/
 
 /** A complete key, value or header. */
 export interface TextPayload {
@@ -84,5 +83,5 @@ function formatEncodingField(part: 'key' | 'value', { kind }: TextPayload): stri
 
 function payloadAsCsv({ kind, text }: TextPayload, form: CsvForm): string {
   if (kind === 'empty') return '""'
-  return JSON_NUMBER.test(text) ? text : formatCsvText(text, form)
+  return JSON_NUMBER_PATTERN.test(text) ? text : formatCsvText(text, form)
 }
