@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { LONG_RUNNING_NODE_FLAGS, runProgram } from './run-program.mjs'
+import { LONG_RUNNING_NODE_FLAGS, runProgram } from '../electron/launcher/run-program.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const modules = path.join(root, 'node_modules')
@@ -16,6 +16,7 @@ const buildStamp = path.join(root, 'dist', '.loupe-build')
 /** The script of each command, the flags for Node, and whether the command needs the bundles. */
 const COMMANDS = {
   start: { script: 'scripts/start.ts', needsBuild: true },
+  loupe: { script: 'dist/main/loupe.js', needsBuild: true },
   cluster: { script: 'dist/main/cluster.js', nodeFlags: LONG_RUNNING_NODE_FLAGS, needsBuild: true },
   sql: { script: 'dist/main/sql.js', needsBuild: true },
   build: { needsBuild: true },

@@ -19,7 +19,7 @@ const RESPONSE_TIMEOUT_MS = scaleTimeout(15_000)
 
 /** A script that starts a command like `scripts/bootstrap.mjs` does, but skips the install and build steps. */
 const BOOTSTRAP_SCRIPT = `
-  import { runProgram } from ${JSON.stringify(path.join(repositoryRoot, 'scripts/run-program.mjs'))}
+  import { runProgram } from ${JSON.stringify(path.join(repositoryRoot, 'electron/launcher/run-program.mjs'))}
   runProgram(process.execPath, process.argv.slice(1), { cwd: process.cwd(), onError: (error) => { throw error } })
 `
 
