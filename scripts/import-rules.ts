@@ -73,9 +73,9 @@ export const importRules: readonly ImportRule[] = [
       allowedSources: TEST_FILE,
     },
   ),
-  forbid('contract-imports-only-zod', 'contract/ imports only zod.', {
+  forbid('contract-imports-only-zod', 'contract/ imports only zod, and the parsers of client configs.', {
     from: /^contract\//,
-    to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!zod$)/,
+    to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!(zod|yaml|shlex)$)/,
     allowedSources: TEST_FILE,
   }),
   forbid(

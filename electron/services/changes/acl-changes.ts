@@ -2,8 +2,8 @@
 import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { fromKafkaAcl, toKafkaAcl } from '../shared/cluster/acl-values.ts'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
-import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type AclChange = Extract<ClusterChange, { acl: Acl }>

@@ -1,8 +1,8 @@
 /** Adds partitions to a topic. */
 import type { ClusterChange } from '#contract/changes'
+import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
-import type { ChangeHandler } from './change-handler.ts'
 
 export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPartitions' }>> = {
   targetOf: ({ topic }) => `addPartitions/${topic}`,

@@ -1,9 +1,9 @@
 /** Deletes one or all versions of a schema registry subject. */
 import { z } from 'zod'
 import { type ClusterChange, MAX_RESTORED_VERSIONS } from '#contract/changes'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { type RegistryReader, subjectPath } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type DeleteSchema = Extract<ClusterChange, { type: 'deleteSchema' }>

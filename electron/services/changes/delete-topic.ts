@@ -1,9 +1,9 @@
 /** Deletes a topic with its records. */
 import type { KafkaClient, TopicMetadata } from '#broker'
 import type { ClusterChange } from '#contract/changes'
+import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
-import type { ChangeHandler } from './change-handler.ts'
 
 export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTopic' }>> = {
   targetOf: ({ topic }) => `deleteTopic/${topic}`,

@@ -1,9 +1,9 @@
 /** Sets or removes one client quota. */
 import type { ClusterChange } from '#contract/changes'
 import { entityKey, formatQuotaEntity, getEntityComponents } from '#contract/quotas'
+import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 import { readQuotas } from '../shared/cluster/read-quotas.ts'
-import type { ChangeHandler } from './change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 type QuotaChange = Extract<ClusterChange, { type: 'quota' }>

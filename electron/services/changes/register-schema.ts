@@ -1,8 +1,8 @@
 /** Adds a version to a subject of the schema registry. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { nullIfNotFound, type RegistryReader, subjectPath } from '../shared/payloads/registry-reader.ts'
-import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import {
   createRegistryReader,
   curlCommand,

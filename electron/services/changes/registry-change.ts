@@ -2,11 +2,11 @@
 import { AppError } from '#contract/errors'
 import { formatShellCommand } from '#contract/logic/shell-command'
 import type { SchemaText } from '#contract/schemas'
+import type { ChangeContext, ChangeDescription } from '../shared/cluster/change-handler.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { RegistryClient } from '../shared/payloads/registry-client.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
-import type { ChangeContext, ChangeDescription } from './change-handler.ts'
 
 /** Maximum number of changes that are described in parallel. */
 const MAX_PARALLEL_CHANGES = 8

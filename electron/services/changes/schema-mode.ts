@@ -2,8 +2,8 @@
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
+import type { ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { nullIfNotFound, type RegistryReader } from '../shared/payloads/registry-reader.ts'
-import type { ChangeHandler } from './change-handler.ts'
 import { createRegistryReader, curlCommand, describeRegistryChanges } from './registry-change.ts'
 
 type SchemaMode = Extract<ClusterChange, { type: 'schemaMode' }>

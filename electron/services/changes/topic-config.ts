@@ -2,9 +2,9 @@
 import type { KafkaError } from '#broker'
 import type { ConfigEntry } from '#contract/brokers'
 import type { ClusterChange } from '#contract/changes'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatItemError, formatKafkaCommand, toAppError } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
-import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 
 type TopicConfigChange = Extract<ClusterChange, { type: 'topicConfig' }>
 

@@ -4,8 +4,8 @@
  */
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
+import type { ChangeContext, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
-import type { ChangeContext, ChangeHandler } from './change-handler.ts'
 import { resultOrErrorMessage } from './result-or-error-message.ts'
 
 const NO_UNDO_WARNING = 'You cannot undo this.'

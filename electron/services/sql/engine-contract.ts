@@ -20,8 +20,8 @@ import type {
   TopicScan,
 } from '#contract/sql'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { ProduceTarget } from '../shared/payloads/produce-target.ts'
 import type { ParsedStatement, ScanRequirements } from './parse-statement.ts'
-import type { ProduceTarget } from './produce-target.ts'
 
 export interface SqlLimits {
   /** DuckDB's memory limit. If a query needs more memory, DuckDB spills to disk. */

@@ -5,8 +5,8 @@ import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import { AppError } from '#contract/errors'
 import { type TextEncoding, tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { decodeAs, isUtf8 } from '../shared/payloads/payload-format.ts'
+import type { PartEncoding } from '../shared/payloads/produce-target.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import type { PartEncoding } from './produce-target.ts'
 
 /** Maximum number of NULL fields that are left out of one payload, one at a time. */
 const MAX_OMITTED_FIELDS = 200

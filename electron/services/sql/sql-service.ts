@@ -23,6 +23,11 @@ import {
 } from '#contract/sql'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import {
+  describeLostEncoding,
+  findProduceTarget,
+  type ProduceTarget,
+} from '../shared/payloads/produce-target.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { ServiceThread } from '../shared/runtime/service-thread.ts'
@@ -37,7 +42,6 @@ import {
 } from './engine-contract.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
-import { describeLostEncoding, findProduceTarget, type ProduceTarget } from './produce-target.ts'
 import { listFiles, readQueries, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'

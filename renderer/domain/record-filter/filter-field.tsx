@@ -5,9 +5,6 @@
 import { Search, X } from 'lucide-react'
 import { useId, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { cx } from '../../lib/cx.ts'
-import { usePageState } from '../../navigation/page-state.ts'
-import { Tooltip } from '../../ui/tooltip.tsx'
 import {
   alternativesOf,
   type Comparison,
@@ -16,7 +13,10 @@ import {
   conditionText,
   isTextSearch,
   targetText,
-} from './condition.ts'
+} from '#contract/logic/filter/condition'
+import { cx } from '../../lib/cx.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import { Tooltip } from '../../ui/tooltip.tsx'
 import type { FieldSamples } from './field-samples.ts'
 import { PredicateInput } from './predicate-input.tsx'
 import { type SearchTexts, SuggestionList } from './suggestion-list.tsx'

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react'
+import { comparisonText, targetText } from '#contract/logic/filter/condition'
 import { cx } from '../../lib/cx.ts'
 import { formatPercent } from '../../lib/format-number.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { RatioBar } from '../../ui/progress.tsx'
-import { comparisonText, targetText } from './condition.ts'
 import type { Suggestion } from './suggestions.ts'
 import type { FilterInput } from './use-filter-input.ts'
 

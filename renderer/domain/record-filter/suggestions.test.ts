@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { conditionText } from '#contract/logic/filter/condition'
 import type { RecordPreview } from '#contract/messages'
-import { conditionText } from './condition.ts'
 import { findNearestField, sampleFields } from './field-samples.ts'
 import { createSuggestionGroups, type Suggestion } from './suggestions.ts'
 

@@ -7,9 +7,9 @@ import {
   pathText,
   targetText,
   textCondition,
-} from './condition.ts'
+} from '#contract/logic/filter/condition'
+import { parseExpression } from '#contract/logic/filter/parse-expression'
 import type { FieldSample, FieldSamples } from './field-samples.ts'
-import { parseExpression } from './parse-expression.ts'
 
 /** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'

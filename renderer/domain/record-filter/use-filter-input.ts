@@ -4,8 +4,8 @@
  */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
+import { type Condition, conditionText, parseCondition } from '#contract/logic/filter/condition'
 import { usePageState } from '../../navigation/page-state.ts'
-import { type Condition, conditionText, parseCondition } from './condition.ts'
 import { type FieldSamples, NO_SAMPLES } from './field-samples.ts'
 import {
   createSuggestionGroups,

@@ -6,6 +6,7 @@ import {
   type GuardMode,
   NO_CONNECTION_SECURITY,
 } from '#contract/connections'
+import type { PastedSettings } from '#contract/logic/client-config/read-settings'
 import { connectionDialogStore } from '../../domain/connection/connection-dialog-store.ts'
 import { ENVIRONMENT_LABELS, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/connection/environment.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -27,7 +28,6 @@ import {
 } from './connection-form.ts'
 import { type TestedSettings, TestResult, useConnectionTest } from './connection-test.tsx'
 import { NetworkFields } from './network-fields.tsx'
-import type { PastedSettings } from './paste/read-settings.ts'
 import { PasteField } from './paste-field.tsx'
 import { Presets } from './presets.tsx'
 import { useRemoveConnection, useSaveConnection } from './queries.ts'

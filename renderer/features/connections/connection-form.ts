@@ -1,6 +1,6 @@
 import { ConnectionInput, type ConnectionProfile, NO_CONNECTION_SECURITY } from '#contract/connections'
 
-import type { PastedSettings } from './paste/read-settings.ts'
+import type { PastedSettings } from '#contract/logic/client-config/read-settings'
 
 /** The values of the connection dialog. */
 export type ConnectionDraft = Omit<ConnectionInput, 'id'>

@@ -1,11 +1,11 @@
 import { useState } from 'react'
+import { type PastedSettings, readSettings } from '#contract/logic/client-config/read-settings'
+import { NOT_NEEDED_REASON } from '#contract/logic/client-config/setting-readers'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextArea } from '../../ui/text-field.tsx'
-import { type PastedSettings, readSettings } from './paste/read-settings.ts'
-import { recognizedSettingNames } from './paste/recognized-setting-names.ts'
-import { NOT_NEEDED_REASON } from './paste/setting-readers.ts'
+import { recognizedSettingNames } from './recognized-setting-names.ts'
 
 /** Maximum number of unused settings to list. */
 const MAX_LISTED_SETTINGS = 6

@@ -1,6 +1,6 @@
+import { pathText } from '#contract/logic/filter/condition'
 import { findJsonValue, readJsonScalar } from '#contract/logic/json-outline'
 import type { RecordPreview } from '#contract/messages'
-import { pathText } from '../../domain/record-filter/condition.ts'
 import { Bytes, Count, MissingValue, OffsetText, Timestamp } from '../../domain/values/values.tsx'
 import { dayBounds, type TimeZone } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'

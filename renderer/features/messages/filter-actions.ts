@@ -3,8 +3,8 @@
  * Messages tab.
  */
 import { createContext, useContext } from 'react'
+import type { Condition } from '#contract/logic/filter/condition'
 import { AUTOMATIC_FORMATS, type PayloadFormats, type RecordPreview } from '#contract/messages'
-import type { Condition } from '../../domain/record-filter/condition.ts'
 import { type Highlighter, NO_HIGHLIGHT } from './filter/highlight.ts'
 
 export interface FilterActions {

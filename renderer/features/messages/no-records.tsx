@@ -1,4 +1,4 @@
-import { type Condition, conditionText } from '../../domain/record-filter/condition.ts'
+import { type Condition, conditionText } from '#contract/logic/filter/condition'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'

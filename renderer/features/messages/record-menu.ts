@@ -2,14 +2,10 @@
  * The context menu for a cell in the record table. Its entries filter by the cell's value, add or remove a column, and
  * copy the record.
  */
+
+import { type Condition, conditionText, fieldCondition, pathText } from '#contract/logic/filter/condition'
 import { findJsonPathAtPosition, readJsonScalar } from '#contract/logic/json-outline'
 import type { RecordPreview } from '#contract/messages'
-import {
-  type Condition,
-  conditionText,
-  fieldCondition,
-  pathText,
-} from '../../domain/record-filter/condition.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { timestampAsText } from '../../lib/record-time.ts'
 import type { CellPoint } from '../../ui/data-table/data-table.tsx'

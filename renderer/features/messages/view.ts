@@ -3,7 +3,7 @@
  * view.
  */
 import { z } from 'zod'
-import { Condition } from '../../domain/record-filter/condition.ts'
+import { Condition } from '#contract/logic/filter/condition'
 import { Range, WHOLE_LOG } from './range/range.ts'
 
 /** Maximum number of conditions. The back end enforces the same limit. */

@@ -1,8 +1,8 @@
 /** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
+import { Condition, conditionText } from '#contract/logic/filter/condition'
 import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
 import { PartitionIndex } from '#contract/values'
-import { Condition, conditionText } from '../../domain/record-filter/condition.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger } from '../../lib/format-number.ts'
 import {

@@ -1,6 +1,6 @@
+import { type Condition, toRecordFilter } from '#contract/logic/filter/condition'
 import type { RecordFilter } from '#contract/messages'
 import type { ResetStrategy } from '#contract/offsets'
-import { type Condition, toRecordFilter } from '../../domain/record-filter/condition.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 
 /** Relative times such as `2 h ago` are resolved against this context. */

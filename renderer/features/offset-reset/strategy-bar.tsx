@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
+import { parseTime } from '#contract/logic/parse-time'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
-import { parseTime } from '../../domain/values/parse-time.ts'
 import { formatDuration, parseDuration } from '../../lib/format-duration.ts'
 import { formatDateTime, zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'

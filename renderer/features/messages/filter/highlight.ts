@@ -1,6 +1,6 @@
 /** Finds the filter matches to highlight in record keys and values. */
 import { buildEscapedTextPattern } from '#contract/logic/escaped-text'
-import { alternativesOf, type Condition } from '../../../domain/record-filter/condition.ts'
+import { alternativesOf, type Condition } from '#contract/logic/filter/condition'
 
 /** The range of a match in the text: `start` is inclusive, `end` is exclusive. */
 export interface Match {

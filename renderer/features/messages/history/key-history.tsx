@@ -1,7 +1,7 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef } from 'react'
+import { pathText } from '#contract/logic/filter/condition'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
-import { pathText } from '../../../domain/record-filter/condition.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
 import { plural } from '../../../lib/format-number.ts'

@@ -1,4 +1,4 @@
-import { fieldCondition } from '../../../domain/record-filter/condition.ts'
+import { fieldCondition } from '#contract/logic/filter/condition'
 import { useFilterActions } from '../filter-actions.ts'
 
 export interface FieldActionsProps {

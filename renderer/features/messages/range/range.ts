@@ -3,8 +3,8 @@
  * `group order-fulfilment`.
  */
 import { z } from 'zod'
+import { parseTime, type TimeContext } from '#contract/logic/parse-time'
 import type { ScanEnd, SeekPosition } from '#contract/messages'
-import { parseTime, type TimeContext } from '../../../domain/values/parse-time.ts'
 
 /** An empty `from` means the beginning of the log, and an empty `to` its end. */
 export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })

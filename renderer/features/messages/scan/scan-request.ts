@@ -1,7 +1,8 @@
 /** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
+
+import { type Condition, toRecordFilter } from '#contract/logic/filter/condition'
 import type { PayloadFormats, RecordFilter, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
-import { type Condition, toRecordFilter } from '../../../domain/record-filter/condition.ts'
 import { parsePartitions } from '../../../domain/topics/partition-picker-text.ts'
 import type { TimeZone } from '../../../lib/format-time.ts'
 import { parseEnd, parseStart } from '../range/range.ts'

@@ -3,8 +3,8 @@
  * 8601, epoch milliseconds.
  */
 
-import { dayBounds, formatDate, type TimeZone } from '../../lib/format-time.ts'
-import type { RecordTime } from '../../lib/record-time.ts'
+import type { Settings } from '../settings.ts'
+import type { Int64 } from '../values.ts'
 
 const MINUTE_MS = 60_000
 const DAY_MS = 1_440 * MINUTE_MS
@@ -26,8 +26,9 @@ const MIN_EPOCH_DIGITS = 12
 /** Maximum number of digits of a 64-bit integer. */
 const MAX_EPOCH_DIGITS = 19
 
+/** What a relative time, or a time without a zone, refers to. */
 export interface TimeContext {
-  readonly timeZone: TimeZone
+  readonly timeZone: Settings['timeZone']
   readonly nowMs: number
 }
 
@@ -36,7 +37,7 @@ export interface TimeContext {
  * Such a number is returned unchanged, even if it is in microseconds or nanoseconds. A time without a date refers to
  * the current day.
  */
-export function parseTime(text: string, context: TimeContext): RecordTime | null {
+export function parseTime(text: string, context: TimeContext): Int64 | null {
   const trimmedText = text.trim()
   if (trimmedText === 'now') return context.nowMs
   const [, amount, unit = ''] = RELATIVE_TIME_PATTERN.exec(trimmedText) ?? []
@@ -58,17 +59,17 @@ export function parseTime(text: string, context: TimeContext): RecordTime | null
 }
 
 function resolveDate(day: string, { timeZone, nowMs }: TimeContext): string {
-  if (day === 'today') return formatDate(nowMs, timeZone)
-  // Use the last millisecond before today. Subtracting 24 hours could be wrong, because a day can have 23 or 25 hours.
-  if (day === 'yesterday') return formatDate(dayBounds(nowMs, timeZone).fromMs - 1, timeZone)
-  return day
+  if (day !== 'today' && day !== 'yesterday') return day
+  const offsetMs = timeZone === 'utc' ? 0 : new Date(nowMs).getTimezoneOffset() * MINUTE_MS
+  // After the shift to the wall clock, every day has 24 hours.
+  return new Date(nowMs - offsetMs - (day === 'today' ? 0 : DAY_MS)).toISOString().slice(0, 10)
 }
 
 /**
  * Parses an epoch timestamp. Returns large values as strings, because a JavaScript number cannot represent all
  * timestamps in nanoseconds.
  */
-function parseEpoch(digits: string): RecordTime | null {
+function parseEpoch(digits: string): Int64 | null {
   if (digits.length < MIN_EPOCH_DIGITS || digits.length > MAX_EPOCH_DIGITS) return null
   const value = BigInt(digits)
   if (BigInt.asIntN(64, value) !== value) return null

@@ -1,8 +1,8 @@
-/** A change handler describes and applies one type of change. The handlers are in the other files of this folder. */
+/** A change handler describes and applies one type of change. The `changes` service lists the handlers. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { ClusterChange } from '#contract/changes'
-import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { ClusterAddress } from './cluster-access.ts'
 
 export interface ChangeContext {
   readonly client: KafkaClient

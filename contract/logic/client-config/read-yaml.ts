@@ -1,6 +1,6 @@
 /** Reads YAML and JSON, and flattens nested keys. */
 import { type Document, parseAllDocuments, visit } from 'yaml'
-import { lineNumberAt } from '#contract/logic/text-file'
+import { lineNumberAt } from '../text-file.ts'
 import {
   applyProfiles,
   type ConfigEntries,

@@ -7,10 +7,9 @@
  * staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
-import { ANY_CHILD, ORDERING_OPERATORS } from '#contract/logic/field-path'
-import { FilterOperator, FilterTarget, MAX_FILTER_ALTERNATIVES, type RecordFilter } from '#contract/messages'
-import type { TimeZone } from '../../lib/format-time.ts'
-import { parseTime } from '../values/parse-time.ts'
+import { FilterOperator, FilterTarget, MAX_FILTER_ALTERNATIVES, type RecordFilter } from '../../messages.ts'
+import { ANY_CHILD, ORDERING_OPERATORS } from '../field-path.ts'
+import { parseTime, type TimeContext } from '../parse-time.ts'
 
 const Comparison = z.object({
   target: FilterTarget,
@@ -19,6 +18,7 @@ const Comparison = z.object({
   value: z.string().max(10_000),
   isNegated: z.boolean(),
 })
+/** Compares one part of a record with a value. */
 export type Comparison = z.infer<typeof Comparison>
 
 /** One chip of the filter field: a comparison, and the alternatives of which a record can satisfy any instead. */
@@ -111,6 +111,7 @@ export function alternativesOf({ or = [], ...comparison }: Condition): readonly 
   return [comparison, ...or]
 }
 
+/** False while the comparison lacks its value. */
 export function isComplete({ operator, value }: ConditionDraft): boolean {
   return operator === 'exists' || value !== ''
 }
@@ -120,6 +121,7 @@ export function textCondition(text: string): Condition {
   return { target: { type: 'any' }, operator: 'contains', value: text, isNegated: false }
 }
 
+/** Returns a condition that compares a field of the value with `value`. */
 export function fieldCondition(path: readonly string[], value: string, isNegated = false): Condition {
   return { target: { type: 'field', path: [...path] }, operator: 'equals', value, isNegated }
 }
@@ -187,10 +189,8 @@ export function conditionText(condition: Condition): string {
 const NUMBER_WITH_SPACES = /^-?[1-9]\d{0,2}(?:[\s_'’]\d{3})+(?:[.]\d+)?$/
 const NUMBER_WITH_COMMA = /^-?\d[\d.]*,[\d.,]*\d$/
 
-interface FilterContext {
+interface FilterContext extends TimeContext {
   readonly isCaseSensitive: boolean
-  readonly timeZone: TimeZone
-  readonly nowMs: number
 }
 
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */

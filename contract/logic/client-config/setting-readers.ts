@@ -4,7 +4,7 @@ import {
   type ConnectionSecurity,
   SaslMechanism,
   SecurityProtocol,
-} from '#contract/connections'
+} from '../../connections.ts'
 import { UNRESOLVED } from './config-entries.ts'
 import { readJaasOptions } from './read-jaas.ts'
 import { BOOTSTRAP_NAMES } from './split-clusters.ts'
@@ -12,6 +12,7 @@ import { BOOTSTRAP_NAMES } from './split-clusters.ts'
 /** The reason shown for ignored producer and consumer settings, such as `acks`. */
 export const NOT_NEEDED_REASON = 'not needed for a connection'
 
+/** The fields of a connection that the settings have filled so far. */
 export interface CollectedSettings {
   bootstrapServers: string | null
   schemaRegistry: string | null

@@ -1,5 +1,5 @@
-import { plural } from '../../../lib/format-number.ts'
-import type { PastedSettings } from './read-settings.ts'
+import type { PastedSettings } from '#contract/logic/client-config/read-settings'
+import { plural } from '../../lib/format-number.ts'
 
 /**
  * Lists the settings that Loupe recognized in the pasted text. Secrets are listed by name only, never with their

@@ -5,7 +5,7 @@ import { AppError } from '#contract/errors'
 import type { FormatName, PayloadFormats, RecordDetail, RecordPreview } from '#contract/messages'
 import type { EncodingSchema } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
-import { isUtf8 } from '../shared/payloads/payload-format.ts'
+import { isUtf8 } from './payload-format.ts'
 
 /** Number of newest records that show the format of a topic. Some of them can be tombstones or lack a key. */
 const SAMPLE_RECORDS = 20

@@ -1,5 +1,5 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
-import { unwrapText } from '#contract/logic/text-file'
+import { unwrapText } from '../text-file.ts'
 import { clientSectionsFromBrokerConfigs } from './broker-entries.ts'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
 import { readSections } from './read-sections.ts'
