@@ -63,7 +63,10 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
   },
 ]
 
-/** Returns whether the event matches a shortcut such as `mod+k`. `mod` is Ctrl or Cmd. */
+/**
+ * Returns whether the event matches a shortcut such as `mod+k`. `mod` is Ctrl or Cmd. A letter is the one that the
+ * user's keyboard layout prints on the key, wherever that key is.
+ */
 export function matchesShortcut(event: KeyboardEvent, keys: string): boolean {
   const keyNames = keys.split('+')
   const key = keyNames.at(-1) ?? ''
@@ -71,10 +74,13 @@ export function matchesShortcut(event: KeyboardEvent, keys: string): boolean {
   if (requiresMod !== (event.ctrlKey || event.metaKey)) return false
   if (keyNames.includes('alt') !== event.altKey) return false
   if (keyNames.includes('shift') !== event.shiftKey && /^[a-z0-9]$/i.test(key)) return false
+  if (event.key.toLowerCase() === key.toLowerCase()) return true
+  // On a Mac, Option types characters: Option+8 is `{` on a German keyboard.
+  if (event.altKey && isTyping(event)) return false
+  if (/^\d$/.test(key)) return event.code === `Digit${key}`
+  // Cyrillic layouts and Option report no Latin letter. Unlike `code`, `keyCode` then still follows the layout.
   return (
-    event.key.toLowerCase() === key.toLowerCase() ||
-    event.code === `Key${key.toUpperCase()}` ||
-    event.code === `Digit${key}`
+    /^[a-z]$/.test(key) && !/^[ -~]$/.test(event.key) && event.keyCode === key.toUpperCase().charCodeAt(0)
   )
 }
 
