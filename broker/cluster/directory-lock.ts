@@ -4,12 +4,16 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
+import { queryProcessStartMs } from './process-start.ts'
 
 /**
  * Maximum number of attempts to replace the lock of a crashed process. If all attempts fail, another process
  * has probably locked the directory.
  */
 const MAX_LOCK_ATTEMPTS = 3
+
+/** Allows for a clock that is corrected between the start of a process and its lock. */
+const CLOCK_TOLERANCE_MS = 5_000
 
 /** The reason why a data directory cannot be used. */
 export type DataDirectoryErrorCode = 'LOCKED' | 'NOT_WRITABLE' | 'INCOMPATIBLE'
@@ -77,7 +81,11 @@ function acquireLock(directory: string, file: string): void {
   const tempFile = `${file}.${process.pid}`
   fs.writeFileSync(
     tempFile,
-    JSON.stringify({ pid: process.pid, startedAt: readProcessStartTime(process.pid) }),
+    JSON.stringify({
+      pid: process.pid,
+      startedAt: readProcessStartTime(process.pid),
+      lockedAtMs: Date.now(),
+    }),
   )
   try {
     for (let attempt = 0; attempt < MAX_LOCK_ATTEMPTS; attempt += 1) {
@@ -138,6 +146,7 @@ function lockedError(directory: string, pid: number): DataDirectoryError {
 interface LockOwner {
   readonly pid: number
   readonly startedAt: string | null
+  readonly lockedAtMs: number | null
 }
 
 function readOwner(file: string): LockOwner | null {
@@ -145,7 +154,8 @@ function readOwner(file: string): LockOwner | null {
     const value: unknown = JSON.parse(fs.readFileSync(file, 'utf8'))
     if (typeof value !== 'object' || value === null || !('pid' in value)) return null
     const startedAt = 'startedAt' in value && typeof value.startedAt === 'string' ? value.startedAt : null
-    return typeof value.pid === 'number' ? { pid: value.pid, startedAt } : null
+    const lockedAtMs = 'lockedAtMs' in value && typeof value.lockedAtMs === 'number' ? value.lockedAtMs : null
+    return typeof value.pid === 'number' ? { pid: value.pid, startedAt, lockedAtMs } : null
   } catch {
     return null // the file is missing or corrupt
   }
@@ -163,6 +173,11 @@ function isAlive(owner: LockOwner): boolean {
   }
   const stat = readProcessStat(owner.pid)
   if (stat !== null && DEAD_STATES.has(stat.state)) return false
+  if (stat === null && owner.lockedAtMs !== null) {
+    // A process that started after the lock was written cannot be its owner.
+    const startMs = queryProcessStartMs(owner.pid)
+    return startMs === null || startMs <= owner.lockedAtMs + CLOCK_TOLERANCE_MS
+  }
   return owner.startedAt === null || owner.startedAt === readProcessStartTime(owner.pid)
 }
 
