@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import fs, { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
 import { DiskError } from '../base/disk.ts'
 import { silentLogger } from '../base/logger.ts'
@@ -20,7 +20,47 @@ describe('createNodeDisk', () => {
   })
 
   afterEach(() => {
+    vi.restoreAllMocks()
     rmSync(root, { recursive: true, force: true })
+  })
+
+  /** Lets a file system function fail for `holdMs`, as it does while a virus scanner holds the file. Time is simulated. */
+  const holdFiles = (name: 'openSync' | 'renameSync' | 'rmSync', code: string, holdMs: number) => {
+    let waitedMs = 0
+    const spy = vi.spyOn(fs, name).mockImplementation(() => {
+      throw Object.assign(new Error(code), { code })
+    })
+    vi.spyOn(Atomics, 'wait').mockImplementation((...args) => {
+      waitedMs += args[3] ?? 0
+      if (waitedMs >= holdMs) spy.mockRestore()
+      return 'timed-out'
+    })
+  }
+
+  it('waits on Windows for a virus scanner that holds a file for a second', () => {
+    const windowsDisk = createNodeDisk('win32')
+    const file = path.join(root, 'checkpoint')
+    holdFiles('renameSync', 'EPERM', 1_000)
+    windowsDisk.replaceFile(file, Buffer.from('0'))
+    holdFiles('openSync', 'EBUSY', 1_000)
+    windowsDisk.open(file, { create: false }).close()
+    holdFiles('renameSync', 'EACCES', 1_000)
+    windowsDisk.rename(file, `${file}.deleted`)
+    expect(windowsDisk.readFile(`${file}.deleted`).toString()).toBe('0')
+    holdFiles('rmSync', 'EBUSY', 1_000)
+    windowsDisk.removeFile(`${file}.deleted`)
+    expect(windowsDisk.list(root)).toEqual([])
+  })
+
+  it.each([
+    ['win32', 'EPERM', 60_000],
+    ['win32', 'ENOSPC', 1],
+    ['linux', 'EPERM', 1],
+  ] as const)('reports the error on %s for %s that lasts %i ms', (platform, code, holdMs) => {
+    holdFiles('renameSync', code, holdMs)
+    expect(() => createNodeDisk(platform).replaceFile(path.join(root, 'file'), Buffer.of())).toThrow(
+      DiskError,
+    )
   })
 
   it('writes chunks in order, reads them, and truncates the file', () => {

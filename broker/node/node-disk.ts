@@ -8,32 +8,44 @@ import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace
  * thread pool.
  */
 
-/** Maximum number of attempts to rename a file. On Windows, a virus scanner may lock a file for a short time. */
-const MAX_RENAME_ATTEMPTS = 5
+/** How long an operation waits for a file that another program holds, such as a virus scanner on Windows. */
+const MAX_HELD_FILE_WAIT_MS = 3_000
+
+const HELD_FILE_RETRY_MS = 20
+
+/** The errors with which Windows reports a file that another program holds. */
+const HELD_FILE_CODES: ReadonlySet<string> = new Set(['EBUSY', 'EPERM', 'EACCES'])
 
 /** Creates a `Disk` for the file system of this machine. */
-export function createNodeDisk(): Disk {
+export function createNodeDisk(platform: NodeJS.Platform = process.platform): Disk {
+  const maxWaitMs = platform === 'win32' ? MAX_HELD_FILE_WAIT_MS : 0
+  const whenReleased = <T>(filePath: string, operation: () => T): T =>
+    withDiskErrors(filePath, () => retryWhileHeld(operation, maxWaitMs))
   return {
     open: (filePath, { create }) =>
-      withDiskErrors(filePath, () => {
+      whenReleased(filePath, () => {
         const flags = fs.constants.O_RDWR | (create ? fs.constants.O_CREAT : 0)
         return new NodeFile(filePath, fs.openSync(filePath, flags, 0o644))
       }),
-    readFile: (filePath) => withDiskErrors(filePath, () => fs.readFileSync(filePath)),
-    replaceFile: (filePath, content) => withDiskErrors(filePath, () => replaceFile(filePath, content)),
+    readFile: (filePath) => whenReleased(filePath, () => fs.readFileSync(filePath)),
+    replaceFile: (filePath, content) => {
+      // Only the failed step is repeated, because each write would start another scan.
+      whenReleased(filePath, () => writeDurably(`${filePath}.tmp`, content))
+      whenReleased(filePath, () => fs.renameSync(`${filePath}.tmp`, filePath))
+    },
     writeFile: (filePath, content) =>
       fs.promises.writeFile(filePath, content, { mode: 0o644 }).catch((error: unknown) => {
-        throw toDiskError(filePath, error)
+        if (maxWaitMs === 0 || !isHeld(error)) throw toDiskError(filePath, error)
+        whenReleased(filePath, () => fs.writeFileSync(filePath, content, { mode: 0o644 }))
       }),
     exists: (filePath) => fs.existsSync(filePath),
-    list: (directory) => withDiskErrors(directory, () => listDirectory(directory)),
+    list: (directory) => whenReleased(directory, () => listDirectory(directory)),
     makeDirectory: (directory) =>
-      withDiskErrors(directory, () => void fs.mkdirSync(directory, { recursive: true })),
-    rename: (from, to) => withDiskErrors(from, () => renameWithRetries(from, to)),
-    removeFile: (filePath) =>
-      withDiskErrors(filePath, () => fs.rmSync(filePath, { force: true, maxRetries: 3 })),
+      whenReleased(directory, () => void fs.mkdirSync(directory, { recursive: true })),
+    rename: (from, to) => whenReleased(from, () => fs.renameSync(from, to)),
+    removeFile: (filePath) => whenReleased(filePath, () => fs.rmSync(filePath, { force: true })),
     removeTree: (directory) =>
-      withDiskErrors(directory, () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 3 })),
+      whenReleased(directory, () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 3 })),
     join: (...parts) => path.join(...parts),
     space: (directory) => withDiskErrors(directory, () => readDiskSpace(directory)),
   }
@@ -133,28 +145,30 @@ function writeAll(descriptor: number, bytes: Uint8Array, position: number): void
     )
 }
 
-function replaceFile(filePath: string, content: Uint8Array): void {
-  const temporaryPath = `${filePath}.tmp`
-  const descriptor = fs.openSync(temporaryPath, 'w', 0o644)
+function writeDurably(filePath: string, content: Uint8Array): void {
+  const descriptor = fs.openSync(filePath, 'w', 0o644)
   try {
     writeAll(descriptor, content, 0)
     fs.fdatasyncSync(descriptor)
   } finally {
     fs.closeSync(descriptor)
   }
-  renameWithRetries(temporaryPath, filePath)
 }
 
-function renameWithRetries(from: string, to: string): void {
-  for (let attempt = 1; ; attempt += 1) {
+/** Blocks the node's thread between attempts, as a slow disk would. A failure would take the log directory offline. */
+function retryWhileHeld<T>(operation: () => T, maxWaitMs: number): T {
+  for (let waitedMs = 0; ; waitedMs += HELD_FILE_RETRY_MS) {
     try {
-      fs.renameSync(from, to)
-      return
+      return operation()
     } catch (error) {
-      const code = systemErrorCodeOf(error)
-      if (attempt >= MAX_RENAME_ATTEMPTS || (code !== 'EPERM' && code !== 'EBUSY')) throw error
+      if (waitedMs >= maxWaitMs || !isHeld(error)) throw error
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, HELD_FILE_RETRY_MS)
     }
   }
+}
+
+function isHeld(error: unknown): boolean {
+  return HELD_FILE_CODES.has(systemErrorCodeOf(error))
 }
 
 function listDirectory(directory: string): { name: string; isDirectory: boolean; sizeBytes: number }[] {
