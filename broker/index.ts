@@ -7,11 +7,19 @@ export { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from 
 export * from './client/index.ts'
 export { MAX_DISK_LATENCY_MS } from './cluster/cluster-faults.ts'
 export { DataDirectoryError, lockDirectory } from './cluster/directory-lock.ts'
+export { findPortRange } from './cluster/free-ports.ts'
 export { LocalCluster } from './cluster/local-cluster.ts'
 export type { PortChange } from './cluster/local-cluster-options.ts'
 export { NodeStartError } from './cluster/node-handle.ts'
 export { ISOLATIONS, type Isolation } from './cluster/node-host.ts'
 export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
+export {
+  type ContainerAddresses,
+  type ContainerOptions,
+  containerAddressesOf,
+  defaultContainerPort,
+  exposureWarnings,
+} from './container-access.ts'
 export type { HostedService } from './ecosystem/service.ts'
 export { createClientRuntime, internalAccessOf } from './internal-access.ts'
 export type { SaslLogin } from './net/sasl-login.ts'

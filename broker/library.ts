@@ -9,6 +9,8 @@ export {
   type BatchHeader,
   type ClientAccess,
   type ClusterProtocol,
+  type ContainerAddresses,
+  type ContainerOptions,
   createClientRuntime,
   DataDirectoryError,
   type Isolation,

@@ -14,8 +14,15 @@ import type { RemovalSteps } from './cluster/broker-removal.ts'
 import { LocalCluster } from './cluster/local-cluster.ts'
 import type { PortChange } from './cluster/local-cluster-options.ts'
 import type { Isolation } from './cluster/node-host.ts'
-import type { ClientSettings, SecurityProtocol } from './cluster/node-security.ts'
+import type { ClientSettings, ListenerSettings, SecurityProtocol } from './cluster/node-security.ts'
 import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
+import {
+  type ContainerAddresses,
+  type ContainerOptions,
+  containerAddressesOf,
+  createContainerListener,
+  exposureWarnings,
+} from './container-access.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
 import { type ListenerLayout, resolveListenerLayout } from './node/listener-layout.ts'
@@ -24,6 +31,7 @@ import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
 import {
   type ClusterProtocol,
+  checkContainers,
   checkEphemeral,
   checkSecurity,
   checkStartOptions,
@@ -84,10 +92,15 @@ export interface StartClusterOptions {
    */
   readonly security?: ClusterProtocol
   /**
-   * Additional listeners. This option requires `security`. The configs `inter.broker.listener.name` and
-   * `controller.listener.names` can refer to these listeners.
+   * Additional listeners. Without `security`, their protocol must be PLAINTEXT. With `security`, the configs
+   * `inter.broker.listener.name` and `controller.listener.names` can refer to these listeners.
    */
   readonly listeners?: readonly AdditionalListener[]
+  /**
+   * Makes the brokers and the schema registry reachable from containers, at the addresses in
+   * `RunningCluster.containers`. Default: false.
+   */
+  readonly containers?: boolean | ContainerOptions
 }
 
 /** An additional listener, for example `{ name: 'EXTERNAL', protocol: 'SASL_SSL' }`. */
@@ -98,6 +111,8 @@ export interface AdditionalListener {
   readonly port?: number
   /** The advertised host name. Default: the address of the broker. */
   readonly advertisedHost?: string
+  /** The IPv4 address to listen on; requires `advertisedHost`. Default: 127.0.0.1. Other addresses print a warning. */
+  readonly bindHost?: string | undefined
 }
 
 /** A running cluster. */
@@ -111,6 +126,8 @@ export interface RunningCluster {
   readonly listeners: Readonly<Record<string, string>>
   /** The URL of the schema registry, or undefined if no registry was started. */
   readonly schemaRegistry: string | undefined
+  /** The addresses to use in a container; undefined without the option `containers`. */
+  readonly containers: ContainerAddresses | undefined
   /** Startup time in milliseconds, until all brokers were ready to serve requests. */
   readonly readyMs: number
   /**
@@ -187,6 +204,7 @@ export function openLocalCluster(options: {
   /** How clients connect. Default: without authentication and encryption. */
   readonly security?: ClusterProtocol | undefined
   readonly listeners?: readonly AdditionalListener[] | undefined
+  readonly containers?: boolean | ContainerOptions | undefined
   /** Stores the generated passwords. Default: files in the data directory that only the owner can read. */
   readonly passwordStore?: PasswordStore | undefined
   readonly logLevel?: LogLevel
@@ -214,6 +232,7 @@ export function openLocalCluster(options: {
       ...PROFILE_CONFIGS[options.profile],
       ...options.configs,
     },
+    unsecuredListeners: layout === null ? resolveAdditionalListeners(options) : [],
     prepareSecurity: layout && ((dataDirectory) => prepareSecurity({ dataDirectory, layout, passwordStore })),
     logLevel: options.logLevel ?? 'info',
     clock: systemClock,
@@ -227,21 +246,37 @@ export function openLocalCluster(options: {
  * Validates the security options and returns the listener layout, or null for a cluster without security. Does not
  * access the disk. @throws KafkaError INVALID_REQUEST, INVALID_CONFIG.
  */
-export function planListeners(
-  options: Pick<Parameters<typeof openLocalCluster>[0], 'security' | 'listeners' | 'configs'>,
-): ListenerLayout | null {
+export function planListeners(options: ListenerOptions): ListenerLayout | null {
+  const { security, configs = {} } = options
+  const listeners = resolveAdditionalListeners(options)
+  return resolveListenerLayout(security && PROTOCOLS[security], listeners, configs)
+}
+
+type ListenerOptions = Partial<
+  Pick<
+    Parameters<typeof openLocalCluster>[0],
+    'security' | 'listeners' | 'containers' | 'configs' | 'port' | 'brokers'
+  >
+>
+
+/** Returns the requested listeners and the listener for containers. @throws KafkaError INVALID_REQUEST. */
+function resolveAdditionalListeners(options: ListenerOptions): readonly ListenerSettings[] {
   checkSecurity(options)
-  const { security, listeners = [], configs = {} } = options
-  return resolveListenerLayout(
-    security && PROTOCOLS[security],
-    listeners.map(({ name, protocol, port = 0, advertisedHost = null }) => ({
-      name,
-      protocol,
-      port,
-      advertisedHost,
-    })),
-    configs,
-  )
+  checkContainers(options.containers)
+  const { security, listeners = [], containers = false, port = 0 } = options
+  const first = { protocol: security === undefined ? 'PLAINTEXT' : PROTOCOLS[security], port } as const
+  const allListeners =
+    containers === false
+      ? listeners
+      : [...listeners, createContainerListener(containers === true ? {} : containers, first)]
+  checkSecurity({ ...options, listeners: allListeners })
+  return allListeners.map(({ name, protocol, port = 0, advertisedHost = null, bindHost }) => ({
+    name,
+    protocol,
+    port,
+    advertisedHost,
+    bindHost,
+  }))
 }
 
 /**
@@ -289,9 +324,11 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     otlp: options.otlp,
     security: options.security,
     listeners: options.listeners,
+    containers: options.containers,
     configs,
     logLevel: options.logLevel ?? 'warn',
   })
+  exposureWarnings(supervisor).forEach(printServiceError)
   let services: ClusterServices
   try {
     await supervisor.start()
@@ -311,6 +348,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     bootstrap: supervisor.bootstrapServers,
     client: supervisor.options.client ?? undefined,
     listeners: supervisor.listenerServers,
+    containers: containerAddressesOf(supervisor, services),
     clusterId: supervisor.clusterId,
     readyMs: supervisor.readyMs ?? 0,
     supervisor,

@@ -3,12 +3,13 @@
  * callers in plain JavaScript can pass any value. An unknown config is an error.
  */
 import path from 'node:path'
+import { isIpAddress, isIpv4Address, isWildcardAddress } from './base/ip-address.ts'
 import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
 import { MAX_CONTROLLERS } from './cluster/controller-layout.ts'
 import { DataDirectory } from './cluster/data-directory.ts'
 import { MAX_BROKERS } from './cluster/local-cluster.ts'
 import { ISOLATIONS } from './cluster/node-host.ts'
-import { INTERNAL_LISTENER, SECURITY_PROTOCOLS } from './cluster/node-security.ts'
+import { CONTROLLER_LISTENER, INTERNAL_LISTENER, SECURITY_PROTOCOLS } from './cluster/node-security.ts'
 import { findStaticConfigProblems } from './config/alter.ts'
 import { brokerConfigs } from './config/broker-configs.ts'
 import { MAX_LOG_DIRECTORIES } from './log/log-directories.ts'
@@ -34,6 +35,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'schemaRegistry',
   'security',
   'listeners',
+  'containers',
 ])
 
 /** The security protocols that clients can use to connect to a secured cluster. */
@@ -45,6 +47,10 @@ export type ClusterProtocol = (typeof CLUSTER_PROTOCOLS)[number]
 const LOG_LEVELS: readonly unknown[] = ['debug', 'info', 'warn', 'error']
 
 const MAX_PORT = 65_535
+
+const CONTAINER_OPTION_NAMES: readonly string[] = ['advertisedHost', 'bindHost', 'port']
+
+const HOST_NAME_PATTERN = /^\w[\w.-]{0,252}$/
 
 /**
  * Broker configs whose values are derived from other options. The cluster rejects these configs, because it would
@@ -106,6 +112,16 @@ export function checkStartOptions(options: unknown): void {
   checkConfigs(configs)
 }
 
+/** Checks the option `containers`. @throws KafkaError INVALID_REQUEST. */
+export function checkContainers(containers: unknown): void {
+  if (containers === undefined || typeof containers === 'boolean') return
+  if (isObject(containers) && Object.keys(containers).every((name) => CONTAINER_OPTION_NAMES.includes(name)))
+    return
+  throw invalidOptionError(
+    `containers must be true, false or an object with ${CONTAINER_OPTION_NAMES.join(', ')}`,
+  )
+}
+
 /** Checks the options `security` and `listeners`. @throws KafkaError INVALID_REQUEST. */
 export function checkSecurity({
   security,
@@ -114,11 +130,11 @@ export function checkSecurity({
 }: Readonly<Record<string, unknown>>): void {
   if (security !== undefined) checkChoice(security, 'security', CLUSTER_PROTOCOLS)
   if (!Array.isArray(listeners)) throw invalidOptionError('listeners must be a list')
-  if (listeners.length > 0 && security === undefined)
-    throw invalidOptionError('The listeners option requires the security option')
-  const usedListenerNames = new Set<unknown>([String(security).toUpperCase()])
+  const usedListenerNames = new Set<unknown>(
+    typeof security === 'string' ? [security.toUpperCase()] : ['PLAINTEXT', CONTROLLER_LISTENER],
+  )
   for (const listener of listeners) {
-    const { name, protocol, port = 0 } = isObject(listener) ? listener : {}
+    const { name, protocol, port = 0, advertisedHost, bindHost } = isObject(listener) ? listener : {}
     if (typeof name !== 'string' || !/^[A-Z][A-Z0-9_]*$/.test(name) || usedListenerNames.has(name)) {
       throw invalidOptionError(
         `Each listener needs its own name in capital letters, for example EXTERNAL, not ${describeValue(name)}`,
@@ -131,7 +147,35 @@ export function checkSecurity({
     usedListenerNames.add(name)
     checkChoice(protocol, `protocol of listener ${name}`, SECURITY_PROTOCOLS)
     checkWholeNumber(port, { name: `port of listener ${name}`, min: 0, max: MAX_PORT + 1 - Number(brokers) })
+    if (security === undefined && protocol !== 'PLAINTEXT')
+      throw invalidOptionError(
+        `The protocol of listener ${name} requires the security option: without it, use PLAINTEXT`,
+      )
+    checkListenerHosts(name, { advertisedHost, bindHost })
   }
+}
+
+function checkListenerHosts(
+  name: string,
+  { advertisedHost, bindHost }: Readonly<Record<string, unknown>>,
+): void {
+  if (bindHost !== undefined && !(typeof bindHost === 'string' && isIpv4Address(bindHost))) {
+    throw invalidOptionError(
+      `The listener ${name} must bind to an IPv4 address such as 172.17.0.1, not ${describeValue(bindHost)}`,
+    )
+  }
+  if (advertisedHost === undefined || advertisedHost === null) {
+    if (bindHost === undefined) return
+    throw invalidOptionError(`The listener ${name} has a bindHost, so it also needs an advertisedHost`)
+  }
+  const isHost =
+    typeof advertisedHost === 'string' &&
+    (HOST_NAME_PATTERN.test(advertisedHost) || isIpAddress(advertisedHost)) &&
+    !isWildcardAddress(advertisedHost)
+  if (isHost) return
+  throw invalidOptionError(
+    `The listener ${name} must advertise a host that clients can connect to, without a port, not ${describeValue(advertisedHost)}`,
+  )
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { LocalCluster } from './cluster/local-cluster.ts'
 import { additionalClientListeners, usesSasl, usesTls } from './cluster/node-security.ts'
 import { CLUSTER_WORKERS } from './cluster/worker-entries.ts'
+import { containerHostsOf } from './container-access.ts'
 import {
   type HostedService,
   type HostOptions,
@@ -49,17 +50,18 @@ export async function startServices(
 /** Returns the settings for the services of a running cluster. The services of a secured cluster are also secured. */
 export function serviceAccessOf(cluster: LocalCluster): ServiceAccess {
   const { security, client, configs } = cluster.options
-  if (security === null || client === null) return internalAccessOf(cluster)
+  const access = { ...internalAccessOf(cluster), containers: containerHostsOf(cluster) }
+  if (security === null || client === null) return access
   const listeners = [
     { protocol: security.protocol, servers: cluster.bootstrapServers },
-    ...additionalClientListeners(security).map(({ name, protocol }) => ({
+    ...additionalClientListeners(cluster.options).map(({ name, protocol }) => ({
       protocol,
       servers: cluster.listenerServers[name] ?? '',
     })),
   ]
   const saslListener = listeners.find(({ protocol }) => usesSasl(protocol)) ?? null
   return {
-    ...internalAccessOf(cluster),
+    ...access,
     security: { hasTls: usesTls(security.protocol), admin: client, saslListener, configs },
   }
 }

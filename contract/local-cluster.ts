@@ -123,6 +123,8 @@ export const LocalClusterStatus = z.object({
   bootstrapServers: z.string(),
   /** The URL of the schema registry; null while it is not running. */
   schemaRegistry: z.string().nullable(),
+  /** The addresses to use in a container; null if containers have no access. */
+  containers: z.object({ bootstrap: z.string(), schemaRegistry: z.string().nullable() }).nullable(),
   /** The folder with `client.properties`, `kcat.conf` and `ca.pem`; null for a cluster without security. */
   securityFolder: z.string().nullable(),
   dataDirectory: z.string(),
@@ -287,6 +289,13 @@ export const localCluster = {
     input: z.object({ isSecured: z.boolean() }),
     output: LocalClusterStatus,
     errors: ['cluster-error'],
+  }),
+  allowContainers: mutation({
+    doc: 'Opens a listener for containers on `bindHost`, or closes it if `bindHost` is null. Saves this setting and restarts the cluster. The data is kept.',
+    effect: 'cluster-change',
+    input: z.object({ bindHost: z.ipv4().nullable() }),
+    output: LocalClusterStatus,
+    errors: ['cluster-error', 'invalid-input'],
   }),
   adminPassword: query({
     doc: 'Returns the generated password of the `admin` user, so that the UI can copy it to the clipboard. The UI must not display or store the password.',

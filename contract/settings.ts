@@ -32,6 +32,11 @@ export const Settings = z.object({
    * `localCluster.secure`.
    */
   isLocalClusterSecured: z.boolean(),
+  /**
+   * The address on which the local cluster listens for containers; null if containers have no access. To change this
+   * setting for a running cluster, call `localCluster.allowContainers`.
+   */
+  containerBindHost: z.ipv4().nullable(),
   /** Whether the services apply `maskingRules` to the records that they return or export. */
   isMasking: z.boolean(),
   maskingRules: MaskingRules,
@@ -51,6 +56,7 @@ export const DEFAULT_SETTINGS: Settings = {
   localBrokerCount: 3,
   demoData: true,
   isLocalClusterSecured: false,
+  containerBindHost: null,
   isMasking: false,
   maskingRules: {
     fields: [

@@ -56,6 +56,12 @@ describe('the flags of the cluster command', () => {
   })
 
   it.each([
+    [['--container-bind=docker0'], 'must bind to an IPv4 address'],
+    [['--container-host=host.docker.internal:19092'], 'without a port'],
+    [['--container-host=0.0.0.0'], 'a host that clients can connect to'],
+    [['--container-port=65535'], 'port of listener CONTAINERS'],
+    [['--containers', '--listener=CONTAINERS:PLAINTEXT'], 'its own name'],
+    [['--listener=PLAINTEXT:PLAINTEXT'], 'its own name'],
     [['--listener=A:SSL'], '--listener requires --security'],
     [['--security=ssl', '--listener=A:TLS'], 'such as EXTERNAL:SASL_SSL'],
     [['--security=ssl', '--listener=A:SSL:65535'], 'port of listener A'],

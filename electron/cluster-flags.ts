@@ -3,6 +3,7 @@ import {
   type AdditionalListener,
   CLUSTER_PROTOCOLS,
   type ClusterProtocol,
+  type ContainerOptions,
   checkConfigs,
   ISOLATIONS,
   type Isolation,
@@ -44,7 +45,14 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
   --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (default: 4.3)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
                     "clientProperties", a file with the settings for Kafka's tools
-  --listener L      add a listener (requires --security): NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more
+  --listener L      add a listener: NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more. Without --security, the
+                    protocol is PLAINTEXT
+  --containers      containers can connect at host.docker.internal:19092, and reach the schema registry at port 18081; see
+                    docs/guides/containers.md. Each of the next three flags includes --containers
+  --container-host HOST  the name under which containers reach this machine (default: host.docker.internal)
+  --container-port PORT  port of broker 1 for containers (default: --port plus 10000)
+  --container-bind IP    listen for containers on this address instead of 127.0.0.1. Docker Engine on Linux needs it, usually
+                    with 172.17.0.1. Everyone who reaches this address reaches the cluster
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
                     0 picks a free port and prints it in the JSON line
@@ -59,8 +67,9 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
 When every broker accepts requests, one JSON line is printed to stdout:
   {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
    "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
-with "schemaRegistry":"http://…" unless --no-registry is given, with "controlPort" if --control-port is given, and with
-"clientProperties":"…" and "listeners":{"NAME":"127.0.0.1:…"} if --security is given.
+with "schemaRegistry":"http://…" unless --no-registry is given, with "controlPort" if --control-port is given, with
+"clientProperties":"…" if --security is given, with "listeners":{"NAME":"127.0.0.1:…"} if --security or --listener is given,
+and with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
 `
 
@@ -83,6 +92,8 @@ export interface ClusterSettings {
   /** Undefined for a cluster without security. */
   readonly security: ClusterProtocol | undefined
   readonly listeners: readonly AdditionalListener[]
+  /** Undefined if containers have no access. */
+  readonly containers: ContainerOptions | undefined
   readonly configs: Readonly<Record<string, string>>
   /** Null if the control port is disabled. */
   readonly controlPort: number | null
@@ -113,6 +124,10 @@ export function parseClusterFlags(
     'kafka-version': { type: 'string', default: NEWEST_RELEASE },
     security: { type: 'string' },
     listener: { type: 'string', multiple: true },
+    containers: { type: 'boolean', default: false },
+    'container-host': { type: 'string' },
+    'container-port': { type: 'string' },
+    'container-bind': { type: 'string' },
     config: { type: 'string', multiple: true },
     'control-port': { type: 'string' },
     'control-token': { type: 'string' },
@@ -146,6 +161,7 @@ export function parseClusterFlags(
         ? undefined
         : parseChoiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
     listeners: (values.listener ?? []).map(parseListenerOption),
+    containers: parseContainerOptions(values),
     configs: parseConfigOptions(values.config ?? []),
     controlPort: parseControlPortOption(values['control-port'], { port, brokerCount: brokers }),
     controlToken: parseControlToken(values, environment),
@@ -166,9 +182,28 @@ function parseListenerOption(text: string): AdditionalListener {
 }
 
 /** @throws UsageError. */
+function parseContainerOptions(flags: {
+  readonly containers: boolean
+  readonly 'container-host'?: string | undefined
+  readonly 'container-port'?: string | undefined
+  readonly 'container-bind'?: string | undefined
+}): ContainerOptions | undefined {
+  const { 'container-host': advertisedHost, 'container-port': port, 'container-bind': bindHost } = flags
+  if (!flags.containers && (advertisedHost ?? port ?? bindHost) === undefined) return undefined
+  return {
+    advertisedHost,
+    bindHost,
+    port:
+      port === undefined
+        ? undefined
+        : parseIntegerOption(port, { name: 'container-port', min: 0, max: 65_535 }),
+  }
+}
+
+/** @throws UsageError. */
 function checkListeners(settings: ClusterSettings): ClusterSettings {
-  if (settings.listeners.length > 0 && settings.security === undefined)
-    throw new UsageError('--listener requires --security.')
+  if (settings.security === undefined && settings.listeners.some(({ protocol }) => protocol !== 'PLAINTEXT'))
+    throw new UsageError('--listener requires --security for protocols other than PLAINTEXT.')
   try {
     planListeners(settings)
   } catch (error) {

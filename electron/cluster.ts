@@ -7,8 +7,10 @@ import os from 'node:os'
 import path from 'node:path'
 import {
   type ClusterServices,
+  containerAddressesOf,
   createClientRuntime,
   DataDirectoryError,
+  exposureWarnings,
   internalAccessOf,
   type LocalCluster,
   NodeStartError,
@@ -39,6 +41,7 @@ async function main(): Promise<void> {
   const cluster = openCluster(settings)
   const hint = evenQuorumHint(cluster.options.controllerCount)
   if (hint !== null) process.stderr.write(`loupe: ${hint}\n`)
+  for (const warning of exposureWarnings(cluster)) process.stderr.write(`loupe: ${warning}\n`)
   if (settings.verbose) printLogs(cluster)
   let demo: ReturnType<typeof startDemo> | null = null
   let controlServer: HttpServer | null = null
@@ -60,8 +63,9 @@ async function main(): Promise<void> {
     await cluster.start()
   } catch (error) {
     if (!(error instanceof NodeStartError)) throw error
+    const portFlags = settings.containers === undefined ? '--port' : '--port or --container-port'
     const hint =
-      error.code === 'ADDRESS_IN_USE' ? '. Choose another port with --port; 0 picks free ports.' : ''
+      error.code === 'ADDRESS_IN_USE' ? `. Choose another port with ${portFlags}; 0 picks free ports.` : ''
     process.stderr.write(`loupe: ${error.message}${hint}\n`)
     return stop(1)
   }
@@ -110,6 +114,7 @@ function openCluster(settings: ClusterSettings): LocalCluster {
     release: settings.release,
     security: settings.security,
     listeners: settings.listeners,
+    containers: settings.containers,
     configs: settings.configs,
   })
 }
@@ -122,9 +127,13 @@ function printLogs(cluster: LocalCluster): void {
 }
 
 /** Returns the content of the JSON line that the command prints when the cluster is ready. */
-function describeCluster(cluster: LocalCluster, { urls }: ClusterServices, controlServer: HttpServer | null) {
+function describeCluster(
+  cluster: LocalCluster,
+  clusterServices: ClusterServices,
+  controlServer: HttpServer | null,
+) {
   const { client } = cluster.options
-  const { bootstrapServers: bootstrap, clusterId, readyMs } = cluster
+  const { bootstrapServers: bootstrap, clusterId, readyMs, listenerServers: listeners } = cluster
   const brokers = cluster.brokers.map(({ nodeId, port, pid, metricsUrl }) => ({
     id: nodeId,
     host: cluster.options.host,
@@ -135,10 +144,10 @@ function describeCluster(cluster: LocalCluster, { urls }: ClusterServices, contr
   }))
   const services = {
     controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
-    ...(client === null
-      ? {}
-      : { clientProperties: client.propertiesFile, listeners: cluster.listenerServers }),
-    ...urls,
+    clientProperties: client?.propertiesFile,
+    listeners: client === null && Object.keys(listeners).length === 0 ? undefined : listeners,
+    containers: containerAddressesOf(cluster, clusterServices),
+    ...clusterServices.urls,
     ...(controlServer === null ? {} : { controlPort: controlServer.port }),
   }
   return { bootstrap, clusterId, readyMs, brokers, ...services }

@@ -176,6 +176,8 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     isSecured: settings.value.isLocalClusterSecured,
     passwordStore: secrets.clusterPasswords,
     onSecurityChange: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
+    containerBindHost: settings.value.containerBindHost,
+    onContainerAccessChange: (containerBindHost) => void settings.update({ containerBindHost }),
     isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry'],
     startDemo: ({ bootstrapServers, credentials }) =>

@@ -14,3 +14,18 @@ export function isIpAddress(text: string): boolean {
 export function toPlainIpv4(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '')
 }
+
+/** Returns true for an IPv4 address. */
+export function isIpv4Address(text: string): boolean {
+  return IPV4_PATTERN.test(text)
+}
+
+/** Returns true for the IPv4 address that stands for all interfaces of the machine. */
+export function isWildcardAddress(address: string): boolean {
+  return address === '0.0.0.0'
+}
+
+/** Returns true for an IPv4 address that only this machine can reach. */
+export function isLoopbackAddress(address: string): boolean {
+  return address.startsWith('127.')
+}

@@ -5,7 +5,7 @@
 import { assert } from '../base/assert.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { LogLevel, LogRecord } from '../base/logger.ts'
-import type { NodeSecurity } from './node-security.ts'
+import type { ListenerSettings, NodeSecurity } from './node-security.ts'
 
 /** A `combined` node is a broker and a controller. */
 export type NodeRole = 'broker' | 'controller' | 'combined'
@@ -37,6 +37,8 @@ export interface StartMessage {
   readonly configs: Readonly<Record<string, string>>
   /** Null for a cluster without authentication and encryption. */
   readonly security: NodeSecurity | null
+  /** The additional listeners of a cluster without security. Default: none. */
+  readonly unsecuredListeners?: readonly ListenerSettings[] | undefined
   readonly logLevel: LogLevel
   /**
    * Memory that the node's worker thread shares with the supervisor. It holds int32 values at the positions that

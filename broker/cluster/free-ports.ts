@@ -30,14 +30,39 @@ export async function findFreePorts(host: string, count: number): Promise<readon
     const address = server.address()
     return typeof address === 'object' && address !== null ? address.port : 0
   })
-  await Promise.all(servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))))
+  await closeAll(servers)
   return ports
 }
 
-function listen(host: string): Promise<net.Server> {
+/**
+ * Returns the first of `count` consecutive free ports on `host`, at or above `firstPort`. Returns 0, which selects any
+ * free ports, if `firstPort` is 0 or no range is free. Rejects with the system's error if `host` cannot be bound.
+ */
+export async function findPortRange(
+  host: string,
+  { firstPort, count }: { readonly firstPort: number; readonly count: number },
+): Promise<number> {
+  await findFreePorts(host, 1)
+  if (firstPort === 0) return 0
+  for (const port of portsToTry(firstPort, { port: firstPort, brokerCount: count })) {
+    const results = await Promise.allSettled(
+      Array.from({ length: count }, (_, index) => listen(host, port + index)),
+    ) // at most 9 brokers
+    const servers = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
+    await closeAll(servers)
+    if (servers.length === count) return port
+  }
+  return 0
+}
+
+async function closeAll(servers: readonly net.Server[]): Promise<void> {
+  await Promise.all(servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))))
+}
+
+function listen(host: string, port = 0): Promise<net.Server> {
   return new Promise((resolve, reject) => {
     const server = net.createServer()
     server.once('error', reject)
-    server.listen(0, host, () => resolve(server))
+    server.listen(port, host, () => resolve(server))
   })
 }

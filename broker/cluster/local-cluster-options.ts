@@ -5,7 +5,7 @@ import type { LogLevel } from '../base/logger.ts'
 import type { RemovalSteps } from './broker-removal.ts'
 import type { RequestedLayout } from './controller-layout.ts'
 import type { Isolation } from './node-host.ts'
-import type { ClientSettings, ClusterSecurity, NodeSecurity } from './node-security.ts'
+import type { ClientSettings, ClusterSecurity, ListenerSettings, NodeSecurity } from './node-security.ts'
 
 /** Options of a local cluster. `resolveControllerLayout` has already checked that they match the data directory. */
 export interface LocalClusterOptions {
@@ -42,8 +42,11 @@ export interface LocalClusterOptions {
   readonly configs: Readonly<Record<string, string>>
   /** Null for a cluster without authentication and encryption. */
   readonly security: NodeSecurity | null
+  /** The additional listeners of a cluster without security. Default: none. */
+  readonly unsecuredListeners?: readonly ListenerSettings[] | undefined
   /** The settings that clients need to connect to a secured cluster. Null for a cluster without security. */
   readonly client: ClientSettings | null
+  readonly storeBootstrapServers?: ClusterSecurity['storeBootstrapServers'] | undefined
   readonly logLevel: LogLevel
   readonly clock: Clock
   /** Creates the cluster id for a new data directory. */

@@ -5,6 +5,7 @@
  * does not access their partition logs. All operations on nodes are in this one class, because their order matters.
  */
 import { assert } from '../base/assert.ts'
+import { isWildcardAddress } from '../base/ip-address.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
 import {
   checkAction,
@@ -59,8 +60,11 @@ export class LocalCluster {
       const layout = resolveControllerLayout(directory, options)
       const clusterSecurity = options.prepareSecurity?.(directory.path)
       const configs = { ...clusterSecurity?.configs, ...options.configs }
-      const { security = null, client = null } = clusterSecurity ?? {}
-      return new LocalCluster({ ...options, ...layout, configs, security, client }, directory)
+      const { security = null, client = null, storeBootstrapServers } = clusterSecurity ?? {}
+      return new LocalCluster(
+        { ...options, ...layout, configs, security, client, storeBootstrapServers },
+        directory,
+      )
     } catch (error) {
       directory.release({ remove: false })
       throw error
@@ -115,13 +119,16 @@ export class LocalCluster {
       .join(',')
   }
 
-  /** The bootstrap servers of each additional client listener, by listener name. */
+  /** The addresses at which this machine reaches each additional client listener, by listener name. */
   get listenerServers(): Readonly<Record<string, string>> {
-    const { host, security } = this.options
-    const addressesForListener = (name: string) =>
-      this.brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(',')
     return Object.fromEntries(
-      additionalClientListeners(security).map(({ name }) => [name, addressesForListener(name)]),
+      additionalClientListeners(this.options).map(({ name, bindHost = this.options.host }) => {
+        const host = isWildcardAddress(bindHost) ? this.options.host : bindHost
+        return [
+          name,
+          this.brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(','),
+        ]
+      }),
     )
   }
 
@@ -164,6 +171,11 @@ export class LocalCluster {
     for (const node of this.nodes) if (node.state === 'stopped' || node.state === 'failed') node.prepare()
     await this.#startControllers()
     await this.#startBrokers(stopCount)
+    try {
+      this.options.storeBootstrapServers?.(this.bootstrapServers)
+    } catch (error) {
+      this.#warn('cannot add the addresses to client.properties', { error: describeError(error) })
+    }
     this.#startupDurationMs = Math.round(this.options.clock.monotonicMs() - startedAtMs)
     this.#notifyChangeListeners()
   }
@@ -543,6 +555,7 @@ export class LocalCluster {
 
   /** Creates the start message for a node. A node keeps its port after a restart, so that clients can reconnect. */
   #createStartMessage(node: NodeHandle): Omit<StartMessage, 'sharedMemory'> {
+    const { security, unsecuredListeners = [] } = this.options
     const defaultPort =
       node.role === 'controller' || this.#firstBrokerPort === 0 ? 0 : this.#firstBrokerPort + node.nodeId - 1
     return {
@@ -564,7 +577,8 @@ export class LocalCluster {
       rack: this.#selectRack(node),
       release: this.options.release,
       configs: this.options.configs,
-      security: withListenerPorts(this.options.security, node),
+      security: security && { ...security, listeners: withListenerPorts(security.listeners, node) },
+      unsecuredListeners: withListenerPorts(unsecuredListeners, node),
       logLevel: this.options.logLevel,
     }
   }

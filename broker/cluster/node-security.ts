@@ -23,6 +23,8 @@ export interface ListenerSettings {
   readonly port: number
   /** The advertised host name. If null, the bind address is advertised. */
   readonly advertisedHost: string | null
+  /** The address to listen on. Default: the address of the broker. */
+  readonly bindHost?: string | undefined
 }
 
 /** The default listener for connections between brokers. It accepts only the internal user. */
@@ -91,30 +93,32 @@ export interface ClusterSecurity {
   /** Static configs for all nodes. */
   readonly configs: Readonly<Record<string, string>>
   readonly client: ClientSettings
+  /** Adds the addresses to the client's properties file. They are known only after the start. */
+  readonly storeBootstrapServers?: (bootstrapServers: string) => void
 }
 
 /**
- * Returns `security` with the listener ports of one node filled in. A node keeps its ports after a restart, so that
- * clients can reconnect.
+ * Returns `listeners` with the ports of one node filled in. A node keeps its ports after a restart, so that clients can
+ * reconnect.
  */
 export function withListenerPorts(
-  security: NodeSecurity | null,
+  listeners: readonly ListenerSettings[],
   {
     nodeId,
     listenerPorts,
   }: { readonly nodeId: number; readonly listenerPorts: Readonly<Record<string, number>> },
-): NodeSecurity | null {
-  if (security === null) return null
-  return {
-    ...security,
-    listeners: security.listeners.map((listener) => ({
-      ...listener,
-      port: listenerPorts[listener.name] ?? (listener.port === 0 ? 0 : listener.port + nodeId - 1),
-    })),
-  }
+): readonly ListenerSettings[] {
+  return listeners.map((listener) => ({
+    ...listener,
+    port: listenerPorts[listener.name] ?? (listener.port === 0 ? 0 : listener.port + nodeId - 1),
+  }))
 }
 
 /** Returns the additional listeners that accept clients. */
-export function additionalClientListeners(security: NodeSecurity | null): readonly ListenerSettings[] {
-  return security?.listeners.filter(({ name }) => name !== INTERNAL_LISTENER) ?? []
+export function additionalClientListeners(cluster: {
+  readonly security: NodeSecurity | null
+  readonly unsecuredListeners?: readonly ListenerSettings[] | undefined
+}): readonly ListenerSettings[] {
+  const { security, unsecuredListeners = [] } = cluster
+  return security?.listeners.filter(({ name }) => name !== INTERNAL_LISTENER) ?? unsecuredListeners
 }

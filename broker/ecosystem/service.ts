@@ -11,7 +11,7 @@ import type { KafkaClientOptions } from '../client/index.ts'
 import { type RunningWorker, startWorker } from '../cluster/start-worker.ts'
 import type { WorkerEntry } from '../cluster/worker-entries.ts'
 import { basicAuthorization, type HttpEndpoint } from '../http/http-client.ts'
-import { listenOnFirstFreePort, openPortRelay } from '../http/port-relay.ts'
+import { CONTAINER_PORT_OFFSET, listenOnFirstFreePort, openPortRelay } from '../http/port-relay.ts'
 import type { ServiceSecurity } from './service-guard.ts'
 
 /** After this many crashes, only a request starts the thread again, so that a broken service does not loop. */
@@ -35,6 +35,8 @@ export interface ServiceSettings {
     readonly hasTls: boolean
     readonly admin: { readonly username: string; readonly password: string; readonly authority: string }
   }
+  /** If set, the service gets a second port, on which containers reach it. */
+  readonly containers?: { readonly advertisedHost: string; readonly bindHost: string } | undefined
 }
 
 /** What the code of a service receives in its thread. */
@@ -42,6 +44,8 @@ export interface ServiceContext {
   readonly bootstrapServers: readonly string[]
   /** 0 selects a free port. */
   readonly port: number
+  /** The host name that requests from containers carry. Undefined if containers have no access. */
+  readonly containerHost?: string | undefined
   readonly runtime: KafkaClientOptions['runtime']
   readonly logger: Logger
   /** Undefined if the service needs no TLS, authentication or authorization. */
@@ -73,6 +77,8 @@ export interface HostedService {
   readonly url: string
   /** The URL and, on a secured cluster, the credentials of the `admin` user. */
   readonly endpoint: HttpEndpoint
+  /** The URL to use in a container; undefined if containers have no access. */
+  readonly containerUrl: string | undefined
   readonly isThreadRunning: boolean
   stop(): Promise<void>
 }
@@ -91,13 +97,31 @@ export async function hostService<Settings extends ServiceSettings>(
   const host = new ServiceHost(definition, settings, options)
   const port = await host.open()
   const endpoint = createEndpoint(port, settings)
+  const { containers } = settings
+  const openContainerRelay = (bindHost: string) => {
+    const listenOn = (relayPort: number) => openPortRelay(relayPort, async () => port, bindHost)
+    return options.port === null
+      ? listenOnFirstFreePort(definition.defaultPort + CONTAINER_PORT_OFFSET, listenOn)
+      : listenOn(0)
+  }
+  const containerRelay =
+    containers &&
+    (await openContainerRelay(containers.bindHost).catch(async (error: unknown) => {
+      await host.stop()
+      throw error
+    }))
   return {
     url: endpoint.url,
     endpoint,
+    containerUrl:
+      containers && `${new URL(endpoint.url).protocol}//${containers.advertisedHost}:${containerRelay?.port}`,
     get isThreadRunning() {
       return host.isThreadRunning
     },
-    stop: () => host.stop(),
+    stop: async () => {
+      await containerRelay?.stop()
+      await host.stop()
+    },
   }
 }
 

@@ -31,6 +31,8 @@ export interface HttpServerOptions {
   readonly routes: readonly HttpRoute[]
   /** `deny-all` rejects all requests from web pages. `same-origin` accepts requests from pages of this server. */
   readonly originPolicy: 'deny-all' | 'same-origin'
+  /** A name that the `Host` header may contain besides the loopback names, such as `host.docker.internal`. */
+  readonly additionalHost?: string | undefined
   readonly logger: Logger
   /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
   readonly token?: string | undefined
@@ -76,7 +78,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   if (upgrade !== undefined) {
     server.on('upgrade', (message, socket: Socket, head) => {
       try {
-        checkHost(message)
+        checkHost(message, options)
         if (!isSameOrigin(message)) throw new HttpError(403, 'The Origin header does not match this server.')
         upgrade(message, socket, head)
       } catch (error) {
@@ -129,7 +131,7 @@ async function respond(
   response.once('close', () => connectionClosed.abort())
   for (const [name, value] of Object.entries(options.headers ?? {})) response.setHeader(name, value)
   try {
-    checkHost(message)
+    checkHost(message, options)
     checkOrigin(message, options.originPolicy)
     checkToken(message, options.token)
     const { path, query } = parsePathAndQuery(message)
@@ -163,10 +165,12 @@ export function isSameSecret(actual: string, expected: string): boolean {
   return actualBytes.length === expectedBytes.length && timingSafeEqual(actualBytes, expectedBytes)
 }
 
-function checkHost({ headers }: http.IncomingMessage): void {
+function checkHost({ headers }: http.IncomingMessage, { additionalHost }: HttpServerOptions): void {
   const hostName = headers.host?.replace(/:\d+$/, '')
+  if (additionalHost !== undefined && hostName?.toLowerCase() === additionalHost.toLowerCase()) return
   if (hostName === undefined || !LOOPBACK_NAMES.has(hostName)) {
-    throw new HttpError(403, 'The Host header must be 127.0.0.1 or localhost.')
+    const names = additionalHost === undefined ? '127.0.0.1' : `${additionalHost}, 127.0.0.1`
+    throw new HttpError(403, `The Host header must be ${names} or localhost.`)
   }
 }
 

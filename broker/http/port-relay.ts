@@ -1,8 +1,11 @@
-/** Holds a port on 127.0.0.1, and relays its connections to a server that starts on demand. */
+/** Holds a port, and relays its connections to a server on 127.0.0.1 that starts on demand. */
 import { once } from 'node:events'
 import net from 'node:net'
 
 const LOOPBACK_HOST = '127.0.0.1'
+
+/** By default, a port for containers is this much higher than the port for this machine: 9092 becomes 19092. */
+export const CONTAINER_PORT_OFFSET = 10_000
 
 /** Maximum number of open connections. The server behind the relay has its own limit. */
 const MAX_CONNECTIONS = 1_024
@@ -17,6 +20,7 @@ const MAX_PORT_ATTEMPTS = 100
 export async function openPortRelay(
   port: number,
   findTargetPort: () => Promise<number | null>,
+  bindHost = LOOPBACK_HOST,
 ): Promise<{ readonly port: number; stop(): Promise<void> }> {
   const sockets = new Set<net.Socket>()
   // With `allowHalfOpen`, a client that closes its sending side still receives the response.
@@ -34,7 +38,7 @@ export async function openPortRelay(
   }
   const server = net.createServer({ ...socketOptions, pauseOnConnect: true }, (client) => void relay(client))
   server.maxConnections = MAX_CONNECTIONS
-  await once(server.listen({ host: LOOPBACK_HOST, port }), 'listening')
+  await once(server.listen({ host: bindHost, port }), 'listening')
   server.on('error', () => {}) // a failed accept affects only that client
   return {
     port: (server.address() as net.AddressInfo).port, // The cast is safe, because the server listens on TCP.

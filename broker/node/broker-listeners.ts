@@ -1,12 +1,13 @@
 /**
- * The listening sockets of a broker. An unsecured broker has one listener, `PLAINTEXT`. A secured broker has one or more
- * listeners for clients. Inter-broker traffic uses one of them, or the listener `INTERNAL`.
+ * The listening sockets of a broker. A broker has one or more listeners for clients. Without security, inter-broker
+ * traffic uses the first one, `PLAINTEXT`. With security, it uses any of them, or the listener `INTERNAL`.
  */
 
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import {
+  CONTROLLER_LISTENER,
   INTERNAL_LISTENER,
   type ListenerSettings,
   type NodeSecurity,
@@ -34,6 +35,7 @@ export interface BrokerListenersOptions {
   /** The port of the first listener for clients. 0 selects a free port. */
   readonly port: number
   readonly security: NodeSecurity | null
+  readonly unsecuredListeners: readonly ListenerSettings[]
   readonly access: AccessControl | null
   readonly settings: BrokerSecuritySettings
   readonly configs: () => BrokerSettings
@@ -103,7 +105,7 @@ export class BrokerListeners {
   get configs(): ReadonlyMap<string, string> {
     const { host, security } = this.#options
     const listenerUrls = this.#openListeners.map(
-      ({ settings: { name }, port }) => `${name}://${host}:${port}`,
+      ({ settings: { name, bindHost = host }, port }) => `${name}://${bindHost}:${port}`,
     )
     const advertisedUrls = this.endpoints.map(
       (endpoint) => `${endpoint.name}://${endpoint.host}:${endpoint.port}`,
@@ -112,13 +114,16 @@ export class BrokerListeners {
       ['listeners', listenerUrls.join(',')],
       ['advertised.listeners', advertisedUrls.join(',')],
     ] as const
-    if (security === null) return new Map(addressConfigs)
-    const protocolMapEntries = [...allListenerSettings(this.#options), security.controller].map(
+    if (security === null && this.#openListeners.length === 1) return new Map(addressConfigs)
+    const controller = security?.controller ?? { name: CONTROLLER_LISTENER, protocol: 'PLAINTEXT' }
+    const protocolMapEntries = [...allListenerSettings(this.#options), controller].map(
       ({ name, protocol }) => `${name}:${protocol}`,
     )
+    const protocolConfig = ['listener.security.protocol.map', protocolMapEntries.join(',')] as const
+    if (security === null) return new Map([...addressConfigs, protocolConfig])
     return new Map([
       ...addressConfigs,
-      ['listener.security.protocol.map', protocolMapEntries.join(',')],
+      protocolConfig,
       ['inter.broker.listener.name', security.interBroker.name],
       ['controller.listener.names', security.controller.name],
       ['sasl.mechanism.inter.broker.protocol', 'PLAIN'],
@@ -177,7 +182,7 @@ export class BrokerListeners {
       metrics: this.#options.mbeans?.requests,
     })
     const listener = new Listener(runtime, logger, {
-      host,
+      host: settings.bindHost ?? host,
       port: settings.port,
       maxRequestBytes: socketRequestMaxBytes,
       maxBytesBeforeAuthentication: usesSasl(settings.protocol)
@@ -198,8 +203,13 @@ export class BrokerListeners {
 }
 
 /** Returns the settings of all listeners, with the inter-broker listener first. */
-function allListenerSettings({ port, security }: BrokerListenersOptions): readonly ListenerSettings[] {
-  if (security === null) return [{ name: 'PLAINTEXT', protocol: 'PLAINTEXT', port, advertisedHost: null }]
+function allListenerSettings({
+  port,
+  security,
+  unsecuredListeners,
+}: BrokerListenersOptions): readonly ListenerSettings[] {
+  if (security === null)
+    return [{ name: 'PLAINTEXT', protocol: 'PLAINTEXT', port, advertisedHost: null }, ...unsecuredListeners]
   const { protocol, listeners, interBroker } = security
   const sortRank = ({ name }: ListenerSettings) => (name === interBroker.name ? 0 : 1)
   return [{ name: protocol, protocol, port, advertisedHost: null }, ...listeners].sort(

@@ -415,7 +415,7 @@ class BrokerNode implements RunningNode {
   }
 
   #createListeners(): BrokerListeners {
-    const { host, port, security, mbeans, release, onFatal } = this.#options
+    const { host, port, security, unsecuredListeners = [], mbeans, release, onFatal } = this.#options
     const services = this.#createServices()
     if (mbeans !== undefined)
       registerBrokerMBeans(mbeans, services, { follower: this.#metadataFollower, state: () => this.#state })
@@ -425,6 +425,7 @@ class BrokerNode implements RunningNode {
       host,
       port,
       security,
+      unsecuredListeners,
       access: this.#accessControl,
       settings: securitySettingsFrom(this.#configs.sources),
       configs: () => this.#brokerSettings,

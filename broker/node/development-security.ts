@@ -73,14 +73,11 @@ export function prepareSecurity(options: {
   const passwordInConfigFiles = passwordStore === undefined ? password : null
   files.write('kcat.conf', kcatConfig(layout.protocol, passwordInConfigFiles, folder))
   const client = { username: ADMIN_USER, password, authority: authority.certificate, ...adminCertificate }
+  const properties = clientProperties(layout.protocol, passwordInConfigFiles, folder)
   return {
-    client: {
-      ...client,
-      propertiesFile: files.write(
-        'client.properties',
-        clientProperties(layout.protocol, passwordInConfigFiles, folder),
-      ),
-    },
+    client: { ...client, propertiesFile: files.write('client.properties', properties) },
+    storeBootstrapServers: (servers) =>
+      void files.write('client.properties', `bootstrap.servers=${servers}\n${properties}`),
     security: {
       ...layout,
       internal: {

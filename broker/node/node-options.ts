@@ -2,7 +2,7 @@
 
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
-import type { NodeSecurity } from '../cluster/node-security.ts'
+import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
 import type { NodeMBeans } from './node-mbeans.ts'
 
@@ -32,6 +32,8 @@ export interface NodeOptions {
   readonly release: KafkaRelease
   /** Null for a node without authentication and encryption. */
   readonly security: NodeSecurity | null
+  /** The additional listeners of a cluster without security. Default: none. */
+  readonly unsecuredListeners?: readonly ListenerSettings[] | undefined
   /** Static configs by name. */
   readonly configs: ReadonlyMap<string, string>
   /** Called after an unexpected error (a bug). The node cannot continue. */

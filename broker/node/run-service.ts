@@ -1,7 +1,7 @@
 /** The counterpart of `hostService()` that runs inside the thread of a service. */
 import { createLogger } from '../base/logger.ts'
 import { runWorker } from '../cluster/run-worker.ts'
-import type { OpenService, ServiceContext } from '../ecosystem/service.ts'
+import type { OpenService, ServiceContext, ServiceSettings } from '../ecosystem/service.ts'
 import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
 import { createServiceSecurity, type ServiceSecuritySettings } from './service-security.ts'
 import { systemClock } from './system-clock.ts'
@@ -10,6 +10,7 @@ import { systemClock } from './system-clock.ts'
 export interface ServiceAccess extends InternalAccess {
   /** Undefined for a cluster without security. */
   readonly security?: ServiceSecuritySettings
+  readonly containers?: ServiceSettings['containers']
 }
 
 /** Runs a service in this thread until its host stops it. */
@@ -21,6 +22,7 @@ export function runService(
     const service = await open({
       bootstrapServers: data.bootstrapServers,
       port: data.port,
+      containerHost: data.containers?.advertisedHost,
       security: data.security && createServiceSecurity(data.security),
       runtime: createClientRuntime(data.credentials),
       logger: createLogger({

@@ -103,6 +103,7 @@ async function start(message: StartMessage): Promise<void> {
         release: message.release,
         configs: new Map(Object.entries(message.configs)),
         security: message.security,
+        unsecuredListeners: message.unsecuredListeners,
         mbeans,
         onStorageLost: (error) =>
           channel.sendAndExit({ type: 'failed', code: 'STORAGE', message: error.message }, 1),

@@ -25,6 +25,7 @@ export async function openRegistry({
   port,
   logger,
   security,
+  containerHost,
   ...options
 }: ServiceContext): Promise<OpenService> {
   const schemaLog = new SchemaLog({ ...options, logger })
@@ -54,6 +55,7 @@ export async function openRegistry({
   const server = await openHttpServer({
     port,
     routes,
+    additionalHost: containerHost,
     certificates: security?.certificates,
     originPolicy: 'deny-all',
     logger,

@@ -7,7 +7,11 @@ import path from 'node:path'
 import {
   type ClientAccess,
   type ClusterServices,
+  type ContainerOptions,
+  containerAddressesOf,
   DataDirectoryError,
+  defaultContainerPort,
+  findPortRange,
   internalAccessOf,
   KafkaError,
   type LocalCluster,
@@ -55,6 +59,10 @@ export interface ClusterHostOptions {
   readonly passwordStore?: PasswordStore
   /** Called with the new value when `setSecured` runs, before the cluster restarts. */
   readonly onSecurityChange?: (isSecured: boolean) => void
+  /** The address on which the cluster listens for containers. Default: containers have no access. */
+  readonly containerBindHost?: string | null
+  /** Called with the new value when `setContainerAccess` runs, before the cluster restarts. */
+  readonly onContainerAccessChange?: (bindHost: string | null) => void
 }
 
 export class ClusterHost {
@@ -67,7 +75,10 @@ export class ClusterHost {
   #services: ClusterServices | null = null
   #isDemoEnabled: boolean
   #isSecured: boolean
+  #containerBindHost: string | null
   #error: string | null = null
+  /** Why the open cluster has no listener for containers although the user asked for one. */
+  #containerProblem: string | null = null
   /** Duration of the last start of the whole cluster. Starting an individual node does not change this value. */
   #startDurationMs: number | null = null
   /** The last queued operation, such as a start, stop or reset. These operations run one after another. */
@@ -77,6 +88,7 @@ export class ClusterHost {
     this.#options = options
     this.#isDemoEnabled = options.isDemoEnabled
     this.#isSecured = options.isSecured ?? false
+    this.#containerBindHost = options.containerBindHost ?? null
     this.#stopTimer = options.clock.every(1_000, () => {
       if (this.#cluster === null || this.#cluster.state === 'stopped') return
       this.#recordTraffic(this.#cluster)
@@ -163,12 +175,14 @@ export class ClusterHost {
       }
     }
     const { schemaRegistry } = this
+    const containers = containerAddressesOf(this.#cluster, this.#services)
     return {
       ...toClusterStatus(this.#cluster),
       readyMs: this.#startDurationMs,
       demo,
       schemaRegistry,
-      error: this.#error,
+      containers: containers ? { ...containers, schemaRegistry: containers.schemaRegistry ?? null } : null,
+      error: this.#error ?? this.#containerProblem,
     }
   }
 
@@ -186,10 +200,10 @@ export class ClusterHost {
       if (
         existingCluster !== null &&
         existingCluster.state === 'stopped' &&
-        existingCluster.options.brokerCount !== requestedCount
+        (existingCluster.options.brokerCount !== requestedCount || this.#containerBindHost !== null)
       )
         await this.#closeCluster()
-      this.#cluster ??= this.#openCluster(requestedCount)
+      this.#cluster ??= await this.#openCluster(requestedCount)
       await this.#startAll(this.#cluster)
       this.#startDemo()
     })
@@ -209,23 +223,54 @@ export class ClusterHost {
    */
   setSecured(isSecured: boolean): Promise<void> {
     return this.#enqueue(async () => {
-      const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
       this.#options.onSecurityChange?.(isSecured)
       this.#isSecured = isSecured
-      this.#error = null
-      await this.#closeCluster()
-      this.#notify() // makes listeners close the clients that use the old credentials
-      this.#cluster = this.#openCluster(brokerCount)
-      await this.#startAll(this.#cluster)
-      this.#startDemo()
+      await this.#reopen()
     })
+  }
+
+  /**
+   * Restarts the cluster with a listener for containers on `bindHost`, or without one. The data is kept. @throws
+   * AppError with code `cluster-error`, or `invalid-input` if the address cannot be bound; the cluster then runs on.
+   */
+  async setContainerAccess(bindHost: string | null): Promise<void> {
+    if (bindHost !== null) await this.#planContainers(bindHost, 1)
+    await this.#enqueue(async () => {
+      this.#options.onContainerAccessChange?.(bindHost)
+      this.#containerBindHost = bindHost
+      await this.#reopen()
+    })
+  }
+
+  async #reopen(): Promise<void> {
+    const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
+    this.#error = null
+    await this.#closeCluster()
+    this.#notify() // makes listeners close the clients that use the old credentials
+    this.#cluster = await this.#openCluster(brokerCount)
+    await this.#startAll(this.#cluster)
+    this.#startDemo()
+  }
+
+  /** Selects free ports for containers. @throws AppError with code `invalid-input` if `bindHost` cannot be bound. */
+  async #planContainers(bindHost: string, brokerCount: number): Promise<ContainerOptions> {
+    const firstPort = defaultContainerPort(this.#options.port)
+    try {
+      return { bindHost, port: await findPortRange(bindHost, { firstPort, count: brokerCount }) }
+    } catch (error) {
+      throw new AppError(
+        'invalid-input',
+        `Containers cannot connect, because ${bindHost} is not an address of this machine. Start Docker first, or choose another address.`,
+        { cause: error },
+      )
+    }
   }
 
   /** Stops the cluster, deletes all its data and starts it again. @throws AppError with code `cluster-error`. */
   reset(): Promise<void> {
     return this.#enqueue(async () => {
       await this.#stopDemoAndServices()
-      const cluster = this.#cluster ?? this.#openCluster(this.#options.brokerCount())
+      const cluster = this.#cluster ?? (await this.#openCluster(this.#options.brokerCount()))
       this.#cluster = cluster
       await cluster.stop()
       cluster.directory.clear()
@@ -312,7 +357,15 @@ export class ClusterHost {
     await this.#closeCluster()
   }
 
-  #openCluster(brokerCount: number): LocalCluster {
+  async #openCluster(brokerCount: number): Promise<LocalCluster> {
+    this.#containerProblem = null
+    // The address of a bridge is missing while Docker is not running. The cluster is still useful without it.
+    const containers =
+      this.#containerBindHost !== null &&
+      (await this.#planContainers(this.#containerBindHost, brokerCount).catch((error: Error) => {
+        this.#containerProblem = error.message
+        return false
+      }))
     const cluster = openLocalCluster({
       brokers: brokerCount,
       port: this.#options.port,
@@ -322,6 +375,7 @@ export class ClusterHost {
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
       security: this.#isSecured ? 'sasl_ssl' : undefined,
+      containers,
       passwordStore: this.#options.passwordStore,
     })
     cluster.onChange(() => this.#notify())

@@ -61,3 +61,19 @@ it('ends the log stream when the cluster is replaced, but not when the same clus
   expect(firstLine.value).toMatchObject({ sequence: 1 })
   abortController.abort()
 })
+
+it('opens and closes the listener for containers, and keeps the cluster', async () => {
+  await host.start()
+  const { clusterId } = host.status()
+  await host.setContainerAccess('127.0.0.1')
+  expect(host.status()).toMatchObject({
+    clusterId,
+    state: 'running',
+    containers: { bootstrap: expect.stringMatching(/^host\.docker\.internal:[1-9]\d+$/) },
+  })
+  // This address is reserved for documentation, so no machine has it.
+  await expect(host.setContainerAccess('203.0.113.1')).rejects.toThrow('is not an address of this machine')
+  expect(host.status()).toMatchObject({ state: 'running', error: null })
+  await host.setContainerAccess(null)
+  expect(host.status()).toMatchObject({ clusterId, state: 'running', containers: null })
+})

@@ -94,6 +94,10 @@ export function createLocalClusterService(
       await host.setSecured(isSecured)
       return status()
     },
+    allowContainers: async ({ bindHost }) => {
+      await host.setContainerAccess(bindHost)
+      return status()
+    },
     adminPassword: async () => {
       const password = host.cluster?.options.client?.password
       if (password === undefined) throw new AppError('cluster-error', 'The local cluster is not secured.')

@@ -1,8 +1,11 @@
 import { useState } from 'react'
+import type { LocalClusterStatus } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
+import { composeSnippet, LOOPBACK_HOST } from './compose-snippet.ts'
 import { securedSnippets } from './secured-snippets.ts'
 import { SNIPPETS, type SnippetLanguage } from './snippets.ts'
 
@@ -11,6 +14,8 @@ export function ClientSnippets({
   bootstrapServers,
   schemaRegistry,
   securityFolder,
+  containers,
+  opensOnCompose,
   onClose,
 }: {
   readonly bootstrapServers: string
@@ -18,17 +23,27 @@ export function ClientSnippets({
   readonly schemaRegistry: string | null
   /** The folder with the certificates and client configs of a secured cluster. Null if security is off. */
   readonly securityFolder: string | null
+  readonly containers: LocalClusterStatus['containers']
+  readonly opensOnCompose: boolean
   readonly onClose: () => void
 }) {
-  const [language, setLanguage] = useState<SnippetLanguage>('kcat')
+  const [language, setLanguage] = useState<SnippetLanguage | 'compose'>(opensOnCompose ? 'compose' : 'kcat')
+  const bindHost = useSettings().settings.containerBindHost ?? LOOPBACK_HOST
   const client = useClient()
   const loadPasswordCommand = async () =>
     `export KAFKA_PASSWORD=${(await client.localCluster.adminPassword({})).password}`
   const snippet = SNIPPETS.find(({ id }) => id === language)
-  const text =
-    securityFolder === null
+  const createText = () => {
+    if (language === 'compose') {
+      return containers === null
+        ? '# Turn on “Reachable from containers” first.'
+        : composeSnippet(containers, { bindHost, securityFolder })
+    }
+    return securityFolder === null
       ? (snippet?.generateCode(bootstrapServers) ?? '')
       : securedSnippets(bootstrapServers, securityFolder)[language]
+  }
+  const text = createText()
   return (
     <Dialog isOpen title="Connect a client" width={640} onClose={onClose}>
       <p className="row">
@@ -56,7 +71,10 @@ export function ClientSnippets({
         label="Client"
         value={language}
         onChange={setLanguage}
-        options={SNIPPETS.map(({ id, label }) => ({ value: id, label }))}
+        options={[
+          ...SNIPPETS.map(({ id, label }) => ({ value: id, label })),
+          { value: 'compose', label: 'Compose' },
+        ]}
       />
       <div className="snippet">
         <pre className="mono" tabIndex={0}>

@@ -26,6 +26,7 @@ import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ClientSnippets } from './client-snippets.tsx'
+import { ContainerSwitch } from './container-switch.tsx'
 import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
 import { clusterStateText, clusterStatusBadge, describeStartButton } from './node-status.ts'
@@ -54,7 +55,7 @@ export function LocalClusterPage() {
     const { brokers, controllers } = nodesByRole(status?.nodes ?? [])
     return [...brokers, ...controllers]
   }, [status])
-  const [dialog, setDialog] = useState<'reset' | 'connect' | 'elect' | 'add' | null>(null)
+  const [dialog, setDialog] = useState<'reset' | 'connect' | 'compose' | 'elect' | 'add' | null>(null)
   const failedAction = [actions.start, actions.stop, actions.node, actions.demo].find(
     ({ isError }) => isError,
   )
@@ -77,6 +78,7 @@ export function LocalClusterPage() {
             actions={actions}
             rollingRestartEntry={rollingRestart.entry}
             onConnect={() => setDialog('connect')}
+            onCompose={() => setDialog('compose')}
             onAdd={() => setDialog('add')}
             onElect={() => setDialog('elect')}
             onReset={() => setDialog('reset')}
@@ -136,8 +138,8 @@ export function LocalClusterPage() {
       {rollingRestart.dialog}
       {dialog === 'add' && <AddBrokerDialog onClose={() => setDialog(null)} />}
       {dialog === 'elect' && <ElectLeadersDialog onClose={() => setDialog(null)} />}
-      {dialog === 'connect' && status !== undefined && (
-        <ClientSnippets {...status} onClose={() => setDialog(null)} />
+      {(dialog === 'connect' || dialog === 'compose') && status !== undefined && (
+        <ClientSnippets {...status} opensOnCompose={dialog === 'compose'} onClose={() => setDialog(null)} />
       )}
       {dialog === 'reset' && status !== undefined && (
         <ResetDialog status={status} onClose={() => setDialog(null)} />
@@ -178,6 +180,7 @@ interface ClusterButtonsProps {
   readonly actions: Actions
   readonly rollingRestartEntry: MenuEntry
   readonly onConnect: () => void
+  readonly onCompose: () => void
   readonly onAdd: () => void
   readonly onElect: () => void
   readonly onReset: () => void
@@ -190,6 +193,7 @@ function ClusterButtons(props: ClusterButtonsProps) {
   const startAction = describeStartButton(status)
   return (
     <>
+      <ContainerSwitch onOpened={props.onCompose} />
       <SecuritySwitch onSecured={props.onConnect} />
       <DemoSwitch status={status} actions={actions} />
       <Button

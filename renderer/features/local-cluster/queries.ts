@@ -25,6 +25,9 @@ export function useClusterActions() {
     }),
     reset: useMutation({ mutationFn: (confirmation: string) => client.localCluster.reset({ confirmation }) }),
     secure: useMutation({ mutationFn: (isSecured: boolean) => client.localCluster.secure({ isSecured }) }),
+    allowContainers: useMutation({
+      mutationFn: (bindHost: string | null) => client.localCluster.allowContainers({ bindHost }),
+    }),
     demo: useMutation({ mutationFn: (isEnabled: boolean) => client.localCluster.demo({ isEnabled }) }),
   }
 }

@@ -1,0 +1,101 @@
+import { useState } from 'react'
+import { Settings } from '#contract/settings'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { Switch, TextField } from '../../ui/text-field.tsx'
+import { LOOPBACK_HOST } from './compose-snippet.ts'
+import { useClusterActions } from './queries.ts'
+
+/** The address of Docker's default bridge on Linux. */
+const DOCKER_BRIDGE_HOST = '172.17.0.1'
+
+/** Opens and closes the listener for containers, after a confirmation. */
+export function ContainerSwitch({ onOpened }: { readonly onOpened: () => void }) {
+  const { containerBindHost } = useSettings().settings
+  const [wantsAccess, setWantsAccess] = useState<boolean | null>(null)
+  const hint = containerBindHost === null ? undefined : `Listens for containers on ${containerBindHost}`
+  return (
+    <span className="cluster-demo" title={hint}>
+      <Switch
+        label="Reachable from containers"
+        isChecked={containerBindHost !== null}
+        onChange={setWantsAccess}
+      />
+      {wantsAccess !== null && (
+        <ContainerDialog wantsAccess={wantsAccess} onOpened={onOpened} onClose={() => setWantsAccess(null)} />
+      )}
+    </span>
+  )
+}
+
+function ContainerDialog({
+  wantsAccess,
+  onOpened,
+  onClose,
+}: {
+  readonly wantsAccess: boolean
+  readonly onOpened: () => void
+  readonly onClose: () => void
+}) {
+  const { isLocalClusterSecured } = useSettings().settings
+  const { allowContainers } = useClusterActions()
+  const [runtime, setRuntime] = useState<'desktop' | 'engine'>('desktop')
+  const [address, setAddress] = useState(DOCKER_BRIDGE_HOST)
+  const bindHost = runtime === 'desktop' ? LOOPBACK_HOST : address.trim()
+  const isValid = Settings.shape.containerBindHost.safeParse(bindHost).success
+  const onSuccess = () => {
+    onClose()
+    if (wantsAccess) onOpened()
+  }
+  return (
+    <ConfirmDialog
+      title={wantsAccess ? 'Let containers connect' : 'Close the listener for containers'}
+      confirmLabel="Restart cluster"
+      isBusy={allowContainers.isPending}
+      problem={allowContainers.isError ? errorMessage(allowContainers.error) : null}
+      onCancel={onClose}
+      onConfirm={() => isValid && allowContainers.mutate(wantsAccess ? bindHost : null, { onSuccess })}
+    >
+      {wantsAccess && (
+        <>
+          <p className="secondary">
+            The brokers and the schema registry get a second port, which containers reach at{' '}
+            <span className="mono">host.docker.internal</span>. Programs on this machine keep their addresses.
+          </p>
+          <Segmented
+            label="Containers run in"
+            value={runtime}
+            onChange={setRuntime}
+            options={[
+              { value: 'desktop', label: 'Docker Desktop' },
+              { value: 'engine', label: 'Docker Engine on Linux' },
+            ]}
+          />
+          {runtime === 'desktop' ? (
+            <p className="secondary">The new ports listen only on {LOOPBACK_HOST}.</p>
+          ) : (
+            <TextField
+              label="Listen on"
+              help="The address of Docker’s bridge. 0.0.0.0 listens on all networks of this machine."
+              error={isValid ? null : `Enter an IPv4 address, such as ${DOCKER_BRIDGE_HOST}.`}
+              value={address}
+              onChange={setAddress}
+              isData
+            />
+          )}
+          {isValid && bindHost !== LOOPBACK_HOST && (
+            <p className="strip" role="status">
+              Everyone who reaches {bindHost === '0.0.0.0' ? 'this machine' : bindHost}{' '}
+              {isLocalClusterSecured
+                ? 'can try to log in.'
+                : 'can read, change and delete all data without a password.'}
+            </p>
+          )}
+        </>
+      )}
+      <p className="secondary">The cluster restarts. Topics, records and offsets are preserved.</p>
+    </ConfirmDialog>
+  )
+}
