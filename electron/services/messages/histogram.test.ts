@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import type { RangeInput } from '#contract/messages'
+import type { ScanPlanClient } from '../shared/records/scan-ranges.ts'
 import { estimateHistogram } from './histogram.ts'
-import type { ScanPlanClient } from './scan-ranges.ts'
 
 /** Returns a fake client for one topic. Each record has only a timestamp. */
 function createFakeClient(timestampsByPartition: readonly (readonly number[])[]): ScanPlanClient {

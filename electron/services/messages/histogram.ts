@@ -6,7 +6,7 @@ import type { OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Histogram, RangeInput, ScanInput } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
-import { planScan, type ScanPlanClient } from './scan-ranges.ts'
+import { planScan, type ScanPlanClient } from '../shared/records/scan-ranges.ts'
 
 /** Maximum number of parallel requests to each leader. */
 const MAX_PARALLEL_LOOKUPS = 8

@@ -2,7 +2,7 @@
  * Extracts the text around a search match that lies beyond the end of the payload's preview.
  */
 import type { PayloadPreview, RecordFilter } from '#contract/messages'
-import { compileByteSearch } from './byte-search.ts'
+import { compileByteSearch } from '../shared/records/byte-search.ts'
 
 /** The number of bytes that an excerpt includes before the match. */
 const BYTES_BEFORE_MATCH = 64

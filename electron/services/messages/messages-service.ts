@@ -4,10 +4,10 @@ import type { AppServices } from '#contract'
 import { AUTOMATIC_FORMATS } from '#contract/messages'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { locateKey } from '../shared/cluster/key-partition.ts'
+import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
-import { fetchTopicMetadata } from './scan-ranges.ts'
 import { startExport } from './start-export.ts'
 
 export function createMessagesService(

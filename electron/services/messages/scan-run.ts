@@ -21,14 +21,14 @@ import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
 import { type Masker } from '../shared/payloads/masker.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { DecodedRecord } from './decoded-record.ts'
+import { DecodedRecord } from '../shared/records/decoded-record.ts'
+import { RecordMatcher } from '../shared/records/record-matcher.ts'
+import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from '../shared/records/scan-ranges.ts'
 import { EndOffsetPoller } from './end-offset-poller.ts'
 import { maskRow } from './mask-records.ts'
 import { createExcerptAdder, type ExcerptAdder } from './match-excerpt.ts'
-import { RecordMatcher } from './record-matcher.ts'
 import { toRecordRow } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
-import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from './scan-ranges.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
 const DECODE_TIME_SLICE_MS = 16

@@ -7,9 +7,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { ScanEvent, ScanRange } from '#contract/messages'
+import { planScan, type ScanPlan } from '../shared/records/scan-ranges.ts'
 import type { PartitionCursor } from './scan-cursor.ts'
 import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
-import { planScan, type ScanPlan } from './scan-ranges.ts'
 import { isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
 
 /** Minimum time between two `records` events, and between two `progress` events. */

@@ -14,8 +14,8 @@ import { findJsonRoot, type JsonSpan, listJsonChildren, readJsonScalar } from '#
 import type { FilterOperator, RecordFilter } from '#contract/messages'
 import { avroSample, TRICKY_STRINGS } from '../../testing/avro-samples.ts'
 import type { SchemaDecoder } from '../shared/payloads/schema-decoders.ts'
-import { DecodedRecord } from './decoded-record.ts'
-import { RecordMatcher } from './record-matcher.ts'
+import { DecodedRecord } from '../shared/records/decoded-record.ts'
+import { RecordMatcher } from '../shared/records/record-matcher.ts'
 
 const OPERATORS: readonly FilterOperator[] = ['contains', 'equals', 'exists', 'less', 'atLeast', 'matches']
 

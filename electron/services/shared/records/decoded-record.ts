@@ -1,10 +1,10 @@
 import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
 import { RecordView } from '#broker/wire/record'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
-import { formatHex, isUtf8 } from '../shared/payloads/payload-format.ts'
-import { RecordDecoder, type TopicFormats } from '../shared/payloads/record-decoder.ts'
-import type { PayloadWithDecoder, Schemas } from '../shared/payloads/schema-matcher.ts'
-import type { DecodedPayload, PayloadPart } from '../shared/payloads/schema-payload.ts'
+import { formatHex, isUtf8 } from '../payloads/payload-format.ts'
+import { RecordDecoder, type TopicFormats } from '../payloads/record-decoder.ts'
+import type { PayloadWithDecoder, Schemas } from '../payloads/schema-matcher.ts'
+import type { DecodedPayload, PayloadPart } from '../payloads/schema-payload.ts'
 
 /**
  * A record with its key and value decoded as the UI shows them. Filters match against the decoded text. A scan reuses

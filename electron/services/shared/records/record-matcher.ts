@@ -5,7 +5,7 @@
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
-import { TimeLimitError, TimeLimiter } from '../shared/runtime/time-limit.ts'
+import { TimeLimitError, TimeLimiter } from '../runtime/time-limit.ts'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
 

@@ -6,7 +6,7 @@
  */
 import type { RecordView } from '#broker'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { PayloadPart } from '../payloads/schema-payload.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
 
