@@ -5,7 +5,6 @@
  * does not access their partition logs. All operations on nodes are in this one class, because their order matters.
  */
 import { assert } from '../base/assert.ts'
-import { isWildcardAddress } from '../base/ip-address.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
 import {
   checkAction,
@@ -23,7 +22,7 @@ import { DataDirectory } from './data-directory.ts'
 import { findFreePorts, portsToTry } from './free-ports.ts'
 import type { LocalClusterOptions, OpenOptions } from './local-cluster-options.ts'
 import { NodeHandle, NodeStartError } from './node-handle.ts'
-import { additionalClientListeners, withListenerPorts } from './node-security.ts'
+import { listenerServersOf, withListenerPorts } from './node-security.ts'
 import { findQuorumLeader, hasQuorum, noControllerError, type QuorumLeader } from './quorum.ts'
 
 /** Maximum number of brokers in a local cluster. */
@@ -121,15 +120,7 @@ export class LocalCluster {
 
   /** The addresses at which this machine reaches each additional client listener, by listener name. */
   get listenerServers(): Readonly<Record<string, string>> {
-    return Object.fromEntries(
-      additionalClientListeners(this.options).map(({ name, bindHost = this.options.host }) => {
-        const host = isWildcardAddress(bindHost) ? this.options.host : bindHost
-        return [
-          name,
-          this.brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(','),
-        ]
-      }),
-    )
+    return listenerServersOf(this.options, this.brokers)
   }
 
   /**

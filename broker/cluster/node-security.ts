@@ -1,4 +1,5 @@
 /** The security settings that the supervisor sends to its nodes. */
+import { isWildcardAddress } from '../base/ip-address.ts'
 
 /** The security protocols of a listener, as in Kafka's `security.protocol`. */
 export const SECURITY_PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const
@@ -121,4 +122,17 @@ export function additionalClientListeners(cluster: {
 }): readonly ListenerSettings[] {
   const { security, unsecuredListeners = [] } = cluster
   return security?.listeners.filter(({ name }) => name !== INTERNAL_LISTENER) ?? unsecuredListeners
+}
+
+/** Returns the addresses at which this machine reaches each additional client listener, by listener name. */
+export function listenerServersOf(
+  cluster: Parameters<typeof additionalClientListeners>[0] & { readonly host: string },
+  brokers: readonly { readonly listenerPorts: Readonly<Record<string, number>> }[],
+): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    additionalClientListeners(cluster).map(({ name, bindHost = cluster.host }) => {
+      const host = isWildcardAddress(bindHost) ? cluster.host : bindHost
+      return [name, brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(',')]
+    }),
+  )
 }
