@@ -5,10 +5,11 @@
 import { z } from 'zod'
 import { Acl } from './acls.ts'
 import { mutation, query, stream } from './define.ts'
+import { MAX_RESET_PARTITIONS } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
 import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
 import { ScramMechanism, UserName } from './users.ts'
-import { Confirmation, ConnectionId } from './values.ts'
+import { Confirmation, ConnectionId, GroupId, Int64, PartitionIndex, TopicName } from './values.ts'
 
 /** Maximum number of changes in a plan, and in one call. */
 export const MAX_CHANGES = 500
@@ -31,7 +32,38 @@ export const ClusterChange = z.discriminatedUnion('type', [
     /** The new total number of partitions. */
     partitionCount: z.number().int().min(1).max(10_000),
   }),
-  z.object({ type: z.literal('deleteTopic'), topic: z.string().min(1).max(249) }),
+  z.object({
+    type: z.literal('createTopic'),
+    topic: TopicName,
+    /** Null selects the default of the brokers, here and in `replicationFactor`. */
+    partitionCount: z.number().int().min(1).max(10_000).nullable(),
+    replicationFactor: z.number().int().min(1).max(32_767).nullable(),
+    configs: z.record(z.string(), z.string()),
+  }),
+  z.object({
+    type: z.literal('deleteTopic'),
+    topic: z.string().min(1).max(249),
+    /** True to refuse a topic that has records. The undo of `createTopic` must not destroy data. */
+    onlyIfEmpty: z.boolean().optional(),
+  }),
+  /** Sets committed offsets. Refused if the group has members, or has committed another offset than the expected one. */
+  z.object({
+    type: z.literal('groupOffsets'),
+    groupId: GroupId,
+    offsets: z
+      .array(
+        z.object({
+          topic: z.string(),
+          partition: PartitionIndex,
+          /** Null deletes the offset. */
+          offset: Int64.nullable(),
+          metadata: z.string(),
+          expectedOffset: Int64.nullable(),
+        }),
+      )
+      .min(1)
+      .max(MAX_RESET_PARTITIONS),
+  }),
   /** Adds a version to a subject of the schema registry. Creates the subject if it does not exist. */
   z.object({ type: z.literal('registerSchema'), subject: SubjectName, schema: SchemaText }),
   z.object({
@@ -185,6 +217,7 @@ export function getChangedObjectName(change: ClusterChange): string | null {
   if ('acl' in change) return change.acl.principal
   if ('entity' in change) return formatQuotaEntity(change.entity)
   if ('user' in change) return change.user
+  if ('groupId' in change) return change.groupId
   return 'topic' in change ? change.topic : change.subject
 }
 

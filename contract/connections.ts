@@ -256,6 +256,20 @@ export const ConnectionInput = z.object({
 })
 export type ConnectionInput = z.infer<typeof ConnectionInput>
 
+/** A connection that a command describes with flags. */
+export const AttachInput = ConnectionInput.pick({
+  bootstrapServers: true,
+  schemaRegistry: true,
+  security: true,
+  secrets: true,
+}).extend({
+  /** True for the local cluster while `loupe cluster` runs it. */
+  isLocal: z.boolean().default(false),
+  /** True for the throw-away cluster of an assistant, whose records are its own and need no masking. */
+  isScratch: z.boolean().default(false),
+})
+export type AttachInput = z.infer<typeof AttachInput>
+
 /** The state of a connection: whether the cluster is reachable, and how many of its brokers are running. */
 export const ConnectionState = z.object({
   id: ConnectionId,
@@ -351,6 +365,13 @@ export const connections = {
     input: ConnectionInput,
     output: ConnectionProfile,
     errors: ['invalid-input', 'not-found'],
+  }),
+  attach: mutation({
+    doc: 'Returns a temporary connection, which is neither saved nor listed. It has the write protection of a saved connection to the same servers.',
+    effect: 'local-setting',
+    input: AttachInput,
+    output: ConnectionProfile,
+    errors: ['invalid-input'],
   }),
   remove: mutation({
     doc: 'Deletes a remote connection and closes its sockets. The cluster itself does not change.',

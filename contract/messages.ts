@@ -418,6 +418,24 @@ export const ScanEvent = z.discriminatedUnion('type', [
 ])
 export type ScanEvent = z.infer<typeof ScanEvent>
 
+const WholePayload = PayloadPreview.pick({ kind: true, text: true })
+
+/** A record with its whole key, value and headers as text. Binary payloads are base64. */
+export const WholeRecord = RecordPreview.pick({ partition: true, offset: true, timestampMs: true }).extend({
+  key: WholePayload,
+  value: WholePayload,
+  headers: z.array(z.object({ key: z.string(), value: WholePayload })),
+})
+export type WholeRecord = z.infer<typeof WholeRecord>
+
+/** An event of the `read` stream: as in a scan, but with whole records. */
+export const ReadEvent = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('records'), records: z.array(WholeRecord) }),
+  ScanEvent.options[1],
+  ScanEvent.options[2],
+])
+export type ReadEvent = z.infer<typeof ReadEvent>
+
 /** The fields of `ScanInput` that select the range of records. Filters are not included. */
 export const RangeInput = ScanInput.pick({
   connectionId: true,
@@ -493,6 +511,13 @@ export const messages = {
     doc: 'Reads the records of a topic between two positions, until `limit` records match. A normal scan ignores records that are written after it starts. A live tail keeps reading new records until it is cancelled.',
     input: ScanInput,
     item: ScanEvent,
+    errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
+  }),
+  read: stream({
+    doc: 'Like `scan`, but sends whole records, and any number of them.',
+    input: ScanInput.extend({ limit: z.number().int().min(1) }),
+    item: ReadEvent,
+    maxUnread: 2,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
   }),
   histogram: query({

@@ -168,6 +168,32 @@ export const RunStatus = z.object({
 })
 export type RunStatus = z.infer<typeof RunStatus>
 
+/** Maximum number of records in one batch of a feed. */
+export const MAX_BATCH_RECORDS = 5_000
+
+/** Records for one topic. */
+export const BatchInput = z.object({
+  connectionId: ConnectionId,
+  topic: z.string(),
+  records: z
+    .array(ProduceInput.pick({ partition: true, key: true, value: true, headers: true, timestampMs: true }))
+    .max(MAX_BATCH_RECORDS),
+})
+export type BatchInput = z.infer<typeof BatchInput>
+
+/** One batch of a feed: the records that one command produces. The activity log has one entry per feed. */
+export const FeedInput = BatchInput.extend({
+  feedId: z.uuid(),
+  isLast: z.boolean(),
+  compression: Compression,
+  confirmation: Confirmation,
+})
+export type FeedInput = z.infer<typeof FeedInput>
+
+/** The first record of a batch that cannot be encoded, or that the broker did not acknowledge. */
+export const BatchProblem = z.object({ index: z.number().int(), message: z.string() })
+export type BatchProblem = z.infer<typeof BatchProblem>
+
 const sendErrors = [
   'not-connected',
   'timeout',
@@ -186,6 +212,20 @@ export const producing = {
     input: ProduceInput,
     label: ({ topic }) => ({ action: 'produce', objectName: topic }),
     output: ProducedRecord,
+    errors: [...sendErrors],
+  }),
+  checkBatch: query({
+    doc: 'Encodes records without producing them, and returns the first problem.',
+    input: BatchInput,
+    output: BatchProblem.nullable(),
+    errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
+  }),
+  sendBatch: mutation({
+    doc: 'Produces records in order with acks=all. Stops before the first record that cannot be encoded.',
+    effect: 'cluster-change',
+    input: FeedInput,
+    label: ({ topic }) => ({ action: 'produce', objectName: topic }),
+    output: z.object({ writtenCount: z.number().int(), problem: BatchProblem.nullable() }),
     errors: [...sendErrors],
   }),
   describeSchema: query({

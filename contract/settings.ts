@@ -16,6 +16,13 @@ export const MaskingRules = z.object({
 })
 export type MaskingRules = z.infer<typeof MaskingRules>
 
+/**
+ * What coding assistants may do with a connection. With `change`, they change the local cluster directly, and stage
+ * changes for any other cluster.
+ */
+export const AssistantAccess = z.enum(['read', 'change'])
+export type AssistantAccess = z.infer<typeof AssistantAccess>
+
 /** All settings. */
 export const Settings = z.object({
   theme: z.enum(['system', 'light', 'dark']),
@@ -40,6 +47,10 @@ export const Settings = z.object({
   /** Whether the services apply `maskingRules` to the records that they return or export. */
   isMasking: z.boolean(),
   maskingRules: MaskingRules,
+  /** By connection id. Coding assistants do not see a connection without an entry. */
+  assistantAccess: z.record(z.string(), AssistantAccess),
+  /** Whether `maskingRules` apply to coding assistants even while `isMasking` is false. */
+  masksForAssistants: z.boolean(),
   /** Maximum number of records that a scan shows. */
   scanLimit: z.number().int().min(10).max(100_000),
   /** False until the user leaves the welcome page. */
@@ -73,6 +84,8 @@ export const DEFAULT_SETTINGS: Settings = {
     ],
     patterns: ['[\\w.+-]+@[\\w-]+\\.[\\w.-]+'],
   },
+  assistantAccess: {},
+  masksForAssistants: true,
   scanLimit: 500,
   hasSeenWelcome: false,
 }

@@ -181,7 +181,14 @@ export const sql = {
   }),
   run: stream({
     doc: 'Runs one SELECT statement and stores its result. Sends progress updates, and then the finished `SqlRun`. Only one statement runs at a time.',
-    input: SqlStatement.extend({ scope: SqlScope }),
+    input: SqlStatement.extend({
+      scope: SqlScope,
+      /** The folder whose files the statement can read. Default: `filesFolder` of `catalog`. */
+      filesFolder: z.string().max(4_096).optional(),
+      limits: z
+        .partialRecord(z.enum(['memoryBytes', 'timeoutMs', 'resultRows']), z.int().positive())
+        .optional(),
+    }),
     item: z.union([SqlProgress, SqlRun]),
     maxUnread: 1, // with this limit, a busy UI skips outdated progress updates
     errors,

@@ -12,6 +12,23 @@ export type ConnectionId = z.infer<typeof ConnectionId>
 /** The id of the connection to the local cluster. */
 export const LOCAL_CONNECTION_ID = ConnectionId.parse('local')
 
+const ASSISTANT_MARK = '#ai'
+
+/** Returns the id under which a coding assistant reads a connection: masked, read-only, and without other connections. */
+export function toAssistantId(id: ConnectionId): ConnectionId {
+  return ConnectionId.parse(id + ASSISTANT_MARK)
+}
+
+/** Returns the id from which `toAssistantId` has made this one, or null. */
+export function fromAssistantId(id: ConnectionId): ConnectionId | null {
+  return id.endsWith(ASSISTANT_MARK) ? ConnectionId.parse(id.slice(0, -ASSISTANT_MARK.length)) : null
+}
+
+/** Removes what follows `#`: the mark of an assistant or of a temporary connection. Stored data uses the remaining id. */
+export function withoutVariant(id: ConnectionId): ConnectionId {
+  return ConnectionId.parse(id.split('#')[0] || id)
+}
+
 /** A broker's node id. */
 export const BrokerId = z.number().int().min(-1).max(2_147_483_647)
 

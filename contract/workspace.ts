@@ -1,6 +1,6 @@
 /** UI state that survives a restart: open tabs, filters, column widths, drafts. The back end stores it. */
 import { z } from 'zod'
-import { mutation, stream } from './define.ts'
+import { mutation, query, stream } from './define.ts'
 
 /** Maximum length of one stored value in characters. */
 export const MAX_STORED_CHARACTERS = 32 * 1024 * 1024
@@ -14,6 +14,12 @@ export const workspace = {
     doc: 'Sends all stored values immediately, then each changed value. The caller also receives its own changes.',
     input: z.object({}),
     item: StoredValues,
+    errors: [],
+  }),
+  read: query({
+    doc: 'One stored value, or null.',
+    input: z.object({ name: z.string() }),
+    output: z.string().nullable(),
     errors: [],
   }),
   write: mutation({

@@ -27,6 +27,7 @@ import { HistorySampler } from './services/history/sampler.ts'
 import { JobManager } from './services/jobs/jobs.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
+import { logActions } from './services/local-cluster/log-actions.ts'
 import { countOutOfSync, RollingRestartManager } from './services/local-cluster/rolling-restart.ts'
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
@@ -56,8 +57,6 @@ import { SecretStore } from './store/secret-store.ts'
 import { SettingsStore } from './store/settings-store.ts'
 import { StagedChangesStore } from './store/staged-changes-store.ts'
 import { WorkspaceStore } from './store/workspace-store.ts'
-import { openSqlPort } from './terminal/sql-port.ts'
-import { type RunTerminalQuery, runTerminalQuery } from './terminal/terminal-query.ts'
 
 /** The default port of the local cluster's first broker. If it is in use, higher ports are tried. */
 const LOCAL_CLUSTER_PORT = 9_092
@@ -73,6 +72,11 @@ export interface AppOptions {
   readonly sampleIntervalMs?: number | undefined
   /** If false, the app starts with the demo data disabled, regardless of the settings. */
   readonly isDemoAllowed: boolean
+  /**
+   * True if the services run in a `loupe` command. They then share the data directory with other processes, and do no
+   * background work.
+   */
+  readonly isCommand?: boolean
   /** Prints one line in the terminal. */
   readonly printNotice: (line: string) => void
   readonly sql?: SqlOptions
@@ -80,9 +84,11 @@ export interface AppOptions {
 
 export interface App {
   readonly services: AppServices
-  readonly runTerminalQuery: RunTerminalQuery
-  /** Opens the local endpoint for `npm run sql`. Logs a failure instead of throwing. */
-  openSqlEndpoint(): Promise<void>
+  /** Serves the contract to the `loupe` command. Logs a failure instead of throwing. */
+  openCommandEndpoint(): Promise<void>
+  hasUnreadableSecrets(connectionId: string): boolean
+  /** Waits for the activity log. Returns the reason why entries are missing from it, or null. */
+  flushActivity(): Promise<string | null>
   /**
    * Starts the local cluster if automatic start is enabled in the settings. If the start fails, the UI shows the error.
    */
@@ -121,12 +127,12 @@ export async function createApp(options: AppOptions): Promise<App> {
   resources.defer(() => jobs.dispose())
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const { services, sql } = createServices(context, { ...stores, clusterHost, connections, jobs, reader })
+  const services = createServices(context, { ...stores, clusterHost, connections, jobs, reader })
   const app: App = {
     services,
-    runTerminalQuery: (query, queryContext) =>
-      runTerminalQuery(query, { ...queryContext, sql, connections: connections.service }),
-    openSqlEndpoint: () => openSqlEndpoint(context, clusterHost, app.runTerminalQuery),
+    openCommandEndpoint: () => openCommandEndpoint(context, clusterHost, services),
+    hasUnreadableSecrets: (connectionId) => stores.secrets.hasUnreadableSecrets(connectionId),
+    flushActivity: () => stores.activity.close(),
     startLocalCluster: async () => {
       if (stores.settings.value.startsLocalCluster) {
         await clusterHost
@@ -142,7 +148,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   return app
 }
 
-async function openStores({ platform, logger, clock, resources }: AppContext) {
+async function openStores({ platform, logger, clock, resources, isCommand = false }: AppContext) {
   const settings = new SettingsStore(platform.dataDirectory, logger.child('settings'))
   const profiles = new ProfileStore(platform.dataDirectory, logger.child('connections'))
   const secrets = new SecretStore({
@@ -156,10 +162,11 @@ async function openStores({ platform, logger, clock, resources }: AppContext) {
   const database = new Database({
     dataDirectory: platform.dataDirectory,
     logger: logger.child('database'),
+    isShared: isCommand,
   })
   resources.defer(() => database.close())
   const activity = new ActivityLog({ database, clock, logger: logger.child('activity') })
-  resources.defer(() => activity.close())
+  resources.defer(async () => void (await activity.close()))
   return { settings, profiles, secrets, workspace, database, activity }
 }
 
@@ -205,7 +212,10 @@ function createConnections(
     logger: logger.child('client'),
     localBootstrapServers: () => clusterHost.bootstrapServers,
     localAccess: () => clusterHost.adminAccess,
-    masking: () => getActiveMaskingRules(settings),
+    masking: (isAssistant) => {
+      const { isMasking, masksForAssistants, maskingRules } = settings.value
+      return isMasking || (isAssistant && masksForAssistants) ? maskingRules : undefined
+    },
     localSchemaRegistry: (): RegistryEndpoint | null =>
       clusterHost.registryEndpoint && { ...clusterHost.registryEndpoint, isBuiltIn: true },
     localSecurityFolder: () => clusterHost.securityFolder,
@@ -218,15 +228,17 @@ function createConnections(
 
 /** Creates the background tasks that monitor clusters: broker state, rolling restarts, metrics and offset history. */
 function createMonitors(
-  { platform, logger, clock, resources, sampleIntervalMs }: AppContext,
+  { platform, logger, clock, resources, sampleIntervalMs, isCommand }: AppContext,
   { database, clusterHost, connections }: CoreComponents,
 ) {
+  // A command takes no samples, so the timers of its samplers never fire.
+  const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
   const eventStore = new EventStore({ database, logger: logger.child('events') })
   resources.defer(() => eventStore.close())
   const watches = new ClusterWatches({
     access: connections,
     clock,
-    eventStore,
+    ...(isCommand ? {} : { eventStore }),
     localNodes: { read: () => clusterHost.nodes, onChange: (listener) => clusterHost.onChange(listener) },
   })
   resources.defer(() => watches.dispose())
@@ -239,7 +251,7 @@ function createMonitors(
   const collector = new Collector({
     store: new MetricStore(database),
     platform,
-    clock,
+    clock: samplingClock,
     logger: logger.child('metrics'),
     intervalMs: sampleIntervalMs,
     connections,
@@ -249,7 +261,7 @@ function createMonitors(
   const historyStore = new HistoryStore(database)
   const sampler = new HistorySampler({
     store: historyStore,
-    clock,
+    clock: samplingClock,
     logger: logger.child('history'),
     intervalMs: sampleIntervalMs,
     onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
@@ -260,10 +272,7 @@ function createMonitors(
   return { watches, rollingRestarts, collector, historyStore, sampler }
 }
 
-function createServices(
-  context: AppContext,
-  core: CoreComponents,
-): { services: AppServices; sql: SqlService } {
+function createServices(context: AppContext, core: CoreComponents): AppServices {
   const { platform, logger, clock, resources } = context
   const { settings, workspace, database, activity, clusterHost, connections, jobs, reader } = core
   const schemaThread = new ServiceThread({
@@ -275,10 +284,10 @@ function createServices(
   const { watches, rollingRestarts, collector, historyStore, sampler } = createMonitors(context, core)
   const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
   const sql = new SqlService({
+    dataDirectory: platform.dataDirectory,
     ...context.sql,
     workspace,
-    masking: () => getActiveMaskingRules(settings),
-    dataDirectory: platform.dataDirectory,
+    masking: (connectionId) => connections.maskingFor(connectionId),
     access: connections,
     services: () => services,
     jobs,
@@ -288,7 +297,10 @@ function createServices(
   resources.defer(() => sql.dispose())
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
-    localCluster: createLocalClusterService(clusterHost, rollingRestarts),
+    localCluster: logActions(
+      createLocalClusterService(clusterHost, rollingRestarts),
+      connections.recordActivity,
+    ),
     brokers: createBrokersService(connections, watches),
     topics: createTopicsService(connections, clock),
     messages,
@@ -322,35 +334,31 @@ function createServices(
     system: createSystemService({ platform, database, changelog: readChangelog() }),
     workspace: createWorkspaceService(workspace),
   })
-  return { services, sql }
+  return services
 }
 
-async function openSqlEndpoint(
+async function openCommandEndpoint(
   { platform, logger, resources }: AppContext,
   clusterHost: ClusterHost,
-  runQuery: RunTerminalQuery,
+  services: AppServices,
 ): Promise<void> {
   try {
-    const { address: sqlPort, close } = await openSqlPort(runQuery, logger.child('sql'))
-    resources.defer(close)
+    const { openCommandHost } = await import('./host/command-host.ts') // a command does not need it
+    const host = await openCommandHost(services, logger.child('commands'))
+    resources.defer(() => host.close())
     const writeAddress = createLocalAddressWriter(platform.dataDirectory)
     const updateAddress = () =>
       writeAddress({
         bootstrapServers: clusterHost.bootstrapServers,
         schemaRegistry: clusterHost.schemaRegistry,
-        sqlPort,
+        app: { port: host.port, token: host.token, version: platform.version },
       })
     updateAddress()
     resources.defer(() => writeAddress(null))
     resources.defer(clusterHost.onChange(updateAddress))
   } catch (error) {
-    logger.warn('could not open the port for npm run sql', { error: describeError(error) })
+    logger.warn('could not open the port for commands', { error: describeError(error) })
   }
-}
-
-/** Returns undefined if masking is turned off. */
-function getActiveMaskingRules({ value }: SettingsStore) {
-  return value.isMasking ? value.maskingRules : undefined
 }
 
 function formatPortChangeNotice({ from, to }: PortChange): string {

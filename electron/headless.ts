@@ -61,7 +61,7 @@ async function main(flags: AppFlags): Promise<void> {
     process.exit(0)
   }
   onStopRequest(() => void stop())
-  await app.openSqlEndpoint()
+  await app.openCommandEndpoint()
   process.stdout.write(`Loupe is ready at ${host.url}\n`)
   void app.startLocalCluster()
   if (!flags.isHeadless && !(await openInBrowser(host.url))) {

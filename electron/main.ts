@@ -86,7 +86,7 @@ function start(flags: AppFlags): void {
       isTrustedUrl: (url) => isPageUrl(url, UI_DIRECTORY),
     })
     showWindow()
-    void loupe.openSqlEndpoint()
+    void loupe.openCommandEndpoint()
     void loupe.startLocalCluster()
   })
 }

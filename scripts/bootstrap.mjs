@@ -16,9 +16,9 @@ const buildStamp = path.join(root, 'dist', '.loupe-build')
 /** The script of each command, the flags for Node, and whether the command needs the bundles. */
 const COMMANDS = {
   start: { script: 'scripts/start.ts', needsBuild: true },
-  loupe: { script: 'dist/main/loupe.js', needsBuild: true },
+  loupe: { script: 'dist/main/loupe.js', needsBuild: true, isInUserFolder: true },
   cluster: { script: 'dist/main/cluster.js', nodeFlags: LONG_RUNNING_NODE_FLAGS, needsBuild: true },
-  sql: { script: 'dist/main/sql.js', needsBuild: true },
+  sql: { script: 'dist/main/loupe.js', args: ['sql'], needsBuild: true, isInUserFolder: true },
   build: { needsBuild: true },
   dev: { script: 'scripts/dev.ts', needsBuild: true },
   test: { script: 'scripts/test.ts', needsBuild: true },
@@ -120,8 +120,10 @@ function build() {
 }
 
 function runScript() {
-  runProgram(node, [...(commandOptions.nodeFlags ?? []), commandOptions.script, ...args], {
-    cwd: root,
+  const { nodeFlags = [], script, args: firstArgs = [], isInUserFolder } = commandOptions
+  runProgram(node, [...nodeFlags, path.join(root, script), ...firstArgs, ...args], {
+    // npm changes the working directory, and saves the user's in INIT_CWD.
+    cwd: isInUserFolder ? (process.env.INIT_CWD ?? process.cwd()) : root,
     env: {
       ...process.env,
       PATH: `${path.dirname(node)}${path.delimiter}${path.join(modules, '.bin')}${path.delimiter}${process.env.PATH ?? ''}`,

@@ -6,7 +6,7 @@ export const entries = {
   main: 'electron/main.ts',
   headless: 'electron/headless.ts',
   cluster: 'electron/cluster.ts',
-  sql: 'electron/sql.ts',
+  loupe: 'electron/loupe.ts',
   library: 'broker/library.ts',
   ...Object.fromEntries(
     Object.values({ ...CLUSTER_WORKERS, ...APP_WORKERS }).map(({ bundle, source }) => [bundle, source]),

@@ -4,8 +4,8 @@ import { once } from 'node:events'
 import readline from 'node:readline'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parseAppFlags } from '../../electron/app-flags.ts'
+import { sql } from '../../electron/cli/commands/sql.ts'
 import { parseClusterFlags } from '../../electron/cluster-flags.ts'
-import { parseSqlFlags } from '../../electron/terminal/sql-flags.ts'
 import { commandScript } from '../../electron/testing/command-script.ts'
 import {
   CLUSTER_LINE_FIELDS,
@@ -29,7 +29,6 @@ it('exports the released values and types from the library', REQUIRES_BUILD, () 
 describe.each([
   ['start', parseAppFlags],
   ['cluster', parseClusterFlags],
-  ['sql', parseSqlFlags],
 ] as const)('the %s command', (command, parseFlags) => {
   it('accepts the released flags, and no unknown flag', () => {
     const argv = FLAGS[command].map((flag) => (flag.endsWith('=') ? `--${flag}1` : `--${flag}`))
@@ -37,6 +36,13 @@ describe.each([
     expect(() => parseFlags(argv)).not.toThrow()
     expect(() => parseFlags([...argv, '--never-released'])).toThrow('never-released')
   })
+})
+
+it('keeps the released flags of the sql command', () => {
+  const flags = Object.entries(sql.flags).map(([name, { placeholder }]) =>
+    placeholder === null ? name : `${name}=`,
+  )
+  expect([...flags, 'help']).toEqual(expect.arrayContaining([...FLAGS.sql]))
 })
 
 describe('a running cluster command', () => {

@@ -7,36 +7,25 @@ import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import type http from 'node:http'
 import path from 'node:path'
-import { type RawData, type WebSocket, WebSocketServer } from 'ws'
-import { MIB } from '#broker/base/units'
+import { WebSocketServer } from 'ws'
 import { HttpError } from '#broker/http/http-error'
 import type { HttpReply } from '#broker/http/http-reply'
 import { isSameSecret, openHttpServer, parsePathAndQuery } from '#broker/http/http-server'
 import type { Contract } from '#contract/define'
-import type { Transport } from '#contract/envelope'
 import { CONTENT_SECURITY_POLICY } from './content-security-policy.ts'
 import { type ServeOptions, serveTransport } from './rpc-server.ts'
+import {
+  createWebSocketTransport,
+  MAX_MESSAGE_BYTES,
+  RPC_PATH,
+  TOKEN_PROTOCOL_PREFIX,
+} from './web-socket-transport.ts'
 
-/** Path of the WebSocket. */
-const RPC_PATH = '/rpc'
-
-/**
- * Maximum size of a message from the UI. The limit is large enough for the largest allowed record value, encoded as
- * base64.
- */
-const MAX_MESSAGE_BYTES = 96 * MIB
-
-/** Maximum number of connected browser tabs. */
+/** Maximum number of connected browser tabs or commands. */
 const MAX_TABS = 32
 
 /** Maximum number of connections. Each tab can open six connections for static files, and one for the WebSocket. */
 const MAX_CONNECTIONS = MAX_TABS * 7
-
-/**
- * The token is sent as a WebSocket subprotocol with this prefix, because browsers cannot set other headers on a
- * WebSocket request.
- */
-const TOKEN_PROTOCOL_PREFIX = 'loupe.'
 
 const SECURITY_HEADERS = {
   'content-security-policy': CONTENT_SECURITY_POLICY,
@@ -67,8 +56,8 @@ export interface HttpHost {
 export interface HttpHostOptions<C extends Contract> extends ServeOptions<C> {
   /** 0 selects a free port. */
   readonly port: number
-  /** Folder of the built UI. */
-  readonly staticDirectory: string
+  /** Folder of the built UI, or null to serve no files. */
+  readonly staticDirectory: string | null
 }
 
 /**
@@ -131,10 +120,12 @@ function checkUpgradeRequest(
   if (!offeredProtocols.some((protocol) => isSameSecret(protocol, TOKEN_PROTOCOL_PREFIX + token))) {
     throw new HttpError(401, 'The token is wrong.')
   }
-  if (openTabCount >= MAX_TABS) throw new HttpError(503, `At most ${MAX_TABS} browser tabs can be connected.`)
+  if (openTabCount >= MAX_TABS)
+    throw new HttpError(503, `At most ${MAX_TABS} browser tabs or commands can be connected.`)
 }
 
-async function serveStaticFile(staticDirectory: string, name: string): Promise<HttpReply> {
+async function serveStaticFile(staticDirectory: string | null, name: string): Promise<HttpReply> {
+  if (staticDirectory === null) throw new HttpError(404, 'This page does not exist.')
   const file = path.join(staticDirectory, name === '' ? 'index.html' : name)
   const isInStaticDirectory = file.startsWith(staticDirectory + path.sep)
   const content = isInStaticDirectory ? await readFileOrNull(file) : null
@@ -154,38 +145,5 @@ async function readFileOrNull(file: string): Promise<Buffer | null> {
     return await fs.promises.readFile(file)
   } catch {
     return null // the path does not exist or is a folder
-  }
-}
-
-/**
- * Maximum number of bytes that are buffered for a client that has stopped reading from its socket. Above this limit,
- * the connection is closed. The client can then reconnect.
- */
-const MAX_BUFFERED_BYTES = 256 * MIB
-
-function createWebSocketTransport(socket: WebSocket): Transport {
-  return {
-    send: (message) => {
-      if (socket.readyState !== socket.OPEN) return
-      if (socket.bufferedAmount > MAX_BUFFERED_BYTES) socket.terminate()
-      else socket.send(JSON.stringify(message))
-    },
-    onMessage: (listener) =>
-      socket.on('message', (data, isBinary) => listener(isBinary ? null : parseFrame(data))),
-    onClose: (listener) => {
-      socket.on('close', listener)
-      socket.on('error', () => socket.terminate())
-    },
-    close: () => socket.close(),
-  }
-}
-
-function parseFrame(data: RawData): unknown {
-  try {
-    // The cast is safe, because `ws` delivers a text frame as one buffer.
-    const bytes = Array.isArray(data) ? Buffer.concat(data) : Buffer.from(data as ArrayBuffer)
-    return JSON.parse(bytes.toString('utf8'))
-  } catch {
-    return null // invalid JSON; the RPC server rejects null as an invalid message
   }
 }

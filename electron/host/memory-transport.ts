@@ -1,4 +1,4 @@
-/** Two connected transports in memory, for tests. */
+/** Two connected transports in memory, for tests and for a command that runs the services itself. */
 import type { Transport } from '#contract/envelope'
 
 /**

@@ -1,4 +1,4 @@
-/** The app and `npm run cluster` write their addresses to the data directory, so that `npm run sql` can find them. */
+/** The app and `loupe cluster` write their addresses to the data directory, so that commands can find them. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
@@ -10,8 +10,10 @@ const LocalAddress = z.object({
   schemaRegistry: z.string().nullable(),
   /** The path of `client.properties`. Set only if the cluster was started with `npm run cluster -- --security`. */
   propertiesFile: z.string().optional(),
-  /** The port and token of the endpoint at which the running app accepts SQL queries. */
-  sqlPort: z.object({ port: z.number(), token: z.string() }).optional(),
+  /** The endpoint at which the running app serves commands. */
+  app: z.object({ port: z.number(), token: z.string(), version: z.string() }).optional(),
+  /** Set only by an app that is older than the `loupe` command. */
+  sqlPort: z.unknown().optional(),
 })
 export type LocalAddress = z.infer<typeof LocalAddress>
 
@@ -23,7 +25,7 @@ export function createLocalAddressWriter(dataDirectory: string): (address: Local
   const file = path.join(dataDirectory, ADDRESS_FILE_NAME)
   let lastWrittenText = ''
   return (address) => {
-    const text = JSON.stringify({ ...address, pid: process.pid })
+    const text = JSON.stringify({ version: 1, ...address, pid: process.pid })
     if (text === lastWrittenText) return
     try {
       if (address === null) fs.rmSync(file, { force: true })
@@ -33,7 +35,7 @@ export function createLocalAddressWriter(dataDirectory: string): (address: Local
       }
       lastWrittenText = text
     } catch {
-      // Ignore the error. The app works without the file, but `npm run sql` then needs `--bootstrap`.
+      // Ignore the error. The app works without the file, but commands then need `--bootstrap`.
     }
   }
 }

@@ -21,6 +21,10 @@ import { DATABASE_MIGRATIONS } from './database-migrations.ts'
 const LOCK_WAIT_MS = 2_000
 const LOCK_CHECK_INTERVAL_MS = 200
 
+/** Commands that run at once take turns, so they wait longer, and close the file soon after their last statement. */
+const SHARED_LOCK_WAIT_MS = 15_000
+const SHARED_IDLE_MS = 100
+
 const CANCEL_CHECK_INTERVAL_MS = 50
 
 /** Matches fatal errors. After a fatal error, DuckDB rejects all statements until the file is reopened. */
@@ -40,6 +44,8 @@ interface OpenDatabase {
 export interface DatabaseOptions {
   readonly dataDirectory: string
   readonly logger: Logger
+  /** True to keep the file open only while statements run. DuckDB lets only one process open it. */
+  readonly isShared?: boolean
   /** Tests replace the migrations. */
   readonly migrations?: readonly string[]
   /** Loads the native module. Tests replace it. */
@@ -57,6 +63,7 @@ export class Database {
   #closePromise: Promise<void> = Promise.resolve()
   #lastStatement: Promise<unknown> = Promise.resolve()
   #lastScan: Promise<unknown> = Promise.resolve()
+  #idleTimer: NodeJS.Timeout | undefined
 
   constructor(options: DatabaseOptions) {
     this.#options = options
@@ -138,6 +145,7 @@ export class Database {
 
   async close(): Promise<void> {
     await Promise.all([this.#lastStatement, this.#lastScan])
+    clearTimeout(this.#idleTimer)
     await this.#closePromise
     const openDatabase = await this.#openPromise?.catch(() => null)
     this.#openPromise = null
@@ -184,7 +192,17 @@ export class Database {
       throw new AppError('unsupported', this.#damage, { cause: error })
     } finally {
       database.runningStatements.delete(taskPromise)
+      if (this.#options.isShared === true) this.#closeSoon(openPromise, database)
     }
+  }
+
+  #closeSoon(openPromise: Promise<OpenDatabase>, database: OpenDatabase): void {
+    clearTimeout(this.#idleTimer)
+    this.#idleTimer = setTimeout(() => {
+      if (this.#openPromise !== openPromise || database.runningStatements.size > 0) return
+      this.#openPromise = null
+      this.#closePromise = closeWhenIdle(database)
+    }, SHARED_IDLE_MS)
   }
 
   async #open(): Promise<OpenDatabase> {
@@ -214,7 +232,8 @@ export class Database {
     const duckdb = await load()
     if (this.#damage === null) setAsideIfMarked(this.#file, logger)
     // Only the first attempt waits, so that a lasting lock does not delay every statement.
-    const deadlineMs = performance.now() + (this.#problem === null ? LOCK_WAIT_MS : 0)
+    const waitMs = this.#options.isShared === true ? SHARED_LOCK_WAIT_MS : LOCK_WAIT_MS
+    const deadlineMs = performance.now() + (this.#problem === null ? waitMs : 0)
     for (;;) {
       try {
         return await openDatabaseFile(this.#file, { duckdb, migrations, logger })

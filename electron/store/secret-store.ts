@@ -56,6 +56,11 @@ export class SecretStore {
     return this.#secrets.get(id) ?? {}
   }
 
+  /** True if a saved secret of the connection could not be decrypted. */
+  hasUnreadableSecrets(id: string): boolean {
+    return Object.keys(this.#store.value[id] ?? {}).length > Object.keys(this.#secrets.get(id) ?? {}).length
+  }
+
   /**
    * The store for the passwords of the local cluster. If the passwords cannot be saved, the app creates new passwords
    * at its next start.

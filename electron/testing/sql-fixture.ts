@@ -53,7 +53,7 @@ export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOpt
   const producer = client.producer()
   return {
     services,
-    openSqlEndpoint: () => app.openSqlEndpoint(),
+    openCommandEndpoint: () => app.openCommandEndpoint(),
     dataDirectory,
     connectionId,
     saveConnection,

@@ -8,7 +8,7 @@ import type { AppServices } from '#contract'
 import { type ActivityEntry, type ActivityFilter, MAX_ACTIVITY_ENTRIES } from '#contract/activity'
 import { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
-import { ConnectionId } from '#contract/values'
+import { ConnectionId, withoutVariant } from '#contract/values'
 import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
 import type { NewActivityEntry } from '../shared/cluster/cluster-access.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
@@ -41,6 +41,7 @@ export class ActivityLog {
   #pendingWrite: Promise<void> | null = null
   #cancelRetry: CancelTimer = () => {}
   #insertsUntilPrune = 0
+  #writeProblem: string | null = null
 
   constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
     this.#database = options.database
@@ -54,17 +55,25 @@ export class ActivityLog {
 
   /** Adds an entry with the current time. */
   record(entry: NewActivityEntry): void {
-    this.#pendingEntries.push({ ...entry, timeMs: this.#clock.nowMs() })
+    this.#pendingEntries.push({
+      ...entry,
+      connectionId: withoutVariant(entry.connectionId),
+      timeMs: this.#clock.nowMs(),
+    })
     if (this.#pendingEntries.length > MAX_PENDING_ENTRIES)
       this.#pendingEntries = this.#pendingEntries.slice(-MAX_PENDING_ENTRIES)
     this.#startWriting()
   }
 
-  /** Waits until all queued entries are written, or until the database has refused them once more. */
-  async close(): Promise<void> {
+  /**
+   * Waits until all queued entries are written, or until the database has refused them once more. Returns the reason
+   * why entries are missing from the log, or null.
+   */
+  async close(): Promise<string | null> {
     if (this.#pendingEntries.length > 0) this.#startWriting()
     await this.#pendingWrite
     this.#cancelRetry()
+    return this.#pendingEntries.length > 0 ? this.#database.problem : this.#writeProblem
   }
 
   #startWriting(): void {
@@ -98,6 +107,7 @@ export class ActivityLog {
           this.#cancelRetry = this.#clock.after(RETRY_INTERVAL_MS, () => this.#startWriting())
           return
         }
+        this.#writeProblem = describeError(error)
         this.#logger.warn('could not write an entry to the activity log', { error: describeError(error) })
       }
     }
@@ -196,7 +206,7 @@ function buildWhereClause({ connectionId, search, sinceMs }: ActivityFilter): {
   const values: SqlValue[] = []
   const bind = (value: SqlValue) => `$${values.push(value)}`
   const conditions = ['true']
-  if (connectionId !== null) conditions.push(`connection = ${bind(connectionId)}`)
+  if (connectionId !== null) conditions.push(`connection = ${bind(withoutVariant(connectionId))}`)
   if (sinceMs !== null) conditions.push(`time >= make_timestamp(${bind(sinceMs)}::BIGINT * 1000)`)
   for (const word of search.toLowerCase().split(/\s+/).filter(Boolean)) {
     conditions.push(

@@ -19,8 +19,10 @@ import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster
 import { watchValue } from '../shared/runtime/watch.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'
+import { createTopic } from './create-topic.ts'
 import { deleteSchema } from './delete-schema.ts'
 import { deleteTopic } from './delete-topic.ts'
+import { groupOffsets } from './group-offsets.ts'
 import { quota } from './quota.ts'
 import { registerSchema } from './register-schema.ts'
 import { restoreSchema } from './restore-schema.ts'
@@ -37,7 +39,9 @@ type Handlers = {
 const HANDLERS: Handlers = {
   topicConfig,
   addPartitions,
+  createTopic,
   deleteTopic,
+  groupOffsets,
   registerSchema,
   deleteSchema,
   restoreSchema,

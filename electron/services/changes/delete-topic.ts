@@ -12,8 +12,12 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     const { topics } = await client.metadata({ topics: names, fresh: true, signal })
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
     const recordCounts = await countRecords(client, existingTopics, signal)
-    return changes.map(({ topic }) => {
+    return changes.map(({ topic, onlyIfEmpty = false }) => {
       const recordCount = recordCounts.get(topic)
+      const emptinessProblem =
+        onlyIfEmpty && recordCount !== 0
+          ? `Topic ${topic} may have records, so Undo keeps it. Delete the topic if you do not need them.`
+          : null
       return {
         action: 'Delete topic',
         objectName: topic,
@@ -24,7 +28,9 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
         isPermanent: true,
         command: formatKafkaCommand(address, ['kafka-topics.sh', '--delete', '--topic', topic]),
         undo: null,
-        problem: existingTopics.some(({ name }) => name === topic) ? null : `Topic ${topic} does not exist.`,
+        problem: existingTopics.some(({ name }) => name === topic)
+          ? emptinessProblem
+          : `Topic ${topic} does not exist.`,
       }
     })
   },

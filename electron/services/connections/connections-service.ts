@@ -18,6 +18,7 @@ import type { AppServices } from '#contract'
 import {
   type ConnectionInput,
   type ConnectionProfile,
+  type ConnectionSecrets,
   type ConnectionState,
   getClientConfigFolder,
   NO_CONNECTION_SECURITY,
@@ -25,7 +26,7 @@ import {
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
-import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, fromAssistantId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
@@ -35,6 +36,7 @@ import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
 import { separateSecrets } from './separate-secrets.ts'
+import { TemporaryConnections } from './temporary-connections.ts'
 import { testConnection } from './test-connection.ts'
 
 /** Time between health checks of a connection in use. */
@@ -87,8 +89,8 @@ export interface ConnectionsOptions {
   readonly localSecurityFolder: () => string | undefined
   /** The credentials for the local cluster; null if the cluster is not secured. */
   readonly localAccess: () => ClientAccess | null
-  /** Returns the masking rules, or undefined while masking is off. */
-  readonly masking: () => MaskingRules | undefined
+  /** Returns the masking rules for the user or for an assistant, or undefined while masking is off. */
+  readonly masking: (isAssistant: boolean) => MaskingRules | undefined
   readonly recordActivity: RecordActivity
 }
 
@@ -97,6 +99,7 @@ export class Connections implements ClusterAccess {
   readonly #openClients = new Map<ConnectionId, OpenClient>()
   readonly #states = new Map<ConnectionId, ConnectionState>()
   readonly #listeners = new Set<(state: ConnectionState) => void>()
+  readonly #temporaryConnections = new TemporaryConnections()
   readonly #stopHealthChecks: () => void
   /** Time of the last periodic health check. */
   #lastHealthCheckAtMs: number
@@ -118,10 +121,16 @@ export class Connections implements ClusterAccess {
         getSecrets: (id) => this.#options.secrets.get(id),
         save: (input) => this.#save(input),
       }),
+      attach: async (input) => {
+        const { profile, haveSecretsChanged } = this.#temporaryConnections.attach(input, this.profiles())
+        if (haveSecretsChanged || this.#openClients.get(profile.id)?.areCredentialsRejected)
+          this.#closeClient(profile.id)
+        return profile
+      },
       remove: async ({ connectionId }) => this.#remove(connectionId),
       test: (input, { signal }) => {
         const { id, secrets, ...settings } = separateSecrets(input)
-        const savedSecrets = id === undefined ? {} : this.#options.secrets.get(id)
+        const savedSecrets = id === undefined ? {} : this.#secretsOf(id)
         const { runtime } = this.#options
         return testConnection({ ...settings, secrets: mergeSecrets(savedSecrets, secrets), runtime, signal })
       },
@@ -144,7 +153,8 @@ export class Connections implements ClusterAccess {
     }
   }
 
-  client(connectionId: ConnectionId): KafkaClient {
+  client(id: ConnectionId): KafkaClient {
+    const connectionId = fromAssistantId(id) ?? id
     const { bootstrapServers, name } = this.profileOf(connectionId)
     if (bootstrapServers === '') {
       throw new AppError('not-connected', `${name} is not running. Start it on the Local cluster page.`, {
@@ -185,7 +195,8 @@ export class Connections implements ClusterAccess {
     return client
   }
 
-  address(connectionId: ConnectionId): ClusterAddress {
+  address(id: ConnectionId): ClusterAddress {
+    const connectionId = fromAssistantId(id) ?? id
     this.client(connectionId) // this also starts the periodic health checks of the connection
     const profile = this.profileOf(connectionId)
     return {
@@ -193,16 +204,28 @@ export class Connections implements ClusterAccess {
       access: this.#openClients.get(connectionId)?.access ?? null,
       schemaRegistry: this.#getRegistryEndpoint(profile),
       securityFolder: getClientConfigFolder(profile),
-      masking: this.#options.masking(),
+      masking: this.maskingFor(id),
     }
+  }
+
+  /** Returns the masking rules that apply to a connection id, or to the user if there is none. */
+  maskingFor(id?: ConnectionId): MaskingRules | undefined {
+    const plainId = id === undefined ? null : fromAssistantId(id)
+    return this.#options.masking(
+      plainId !== null && this.#temporaryConnections.get(plainId)?.isScratch !== true,
+    )
   }
 
   #getRegistryEndpoint({ id, schemaRegistry: url, security }: ConnectionProfile): HttpEndpoint | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localSchemaRegistry()
     const openClient = this.#openClients.get(id)
     if (openClient === undefined || url === null) return null
-    openClient.registry ??= buildRegistryEndpoint(url, security, this.#options.secrets.get(id))
+    openClient.registry ??= buildRegistryEndpoint(url, security, this.#secretsOf(id))
     return openClient.registry
+  }
+
+  #secretsOf(id: ConnectionId): ConnectionSecrets {
+    return this.#temporaryConnections.get(id)?.secrets ?? this.#options.secrets.get(id)
   }
 
   readonly recordActivity: RecordActivity = (entry) => this.#options.recordActivity(entry)
@@ -266,7 +289,12 @@ export class Connections implements ClusterAccess {
 
   /** @throws AppError with code `not-found`. */
   profileOf(id: ConnectionId): ConnectionProfile {
-    const profile = id === LOCAL_CONNECTION_ID ? this.#localProfile() : this.#options.profiles.get(id)
+    const plainId = fromAssistantId(id)
+    if (plainId !== null) return { ...this.profileOf(plainId), guard: 'readOnly' }
+    const profile =
+      id === LOCAL_CONNECTION_ID
+        ? this.#localProfile()
+        : (this.#options.profiles.get(id) ?? this.#temporaryConnections.get(id)?.profile)
     if (profile === undefined)
       throw new AppError('not-found', `The connection ${id} does not exist. It may have been removed.`)
     return profile
@@ -280,7 +308,7 @@ export class Connections implements ClusterAccess {
   #buildAccess(id: ConnectionId): ClientAccess | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
     try {
-      return buildClientAccess(this.profileOf(id).security, this.#options.secrets.get(id))
+      return buildClientAccess(this.profileOf(id).security, this.#secretsOf(id))
     } catch (error) {
       this.#setState({ ...createIdleState(id), state: 'failed', error: describeError(error) })
       throw error
@@ -355,6 +383,7 @@ export class Connections implements ClusterAccess {
   #setState(state: ConnectionState): void {
     if (JSON.stringify(this.#states.get(state.id)) === JSON.stringify(state)) return
     this.#states.set(state.id, state)
+    if (this.#temporaryConnections.get(state.id) !== undefined) return
     for (const listener of this.#listeners) listener(state)
   }
 

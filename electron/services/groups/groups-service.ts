@@ -5,6 +5,7 @@ import { type Clock, delay } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { GroupSummary } from '#contract/groups'
+import { toOffsetsChange, toSavedOffsets } from '../shared/cluster/change-offsets.ts'
 import {
   type ClusterAccess,
   formatItemError,
@@ -18,6 +19,7 @@ import {
   readGroupsWithOffsets,
   sumLags,
 } from '../shared/cluster/group-offsets.ts'
+import { readPositions } from '../shared/cluster/group-positions.ts'
 import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
 import { readGroup, toGroupKind } from './group-detail.ts'
 import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
@@ -67,14 +69,15 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
       }
     },
     delete: (input, { signal }) =>
-      withAppErrors(`Deleting group ${input.groupId}`, () => {
+      withAppErrors(`Deleting group ${input.groupId}`, async () => {
+        const undo = await findUndoOfDeletion(access.client(input.connectionId), input.groupId, signal)
         const change = {
           connectionId: input.connectionId,
           objectName: input.groupId,
           log: {
             action: 'Delete group',
             command: ['kafka-consumer-groups.sh', '--delete', '--group', input.groupId],
-            outcome: () => ({ after: null }),
+            outcome: () => ({ after: null, undo }),
           },
         }
         return runLoggedChange(access, change, async () => {
@@ -88,6 +91,15 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
         })
       }),
   }
+}
+
+/** Returns the change that commits the offsets again. Null for a share group, which a commit cannot recreate. */
+async function findUndoOfDeletion(client: KafkaClient, groupId: string, signal: AbortSignal) {
+  // A user who may delete a group need not be allowed to read its offsets.
+  const state = await readPositions(client, { groupId, additionalPartitions: [] }, signal).catch(() => null)
+  if (state === null || state.isShareGroup) return null
+  const offsets = toSavedOffsets(state, state.positions).filter(({ offset }) => offset !== null)
+  return offsets.length === 0 ? null : toOffsetsChange(groupId, { from: [], to: offsets })
 }
 
 /**

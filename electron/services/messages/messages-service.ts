@@ -21,6 +21,7 @@ export function createMessagesService(
   const { records, clock } = dependencies
   return {
     scan: (input, context) => records.scan({ ...access.address(input.connectionId), input }, context),
+    read: (input, context) => records.read({ ...access.address(input.connectionId), input }, context),
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.get({ ...access.address(connectionId), address, formats }, context),
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>

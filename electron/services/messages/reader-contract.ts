@@ -9,6 +9,7 @@ import type { CsvForm } from '#contract/logic/csv-text'
 import type {
   ExportFormat,
   PayloadFormats,
+  ReadEvent,
   RecordDetail,
   ScanEvent,
   ScanInput,
@@ -47,6 +48,13 @@ export const readerContract = {
       input: z.custom<ExportCall>(),
       item: z.custom<ExportProgress>(),
       maxUnread: 1, // backpressure: the export pauses when the caller stops reading
+      errors: [...errors],
+    }),
+    read: stream({
+      doc: 'Same as messages.read.',
+      input: z.custom<ScanCall>(),
+      item: z.custom<ReadEvent>(),
+      maxUnread: 2,
       errors: [...errors],
     }),
     get: query({

@@ -19,6 +19,7 @@ import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
 import { exportRecords } from './export-records.ts'
+import { isExportRow, toExportRow } from './export-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
@@ -65,6 +66,27 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
           : exportRecords({ ...exportOptions, format, csvForm })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Exporting ${input.topic}`)
+      }
+    },
+    read: async function* ({ input, ...address }, { signal }) {
+      try {
+        const scanOptions = {
+          ...options,
+          ...dependenciesFor(address),
+          input: withTopicFormats(input),
+          signal,
+        }
+        for await (const event of scan({ ...scanOptions, toRow: toExportRow }))
+          yield event.type === 'records'
+            ? {
+                ...event,
+                records: event.records
+                  .filter(isExportRow)
+                  .map((row) => ({ ...row, headers: [...row.headers] })),
+              }
+            : event
+      } catch (error) {
+        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
     get: ({ address, formats, ...cluster }, { signal }) =>

@@ -8,8 +8,8 @@ import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import { COORDINATOR_TIMEOUT_MS } from '../shared/cluster/group-offsets.ts'
+import type { GroupPosition, TopicPartition } from '../shared/cluster/group-positions.ts'
 import { partitionKey, readOffsets } from '../shared/cluster/read-offsets.ts'
-import type { GroupPosition, TopicPartition } from './group-positions.ts'
 import type { ResetTarget } from './plan-offset.ts'
 
 /** Maximum number of partitions that are searched in parallel for the first matching record. */

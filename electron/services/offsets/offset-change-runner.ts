@@ -3,20 +3,24 @@
  * activity log. A change that has started cannot be cancelled, because its result would be unknown.
  */
 import type { Clock } from '#broker/base/clock'
-import { type Int64, int64ToJson } from '#broker/base/int64'
+import { int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
-import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
 import {
   changeOffsets,
+  formatOffsets,
   nonEmptyGroupError,
   type OffsetChange,
   type RejectedChange,
-} from './change-offsets.ts'
-import type { GroupState } from './group-positions.ts'
-import type { SavedOffset, SnapshotStore } from './snapshot-store.ts'
+  type SavedOffset,
+  toOffsetsChange,
+  toSavedOffsets,
+} from '../shared/cluster/change-offsets.ts'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { GroupState } from '../shared/cluster/group-positions.ts'
+import { partitionKey } from '../shared/cluster/read-offsets.ts'
+import type { SnapshotStore } from './snapshot-store.ts'
 
 /** An offset change that has passed the connection's read-only and confirmation checks. */
 export interface PermittedChange {
@@ -132,24 +136,12 @@ export class OffsetChangeRunner {
           ? null
           : `${failedPartitions.length} of ${partitions.length} partitions failed: ${failedPartitions[0]?.error}`,
       command,
+      undo: toOffsetsChange(groupId, { from: changes, to: before }),
+      ...(failedPartitions.length === 0
+        ? { change: toOffsetsChange(groupId, { from: before, to: changes }) }
+        : {}),
     })
   }
-}
-
-/** Returns the current offsets of the given partitions, in the form that a snapshot stores. */
-export function toSavedOffsets(
-  { positions }: GroupState,
-  partitions: readonly { readonly topic: string; readonly partition: number }[],
-): SavedOffset[] {
-  const keys = new Set(partitions.map(partitionKey))
-  return positions
-    .filter((position) => keys.has(partitionKey(position)))
-    .map(({ topic, partition, committedOffset, metadata }) => ({
-      topic,
-      partition,
-      offset: committedOffset,
-      metadata,
-    }))
 }
 
 function formatNothingChanged(
@@ -162,16 +154,4 @@ function formatNothingChanged(
   const [first] = partitions
   if (first === undefined) return 'This change has no partitions.'
   return `Nothing was changed. ${first.topic}-${first.partition}: ${first.error}`
-}
-
-/** Formats offsets for the activity log, for example `orders-0=12 orders-1=none`. */
-function formatOffsets(
-  offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: Int64 | null }[],
-): string {
-  return offsets
-    .map(
-      ({ topic, partition, offset }) =>
-        `${topic}-${partition}=${offset === null ? 'none' : int64ToJson(offset)}`,
-    )
-    .join(' ')
 }

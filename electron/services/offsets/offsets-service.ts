@@ -6,19 +6,20 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { PlannedOffset } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
-import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
-import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import {
   assertGroupIsEmpty,
   assertNoNewCommits,
   checkPlan,
   checkSnapshot,
   type OffsetChange,
-} from './change-offsets.ts'
+  toSavedOffsets,
+} from '../shared/cluster/change-offsets.ts'
+import { type ClusterAccess, formatKafkaCommand, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { type GroupState, readPositions } from '../shared/cluster/group-positions.ts'
+import { partitionKey } from '../shared/cluster/read-offsets.ts'
+import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { findFirstRecord, findTargets } from './find-targets.ts'
-import { type GroupState, readPositions } from './group-positions.ts'
-import { OffsetChangeRunner, toSavedOffsets } from './offset-change-runner.ts'
+import { OffsetChangeRunner } from './offset-change-runner.ts'
 import { planOffset } from './plan-offset.ts'
 import { buildResetCommand, groupToolName, OFFSETS_FILE, type ResetCommand } from './reset-command.ts'
 import type { SnapshotStore } from './snapshot-store.ts'

@@ -4,25 +4,19 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
-import { type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
+import { int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { OffsetSnapshot } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
-import type { TopicPartition } from './group-positions.ts'
+import type { SavedOffset } from '../shared/cluster/change-offsets.ts'
 
 /** Maximum number of snapshots of a group. The oldest snapshots are deleted first. */
 export const MAX_SNAPSHOTS_PER_GROUP = 100
 
 /** Maximum number of snapshots in memory. */
 const MAX_SNAPSHOTS_IN_MEMORY = 200
-
-export interface SavedOffset extends TopicPartition {
-  /** Null for a partition without an offset. */
-  readonly offset: Int64 | null
-  readonly metadata: string
-}
 
 interface GroupKey {
   readonly connectionId: ConnectionId

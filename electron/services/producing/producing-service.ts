@@ -20,6 +20,7 @@ import {
 import { createPayloadEncoder, openCodec, openSchema } from './payload-encoder.ts'
 import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
+import { encodeBatch, RecordFeeds } from './record-feed.ts'
 
 type ProduceService = AppServices['producing']
 
@@ -31,11 +32,13 @@ export class ProducingService implements ProduceService {
 
   readonly #schemaCache: SchemaCache
   readonly #runManager: ProduceRunManager
+  readonly #feeds: RecordFeeds
 
   constructor(access: ClusterAccess, dependencies: { readonly clock: Clock; readonly startJob: StartJob }) {
     this.#access = access
     this.#clock = dependencies.clock
     this.#schemaCache = createSchemaCache(dependencies.clock)
+    this.#feeds = new RecordFeeds(dependencies.clock, access.recordActivity)
     this.#runManager = new ProduceRunManager(access, { ...dependencies, schemaCache: this.#schemaCache })
   }
 
@@ -73,6 +76,16 @@ export class ProducingService implements ProduceService {
         }),
       )
     })
+
+  readonly checkBatch: ProduceService['checkBatch'] = async (input) =>
+    (await encodeBatch(input, this.#schemaDecodersFor(input.connectionId))).problem
+
+  readonly sendBatch: ProduceService['sendBatch'] = (input) =>
+    this.#feeds.send(
+      input,
+      this.#getOrCreateProducer(input.connectionId, input.compression),
+      this.#schemaDecodersFor(input.connectionId),
+    )
 
   readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
     withAppErrors(`Reading the partitions of ${topic}`, async () => {

@@ -3,7 +3,7 @@ import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { CallContext } from '#contract/define'
 import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/logic/sql-text'
-import { ConnectionId } from '#contract/values'
+import { ConnectionId, fromAssistantId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
 import type { FileSource } from './engine-contract.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
@@ -123,7 +123,9 @@ async function findTable(tableReference: TableReference, context: ResolveContext
   const { services } = context
   const [firstNamePart = '', ...rest] = tableReference.names
   const connections =
-    rest.length === 0 || findKafkaTable(tableReference.names) !== undefined
+    fromAssistantId(context.connectionId) !== null || // an assistant must not reach other connections
+    rest.length === 0 ||
+    findKafkaTable(tableReference.names) !== undefined
       ? []
       : await services.connections.list({}, context)
   const namedConnection =

@@ -10,7 +10,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
-import { AUTOMATIC_FORMATS, getFormatsStorageKey, PayloadFormats } from '#contract/messages'
+import type { PayloadFormats } from '#contract/messages'
 import type { MaskingRules } from '#contract/settings'
 import {
   MAX_RESULT_ROWS,
@@ -21,6 +21,7 @@ import {
   SqlStatement,
   type TopicScan,
 } from '#contract/sql'
+import { type ConnectionId, withoutVariant } from '#contract/values'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import {
@@ -28,6 +29,7 @@ import {
   findProduceTarget,
   type ProduceTarget,
 } from '../shared/payloads/produce-target.ts'
+import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
 import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { ServiceThread } from '../shared/runtime/service-thread.ts'
@@ -64,10 +66,12 @@ const MASKING_NOTE =
 
 /** Overrides for the default settings. */
 export interface SqlOptions {
+  /** Replaces the data directory of the app. */
+  readonly dataDirectory?: string
   readonly limits?: Partial<SqlLimits>
 }
 
-interface RunOptions extends SqlOptions {
+interface RunOptions extends Pick<SqlOptions, 'limits'> {
   readonly scope: SqlScope
   readonly filesFolder: string
 }
@@ -78,7 +82,7 @@ export interface SqlServiceDependencies extends SqlOptions {
   /** Stores the payload formats that the user has selected in the message browser. */
   readonly workspace: Pick<WorkspaceStore, 'read'>
   /** Returns the current masking rules, or `undefined` while masking is off. */
-  readonly masking: () => MaskingRules | undefined
+  readonly masking: (connectionId?: ConnectionId) => MaskingRules | undefined
   /** Returns the other services, which provide the rows of the `kafka.*` tables. */
   readonly services: () => Omit<AppServices, 'sql'>
   readonly jobs: Pick<JobRunner, 'start'>
@@ -113,7 +117,8 @@ export class SqlService {
     const queriesFolder = path.join(folder, 'queries')
     return {
       explain: (statement, context) => this.#explain(statement, context),
-      run: ({ scope, ...statement }, context) => this.run(statement, { scope, filesFolder }, context),
+      run: ({ scope, limits = {}, filesFolder: folder = filesFolder, ...statement }, context) =>
+        this.#run(statement, { scope, filesFolder: folder, limits }, context),
       rows: async ({ runId, offset }, context) =>
         (await this.#getEngine()).rows({ ...this.#getVisibleResult(runId), offset }, context),
       export: async ({ runId, format, file, csvForm = 'spreadsheet' }, context) => {
@@ -169,8 +174,8 @@ export class SqlService {
     return this.#thread.dispose()
   }
 
-  #currentMaskingId(): string | undefined {
-    const rules = this.#dependencies.masking()
+  #currentMaskingId(connectionId?: ConnectionId): string | undefined {
+    const rules = this.#dependencies.masking(connectionId)
     return rules && createHash('sha256').update(JSON.stringify(rules)).digest('hex')
   }
 
@@ -206,9 +211,8 @@ export class SqlService {
     })
   }
 
-  async #readFormats(connectionId: string, topic: string): Promise<PayloadFormats> {
-    const storedFormats = await this.#dependencies.workspace.read(getFormatsStorageKey(connectionId, topic))
-    return PayloadFormats.safeParse(JSON.parse(storedFormats ?? 'null')).data ?? AUTOMATIC_FORMATS
+  async #readFormats(connectionId: ConnectionId, topic: string): Promise<PayloadFormats> {
+    return readTopicFormats(this.#dependencies.workspace, { connectionId, topic })
   }
 
   async #createTopicSource({ connectionId, topic, topicId, requirements }: TopicTable): Promise<TopicSource> {
@@ -250,8 +254,7 @@ export class SqlService {
     return scans
   }
 
-  /** Implements `sql.run`. It is public because `npm run sql` calls it with its own folder and limits. */
-  async *run(
+  async *#run(
     statement: SqlStatement,
     { scope, filesFolder, limits }: RunOptions,
     context: CallContext,
@@ -262,11 +265,12 @@ export class SqlService {
       id: randomUUID(),
       startedAtMs: clock.nowMs(),
       isPinned: false,
-      maskingId: this.#currentMaskingId(),
+      maskingId: this.#currentMaskingId(statement.connectionId),
     }
     const saveRunToHistory = (result: SqlResult | null, error: string | null): SqlRun => {
       const run = {
         ...runInfo,
+        connectionId: withoutVariant(statement.connectionId),
         elapsedMs: clock.nowMs() - runInfo.startedAtMs,
         result,
         error,
@@ -306,7 +310,7 @@ export class SqlService {
               ? await this.#createTopicSource(table)
               : await this.#createTopicSourceWithStats(table, context)
       }
-      if (runInfo.maskingId !== this.#currentMaskingId())
+      if (runInfo.maskingId !== this.#currentMaskingId(statement.connectionId))
         throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
       const maskingNotes = runInfo.maskingId === undefined ? [] : [MASKING_NOTE]
       const call = {

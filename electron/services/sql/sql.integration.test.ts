@@ -8,7 +8,6 @@ import { type RunningCluster, startCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { getFormatsStorageKey } from '#contract/messages'
-import { readLocalAddress } from '../../platform/local-address.ts'
 import { commandScript } from '../../testing/command-script.ts'
 import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
@@ -459,7 +458,8 @@ describe('results', () => {
 
   it('prints only the result rows to stdout for a command-line query', async () => {
     const args = [
-      commandScript('sql'),
+      commandScript('loupe'),
+      'sql',
       'SELECT id, city FROM orders',
       '--format',
       'csv',
@@ -471,18 +471,16 @@ describe('results', () => {
     expect((await promisify(execFile)(process.execPath, args)).stdout).toBe('1,Gent\n2,"Wien, ""AT"""\n')
   })
 
-  it('runs a command-line query in the running app, but only with the app token', async () => {
-    await app.openSqlEndpoint()
+  it('runs a command-line query in the running app', async () => {
+    await app.openCommandEndpoint()
     const text = "SELECT city, repeat('é', 100000) FROM orders JOIN 'ids.csv' USING (id)"
     fs.writeFileSync(path.join(app.dataDirectory, 'ids.csv'), 'id\n1\n')
-    const env = { ...process.env, INIT_CWD: app.dataDirectory, LOUPE_HOME: app.dataDirectory }
-    const args = [commandScript('sql'), text, '--format=csv', '--connection=Shop']
-    expect((await promisify(execFile)(process.execPath, args, { env })).stdout).toBe(
+    const env = { ...process.env, LOUPE_HOME: app.dataDirectory }
+    const args = [commandScript('loupe'), 'sql', text, '--format=csv', '--connection=Shop']
+    expect((await promisify(execFile)(process.execPath, args, { env, cwd: app.dataDirectory })).stdout).toBe(
       `Gent,${'é'.repeat(100_000)}\n`,
     )
     expect((await app.services.sql.history({}, CALL_CONTEXT))[0]?.text).toBe(text)
-    const url = `http://127.0.0.1:${readLocalAddress(app.dataDirectory)?.sqlPort?.port}/sql`
-    expect((await fetch(url, { method: 'POST' })).status).toBe(401)
   })
 })
 

@@ -16,8 +16,8 @@ import {
   withAppErrors,
 } from '../shared/cluster/cluster-access.ts'
 import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import { createTopic, createTopicCommand } from '../shared/cluster/create-topic.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
-import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
 import { readTopicConsumers } from './topic-consumers.ts'
 import { readTopicLags } from './topic-lags.ts'
 import { readTopicRates } from './topic-rates.ts'
@@ -80,16 +80,8 @@ function createWriteMethods(
     create: (input, { signal }) =>
       withAppErrors(`Creating topic ${input.name}`, () =>
         runLoggedChange(access, toCreationChange(input), async () => {
-          const client = access.client(input.connectionId)
-          const [result] = await client.admin.createTopics(
-            [{ ...input, configs: new Map(Object.entries(input.configs)) }],
-            { signal },
-          )
-          if (result === undefined)
-            throw new AppError('broker-error', 'The CreateTopics response does not contain the topic.')
-          if (result.error !== null) throw result.error
-          await waitForLeaders(client, input.name, { clock, signal })
-          return { name: input.name, topicId: result.topicId }
+          const topicId = await createTopic(access.client(input.connectionId), input, { clock, signal })
+          return { name: input.name, topicId }
         }),
       ),
     deleteRecords: (input, { signal }) =>
@@ -113,21 +105,17 @@ function createWriteMethods(
 }
 
 function toCreationChange(input: CreateTopicInput): LoggedChange<unknown> {
-  const { name, partitionCount, replicationFactor, configs } = input
-  const configArgs = Object.entries(configs).flatMap(([config, value]) => ['--config', `${config}=${value}`])
-  const partitionAndReplicaArgs = [
-    '--partitions',
-    String(partitionCount),
-    '--replication-factor',
-    String(replicationFactor),
-  ]
+  const { name, partitionCount } = input
   return {
     connectionId: input.connectionId,
     objectName: name,
     log: {
       action: 'Create topic',
-      command: ['kafka-topics.sh', '--create', '--topic', name, ...partitionAndReplicaArgs, ...configArgs],
-      outcome: () => ({ after: partitionCount === 1 ? '1 partition' : `${partitionCount} partitions` }),
+      command: createTopicCommand(input),
+      outcome: () => ({
+        after: partitionCount === 1 ? '1 partition' : `${partitionCount} partitions`,
+        undo: { type: 'deleteTopic', topic: name, onlyIfEmpty: true },
+      }),
     },
   }
 }

@@ -15,6 +15,7 @@ export function createWorkspaceService(store: WorkspaceStore): AppServices['work
       }
       yield* watchValue(readChanges, (listener) => store.onChange(listener), signal)
     },
+    read: ({ name }) => store.read(name),
     write: async ({ values }) => {
       await store.write(values)
       return {}

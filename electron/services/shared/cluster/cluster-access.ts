@@ -76,7 +76,9 @@ export interface LoggedChange<T> {
     readonly action: string
     readonly command: readonly string[] | null
     /** Describes the result for the log. It must set `error` if part of the change failed. */
-    readonly outcome: (result: T) => { readonly after: string | null; readonly error?: string | null }
+    readonly outcome: (
+      result: T,
+    ) => Pick<NewActivityEntry, 'after' | 'undo'> & { readonly error?: string | null }
   }
 }
 
@@ -87,7 +89,7 @@ export async function runLoggedChange<T>(
   run: () => Promise<T>,
 ): Promise<T> {
   const { connectionId, objectName, log } = change
-  const logOutcome = ({ after, error = null }: ReturnType<typeof log.outcome>) =>
+  const logOutcome = ({ after, error = null, undo = null }: ReturnType<typeof log.outcome>) =>
     access.recordActivity({
       connectionId,
       action: log.action,
@@ -95,6 +97,7 @@ export async function runLoggedChange<T>(
       before: null,
       after,
       error,
+      undo,
       command: log.command === null ? null : formatKafkaCommand(access.address(connectionId), log.command),
     })
   try {

@@ -4,14 +4,20 @@ import { type Clock, delay } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson, int64ToJson } from '#broker/base/int64'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
-import { formatItemError } from '../shared/cluster/cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS } from '../shared/cluster/group-offsets.ts'
-import { partitionKey } from '../shared/cluster/read-offsets.ts'
+import { formatItemError } from './cluster-access.ts'
+import { COORDINATOR_TIMEOUT_MS } from './group-offsets.ts'
 import type { GroupPosition, GroupState, TopicPartition } from './group-positions.ts'
 import { readPositions } from './group-positions.ts'
-import type { SavedOffset } from './snapshot-store.ts'
+import { partitionKey } from './read-offsets.ts'
+
+export interface SavedOffset extends TopicPartition {
+  /** Null for a partition without an offset. */
+  readonly offset: Int64 | null
+  readonly metadata: string
+}
 
 /** The new offset of a partition; null deletes its offset. */
 export type OffsetChange = SavedOffset
@@ -103,7 +109,7 @@ export function assertNoNewCommits(
     if ([expectedOffsets.get(key), savedOffsets.get(key)].includes(String(committedOffset))) continue
     throw new AppError(
       'broker-error',
-      `The group committed offset ${committedOffset} of ${topic}-${partition} after the reset. To restore the old offsets anyway, start a new reset and select the Snapshot strategy.`,
+      `The group committed offset ${committedOffset} of ${topic}-${partition} in the meantime. To set the offsets anyway, start a new reset; its Snapshot strategy has the old offsets.`,
     )
   }
 }
@@ -299,4 +305,54 @@ async function writeShareGroupOffsets(
         : (errorByTopic.get(topic) ?? null),
     })),
   ]
+}
+
+/** Returns the current offsets of the given partitions, in the form that a snapshot stores. */
+export function toSavedOffsets(
+  { positions }: GroupState,
+  partitions: readonly { readonly topic: string; readonly partition: number }[],
+): SavedOffset[] {
+  const keys = new Set(partitions.map(partitionKey))
+  return positions
+    .filter((position) => keys.has(partitionKey(position)))
+    .map(({ topic, partition, committedOffset, metadata }) => ({
+      topic,
+      partition,
+      offset: committedOffset,
+      metadata,
+    }))
+}
+
+/** Formats offsets for the activity log, for example `orders-0=12 orders-1=none`. */
+export function formatOffsets(
+  offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: Int64 | null }[],
+): string {
+  return offsets
+    .map(
+      ({ topic, partition, offset }) =>
+        `${topic}-${partition}=${offset === null ? 'none' : int64ToJson(offset)}`,
+    )
+    .join(' ')
+}
+
+/**
+ * Returns the change that moves a group from one set of offsets to another. The rows are sorted, because the activity
+ * log recognises an undo by comparing changes as text.
+ */
+export function toOffsetsChange(
+  groupId: string,
+  { from, to }: Readonly<Record<'from' | 'to', readonly SavedOffset[]>>,
+): ClusterChange {
+  const toJson = (offset: Int64 | null = null) => (offset === null ? null : int64ToJson(offset))
+  const expectedOffsets = new Map(from.map((row) => [partitionKey(row), row.offset]))
+  const offsets = to
+    .toSorted((a, b) => a.topic.localeCompare(b.topic) || a.partition - b.partition)
+    .map(({ topic, partition, offset, metadata }) => ({
+      topic,
+      partition,
+      offset: toJson(offset),
+      metadata,
+      expectedOffset: toJson(expectedOffsets.get(partitionKey({ topic, partition }))),
+    }))
+  return { type: 'groupOffsets', groupId, offsets }
 }

@@ -4,8 +4,8 @@
  */
 import { type GroupDescription, type KafkaClient, KafkaError } from '#broker'
 import type { Int64 } from '#broker/base/int64'
-import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
-import { partitionKey, readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from './group-offsets.ts'
+import { partitionKey, readStartAndEndOffsets } from './read-offsets.ts'
 
 export interface TopicPartition {
   readonly topic: string

@@ -1,0 +1,42 @@
+/** All commands, in the order of the help. */
+import { UsageError } from '../options.ts'
+import { type Command, type CommandGroup, plainCommand } from './command.ts'
+import { acls } from './commands/acls.ts'
+import { activity, undo } from './commands/activity.ts'
+import { connections } from './commands/connections.ts'
+import { consume } from './commands/consume.ts'
+import { groups } from './commands/groups.ts'
+import { mcp } from './commands/mcp.ts'
+import { produce } from './commands/produce.ts'
+import { schemas } from './commands/schemas.ts'
+import { sql } from './commands/sql.ts'
+import { topics } from './commands/topics.ts'
+import { completion } from './completion.ts'
+
+/** `electron/loupe.ts` starts these commands, which read their own flags. They get here only after a misplaced flag. */
+function launchedCommand(name: string, summary: string): Command {
+  return plainCommand({
+    usage: name,
+    summary,
+    examples: [`${name} --help`],
+    flags: {},
+    run: () => Promise.reject(new UsageError(`Put the flags after "${name}".`)),
+  })
+}
+
+export const COMMANDS: readonly (Command | CommandGroup)[] = [
+  launchedCommand('app', 'open the app, in a window or in the browser'),
+  launchedCommand('cluster', 'run the local cluster without the app'),
+  topics,
+  consume,
+  produce,
+  groups,
+  schemas,
+  acls,
+  sql,
+  connections,
+  activity,
+  undo,
+  mcp,
+  completion,
+]

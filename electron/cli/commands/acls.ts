@@ -1,0 +1,117 @@
+/** `loupe acls` */
+import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acls'
+import { UsageError } from '../../options.ts'
+import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
+import { applyChanges } from '../confirm-plan.ts'
+import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
+import { printObject, printRows, reportWarnings } from '../output.ts'
+import { listAcls } from '../read-cluster.ts'
+
+const ACCESS_FLAGS = {
+  principal: textFlag('NAME', 'the principal, such as User:billing'),
+  operation: listFlag('NAME', 'Read, Write, Describe, All or another operation'),
+  topic: textFlag('NAME', 'a topic, or * for all'),
+  group: textFlag('NAME', 'a group, or * for all'),
+  'transactional-id': textFlag('NAME', 'a transactional id, or * for all'),
+  cluster: switchFlag('the cluster itself'),
+  host: textFlag('ADDRESS', 'the IP address of the client (default: any)'),
+}
+
+const list = readCommand({
+  usage: 'list',
+  summary: 'list the ACLs',
+  examples: ['acls list --principal User:billing'],
+  flags: { principal: ACCESS_FLAGS.principal },
+  run: async (call) => {
+    const { acls: rows, warnings } = await listAcls(call, call.flags.principal)
+    await printRows(
+      call,
+      ['principal', 'permission', 'operation', 'resourceType', 'resourceName', 'pattern', 'host'],
+      rows,
+    )
+    return reportWarnings(call, warnings)
+  },
+})
+
+const check = readCommand({
+  usage: 'check',
+  summary: 'say whether a principal may do something, and why; the exit code is 1 if it may not',
+  examples: ['acls check --principal User:billing --operation Read --topic orders'],
+  flags: ACCESS_FLAGS,
+  run: async (call) => {
+    const [access, otherAccess] = parseAccess(call.flags)
+    if (access === undefined || otherAccess !== undefined)
+      throw new UsageError('Check one operation on one resource.')
+    const question = {
+      ...access,
+      operation: parseChoice(access.operation, AclOperation.options, '--operation'),
+    }
+    const result = await call.client.acls.checkAccess(
+      { connectionId: call.connectionId, question },
+      call.options,
+    )
+    const { isAllowed, decidedBy } = result
+    const acl = result.denying ?? result.allowing
+    await printObject(
+      call,
+      { isAllowed, decidedBy, acl: acl && `${acl.permission} ${acl.principal}: ${aclText(acl)}` },
+      {},
+    )
+    return reportWarnings(call, isAllowed ? [] : [`${question.principal} is denied.`])
+  },
+})
+
+function changeAcls(name: 'add' | 'remove', type: 'createAcl' | 'deleteAcl') {
+  return changeCommand({
+    usage: name,
+    summary: `${name} one ACL for each operation and resource`,
+    examples: [
+      `acls ${name} --principal User:billing --operation Read --topic orders --group billing`,
+      `acls ${name} --principal User:intern --operation Write --topic prod. --prefixed --deny`,
+    ],
+    flags: {
+      ...ACCESS_FLAGS,
+      prefixed: switchFlag('apply to all names that start with the given name'),
+      deny: switchFlag('deny instead of allow'),
+    },
+    run: (call) => {
+      const permission = call.flags.deny ? 'DENY' : 'ALLOW'
+      return applyChanges(
+        call,
+        parseAccess(call.flags).map((access) => {
+          const pattern = call.flags.prefixed && access.resourceType !== 'CLUSTER' ? 'PREFIXED' : 'LITERAL'
+          return { type, acl: { ...access, permission, pattern } }
+        }),
+      )
+    },
+  })
+}
+
+export const acls: CommandGroup = {
+  usage: 'acls',
+  summary: 'list, check, add and remove ACLs',
+  commands: [list, check, changeAcls('add', 'createAcl'), changeAcls('remove', 'deleteAcl')],
+}
+
+/** Returns each combination of operation and resource. @throws UsageError. */
+function parseAccess(flags: FlagValues<typeof ACCESS_FLAGS>): Omit<Acl, 'permission' | 'pattern'>[] {
+  const { principal = '', host = '*' } = flags
+  if (!Acl.shape.principal.safeParse(principal).success)
+    throw new UsageError('--principal needs a type and a name, such as User:billing.')
+  const operations = flags.operation
+    .flatMap((text) => text.split(','))
+    .map((text) => parseChoice(text, Acl.shape.operation.options, '--operation'))
+  const resources = [
+    ['TOPIC', flags.topic],
+    ['GROUP', flags.group],
+    ['TRANSACTIONAL_ID', flags['transactional-id']],
+    ['CLUSTER', flags.cluster ? CLUSTER_RESOURCE_NAME : undefined],
+  ] as const
+  const combinations = resources.flatMap(([resourceType, resourceName]) =>
+    resourceName === undefined
+      ? []
+      : operations.map((operation) => ({ principal, host, operation, resourceType, resourceName })),
+  )
+  if (combinations.length > 0) return combinations
+  throw new UsageError('Pass --operation, and --topic, --group, --transactional-id or --cluster.')
+}

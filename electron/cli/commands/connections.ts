@@ -1,0 +1,120 @@
+/** `loupe connections` */
+import { Environment } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { UsageError } from '../../options.ts'
+import { backendCommand, type CommandGroup } from '../command.ts'
+import { confirmPlan } from '../confirm-plan.ts'
+import { ADDRESS_FLAGS, CHANGE_FLAGS, choiceFlag, FORMAT_FLAGS } from '../flags.ts'
+import { printRows, reportWarnings } from '../output.ts'
+import { findConnection, findSavedConnection, readAddress } from '../select-connection.ts'
+
+const GUARDS = { allow: 'open', confirm: 'ask', 'type-name': 'typed', 'read-only': 'readOnly' } as const
+const GUARD_NAMES = { open: 'allow', ask: 'confirm', typed: 'type-name', readOnly: 'read-only' } as const
+const FIELDS = ['name', 'bootstrap', 'schemaRegistry', 'protocol', 'environment', 'writes'] as const
+
+const list = backendCommand({
+  usage: 'list',
+  summary: 'list the saved connections',
+  examples: ['connections list'],
+  flags: FORMAT_FLAGS,
+  run: async (call) => {
+    const rows = (await call.client.connections.list({}, call.options)).map((profile) => {
+      const address = (profile.id === LOCAL_CONNECTION_ID ? call.backend.localAddress : null) ?? profile
+      return {
+        ...profile,
+        bootstrap: address.bootstrapServers || null,
+        schemaRegistry: address.schemaRegistry,
+        protocol: profile.kind === 'local' ? null : profile.security.protocol,
+        writes: GUARD_NAMES[profile.guard],
+      }
+    })
+    await printRows(call, FIELDS, rows)
+  },
+})
+
+const add = backendCommand({
+  usage: 'add <name>',
+  summary: 'save a connection, for the app and for --connection',
+  examples: [
+    'connections add Staging --bootstrap kafka.example.org:9092',
+    'connections add Production --command-config client.properties --environment production',
+  ],
+  use: 'save',
+  flags: {
+    ...ADDRESS_FLAGS,
+    environment: choiceFlag('the environment', Environment.options, 'development'),
+    writes: choiceFlag(
+      'the write protection (default: type-name for production, else confirm)',
+      Object.values(GUARD_NAMES),
+      undefined,
+    ),
+    ...FORMAT_FLAGS,
+    'dry-run': CHANGE_FLAGS['dry-run'],
+    yes: { ...CHANGE_FLAGS.yes, description: 'has no effect, because this command does not ask' },
+  },
+  run: async (call) => {
+    const { environment, writes = environment === 'production' ? 'type-name' : 'confirm' } = call.flags
+    const [name = ''] = call.args
+    const address = await readAddress(call)
+    if (address === null) throw new UsageError('Pass --bootstrap or --command-config.')
+    if (!call.flags['dry-run'])
+      await call.client.connections.save({ ...address, name, environment, guard: GUARDS[writes], color: 1 })
+    const schemaRegistry = address.schemaRegistry?.replace(/\/\/[^/]*@/, '//') ?? null
+    const { bootstrapServers: bootstrap, security } = address
+    await printRows(call, FIELDS, [
+      { name, bootstrap, schemaRegistry, protocol: security.protocol, environment, writes },
+    ])
+    if (!call.backend.isApp && Object.keys(address.secrets).length > 0)
+      call.terminal.note(
+        'The app is not running, so the password is encrypted with a key file instead of the keychain.',
+      )
+  },
+})
+
+const test = backendCommand({
+  usage: 'test [name]',
+  summary: 'test a connection step by step',
+  examples: ['connections test Staging', 'connections test --command-config client.properties'],
+  flags: { ...ADDRESS_FLAGS, ...FORMAT_FLAGS },
+  run: async (call) => {
+    const settings =
+      (await readAddress(call)) ?? (await findConnection(call.backend, call.args[0] ?? LOCAL_CONNECTION_ID))
+    if (settings.bootstrapServers === '')
+      throw new AppError('not-connected', 'The local cluster is not running.')
+    const steps = []
+    for await (const step of call.client.connections.test(settings, call.options)) {
+      steps.push(step)
+      call.terminal.progress(`${step.step} ${step.target}: ${step.outcome}`)
+    }
+    await printRows(call, ['step', 'target', 'outcome', 'detail'], steps)
+    return reportWarnings(
+      call,
+      steps.flatMap(({ outcome, detail }) => (outcome === 'failed' ? detail : [])).slice(0, 1),
+    )
+  },
+})
+
+const remove = backendCommand({
+  usage: 'remove <name>',
+  summary: 'remove a saved connection and its passwords; the cluster does not change',
+  examples: ['connections remove Staging'],
+  use: 'save',
+  flags: { ...FORMAT_FLAGS, ...CHANGE_FLAGS },
+  run: async (call) => {
+    const profile = await findSavedConnection(call.backend, call.args[0] ?? '')
+    const row = { action: 'Remove connection', object: profile.name }
+    // Removing a connection also removes the write protection of its servers, so a strict one asks for its name.
+    const connection = { ...profile, guard: profile.guard === 'readOnly' ? 'typed' : profile.guard } as const
+    if ((await confirmPlan({ ...call, connection }, { rows: [row], objectName: profile.name })) === null)
+      return
+    await call.client.connections.remove({ connectionId: profile.id })
+    await printRows(call, ['action', 'object', 'result'], [{ ...row, result: 'done' }])
+  },
+})
+
+export const connections: CommandGroup = {
+  usage: 'connections',
+  summary: 'list, add, test and remove saved connections',
+  commands: [list, add, test, remove],
+}

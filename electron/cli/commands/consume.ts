@@ -1,0 +1,183 @@
+/** `loupe consume` */
+
+import { CSV_HEADER, recordAsCsv, recordAsJson } from '#contract/logic/record-text'
+import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
+import { MAX_DATE_MS } from '#contract/values'
+import { parseIntegerOption, UsageError } from '../../options.ts'
+import type { ClusterCall } from '../call.ts'
+import { clusterCommand } from '../command.ts'
+import { choiceFlag, FORMAT_FLAGS, integerFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
+import { countText, createLineFormatter, reportWarnings } from '../output.ts'
+import {
+  chooseFormats,
+  describeGaps,
+  describeUndecoded,
+  parseEnd,
+  parseFilters,
+  parseStart,
+  type ReadProgress,
+  withTopicSuggestion,
+} from '../read-records.ts'
+import { toPrintableText } from '../terminal.ts'
+
+const FLAGS = {
+  from: textFlag(
+    'POSITION',
+    'earliest (default), latest, an offset, a time, or group:ID for the offsets of a group',
+  ),
+  to: textFlag('POSITION', 'stop before this offset or time (default: the current end)'),
+  partition: { ...listFlag('N', 'read only this partition'), short: 'p' },
+  limit: {
+    ...integerFlag('stop after this many records', { min: 1, max: Number.MAX_SAFE_INTEGER }),
+    short: 'n',
+  },
+  last: integerFlag('print only this many of the newest records', { min: 1, max: MAX_SCAN_RECORDS }),
+  follow: { ...switchFlag('keep printing new records'), short: 'f' },
+  filter: listFlag('CONDITION', 'a text to search for, or a condition such as "total > 100"'),
+  where: textFlag(
+    'SCRIPT',
+    'a JavaScript condition with key, value, headers, partition, offset and timestamp',
+  ),
+  'case-sensitive': switchFlag('match the letter case in filters'),
+  'read-uncommitted': switchFlag('include records of open and aborted transactions'),
+  'key-format': choiceFlag('how to decode keys', FormatName.options, undefined),
+  'value-format': { ...choiceFlag('', FormatName.options, undefined), description: 'the same for values' },
+  format: choiceFlag(
+    'the output, where json has one record per line and raw only the values',
+    ['table', 'json', 'csv', 'raw'],
+    'table',
+  ),
+  spreadsheet: FORMAT_FLAGS.spreadsheet,
+}
+
+type ConsumeCall = ClusterCall<typeof FLAGS>
+
+export const consume = clusterCommand({
+  usage: 'consume <topic>',
+  summary: 'print the decoded records of a topic, without joining a group',
+  examples: [
+    'consume orders',
+    'consume orders --last 10 --follow',
+    'consume orders --from "2h ago" --filter "status = failed" --format json',
+  ],
+  flags: FLAGS,
+  run: (call) => {
+    const { flags, options } = call
+    const [topic = ''] = call.args
+    if (flags.follow && flags.to !== undefined) throw new UsageError('Use either --to or --follow.')
+    if (flags.last !== undefined && flags.limit !== undefined)
+      throw new UsageError('Use either --last or --limit.')
+    return withTopicSuggestion({ ...call, ...options, topic }, async () =>
+      printRecords(call, await toScanInput(call, topic)),
+    )
+  },
+})
+
+async function toScanInput(call: ConsumeCall, topic: string): Promise<ScanInput> {
+  const { flags, connectionId } = call
+  return {
+    connectionId,
+    topic,
+    from: parseStart(flags.from),
+    to: parseEnd(flags.to),
+    order: flags.last === undefined ? 'oldest' : 'newest',
+    partitions: flags.partition
+      .flatMap((text) => text.split(','))
+      .map((text) => parseIntegerOption(text, { name: 'partition', min: 0, max: 2_147_483_647 })),
+    limit: flags.last ?? flags.limit ?? Number.MAX_SAFE_INTEGER,
+    readLimit: null,
+    filters: parseFilters(flags.filter, flags['case-sensitive']),
+    predicate: flags.where ?? '',
+    isolation: flags['read-uncommitted'] ? 'readUncommitted' : 'readCommitted',
+    formats: await chooseFormats(
+      { ...call, ...call.options, topic },
+      { key: flags['key-format'], value: flags['value-format'] },
+    ),
+  }
+}
+
+async function printRecords(call: ConsumeCall, input: ScanInput): Promise<number> {
+  const { client, flags, terminal, options } = call
+  const format = createRecordFormatter(flags)
+  let remainingCount = flags.limit ?? Number.POSITIVE_INFINITY
+  const print = (records: readonly WholeRecord[]) => {
+    const printedRecords = records.slice(0, remainingCount)
+    remainingCount -= printedRecords.length
+    return terminal.print(format(printedRecords))
+  }
+  const newestRecords: WholeRecord[] = []
+  let progress: ReadProgress | null = null
+  for await (const event of client.messages.read(input, options)) {
+    if (event.type === 'records' && input.order === 'newest') newestRecords.push(...event.records)
+    else if (event.type === 'records') await print(event.records)
+    else if (event.type === 'progress') {
+      progress = event
+      terminal.progress(`${countText(event.scannedRecords, 'record')} read, ${event.matchedRecords} match`)
+    }
+  }
+  await print(newestRecords.reverse())
+  terminal.progress('')
+  if (progress === null) return 0
+  for (const note of describeUndecoded(progress)) terminal.note(note)
+  const exitCode = reportWarnings(call, describeGaps(progress))
+  if (!flags.follow || remainingCount === 0) return exitCode
+  // The tail starts at the offsets where the scan has ended, so that no record is missed or repeated.
+  const ranges = progress.partitions.map(({ partition, toOffset, position, error }) => ({
+    partition,
+    from: error === null ? toOffset : position,
+    to: Number.MAX_SAFE_INTEGER,
+  }))
+  let reportedNotes = ''
+  for await (const event of client.messages.read({ ...input, from: { type: 'live' }, ranges }, options)) {
+    if (event.type === 'records') await print(event.records)
+    if (remainingCount === 0) break
+    if (event.type !== 'progress') continue
+    const notes = [...describeGaps(event), event.undecoded?.reason ?? ''].join(' ').trim()
+    if (notes !== '' && notes !== reportedNotes) terminal.note(notes)
+    reportedNotes = notes
+  }
+  return exitCode
+}
+
+/** Returns a function that formats the next records. The header comes before the first records. */
+function createRecordFormatter({
+  format,
+  spreadsheet,
+}: ConsumeCall['flags']): (records: readonly WholeRecord[]) => string {
+  if (format === 'json') return (records) => records.map((record) => `${recordAsJson(record)}\n`).join('')
+  if (format === 'raw') {
+    const escape = process.stdout.isTTY ? toPrintableText : (text: string) => text
+    return (records) => records.map(({ value }) => `${escape(value.text)}\n`).join('')
+  }
+  let isFirst = true
+  let formatLine = createLineFormatter([], [])
+  return (records) => {
+    if (format === 'csv') {
+      const header = isFirst ? CSV_HEADER : ''
+      isFirst = false
+      return (
+        header + records.map((record) => recordAsCsv(record, spreadsheet ? 'spreadsheet' : 'raw')).join('')
+      )
+    }
+    const lines = records.map(toCells)
+    if (isFirst && lines.length > 0) {
+      isFirst = false
+      lines.unshift(['PARTITION', 'OFFSET', 'TIME', 'KEY', 'VALUE'])
+      formatLine = createLineFormatter(lines, [true, true])
+    }
+    return lines.map((cells) => formatLine(cells)).join('')
+  }
+}
+
+function toCells({ partition, offset, timestampMs, key, value }: WholeRecord): string[] {
+  const isDate = typeof timestampMs === 'number' && timestampMs >= 0 && timestampMs <= MAX_DATE_MS
+  const toText = ({ kind, text }: WholeRecord['key']) =>
+    kind === 'null' ? '-' : kind === 'binary' ? `base64:${text}` : text
+  return [
+    String(partition),
+    String(offset),
+    isDate ? new Date(timestampMs).toISOString() : String(timestampMs),
+    toText(key),
+    toText(value),
+  ]
+}

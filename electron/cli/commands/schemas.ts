@@ -1,0 +1,133 @@
+/** `loupe schemas` */
+
+import { CompatibilityLevel, type SchemaText, SchemaType } from '#contract/schemas'
+import { UsageError } from '../../options.ts'
+import type { Call } from '../call.ts'
+import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
+import { applyChanges } from '../confirm-plan.ts'
+import { choiceFlag, integerFlag, pairsFlag, parseChoice, switchFlag } from '../flags.ts'
+import { printObject, printRows, reportWarnings } from '../output.ts'
+import { checkSchema, getSchema, guessSchemaType, listSubjects } from '../read-cluster.ts'
+import { readUserFile } from '../read-input.ts'
+
+const VERSION_LIMITS = { min: 1, max: 2_147_483_647 }
+
+const DRAFT_FLAGS = {
+  type: choiceFlag('the format, if Loupe does not recognise it', SchemaType.options, undefined),
+  reference: { ...pairsFlag('a schema that this one imports'), placeholder: 'NAME=SUBJECT:VERSION' },
+}
+
+const list = readCommand({
+  usage: 'list',
+  summary: 'list the subjects with their latest versions',
+  examples: [
+    'schemas list',
+    'schemas list --bootstrap localhost:9092 --schema-registry http://localhost:8081',
+  ],
+  flags: {},
+  run: async (call) => {
+    const { subjects, warnings } = await listSubjects(call)
+    await printRows(call, ['subject', 'type', 'version', 'id', 'compatibility'], subjects)
+    return reportWarnings(call, warnings)
+  },
+})
+
+const get = readCommand({
+  usage: 'get <subject>',
+  summary: 'print a schema; with --format json, also its id and references',
+  examples: ['schemas get orders-value > order.avsc', 'schemas get orders-value --version 1 --format json'],
+  flags: { version: integerFlag('the version (default: the latest)', VERSION_LIMITS) },
+  run: async (call) => {
+    const { references, ...facts } = await getSchema(call, call.args[0] ?? '', call.flags.version)
+    if (call.flags.format !== 'table')
+      return printObject(call, facts, call.flags.format === 'json' ? { references } : {})
+    return call.terminal.print(`${facts.schema.trimEnd()}\n`)
+  },
+})
+
+const check = readCommand({
+  usage: 'check <subject> <file>',
+  summary: 'check a schema against the versions of a subject; the exit code is 1 if it is incompatible',
+  examples: ['schemas check orders-value order.avsc'],
+  flags: DRAFT_FLAGS,
+  run: async (call) => {
+    const [subject = ''] = call.args
+    const { facts, ...lists } = await checkSchema(call, { subject, schema: await readDraft(call) })
+    await printObject(call, facts, lists)
+    return reportWarnings(
+      call,
+      facts.isCompatible ? [] : [`The schema is not ${facts.compatibility} compatible.`],
+    )
+  },
+})
+
+const register = changeCommand({
+  usage: 'register <subject> <file>',
+  summary: 'add a version to a subject',
+  examples: [
+    'schemas register orders-value order.avsc',
+    'schemas register orders-value order.proto --reference money.proto=money:1',
+  ],
+  flags: DRAFT_FLAGS,
+  run: async (call) => {
+    const change = {
+      type: 'registerSchema',
+      subject: call.args[0] ?? '',
+      schema: await readDraft(call),
+    } as const
+    const { sameAsVersion } = (await checkSchema(call, change)).facts
+    if (sameAsVersion === null) return applyChanges(call, [change])
+    return call.terminal.note(`Nothing to do: the schema is version ${sameAsVersion} of ${change.subject}.`)
+  },
+})
+
+const compatibility = changeCommand({
+  usage: 'compatibility <subject> <level>',
+  summary: 'set the compatibility level of a subject; the level "default" removes it',
+  examples: ['schemas compatibility orders-value FULL_TRANSITIVE'],
+  flags: {},
+  run: (call) => {
+    const [subject = '', text = ''] = call.args
+    const level = parseChoice(text, [...CompatibilityLevel.options, 'default'], 'The level')
+    return applyChanges(call, [
+      { type: 'schemaCompatibility', subject, level: level === 'default' ? null : level },
+    ])
+  },
+})
+
+const remove = changeCommand({
+  usage: 'delete <subject>',
+  summary: 'delete a subject or one version',
+  examples: ['schemas delete orders-value --version 3'],
+  flags: {
+    version: integerFlag('the version (default: all)', VERSION_LIMITS),
+    permanent: switchFlag(
+      'remove versions that are already deleted, so that consumers can no longer fetch them',
+    ),
+  },
+  run: (call) => {
+    const { version = null, permanent: isPermanent } = call.flags
+    return applyChanges(call, [{ type: 'deleteSchema', subject: call.args[0] ?? '', version, isPermanent }])
+  },
+})
+
+export const schemas: CommandGroup = {
+  usage: 'schemas',
+  summary: 'list, print, check, register and delete schemas',
+  commands: [list, get, check, register, compatibility, remove],
+}
+
+async function readDraft({
+  args: [, file = ''],
+  flags,
+  terminal,
+}: Call<typeof DRAFT_FLAGS>): Promise<SchemaText> {
+  const references = flags.reference.map(([name, target]) => {
+    const [, subject, version] = /^(.+):([1-9]\d{0,8})$/.exec(target) ?? []
+    if (subject === undefined)
+      throw new UsageError(`--reference must be NAME=SUBJECT:VERSION, not "${name}=${target}".`)
+    return { name, subject, version: Number(version) }
+  })
+  const text = await readUserFile(file, terminal)
+  return { type: flags.type ?? (/\.avsc$/i.test(file) ? 'AVRO' : guessSchemaType(text)), text, references }
+}

@@ -1,0 +1,99 @@
+/** `loupe sql` and `npm run sql` */
+
+import { MIB } from '#broker/base/units'
+import { classifySqlType, createCsvFormatter, formatRowAsJson } from '#contract/logic/sql-text'
+import type { SqlColumn, SqlRow } from '#contract/sql'
+import type { Call } from '../call.ts'
+import { readCommand } from '../command.ts'
+import { type FORMAT_FLAGS, integerFlag, pairsFlag, switchFlag } from '../flags.ts'
+import { createLineFormatter } from '../output.ts'
+import { readUserFile } from '../read-input.ts'
+import { runSql } from '../run-sql.ts'
+
+const MAX_ROWS = 100_000_000
+
+const FLAGS = {
+  header: switchFlag('add a header row to csv output'),
+  param: pairsFlag('the value of :NAME'),
+  newest: switchFlag('use only the newest 10,000 records of each topic'),
+  memory: integerFlag('memory for DuckDB (default: 1024)', { min: 128, max: 1_048_576, placeholder: 'MIB' }),
+  timeout: integerFlag('time limit, excluding the time to read topics (default: 120)', {
+    min: 1,
+    max: 86_400,
+    placeholder: 'SECONDS',
+  }),
+}
+
+export const sql = readCommand({
+  usage: 'sql <query>',
+  summary: 'run a SQL query over topics and the files in the current directory; - reads it from stdin',
+  examples: [
+    'sql "SELECT status, count(*) FROM orders GROUP BY ALL"',
+    'sql "FROM orders WHERE id = :id" --param id=42 --format json',
+  ],
+  flags: FLAGS,
+  run: async (call) => {
+    const { client, flags, terminal, options } = call
+    const [text = ''] = call.args
+    const { runId, columns, rowCount, notes, isTruncated } = await runSql(call, {
+      text: text === '-' ? await readUserFile(text, terminal) : text,
+      parameters: Object.fromEntries(flags.param.map(([name, value]) => [name.replace(/^:/, ''), value])),
+      scope: flags.newest ? 'newest' : 'all',
+      filesFolder: process.cwd(),
+      limits: {
+        resultRows: MAX_ROWS,
+        ...(flags.memory === undefined ? {} : { memoryBytes: flags.memory * MIB }),
+        ...(flags.timeout === undefined ? {} : { timeoutMs: flags.timeout * 1_000 }),
+      },
+      onProgress: ({ step, doneRecords, totalRecords }) =>
+        terminal.progress(totalRecords === 0 ? step : `${step}: ${doneRecords} of ${totalRecords} records`),
+    })
+    let offset = 0
+    let rows = await client.sql.rows({ runId, offset }, options)
+    const { start, formatRow, end } = createFormatter(flags, columns, rows)
+    await terminal.print(start)
+    while (rows.length > 0) {
+      await terminal.print(rows.map((row, index) => formatRow(row, offset + index)).join(''))
+      offset += rows.length
+      rows = offset < rowCount ? await client.sql.rows({ runId, offset }, options) : []
+    }
+    await terminal.print(end)
+    for (const note of notes) terminal.note(note)
+    if (isTruncated) terminal.note(`The result was truncated at the limit of ${rowCount} rows.`)
+  },
+})
+
+interface Formatter {
+  readonly start: string
+  readonly formatRow: (row: SqlRow, index: number) => string
+  readonly end: string
+}
+
+/** In a table, `firstRows` determine the column widths. */
+function createFormatter(
+  { format, header, spreadsheet }: Call<typeof FLAGS & typeof FORMAT_FLAGS>['flags'],
+  columns: readonly SqlColumn[],
+  firstRows: readonly SqlRow[],
+): Formatter {
+  if (format === 'csv') {
+    const csv = createCsvFormatter(columns, spreadsheet ? 'spreadsheet' : 'raw')
+    return { start: header ? csv.header : '', formatRow: csv.formatRow, end: '' }
+  }
+  if (format === 'json')
+    return {
+      start: '[',
+      formatRow: (row, index) => (index > 0 ? ',\n' : '') + formatRowAsJson(columns, row),
+      end: ']\n',
+    }
+  const toCells = (row: SqlRow) => row.map((value) => value ?? 'NULL')
+  const names = columns.map(({ name }) => name)
+  const formatLine = createLineFormatter(
+    [names, ...firstRows.map(toCells)],
+    columns.map(({ type }) => classifySqlType(type) === 'number'),
+  )
+  return {
+    start: formatLine(names) + formatLine(formatLine.widths.map((width) => '-'.repeat(width))),
+    formatRow: (row) => formatLine(toCells(row)),
+    end: '',
+  }
+}

@@ -1,0 +1,27 @@
+/** Chooses how the text of commands and assistants becomes the bytes of a topic. */
+import type { FormatName } from '#contract/messages'
+import type { PayloadInput } from '#contract/producing'
+import type { PartEncoding } from '../services/shared/payloads/produce-target.ts'
+import type { ClusterContext } from './read-cluster.ts'
+import { chooseFormats, withTopicSuggestion } from './read-records.ts'
+
+export type TopicEncoding = Readonly<Record<'key' | 'value', PartEncoding>>
+
+/** Uses the chosen format, or else the subject of the topic, or else the format of its newest record. */
+export async function findTopicEncoding(
+  { client, connectionId, options }: ClusterContext,
+  topic: string,
+  chosenFormats?: Readonly<Record<'key' | 'value', FormatName | undefined>>,
+): Promise<TopicEncoding> {
+  const context = { client, connectionId, topic, ...options }
+  // Imported here, because it loads all codecs.
+  const { findProduceTarget } = await import('../services/shared/payloads/produce-target.ts')
+  const formats = await chooseFormats(context, chosenFormats)
+  return withTopicSuggestion(context, () => findProduceTarget({ ...context, services: client, formats }))
+}
+
+export function toPayloadInput(text: string | null, { format, schema }: PartEncoding): PayloadInput {
+  return text === null
+    ? { type: 'null' }
+    : { type: 'text', text, format, ...(schema === null ? {} : { schema }) }
+}

@@ -1,0 +1,111 @@
+/** Typed flags. A command lists its flags once; the help, the parser and the completion are derived from the list. */
+import { parseIntegerOption, UsageError } from '../options.ts'
+
+export interface Flag<Value> {
+  /** The name of the value in the help, or null for a switch. */
+  readonly placeholder: string | null
+  readonly description: string
+  readonly short?: string
+  readonly choices?: readonly string[]
+  /** Receives the value of each occurrence. @throws UsageError. */
+  parse(texts: readonly string[], name: string): Value
+}
+
+export type Flags = Readonly<Record<string, Flag<unknown>>>
+export type FlagValues<F extends Flags> = { readonly [Name in keyof F]: ReturnType<F[Name]['parse']> }
+
+export function switchFlag(description: string): Flag<boolean> {
+  return { placeholder: null, description, parse: (texts) => texts.length > 0 }
+}
+
+export function textFlag(placeholder: string, description: string): Flag<string | undefined> {
+  return { placeholder, description, parse: (texts) => texts.at(-1) }
+}
+
+export function listFlag(placeholder: string, description: string): Flag<readonly string[]> {
+  return { placeholder, description: `${description}; can be repeated`, parse: (texts) => texts }
+}
+
+/** A repeatable flag whose values have the form `NAME=VALUE`. */
+export function pairsFlag(description: string): Flag<readonly (readonly [string, string])[]> {
+  return {
+    ...listFlag('NAME=VALUE', description),
+    parse: (texts, name) =>
+      texts.map((text) => {
+        const [, key, value = ''] = /^([^=]+)=(.*)$/s.exec(text) ?? []
+        if (key === undefined) throw new UsageError(`--${name} must be NAME=VALUE, not "${text}".`)
+        return [key, value]
+      }),
+  }
+}
+
+export function integerFlag(
+  description: string,
+  {
+    min,
+    max,
+    placeholder = 'N',
+  }: { readonly min: number; readonly max: number; readonly placeholder?: string },
+): Flag<number | undefined> {
+  return {
+    placeholder,
+    description,
+    parse: (texts, name) => texts.map((text) => parseIntegerOption(text, { name, min, max })).at(-1),
+  }
+}
+
+/** Letter case is ignored. Without the flag, the value is `fallback`. */
+export function choiceFlag<const Choice extends string, const Fallback extends Choice | undefined>(
+  description: string,
+  choices: readonly Choice[],
+  fallback: Fallback,
+): Flag<Choice | Fallback> {
+  return {
+    placeholder: 'NAME',
+    description: `${description}: ${choices.join(', ')}${fallback === undefined ? '' : ` (default: ${fallback})`}`,
+    choices,
+    parse: (texts, name) => {
+      const text = texts.at(-1)
+      return text === undefined ? fallback : parseChoice(text, choices, `--${name}`)
+    },
+  }
+}
+
+/** Ignores letter case, dashes and underscores, so that `DescribeConfigs` is `DESCRIBE_CONFIGS`. @throws UsageError. */
+export function parseChoice<Choice extends string>(
+  text: string,
+  choices: readonly Choice[],
+  name: string,
+): Choice {
+  const normalize = (word: string) => word.toLowerCase().replace(/[-_]/g, '')
+  const choice = choices.find((candidate) => normalize(candidate) === normalize(text))
+  if (choice === undefined)
+    throw new UsageError(`${name} must be one of ${choices.join(', ')}, not "${text}".`)
+  return choice
+}
+
+export const FORMAT_FLAGS = {
+  format: choiceFlag('the output format', ['table', 'json', 'csv'], 'table'),
+  spreadsheet: switchFlag('keep text in csv output from running as a formula'),
+}
+
+export const DATA_DIRECTORY_FLAGS = {
+  'data-dir': textFlag('DIR', 'the data directory of the app (default: $LOUPE_HOME, or that of your user)'),
+}
+
+export const ADDRESS_FLAGS = {
+  bootstrap: { ...textFlag('HOST:PORT', 'the address of a cluster'), short: 'b' },
+  'command-config': textFlag('FILE', 'a client.properties or kcat file with the address and credentials'),
+  'schema-registry': textFlag('URL', 'the schema registry to use with --bootstrap or --command-config'),
+}
+
+export const CONNECTION_FLAGS = {
+  connection: { ...textFlag('NAME', 'a saved connection (default: the local cluster)'), short: 'c' },
+  ...ADDRESS_FLAGS,
+}
+
+export const CHANGE_FLAGS = {
+  'dry-run': switchFlag('print the plan and change nothing'),
+  yes: { ...switchFlag('apply the plan without asking'), short: 'y' },
+  confirm: textFlag('NAME', 'like --yes, for a connection that requires you to type the name'),
+}

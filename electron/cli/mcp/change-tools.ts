@@ -1,0 +1,176 @@
+/** The tools that change a cluster. On a remote cluster they only stage the change, and the user applies it in the app. */
+import { randomUUID } from 'node:crypto'
+import { z } from 'zod'
+import type { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import { TopicName } from '#contract/values'
+import { findTopicEncoding, toPayloadInput } from '../encode-records.ts'
+import { planReset, planTopicChanges } from '../plan-changes.ts'
+import { parseResetTarget } from '../read-cluster.ts'
+import { DRAFT_INPUT, toDraft } from './read-tools.ts'
+import { clusterTool, type Target, type Tool } from './tool.ts'
+
+const MAX_PRODUCED_RECORDS = 1_000
+
+const STAGING_TEXT = 'On a remote cluster, this only stages the change for the user.'
+const dryRun = z.boolean().default(false).describe('Only return the plan')
+const PartitionCount = z.int().min(1).max(10_000).optional()
+
+export const CHANGE_TOOLS: readonly Tool[] = [
+  clusterTool({
+    name: 'create_topic',
+    description: `Creates a topic. Counts that you omit get the defaults of the brokers. ${STAGING_TEXT}`,
+    effect: 'change',
+    input: {
+      topic: TopicName,
+      partitions: PartitionCount,
+      replicationFactor: z.int().min(1).max(32_767).optional(),
+      configs: z.record(z.string(), z.string()).default({}),
+      dryRun,
+    },
+    run: ({ topic, partitions = null, replicationFactor = null, configs, ...input }, target) =>
+      submitChanges(
+        target,
+        [{ type: 'createTopic', topic, partitionCount: partitions, replicationFactor, configs }],
+        input,
+      ),
+  }),
+  clusterTool({
+    name: 'change_topic',
+    description: `Changes configs of a topic, or adds partitions. ${STAGING_TEXT}`,
+    effect: 'destroy',
+    input: {
+      topic: z.string(),
+      configs: z.record(z.string(), z.string().nullable()).default({}).describe('null restores the default'),
+      partitions: PartitionCount.describe('The new total'),
+      dryRun,
+    },
+    run: ({ topic, configs, partitions, ...input }, target) =>
+      submitChanges(target, planTopicChanges(topic, { configs, partitionCount: partitions }), input),
+  }),
+  clusterTool({
+    name: 'delete_topic',
+    description: `Deletes a topic and its records for good. ${STAGING_TEXT}`,
+    effect: 'destroy',
+    input: { topic: z.string(), dryRun },
+    run: (input, target) => submitChanges(target, [{ type: 'deleteTopic', topic: input.topic }], input),
+  }),
+  clusterTool({
+    name: 'reset_group_offsets',
+    description: `Moves the offsets of a consumer group, to read records again or to skip them. The group must have no members when the change is applied. ${STAGING_TEXT}`,
+    effect: 'destroy',
+    input: {
+      group: z.string(),
+      to: z.string().describe('earliest, latest, an offset, or a time ("2h ago", ISO 8601)'),
+      topics: z
+        .array(z.string())
+        .default([])
+        .describe('TOPIC, or TOPIC:0,1 for some partitions. Default: all topics of the group'),
+      dryRun,
+    },
+    run: async ({ group: groupId, to, topics, ...input }, target) => {
+      const { offsets, rows, memberCount } = await planReset(target, {
+        groupId,
+        strategy: parseResetTarget(to),
+        topics,
+      })
+      const options = { ...input, isProblemTemporary: memberCount > 0 }
+      return {
+        ...(await submitChanges(target, [{ type: 'groupOffsets', groupId, offsets }], options)),
+        partitions: rows,
+      }
+    },
+  }),
+  clusterTool({
+    name: 'register_schema',
+    description: `Adds a version of a schema to a subject. ${STAGING_TEXT}`,
+    effect: 'change',
+    input: { ...DRAFT_INPUT, dryRun },
+    run: (input, target) => submitChanges(target, [{ type: 'registerSchema', ...toDraft(input) }], input),
+  }),
+  clusterTool({
+    name: 'produce_records',
+    description:
+      'Produces records to a topic of a throw-away cluster or of the local cluster. If the topic has a schema, pass JSON text, which is encoded with it. Remote clusters refuse this.',
+    effect: 'change',
+    input: {
+      topic: z.string(),
+      records: z
+        .array(
+          z.strictObject({
+            key: z.string().nullable().default(null),
+            value: z.string().nullable().describe('Text or JSON text; null is a tombstone'),
+            headers: z.record(z.string(), z.string()).default({}),
+            partition: z.int().min(0).nullable().default(null),
+          }),
+        )
+        .min(1)
+        .max(MAX_PRODUCED_RECORDS),
+    },
+    run: async ({ topic, records }, target) => {
+      if (target.access !== 'apply')
+        throw new AppError(
+          'read-only',
+          `Assistants cannot produce to ${target.name}, because records cannot be staged.`,
+        )
+      const encoding = await findTopicEncoding(target, topic)
+      const batch = {
+        connectionId: target.writableId,
+        topic,
+        records: records.map(({ key, value, headers, partition }) => ({
+          key: toPayloadInput(key, encoding.key),
+          value: toPayloadInput(value, encoding.value),
+          headers: Object.entries(headers).map(([name, text]) => ({
+            key: name,
+            value: { type: 'text', text } as const,
+          })),
+          partition,
+          timestampMs: null,
+        })),
+      }
+      const { producing } = target.client
+      const invalid = await producing.checkBatch(batch, target.options)
+      const { writtenCount, problem } =
+        invalid === null
+          ? await producing.sendBatch({ ...batch, feedId: randomUUID(), isLast: true, compression: 'none' })
+          : { writtenCount: 0, problem: invalid }
+      if (problem === null) return { writtenCount, valueEncoding: encoding.value.description }
+      throw new AppError(
+        'invalid-input',
+        `records[${problem.index}]: ${problem.message} Records written: ${writtenCount}.`,
+      )
+    },
+  }),
+]
+
+/** Applies or stages changes. A change with a temporary problem can be staged, because the user applies it later. */
+async function submitChanges(
+  { client, options, access, name, writableId: connectionId }: Target,
+  changes: ClusterChange[],
+  {
+    dryRun: isDryRun,
+    isProblemTemporary = false,
+  }: { readonly dryRun: boolean; readonly isProblemTemporary?: boolean },
+) {
+  const previews = await client.changes.preview({ connectionId, changes }, options)
+  const plan = previews.map(({ command: _command, target: _target, ...preview }) => preview)
+  if (isDryRun) return { state: 'planned', plan }
+  const problems = previews.flatMap(({ problem }) => problem ?? [])
+  if (problems.length > 0 && !(access === 'stage' && isProblemTemporary))
+    throw new AppError('invalid-input', `${problems.join(' ')} Nothing was changed.`)
+  if (access === 'stage') {
+    await client.changes.stage({ connectionId, changes })
+    return {
+      state: 'staged',
+      next: `Nothing has changed yet. Ask the user to open ${name} in the Loupe app and review the staged changes.`,
+      plan,
+    }
+  }
+  const results = await client.changes.apply({ connectionId, changes: changes.map((change) => ({ change })) })
+  const errors = results.flatMap(({ error }) => error ?? [])
+  if (errors.length === 0) return { state: 'applied', plan }
+  throw new AppError(
+    'broker-error',
+    `${errors.length} of ${results.length} changes failed; the others were applied. ${errors.join(' ')}`,
+  )
+}

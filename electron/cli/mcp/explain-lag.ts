@@ -1,0 +1,85 @@
+/** Explains the lag of a group from two samples of its offsets. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type ClusterContext, describeGroup } from '../read-cluster.ts'
+
+type Sample = Awaited<ReturnType<typeof describeGroup>>
+
+/** Number of partitions that a finding names. */
+const MAX_NAMED_PARTITIONS = 10
+
+export async function explainLag(context: ClusterContext, groupId: string, seconds: number) {
+  const before = await describeGroup(context, groupId)
+  // An empty group cannot advance, so watching it would tell nothing.
+  const watchedSeconds = before.members.length === 0 ? 0 : seconds
+  await sleep(watchedSeconds * 1_000, null, context.options)
+  const after = watchedSeconds === 0 ? before : await describeGroup(context, groupId)
+  const { facts, partitions, members, warnings } = after
+  return {
+    ...facts,
+    findings: findCauses(before, after, watchedSeconds),
+    partitions: partitions.toSorted((a, b) => (b.lag ?? 0) - (a.lag ?? 0)),
+    members,
+    warnings,
+  }
+}
+
+export function findCauses(before: Sample, after: Sample, seconds: number): string[] {
+  const nameOf = ({ topic, partition }: Sample['partitions'][number]) => `${topic}-${partition}`
+  const earlierRows = new Map(before.partitions.map((row) => [nameOf(row), row]))
+  const rows = after.partitions.map((row) => {
+    const earlier = earlierRows.get(nameOf(row)) ?? row
+    const advance = (field: 'committedOffset' | 'endOffset') =>
+      Number(row[field] ?? 0) - Number(earlier[field] ?? row[field] ?? 0)
+    return {
+      ...row,
+      hadLag: (earlier.lag ?? 0) > 0,
+      readCount: advance('committedOffset'),
+      writtenCount: advance('endOffset'),
+    }
+  })
+  const finding = (text: string, isAffected: (row: (typeof rows)[number]) => boolean) => {
+    const affectedRows = rows.filter(isAffected)
+    const names = affectedRows
+      .slice(0, MAX_NAMED_PARTITIONS)
+      .map((row) => `${nameOf(row)} (offset ${row.committedOffset ?? 'none'})`)
+    return names.length === 0
+      ? []
+      : [`${text}: ${names.join(', ')}${affectedRows.length > names.length ? ' and more' : ''}.`]
+  }
+  const findings = [
+    ...finding(
+      'Retention deleted records before the group read them',
+      (row) => row.committedOffset !== null && Number(row.committedOffset) < (row.startOffset ?? 0),
+    ),
+    ...finding('The lag is unknown, because the partition cannot be read', (row) => row.endOffset === null),
+    ...finding(
+      'The group has committed no offset, so the lag is unknown',
+      (row) => row.committedOffset === null,
+    ),
+  ]
+  const { lag, state } = after.facts
+  if (after.members.length === 0)
+    return [`The group has no members, so nothing reads. Its lag is ${lag ?? 'unknown'}.`, ...findings]
+  if (/rebalance|assigning|reconciling/i.test(state)) findings.push(`The group is rebalancing (${state}).`)
+  const idleCount = after.members.filter(({ partitions }) => partitions === 0).length
+  if (idleCount > 0)
+    findings.push(`Members without a partition: ${idleCount}. More consumers would not help.`)
+  const rateOf = (field: 'readCount' | 'writtenCount') =>
+    rows.reduce((sum, row) => sum + row[field], 0) / seconds
+  const [readRate, writeRate] = [rateOf('readCount'), rateOf('writtenCount')]
+  const forecast =
+    readRate > writeRate
+      ? `It catches up in about ${Math.ceil((lag ?? 0) / (readRate - writeRate))} s.`
+      : `The lag ${readRate < writeRate ? 'grew' : 'did not fall'}.`
+  return [
+    lag === 0
+      ? 'The group has no lag.'
+      : `In ${seconds} s, the group committed ${readRate.toFixed(1)} records/s while producers wrote ${writeRate.toFixed(1)}. ${forecast}`,
+    ...finding('No member is assigned', (row) => row.hadLag && row.clients.length === 0),
+    ...finding(
+      `No commit in ${seconds} s despite lag; the consumer is stuck at this record, or commits rarely`,
+      (row) => row.hadLag && row.readCount === 0 && row.clients.length > 0,
+    ),
+    ...findings,
+  ]
+}

@@ -1,0 +1,159 @@
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { ConnectionId } from '#contract/values'
+import type { App } from '../../compose.ts'
+import { createCommandFixture } from '../../testing/command-fixture.ts'
+import { commandScript } from '../../testing/command-script.ts'
+import { PLAINTEXT_SETTINGS } from '../../testing/connections-fixture.ts'
+import { CALL_CONTEXT } from '../../testing/sql-fixture.ts'
+import { MAX_RESULT_CHARACTERS } from './limit-result.ts'
+
+const loupe = createCommandFixture()
+const assistant = new Client({ name: 'test', version: '1' })
+let cluster: RunningCluster
+
+async function call(name: string, input: Record<string, unknown> = {}) {
+  const [content] = (await assistant.callTool({ name, arguments: input })).content
+  const text = content?.type === 'text' ? content.text : ''
+  expect(text.length).toBeLessThanOrEqual(MAX_RESULT_CHARACTERS)
+  return JSON.parse(text)
+}
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 })
+  const args = [commandScript('loupe'), 'mcp', '--data-dir', loupe.dataDirectory]
+  const env = { LOUPE_BUNDLED_WORKERS: process.env['LOUPE_BUNDLED_WORKERS'] ?? '' }
+  await assistant.connect(new StdioClientTransport({ command: process.execPath, args, env }))
+})
+afterAll(async () => {
+  await assistant.close()
+  await cluster.stop()
+  loupe.remove()
+})
+
+it('describes each tool, and marks those that only read', async () => {
+  const { tools } = await assistant.listTools()
+  expect(tools.filter(({ description = '' }) => description.length < 25)).toEqual([])
+  const isReadOnly = Object.fromEntries(
+    tools.map(({ name, annotations }) => [name, annotations?.readOnlyHint]),
+  )
+  expect(isReadOnly).toMatchObject({
+    search_records: true,
+    run_sql: true,
+    delete_topic: false,
+    break_broker: false,
+  })
+})
+
+it('starts, uses, breaks and stops a throw-away cluster without the app', async () => {
+  const { connection } = await call('start_cluster', { brokers: 2 })
+  const topic = { connection, topic: 'orders' }
+  expect(await call('create_topic', { ...topic, replicationFactor: 2 })).toMatchObject({ state: 'applied' })
+  const draft = (fields: string) => ({
+    connection,
+    subject: 'orders-value',
+    schema: `{"type":"record","name":"O","fields":[${fields}]}`,
+  })
+  const field = '{"name":"email","type":"string"}'
+  await call('register_schema', draft(field))
+  expect(await call('check_schema', draft(`${field},{"name":"id","type":"long"}`))).toMatchObject({
+    isCompatible: false,
+    problems: [{ version: 1 }],
+  })
+  expect(
+    await call('produce_records', { ...topic, records: [{ value: '{"email":"a@b.c"}' }] }),
+  ).toMatchObject({ writtenCount: 1 })
+  expect(await call('get_record', { ...topic, partition: 0, offset: 0 })).toMatchObject({
+    value: '{"email":"a@b.c"}',
+  })
+  await call('reset_group_offsets', { connection, group: 'billing', to: 'earliest', topics: ['orders'] })
+  expect((await call('explain_group_lag', { connection, group: 'billing' })).findings).toEqual([
+    'The group has no members, so nothing reads. Its lag is 1.',
+  ])
+  await call('break_broker', { connection, brokerId: 2, action: 'stop' })
+  await expect
+    .poll(() => call('describe_topic', topic), { timeout: 30_000 })
+    .toMatchObject({ partitions: [{ inSync: [1] }] })
+  await call('stop_cluster', { connection })
+  expect((await call('list_connections')).connections).toEqual([])
+})
+
+describe('a remote cluster', () => {
+  const topic = { connection: 'Shop', topic: 'people' }
+  let app: App
+  let connectionId: ConnectionId
+  const allow = (access: 'read' | 'change') =>
+    app.services.settings.update({ assistantAccess: { [connectionId]: access } }, CALL_CONTEXT)
+  beforeAll(async () => {
+    app = await loupe.startApp()
+    const save = (name: string) =>
+      app.services.connections.save(
+        {
+          ...PLAINTEXT_SETTINGS,
+          name,
+          bootstrapServers: cluster.bootstrap,
+          schemaRegistry: null,
+          guard: 'open',
+          color: 1,
+          environment: 'staging',
+          secrets: { password: 'hunter2' },
+        },
+        CALL_CONTEXT,
+      )
+    connectionId = ConnectionId.parse((await save('Shop')).id)
+    await save('Hidden')
+    await loupe.run(['topics', 'create', 'people', '-c', 'Shop', '--yes'])
+    const lines = Array.from({ length: 100 }, (_, id) =>
+      JSON.stringify({ id, email: 'ann@example.org', bio: 'x '.repeat(900) }),
+    )
+    await loupe.run(['produce', 'people', '-c', 'Shop', '--yes'], lines.join('\n'))
+  })
+  afterAll(() => app.dispose())
+
+  it('is hidden until the user allows it, and then read-only', async () => {
+    expect((await call('list_topics', { connection: 'Shop' })).error).toContain(
+      'No connection named Shop is open',
+    )
+    await allow('read')
+    expect((await call('list_connections')).connections).toEqual([
+      { name: 'Shop', environment: 'staging', access: 'read' },
+    ])
+    expect((await call('delete_topic', topic)).error).toContain('may only read Shop')
+  })
+
+  it('masks records and SQL, and keeps SQL from other connections and from files', async () => {
+    const { records } = await call('search_records', { ...topic, filters: ['id = 7'] })
+    expect(JSON.parse(records[0].value)).toMatchObject({ id: 7, email: expect.not.stringContaining('ann') })
+    const query = (text: string) => call('run_sql', { connection: 'Shop', query: text })
+    expect((await query('SELECT DISTINCT upper(email) FROM people')).rows).toEqual([
+      [expect.not.stringContaining('ANN')],
+    ])
+    expect((await query('FROM Hidden.people')).error).toContain('does not exist')
+    expect((await query('FROM Shop.people')).error).toContain('does not exist')
+    expect((await query(`FROM read_text('${loupe.dataDirectory}/secrets.json')`)).error).toBeDefined()
+  })
+
+  it('says when it cuts a result', async () => {
+    const { cut, records } = await call('search_records', { ...topic, limit: 100 })
+    expect(cut).toContain(`Only the first ${records.length} of 100 records fit.`)
+  })
+
+  it('only stages changes, which the user then applies in the app', async () => {
+    await allow('change')
+    expect(await call('delete_topic', topic)).toMatchObject({ state: 'staged' })
+    expect((await call('produce_records', { ...topic, records: [{ value: 'x' }] })).error).toContain(
+      'cannot produce',
+    )
+    expect((await call('break_broker', { connection: 'Shop', brokerId: 1, action: 'kill' })).error).toContain(
+      'Only a throw-away',
+    )
+    expect((await call('list_topics', { connection: 'Shop' })).topics).toHaveLength(1)
+    const { value } = await app.services.changes
+      .plan({ connectionId }, CALL_CONTEXT)
+      [Symbol.asyncIterator]()
+      .next()
+    expect(value).toEqual([{ type: 'deleteTopic', topic: 'people' }])
+  })
+})

@@ -1,0 +1,166 @@
+/** The tools that describe clusters, topics, groups, schemas and ACLs. */
+import { z } from 'zod'
+import { AccessCheckRequest } from '#contract/acls'
+import { SchemaReference, SchemaType } from '#contract/schemas'
+import {
+  checkSchema,
+  describeTopic,
+  getSchema,
+  guessSchemaType,
+  listAcls,
+  listGroups,
+  listSubjects,
+  listTopics,
+} from '../read-cluster.ts'
+import { explainLag } from './explain-lag.ts'
+import { clusterTool, listAllowedConnections, SETTINGS_HINT, type Tool, tool } from './tool.ts'
+
+const NameFilter = z.string().default('').describe('Only names that contain this text')
+const contains = (name: string, text: string) => name.toLowerCase().includes(text.toLowerCase())
+
+export const DRAFT_INPUT = {
+  subject: z.string().min(1).describe('Usually TOPIC-value or TOPIC-key'),
+  schema: z.string().describe('The text of an Avro, Protobuf or JSON schema'),
+  type: SchemaType.optional().describe('Default: recognised from the text'),
+  references: z.array(SchemaReference).default([]),
+}
+
+export function toDraft({ subject, schema, type, references }: z.output<z.ZodObject<typeof DRAFT_INPUT>>) {
+  return { subject, schema: { type: type ?? guessSchemaType(schema), text: schema, references } }
+}
+
+export const READ_TOOLS: readonly Tool[] = [
+  tool({
+    name: 'list_connections',
+    description:
+      'Lists the Kafka clusters that you may use. With access "read" you can only read. With "stage", your changes wait for the user in the Loupe app. With "apply", they take effect at once.',
+    effect: 'read',
+    input: z.strictObject({}),
+    run: async (_, { backend, clusters }) => ({
+      connections: [
+        ...(await listAllowedConnections(backend)).map(({ profile: { name, environment }, access }) => ({
+          name,
+          environment,
+          access,
+        })),
+        ...clusters
+          .list()
+          .map(([name, { bootstrap }]) => ({ name, environment: 'throw-away', access: 'apply', bootstrap })),
+      ],
+      hint: `Other connections are hidden. ${SETTINGS_HINT} start_cluster needs no permission.`,
+    }),
+  }),
+  clusterTool({
+    name: 'describe_cluster',
+    description:
+      'Shows the health of a cluster: its brokers, the controller, and the numbers of offline and under-replicated partitions. Start here when something is wrong.',
+    effect: 'read',
+    input: {},
+    run: (_, { client, connectionId, options }) => client.brokers.summary({ connectionId }, options),
+  }),
+  clusterTool({
+    name: 'list_topics',
+    description: 'Lists topics with their partition counts, replication factors and unhealthy partitions.',
+    effect: 'read',
+    input: { contains: NameFilter, includeInternal: z.boolean().default(false) },
+    run: async (input, target) => ({
+      topics: (await listTopics(target, input.includeInternal)).filter(({ name }) =>
+        contains(name, input.contains),
+      ),
+    }),
+  }),
+  clusterTool({
+    name: 'describe_topic',
+    description:
+      'Shows the partitions of a topic with leaders, offsets and sizes, its configs, and the groups that read it.',
+    effect: 'read',
+    input: {
+      topic: z.string(),
+      includeDefaults: z.boolean().default(false).describe('Also list inherited configs'),
+    },
+    run: async ({ topic, includeDefaults }, target) => {
+      const { facts, ...lists } = await describeTopic(target, topic, includeDefaults)
+      const groups = await target.client.topics.consumers(
+        { connectionId: target.connectionId, name: topic },
+        target.options,
+      )
+      return { ...facts, ...lists, groups }
+    },
+  }),
+  clusterTool({
+    name: 'list_groups',
+    description:
+      'Lists consumer groups with their state, members, topics and lag in records, largest lag first.',
+    effect: 'read',
+    input: { contains: NameFilter },
+    run: async (input, target) => {
+      const { groups, warnings } = await listGroups(target)
+      const matches = groups.filter(({ group }) => contains(group, input.contains))
+      return { groups: matches.sort((a, b) => (b.lag ?? 0) - (a.lag ?? 0)), warnings }
+    },
+  }),
+  clusterTool({
+    name: 'explain_group_lag',
+    description:
+      'Explains why a consumer group is behind. Watches it for a few seconds, and returns findings (no members, partitions that do not advance, consumers slower than producers, lost records) with the offsets and members.',
+    effect: 'read',
+    input: {
+      group: z.string(),
+      seconds: z
+        .int()
+        .min(1)
+        .max(30)
+        .default(6)
+        .describe('How long to watch. Consumers usually commit every 5 seconds'),
+    },
+    run: ({ group, seconds }, target) => explainLag(target, group, seconds),
+  }),
+  clusterTool({
+    name: 'list_schemas',
+    description:
+      'Lists the subjects of the schema registry with their format, latest version and compatibility level.',
+    effect: 'read',
+    input: { contains: NameFilter },
+    run: async (input, target) => {
+      const { subjects, warnings } = await listSubjects(target)
+      return { subjects: subjects.filter(({ subject }) => contains(subject, input.contains)), warnings }
+    },
+  }),
+  clusterTool({
+    name: 'get_schema',
+    description: 'Returns the text, id and references of a schema.',
+    effect: 'read',
+    input: {
+      subject: DRAFT_INPUT.subject,
+      version: z.int().min(1).optional().describe('Default: the latest'),
+    },
+    run: ({ subject, version }, target) => getSchema(target, subject, version),
+  }),
+  clusterTool({
+    name: 'check_schema',
+    description:
+      'Checks whether the registry would accept a new version of a schema. Returns each incompatibility with its line and a fix, and the changed fields. Registers nothing.',
+    effect: 'read',
+    input: DRAFT_INPUT,
+    run: async (input, target) => {
+      const { facts, ...lists } = await checkSchema(target, toDraft(input))
+      return { ...facts, ...lists }
+    },
+  }),
+  clusterTool({
+    name: 'list_acls',
+    description: 'Lists the ACLs of a cluster.',
+    effect: 'read',
+    input: { principal: z.string().optional().describe('Such as User:billing') },
+    run: ({ principal }, target) => listAcls(target, principal),
+  }),
+  clusterTool({
+    name: 'check_access',
+    description:
+      'Says whether a principal may perform an operation on a resource, and which ACL decides. Use it for an authorization error.',
+    effect: 'read',
+    input: { ...AccessCheckRequest.shape, host: AccessCheckRequest.shape.host.default('*') },
+    run: (question, { client, connectionId, options }) =>
+      client.acls.checkAccess({ connectionId, question }, options),
+  }),
+]

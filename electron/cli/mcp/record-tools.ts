@@ -1,0 +1,154 @@
+/** The tools that read records. The back end masks them, because the connection id marks the caller as an assistant. */
+import fs from 'node:fs/promises'
+import os from 'node:os'
+import path from 'node:path'
+import { z } from 'zod'
+import { AppError } from '#contract/errors'
+import type { ScanInput, WholeRecord } from '#contract/messages'
+import {
+  chooseFormats,
+  describeGaps,
+  describeUndecoded,
+  parseEnd,
+  parseFilters,
+  parseStart,
+  type ReadProgress,
+  withTopicSuggestion,
+} from '../read-records.ts'
+import { runSql } from '../run-sql.ts'
+import { clusterTool, type Target, type Tool } from './tool.ts'
+
+const MAX_RECORDS = 200
+const MAX_SQL_ROWS = 1_000
+/** Keeps a search of a large topic from running for minutes. */
+const DEFAULT_READ_LIMIT = 200_000
+/** In a list, each key, value and header is cut to this length. */
+const LISTED_CHARACTERS = 2_000
+
+export const RECORD_TOOLS: readonly Tool[] = [
+  clusterTool({
+    name: 'search_records',
+    description:
+      'Finds records in a topic, newest first, and decodes Avro, Protobuf and JSON. It joins no group and commits nothing. Sensitive fields can be masked.',
+    effect: 'read',
+    input: {
+      topic: z.string(),
+      filters: z
+        .array(z.string())
+        .max(16)
+        .default([])
+        .describe(
+          'All must match. A text to search for, or a condition: "key = c-1", "total > 100 and status != paid", "header source = web", "voucher exists", "note ~ ^A"',
+        ),
+      from: z
+        .string()
+        .optional()
+        .describe('An offset, a time ("2h ago", ISO 8601), or group:ID for the offsets of a group'),
+      to: z.string().optional().describe('An offset or a time, exclusive'),
+      partitions: z.array(z.int().min(0)).default([]),
+      order: z.enum(['newest', 'oldest']).default('newest'),
+      limit: z.int().min(1).max(MAX_RECORDS).default(10),
+      readLimit: z.int().min(1).default(DEFAULT_READ_LIMIT).describe('Maximum number of records to examine'),
+    },
+    run: async ({ topic, filters, from, to, partitions, order, limit, readLimit }, target) => {
+      const range = { from: parseStart(from), to: parseEnd(to), partitions, order, limit, readLimit }
+      const { records, ...outcome } = await readRecords(target, {
+        topic,
+        ...range,
+        filters: parseFilters(filters, false),
+      })
+      return { ...outcome, records: records.map((record) => toResult(record, LISTED_CHARACTERS)) }
+    },
+  }),
+  clusterTool({
+    name: 'get_record',
+    description: 'Returns one record with its whole value. Use it when search_records has cut a value.',
+    effect: 'read',
+    input: { topic: z.string(), partition: z.int().min(0), offset: z.int().min(0) },
+    run: async ({ topic, partition, offset }, target) => {
+      const range = { from: { type: 'offset', offset }, to: { type: 'offset', offset: offset + 1 } } as const
+      const input = {
+        topic,
+        ...range,
+        partitions: [partition],
+        order: 'oldest' as const,
+        limit: 1,
+        readLimit: null,
+        filters: [],
+      }
+      const { records, warnings } = await readRecords(target, input)
+      const [record] = records
+      if (record !== undefined) return { ...toResult(record, Number.POSITIVE_INFINITY), warnings }
+      throw new AppError(
+        'not-found',
+        warnings[0] ?? `${topic}-${partition} has no committed record at offset ${offset}.`,
+      )
+    },
+  }),
+  clusterTool({
+    name: 'run_sql',
+    description:
+      'Runs one DuckDB SELECT over topics, to count, group or join records. Each topic is a table (quote names with dots or dashes); its columns are the fields of the value, and _key, _partition, _offset, _timestamp and _headers. The tables kafka.topics, kafka.partitions, kafka.configs, kafka.groups, kafka.acls and kafka.subjects describe the cluster. Masked fields are masked before the query sees them.',
+    effect: 'read',
+    input: {
+      query: z.string(),
+      scope: z
+        .enum(['newest', 'all'])
+        .default('newest')
+        .describe('newest reads 10,000 records per topic; all reads whole topics'),
+    },
+    run: async ({ query, scope }, target) => {
+      // An empty folder, so that the query cannot read the user's files, which are not masked.
+      const filesFolder = await fs.mkdtemp(path.join(os.tmpdir(), 'loupe-no-files-'))
+      try {
+        const limits = { resultRows: MAX_SQL_ROWS }
+        const result = await runSql(target, { text: query, parameters: {}, scope, filesFolder, limits })
+        const rows = await target.client.sql.rows({ runId: result.runId, offset: 0 }, target.options)
+        const isCut = result.isTruncated || rows.length < result.rowCount
+        const notes = [...result.notes, ...(isCut ? [`The result was cut after ${rows.length} rows.`] : [])]
+        return { columns: result.columns, readRecords: result.readRecords, scope, notes, rows }
+      } finally {
+        await fs.rm(filesFolder, { recursive: true, force: true })
+      }
+    },
+  }),
+]
+
+async function readRecords(
+  target: Target,
+  input: Omit<ScanInput, 'connectionId' | 'predicate' | 'isolation'>,
+) {
+  const { client, connectionId, options } = target
+  const context = { ...target, topic: input.topic }
+  const formats = await chooseFormats(context)
+  const records: WholeRecord[] = []
+  let progress: ReadProgress | null = null
+  let isComplete = false
+  await withTopicSuggestion(context, async () => {
+    // No JavaScript condition: it sees unmasked records, and its error message could reveal them.
+    const scan = { ...input, connectionId, formats, predicate: '', isolation: 'readCommitted' } as const
+    for await (const event of client.messages.read(scan, options)) {
+      if (event.type === 'records') records.push(...event.records)
+      else if (event.type === 'progress') progress = event
+      else isComplete = event.reason === 'end' && event.rest.length === 0
+    }
+  })
+  const describe = (last: ReadProgress | null) => ({
+    examinedCount: last?.scannedRecords ?? 0,
+    warnings: last === null ? [] : [...describeGaps(last), ...describeUndecoded(last)],
+  })
+  return { ...describe(progress), isComplete, records }
+}
+
+function toResult(
+  { partition, offset, timestampMs, key, value, headers }: WholeRecord,
+  maxCharacters: number,
+) {
+  const toText = ({ kind, text }: WholeRecord['key']) => {
+    if (kind === 'null') return null
+    const cutNote = text.length > maxCharacters ? `… (cut: ${text.length} characters in all)` : ''
+    return `${kind === 'binary' ? 'base64:' : ''}${text.slice(0, maxCharacters)}${cutNote}`
+  }
+  const headerTexts = headers.map((header) => [header.key, toText(header.value)])
+  return { partition, offset, timestampMs, key: toText(key), headers: headerTexts, value: toText(value) }
+}

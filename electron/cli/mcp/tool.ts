@@ -1,0 +1,105 @@
+/** Defines a tool for assistants, and decides which connections it may reach. */
+
+import { z } from 'zod'
+import type { ConnectionProfile } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import { type ConnectionId, toAssistantId, withoutVariant } from '#contract/values'
+import type { Backend } from '../call.ts'
+import type { ClusterContext } from '../read-cluster.ts'
+import { findConnection } from '../select-connection.ts'
+import type { ScratchClusters } from './scratch-clusters.ts'
+
+export interface ToolContext {
+  readonly backend: Backend
+  readonly clusters: ScratchClusters
+  readonly signal: AbortSignal
+}
+
+export interface Tool<Input = unknown> {
+  readonly name: string
+  readonly description: string
+  readonly effect: 'read' | 'change' | 'destroy'
+  readonly input: z.ZodType<Input>
+  /** Returns an object that `formatResult` can shorten. */
+  run(input: Input, context: ToolContext): Promise<object>
+}
+
+/** What an assistant may do: read, also stage changes for the user, or also apply them. */
+export type Access = 'read' | 'stage' | 'apply'
+
+/** `connectionId` reads masked records and refuses changes. */
+export interface Target extends ClusterContext, ToolContext {
+  readonly name: string
+  readonly access: Access
+  /** The id with which changes are staged or applied. */
+  readonly writableId: ConnectionId
+}
+
+export const SETTINGS_HINT = 'The user can allow it in Loupe, under Settings, Coding assistants.'
+
+export function tool<Input>(definition: Tool<Input>): Tool {
+  return definition
+}
+
+/** A tool for one cluster. Its input also has the name of the connection. */
+export function clusterTool<Shape extends z.ZodRawShape>(
+  definition: Pick<Tool, 'name' | 'description' | 'effect'> & {
+    readonly input: Shape
+    run(input: z.output<z.ZodObject<Shape>>, target: Target): Promise<object>
+  },
+): Tool {
+  const connection = z.string().describe('A name from list_connections')
+  return {
+    ...definition,
+    input: z.strictObject({ connection, ...definition.input }),
+    run: async (input: z.output<z.ZodObject<Shape>> & { readonly connection: string }, context) => {
+      const target = await findTarget(input.connection, context)
+      if (definition.effect !== 'read' && target.access === 'read')
+        throw new AppError('read-only', `Assistants may only read ${target.name}. ${SETTINGS_HINT}`)
+      return definition.run(input, target)
+    },
+  }
+}
+
+/** Returns the saved connections that the user has allowed. */
+export async function listAllowedConnections({ client }: Backend) {
+  const { assistantAccess } = await client.settings.get({})
+  const toAccess = ({ id, kind, guard }: ConnectionProfile): Access => {
+    if (assistantAccess[id] !== 'change' || guard === 'readOnly') return 'read'
+    return kind === 'local' ? 'apply' : 'stage'
+  }
+  return (await client.connections.list({}))
+    .filter(({ id }) => Object.hasOwn(assistantAccess, id))
+    .map((profile) => ({ profile, access: toAccess(profile) }))
+}
+
+async function findTarget(name: string, context: ToolContext): Promise<Target> {
+  const { backend, clusters, signal } = context
+  const { client } = backend
+  const base = { ...context, client, options: { signal } }
+  const scratch = clusters.find(name)
+  if (scratch !== undefined) {
+    const address = { bootstrapServers: scratch.bootstrap, schemaRegistry: scratch.schemaRegistry ?? null }
+    const { id } = await client.connections.attach({ ...address, isScratch: true })
+    return { ...base, name, access: 'apply', connectionId: toAssistantId(id), writableId: id }
+  }
+  const allowed = (await listAllowedConnections(backend)).find(({ profile }) =>
+    [profile.name, profile.id].includes(name),
+  )
+  // A hidden connection gets the same answer as a missing one.
+  if (allowed === undefined)
+    throw new AppError('not-found', `No connection named ${name} is open to assistants. ${SETTINGS_HINT}`)
+  const { id } = await findConnection(backend, allowed.profile.id)
+  if (backend.needsKeychain(withoutVariant(id)))
+    throw new AppError(
+      'not-connected',
+      `The password of ${name} is in the keychain. Ask the user to open the Loupe app.`,
+    )
+  return {
+    ...base,
+    name: allowed.profile.name,
+    access: allowed.access,
+    connectionId: toAssistantId(id),
+    writableId: id,
+  }
+}

@@ -1,0 +1,99 @@
+/** Prints results as a table, as JSON or as CSV. The field names of JSON and CSV are part of the released interface. */
+
+import { formatCsvText } from '#contract/logic/csv-text'
+import type { Call } from './call.ts'
+import type { FORMAT_FLAGS } from './flags.ts'
+import { EXIT_CODES, toPrintableText } from './terminal.ts'
+
+/** A longer value is printed in full, but does not widen its column. */
+const MAX_COLUMN_WIDTH = 60
+
+type Cell = string | number | boolean | null | readonly (string | number)[]
+export type Row = Readonly<Record<string, Cell>>
+export type OutputCall = Pick<Call<typeof FORMAT_FLAGS>, 'flags' | 'terminal'>
+
+/** Prints the given fields of each row. JSON is an array. */
+export function printRows<Field extends string>(
+  { flags, terminal }: OutputCall,
+  fields: readonly Field[],
+  rows: readonly Readonly<Record<Field, Cell>>[],
+): Promise<void> {
+  if (flags.format === 'table') return terminal.print(formatTable(fields, rows))
+  if (flags.format === 'json') {
+    const objects = rows.map((row) => Object.fromEntries(fields.map((field) => [field, row[field]])))
+    return terminal.print(`${JSON.stringify(objects, null, 2)}\n`)
+  }
+  const formatCell = (cell: Cell) =>
+    typeof cell === 'number'
+      ? cell
+      : formatCsvText(toText(cell, ''), flags.spreadsheet ? 'spreadsheet' : 'raw')
+  const lines = [fields, ...rows.map((row) => fields.map((field) => formatCell(row[field])))]
+  return terminal.print(lines.map((cells) => `${cells.join(',')}\n`).join(''))
+}
+
+/** Prints one object: its facts, and its lists as tables. CSV has only the first list. */
+export function printObject(call: OutputCall, facts: Row, lists: Readonly<Record<string, readonly Row[]>>) {
+  const { flags, terminal } = call
+  const fieldsOf = (rows: readonly Row[]) => Object.keys(rows[0] ?? {})
+  if (flags.format === 'json') return terminal.print(`${JSON.stringify({ ...facts, ...lists }, null, 2)}\n`)
+  if (flags.format === 'csv') {
+    const [rows = [facts]] = Object.values(lists)
+    return printRows(call, fieldsOf(rows), rows)
+  }
+  const factRows = Object.entries(facts).map(([name, cell]) => [toHeading(name), toText(cell, '-')])
+  const formatFact = createLineFormatter(factRows, [])
+  const tables = Object.values(lists).flatMap((rows) =>
+    rows.length === 0 ? [] : formatTable(fieldsOf(rows), rows),
+  )
+  return terminal.print([factRows.map(formatFact).join(''), ...tables].join('\n'))
+}
+
+export function formatTable<Field extends string>(
+  fields: readonly Field[],
+  rows: readonly Readonly<Record<Field, Cell>>[],
+): string {
+  const lines = [fields.map(toHeading), ...rows.map((row) => fields.map((field) => toText(row[field], '-')))]
+  const isNumber = fields.map((field) => rows.some((row) => typeof row[field] === 'number'))
+  return lines.map(createLineFormatter(lines, isNumber)).join('')
+}
+
+/** Returns a function that pads cells to the column widths of `sampleLines`. */
+export function createLineFormatter(
+  sampleLines: readonly (readonly string[])[],
+  isRightAligned: readonly boolean[],
+) {
+  const widths = (sampleLines[0] ?? []).map((_, index) =>
+    Math.min(
+      MAX_COLUMN_WIDTH,
+      sampleLines.reduce((width, cells) => Math.max(width, cells[index]?.length ?? 0), 0),
+    ),
+  )
+  const formatLine = (cells: readonly string[]) => {
+    const paddedCells = cells.map((cell, index) =>
+      toPrintableText(cell)[isRightAligned[index] ? 'padStart' : 'padEnd'](widths[index] ?? 0),
+    )
+    return `${paddedCells.join('  ').trimEnd()}\n`
+  }
+  return Object.assign(formatLine, { widths })
+}
+
+export function countText(count: number, noun: string): string {
+  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+}
+
+function toText(cell: Cell | undefined, nullText: string): string {
+  return cell === null || cell === undefined ? nullText : String(cell)
+}
+
+function toHeading(field: string): string {
+  return field.replace(/[A-Z]/g, '-$&').toUpperCase()
+}
+
+/** Prints why a result is incomplete, and returns the exit code. */
+export function reportWarnings(
+  { terminal }: Pick<OutputCall, 'terminal'>,
+  warnings: readonly string[],
+): number {
+  for (const warning of warnings) terminal.note(warning)
+  return warnings.length === 0 ? 0 : EXIT_CODES.failed
+}

@@ -1,0 +1,104 @@
+/** Turns requests of commands and of assistants into changes. */
+import type { ClusterChange } from '#contract/changes'
+import { AppError } from '#contract/errors'
+import type { ResetStrategy } from '#contract/offsets'
+import type { ClusterContext } from './read-cluster.ts'
+
+/** A config with the value null is reset to its default. @throws AppError if nothing would change. */
+export function planTopicChanges(
+  topic: string,
+  {
+    configs,
+    partitionCount,
+  }: {
+    readonly configs: Readonly<Record<string, string | null>>
+    readonly partitionCount: number | undefined
+  },
+): ClusterChange[] {
+  const changes: ClusterChange[] = Object.entries(configs).map(([config, value]) => ({
+    type: 'topicConfig',
+    topic,
+    config,
+    value,
+  }))
+  if (partitionCount !== undefined) changes.push({ type: 'addPartitions', topic, partitionCount })
+  if (changes.length === 0)
+    throw new AppError('invalid-input', 'Name a config or a number of partitions to change.')
+  return changes
+}
+
+interface ResetRequest {
+  readonly groupId: string
+  readonly strategy: ResetStrategy
+  /** `TOPIC` or `TOPIC:0,1`. An empty list selects all topics of the group. */
+  readonly topics: readonly string[]
+}
+
+const NOTES = {
+  'log-start': 'the position is before the log start, which is used instead',
+  'log-end': 'the position is after the log end, which is used instead',
+  'no-match': 'no record matches',
+  'no-commit': 'there is no committed offset to start from',
+  'no-timestamps': 'the records have no timestamps',
+}
+
+/** Previews an offset reset. @throws AppError if it would change nothing, or only some of the selected partitions. */
+export async function planReset({ client, connectionId, options }: ClusterContext, request: ResetRequest) {
+  const { groupId, strategy } = request
+  const selections = request.topics.map((text) => {
+    const [topic = '', list] = text.split(':')
+    return {
+      topic,
+      partitions: list?.split(',').map((partition) => (/^\d+$/.test(partition) ? Number(partition) : -1)),
+    }
+  })
+  const topics = selections.map(({ topic }) => topic)
+  const plan = await client.offsets.plan(
+    { connectionId, groupId, strategy, topics, selected: null, moved: [] },
+    options,
+  )
+  const matches = (
+    row: { topic: string; partition: number },
+    { topic, partitions }: (typeof selections)[number],
+  ) => row.topic === topic && (partitions?.includes(row.partition) ?? true)
+  for (const [index, selection] of selections.entries())
+    if (
+      plan.partitions.filter((row) => matches(row, selection)).length <
+      (new Set(selection.partitions).size || 1)
+    )
+      throw new AppError('not-found', `${request.topics[index]} does not exist. Nothing was changed.`)
+  const rows = plan.partitions.filter(
+    (row) => selections.length === 0 || selections.some((selection) => matches(row, selection)),
+  )
+  const failedRow = rows.find(({ error }) => error !== null)
+  if (failedRow !== undefined)
+    throw new AppError(
+      'broker-error',
+      `${failedRow.topic}-${failedRow.partition}: ${failedRow.error} Nothing was changed.`,
+    )
+  const offsets = rows.flatMap(({ topic, partition, newOffset, committedOffset }) =>
+    newOffset === null
+      ? []
+      : { topic, partition, offset: newOffset, metadata: '', expectedOffset: committedOffset },
+  )
+  if (offsets.length === 0)
+    throw new AppError(
+      'not-found',
+      `Group ${groupId} has no offsets to reset. To create offsets, name a topic and a position.`,
+    )
+  return {
+    offsets,
+    memberCount: plan.members.length,
+    rows: rows.map(
+      ({ topic, partition, committedOffset, newOffset, readAgainCount, skippedCount, note }) => ({
+        topic,
+        partition,
+        committedOffset,
+        newOffset,
+        readAgain: readAgainCount,
+        skipped: skippedCount,
+        note: note === null ? null : NOTES[note],
+      }),
+    ),
+  }
+}

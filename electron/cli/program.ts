@@ -1,0 +1,133 @@
+/** Parses the command line, runs the command, and turns its error into one line and an exit code. */
+import { CommanderError, Option, Command as Parser } from 'commander'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import { formatUsageError, UsageError } from '../options.ts'
+import { readVersion } from '../platform/version.ts'
+import type { Command, CommandGroup } from './command.ts'
+import { COMMANDS } from './commands.ts'
+import { complete } from './completion.ts'
+import { CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, FORMAT_FLAGS } from './flags.ts'
+import { EXIT_CODES, Terminal } from './terminal.ts'
+
+const HELP_FOOTER = `
+Without a command, loupe opens the app. Commands use the local cluster, unless you pass
+--connection NAME, --bootstrap HOST:PORT or --command-config FILE.
+
+Examples:
+  loupe cluster --ephemeral
+  loupe topics list --bootstrap localhost:9092
+  loupe consume orders --last 10 --connection "Shop production"
+
+Exit codes: 0 done, 1 failed or incomplete, 2 invalid command line, 3 refused or not confirmed,
+130 interrupted, 141 output closed.`
+
+/** Returns the exit code. */
+export async function runCommandLine(args: readonly string[]): Promise<number> {
+  const terminal = new Terminal()
+  let exitCode = 0
+  try {
+    if (args[0] === '__complete') await terminal.print(await complete(COMMANDS, args.slice(1)))
+    else {
+      const parser = createParser(async (command, call) => {
+        exitCode = (await command.run({ ...call, terminal })) ?? 0
+      })
+      await parser.parseAsync(normalizeArguments(args), { from: 'user' })
+    }
+  } catch (error) {
+    exitCode = reportError(error, terminal)
+  }
+  await terminal.flush()
+  return terminal.stopCode ?? exitCode
+}
+
+type Run = (command: Command, call: Omit<Parameters<Command['run']>[0], 'terminal'>) => Promise<void>
+
+function createParser(run: Run): Parser {
+  const parser = new Parser('loupe')
+    .description('A Kafka workbench with a built-in Kafka cluster.')
+    .version(readVersion(), '--version', 'print the version')
+    .helpOption('-h, --help', 'print the help of a command')
+    .helpCommand('help [command]', 'print the help of a command')
+    .addHelpText('after', HELP_FOOTER)
+    .enablePositionalOptions()
+    .exitOverride()
+    .configureOutput({ outputError: () => {} }) // `reportError` prints it as one line
+  for (const command of COMMANDS) addCommand(parser, command, run)
+  return parser
+}
+
+function addCommand(parent: Parser, command: Command | CommandGroup, run: Run): void {
+  const parser = parent.command(command.usage).description(command.summary)
+  const examples =
+    'commands' in command ? command.commands.flatMap((sub) => sub.examples.slice(0, 1)) : command.examples
+  parser.addHelpText('after', `\nExamples:\n${examples.map(formatExample).join('\n')}`)
+  if ('commands' in command) {
+    for (const subcommand of command.commands) addCommand(parser, subcommand, run)
+    return
+  }
+  const textsByName = new Map<string, string[]>()
+  for (const [name, { short, placeholder, description }] of Object.entries(command.flags)) {
+    const names = `${short === undefined ? '' : `-${short}, `}--${name}`
+    parser.addOption(new Option(placeholder === null ? names : `${names} <${placeholder}>`, description))
+    parser.on(`option:${name}`, (text = '') =>
+      textsByName.set(name, [...(textsByName.get(name) ?? []), text]),
+    )
+  }
+  parser.action(() => {
+    const flags = Object.entries(command.flags).map(([name, flag]) => [
+      name,
+      flag.parse(textsByName.get(name) ?? [], name),
+    ])
+    return run(command, { args: parser.args, flags: Object.fromEntries(flags) })
+  })
+}
+
+/** An example is the arguments of `loupe`, or a whole shell command that contains it. */
+function formatExample(example: string): string {
+  return /\bloupe /.test(example) ? `  ${example}` : `  loupe ${example}`
+}
+
+const LEADING_FLAGS = Object.entries({
+  ...CONNECTION_FLAGS,
+  ...DATA_DIRECTORY_FLAGS,
+  format: FORMAT_FLAGS.format,
+}).flatMap(([name, flag]) => [`--${name}`, ...(flag.short === undefined ? [] : [`-${flag.short}`])])
+
+/** Accepts the connection flags before the command, as an alias would put them, and Kafka's `--bootstrap-server`. */
+function normalizeArguments(args: readonly string[]): string[] {
+  const words = args.map((arg) =>
+    // The space keeps a query that starts with a SQL comment from being read as a flag.
+    /^--\s/.test(arg) ? ` ${arg}` : arg.replace(/^--bootstrap-server(?==|$)/, '--bootstrap'),
+  )
+  let start = 0
+  while (LEADING_FLAGS.includes(words[start]?.split('=')[0] ?? ''))
+    start += words[start]?.includes('=') ? 1 : 2
+  return start >= words.length ? words : [...words.slice(start), ...words.slice(0, start)]
+}
+
+function reportError(error: unknown, terminal: Terminal): number {
+  if (error instanceof CommanderError) {
+    if (error.exitCode === 0) return 0
+    if (error.code !== 'commander.help') terminal.note(formatParserError(error.message))
+    return EXIT_CODES.usage
+  }
+  if (error instanceof UsageError) {
+    terminal.note(formatUsageError(error))
+    return EXIT_CODES.usage
+  }
+  const code = error instanceof AppError ? error.code : null
+  if (terminal.signal.aborted && (code === null || code === 'cancelled')) return EXIT_CODES.interrupted
+  terminal.note(
+    code === 'disconnected'
+      ? 'The app has quit, so the command is incomplete. A change that had started may be applied in part.'
+      : describeError(error),
+  )
+  return code === 'read-only' || code === 'confirmation-required' ? EXIT_CODES.refused : EXIT_CODES.failed
+}
+
+function formatParserError(message: string): string {
+  const [problem = '', suggestion] = message.replace(/^error: /, '').split('\n')
+  const sentence = `${problem.charAt(0).toUpperCase()}${problem.slice(1).replace(/\.$/, '')}.`
+  return `${sentence} ${suggestion?.slice(1, -1) ?? '--help shows the usage.'}`
+}

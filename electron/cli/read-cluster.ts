@@ -1,0 +1,240 @@
+/** The facts about topics, groups and schemas that both the commands and the tools for assistants report. */
+import type { AppClient } from '#contract'
+import type { ClusterChange } from '#contract/changes'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import { MAX_SUMMARY_GROUPS } from '#contract/groups'
+import type { ResetStrategy } from '#contract/offsets'
+import type { SchemaType } from '#contract/schemas'
+import type { ConnectionId } from '#contract/values'
+import { parseStart, withTopicSuggestion } from './read-records.ts'
+
+export interface ClusterContext {
+  readonly client: AppClient
+  readonly connectionId: ConnectionId
+  readonly options: CallContext
+}
+
+const MAX_DETAILS_SUBJECTS = 200
+
+export async function listTopics({ client, connectionId, options }: ClusterContext, withInternal: boolean) {
+  return (await client.topics.list({ connectionId }, options))
+    .filter(({ isInternal }) => withInternal || !isInternal)
+    .map(({ name, partitionCount, replicationFactor, underReplicatedCount, leaderlessCount }) => ({
+      name,
+      partitions: partitionCount,
+      replicationFactor,
+      underReplicated: underReplicatedCount,
+      offline: leaderlessCount,
+    }))
+}
+
+export async function describeTopic(context: ClusterContext, name: string, withDefaults: boolean) {
+  const { client, connectionId, options } = context
+  const topic = await withTopicSuggestion({ ...context, ...options, topic: name }, () =>
+    client.topics.get({ connectionId, name }, options),
+  )
+  const warnings: string[] = []
+  const configs = await client.topics.configs({ connectionId, name }, options).catch((error: unknown) => {
+    if (!(error instanceof AppError) || error.code !== 'broker-error') throw error
+    warnings.push(error.message)
+    return []
+  })
+  const { topicId, replicationFactor, cleanupPolicy } = topic
+  return {
+    facts: { name, topicId, replicationFactor, cleanupPolicy },
+    partitions: topic.partitions.map(({ partition, leaderId, replicas, inSyncReplicas, ...log }) => ({
+      partition,
+      leader: leaderId < 0 ? null : leaderId,
+      replicas,
+      inSync: inSyncReplicas,
+      startOffset: log.startOffset,
+      endOffset: log.endOffset,
+      sizeBytes: log.sizeBytes,
+    })),
+    configs: configs
+      .filter(({ source }) => withDefaults || source === 'topic')
+      .map(({ name: config, value, source }) => ({ config, value, source })),
+    warnings: [
+      ...warnings,
+      ...topic.partitions.flatMap(({ partition, error }) =>
+        error === null ? [] : `Partition ${partition}: ${error}`,
+      ),
+    ],
+  }
+}
+
+export async function listGroups({ client, connectionId, options }: ClusterContext) {
+  const { groups, unreachable } = await client.groups.list({ connectionId }, options)
+  const summaries = await inBatches(groups, MAX_SUMMARY_GROUPS, (batch) =>
+    client.groups.summaries({ connectionId, groupIds: batch.map(({ groupId }) => groupId) }, options),
+  )
+  return {
+    groups: summaries.map(({ groupId, memberCount, lagRecords, topics }, index) => ({
+      group: groupId,
+      type: groups[index]?.kind ?? null,
+      state: groups[index]?.state ?? null,
+      members: memberCount,
+      lag: lagRecords,
+      topics,
+    })),
+    warnings: [
+      ...unreachable.map(
+        (brokerId) => `The groups of broker ${brokerId} are missing, because it does not answer.`,
+      ),
+      ...summaries.flatMap(({ groupId, error, isLagPartial }) =>
+        error !== null || isLagPartial
+          ? `Group ${groupId}: ${error ?? 'the lag of some partitions is unknown.'}`
+          : [],
+      ),
+    ],
+  }
+}
+
+export async function describeGroup({ client, connectionId, options }: ClusterContext, groupId: string) {
+  const group = await client.groups.get({ connectionId, groupId }, options)
+  const clientIds = new Map(group.members.map(({ memberId, clientId }) => [memberId, clientId]))
+  return {
+    facts: {
+      group: groupId,
+      type: group.kind,
+      state: group.state,
+      assignor: group.protocolName || null,
+      coordinator: group.coordinatorId,
+      lag: group.lagRecords,
+    },
+    partitions: group.partitions.map(
+      ({ topic, partition, committedOffset, startOffset, endOffset, ...rest }) => ({
+        topic,
+        partition,
+        committedOffset,
+        startOffset,
+        endOffset,
+        lag: rest.lagRecords,
+        clients: rest.memberIds.map((id) => clientIds.get(id) ?? id),
+      }),
+    ),
+    members: group.members.map(({ memberId, clientId, host, assignments }) => ({
+      memberId,
+      clientId,
+      host,
+      partitions: assignments.reduce((sum, { partitions }) => sum + partitions.length, 0),
+    })),
+    warnings: group.partitions.flatMap(({ topic, partition, error }) =>
+      error === null ? [] : `${topic}-${partition}: ${error}`,
+    ),
+  }
+}
+
+/** Parses `earliest`, `latest`, `group:ID`, an offset or a time. @throws AppError with code `invalid-input`. */
+export function parseResetTarget(text: string): ResetStrategy {
+  if (text === 'latest' || text === 'end') return { type: 'latest' }
+  const start = parseStart(text)
+  return start.type === 'timestamp' ? { type: 'time', timestampMs: Number(start.timestampMs) } : start
+}
+
+export async function listSubjects({ client, connectionId, options }: ClusterContext) {
+  const { subjects } = await client.schemas.list({ connectionId, withDeleted: false }, options)
+  const details = await inBatches(subjects, MAX_DETAILS_SUBJECTS, (batch) =>
+    client.schemas.details({ connectionId, subjects: batch }, options),
+  )
+  return {
+    subjects: details.map(({ subject, type, latestVersion, latestId, compatibility, error }) =>
+      error === null
+        ? { subject, type, version: latestVersion, id: latestId, compatibility }
+        : { subject, type: null, version: null, id: null, compatibility: null },
+    ),
+    warnings: details.flatMap(({ subject, error }) => (error === null ? [] : `${subject}: ${error}`)),
+  }
+}
+
+/** Returns the latest version if `version` is undefined. @throws AppError with code `not-found`. */
+export async function getSchema(
+  { client, connectionId, options }: ClusterContext,
+  subject: string,
+  version?: number,
+) {
+  const versions = (await client.schemas.versions({ connectionId, subject }, options)).filter(
+    ({ isDeleted }) => !isDeleted,
+  )
+  const found = versions.find((candidate) => version === undefined || candidate.version === version)
+  if (found === undefined)
+    throw new AppError(
+      'not-found',
+      `The subject ${subject} has no version${version === undefined ? '' : ` ${version}`}.`,
+    )
+  const { id, type, text, references } = found
+  return { subject, version: found.version, id, type, schema: text, references }
+}
+
+/** Recognises the format of a schema by its text. */
+export function guessSchemaType(text: string): SchemaType {
+  if (/^\s*(syntax|edition|package|message|import)\s[^:]/m.test(text)) return 'PROTOBUF'
+  return /"\$schema"|"type"\s*:\s*"object"/.test(text) ? 'JSON' : 'AVRO'
+}
+
+/** Checks a draft at the compatibility level of its subject. Nothing is registered. */
+export async function checkSchema(
+  { client, connectionId, options }: ClusterContext,
+  { subject, schema }: Pick<Extract<ClusterChange, { type: 'registerSchema' }>, 'subject' | 'schema'>,
+) {
+  const check = await client.schemas.check({ connectionId, subject, draft: schema }, options)
+  if (check.type === 'invalid') {
+    const place = check.position === null ? '' : ` in line ${check.position.line}`
+    throw new AppError('invalid-input', `The ${schema.type} schema is invalid${place}: ${check.message}`)
+  }
+  const registry = await client.schemas.list({ connectionId, withDeleted: false }, options)
+  const [details] = registry.subjects.includes(subject)
+    ? await client.schemas.details({ connectionId, subjects: [subject] }, options)
+    : []
+  // Confluent's default stands in for a level that the user may not read.
+  const compatibility = details?.compatibility ?? registry.compatibility ?? 'BACKWARD'
+  const problems = check.levels.find(({ level }) => level === compatibility)?.problems ?? []
+  return {
+    facts: {
+      subject,
+      compatibility,
+      isCompatible: problems.length === 0,
+      sameAsVersion: check.sameAsVersion,
+    },
+    problems: problems.map(({ version, position, message, fix }) => ({
+      version,
+      line: position?.line ?? null,
+      problem: message,
+      fix: fix?.label ?? null,
+    })),
+    changes: check.changes,
+  }
+}
+
+/** @throws AppError with code `unsupported` or `broker-error` if the cluster does not list ACLs. */
+export async function listAcls(
+  { client, connectionId, options }: ClusterContext,
+  principal: string | undefined,
+) {
+  const listing = await client.acls.list({ connectionId }, options)
+  if (listing.state === 'no-authorizer')
+    throw new AppError(
+      'unsupported',
+      'The cluster has no authorizer, so it has no ACLs and allows everything.',
+    )
+  if (listing.state === 'denied')
+    throw new AppError('broker-error', 'Listing ACLs needs the Describe permission on the cluster.')
+  const { acls, unknownCount } = listing
+  return {
+    acls: acls.filter((acl) => principal === undefined || acl.principal === principal),
+    warnings:
+      unknownCount === 0 ? [] : [`${unknownCount} ACLs are missing, because Loupe does not know their type.`],
+  }
+}
+
+async function inBatches<Item, Result>(
+  items: readonly Item[],
+  size: number,
+  read: (batch: Item[]) => Promise<readonly Result[]>,
+): Promise<Result[]> {
+  const results: Result[] = []
+  for (let start = 0; start < items.length; start += size)
+    results.push(...(await read(items.slice(start, start + size))))
+  return results
+}

@@ -1,0 +1,137 @@
+/** Finds the connection that the flags of a command describe. */
+
+import fs from 'node:fs'
+import path from 'node:path'
+import type { z } from 'zod'
+import {
+  type AttachInput,
+  BootstrapServers,
+  type ConnectionProfile,
+  NO_CONNECTION_SECURITY,
+  RegistryUrl,
+  SecurityProtocol,
+} from '#contract/connections'
+import { AppError } from '#contract/errors'
+import { findNearestName } from '#contract/logic/nearest-name'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { UsageError } from '../options.ts'
+import type { LocalAddress } from '../platform/local-address.ts'
+import type { Backend, BackendCall, Call } from './call.ts'
+import type { ADDRESS_FLAGS, CONNECTION_FLAGS } from './flags.ts'
+import { readUserFile } from './read-input.ts'
+
+type Address = Omit<z.infer<typeof AttachInput>, 'isLocal' | 'isScratch'>
+
+/** The default addresses of `loupe cluster`. A cluster with `--ephemeral` writes no address file. */
+const DEFAULT_ADDRESS = { bootstrapServers: '127.0.0.1:9092', schemaRegistry: 'http://127.0.0.1:8081' }
+
+/** @throws UsageError; AppError with code `not-found`. */
+export async function selectConnection(
+  call: BackendCall<typeof CONNECTION_FLAGS>,
+): Promise<ConnectionProfile> {
+  const { backend, flags, terminal } = call
+  if (flags.connection !== undefined && (flags.bootstrap ?? flags['command-config']) !== undefined)
+    throw new UsageError('Use either --connection, or --bootstrap and --command-config.')
+  const address = await readAddress(call)
+  const localServers = backend.localAddress?.bootstrapServers.split(',') ?? []
+  const isLocal =
+    (flags['command-config'] ?? flags['schema-registry']) === undefined &&
+    address?.bootstrapServers
+      .split(',')
+      .every((server) => localServers.includes(server.replace(/^localhost:/, '127.0.0.1:')))
+  if (address !== null && !isLocal) return backend.client.connections.attach(address)
+  const connection = await findConnection(backend, flags.connection ?? LOCAL_CONNECTION_ID)
+  if (backend.needsKeychain(connection.id))
+    terminal.note(
+      `Only the app can read the keychain. If ${connection.name} needs a password, open the app first.`,
+    )
+  return connection
+}
+
+/** Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it. */
+export async function findConnection(backend: Backend, name: string): Promise<ConnectionProfile> {
+  const profile = await findSavedConnection(backend, name)
+  if (profile.id !== LOCAL_CONNECTION_ID || backend.isApp) return profile
+  return backend.client.connections.attach({
+    ...toLocalSettings(backend.localAddress ?? DEFAULT_ADDRESS),
+    isLocal: true,
+  })
+}
+
+/** @throws AppError with code `not-found`. */
+export async function findSavedConnection({ client }: Backend, name: string): Promise<ConnectionProfile> {
+  const profiles = await client.connections.list({})
+  const profile = profiles.find((saved) => saved.name === name) ?? profiles.find(({ id }) => id === name)
+  if (profile !== undefined) return profile
+  const names = profiles.map((saved) => saved.name)
+  const nearestName = findNearestName(name, names)
+  const hint =
+    nearestName === null ? `Available connections: ${names.join(', ')}.` : `Did you mean ${nearestName}?`
+  throw new AppError('not-found', `The connection ${name} does not exist. ${hint}`)
+}
+
+/** Returns null if the flags contain no address. @throws UsageError; AppError for a file that cannot be read. */
+export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Address | null> {
+  const { bootstrap, 'command-config': file, 'schema-registry': registry } = call.flags
+  if (
+    registry !== undefined &&
+    ((bootstrap ?? file) === undefined || !RegistryUrl.safeParse(registry).success)
+  )
+    throw new UsageError(
+      '--schema-registry must be an HTTP URL, and requires --bootstrap or --command-config.',
+    )
+  if (bootstrap !== undefined && !BootstrapServers.safeParse(bootstrap).success)
+    throw new UsageError(`--bootstrap must be HOST:PORT, not "${bootstrap}".`)
+  const settings = file === undefined ? null : await readCommandConfig(file, call)
+  const bootstrapServers = bootstrap ?? settings?.bootstrapServers
+  if (bootstrapServers === undefined) return null
+  if (bootstrapServers === null) throw new UsageError(`${file} has no bootstrap.servers. Add --bootstrap.`)
+  const security = { ...NO_CONNECTION_SECURITY, ...settings?.security }
+  // The app has another working directory.
+  for (const field of ['trustStore', 'keyStore', 'keyFile'] as const) {
+    const value = security[field]
+    if (value && !value.includes('-----BEGIN')) security[field] = path.resolve(value)
+  }
+  const schemaRegistry = registry ?? settings?.schemaRegistry ?? null
+  return { bootstrapServers, schemaRegistry, security, secrets: settings?.secrets ?? {} }
+}
+
+async function readCommandConfig(file: string, { terminal }: Pick<Call<never>, 'terminal'>) {
+  const { readSettings } = await import('#contract/logic/client-config/read-settings')
+  const settings = readSettings(await readUserFile(file, terminal))
+  if (settings === null) return { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
+  if ('problem' in settings) throw new AppError('invalid-input', `${file}: ${settings.problem}`)
+  if (settings.otherClusters.length > 0)
+    throw new AppError(
+      'invalid-input',
+      `${file} describes several clusters. Keep only one of them in the file.`,
+    )
+  for (const { name, reason } of settings.unused)
+    if (/sasl|ssl|security|bootstrap|auth/.test(name))
+      terminal.note(`${file}: ${name} is not used (${reason}).`)
+  return settings
+}
+
+/** Reads the admin credentials from the files that a secured local cluster writes (`docs/internals/security.md`). */
+function toLocalSettings({ bootstrapServers, schemaRegistry, propertiesFile }: LocalAddress): Address {
+  if (propertiesFile === undefined)
+    return { bootstrapServers, schemaRegistry, security: NO_CONNECTION_SECURITY, secrets: {} }
+  const siblingFilePath = (name: string) => path.join(path.dirname(propertiesFile), name)
+  const protocol = SecurityProtocol.parse(
+    /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
+  )
+  const [password] = fs.readFileSync(siblingFilePath('passwords'), 'utf8').split('\n')
+  return {
+    bootstrapServers,
+    schemaRegistry,
+    security: {
+      ...NO_CONNECTION_SECURITY,
+      protocol,
+      username: 'admin',
+      registryUsername: 'admin',
+      trustStore: siblingFilePath('ca.pem'),
+      keyStore: siblingFilePath('admin.pem'),
+    },
+    secrets: { password, registryPassword: password },
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * The connections that commands describe with flags. They live in memory, and no list shows them. The id is a label,
+ * `#` and a hash of the settings: the activity log shows the label, and the hash separates two sets of credentials.
+ */
+import { createHash } from 'node:crypto'
+import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
+import { GuardMode } from '#contract/connections'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { separateSecrets } from './separate-secrets.ts'
+
+/** The connection that was attached least recently is forgotten first. */
+const MAX_CONNECTIONS = 100
+
+/** Leaves room for the hash and the mark of an assistant in an id of 64 characters. */
+const MAX_LABEL_CHARACTERS = 52
+
+interface TemporaryConnection {
+  readonly profile: ConnectionProfile
+  readonly secrets: ConnectionSecrets
+  readonly isScratch: boolean
+}
+
+export class TemporaryConnections {
+  readonly #connections = new Map<ConnectionId, TemporaryConnection>()
+
+  get(id: ConnectionId): TemporaryConnection | undefined {
+    return this.#connections.get(id)
+  }
+
+  /**
+   * Adds a connection. If it shares a server with saved connections, it gets the name and the write protection of the
+   * strictest one, so that `--bootstrap` is no way around that protection.
+   */
+  attach(input: AttachInput, savedProfiles: readonly ConnectionProfile[]) {
+    const { secrets, isLocal, isScratch, ...settings } = separateSecrets(input)
+    const servers = listServers(settings.bootstrapServers)
+    const [saved] = savedProfiles
+      .filter(({ id, bootstrapServers }) =>
+        isLocal
+          ? id === LOCAL_CONNECTION_ID
+          : listServers(bootstrapServers).some((server) => servers.includes(server)),
+      )
+      .sort((a, b) => GuardMode.options.indexOf(b.guard) - GuardMode.options.indexOf(a.guard))
+    const label = (saved?.id ?? servers[0] ?? '').replaceAll('#', '').slice(0, MAX_LABEL_CHARACTERS)
+    const hash = createHash('sha256')
+      .update(JSON.stringify([settings, isScratch]))
+      .digest('hex')
+      .slice(0, 8)
+    const id = ConnectionId.parse(`${label}#${hash}`)
+    const profile: ConnectionProfile = {
+      ...settings,
+      id,
+      name: saved?.name ?? label,
+      kind: saved?.kind ?? 'remote',
+      color: 0,
+      environment: saved?.environment ?? 'development',
+      guard: saved?.guard ?? 'open',
+      savedSecrets: [],
+    }
+    const haveSecretsChanged = JSON.stringify(this.get(id)?.secrets) !== JSON.stringify(secrets)
+    this.#connections.delete(id)
+    this.#connections.set(id, { profile, secrets, isScratch })
+    const [oldestId = id] = this.#connections.keys()
+    if (this.#connections.size > MAX_CONNECTIONS) this.#connections.delete(oldestId)
+    return { profile, haveSecretsChanged }
+  }
+}
+
+function listServers(bootstrapServers: string): string[] {
+  return bootstrapServers.split(',').map((server) =>
+    server
+      .trim()
+      .toLowerCase()
+      .replace(/^localhost:/, '127.0.0.1:'),
+  )
+}

@@ -1,0 +1,65 @@
+/** Writes the actions on the local cluster to the activity log. */
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+
+type Service = AppServices['localCluster']
+type Description = readonly [action: string, objectName: string, after?: string]
+
+const CLUSTER = 'Local cluster'
+const NODE_ACTIONS = { start: 'Start', stop: 'Stop', kill: 'Kill', restart: 'Restart', unfreeze: 'Unfreeze' }
+
+export function logActions(service: Service, recordActivity: RecordActivity): Service {
+  const logged =
+    <Input, Output>(
+      run: (input: Input, context: CallContext) => Promise<Output>,
+      describe: (input: Input) => Description,
+    ) =>
+    async (input: Input, context: CallContext) => {
+      const [action, objectName, after = null] = describe(input)
+      const entry = {
+        connectionId: LOCAL_CONNECTION_ID,
+        action,
+        objectName,
+        before: null,
+        after,
+        command: null,
+      }
+      try {
+        const output = await run(input, context)
+        recordActivity({ ...entry, error: null })
+        return output
+      } catch (error) {
+        recordActivity({ ...entry, error: describeError(error) })
+        throw error
+      }
+    }
+  return {
+    ...service,
+    start: logged(service.start, () => ['Start cluster', CLUSTER]),
+    stop: logged(service.stop, () => ['Stop cluster', CLUSTER]),
+    node: logged(service.node, ({ action, nodeId }) => [`${NODE_ACTIONS[action]} node`, `node ${nodeId}`]),
+    freeze: logged(service.freeze, ({ nodeId, seconds }) => [
+      'Freeze node',
+      `node ${nodeId}`,
+      `${seconds} s`,
+    ]),
+    rollingRestart: logged(service.rollingRestart, () => ['Rolling restart', CLUSTER]),
+    addBroker: logged(service.addBroker, () => ['Add broker', CLUSTER]),
+    removeBroker: logged(service.removeBroker, ({ nodeId }) => ['Remove broker', `node ${nodeId}`]),
+    cutOff: logged(service.cutOff, ({ groups }) =>
+      groups.length === 0
+        ? ['Heal network', CLUSTER]
+        : ['Split network', CLUSTER, groups.map((nodeIds) => nodeIds.join(', ')).join(' | ')],
+    ),
+    slowDisk: logged(service.slowDisk, ({ nodeId, latencyMs }) => [
+      'Slow disk',
+      `node ${nodeId}`,
+      latencyMs === 0 ? 'off' : `${latencyMs} ms`,
+    ]),
+    reset: logged(service.reset, () => ['Delete all data', CLUSTER]),
+    secure: logged(service.secure, ({ isSecured }) => ['Secure cluster', CLUSTER, isSecured ? 'on' : 'off']),
+  }
+}

@@ -1,0 +1,96 @@
+/** Produces the records that a command sends in batches, and writes one entry to the activity log for all of them. */
+import { BatchSendError, type Producer } from '#broker'
+import type { CancelTimer, Clock } from '#broker/base/clock'
+import { int64FromJson } from '#broker/base/int64'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import type { BatchInput, BatchProblem, FeedInput } from '#contract/producing'
+import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { createPayloadEncoder } from './payload-encoder.ts'
+
+/** A feed that is silent for this long is logged, because its command may have been killed. It can still go on. */
+const IDLE_LOG_DELAY_MS = 60_000
+
+interface Feed {
+  readonly input: Pick<FeedInput, 'connectionId' | 'topic'>
+  readonly writtenCount: number
+  readonly cancelTimer: CancelTimer
+}
+
+/** Encodes records up to the first invalid one. */
+export async function encodeBatch({ records }: BatchInput, schemas: SchemaDecoders | null) {
+  const encode = await createPayloadEncoder(
+    records.flatMap(({ key, value }) => [key, value]),
+    schemas,
+  )
+  const encodedRecords = []
+  for (const [index, { key, value, headers, partition, timestampMs }] of records.entries()) {
+    try {
+      encodedRecords.push({
+        key: encode(key),
+        value: encode(value),
+        headers: headers.map((header) => ({ key: header.key, value: encode(header.value) })),
+        partition,
+        ...(timestampMs === null ? {} : { timestampMs: int64FromJson(timestampMs) }),
+      })
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error
+      return { encodedRecords, problem: { index, message: error.message } }
+    }
+  }
+  return { encodedRecords, problem: null }
+}
+
+export class RecordFeeds {
+  readonly #feeds = new Map<string, Feed>()
+  readonly #clock: Clock
+  readonly #recordActivity: RecordActivity
+
+  constructor(clock: Clock, recordActivity: RecordActivity) {
+    this.#clock = clock
+    this.#recordActivity = recordActivity
+  }
+
+  /** A batch cannot be cancelled, because the caller would not know which of its records were written. */
+  async send(input: FeedInput, producer: Producer, schemas: SchemaDecoders | null) {
+    const { feedId, connectionId, topic } = input
+    const batch = await encodeBatch(input, schemas)
+    let problem: BatchProblem | null = batch.problem
+    let writtenCount = batch.encodedRecords.length
+    try {
+      if (writtenCount > 0) await producer.sendBatch(topic, batch.encodedRecords)
+    } catch (error) {
+      const errorByIndex = error instanceof BatchSendError ? error.errorByIndex : null
+      const index = Math.min(...(errorByIndex?.keys() ?? [0]))
+      problem = { index, message: describeError(errorByIndex?.get(index) ?? error) }
+      writtenCount = errorByIndex === null ? 0 : writtenCount - errorByIndex.size
+    }
+    const earlierFeed = this.#feeds.get(feedId)
+    earlierFeed?.cancelTimer()
+    this.#feeds.set(feedId, {
+      input: { connectionId, topic },
+      writtenCount: writtenCount + (earlierFeed?.writtenCount ?? 0),
+      cancelTimer: this.#clock.after(IDLE_LOG_DELAY_MS, () => this.#log(feedId, null)),
+    })
+    if (input.isLast || problem !== null) this.#log(feedId, problem?.message ?? null)
+    return { writtenCount, problem }
+  }
+
+  #log(feedId: string, error: string | null): void {
+    const feed = this.#feeds.get(feedId)
+    if (feed === undefined) return
+    this.#feeds.delete(feedId)
+    feed.cancelTimer()
+    if (feed.writtenCount === 0 && error === null) return
+    this.#recordActivity({
+      connectionId: feed.input.connectionId,
+      action: 'Produce',
+      objectName: feed.input.topic,
+      before: null,
+      after: `${feed.writtenCount} ${feed.writtenCount === 1 ? 'record' : 'records'}`,
+      error,
+      command: null,
+    })
+  }
+}

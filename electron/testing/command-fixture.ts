@@ -1,0 +1,57 @@
+/** Runs the `loupe` command against a real cluster, with a data directory of its own. */
+import { spawn } from 'node:child_process'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { silentLogger } from '#broker/base/logger'
+import { createApp } from '../compose.ts'
+import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
+import { commandScript } from './command-script.ts'
+
+export interface CommandResult {
+  readonly status: number | null
+  readonly stdout: string
+  readonly stderr: string
+}
+
+export function createCommandFixture() {
+  // The space checks that no path is split.
+  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe command '))
+  const env = { ...process.env, LOUPE_HOME: dataDirectory }
+  const start = (args: readonly string[]) => {
+    const child = spawn(process.execPath, [commandScript('loupe'), ...args], { env, cwd: dataDirectory })
+    const output = { stdout: '', stderr: '' }
+    for (const name of ['stdout', 'stderr'] as const)
+      child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text))
+    child.stdin.on('error', () => {}) // a command can end without reading its input
+    const result = new Promise<CommandResult>((resolve) =>
+      child.on('close', (status) => resolve({ status, ...output })),
+    )
+    return { child, output, result }
+  }
+  return {
+    dataDirectory,
+    env,
+    start,
+    run: (args: readonly string[], input: string | Buffer = '') => {
+      const { child, result } = start(args)
+      child.stdin.end(input)
+      return result
+    },
+    /** Starts the services of the app, without its local cluster. */
+    startApp: async () => {
+      const platform = createHeadlessPlatform({ dataDirectory, notice: null })
+      const app = await createApp({
+        platform,
+        logger: silentLogger,
+        isDemoAllowed: false,
+        printNotice: () => {},
+        brokerCount: 1,
+        clusterPort: 0,
+      })
+      await app.openCommandEndpoint()
+      return app
+    },
+    remove: () => fs.rmSync(dataDirectory, { recursive: true, force: true }),
+  }
+}
