@@ -51,6 +51,12 @@ export const system = {
     item: z.object({ setAsideFiles: z.array(SetAsideFile), databaseProblem: z.string().nullable() }),
     errors: [],
   }),
+  mcpCommand: query({
+    doc: 'The command that starts the MCP server of this installation. `needsPackage` is true in the packaged app, which contains no command.',
+    input: z.object({}),
+    output: z.object({ command: z.string(), args: z.array(z.string()), needsPackage: z.boolean() }),
+    errors: [],
+  }),
   whatsNew: query({
     doc: 'The changelog, newest version first.',
     input: z.object({}),

@@ -21,7 +21,7 @@ export interface AppFlags {
   readonly shouldPrintVersion: boolean
 }
 
-export const APP_HELP = `npm start -- [options]
+export const APP_HELP = `loupe app [options]      (in a checkout: npm start -- [options])
 
   --headless            open neither a window nor a browser; serve the app on 127.0.0.1 and print its address
   --port PORT           port on which the app is served (default: a free port)

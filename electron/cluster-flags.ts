@@ -28,7 +28,7 @@ import { defaultDataDirectory } from './platform/data-directory.ts'
 
 const MAX_CONTROLLERS = 5
 
-export const CLUSTER_HELP = `npm run cluster -- [options]
+export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm run cluster -- [options])
 
   --brokers N       number of brokers, 1 to 9 (default: 3)
   --controllers N   number of voters in the KRaft quorum, 1 to 5 (default: 1); 3 voters tolerate one failure, 5 tolerate two

@@ -19,7 +19,7 @@ export const MAX_FINISHED_JOBS = 50
 /** Minimum time between two progress reports to the UI. */
 const REPORT_INTERVAL_MS = 100
 
-interface RunningJob extends Pick<JobSpec, 'setPaused'> {
+interface RunningJob extends Pick<JobSpec, 'setPaused' | 'logsItself'> {
   readonly abortController: AbortController
   readonly whenEnded: Promise<void>
 }
@@ -93,6 +93,7 @@ export class JobManager implements JobRunner {
     })
     this.#runningJobs.set(id, {
       abortController,
+      logsItself: spec.logsItself ?? false,
       whenEnded: this.#run(id, spec, abortController.signal),
       ...(setPaused === undefined ? {} : { setPaused }),
     })
@@ -137,10 +138,13 @@ export class JobManager implements JobRunner {
 
   #finishJob(id: string, state: 'done' | 'failed' | 'stopped', result: string): void {
     const job = this.#requireJob(id)
+    const isLogged = state === 'done' && this.#runningJobs.get(id)?.logsItself === true
     this.#runningJobs.delete(id)
     this.#jobs.set(id, { ...job, state, isPaused: false, result, endedAtMs: this.#clock.nowMs() })
     const finishedJobs = [...this.#jobs.values()].filter((candidate) => candidate.state !== 'running')
     for (const oldJob of finishedJobs.slice(0, -MAX_FINISHED_JOBS)) this.#jobs.delete(oldJob.id)
+    this.#notifyListeners()
+    if (isLogged) return
     const [action = '', ...objectWords] = job.title.split(' ')
     this.#recordActivity({
       kind: 'job',
@@ -152,7 +156,6 @@ export class JobManager implements JobRunner {
       error: state === 'failed' ? result : null,
       command: null,
     })
-    this.#notifyListeners()
   }
 
   #requireJob(id: string): Job {

@@ -63,6 +63,7 @@ export class WaitingResetManager {
     const { id } = this.#jobs.start({
       connectionId: reset.connectionId,
       title: `Reset offsets of ${reset.groupId} when it is empty`,
+      logsItself: true,
       run: ({ signal, report }) =>
         this.#run(key, {
           reset,

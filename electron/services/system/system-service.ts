@@ -1,7 +1,11 @@
 /** The `system` service. It returns version and platform information and the changelog, and opens external links. */
+
+import path from 'node:path'
 import zlib from 'node:zlib'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
+import { APP_ROOT } from '../../platform/app-root.ts'
+import { defaultDataDirectory } from '../../platform/data-directory.ts'
 import type { Platform } from '../../platform/platform.ts'
 import type { Database } from '../../store/database.ts'
 import { listSetAsideFiles } from '../../store/set-aside.ts'
@@ -37,10 +41,21 @@ export function createSystemService(options: {
         (listener) => database.onOpenAttempt(listener),
         signal,
       ),
+    mcpCommand: async () => describeMcpCommand(platform),
     whatsNew: async () => changelogVersions,
     openExternal: async ({ url }) => {
       if (await platform.openExternal(url)) return {}
       throw new AppError('unsupported', 'Could not open a browser. Copy the link and open it manually.')
     },
   }
+}
+
+/** Uses absolute paths, because an assistant that starts from the desktop may not have the PATH of a shell. */
+function describeMcpCommand({ host, dataDirectory }: Platform) {
+  const isDefaultDirectory = dataDirectory === defaultDataDirectory({})
+  const args = ['mcp', ...(isDefaultDirectory ? [] : ['--data-dir', dataDirectory])]
+  if (APP_ROOT.endsWith('.asar')) return { command: 'loupe', args, needsPackage: true }
+  // In Electron, `execPath` is not Node. npm has saved the path of the Node that started the app.
+  const command = host === 'electron' ? (process.env['npm_node_execpath'] ?? 'node') : process.execPath
+  return { command, args: [path.join(APP_ROOT, 'dist', 'main', 'loupe.js'), ...args], needsPackage: false }
 }

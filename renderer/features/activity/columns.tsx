@@ -1,5 +1,7 @@
 import type { ActivityEntry } from '#contract/activity'
 import { ValueChange } from '../../domain/changes/value-change.tsx'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { connectionColor } from '../../domain/connection/environment.ts'
 import { Timestamp } from '../../domain/values/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -15,12 +17,13 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
     isAlwaysVisible: true,
     cell: ({ timeMs }) => <Timestamp ms={timeMs} form="timeOfDay" />,
   },
+  { id: 'connection', header: 'Connection', width: 150, cell: (entry) => <ConnectionCell entry={entry} /> },
   { id: 'action', header: 'Action', width: 140, cell: ({ action }) => action },
   {
     id: 'object',
     header: 'On',
-    width: 260,
-    minWidth: 160,
+    width: 200,
+    minWidth: 140,
     isFlexible: true,
     cell: ({ objectName }) => (
       <span className="mono truncate fill" title={objectName}>
@@ -28,15 +31,27 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
       </span>
     ),
   },
-  { id: 'values', header: 'Before and after', width: 300, cell: (entry) => <ValuesCell entry={entry} /> },
+  { id: 'values', header: 'Before and after', width: 260, cell: (entry) => <ValuesCell entry={entry} /> },
   {
     id: 'result',
     header: 'Result',
-    width: 200,
+    width: 170,
     cell: (entry) => <ResultCell entry={entry} />,
   },
   { id: 'undo', header: 'Undo', width: 76, cell: (entry) => <UndoCell entry={entry} /> },
 ]
+
+/** The entry of a removed connection, or of a command with `--bootstrap`, shows the id, which is then an address. */
+function ConnectionCell({ entry: { connectionId } }: { readonly entry: ActivityEntry }) {
+  const profile = useConnections().profiles.find(({ id }) => id === connectionId)
+  if (profile === undefined) return <span className="truncate muted">{connectionId}</span>
+  return (
+    <span className="row truncate" title={`${profile.name} (${profile.environment})`}>
+      <span className="activity-color" style={{ background: connectionColor(profile) }} aria-hidden="true" />
+      <span className="truncate">{profile.name}</span>
+    </span>
+  )
+}
 
 function ResultCell({ entry: { error, undoneBy } }: { readonly entry: ActivityEntry }) {
   if (undoneBy !== null)

@@ -10,6 +10,7 @@ export const SETTING_LABELS = {
     demoData: 'Demo data',
   },
   Messages: { scanLimit: 'Records per scan', masking: 'Mask sensitive data' },
+  'Coding assistants': { mcp: 'MCP server', masksForAssistants: 'Mask records for assistants' },
 } as const
 
 /** One command palette entry for each setting. */

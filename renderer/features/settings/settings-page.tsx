@@ -17,6 +17,7 @@ import { Page, PageScroll } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField, Switch } from '../../ui/text-field.tsx'
 import { About } from './about.tsx'
+import { AssistantAccessList, AssistantConfiguration } from './assistant-access.tsx'
 import { DuplicateButton, ImportExportButtons } from './connection-buttons.tsx'
 import { MaskingControls } from './masking-controls.tsx'
 import { SETTING_LABELS } from './settings-list.ts'
@@ -134,12 +135,42 @@ export function SettingsPage() {
           <Section title="Connections">
             <ConnectionList />
           </Section>
+          <AssistantsSection />
           <Section title="About">
             <About />
           </Section>
         </div>
       </PageScroll>
     </Page>
+  )
+}
+
+function AssistantsSection() {
+  const { settings, update } = useSettings()
+  const labels = SETTING_LABELS['Coding assistants']
+  return (
+    <Section title="Coding assistants">
+      <Setting
+        id="mcp"
+        label={labels.mcp}
+        help="Copy this into the MCP settings of your assistant. It sees only the connections that you allow below. On a remote cluster, it can only stage changes for you to apply."
+      >
+        {null}
+      </Setting>
+      <AssistantConfiguration />
+      <AssistantAccessList />
+      <Setting
+        id="masksForAssistants"
+        label={labels.masksForAssistants}
+        help="Applies the masking rules even while masking is off for you."
+      >
+        <Switch
+          ariaLabel={labels.masksForAssistants}
+          isChecked={settings.masksForAssistants}
+          onChange={(masksForAssistants) => void update({ masksForAssistants })}
+        />
+      </Setting>
+    </Section>
   )
 }
 

@@ -34,6 +34,8 @@ export interface JobSpec {
    * function if the job cannot be paused.
    */
   readonly setPaused?: (isPaused: boolean) => void
+  /** True if the job writes its own entry to the activity log when it succeeds. */
+  readonly logsItself?: boolean
 }
 
 export interface JobRunner {
