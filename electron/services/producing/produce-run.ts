@@ -185,9 +185,15 @@ export class ProduceRun {
     const { atMs, storedCount, latencyHistogram } = this.#lastSample
     const elapsedMs = nowMs - atMs
     if (elapsedMs < this.#sampleIntervalMs && !(isLast && elapsedMs > 0)) return
+    // The last sample can cover only the moment in which the final acknowledgements arrive together. Its rate therefore
+    // includes the interval before it.
+    const previousSample = isLast ? this.#samples.at(-1) : undefined
+    const previousMs = previousSample === undefined ? 0 : this.#sampleIntervalMs
+    const previousCount = ((previousSample?.ratePerSecond ?? 0) * previousMs) / 1_000
     const sample: RunSample = {
       atMs: this.#options.clock.nowMs(),
-      ratePerSecond: ((this.#acknowledgedCount - storedCount) * 1_000) / elapsedMs,
+      ratePerSecond:
+        ((previousCount + this.#acknowledgedCount - storedCount) * 1_000) / (previousMs + elapsedMs),
       latencyP50Ms: latencyHistogram.percentile(0.5),
       latencyP99Ms: latencyHistogram.percentile(0.99),
     }

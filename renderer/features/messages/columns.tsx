@@ -28,7 +28,34 @@ export function hasRecordsFromOtherDays(
   })
 }
 
+/** Number of rows that determine the width and the alignment of a column. */
+const SAMPLED_ROW_COUNT = 200
+
+/** The key column fits 12 characters at least, and a UUID at most. */
+const KEY_LENGTHS = [12, 16, 20, 24, 30, 36] as const
+const CHARACTER_WIDTH = 7.3
+const CELL_PADDING = 20
+
+/** Returns a width that fits the keys. It changes in steps, so that the columns of a live tail rarely move. */
+export function measureKeyWidth(records: readonly RecordPreview[]): number {
+  const maxLength = Math.max(0, ...records.slice(0, SAMPLED_ROW_COUNT).map(({ key }) => key.text.length))
+  const length = KEY_LENGTHS.find((candidate) => candidate >= maxLength) ?? Math.max(...KEY_LENGTHS)
+  return Math.ceil(length * CHARACTER_WIDTH) + CELL_PADDING
+}
+
+/** Returns true if the field is a number in the records that contain it. Decimals in strings count as numbers. */
+export function isNumericField(records: readonly RecordPreview[], path: FieldPath): boolean {
+  const texts = records
+    .slice(0, SAMPLED_ROW_COUNT)
+    .flatMap(({ value }) => fieldText(value, path) ?? [])
+    .filter((text) => text !== 'null')
+  return texts.length > 0 && texts.every((text) => /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text))
+}
+
 export interface RecordColumnOptions {
+  readonly keyWidth: number
+  /** For each of `fields`, whether its column is right-aligned. */
+  readonly numericFlags: readonly boolean[]
   /** Label of the time zone, such as `UTC+1`. */
   readonly zone: string
   /** True if the time column shows dates, which need a wider column. */
@@ -41,7 +68,7 @@ export interface RecordColumnOptions {
 }
 
 export function recordColumns(options: RecordColumnOptions): readonly Column<RecordPreview>[] {
-  const { zone, hasDates, fields, highlight, justSent } = options
+  const { zone, hasDates, fields, highlight, justSent, keyWidth, numericFlags } = options
   return [
     {
       id: 'partition',
@@ -69,11 +96,11 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
     {
       id: 'key',
       header: 'Key',
-      width: 120,
+      width: keyWidth,
       minWidth: 60,
       cell: ({ key }) => <PreviewText payload={key} part="key" highlight={highlight} />,
     },
-    ...fields.map(fieldColumn),
+    ...fields.map((path, index) => ({ ...fieldColumn(path), isNumeric: numericFlags[index] === true })),
     {
       id: 'value',
       header: 'Value',

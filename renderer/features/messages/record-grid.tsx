@@ -13,7 +13,14 @@ import { zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { type CellPoint, DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { hasRecordsFromOtherDays, type RecordColumnOptions, recordColumns, recordRowKey } from './columns.tsx'
+import {
+  hasRecordsFromOtherDays,
+  isNumericField,
+  measureKeyWidth,
+  type RecordColumnOptions,
+  recordColumns,
+  recordRowKey,
+} from './columns.tsx'
 import type { FieldColumns } from './field-columns.ts'
 import { useFilterActions } from './filter-actions.ts'
 import { NoRecords, type NoRecordsProps } from './no-records.tsx'
@@ -134,16 +141,24 @@ function useRecordColumns(
 ) {
   const { timeZone } = useSettings().settings
   const showsDates = useMemo(() => hasRecordsFromOtherDays(rows, timeZone, nowMs()), [rows, timeZone])
+  const keyWidth = useMemo(() => measureKeyWidth(rows), [rows])
+  // A string, so that new rows with the same result do not create new columns.
+  const alignments = useMemo(
+    () => fields.map((path) => (isNumericField(rows, path) ? 'r' : 'l')).join(''),
+    [rows, fields],
+  )
   return useMemo(
     () =>
       recordColumns({
+        keyWidth,
+        numericFlags: alignments.split('').map((alignment) => alignment === 'r'),
         zone: zoneLabel(timeZone, nowMs()),
         hasDates: showsDates,
         fields,
         highlight,
         justSent,
       }),
-    [timeZone, showsDates, fields, highlight, justSent],
+    [timeZone, showsDates, keyWidth, alignments, fields, highlight, justSent],
   )
 }
 

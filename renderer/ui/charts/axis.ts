@@ -13,7 +13,8 @@ const HOUR_MS = 60 * MINUTE_MS
 const DAY_MS = 24 * HOUR_MS
 
 const TIME_STEPS_MS = [
-  ...[5, 10, 15, 30].map((count) => count * SECOND_MS),
+  ...[1, 10, 100].flatMap((ms) => [ms, 2 * ms, 5 * ms]),
+  ...[1, 2, 5, 10, 15, 30].map((count) => count * SECOND_MS),
   ...[1, 2, 5, 10, 15, 30].map((count) => count * MINUTE_MS),
   ...[1, 2, 3, 6, 12].map((count) => count * HOUR_MS),
 ]
@@ -39,7 +40,8 @@ export function timeTicks({ fromMs, toMs }: TimeRange, timeZone: TimeZone): Time
   const firstMs = fromMs + spanMs * TICK_MARGIN_RATIO
   const lastMs = toMs - spanMs * TICK_MARGIN_RATIO
   for (let atMs = Math.ceil(firstMs / stepMs) * stepMs; atMs <= lastMs; atMs += stepMs) ticksMs.push(atMs)
-  const labelLength = stepMs < MINUTE_MS ? 'hh:mm:ss'.length : 'hh:mm'.length
+  const secondsPattern = stepMs < SECOND_MS ? 'hh:mm:ss.mmm' : 'hh:mm:ss'
+  const labelLength = (stepMs < MINUTE_MS ? secondsPattern : 'hh:mm').length
   return {
     ticksMs,
     format: (atMs) =>

@@ -1,9 +1,13 @@
 import { memo, type ReactNode } from 'react'
 import type { PayloadPreview } from '#contract/messages'
+import { MiddleTruncatedText } from '../../../ui/middle-truncated-text.tsx'
 import { type Highlighter, type Match, previewStartIndex } from './highlight.ts'
 
 /** Maximum number of characters in a cell. More characters would not be visible. */
 const MAX_CELL_CHARACTERS = 280
+
+/** Keys such as order ids differ only at the end, which therefore stays visible in a narrow column. */
+const KEY_TAIL_LENGTH = 5
 
 const PUNCTUATION = /[{}[\]",:]+/g
 
@@ -21,6 +25,15 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
   if (kind === 'null') return <Placeholder>{part === 'key' ? 'null' : 'tombstone'}</Placeholder>
   if (kind === 'empty') return <Placeholder>empty</Placeholder>
   const matchesInPreview = highlight(payload.text, part)
+  const isPlainKey =
+    part === 'key' && kind === 'text' && !isTruncated && payload.text.length <= MAX_CELL_CHARACTERS
+  if (isPlainKey && matchesInPreview.length === 0) {
+    return (
+      <span className="preview mono truncate fill" title={payload.undecodedReason ?? payload.text}>
+        <MiddleTruncatedText text={toSingleLine(payload.text)} tailLength={KEY_TAIL_LENGTH} />
+      </span>
+    )
+  }
   const excerpt = matchesInPreview.length === 0 ? payload.excerpt : undefined
   const isExcerpt = excerpt !== undefined
   const text = excerpt ?? payload.text

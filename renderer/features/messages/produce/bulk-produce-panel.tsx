@@ -27,6 +27,7 @@ import { prepareRecord } from './prepare-record.ts'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
 import { RunCharts } from './run-charts.tsx'
+import { useEncodedSizes } from './schema-text.ts'
 import { getTemplateSuggestions } from './template-suggestions.ts'
 import { type RunControl, useBulkRun } from './use-bulk-run.ts'
 import { ValueEditor } from './value-editor.tsx'
@@ -45,7 +46,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
   const key = usePayloadEncoding(topic, 'key', { ...draft.key, mode: 'text' })
   const value = usePayloadEncoding(topic, 'value', draft.value)
   const keyPattern = useKeyPattern(key)
-  const preparedRecord = useMemo(
+  const preparedText = useMemo(
     () =>
       prepareRecord(withEncodings(draft, { key: key.encoding, value: value.encoding }), {
         seed: draft.many.seed,
@@ -53,6 +54,7 @@ export function BulkProducePanel(props: ProducePanelProps & { readonly modeSwitc
       }),
     [draft, key.encoding, value.encoding],
   )
+  const preparedRecord = useEncodedSizes(preparedText, value.encoding)
   const start = async () => {
     const id = await control.start(async () => ({
       draft: withEncodings(draft, { key: key.encoding, value: await value.load() }),

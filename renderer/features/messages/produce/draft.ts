@@ -4,7 +4,7 @@ import { hasTemplateExpression } from '#contract/logic/template'
 import type { FormatName, Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { ProtoSchema } from '#contract/proto-schema'
-import { bytesToHex, decodeUtf8 } from './bytes.ts'
+import { bytesToHex, decodeUtf8 } from '../../../lib/bytes.ts'
 
 /** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */
 export type PayloadMode = 'text' | 'hex' | 'file' | 'empty' | 'null'

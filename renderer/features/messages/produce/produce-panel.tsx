@@ -21,6 +21,7 @@ import { usePayloadEncoding } from './payload-schema.ts'
 import { type Problem, prepareRecord } from './prepare-record.ts'
 import type { ProducePanelProps } from './produce-panel-props.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
+import { useEncodedSizes } from './schema-text.ts'
 import { SentList } from './sent-list.tsx'
 import { createSentRow } from './sent-row.ts'
 import { useSentList } from './sent-store.ts'
@@ -177,7 +178,7 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
   const [blockingProblems, setBlockingProblems] = useState<readonly Problem[]>([])
   // Preparing a large value takes a few milliseconds. Deferring this work keeps typing responsive.
   const deferredDraft = useDeferredValue(draft)
-  const prepared = useMemo(
+  const preparedText = useMemo(
     () =>
       prepareRecord(withEncodings(deferredDraft, { key: keyState.encoding, value: valueState.encoding }), {
         seed,
@@ -185,6 +186,7 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
       }),
     [deferredDraft, seed, keyState.encoding, valueState.encoding],
   )
+  const prepared = useEncodedSizes(preparedText, valueState.encoding)
   const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
     const encodings = await Promise.all([keyState.load(), valueState.load()]).catch((error: unknown) => {

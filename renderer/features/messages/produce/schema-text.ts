@@ -12,6 +12,7 @@ import { useConnectionId } from '../../../domain/connection/connection-context.t
 import { schemaQueries } from '../../../domain/requests/queries.ts'
 import type { TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
 import { type DraftEncoding, type DraftSchema, toEncodingInput, toEncodingSchema } from './draft.ts'
+import type { PrepareResult } from './prepare-record.ts'
 
 /** Debounce delay between the last edit and the schema validation. */
 const VALIDATION_DELAY_MS = 300
@@ -41,6 +42,18 @@ export function schemaDescriptionQuery(
     staleTime: Number.POSITIVE_INFINITY, // a schema id always refers to the same schema
     retry: false,
   })
+}
+
+/** Returns the prepared record with the size of its value after encoding, once that size is known. */
+export function useEncodedSizes(prepared: PrepareResult, encoding: DraftEncoding): PrepareResult {
+  const { input, sizeBytes } = prepared.value
+  const encodedBytes =
+    useEncodingCheck(encoding, input.type === 'text' ? input.text : '', false)?.sizeBytes ?? sizeBytes
+  return {
+    ...prepared,
+    value: { input, sizeBytes: encodedBytes },
+    sizeBytes: prepared.sizeBytes - sizeBytes + encodedBytes,
+  }
 }
 
 /**

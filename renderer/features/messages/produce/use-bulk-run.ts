@@ -10,7 +10,7 @@ import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { formatDuration } from '../../../lib/format-duration.ts'
 import { formatInteger } from '../../../lib/format-number.ts'
 import { nowMs } from '../../../lib/now.ts'
-import type { ProduceDraft } from './draft.ts'
+import { type PayloadDraft, type ProduceDraft, toEncodingInput } from './draft.ts'
 import { prepareRecord, toUnexpandedInput } from './prepare-record.ts'
 
 interface RunDraft {
@@ -53,14 +53,23 @@ export function useBulkRun(topic: string): RunControl {
       return null
     }
   }
+  const findEncodingProblem = async (draft: PayloadDraft, input: PayloadInput) => {
+    const encoding = toEncodingInput(draft)
+    if (input.type !== 'text' || Object.keys(encoding).length === 0) return undefined
+    // If the check itself fails, the start of the run reports the cause.
+    const result = await client.producing
+      .checkText({ connectionId, ...encoding, text: input.text })
+      .catch(() => null)
+    return result?.problem ?? undefined
+  }
   const start = async (loadDraft: () => Promise<RunDraft>) => {
     const runDraft = await callAndShowError(loadDraft)
     if (runDraft === null) return null
     const { draft, keyPattern } = runDraft
     const { ratePerSecond, total, seed, ...keys } = draft.many
-    const [firstProblem] = prepareRecord(draft, { seed, nowMs: nowMs() }).problems.filter(
-      ({ part }) => part !== 'key',
-    )
+    const { problems, value } = prepareRecord(draft, { seed, nowMs: nowMs() })
+    const firstProblem =
+      problems.find(({ part }) => part !== 'key') ?? (await findEncodingProblem(draft.value, value.input))
     if (firstProblem !== undefined) {
       setProblem(firstProblem.message)
       return null

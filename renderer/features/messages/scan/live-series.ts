@@ -10,6 +10,7 @@ export interface LiveSample {
 /** Time between two samples. */
 export const SAMPLE_INTERVAL_MS = 1_000
 const MAX_SAMPLES = 181
+const MIN_BAR_COUNT = 10
 
 /** The rate is averaged over this period. */
 const RATE_WINDOW_MS = 4_000
@@ -61,11 +62,14 @@ export interface LiveBars {
   readonly matches: readonly number[]
 }
 
-/** Returns one bar per second, ending at the latest sample. Returns null if there are fewer than two samples. */
+/**
+ * Returns one bar per second, from the first sample to the latest. Returns null if there are fewer than two samples.
+ */
 export function liveBars(samples: readonly LiveSample[]): LiveBars | null {
   const latestSample = samples.at(-1)
   if (latestSample === undefined || samples.length < 2) return null
-  const barCount = MAX_SAMPLES - 1
+  const elapsedSeconds = Math.ceil((latestSample.atMs - (samples[0]?.atMs ?? 0)) / SAMPLE_INTERVAL_MS)
+  const barCount = Math.min(MAX_SAMPLES - 1, Math.max(MIN_BAR_COUNT, elapsedSeconds))
   const fromMs = latestSample.atMs - barCount * SAMPLE_INTERVAL_MS
   const counts = Array.from({ length: barCount }, () => 0)
   const matches = Array.from({ length: barCount }, () => 0)
