@@ -6,6 +6,9 @@ import { mutation, query, stream } from './define.ts'
 import { CsvForm } from './logic/csv-text.ts'
 import { Confirmation, ConnectionId, TimestampMs, TopicName } from './values.ts'
 
+/** The size of the chunks in which `addFile` receives a file. */
+export const FILE_CHUNK_BYTES = 1_048_576
+
 /** Number of records that a query reads from each topic if its scope is `newest`. */
 export const NEWEST_RECORD_COUNT = 10_000
 /** Maximum number of rows in the result of a query that runs in the app. */
@@ -273,6 +276,21 @@ export const sql = {
     doc: 'Saves a query as a `.sql` file. If `text` is null, deletes the saved query.',
     effect: 'local-setting',
     input: z.object({ name: SavedQueryName, text: SqlText.nullable() }),
+    output: EmptyObject,
+    errors,
+  }),
+  addFile: mutation({
+    doc: 'Writes one chunk of a data file to the files folder. The file appears after its last chunk, and replaces no other file.',
+    effect: 'local-setting',
+    input: z.object({
+      name: z
+        .string()
+        .max(200)
+        .regex(/^[^./\\:][^/\\:]*$/, 'The name of the file cannot start with a dot, or contain / \\ or :.'),
+      offset: z.number().int().min(0),
+      base64: z.base64().max(2 * FILE_CHUNK_BYTES),
+      isLast: z.boolean(),
+    }),
     output: EmptyObject,
     errors,
   }),

@@ -158,3 +158,29 @@ test('shows the inferred columns of an empty topic after its first record arrive
   })
   await expect(page.getByRole('treeitem', { name: 'gate int64' })).toBeVisible()
 })
+
+test('adds a file of several chunks, refuses to replace it, and quotes a name with a dash', async ({
+  loupe,
+}) => {
+  const { page } = loupe
+  const buffer = Buffer.from(`sku,cents\n${'seed-box,990\n'.repeat(100_000)}`)
+  const addFile = async () => {
+    const whenOpen = page.waitForEvent('filechooser')
+    await page.getByText('Add a file…').click()
+    await (await whenOpen).setFiles({ name: 'price list.csv', mimeType: 'text/csv', buffer })
+  }
+  await goTo(page, 'SQL')
+  await page.getByRole('button', { name: 'New query' }).click()
+  await page.getByText('Files', { exact: true }).click()
+  await addFile()
+  await expect(page.getByText('price list.csv', { exact: true })).toBeVisible()
+  expect(fs.readFileSync(path.join(loupe.dataDirectory, 'sql/files/price list.csv')).equals(buffer)).toBe(
+    true,
+  )
+  await addFile()
+  await expect(page.getByText(/price list.csv is already in/)).toBeVisible()
+  await queryEditor(page).click()
+  await page.keyboard.insertText('SELECT * FROM orders.dead-letters')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByText('for example "orders.dead-letters"').first()).toBeVisible()
+})

@@ -2,11 +2,14 @@
  * Lists, reads and writes saved queries, and lists data files. Both kinds are ordinary files, so other tools can change
  * them.
  */
+import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
 import { decodeTextFile } from '#contract/logic/text-file'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { DATA_FILE_PATTERN } from './resolve-tables.ts'
 
 const MAX_FILES = 1_000
 const MAX_QUERY_BYTES = 400_000
@@ -57,4 +60,32 @@ export async function writeQuery(
   await fs.mkdir(path.dirname(file), { recursive: true })
   await fs.writeFile(`${file}.tmp`, text)
   await fs.rename(`${file}.tmp`, file)
+}
+
+/** Appends a chunk to a temporary file, which gets its name with the last chunk. @throws AppError `invalid-input`. */
+export async function writeFileChunk(
+  folder: string,
+  {
+    name,
+    offset,
+    base64,
+    isLast,
+  }: { readonly name: string; readonly offset: number; readonly base64: string; readonly isLast: boolean },
+): Promise<void> {
+  const file = path.join(folder, name)
+  if (!DATA_FILE_PATTERN.test(name))
+    throw new AppError('invalid-input', `${name} is not a Parquet, CSV or JSON file.`)
+  if (existsSync(file))
+    throw new AppError('invalid-input', `${name} is already in ${folder}. Rename one of the two files.`)
+  const partFile = `${file}.part`
+  await fs.mkdir(folder, { recursive: true, mode: 0o700 })
+  if (offset > 0 && (await fs.stat(partFile)).size !== offset)
+    throw new AppError('invalid-input', `A part of ${name} is missing. Add the file again.`)
+  try {
+    await fs.writeFile(partFile, Buffer.from(base64, 'base64'), { flag: offset === 0 ? 'w' : 'a' })
+    if (isLast) await fs.rename(partFile, file)
+  } catch (error) {
+    await fs.rm(partFile, { force: true })
+    throw error
+  }
 }

@@ -8,6 +8,7 @@ import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { byteToCharOffset, type EditedText } from './edited-text.ts'
 
 const MAX_MESSAGE_LENGTH = 600
+const MAX_TOPIC_NAME_LENGTH = 249
 
 /** `offset` is a character offset in the original statement. */
 export function errorAt(offset: number, message: string): AppError {
@@ -44,7 +45,7 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
   if (unexpectedToken === '-')
     return errorAt(
       originalOffset,
-      `${messagePrefix} A name with a dash needs double quotes, for example "dead-letters".`,
+      `${messagePrefix} A name with a dash needs double quotes, for example "${findDashedName(statement.text, offset)}".`,
     )
   // DuckDB's parser reads a misspelled keyword as an alias, and fails at the next token.
   for (const token of tokens.slice(Math.max(0, precedingTokens.length - 1), precedingTokens.length + 1)) {
@@ -65,6 +66,13 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
     originalOffset,
     `${messagePrefix} Expected ${EXPECTED_AFTER_TOKEN.find(([pattern]) => pattern.test(precedingTokens.at(-1) ?? ''))?.[1] ?? defaultExpectation}.`,
   )
+}
+
+/** Returns the whole topic name, with its dots and dashes, around the dash at `offset`. */
+function findDashedName(text: string, offset: number): string {
+  const start = /\w[\w.]*$/.exec(text.slice(Math.max(0, offset - MAX_TOPIC_NAME_LENGTH), offset))?.[0]
+  const end = /^-[\w.-]*\w/.exec(text.slice(offset, offset + MAX_TOPIC_NAME_LENGTH))?.[0]
+  return start === undefined || end === undefined ? 'dead-letters' : start + end
 }
 
 /** True if `word` is `keyword` with one missing letter or two swapped letters. */

@@ -44,7 +44,7 @@ import {
 } from './engine-contract.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
-import { listFiles, readQueries, writeQuery } from './query-files.ts'
+import { listFiles, readQueries, writeFileChunk, writeQuery } from './query-files.ts'
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
@@ -165,6 +165,8 @@ export class SqlService {
       saved: () => readQueries(queriesFolder),
       save: (query) =>
         withSqlErrors('Saving the query', () => writeQuery(queriesFolder, query)).then(() => ({})),
+      addFile: (chunk) =>
+        withSqlErrors('Adding the file', () => writeFileChunk(filesFolder, chunk)).then(() => ({})),
       deleteSnapshots: async (_, context) =>
         (await this.#getEngine()).deleteSnapshots({ folder }, context).then(() => ({})),
     }

@@ -2,15 +2,14 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { SqlProduceOptions, SqlProducePlan } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
-import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
-import { Checkbox } from '../../ui/text-field.tsx'
+import { Checkbox, TextField } from '../../ui/text-field.tsx'
 import type { ResultDialogProps } from './result-dialogs.tsx'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
@@ -24,7 +23,8 @@ const TIMESTAMP_TEXTS = {
 export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialogProps) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const { confirm } = useGuardedAction()
+  const { guard } = useConnection()
+  const [typedName, setTypedName] = useState('')
   const topics = (useQuery(topicQueries.list(client, connectionId)).data ?? [])
     .filter(({ isInternal }) => !isInternal)
     .map(({ name }) => name)
@@ -45,21 +45,16 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
   const plan = planQuery.data
   const planProblem = planQuery.error === null ? (plan?.problem ?? null) : errorMessage(planQuery.error)
   const isChecking = isExistingTopic && (planQuery.isPending || planQuery.isPlaceholderData)
-  const disabledReason = !isExistingTopic
+  const planReason = !isExistingTopic
     ? 'Select an existing topic.'
     : isChecking
       ? 'Checking the rows.'
       : planProblem
+  const isConfirmed = guard !== 'typed' || typedName === topic
+  const disabledReason = planReason ?? (isConfirmed ? null : `Type ${topic} to continue.`)
   const recordCountText = plural(rowCount, 'record')
   const { mutate, reset, isPending, error } = useSqlMutation(async () => {
-    const confirmation = await confirm({
-      title: 'Produce records',
-      description: `Loupe will produce ${recordCountText} to ${topic}.`,
-      confirmLabel: 'Produce',
-      objectName: topic,
-    })
-    if (confirmation === null) return
-    await client.sql.produce({ ...input, ...confirmation })
+    await client.sql.produce({ ...input, confirmation: topic })
     onDone(`Started a job that produces ${recordCountText} to ${topic}. The Activity page shows its result.`)
   })
   const problem = planProblem ?? (error && errorMessage(error))
@@ -100,8 +95,20 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
       <p className="secondary" role="status">
         {isChecking
           ? `Checking ${plural(rowCount, 'row')}…`
-          : disabledReason === null && 'All rows fit the topic.'}
+          : planReason === null && 'All rows fit the topic.'}
       </p>
+      {guard === 'typed' && isExistingTopic && (
+        <TextField
+          isData
+          label={
+            <>
+              Type <span className="mono">{topic}</span> to confirm
+            </>
+          }
+          value={typedName}
+          onChange={setTypedName}
+        />
+      )}
     </Dialog>
   )
 }

@@ -84,7 +84,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         ref={editor}
         label="SQL query"
         language="sql"
-        placeholder="SELECT * FROM orders LIMIT 100"
+        placeholder="Write a query here, or choose an example below"
         value={text}
         onChange={(next) => {
           changeQueryState(path, { draft: next === savedQuery?.text ? null : next })

@@ -11,6 +11,7 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { quoteIfNeeded, shortTypeName } from './completion.ts'
 import { NameTree, type TreeRow } from './name-tree.tsx'
 import { sqlQueries } from './queries.ts'
+import { useAddFile } from './use-add-file.ts'
 
 export interface TableActions {
   readonly onInsert: (name: string) => void
@@ -33,6 +34,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
   const [openIds, setOpenIds] = usePageState<readonly string[]>('openTables', [currentId], asStringList)
   const isOpen = (id: string) => openIds.includes(id)
   const matchesFilter = (name: string) => name.toLowerCase().includes(filter)
+  const addFile = useAddFile()
   const catalog = useQuery(sqlQueries.catalog(client)).data
   const connections = profiles.toSorted((a, b) => Number(b.id === currentId) - Number(a.id === currentId))
   const topicLists = useQueries({
@@ -145,10 +147,24 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       id: 'folder',
       depth: 1,
       kind: 'link',
-      label: 'Copy the path of the folder',
+      label: addFile.label,
       hint: `Queries can read Parquet, CSV and JSON files in ${folder}`,
-      getActions: () => [{ id: 'copy', label: 'Copy the path', onSelect: () => void copyText(folder) }],
+      getActions: () => [
+        { id: 'add', label: addFile.label, onSelect: addFile.run },
+        { id: 'copy', label: 'Copy the path of the folder', onSelect: () => void copyText(folder) },
+      ],
     },
+    ...(addFile.problem === null
+      ? []
+      : [
+          {
+            id: 'file-problem',
+            depth: 1,
+            kind: 'message',
+            label: addFile.problem,
+            hint: addFile.problem,
+          } as const,
+        ]),
   ]
   return (
     <NameTree
