@@ -40,3 +40,17 @@ describe('diffLines', () => {
     expect(removedBlocks).toEqual([{ afterLine: 1, lines: lines('a') }])
   })
 })
+
+it('marks only the new field of a schema with another layout', () => {
+  const before = '{\n  "fields": [\n    { "name": "id", "doc": "a b" }\n  ]\n}'
+  const withTabs = (fields: readonly object[]) => JSON.stringify({ fields }, null, '\t')
+  const id = { name: 'id', doc: 'a b' }
+  const noChanges = { addedLineNumbers: [], removedBlocks: [] }
+  expect(diffLines(before, withTabs([id]))).toEqual(noChanges)
+  expect(diffLines(before, JSON.stringify({ fields: [id] }))).toEqual(noChanges)
+  expect(diffLines(before, withTabs([id, { name: 'total' }]))).toEqual({
+    ...noChanges,
+    addedLineNumbers: [7, 8, 9],
+  })
+  expect(diffLines(before, before.replace('a b', 'ab')).addedLineNumbers).toEqual([3])
+})
