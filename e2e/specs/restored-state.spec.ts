@@ -16,6 +16,10 @@ test('keeps the selected topics while another tab is open', async ({ loupe: { pa
     .click()
   await expect(page.getByText('1 topic selected')).toBeVisible()
   await goTo(page, 'Brokers')
+  await expect(page.getByRole('navigation', { name: 'Open pages' }).getByRole('listitem')).toHaveText([
+    'Brokers',
+  ])
+  await page.getByRole('button', { name: 'Brokers', exact: true }).dblclick()
   await goTo(page, 'Topics')
   await expect(page.getByText('1 topic selected')).toBeVisible()
 })

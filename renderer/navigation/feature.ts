@@ -23,8 +23,11 @@ export interface NavItem {
   readonly target: (connectionId: string) => Target
   /** Renders a count or a status indicator next to the label. */
   readonly Badge?: FunctionComponent
-  /** True if the page does not depend on the connection. The side bar shows such entries below its divider. */
-  readonly isGlobal?: boolean
+  /**
+   * The part of the side bar that shows the entry. `global` is for pages that do not depend on the connection. Default:
+   * the top, without a caption.
+   */
+  readonly section?: 'cluster' | 'processing' | 'global'
 }
 
 export interface CommandContext {

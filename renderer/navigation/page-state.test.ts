@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { readStored } from '../lib/local-store.ts'
 import { readPageState, writePageState } from './page-state.ts'
-import { closeOpenTab, onTabClosed, tabStore, visitPage } from './tab-store.ts'
+import { closeOpenTab, keepTabOpen, onTabClosed, tabStore, visitPage } from './tab-store.ts'
 
 const asText = (value: unknown) => (typeof value === 'string' ? value : null)
 const ordersTab = {
@@ -12,7 +12,9 @@ const ordersTab = {
 }
 const paymentsTab = { ...ordersTab, href: '/c/local/topics/payments', path: '/c/local/topics/payments' }
 
-beforeEach(() => tabStore.set({ connectionId: 'local', tabs: [], activePath: null, closedTabs: [] }))
+beforeEach(() =>
+  tabStore.set({ connectionId: 'local', tabs: [], hiddenTabs: [], activePath: null, closedTabs: [] }),
+)
 
 it('keeps a separate value for each tab', () => {
   writePageState(ordersTab.path, 'filter', { value: 'error', isStored: false })
@@ -29,11 +31,28 @@ it('persists a value only if `isStored` is true', () => {
 it('removes the state of a tab that is closed, or of a preview tab that is replaced', () => {
   const closedPaths: string[] = []
   const unsubscribe = onTabClosed((path) => closedPaths.push(path))
-  visitPage(ordersTab, true)
+  visitPage(ordersTab, 'detail')
   writePageState(ordersTab.path, 'filter', { value: 'error', isStored: true })
-  visitPage(paymentsTab, true)
+  visitPage(paymentsTab, 'detail')
   expect(readPageState(ordersTab.path, 'filter', { initial: '', parse: asText })).toBe('')
   closeOpenTab(paymentsTab.path)
   unsubscribe()
   expect(closedPaths).toEqual([ordersTab.path, paymentsTab.path])
+})
+
+it('shows the pages of the side bar in one tab, and keeps the state of the replaced page', () => {
+  const page = (name: string) => ({ page: name, params: {}, href: `/${name}?filter=a`, path: `/${name}` })
+  const openPaths = () => tabStore.get().tabs.map(({ path }) => path)
+  visitPage(page('topics'), 'side-bar')
+  writePageState('/topics', 'selection', { value: 'orders', isStored: false })
+  visitPage(ordersTab, 'detail')
+  visitPage(page('brokers'), 'side-bar')
+  expect(openPaths()).toEqual(['/brokers', ordersTab.path])
+  expect(tabStore.get().hiddenTabs).toMatchObject([{ href: '/topics?filter=a' }])
+  visitPage(page('topics'), 'side-bar')
+  expect(readPageState('/topics', 'selection', { initial: '' })).toBe('orders')
+  keepTabOpen('/topics')
+  visitPage(page('brokers'), 'side-bar')
+  expect(openPaths()).toEqual(['/topics', '/brokers', ordersTab.path])
+  expect(tabStore.get().hiddenTabs).toEqual([])
 })

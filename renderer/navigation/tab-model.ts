@@ -9,8 +9,10 @@ export interface OpenTab {
   /** Name of the page, as in `PageRoute`. */
   readonly page: string
   readonly params: PageParams
-  /** True for a preview tab, which the next detail page replaces. Becomes false when the user chooses "Keep open". */
+  /** True for a preview tab, which the next page of its kind replaces. Becomes false when the user chooses "Keep open". */
   readonly isPreview: boolean
+  /** True for a page that the side bar opens. These pages share one preview tab, and detail pages share another. */
+  readonly isSideBarPage?: true
 }
 
 export type TabList = readonly OpenTab[]
@@ -21,7 +23,7 @@ export const MAX_TABS = 24
 /**
  * Returns the tab list after the user navigates to `tab`. If a tab with the same path is open, its URL is updated.
  * Otherwise the new tab is inserted after the tab at `afterPath`. However, a new preview tab replaces an existing
- * preview tab.
+ * preview tab of the same kind.
  */
 export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null): TabList {
   const index = tabs.findIndex(({ path }) => path === tab.path)
@@ -30,7 +32,9 @@ export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null):
     if (openTab.href === tab.href) return tabs
     return tabs.with(index, { ...openTab, href: tab.href })
   }
-  const previewIndex = tab.isPreview ? tabs.findIndex(({ isPreview }) => isPreview) : -1
+  const previewIndex = tab.isPreview
+    ? tabs.findIndex(({ isPreview, isSideBarPage }) => isPreview && isSideBarPage === tab.isSideBarPage)
+    : -1
   if (previewIndex >= 0) return tabs.with(previewIndex, tab)
   const afterIndex = tabs.findIndex(({ path }) => path === afterPath)
   const insertIndex = afterIndex < 0 ? tabs.length : afterIndex + 1
@@ -60,7 +64,7 @@ export function closeTab(tabs: TabList, path: string): CloseTabResult {
 /** Parses the stored tabs. Ignores invalid values. */
 export function parseTabs(value: unknown, isKnownPage: (name: string) => boolean): TabList {
   if (!Array.isArray(value)) return []
-  return value.slice(0, MAX_TABS).flatMap((entry: unknown) => {
+  return value.slice(0, MAX_TABS).flatMap((entry: unknown): TabList => {
     if (typeof entry !== 'object' || entry === null) return []
     const path: unknown = Reflect.get(entry, 'path')
     const href: unknown = Reflect.get(entry, 'href')
@@ -74,7 +78,8 @@ export function parseTabs(value: unknown, isKnownPage: (name: string) => boolean
       !isParams(params)
     )
       return []
-    return [{ path, href, page, params, isPreview: Reflect.get(entry, 'isPreview') === true }]
+    const tab = { path, href, page, params, isPreview: Reflect.get(entry, 'isPreview') === true }
+    return [Reflect.get(entry, 'isSideBarPage') === true ? { ...tab, isSideBarPage: true } : tab]
   })
 }
 

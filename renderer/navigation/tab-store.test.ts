@@ -3,11 +3,13 @@ import { deactivateTab, tabStore, visitPage } from './tab-store.ts'
 
 const topicsTab = { page: 'topics', params: {}, href: '/c/local/topics', path: '/c/local/topics' } as const
 
-beforeEach(() => tabStore.set({ connectionId: '', tabs: [], activePath: null, closedTabs: [] }))
+beforeEach(() =>
+  tabStore.set({ connectionId: '', tabs: [], hiddenTabs: [], activePath: null, closedTabs: [] }),
+)
 
 describe('tabStore', () => {
   it('makes the visited page the active tab', () => {
-    visitPage(topicsTab, false)
+    visitPage(topicsTab, 'other')
     expect(tabStore.get()).toMatchObject({ activePath: topicsTab.path, tabs: [{ page: 'topics' }] })
   })
 
@@ -17,12 +19,12 @@ describe('tabStore', () => {
     ['?filter=a&dialog=create', '?filter=a'],
     ['?filter=dialog', '?filter=dialog'],
   ])('removes the `dialog` parameter when it stores the query string %j', (search, expectedSearch) => {
-    visitPage({ ...topicsTab, href: topicsTab.href + search }, false)
+    visitPage({ ...topicsTab, href: topicsTab.href + search }, 'other')
     expect(tabStore.get().tabs[0]?.href).toBe(topicsTab.href + expectedSearch)
   })
 
   it('has no active tab if the URL matches no page, and keeps the open tabs', () => {
-    visitPage(topicsTab, false)
+    visitPage(topicsTab, 'other')
     deactivateTab()
     expect(tabStore.get()).toMatchObject({ activePath: null, tabs: [{ page: 'topics' }] })
   })

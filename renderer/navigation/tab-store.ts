@@ -6,6 +6,8 @@ import { closeTab, makeTabPermanent, type OpenTab, parseTabs, type TabList, visi
 export interface TabState {
   readonly connectionId: string
   readonly tabs: TabList
+  /** Side bar pages that another page has replaced in the shared tab. They keep their filters, drafts and selections. */
+  readonly hiddenTabs: TabList
   /** Path of the active tab; null if no tab is active. */
   readonly activePath: string | null
   /** Closed tabs that the user can open again. The most recently closed tab is last. */
@@ -17,6 +19,7 @@ const MAX_CLOSED_TABS = 20
 export const tabStore: Store<TabState> = createStore<TabState>({
   connectionId: '',
   tabs: [],
+  hiddenTabs: [],
   activePath: null,
   closedTabs: [],
 })
@@ -32,8 +35,13 @@ export interface VisitedPage {
 /** Restores the stored tabs of a connection. Ignores tabs of pages that no longer exist. */
 export function loadTabs(connectionId: string, isKnownPage: (name: string) => boolean): void {
   if (tabStore.get().connectionId === connectionId) return
-  const tabs = readStored(`tabs.${connectionId}`, (value) => parseTabs(value, isKnownPage)) ?? []
-  tabStore.set({ connectionId, tabs, activePath: null, closedTabs: [] })
+  tabStore.set({ connectionId, ...readTabs(connectionId, isKnownPage), activePath: null, closedTabs: [] })
+}
+
+function readTabs(connectionId: string, isKnownPage: (name: string) => boolean) {
+  const read = (key: string) =>
+    readStored(`${key}.${connectionId}`, (value) => parseTabs(value, isKnownPage)) ?? []
+  return { tabs: read('tabs'), hiddenTabs: read('hidden-tabs') }
 }
 
 /**
@@ -43,13 +51,11 @@ export function loadTabs(connectionId: string, isKnownPage: (name: string) => bo
 export function findOpenTabHref({ route, params }: Target): string | null {
   const state = tabStore.get()
   const connectionId = params['connectionId'] ?? state.connectionId
-  const tabs =
-    connectionId === state.connectionId
-      ? state.tabs
-      : readStored(`tabs.${connectionId}`, (value) => parseTabs(value, (name) => name === route.name))
+  const { tabs, hiddenTabs } =
+    connectionId === state.connectionId ? state : readTabs(connectionId, (name) => name === route.name)
   const isTarget = (tab: OpenTab) =>
     tab.page === route.name && Object.entries(params).every(([name, value]) => tab.params[name] === value)
-  return tabs?.find(isTarget)?.href ?? null
+  return [...tabs, ...hiddenTabs].find(isTarget)?.href ?? null
 }
 
 /** Storage key of the URL of the last visited page. */
@@ -60,14 +66,22 @@ export function lastVisitedHref(): string | null {
   return readStored(LAST_HREF_KEY, asText)
 }
 
-export function visitPage(page: VisitedPage, isDetailPage: boolean): void {
+/** Side bar pages share one tab, and detail pages another. Any other page gets its own tab. */
+export function visitPage(page: VisitedPage, kind: 'side-bar' | 'detail' | 'other'): void {
   const href = removeDialogParam(page.href)
   writeStored(LAST_HREF_KEY, href)
-  updateTabs((state) => ({
-    ...state,
-    tabs: visitTab(state.tabs, { ...page, href, isPreview: isDetailPage }, state.activePath),
-    activePath: page.path,
-  }))
+  const tab = { ...page, href, isPreview: kind !== 'other' }
+  updateTabs((state) => {
+    const tabs = visitTab(
+      state.tabs,
+      kind === 'side-bar' ? { ...tab, isSideBarPage: true } : tab,
+      state.activePath,
+    )
+    const hiddenTabs = [...state.hiddenTabs, ...state.tabs].filter(
+      ({ path, isSideBarPage }) => isSideBarPage && !tabs.some((openTab) => openTab.path === path),
+    )
+    return { ...state, tabs, hiddenTabs, activePath: page.path }
+  })
 }
 
 /** Removes the `dialog` parameter, so that the dialog does not reopen when the user returns to the tab. */
@@ -84,6 +98,7 @@ export function openBackgroundTab(page: VisitedPage): void {
   updateTabs((state) => ({
     ...state,
     tabs: visitTab(state.tabs, { ...page, isPreview: false }, state.activePath),
+    hiddenTabs: state.hiddenTabs.filter(({ path }) => path !== page.path),
   }))
 }
 
@@ -114,7 +129,7 @@ export function popClosedTab(): OpenTab | null {
 
 const closeListeners = new Set<(path: string) => void>()
 
-/** Calls `listener` with the path of every tab that closes or is replaced. */
+/** Calls `listener` with the path of every tab that closes, and of every detail page that is replaced. */
 export function onTabClosed(listener: (path: string) => void): () => void {
   closeListeners.add(listener)
   return () => void closeListeners.delete(listener)
@@ -123,9 +138,12 @@ export function onTabClosed(listener: (path: string) => void): () => void {
 function updateTabs(update: (state: TabState) => TabState): void {
   const previousTabs = tabStore.get().tabs
   tabStore.update(update)
-  const { connectionId, tabs } = tabStore.get()
-  if (connectionId !== '') writeStored(`tabs.${connectionId}`, tabs)
-  const openPaths = new Set(tabs.map(({ path }) => path))
+  const { connectionId, tabs, hiddenTabs } = tabStore.get()
+  if (connectionId !== '') {
+    writeStored(`tabs.${connectionId}`, tabs)
+    writeStored(`hidden-tabs.${connectionId}`, hiddenTabs)
+  }
+  const openPaths = new Set([...tabs, ...hiddenTabs].map(({ path }) => path))
   for (const { path } of previousTabs) {
     if (!openPaths.has(path)) for (const listener of closeListeners) listener(path)
   }

@@ -9,6 +9,13 @@ import { IconButton } from '../../ui/button.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 import { findPageByPath, type NavEntry, navEntries } from '../features.ts'
 
+const SECTIONS: readonly { readonly id?: NavEntry['section']; readonly caption?: string }[] = [
+  {},
+  { id: 'cluster', caption: 'Cluster' },
+  { id: 'processing', caption: 'Processing' },
+  { id: 'global' },
+]
+
 export function SideNav({
   isCollapsed,
   onToggleCollapse,
@@ -16,13 +23,24 @@ export function SideNav({
   readonly isCollapsed: boolean
   readonly onToggleCollapse: () => void
 }) {
-  const globalEntries = navEntries.filter(({ isGlobal }) => isGlobal === true)
-  const connectionEntries = navEntries.filter(({ isGlobal }) => isGlobal !== true)
   return (
     <nav className="side-nav" aria-label="Main">
-      <NavList items={connectionEntries} isCollapsed={isCollapsed} />
-      <div className="side-line" />
-      <NavList items={globalEntries} isCollapsed={isCollapsed} />
+      {SECTIONS.map(({ id, caption }) => {
+        const items = navEntries.filter(({ section }) => section === id)
+        if (items.length === 0) return null
+        const hasCaption = caption !== undefined && !isCollapsed
+        return (
+          <div key={id ?? 'top'} role="group" aria-label={caption}>
+            {hasCaption && (
+              <div className="side-caption" aria-hidden="true">
+                {caption}
+              </div>
+            )}
+            {!hasCaption && id !== undefined && <div className="side-line" />}
+            <NavList items={items} isCollapsed={isCollapsed} />
+          </div>
+        )
+      })}
       <div className="fill" />
       <div className="side-fold">
         <IconButton
@@ -47,12 +65,12 @@ function NavList({
   const page = findPageByPath(useCurrentPage().pathPattern)
   const router = useRouter()
   /**
-   * If the page is already open in a tab, switches to that tab. Following the link would reset the tab's filter and
+   * If the page has been visited, returns to its last URL. Following the link would reset the tab's filter and
    * view settings.
    */
   const switchToExistingTab = (event: MouseEvent, { name }: PageRoute) => {
-    const { tabs, activePath } = tabStore.get()
-    const tab = tabs.find((openTab) => openTab.page === name)
+    const { tabs, hiddenTabs, activePath } = tabStore.get()
+    const tab = [...tabs, ...hiddenTabs].find((openTab) => openTab.page === name)
     const hasModifier = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey
     if (tab === undefined || tab.path === activePath || hasModifier) return
     event.preventDefault()

@@ -1,5 +1,5 @@
 import { useRouter } from '@tanstack/react-router'
-import { X } from 'lucide-react'
+import { ChevronDown, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { copyText } from '../../lib/clipboard.ts'
 import { useStore } from '../../lib/create-store.ts'
@@ -8,20 +8,22 @@ import { useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import type { OpenTab } from '../../navigation/tab-model.ts'
 import { closeOpenTab, deactivateTab, keepTabOpen, tabStore, visitPage } from '../../navigation/tab-store.ts'
-import { ContextMenu, type MenuEntry } from '../../ui/menu.tsx'
+import { IconButton } from '../../ui/button.tsx'
+import { ContextMenu, MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
-import { findPageByName, findPageByPath } from '../features.ts'
+import { findPageByName, findPageByPath, navEntries } from '../features.ts'
 import './tab-strip.css'
 
 /**
- * The tabs of the open pages. A tab with an italic name is a preview: opening another resource, such as a topic,
- * replaces it. Double-clicking the name of a preview tab makes the tab permanent.
+ * The tabs of the open pages. A tab with an italic name is a preview: the next page of the same kind, such as
+ * another topic or another page of the side bar, replaces it. Double-clicking the name of a preview tab makes the tab permanent.
  */
 export function TabStrip() {
   const { tabs, activePath, connectionId } = useStore(tabStore)
   const [menu, setMenu] = useState<{ at: { x: number; y: number }; tab: OpenTab } | null>(null)
   const router = useRouter()
   const openPage = useOpenPage()
+  const { listRef, isOverflowing } = useOverflow()
   useTrackVisitedPages()
   const showTab = (tab: OpenTab) => router.history.push(tab.href)
   const closeAndShowNext = (tab: OpenTab) => {
@@ -31,7 +33,7 @@ export function TabStrip() {
   }
   return (
     <div className="tab-strip" role="navigation" aria-label="Open pages">
-      <ul>
+      <ul ref={listRef}>
         {tabs.map((tab) => (
           <Tab
             key={tab.path}
@@ -43,6 +45,20 @@ export function TabStrip() {
           />
         ))}
       </ul>
+      {isOverflowing && (
+        <MenuButton
+          position="bottom-end"
+          label="All tabs"
+          entries={tabs.map((tab) => ({
+            id: tab.path,
+            label: titleOf(tab),
+            icon: <span className="tab-list-icon">{findPageByName(tab.page)?.icon}</span>,
+            onSelect: () => showTab(tab),
+          }))}
+        >
+          <IconButton label="All tabs" icon={<ChevronDown size={14} />} />
+        </MenuButton>
+      )}
       <ContextMenu
         at={menu?.at ?? null}
         label="Tab"
@@ -51,6 +67,28 @@ export function TabStrip() {
       />
     </div>
   )
+}
+
+function titleOf(tab: OpenTab): string {
+  return findPageByName(tab.page)?.title(tab.params) ?? tab.path
+}
+
+/** Reports whether some tabs are out of view. */
+function useOverflow() {
+  const listRef = useRef<HTMLUListElement>(null)
+  const [isOverflowing, setIsOverflowing] = useState(false)
+  const { tabs } = useStore(tabStore)
+  useEffect(() => {
+    const list = listRef.current
+    if (list === null || tabs.length === 0) return
+    const observer = new ResizeObserver(() => {
+      setIsOverflowing(list.scrollWidth > list.clientWidth)
+      list.querySelector('.page-tab--active')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    })
+    observer.observe(list)
+    return () => observer.disconnect()
+  }, [tabs])
+  return { listRef, isOverflowing }
 }
 
 interface TabProps {
@@ -64,7 +102,7 @@ interface TabProps {
 function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
   const elementRef = useRef<HTMLLIElement>(null)
   const page = findPageByName(tab.page)
-  const title = page?.title(tab.params) ?? tab.path
+  const title = titleOf(tab)
   useEffect(() => {
     if (isActive) elementRef.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [isActive])
@@ -107,7 +145,9 @@ function useTrackVisitedPages(): void {
     const page = findPageByPath(pathPattern)
     if (page === undefined) return deactivateTab()
     if (!isSettled || page.route === pageRoutes.welcome) return
-    visitPage({ page: page.route.name, params, href, path }, page.isDetailPage === true)
+    const isSideBarPage = navEntries.some(({ target }) => target('').route === page.route)
+    const kind = page.isDetailPage === true ? 'detail' : isSideBarPage ? 'side-bar' : 'other'
+    visitPage({ page: page.route.name, params, href, path }, kind)
   }, [pathPattern, params, href, path, isSettled])
 }
 

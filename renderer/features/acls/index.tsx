@@ -11,6 +11,7 @@ export const aclsFeature: Feature = {
     label: 'ACLs',
     icon: <ShieldCheck />,
     order: 60,
+    section: 'cluster',
     target: (connectionId) => routes.acls(connectionId),
   },
   useCommands,

@@ -16,6 +16,7 @@ export const brokersFeature: Feature = {
     label: 'Brokers',
     icon: <Server />,
     order: 40,
+    section: 'cluster',
     target: (connectionId) => routes.brokers(connectionId),
   },
   usePaletteTargets,

@@ -27,6 +27,7 @@ export const groupsFeature: Feature = {
     label: 'Consumer groups',
     icon: <Users />,
     order: 30,
+    section: 'cluster',
     target: (connectionId) => routes.groups(connectionId),
   },
   useCommands,

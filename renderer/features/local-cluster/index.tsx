@@ -26,7 +26,7 @@ export const localClusterFeature: Feature = {
     order: 80,
     target: () => routes.localCluster(),
     Badge: LocalClusterBadge,
-    isGlobal: true,
+    section: 'global',
   },
   useCommands,
 }

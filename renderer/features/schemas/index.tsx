@@ -27,6 +27,7 @@ export const schemasFeature: Feature = {
     label: 'Schemas',
     icon: <Braces />,
     order: 50,
+    section: 'cluster',
     target: (connectionId) => routes.schemas(connectionId),
   },
   useCommands,

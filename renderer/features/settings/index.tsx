@@ -14,7 +14,7 @@ export const settingsFeature: Feature = {
     icon: <Settings2 />,
     order: 90,
     target: () => routes.settings(),
-    isGlobal: true,
+    section: 'global',
   },
   usePaletteTargets: () => SETTING_TARGETS,
 }

@@ -19,6 +19,7 @@ export const sqlFeature: Feature = {
     label: 'SQL',
     icon: <Terminal />,
     order: 52,
+    section: 'processing',
     target: (connectionId) => linkTo(sqlRoute, { connectionId }),
   },
   useCommands: ({ connectionId, openPage }) => [

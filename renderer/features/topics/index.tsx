@@ -27,6 +27,7 @@ export const topicsFeature: Feature = {
     label: 'Topics',
     icon: <Rows3 />,
     order: 20,
+    section: 'cluster',
     target: (connectionId) => routes.topics(connectionId),
   },
   useCommands,
