@@ -23,7 +23,10 @@ export const TopicSummary = z.object({
   topicId: z.string().nullable(),
   isInternal: z.boolean(),
   partitionCount: z.number().int(),
+  /** The highest number of replicas of any partition. */
   replicationFactor: z.number().int(),
+  /** The lowest number of replicas of any partition. Omitted if all partitions have the same number. */
+  minReplicationFactor: z.number().int().optional(),
   /** Number of partitions without a leader. */
   leaderlessCount: z.number().int(),
   /** Number of partitions with fewer in-sync replicas than assigned replicas. */

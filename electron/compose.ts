@@ -265,6 +265,7 @@ function createMonitors(
     logger: logger.child('history'),
     intervalMs: sampleIntervalMs,
     onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
+    isReady: (connectionId) => connectionId !== LOCAL_CONNECTION_ID || !clusterHost.isDemoStarting,
     connectedIds: () => connections.connectedIds(),
     client: (connectionId) => connections.client(connectionId),
   })

@@ -6,14 +6,18 @@ import { KafkaClient, type KafkaClientOptions, type Producer, systemRuntime } fr
 import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SeededRandom } from '#broker/base/random'
-import { MIB } from '#broker/base/units'
+import { HOUR_MS, MIB } from '#broker/base/units'
 import type { HttpEndpoint } from '#broker/http/http-client'
+import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
 import { runConsumers } from './consumers.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
 
 /** One purchase event produces several records. */
 const EVENTS_PER_SECOND = { clicks: 250, purchases: 5, customers: 0.5 } as const
+
+/** An empty shop starts with this much history, at a lower rate, so that searches and resets by time have an effect. */
+const PAST = { spanMs: HOUR_MS, clickIntervalMs: 2_000, clicksPerPurchase: 3 } as const
 
 const TICK_MS = 100
 const TICKS_PER_SECOND = 1_000 / TICK_MS
@@ -149,7 +153,7 @@ async function runUntilError(
 ): Promise<void> {
   const client = new KafkaClient({
     bootstrapServers: bootstrap.split(','),
-    clientId: 'shop-demo',
+    clientId: DEMO_CLIENT_ID,
     runtime,
   })
   // If the producer or a consumer fails, all of them stop, and the demo starts again.
@@ -157,11 +161,11 @@ async function runUntilError(
   const abortAttempt = () => attemptController.abort(signal.reason)
   signal.addEventListener('abort', abortAttempt, { once: true })
   try {
-    await createTopics(client, signal)
+    const isNewShop = await createTopics(client, signal)
     const encode = await openShopEncoder(schemaRegistry, signal)
     status.error = null
     await Promise.all([
-      produceShopRecords(client, { status, encode, signal: attemptController.signal }),
+      produceShopRecords(client, { status, encode, isNewShop, signal: attemptController.signal }),
       runConsumers(client, attemptController.signal),
     ]).catch((error: unknown) => {
       attemptController.abort(error)
@@ -176,12 +180,12 @@ async function runUntilError(
 
 /**
  * Creates the missing topics. If all topics exist, it sends no CreateTopics request, so the demo can start while the
- * controller is down.
+ * controller is down. Returns true if no topic existed.
  */
-async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<void> {
+async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<boolean> {
   const { topics, brokers } = await client.metadata({ fresh: true, signal })
   const missingTopics = TOPICS.filter(({ name }) => topics.get(name) === undefined)
-  if (missingTopics.length === 0) return
+  if (missingTopics.length === 0) return false
   const results = await client.admin.createTopics(
     missingTopics.map(({ name, partitionCount, configs }) => ({
       name,
@@ -194,6 +198,7 @@ async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<v
   for (const { error } of results) {
     if (error !== null && error.errorName !== 'TOPIC_ALREADY_EXISTS') throw error
   }
+  return missingTopics.length === TOPICS.length
 }
 
 /**
@@ -204,7 +209,12 @@ const DELIVERY_TIMEOUT_MS = 10_000
 
 async function produceShopRecords(
   client: KafkaClient,
-  options: { readonly status: DemoStatus; readonly encode: ShopEncoder; readonly signal: AbortSignal },
+  options: {
+    readonly status: DemoStatus
+    readonly encode: ShopEncoder
+    readonly isNewShop: boolean
+    readonly signal: AbortSignal
+  },
 ): Promise<void> {
   const { status, encode, signal } = options
   const { clock } = systemRuntime
@@ -233,6 +243,7 @@ async function produceShopRecords(
       .finally(() => status.sentAtMsByRecord.delete(record))
   }
   try {
+    if (options.isNewShop) await producePast(producer, { shop, encode })
     for (let index = 0; index < CUSTOMER_COUNT; index += 1) send(shop.nextCustomer(index, clock.nowMs()))
     const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
@@ -263,6 +274,21 @@ async function produceShopRecords(
   } finally {
     await producer.close()
   }
+}
+
+async function producePast(
+  producer: Producer,
+  { shop, encode }: { readonly shop: Shop; readonly encode: ShopEncoder },
+): Promise<void> {
+  const startMs = systemRuntime.clock.nowMs() - PAST.spanMs
+  const sends = Array.from({ length: PAST.spanMs / PAST.clickIntervalMs }, (_, index) => {
+    const nowMs = startMs + index * PAST.clickIntervalMs
+    const purchase = index % PAST.clicksPerPurchase === 0 ? shop.nextPurchase(nowMs) : []
+    return [shop.nextClick(nowMs), ...purchase].map((record) =>
+      sendRecord(producer, record, { encode, nowMs }),
+    )
+  })
+  await Promise.all(sends.flat()) // about 3,600 records
 }
 
 async function sendRecord(

@@ -22,12 +22,18 @@ const MAX_BUSY_FRACTION = 0.05
  */
 const MAX_GAP_MS = 15 * 60_000
 
+/** A new connection gets its first samples at this interval, so that its rates and lags appear at once. */
+const FIRST_SAMPLES_INTERVAL_MS = 1_500
+const FIRST_SAMPLE_COUNT = 2
+
 const RETENTION_CHECK_INTERVAL_MS = 3_600_000
 
 export interface SamplerOptions {
   readonly store: HistoryStore
   readonly clock: Clock
   readonly logger: Logger
+  /** Returns true if the first samples of a cluster may be taken early. Default: they wait for the regular interval. */
+  readonly isReady?: (connectionId: ConnectionId) => boolean
   readonly intervalMs?: number | undefined
   /** Returns the ids of the connected clusters. */
   readonly connectedIds: () => readonly ConnectionId[]
@@ -49,6 +55,7 @@ interface SampledCluster {
   lastDurationMs: number
   nextSampleAtMs: number
   isSampling: boolean
+  attemptCount: number
 }
 
 export class HistorySampler {
@@ -62,6 +69,7 @@ export class HistorySampler {
     const { clock } = options
     this.#cancelTimers = [
       clock.every(options.intervalMs ?? SAMPLE_INTERVAL_MS, () => this.#sampleAll()),
+      clock.every(FIRST_SAMPLES_INTERVAL_MS, () => this.#sampleAll((id) => this.#needsFirstSamples(id))),
       clock.every(RETENTION_CHECK_INTERVAL_MS, () => this.#applyRetention()),
     ]
   }
@@ -76,18 +84,26 @@ export class HistorySampler {
     this.#abortController.abort()
   }
 
-  #sampleAll(): void {
+  #needsFirstSamples(id: ConnectionId): boolean {
+    return (
+      (this.#clusters.get(id)?.attemptCount ?? 0) < FIRST_SAMPLE_COUNT && this.#options.isReady?.(id) === true
+    )
+  }
+
+  #sampleAll(isDue: (id: ConnectionId) => boolean = () => true): void {
     const { clock, connectedIds } = this.#options
-    for (const id of connectedIds()) {
+    for (const id of connectedIds().filter(isDue)) {
       const cluster = this.#clusters.get(id) ?? {
         lastSnapshot: null,
         lastDurationMs: 0,
         nextSampleAtMs: 0,
         isSampling: false,
+        attemptCount: 0,
       }
       this.#clusters.set(id, cluster)
       if (cluster.isSampling || clock.monotonicMs() < cluster.nextSampleAtMs) continue
       cluster.isSampling = true
+      cluster.attemptCount += 1
       void this.#sample(id, cluster).finally(() => {
         cluster.isSampling = false
       })

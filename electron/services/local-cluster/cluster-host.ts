@@ -100,6 +100,11 @@ export class ClusterHost {
     return this.#cluster
   }
 
+  /** True until the demo has written its history and produces at its normal rate. */
+  get isDemoStarting(): boolean {
+    return this.#isDemoEnabled && (this.#demo?.recordsPerSec() ?? 0) === 0
+  }
+
   /** The state of each node. */
   get nodes(): readonly WatchedNode[] {
     const cluster = this.#cluster

@@ -138,12 +138,18 @@ function toRecordDeletionChange(
 }
 
 function toTopicSummary(topic: TopicMetadata): TopicSummary {
+  const replicationFactor = replicationFactorOf(topic)
+  const minReplicationFactor = topic.partitions.reduce(
+    (min, { replicas }) => Math.min(min, replicas.length),
+    replicationFactor,
+  )
   return {
     name: topic.name,
     topicId: topic.topicId,
     isInternal: topic.isInternal,
     partitionCount: topic.partitions.length,
-    replicationFactor: replicationFactorOf(topic),
+    replicationFactor,
+    ...(minReplicationFactor < replicationFactor ? { minReplicationFactor } : {}),
     leaderlessCount: topic.partitions.filter(({ leaderId }) => leaderId < 0).length,
     underReplicatedCount: topic.partitions.filter(
       ({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length,

@@ -16,6 +16,8 @@ const RETRY_BACKOFF_MS = 5_000
 export interface LoadedStats<T> {
   readonly stats: T
   readonly readAtMs: number
+  /** True if no earlier read of these statistics is cached. */
+  readonly isFirstRead?: boolean
 }
 
 export type LoadedStatsByName<T> = ReadonlyMap<string, LoadedStats<T>>
@@ -26,6 +28,8 @@ export interface StatsSource<T> {
   readonly maxBatchSize: number
   /** Maximum age of the statistics of visible rows. */
   readonly visibleMaxAgeMs: number
+  /** Replaces `visibleMaxAgeMs` after the first read, for statistics that contain a rate between two reads. */
+  readonly firstReadMaxAgeMs?: number
   readonly fetchStats: (names: string[], signal: AbortSignal) => Promise<readonly T[]>
   readonly nameOf: (stats: T) => string
 }
@@ -82,14 +86,18 @@ export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest
  * all statistics are up to date.
  */
 function selectNextBatch<T>(
-  { visibleMaxAgeMs, maxBatchSize }: StatsSource<T>,
+  { visibleMaxAgeMs, firstReadMaxAgeMs = visibleMaxAgeMs, maxBatchSize }: StatsSource<T>,
   cachedStats: LoadedStatsByName<T>,
   { visibleNames, allNames, needsAllRows }: StatsRequest,
 ): string[] {
   const now = nowMs()
   const isOlderThan = (maxAgeMs: number) => (name: string) =>
     now - (cachedStats.get(name)?.readAtMs ?? 0) > maxAgeMs
-  const staleVisibleNames = visibleNames.filter(isOlderThan(visibleMaxAgeMs)).slice(0, maxBatchSize)
+  const staleVisibleNames = visibleNames
+    .filter((name) =>
+      isOlderThan(cachedStats.get(name)?.isFirstRead ? firstReadMaxAgeMs : visibleMaxAgeMs)(name),
+    )
+    .slice(0, maxBatchSize)
   if (staleVisibleNames.length > 0 || !needsAllRows) return staleVisibleNames
   const uncachedNames = allNames.filter((name) => !cachedStats.has(name)).slice(0, maxBatchSize)
   return uncachedNames.length > 0
@@ -107,7 +115,11 @@ function addBatch<T>(
   for (const stats of batch) {
     const name = nameOf(stats)
     // Keep the old object if nothing changed, so that the row does not re-render.
-    updatedStats.set(name, { stats: replaceEqualDeep(cachedStats.get(name)?.stats, stats), readAtMs })
+    updatedStats.set(name, {
+      stats: replaceEqualDeep(cachedStats.get(name)?.stats, stats),
+      readAtMs,
+      isFirstRead: !cachedStats.has(name),
+    })
   }
   return updatedStats
 }

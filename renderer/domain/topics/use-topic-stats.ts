@@ -11,6 +11,7 @@ import {
 import { topicQueries } from '../requests/queries.ts'
 
 const VISIBLE_REFRESH_MS = 5_000
+const FIRST_RATE_AFTER_MS = 900
 
 /**
  * Loads the statistics of topics. Visible topics are refreshed every five seconds. Other topics are loaded only if a
@@ -24,6 +25,7 @@ export function useTopicStats(request: StatsRequest): StatsView<TopicStats> {
       queryKey: [...topicQueries.all(connectionId), 'stats'],
       maxBatchSize: MAX_STATS_TOPICS,
       visibleMaxAgeMs: VISIBLE_REFRESH_MS,
+      firstReadMaxAgeMs: FIRST_RATE_AFTER_MS,
       fetchStats: (names, signal) => client.topics.stats({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),

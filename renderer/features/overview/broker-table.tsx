@@ -25,7 +25,7 @@ export function BrokerTable({ brokers }: { readonly brokers: readonly Broker[] |
         <thead>
           <tr>
             <th scope="col">Brokers</th>
-            <th scope="col">Leads</th>
+            <th scope="col">Leaders</th>
             <th scope="col">Out of sync</th>
             <th scope="col">Size</th>
             <th scope="col">Disk used</th>

@@ -43,7 +43,7 @@ export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows
           <tr>
             <th scope="col">Consumer groups</th>
             <th scope="col">Members</th>
-            <th scope="col">Behind</th>
+            <th scope="col">Lag</th>
             <th scope="col">Delay</th>
             <th scope="col">Catches up in</th>
           </tr>

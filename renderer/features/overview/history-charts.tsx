@@ -21,7 +21,7 @@ const LAG_COLORS = ['var(--cat-5)']
 
 const NO_POINTS: readonly ClusterPoint[] = []
 
-/** Throughput and total lag of the last hour. Both charts have the same time axis and crosshair. */
+/** Throughput and total lag of up to one hour. Both charts have the same time axis and crosshair. */
 export function HistoryCharts({ lagHistories }: { readonly lagHistories: ReadonlyMap<string, LagHistory> }) {
   const { data, error } = useClusterHistory()
   const { data: groups = [] } = useGroupStats()
@@ -52,7 +52,7 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
   const isOutage = useIsOutageError(error)
   const emptyText =
     error === null || isOutage
-      ? 'The first values appear about 20 seconds after Loupe connects.'
+      ? 'The first values appear a few seconds after Loupe connects.'
       : errorMessage(error)
   const commonChartProps = {
     gapMs: GAP_THRESHOLD_MS,

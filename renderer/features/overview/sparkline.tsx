@@ -16,7 +16,13 @@ export function Sparkline({ values }: { readonly values: readonly (number | null
 }
 
 /** Returns the SVG path of the line. */
-export function sparklinePath(values: readonly (number | null)[]): string {
+export function sparklinePath(allValues: readonly (number | null)[]): string {
+  const knownValues = allValues.slice(
+    allValues.findIndex((value) => value !== null),
+    allValues.findLastIndex((value) => value !== null) + 1,
+  )
+  // A single value is a level line.
+  const values = knownValues.length === 1 ? [...knownValues, ...knownValues] : knownValues
   const max = Math.max(0, ...values.map((value) => value ?? 0))
   const step = WIDTH / Math.max(1, values.length - 1)
   let hasPreviousValue = false

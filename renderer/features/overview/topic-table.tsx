@@ -40,7 +40,7 @@ export function TopicTable({ topics, statsByName }: TopicTableProps) {
         <thead>
           <tr>
             <th scope="col">Topics</th>
-            <th scope="col">Last hour</th>
+            <th scope="col">Trend</th>
             <th scope="col">Produced</th>
             <th scope="col">Partitions</th>
             <th scope="col">Records</th>
@@ -127,7 +127,7 @@ function findBusiestTopics(
     .slice(0, MAX_ROWS)
 }
 
-function stateDotProps({ leaderlessCount, underReplicatedCount }: TopicSummary): {
+function stateDotProps({ leaderlessCount, underReplicatedCount, minReplicationFactor }: TopicSummary): {
   readonly tone: StateTone
   readonly label: string
 } {
@@ -135,5 +135,7 @@ function stateDotProps({ leaderlessCount, underReplicatedCount }: TopicSummary):
     return { tone: 'bad', label: `${plural(leaderlessCount, 'partition')} without a leader` }
   if (underReplicatedCount > 0)
     return { tone: 'notice', label: `${plural(underReplicatedCount, 'partition')} under-replicated` }
+  if (minReplicationFactor !== undefined)
+    return { tone: 'notice', label: `A partition has only ${plural(minReplicationFactor, 'replica')}` }
   return { tone: 'good', label: 'All replicas in sync' }
 }

@@ -12,11 +12,14 @@ import { isLagging, type LagHistory } from '../../domain/health/attention.ts'
 import { findAbsence, findLagStart } from '../../domain/health/lag-history.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
+import { fitRange } from './fit-range.ts'
 
 export type ClusterPoint = Awaited<ReturnType<AppClient['history']['cluster']>>[number]
 
 const HOUR_MS = 3_600_000
 const SAMPLE_INTERVAL_MS = 10_000
+/** The refresh interval until the first rates exist. */
+const FIRST_VALUES_INTERVAL_MS = 1_000
 const CHART_POINT_COUNT = 180
 const SPARKLINE_POINT_COUNT = 60
 
@@ -30,7 +33,7 @@ function lastHour(): TimeRange {
   return { fromMs: toMs - HOUR_MS, toMs }
 }
 
-/** Loads the cluster's throughput and lag for the last hour. The result includes the queried time range. */
+/** Loads the cluster's throughput and lag for the last hour. The result includes the time range that has values. */
 export function useClusterHistory() {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -42,27 +45,35 @@ export function useClusterHistory() {
         { connectionId, ...range, pointCount: CHART_POINT_COUNT },
         { signal },
       )
-      return { range, points }
+      const firstPoint = points.find((point) => (point.producedPerSecond ?? point.lagRecords) !== null)
+      const hasRates = points.some(({ producedPerSecond }) => producedPerSecond !== null)
+      if (firstPoint === undefined) return { range: fitRange(range, undefined), points, hasRates }
+      // A point averages the time before it. Drawing that time makes even a single point a visible line.
+      const startPoint = { ...firstPoint, timeMs: firstPoint.timeMs - SAMPLE_INTERVAL_MS }
+      const visiblePoints = [startPoint, ...points.slice(points.indexOf(firstPoint))]
+      return { range: fitRange(range, startPoint.timeMs), points: visiblePoints, hasRates }
     },
-    refetchInterval: SAMPLE_INTERVAL_MS,
+    refetchInterval: ({ state }) =>
+      state.data?.hasRates === false ? FIRST_VALUES_INTERVAL_MS : SAMPLE_INTERVAL_MS,
   })
 }
 
-/** Loads each topic's produce rate (records per second) over the last hour. */
+/** Loads each topic's produce rate (records per second) over the time range of the charts. */
 export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, readonly (number | null)[]> {
   const client = useClient()
   const connectionId = useConnectionId()
   const names = useMemo(() => topics.toSorted(), [topics])
+  const { range = lastHour(), hasRates = false } = useClusterHistory().data ?? {}
   const { data } = useQuery({
     queryKey: [...historyKey(connectionId), 'topics', names],
     queryFn: async ({ signal }) => {
-      const input = { connectionId, ...lastHour(), pointCount: SPARKLINE_POINT_COUNT, topics: names }
+      const input = { connectionId, ...range, pointCount: SPARKLINE_POINT_COUNT, topics: names }
       const series = await client.history.topics(input, { signal })
       return new Map(names.map((name, index) => [name, series[index] ?? []]))
     },
-    enabled: names.length > 0,
+    enabled: names.length > 0 && hasRates,
     placeholderData: (previous) => previous,
-    refetchInterval: 3 * SAMPLE_INTERVAL_MS,
+    refetchInterval: range.toMs - range.fromMs < HOUR_MS ? SAMPLE_INTERVAL_MS : 3 * SAMPLE_INTERVAL_MS,
   })
   return data ?? NO_HISTORY
 }

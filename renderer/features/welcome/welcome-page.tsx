@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
@@ -17,7 +17,6 @@ export function WelcomePage() {
   const { update } = useSettings()
   const status = useLocalCluster()
   const openPage = useOpenPage()
-  const [isAboutExpanded, setIsAboutExpanded] = useState(false)
   const latestUpdate = useRef(update)
   latestUpdate.current = update
   // Mark the welcome page as seen on unmount, because the user can also leave it through the side bar or a link.
@@ -38,10 +37,12 @@ export function WelcomePage() {
           />
           <section className="welcome-card">
             <h2>Connect</h2>
-            <p>
-              Connect to an existing cluster. Enter its bootstrap servers. Loupe tests each step of the
-              connection.
-            </p>
+            <p>Connect to an existing cluster. Loupe tests each step of the connection.</p>
+            <ul className="welcome-facts">
+              <li>Paste client properties, a kcat command or a Compose file, and Loupe fills in the form.</li>
+              <li>TLS, SASL, AWS IAM, proxies and SSH tunnels are supported.</li>
+              <li>Changes need a confirmation, or you make the connection read-only.</li>
+            </ul>
             <div className="fill" />
             <Button
               onClick={() => {
@@ -54,23 +55,13 @@ export function WelcomePage() {
           </section>
           <section className="welcome-card">
             <h2>About Loupe</h2>
-            {isAboutExpanded ? (
-              <ul className="welcome-facts">
-                <li>
-                  The local cluster is compatible with Kafka. It uses Kafka’s protocol and log format, so any
-                  Kafka client can use it.
-                </li>
-                <li>{demoText(status)}</li>
-                <li>Kill a broker to see leader elections. Acknowledged records are not lost.</li>
-                <li>Loupe sends no data to other servers. You do not need an account.</li>
-              </ul>
-            ) : (
-              <p>{summaryText(status)}</p>
-            )}
-            <div className="fill" />
-            <Button onClick={() => setIsAboutExpanded(!isAboutExpanded)} aria-expanded={isAboutExpanded}>
-              {isAboutExpanded ? 'Less' : 'Explain'}
-            </Button>
+            <p>{summaryText(status)}</p>
+            <ul className="welcome-facts">
+              <li>The cluster uses Kafka’s protocol and log format, so any Kafka client can use it.</li>
+              <li>{demoText(status)}</li>
+              <li>Kill a broker to see leader elections. Acknowledged records are not lost.</li>
+              <li>Loupe sends no data to other servers. You do not need an account.</li>
+            </ul>
           </section>
         </div>
       </div>
