@@ -32,13 +32,15 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
     ({ metric, item, isEnabled }) =>
       isEnabled && metric === firstQuery?.metric && (item === '' || item === chart.item),
   )
-  const currentValue = data?.currentValues[0] ?? null
+  const currentValues = (data?.currentValues ?? []).map((value) => value ?? -1)
+  const headlineIndex = chart.headlinesHighest ? currentValues.indexOf(Math.max(...currentValues)) : 0
+  const currentValue = data?.currentValues[headlineIndex] ?? null
   const secondQueryValue = chart.queries.length === 2 ? (data?.currentValues[1] ?? null) : null
   const isLoading = data === undefined && error === null
   const [number, unit] = currentValue === null ? ['–', ''] : formatValueParts(currentValue, definition.unit)
   const hasSeries = data !== undefined && data.series.length > 0
   const valueLabel =
-    firstQuery?.label ??
+    chart.queries[headlineIndex]?.label ??
     (firstQuery?.by !== 'none' && hasSeries && data.series.length > 1
       ? AGGREGATE_LABELS[definition.combine]
       : '')

@@ -18,6 +18,8 @@ export interface Chart {
   readonly queries: readonly (MetricQuery & { readonly label?: string })[]
   /** True if every value above zero is a problem. */
   readonly isProblem?: boolean
+  /** True if the headline shows the query with the highest current value, instead of the first query. */
+  readonly headlinesHighest?: boolean
   /** The selected topic, group or API. An empty string selects all of them. */
   readonly item: string
 }
@@ -106,6 +108,11 @@ const requestTime = multiMetricChart(
   'Total request time on the slowest broker. Healthy while steady.',
 )
 const replicaLag = chart('replica_lag', 'node', 'How far a follower is behind its leader. Healthy near 0.')
+const flushTime = chart(
+  'flush_time',
+  'node',
+  'Time to sync a log to the disk; 0 until one is synced. Healthy below 100 ms.',
+)
 const groupLag = chart(
   'group_lag',
   'item',
@@ -143,6 +150,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart('replicas', 'node', 'Partitions that each broker stores. Healthy if the numbers are similar.'),
       chart('broker_size', 'node', 'Size of all replicas per broker. Healthy if retention limits growth.'),
       chart('disk_used', 'node', 'Disk usage of the log directories. Healthy below 85 %.'),
+      flushTime,
       chart('connections', 'node', 'Open connections of clients and other nodes. Healthy while steady.'),
       problemChart('failed_logins', 'Clients with wrong credentials. Healthy at 0.'),
     ],
@@ -194,26 +202,38 @@ export const DASHBOARDS: readonly Dashboard[] = [
     filter: { label: 'API', metric: 'requests', initialItem: 'Produce' },
     charts: [
       chart('requests', 'node', 'Request rate of each node. Healthy if it changes with the traffic.'),
-      multiMetricChart(
-        'Request time',
-        [
-          ['request_time_p99', 'p99'],
-          ['request_time_p50', 'p50'],
-          ['request_time_p95', 'p95'],
-          ['request_time_p999', 'p99.9'],
-        ],
-        requestTime.text,
+      {
+        ...multiMetricChart(
+          'Request time',
+          [
+            ['request_time_p99', 'p99'],
+            ['request_time_p50', 'p50'],
+            ['request_time_p95', 'p95'],
+          ],
+          requestTime.text,
+        ),
+        id: 'request_time_p99+request_time_p50+request_time_p95+request_time_p999', // pinned charts are stored by id
+      },
+      {
+        ...multiMetricChart(
+          'Time by step, p99',
+          [
+            ['request_queue_time', 'queue'],
+            ['request_local_time', 'local'],
+            ['request_remote_time', 'remote'],
+            ['response_send_time', 'send'],
+          ],
+          '“Remote” is the wait for replicas or records. Healthy with a short queue.',
+        ),
+        headlinesHighest: true,
+      },
+      chart('request_local_time', 'node', 'Time on the leader itself. A slow disk raises it on that broker.'),
+      chart(
+        'request_remote_time',
+        'node',
+        'The wait for replicas or records. A slow follower raises it on the leaders.',
       ),
-      multiMetricChart(
-        'Time by step, p99',
-        [
-          ['request_queue_time', 'queue'],
-          ['request_local_time', 'local'],
-          ['request_remote_time', 'remote'],
-          ['response_send_time', 'send'],
-        ],
-        '“Remote” is the wait for replicas or records. Healthy with a short queue.',
-      ),
+      chart('request_time_p999', 'node', 'The slowest requests in a thousand. Healthy with rare peaks.'),
       chart('request_errors', 'item', 'Error codes of all APIs. Healthy at 0, except while leaders move.'),
       chart('request_queue', 'node', 'Requests of all APIs that wait for a handler. Healthy near 0.'),
       chart('purgatory', 'item', 'Requests that wait for replicas or records. Healthy while steady.'),
@@ -309,7 +329,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart('gc_time', 'node', 'Time spent in garbage collection. Healthy below 5 %.'),
       chart('non_heap_used', 'node', 'JVM code and metadata, or Loupe’s buffers. Healthy while steady.'),
       chart('network_idle', 'node', 'Idle time of the network threads. Healthy above 30 %.'),
-      chart('flush_time', 'node', 'Time to sync a log to the disk. Healthy below 100 ms.'),
+      flushTime,
       chart(
         'event_loop_delay',
         'node',

@@ -1,15 +1,19 @@
 import { useState } from 'react'
-import { METRICS, resolveMetricDefinition } from '#contract/metric-catalog'
-import type { AlertRule } from '#contract/metrics'
+import { METRICS, type MetricDefinition, resolveMetricDefinition } from '#contract/metric-catalog'
+import { type AlertRule, METRICS_INTERVAL_MS } from '#contract/metrics'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { formatValue } from '../../domain/values/metric-value.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
+import { nowMs } from '../../lib/now.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { getItemTypeLabel } from './dashboards.ts'
-import { useAction } from './queries.ts'
+import { useAction, useMetricsQuery } from './queries.ts'
 
 const DURATIONS_MS = [0, 20_000, 60_000, 300_000, 900_000, 3_600_000]
+/** A sample within this time counts as current. */
+const CURRENT_SPAN_MS = 60_000
 const NEW_RULE = {
   name: '',
   metric: 'group_lag',
@@ -41,6 +45,7 @@ export function RuleDialog({
   const definition = resolveMetricDefinition(rule.metric) ?? METRICS.group_lag
   const itemLabel = getItemTypeLabel(definition)
   const threshold = Number(thresholdText.replace(/\s/g, '') || Number.NaN)
+  const currentValueText = useCurrentValueText(rule, definition)
   const submit = () => {
     setIsSubmitted(true)
     const ruleToSave = {
@@ -99,6 +104,7 @@ export function RuleDialog({
         <TextField
           autoFocus
           label={definition.unit === 'count' ? 'Threshold' : `Threshold (${definition.unit})`}
+          help={currentValueText}
           value={thresholdText}
           onChange={setThresholdText}
           error={isSubmitted && !Number.isFinite(threshold) ? 'Enter a number.' : null}
@@ -133,4 +139,27 @@ export function RuleDialog({
       </div>
     </Dialog>
   )
+}
+
+/** Describes the current value that is closest to firing the rule: the highest for "above", the lowest for "below". */
+function useCurrentValueText(
+  { metric, item, comparison }: Pick<AlertRule, 'metric' | 'item' | 'comparison'>,
+  definition: MetricDefinition,
+): string {
+  const by = getItemTypeLabel(definition) === undefined ? 'node' : 'item'
+  const query = { metric, by, ...(item.trim() === '' ? {} : { item: item.trim() }) } as const
+  const { data, isPending } = useMetricsQuery(
+    ['current', query],
+    ({ client, connectionId }, options) =>
+      client.metrics.series(
+        { connectionId, queries: [query], fromMs: nowMs() - CURRENT_SPAN_MS, toMs: nowMs() },
+        options,
+      ),
+    { intervalMs: METRICS_INTERVAL_MS },
+  )
+  const values = (data?.results[0]?.lines ?? []).flatMap(
+    (line) => line.values.findLast((value) => value !== null) ?? [],
+  )
+  if (values.length === 0) return isPending ? 'Now: …' : 'No current value'
+  return `Now: ${formatValue(comparison === 'above' ? Math.max(...values) : Math.min(...values), definition.unit)}`
 }
