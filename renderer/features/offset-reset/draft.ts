@@ -52,6 +52,8 @@ export const ResetDraft = z.object({
   selected: z.array(z.object({ topic: z.string(), partition: PartitionIndex })).nullable(),
   /** Partitions whose offset the user has set manually. */
   moved: z.array(PartitionOffset),
+  /** True until the user makes a choice. The initial time is only a preview, and cannot be applied. */
+  isUntouched: z.boolean().optional(),
 })
 export type ResetDraft = z.infer<typeof ResetDraft>
 
@@ -88,6 +90,7 @@ export function createDraft(
     topics,
     selected: null,
     moved: [],
+    isUntouched: source === null,
   }
 }
 

@@ -1,9 +1,16 @@
+import { useMutation } from '@tanstack/react-query'
 import { Check, TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { cx } from '../../lib/cx.ts'
 import { plural } from '../../lib/format-number.ts'
 import { formatTimeOfDay } from '../../lib/format-time.ts'
+import { Button } from '../../ui/button.tsx'
 import type { ResetPlan } from './use-plan.ts'
 import type { Reset } from './use-reset.ts'
 
@@ -17,6 +24,7 @@ export interface LiveBannerProps {
 /** Shows whether the group's offsets can be reset now. After a reset, shows its result instead. */
 export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
   const { timeZone } = useSettings().settings
+  const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
   const { applied, membersToWaitFor, problem } = reset
   if (problem !== null)
     return (
@@ -44,6 +52,7 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
       </Banner>
     )
   }
+  if (isLocal && members.some(({ clientId }) => clientId === DEMO_CLIENT_ID)) return <DemoBanner />
   if (membersToWaitFor !== null)
     return (
       <Banner
@@ -75,14 +84,36 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
   )
 }
 
+/** The demo's consumers never leave by themselves. */
+function DemoBanner() {
+  const client = useClient()
+  const turnOff = useMutation({ mutationFn: () => client.localCluster.demo({ isEnabled: false }) })
+  return (
+    <Banner
+      tone="notice"
+      title="The demo is consuming:"
+      action={
+        <Button isSmall isBusy={turnOff.isPending} onClick={() => turnOff.mutate()}>
+          Turn off demo data
+        </Button>
+      }
+    >
+      {turnOff.isError
+        ? errorMessage(turnOff.error)
+        : 'a reset waits until the demo is off. The Local cluster page turns it on again'}
+    </Banner>
+  )
+}
+
 interface BannerProps {
+  readonly action?: ReactNode
   readonly tone: 'good' | 'notice' | 'bad'
   readonly title: string
   readonly aside?: string
   readonly children: ReactNode
 }
 
-function Banner({ tone, title, aside, children }: BannerProps) {
+function Banner({ tone, title, aside, action, children }: BannerProps) {
   const Icon = tone === 'good' ? Check : tone === 'notice' ? Users : TriangleAlert
   return (
     <p className={cx('reset-strip', `reset-strip--${tone}`)} role="status">
@@ -92,6 +123,7 @@ function Banner({ tone, title, aside, children }: BannerProps) {
         {children}
       </span>
       <span className="fill" />
+      {action}
       {aside !== undefined && (
         <span className="truncate reset-strip-aside" title={aside}>
           {aside}

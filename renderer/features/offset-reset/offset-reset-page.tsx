@@ -50,7 +50,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
     // Cancel a reset that is waiting for the group to become empty, because it would apply the previous plan.
     if (reset.membersToWaitFor !== null) reset.stopWaiting()
     reset.dismissProblem()
-    setDraft(next)
+    setDraft({ ...next, isUntouched: false })
   }
   return (
     <section
@@ -117,7 +117,7 @@ function useDraft(groupId: string): readonly [ResetDraft, (draft: ResetDraft) =>
   const { at } = ResetSearch.parse(search)
   useEffect(() => {
     if (at === null) return
-    setDraft({ ...draft, strategy: 'time', timestampMs: at, moved: [] })
+    setDraft({ ...draft, strategy: 'time', timestampMs: at, moved: [], isUntouched: false })
     openPage(routes.group(connectionId, groupId, { view: 'reset' }), { replaces: true })
   }, [at, draft, setDraft, openPage, connectionId, groupId])
   return [draft, changeDraft]

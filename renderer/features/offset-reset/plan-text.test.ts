@@ -56,6 +56,14 @@ describe('planNotices', () => {
     ])
   })
 
+  it('says that a time before the first record means the log start', () => {
+    const rows = [createPlannedOffset('orders', 0, { newOffset: 0, startOffset: 0, endOffset: 9 })]
+    expect(planNotices(rows, true, true)).toEqual([
+      'orders-0: no record is older than this time, so the new offset is the log start',
+    ])
+    expect(planNotices(rows, true, false)).toEqual([])
+  })
+
   it('ignores partitions that are not selected', () => {
     expect(
       planNotices([createPlannedOffset('orders', 4, { note: 'log-end', isSelected: false })], true),

@@ -40,7 +40,11 @@ export function describeResetScope<Row extends PartitionId>(
  * Explains which partitions do not change, and which new offsets were clamped to the log start or end. Returns one
  * sentence per reason.
  */
-export function planNotices(partitions: readonly PlannedOffset[], isTimeBased: boolean): readonly string[] {
+export function planNotices(
+  partitions: readonly PlannedOffset[],
+  isTimeBased: boolean,
+  hasChosenTime = false,
+): readonly string[] {
   const notices: string[] = []
   const partitionsWithNote = (note: PlannedOffset['note']) =>
     partitions.filter((plannedOffset) => plannedOffset.isSelected && plannedOffset.note === note)
@@ -54,6 +58,14 @@ export function planNotices(partitions: readonly PlannedOffset[], isTimeBased: b
   if (clampedToLogStart.length > 0)
     notices.push(
       `${partitionNamesText(clampedToLogStart)}: ${explainLogStartClamp(clampedToLogStart, isTimeBased)}`,
+    )
+  const youngPartitions = partitionsWithNote(null).filter(
+    ({ newOffset, startOffset, endOffset }) =>
+      newOffset !== null && newOffset === startOffset && newOffset !== endOffset,
+  )
+  if (hasChosenTime && youngPartitions.length > 0)
+    notices.push(
+      `${partitionNamesText(youngPartitions)}: no record is older than this time, so the new offset is the log start`,
     )
   if (clampedToLogEnd.length > 0)
     notices.push(

@@ -107,7 +107,11 @@ export function PlanView(props: PlanViewProps) {
         catchUpMs={estimateCatchUpMs(lagAfterReset(partitions), history.points)}
         notices={
           problem === null
-            ? planNotices(partitions, axisWindow.commonTimeMs !== null)
+            ? planNotices(
+                partitions,
+                axisWindow.commonTimeMs !== null,
+                ['time', 'ago'].includes(draft.strategy) && draft.moved.length === 0,
+              )
             : [errorMessage(problem)]
         }
         isOutdated={isOutdated}
