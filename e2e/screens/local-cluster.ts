@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 /** Locates the table row of a node. `name` is, for example, `Broker 2` or `Controller 101`. */
 export const nodeRow = (page: Page, name: string) => page.getByRole('row', { name, exact: true })
 
-const COLUMNS = ['Node', 'State', 'Address', 'Leads', 'Records in', 'Clients', 'Heap', 'Disk'] as const
+const COLUMNS = ['Node', 'State', 'Address', 'Leaders', 'Records in', 'Clients', 'Heap', 'Disk'] as const
 
 /** Locates the cell in the given column of a node's row. */
 export const nodeCell = (page: Page, name: string, column: (typeof COLUMNS)[number]) =>

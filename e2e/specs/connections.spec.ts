@@ -73,7 +73,7 @@ test('deletes a production topic only if its name is given as confirmation, even
 }) => {
   await page.getByRole('button', { name: /^Connection:/ }).click()
   await page.getByRole('menuitem', { name: 'Shop production Connected' }).click()
-  await expect(page.getByText('Changes: type the name')).toBeVisible()
+  await expect(page.getByText('Writes need the name')).toBeVisible()
   const connectionId = /#\/c\/([^/]+)/.exec(page.url())?.[1] ?? ''
   const buildDeleteTopicCall = (confirmation?: string) => ({
     area: 'changes',
@@ -99,6 +99,7 @@ test('restores the tabs and the open page of each connection after a restart', a
   await loupe.page.getByRole('button', { name: /^Connection:/ }).click()
   await loupe.page.getByRole('menuitem', { name: 'Shop staging Connected' }).click()
   await goTo(loupe.page, 'Brokers')
+  await loupe.page.getByRole('button', { name: 'Brokers', exact: true }).dblclick() // keeps the tab open
   await goTo(loupe.page, 'Topics')
   await expect(loupe.page.getByRole('grid', { name: 'Topics' })).toContainText('customers')
   // The UI saves its state with a short delay.

@@ -24,7 +24,7 @@ test('shows an isolated broker as fenced and as the leader of 0 partitions', asy
   await selectAction(page, 'Broker 3', 'Cut off…')
   await page.getByRole('button', { name: 'Cut off', exact: true }).click()
   await expect(nodeRow(page, 'Broker 3').getByText('Fenced')).toBeVisible()
-  await expect(nodeCell(page, 'Broker 3', 'Leads')).toContainText('0')
+  await expect(nodeCell(page, 'Broker 3', 'Leaders')).toContainText('0')
   await expect(page.getByText('2 of 3 brokers up').first()).toBeVisible()
   await expect(page.getByText('Working with 2 of 3 brokers')).toBeVisible()
   await saveScreenshot(page, 'fenced')

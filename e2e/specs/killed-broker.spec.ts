@@ -20,7 +20,7 @@ test('shows how many partitions lost their leader after a broker is killed, and 
   await waitForLocalCluster(page)
   await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaleTimeout(30_000) })
   await expect
-    .poll(async () => Number(await nodeCell(page, 'Broker 3', 'Leads').textContent()))
+    .poll(async () => Number(await nodeCell(page, 'Broker 3', 'Leaders').textContent()))
     .toBeGreaterThan(10)
   await page.getByRole('tab', { name: 'Log' }).click()
   await killNode(page, 'Broker 3')
@@ -31,7 +31,7 @@ test('shows how many partitions lost their leader after a broker is killed, and 
   await expect(page.getByRole('heading', { name: FAILURE_SUMMARY })).toBeVisible({
     timeout: scaleTimeout(20_000),
   })
-  await expect(nodeCell(page, 'Broker 3', 'Leads')).toContainText(/^\d+ → 0$/)
+  await expect(nodeCell(page, 'Broker 3', 'Leaders')).toContainText(/^\d+ → 0$/)
   await expect(page.getByRole('button', { name: 'Start broker 3' }).first()).toHaveClass(/button--primary/)
   await saveScreenshot(page, 'killed-broker')
   await expectAccessible(page)

@@ -10,6 +10,7 @@ import {
   KafkaClient,
   type KafkaClientOptions,
   KafkaError,
+  NEWEST_RELEASE,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -438,7 +439,8 @@ export class Connections implements ClusterAccess {
         clusterId: cluster.clusterId,
         brokerCount: cluster.brokers.length,
         upBrokerCount: cluster.brokers.filter(({ isFenced }) => !isFenced).length,
-        kafkaVersion: deriveKafkaVersion(cluster.features),
+        // The local cluster serves the APIs of the newest release, but its `metadata.version` is one release older.
+        kafkaVersion: id === LOCAL_CONNECTION_ID ? NEWEST_RELEASE : deriveKafkaVersion(cluster.features),
         error: null,
         failingSinceMs: null,
         nextCheckMs: null,

@@ -1,7 +1,7 @@
 import { brokerCountText } from '../../domain/cluster/broker-count.ts'
 import { useBrokerCount } from '../../domain/cluster/use-cluster-summary.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
-import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/connection/environment.ts'
+import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_STATES } from '../../domain/connection/environment.ts'
 import { useAlerts } from '../../domain/health/use-cluster-health.ts'
 import { plural } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -21,7 +21,7 @@ export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLE
           {state?.state === 'connected' && <FiringAlerts connectionId={profile.id} />}
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}
           {brokerCounts.count > 0 && <span>{brokerCountText(brokerCounts.upCount, brokerCounts.count)}</span>}
-          <span title={GUARD_EXPLANATIONS[guard]}>Changes: {GUARD_LABELS[guard].toLowerCase()}</span>
+          <span title={GUARD_EXPLANATIONS[guard]}>{GUARD_STATES[guard]}</span>
           <span title={state?.error ?? undefined}>
             <StateDot tone={indicator.tone} label={indicator.label} />
           </span>

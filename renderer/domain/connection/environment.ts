@@ -19,6 +19,14 @@ export const GUARD_LABELS: Readonly<Record<GuardMode, string>> = {
   readOnly: 'Read-only',
 }
 
+/** The write protection as a statement, for the status bar. */
+export const GUARD_STATES: Readonly<Record<GuardMode, string>> = {
+  open: 'Writes allowed',
+  ask: 'Writes need a confirmation',
+  typed: 'Writes need the name',
+  readOnly: 'Read-only',
+}
+
 export const GUARD_EXPLANATIONS: Readonly<Record<GuardMode, string>> = {
   open: 'Most changes apply immediately. Only large changes, and changes that cannot be undone, need a confirmation.',
   ask: 'Every change needs a confirmation, including producing a record.',

@@ -159,15 +159,17 @@ function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
   const fencedBrokers = summary.brokers.filter(({ isFenced }) => isFenced)
   return fencedBrokers.map(({ id, partitionCount }) => {
     const node = nodes.find((candidate) => candidate.id === id)
+    // The state of a running node is as old as its start, which is not when it was fenced.
+    const isRunning = node?.state === 'running'
     return {
       id: `broker-${id}`,
       tone: 'bad',
-      title: `Broker ${id} is down`,
+      title: `Broker ${id} is ${isRunning ? 'fenced' : 'down'}`,
       reason:
         partitionCount === 0
           ? 'The broker has no replicas'
           : `${plural(partitionCount, 'partition is', 'partitions are')} under-replicated`,
-      since: toSince(node?.sinceMs ?? null),
+      since: toSince(isRunning ? null : (node?.sinceMs ?? null)),
       destination: node === undefined ? { page: 'broker', brokerId: id } : { page: 'localCluster' },
     }
   })

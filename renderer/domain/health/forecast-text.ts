@@ -38,7 +38,7 @@ export function totalForecastText(forecasts: readonly LagForecast[]): string {
       Math.max(longest, secondsUntilCaughtUp ?? Number.POSITIVE_INFINITY),
     0,
   )
-  return Number.isFinite(seconds) ? `falling, zero in about ${formatRoughDuration(seconds)}` : 'falling'
+  return Number.isFinite(seconds) ? `falling, catches up in about ${formatRoughDuration(seconds)}` : 'falling'
 }
 
 /** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 m` instead of `6 m 12 s`. */

@@ -2,11 +2,14 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { createStore, useStore } from '../../lib/create-store.ts'
+import { plural } from '../../lib/format-number.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
+import { useClusterMap } from '../cluster/use-cluster-map.ts'
 import { errorMessage } from '../requests/describe-error.tsx'
 import { useLocalCluster } from './local-cluster-context.tsx'
 import { useNodeFaults } from './node-faults.tsx'
@@ -43,6 +46,8 @@ export function NodeActionDialogHost() {
   )
 }
 
+const MAX_NAMED_PARTITIONS = 3
+
 const DEFAULT_FREEZE_SECONDS = 10
 
 const ACTION_LABELS: Readonly<Record<ActionWithConfirmation, string>> = {
@@ -58,7 +63,7 @@ function consequenceText(action: ActionWithConfirmation, { role }: LocalNode): s
   }
   switch (action) {
     case 'kill':
-      return 'The broker stops immediately, as in a crash, without a clean shutdown. The partitions that it leads are unavailable until the broker’s session times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
+      return 'The broker stops immediately, as in a crash, without a clean shutdown. Its partitions get new leaders after about two seconds, if they have another in-sync replica. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
     case 'restart':
       return 'The broker transfers the leadership of its partitions to other brokers, shuts down and starts again. Partitions with a single replica are unavailable during the restart. After the restart, the broker catches up with the leaders and then leads its partitions again.'
     case 'stop':
@@ -139,6 +144,7 @@ function NodeActionDialog({
       onConfirm={() => mutation.mutate()}
     >
       <p className="secondary">{consequenceText(action, node)}</p>
+      {node.role !== 'controller' && <OnlyReplicaWarning nodeId={node.id} />}
       {action === 'freeze' && (
         <NumberField
           label="Seconds"
@@ -151,5 +157,22 @@ function NodeActionDialog({
         />
       )}
     </ConfirmDialog>
+  )
+}
+
+/** Names the partitions that no other broker can take over. */
+function OnlyReplicaWarning({ nodeId }: { readonly nodeId: number }) {
+  const names = (useClusterMap(LOCAL_CONNECTION_ID).latest?.topics ?? []).flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ leaderId, inSync }) => leaderId === nodeId && inSync.length === 1)
+      .map(({ partition }) => `${name}-${partition}`),
+  )
+  if (names.length === 0) return null
+  return (
+    <p className="strip" role="status">
+      {plural(names.length, 'partition has', 'partitions have')} no other in-sync replica and will be offline
+      until this broker is back: {names.slice(0, MAX_NAMED_PARTITIONS).join(', ')}
+      {names.length > MAX_NAMED_PARTITIONS && ', …'}
+    </p>
   )
 }

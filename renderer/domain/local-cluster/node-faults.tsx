@@ -17,8 +17,8 @@ interface FaultDialogState {
   readonly node: LocalNode
 }
 
-/** The default latency of a slow disk. It is noticeable, but the cluster keeps working. */
-const DEFAULT_LATENCY_MS = 200
+/** The default latency of a slow disk. It shows in the metrics, but with the demo running the broker is not fenced. */
+const DEFAULT_LATENCY_MS = 20
 
 /**
  * Returns `menuEntriesOf`, which builds the fault menu entries of a node, and `dialog`, which these entries open. The
@@ -38,9 +38,14 @@ export function useNodeFaults(status: LocalClusterStatus | undefined): {
     node.cutFrom.length > 0
       ? { id: 'heal', label: 'Reconnect the network', onSelect: () => reconnect.mutate() }
       : { id: 'cut', label: 'Cut off…', onSelect: () => setDialogState({ fault: 'cut', node }) },
-    node.diskLatencyMs > 0
-      ? { id: 'quick', label: 'Restore disk speed', onSelect: () => restoreDiskSpeed.mutate(node.id) }
-      : { id: 'slow', label: 'Slow disk…', onSelect: () => setDialogState({ fault: 'slow', node }) },
+    {
+      id: 'slow',
+      label: node.diskLatencyMs > 0 ? 'Change disk delay…' : 'Slow disk…',
+      onSelect: () => setDialogState({ fault: 'slow', node }),
+    },
+    ...(node.diskLatencyMs > 0
+      ? [{ id: 'quick', label: 'Restore disk speed', onSelect: () => restoreDiskSpeed.mutate(node.id) }]
+      : []),
     ...(node.role === 'broker'
       ? [createRemoveBrokerEntry(status, () => setDialogState({ fault: 'remove', node }))]
       : []),
@@ -177,7 +182,7 @@ function cutOffConsequence({ role }: LocalNode, cutOffScope: CutOffScope): strin
 
 function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
   const client = useClient()
-  const [latencyMs, setLatencyMs] = useState<number | null>(DEFAULT_LATENCY_MS)
+  const [latencyMs, setLatencyMs] = useState<number | null>(node.diskLatencyMs || DEFAULT_LATENCY_MS)
   const mutation = useMutation({
     mutationFn: () =>
       client.localCluster.slowDisk({ nodeId: node.id, latencyMs: latencyMs ?? DEFAULT_LATENCY_MS }),

@@ -23,6 +23,7 @@ import {
   createDraft,
   type LastAction,
   mergePastedSettings,
+  suggestGuard,
   validateDraft,
   visibleProblems,
 } from './connection-form.ts'
@@ -47,7 +48,9 @@ interface ConnectionDialogProps {
 }
 
 function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
-  const [draft, setDraft] = useState(() => createDraft(profile))
+  const [enteredDraft, setDraft] = useState(() => createDraft(profile))
+  const [isGuardChosen, setIsGuardChosen] = useState(profile !== null)
+  const draft = isGuardChosen ? enteredDraft : { ...enteredDraft, guard: suggestGuard(enteredDraft) }
   const [lastAction, setLastAction] = useState<LastAction>('nothing')
   const [testedSettings, setTestedSettings] = useState<TestedSettings | null>(null)
   const formRef = useRef<HTMLDivElement>(null)
@@ -56,8 +59,10 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const save = useSaveConnection()
   const openPage = useOpenPage()
   const problems = visibleProblems(draft, lastAction)
-  const updateDraft = (changedFields: Partial<ConnectionDraft>) =>
+  const updateDraft = (changedFields: Partial<ConnectionDraft>) => {
+    if (changedFields.guard !== undefined) setIsGuardChosen(true)
     setDraft((current) => ({ ...current, ...changedFields }))
+  }
   const startTest = (newDraft: ConnectionDraft) => {
     if (lastAction === 'nothing') setLastAction('test')
     const isValid = Object.keys(visibleProblems(newDraft, 'test')).length === 0
@@ -145,9 +150,9 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             />
             <ColorPicker value={draft.color} onChange={(color) => updateDraft({ color })} />
           </div>
+          <SafetyFields {...fieldProps} />
           <SecurityFields {...fieldProps} />
           <NetworkFields {...fieldProps} />
-          <SafetyFields {...fieldProps} />
         </div>
         {testedSettings === null ? (
           <Presets

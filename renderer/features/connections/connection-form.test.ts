@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { createDraft, mergePastedSettings, validateDraft, visibleProblems } from './connection-form.ts'
+import {
+  createDraft,
+  mergePastedSettings,
+  suggestGuard,
+  validateDraft,
+  visibleProblems,
+} from './connection-form.ts'
 
 describe('validateDraft', () => {
   it('returns a problem for each invalid field', () => {
@@ -46,4 +52,14 @@ describe('visibleProblems', () => {
   it('accepts the lowest and the highest port', () => {
     expect(visibleProblems({ ...draft, bootstrapServers: 'a:1,b:65535' }, 'test')).toEqual({})
   })
+})
+
+it.each([
+  ['localhost:9092, 127.0.0.1:9093', 'development', 'open'],
+  ['localhost:9092,kafka.example.org:9092', 'development', 'ask'],
+  ['localhost.example.org:9092', 'staging', 'ask'],
+  ['', 'development', 'ask'],
+  ['localhost:9092', 'production', 'typed'],
+] as const)('suggests a write protection for "%s" in %s', (bootstrapServers, environment, guard) => {
+  expect(suggestGuard({ ...createDraft(null), bootstrapServers, environment })).toBe(guard)
 })

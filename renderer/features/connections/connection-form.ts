@@ -15,11 +15,23 @@ export function createDraft(profile: ConnectionProfile | null): ConnectionDraft 
     bootstrapServers: profile?.bootstrapServers ?? '',
     color: profile?.color ?? 1,
     environment: profile?.environment ?? 'development',
-    guard: profile?.guard ?? 'open',
+    guard: profile?.guard ?? 'ask',
     schemaRegistry: profile?.schemaRegistry ?? null,
     security: profile?.security ?? NO_CONNECTION_SECURITY,
     secrets: {},
   }
+}
+
+/** Returns the write protection of a new connection until the user chooses one. Only this machine starts without any. */
+export function suggestGuard({
+  environment,
+  bootstrapServers,
+  security,
+}: ConnectionDraft): ConnectionDraft['guard'] {
+  if (environment === 'production') return 'typed'
+  const isLocal = (server: string) => /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/i.test(server.trim())
+  // Through a tunnel, `localhost` is another machine.
+  return !security.proxy && bootstrapServers.split(',').every(isLocal) ? 'open' : 'ask'
 }
 
 /** Returns the validation error of each invalid field. The result is empty if all values are valid. */

@@ -41,7 +41,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   },
   {
     id: 'behind',
-    header: 'Behind',
+    header: 'Delay',
     hint: 'Age of the oldest unread record in the partition with the largest lag, estimated from the sampled offsets',
     width: 84,
     isNumeric: true,

@@ -7,13 +7,15 @@ import type { PointInTimeMenu } from './history/use-point-in-time-menu.tsx'
 
 export interface EventsPanelProps {
   readonly events: readonly GroupEvent[]
+  /** When Loupe first saw the group within the last 7 days; null if it has no sample yet. */
+  readonly observedSinceMs: number | null
   readonly menu: PointInTimeMenu
 }
 
 /**
  * Lists the events of a group from the last 7 days. Clicking an event opens a menu with actions for that point in time.
  */
-export function EventsPanel({ events, menu }: EventsPanelProps) {
+export function EventsPanel({ events, observedSinceMs, menu }: EventsPanelProps) {
   const { timeZone } = useSettings().settings
   const [focusedIndex, setFocusedIndex] = useState(0)
   const onKeyDown = (event: KeyboardEvent<HTMLUListElement>) => {
@@ -32,7 +34,13 @@ export function EventsPanel({ events, menu }: EventsPanelProps) {
   return (
     <section className="group-events" aria-label="Events">
       <h2 className="members-title">Events</h2>
-      {events.length === 0 && <p className="members-none">No changes in the last 7 days.</p>}
+      {events.length === 0 && (
+        <p className="members-none">
+          {observedSinceMs === null
+            ? 'No changes recorded yet.'
+            : `No changes since ${formatSince(observedSinceMs, timeZone)}.`}
+        </p>
+      )}
       <ul onKeyDown={onKeyDown}>
         {events.map(({ key, timeMs, text, detail }, index) => (
           <li key={key}>
@@ -72,4 +80,10 @@ function formatEventTime(timeMs: number, timeZone: TimeZone): string {
     ...(timeZone === 'utc' ? { timeZone: 'UTC' } : {}),
   })
   return `${day} ${time.slice(0, 'hh:mm'.length)}`
+}
+
+function formatSince(timeMs: number, timeZone: TimeZone): string {
+  const date = formatDate(timeMs, timeZone)
+  const time = formatTimeOfDay(timeMs, timeZone).slice(0, 'hh:mm'.length)
+  return date === formatDate(nowMs(), timeZone) ? time : `${date} ${time}`
 }

@@ -176,7 +176,11 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
                       onSelect={(memberId) => setSelection({ kind: 'member', memberId })}
                       onPreview={inspector.toggle}
                     />
-                    <EventsPanel events={groupHistory.events} menu={pointInTimeMenu} />
+                    <EventsPanel
+                      events={groupHistory.events}
+                      observedSinceMs={groupHistory.observedSinceMs}
+                      menu={pointInTimeMenu}
+                    />
                   </>
                 )}
               </aside>

@@ -54,7 +54,7 @@ const createColumns = (
   },
   {
     id: 'behind',
-    header: 'Behind',
+    header: 'Delay',
     hint: 'Age of the oldest unread record, estimated from the sampled offsets',
     width: 82,
     isNumeric: true,
@@ -63,7 +63,7 @@ const createColumns = (
   },
   {
     id: 'compared',
-    header: 'Compared',
+    header: 'Relative lag',
     hint: 'Lag relative to the partition with the largest lag',
     width: 130,
     minWidth: 60,

@@ -33,7 +33,7 @@ export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuEntriesOf 
           <th scope="col">Node</th>
           <th scope="col">State</th>
           <th scope="col">Address</th>
-          <th scope="col">Leads</th>
+          <th scope="col">Leaders</th>
           <th scope="col">Records in</th>
           <th scope="col">Clients</th>
           <th scope="col">Heap</th>

@@ -1,10 +1,6 @@
 import { useState } from 'react'
-import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
-import { StageButton } from '../../domain/changes/stage-button.tsx'
-import { useApplyChanges } from '../../domain/changes/use-apply-changes.ts'
-import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
 import { plural } from '../../lib/format-number.ts'
-import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 
 export interface AddPartitionsDialogProps {
@@ -15,51 +11,16 @@ export interface AddPartitionsDialogProps {
 
 export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartitionsDialogProps) {
   const [newPartitionCount, setNewPartitionCount] = useState<number | null>(partitionCount + 1)
-  const [problem, setProblem] = useState<string | null>(null)
-  const addMutation = useApplyChanges()
-  const { confirm } = useGuardedAction()
-  const submit = async () => {
-    if (newPartitionCount === null || newPartitionCount <= partitionCount) {
-      setProblem(`Enter a number greater than ${partitionCount}. Partitions cannot be removed.`)
-      return
-    }
-    const confirmation = await confirm({
-      title: 'Add partitions',
-      description: `Loupe will expand ${name} from ${partitionCount} to ${plural(newPartitionCount, 'partition')}.`,
-      confirmLabel: 'Add partitions',
-      objectName: name,
-    })
-    if (confirmation !== null) {
-      const change = { type: 'addPartitions', topic: name, partitionCount: newPartitionCount } as const
-      addMutation.mutate({ changes: [change], ...confirmation }, { onSuccess: onClose })
-    }
-  }
+  const isValid = newPartitionCount !== null && newPartitionCount > partitionCount
   return (
-    <Dialog
-      isOpen
+    <ChangeDialog
       title="Add partitions"
-      width={420}
-      onClose={onClose}
-      onSubmit={() => void submit()}
-      result={addMutation.isError && <DialogProblem>{errorMessage(addMutation.error)}</DialogProblem>}
-      footer={
-        <DialogFooter
-          confirmLabel="Add partitions"
-          isBusy={addMutation.isPending}
-          onCancel={onClose}
-          aside={
-            <StageButton
-              changes={[{ type: 'addPartitions', topic: name, partitionCount: newPartitionCount ?? 0 }]}
-              disabledReason={
-                newPartitionCount === null || newPartitionCount <= partitionCount
-                  ? `Enter a number greater than ${partitionCount}`
-                  : null
-              }
-              onStaged={onClose}
-            />
-          }
-        />
+      confirmLabel="Add partitions"
+      changes={isValid ? [{ type: 'addPartitions', topic: name, partitionCount: newPartitionCount }] : []}
+      problem={
+        isValid ? null : `Enter a number greater than ${partitionCount}. Partitions cannot be removed.`
       }
+      onClose={onClose}
     >
       <p className="secondary">
         <span className="mono">{name}</span> has {plural(partitionCount, 'partition')}. After this change,
@@ -69,16 +30,12 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
       <NumberField
         label="Partitions in total"
         value={newPartitionCount}
-        onChange={(value) => {
-          setNewPartitionCount(value)
-          setProblem(null)
-        }}
+        onChange={setNewPartitionCount}
         min={partitionCount + 1}
         max={10_000}
-        error={problem}
         autoFocus
         width={160}
       />
-    </Dialog>
+    </ChangeDialog>
   )
 }

@@ -8,7 +8,7 @@ import { Sparkline } from '../../ui/charts/sparkline.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { PartitionCount, StagedBadge } from './staged-badge.tsx'
-import { getTopicHealth, TopicHealth } from './topic-health.tsx'
+import { getTopicHealth, replicationText, TopicHealth } from './topic-health.tsx'
 import type { TopicRow } from './topic-row.ts'
 
 export const topicColumns: readonly Column<TopicRow>[] = [
@@ -50,10 +50,10 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     id: 'rf',
     header: 'RF',
     hint: 'Replication factor',
-    width: 42,
+    width: 48,
     isNumeric: true,
     sortBy: ({ topic }) => topic.replicationFactor,
-    cell: ({ topic }) => topic.replicationFactor,
+    cell: ({ topic }) => replicationText(topic),
   },
   {
     id: 'minisr',

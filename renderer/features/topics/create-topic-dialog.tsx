@@ -1,4 +1,5 @@
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
@@ -15,6 +16,7 @@ export interface CreateTopicDialogProps {
 }
 
 export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps) {
+  const connection = useConnection()
   const { draft, name, problems, brokerCount, create, cliCommand, updateDraft, submit } =
     useCreateTopicForm(template)
   const { readOnlyReason } = useGuardedAction()
@@ -24,7 +26,7 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
       title={template === undefined ? 'Create topic' : `Create a topic similar to ${template.name}`}
       width={540}
       onClose={onClose}
-      onSubmit={() => readOnlyReason === null && void submit()}
+      onSubmit={() => readOnlyReason === null && submit()}
       result={
         readOnlyReason !== null ? (
           <DialogProblem>{readOnlyReason}</DialogProblem>
@@ -38,6 +40,13 @@ export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps)
           isBusy={create.isPending}
           disabledReason={readOnlyReason}
           onCancel={onClose}
+          aside={
+            connection.guard !== 'open' && (
+              <span className="secondary">
+                On <b>{connection.name}</b>
+              </span>
+            )
+          }
         />
       }
     >

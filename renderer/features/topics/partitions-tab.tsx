@@ -70,7 +70,9 @@ export function PartitionsTab({ detail }: { readonly detail: TopicDetail | undef
       {detail !== undefined && (
         <StatusBarText>
           <span>
-            {plural(partitions.length, 'partition')}, {plural(detail.replicationFactor, 'replica')} each
+            {plural(partitions.length, 'partition')},{' '}
+            {partitions.some(({ replicas }) => replicas.length < detail.replicationFactor) && 'up to '}
+            {plural(detail.replicationFactor, 'replica')} each
           </span>
         </StatusBarText>
       )}

@@ -11,12 +11,24 @@ interface Health {
 export function getTopicHealth({
   leaderlessCount,
   underReplicatedCount,
-}: Pick<TopicSummary, 'leaderlessCount' | 'underReplicatedCount'>): Health {
+  minReplicationFactor,
+}: TopicSummary): Health {
   if (leaderlessCount > 0)
     return { tone: 'bad', label: `${leaderlessCount} leaderless`, rank: 1_000_000 + leaderlessCount }
   if (underReplicatedCount > 0)
     return { tone: 'notice', label: `${underReplicatedCount} under-repl.`, rank: underReplicatedCount }
+  if (minReplicationFactor !== undefined) return { tone: 'notice', label: 'Uneven RF', rank: 0.5 }
   return { tone: 'good', label: 'Healthy', rank: 0 }
+}
+
+/** Returns the replication factor, or a range such as `1–3` if the partitions differ. */
+export function replicationText({
+  replicationFactor,
+  minReplicationFactor = replicationFactor,
+}: Pick<TopicSummary, 'replicationFactor' | 'minReplicationFactor'>): string {
+  return minReplicationFactor < replicationFactor
+    ? `${minReplicationFactor}–${replicationFactor}`
+    : String(replicationFactor)
 }
 
 /**

@@ -6,7 +6,7 @@ import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Properties } from '../../ui/page.tsx'
 import { Inspector } from '../../ui/slots.tsx'
-import { TopicHealth } from './topic-health.tsx'
+import { replicationText, TopicHealth } from './topic-health.tsx'
 import type { TopicRow } from './topic-row.ts'
 
 /** The side panel that shows the details of the active row of the topic list. */
@@ -22,7 +22,7 @@ export function TopicInspector({ row }: { readonly row: TopicRow | undefined }) 
           items={[
             ['Health', <TopicHealth key="health" topic={topic} />],
             ['Partitions', <Count key="partitions" value={topic.partitionCount} />],
-            ['Replication factor', topic.replicationFactor],
+            ['Replication factor', replicationText(topic)],
             ['Min ISR', <Count key="minisr" value={stats?.minInSyncReplicas ?? null} />],
             ['Cleanup', stats?.cleanupPolicy ?? '–'],
             [

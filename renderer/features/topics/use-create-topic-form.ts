@@ -2,10 +2,8 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { getClientConfigFolder } from '#contract/connections'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/requests/queries.ts'
-import { plural } from '../../lib/format-number.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import {
@@ -72,34 +70,23 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
       setEnteredDraft((current) => ({ ...current, moreConfigs: draft.moreConfigs, ...changes }))
       createMutation.reset()
     },
-    submit: async () => {
+    submit: () => {
       setEnteredDraft(draft)
       setWasSubmitted(true)
-      if (Object.keys(validateTopicDraft(draft, brokerCount, existingNames)).length === 0) await submit(draft)
+      if (Object.keys(validateTopicDraft(draft, brokerCount, existingNames)).length === 0) submit(draft)
     },
   }
 }
 
-/**
- * Returns a function that creates the topic and opens its page. The function asks for confirmation first if the
- * connection requires it.
- */
-function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: TopicDraft) => Promise<void> {
+/** Returns a function that creates the topic. The user has just typed its name, which is the confirmation. */
+function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: TopicDraft) => void {
   const connection = useConnection()
-  const { confirm } = useGuardedAction()
   const openPage = useOpenPage()
-  return async (draft) => {
+  return (draft) => {
     const { name, partitionCount, replicationFactor } = draft
     if (partitionCount === null || replicationFactor === null) return
-    const confirmation = await confirm({
-      title: 'Create topic',
-      description: `Creates ${name} on ${connection.name} with ${plural(partitionCount, 'partition')} and replication factor ${replicationFactor}.`,
-      confirmLabel: 'Create topic',
-      objectName: name,
-    })
-    if (confirmation === null) return
     createMutation.mutate(
-      { name, partitionCount, replicationFactor, configs: configOverrides(draft), ...confirmation },
+      { name, partitionCount, replicationFactor, configs: configOverrides(draft), confirmation: name },
       { onSuccess: () => openPage(routes.topic(connection.id, name), { replaces: true }) },
     )
   }

@@ -38,7 +38,7 @@ export function HistoryChart(props: HistoryChartProps) {
   const points = props.points ?? NO_POINTS
   const [isTableOpen, setTableOpen] = useState(false)
   const { timeZone } = useSettings().settings
-  const title = partitionName === null ? 'Records behind' : `Records behind in ${partitionName}`
+  const title = partitionName === null ? 'Lag' : `Lag in ${partitionName}`
   return (
     <section className="history" aria-label="History">
       <header className="history-head">
@@ -71,7 +71,7 @@ export function HistoryChart(props: HistoryChartProps) {
           data={{
             timesMs: points.map(({ timeMs }) => timeMs),
             series: [
-              { name: 'Records behind', values: points.map(({ lagRecords }) => lagRecords) },
+              { name: 'Lag', values: points.map(({ lagRecords }) => lagRecords) },
               { name: 'Read per second', values: points.map(({ readPerSecond }) => readPerSecond) },
               { name: 'Written per second', values: points.map(({ writtenPerSecond }) => writtenPerSecond) },
             ],

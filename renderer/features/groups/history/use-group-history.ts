@@ -66,6 +66,10 @@ export function useGroupHistory(groupId: string, partition: PartitionId | null) 
       const segments = memberSegments(spans)
       return {
         segments,
+        observedSinceMs:
+          spans.length === 0
+            ? null
+            : spans.reduce((oldestMs, { fromMs }) => Math.min(oldestMs, fromMs), Infinity),
         membershipChangeTimesMs: membershipChangeTimes(spans, segments),
         events: groupEvents(groupId, spans, activity?.entries ?? []),
       }
