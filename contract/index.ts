@@ -6,6 +6,7 @@ import { activity } from './activity.ts'
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
 import { connections } from './connections.ts'
+import { copy } from './copy.ts'
 import type { Client, Implements } from './define.ts'
 import { groups } from './groups.ts'
 import { history } from './history.ts'
@@ -33,6 +34,7 @@ export const contract = {
   topics,
   messages,
   producing,
+  copy,
   groups,
   offsets,
   history,

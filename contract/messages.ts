@@ -1,8 +1,7 @@
 /** Reading records: scans, live tail and single records for the message browser. */
 
 import { z } from 'zod'
-import { mutation, query, stream } from './define.ts'
-import { CsvForm } from './logic/csv-text.ts'
+import { query, stream } from './define.ts'
 import { ProtoSchema } from './proto-schema.ts'
 import { SchemaType } from './schemas.ts'
 import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, SizeBytes } from './values.ts'
@@ -211,7 +210,7 @@ export const RecordDetail = z.object({
 export type RecordDetail = z.infer<typeof RecordDetail>
 
 /** The names that lead to a field (see `field-path.ts`). */
-const FieldPath = z.array(z.string().max(4_096)).min(1).max(100)
+export const FieldPath = z.array(z.string().max(4_096)).min(1).max(100)
 
 /** The part of a record that a filter compares. */
 export const FilterTarget = z.discriminatedUnion('type', [
@@ -477,18 +476,6 @@ export type KeyPartitioner = z.infer<typeof KeyPartitioner>
 export const ExportFormat = z.enum(['ndjson', 'json', 'csv', 'parquet'])
 export type ExportFormat = z.infer<typeof ExportFormat>
 
-/** A request to export records to a file. */
-export const ExportInput = z.object({
-  /** All matching records in the range are exported: `limit` and `readLimit` are ignored. */
-  scan: ScanInput,
-  format: ExportFormat,
-  /** The default is `spreadsheet`. */
-  csvForm: CsvForm.optional(),
-  /** An absolute path on the machine where Loupe runs; empty for the user's download folder. */
-  folder: z.string().max(4_096),
-})
-export type ExportInput = z.infer<typeof ExportInput>
-
 const RecordInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
@@ -540,13 +527,6 @@ export const messages = {
     }),
     output: z.object({ partition: PartitionIndex.nullable(), partitioner: KeyPartitioner.nullable() }),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
-  }),
-  export: mutation({
-    doc: 'Starts a job that writes complete records to a new file.',
-    effect: 'local-setting',
-    input: ExportInput,
-    output: z.object({ jobId: z.string(), filePath: z.string() }),
-    errors: ['not-connected', 'not-found', 'invalid-input'],
   }),
   get: query({
     doc: 'One record. A large value is truncated. Fails with `not-found` when the record was deleted, or when the topic was deleted and created again.',

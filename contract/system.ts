@@ -63,6 +63,20 @@ export const system = {
     output: z.array(ChangelogEntry),
     errors: [],
   }),
+  chooseFolder: mutation({
+    doc: 'Opens the folder picker of the operating system. The path is null if the user cancels it.',
+    effect: 'local-setting',
+    input: z.object({ current: z.string().max(4_096) }),
+    output: z.object({ path: z.string().nullable() }),
+    errors: ['unsupported'],
+  }),
+  showFile: mutation({
+    doc: 'Shows a file in the file manager, without opening it.',
+    effect: 'local-setting',
+    input: z.object({ path: z.string().min(1).max(4_096) }),
+    output: z.object({}),
+    errors: ['unsupported', 'not-found'],
+  }),
   openExternal: mutation({
     doc: 'Opens an https page in the default browser.',
     effect: 'local-setting',

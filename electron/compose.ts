@@ -20,6 +20,7 @@ import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
+import { CopyService } from './services/copy/copy-service.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
 import { createHistoryService } from './services/history/history-service.ts'
 import { HistoryStore } from './services/history/history-store.ts'
@@ -127,7 +128,7 @@ export async function createApp(options: AppOptions): Promise<App> {
   resources.defer(() => jobs.dispose())
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const services = createServices(context, { ...stores, clusterHost, connections, jobs, reader })
+  const { services, copies } = createServices(context, { ...stores, clusterHost, connections, jobs, reader })
   const app: App = {
     services,
     openCommandEndpoint: () => openCommandEndpoint(context, clusterHost, services),
@@ -142,6 +143,7 @@ export async function createApp(options: AppOptions): Promise<App> {
           )
       }
       reader.prepare()
+      await copies.resumeInterrupted()
     },
     dispose: () => resources.dispose(),
   }
@@ -273,7 +275,10 @@ function createMonitors(
   return { watches, rollingRestarts, collector, historyStore, sampler }
 }
 
-function createServices(context: AppContext, core: CoreComponents): AppServices {
+function createServices(
+  context: AppContext,
+  core: CoreComponents,
+): { services: AppServices; copies: CopyService } {
   const { platform, logger, clock, resources } = context
   const { settings, workspace, database, activity, clusterHost, connections, jobs, reader } = core
   const schemaThread = new ServiceThread({
@@ -283,7 +288,7 @@ function createServices(context: AppContext, core: CoreComponents): AppServices 
   })
   resources.defer(() => schemaThread.dispose())
   const { watches, rollingRestarts, collector, historyStore, sampler } = createMonitors(context, core)
-  const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
+  const messages = createMessagesService(connections, { records: reader.records, clock })
   const sql = new SqlService({
     dataDirectory: platform.dataDirectory,
     ...context.sql,
@@ -296,6 +301,16 @@ function createServices(context: AppContext, core: CoreComponents): AppServices 
     logger: logger.child('sql'),
   })
   resources.defer(() => sql.dispose())
+  const copies = new CopyService({
+    access: connections,
+    dataDirectory: platform.dataDirectory,
+    masking: () => settings.value,
+    exportSql: sql.service.export,
+    jobs,
+    clock,
+    logger: logger.child('copy'),
+  })
+  resources.defer(() => copies.dispose())
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: logActions(
@@ -306,6 +321,7 @@ function createServices(context: AppContext, core: CoreComponents): AppServices 
     topics: createTopicsService(connections, clock),
     messages,
     producing: new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) }),
+    copy: copies.service,
     groups: createGroupsService(connections, clock),
     offsets: createOffsetsService(connections, {
       clock,
@@ -335,7 +351,7 @@ function createServices(context: AppContext, core: CoreComponents): AppServices 
     system: createSystemService({ platform, database, changelog: readChangelog() }),
     workspace: createWorkspaceService(workspace),
   })
-  return services
+  return { services, copies }
 }
 
 async function openCommandEndpoint(

@@ -1,12 +1,15 @@
 /**
- * The preload script. It passes a new `MessagePort` to the UI each time the UI requests a connection. The UI has no
- * other access to Electron.
+ * The preload script. It passes a new `MessagePort` to the UI each time the UI requests a connection. It also tells
+ * the path of a file that the user has chosen or dropped. The UI has no other access to Electron.
  */
-import { contextBridge, ipcRenderer } from 'electron'
+import { contextBridge, ipcRenderer, webUtils } from 'electron'
 
 const CONNECT_CHANNEL = 'loupe:connect'
 
-contextBridge.exposeInMainWorld('loupe', { host: 'electron' })
+contextBridge.exposeInMainWorld('loupe', {
+  host: 'electron',
+  pathOfFile: (file: File) => webUtils.getPathForFile(file),
+})
 
 window.addEventListener('message', (event: MessageEvent<unknown>) => {
   const hasType = typeof event.data === 'object' && event.data !== null && 'type' in event.data

@@ -16,14 +16,17 @@ export interface TextRecord extends Pick<RecordPreview, 'partition' | 'offset' |
   readonly key: TextPayload
   readonly value: TextPayload
   readonly headers: readonly { readonly key: string; readonly value: TextPayload }[]
+  /** JSON from which an import restores the payloads whose text does not give the same bytes. */
+  readonly original?: string | undefined
 }
 
 /**
  * Returns the record as one line of JSON. JSON payloads are copied without parsing, so numbers keep all digits.
  * A binary payload is encoded as base64, and marked with an additional field such as `"valueEncoding":"base64"`.
  */
-export function recordAsJson({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}}`
+export function recordAsJson(record: TextRecord): string {
+  const { partition, offset, timestampMs, key, value, headers, original } = record
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}${original === undefined ? '' : `,"original":${original}`}}`
 }
 
 /**
@@ -37,9 +40,10 @@ export function recordAsFlatJson({
   key,
   value,
   headers,
+  original,
 }: TextRecord): string {
   const formatColumn = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${formatColumn(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${formatColumn(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)}}`
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${formatColumn(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${formatColumn(value)}${formatEncodingField('key', key)}${formatEncodingField('value', value)},"original":${JSON.stringify(original ?? null)}}`
 }
 
 /** The header line of CSV files. */
@@ -50,7 +54,7 @@ export const CSV_HEADER = 'partition,offset,timestamp,key,headers,value,keyEncod
  * both forms, a payload that is a number is written unchanged.
  */
 export function recordAsCsv(
-  { partition, offset, timestampMs, key, value, headers }: TextRecord,
+  { partition, offset, timestampMs, key, value, headers, original }: TextRecord,
   form: CsvForm = 'spreadsheet',
 ): string {
   const cells = [
@@ -62,7 +66,8 @@ export function recordAsCsv(
     payloadAsCsv(value, form),
   ]
   const encodings = [key, value].map(({ kind }) => (kind === 'binary' ? 'base64' : ''))
-  return `${[...cells, ...encodings].join(',')}\r\n`
+  const lastCells = original === undefined ? [] : [formatCsvText(original, form)]
+  return `${[...cells, ...encodings, ...lastCells].join(',')}\r\n`
 }
 
 /** Returns the headers as a JSON array. An object would lose headers that have the same key. */

@@ -17,6 +17,24 @@ const SAVE_AS_UTF8 = 'Save it as UTF-8.'
  * @throws AppError with code `invalid-input` if the bytes are not text in one of these encodings.
  */
 export function decodeTextFile(name: string, bytes: Uint8Array): TextFile {
+  const { text, note } = decodeWithEncoding(name, bytes)
+  return { text, note }
+}
+
+/**
+ * Finds the encoding of a file that is too large to decode at once. `head` is its beginning, and may end inside a
+ * character. @throws The same errors as `decodeTextFile`.
+ */
+export function detectEncoding(name: string, head: Uint8Array): TextFile & { readonly encoding: string } {
+  const isUtf16 = detectUtf16(head) !== null
+  // A lead byte of UTF-8 with its continuation, or the first half of a surrogate pair, may be incomplete.
+  let end = isUtf16 ? head.length - (head.length % 2) : head.findLastIndex((byte) => byte < 0x80) + 1
+  while (isUtf16 && end >= 2 && [head[end - 1], head[end - 2]].some((byte = 0) => (byte & 0xfc) === 0xd8))
+    end -= 2
+  return decodeWithEncoding(name, head.subarray(0, end))
+}
+
+function decodeWithEncoding(name: string, bytes: Uint8Array): TextFile & { readonly encoding: string } {
   const reject = (reason: string) => new AppError('invalid-input', `${name} ${reason}`)
   if (startsWith(bytes, [0x50, 0x4b, 3, 4]) || startsWith(bytes, [0xd0, 0xcf, 0x11, 0xe0]))
     throw reject('is a workbook or an archive, not text. Save it as CSV.')
@@ -24,7 +42,7 @@ export function decodeTextFile(name: string, bytes: Uint8Array): TextFile {
     throw reject(`is encoded as UTF-32. ${SAVE_AS_UTF8}`)
   const utf16Encoding = detectUtf16(bytes)
   const text = decodeStrictly(bytes, utf16Encoding ?? 'utf-8')
-  if (text !== null) return { text, note: null }
+  if (text !== null) return { text, note: null, encoding: utf16Encoding ?? 'utf-8' }
   if (utf16Encoding !== null) throw reject(`is not valid UTF-16. ${SAVE_AS_UTF8}`)
   if (bytes.includes(0)) throw reject('is not a text file.')
   // Windows-1252 accepts any bytes, so it would garble the valid UTF-8 in the file without an error.
@@ -34,6 +52,7 @@ export function decodeTextFile(name: string, bytes: Uint8Array): TextFile {
   const example = /[\p{L}\d]{0,20}\P{ASCII}[\p{L}\d]{0,20}/u.exec(legacyText)?.[0]
   return {
     text: legacyText,
+    encoding: 'windows-1252',
     note: `${name} is not UTF-8, so Loupe read it as Windows-1252. If “${example}” is wrong, save the file as UTF-8.`,
   }
 }

@@ -162,10 +162,17 @@ function mostCommon(values: readonly number[]): number {
   return groups.toSorted(([a, as], [b, bs]) => bs.length - as.length || b - a)[0]?.[0] ?? 0
 }
 
-function* splitRows(text: string, separator: string): Generator<TableRow> {
+/**
+ * Splits a text, or a piece of it that begins with a row in `firstLine`, into rows.
+ * @throws AppError with code `invalid-input` if a quote is not closed. `detail.rowLine` and `detail.rowStart` are the
+ * line and the position at which its row starts.
+ */
+export function* splitRows(text: string, separator: string, firstLine = 1): Generator<TableRow> {
   const separatorCode = separator.charCodeAt(0)
   let position = 0
-  let line = 1
+  let line = firstLine
+  let rowLine = line
+  let rowStart = 0
   const skipSpaces = () => {
     while (text[position] === ' ' || (text[position] === '\t' && separator !== '\t')) position += 1
   }
@@ -183,7 +190,9 @@ function* splitRows(text: string, separator: string): Generator<TableRow> {
     const start = position
     position = closingQuoteIndex(text, start) + 1
     if (position === 0)
-      throw new AppError('invalid-input', `The double quote that opens in line ${line} is never closed.`)
+      throw new AppError('invalid-input', `The double quote that opens in line ${line} is never closed.`, {
+        detail: { rowLine, rowStart },
+      })
     const quotedText = text.slice(start, position)
     line += quotedText.match(/\r\n?|\n/g)?.length ?? 0
     // With text after the closing quote, as in `"Big" box`, the quotes are part of the value.
@@ -191,6 +200,8 @@ function* splitRows(text: string, separator: string): Generator<TableRow> {
     return rest === '' ? quotedText.slice(1, -1).replaceAll('""', '"') : quotedText + rest
   }
   while (position < text.length) {
+    rowLine = line
+    rowStart = position
     const row = { line, cells: [readCell()] }
     while (text[position] === separator) {
       position += 1

@@ -15,7 +15,6 @@ import {
 } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import type { Connections } from '../services/connections/connections-service.ts'
-import { JobManager } from '../services/jobs/jobs.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { createTopicsService } from '../services/topics/topics-service.ts'
@@ -38,7 +37,6 @@ beforeAll(async () => {
   messagesService = createMessagesService(connections, {
     records: readerThread.records,
     clock: systemRuntime.clock,
-    jobs: new JobManager({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
   client = connections.client(connectionId)
 })

@@ -96,7 +96,6 @@ describe('a produce run', () => {
     const messagesService = createMessagesService(connections, {
       records: readerThread.records,
       clock,
-      jobs: jobManager,
     })
     const record = await messagesService.get(
       { connectionId, topic, topicId: null, partition, offset: 0 },

@@ -13,7 +13,6 @@ import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { Int64 as Int64Value } from '#contract/values'
 import type { Connections } from '../services/connections/connections-service.ts'
-import { JobManager } from '../services/jobs/jobs.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
@@ -77,7 +76,6 @@ beforeAll(async () => {
   messages = createMessagesService(connections, {
     records: readerThread.records,
     clock: systemRuntime.clock,
-    jobs: new JobManager({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
   await client.admin.createTopics([
     { name: TOPIC, partitionCount: 1, replicationFactor: 1, configs: TOPIC_CONFIGS },

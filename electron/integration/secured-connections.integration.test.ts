@@ -448,14 +448,12 @@ function createRecordReader(connectionId: ConnectionId, topic: string) {
         },
         context(),
       ),
-    exportRecords: async () => {
-      const filePath = path.join(fs.mkdtempSync(dataFilePath('export-')), 'records')
-      for await (const progress of recordsService.export(
-        { ...callOptions, input, format: 'ndjson', filePath },
-        context(),
-      ))
-        expect(progress.failedPartitions).toEqual([])
-      return fs.readFileSync(filePath, 'utf8')
+    scanRecords: async () => {
+      const lines: string[] = []
+      for await (const event of recordsService.scan({ ...callOptions, input }, context()))
+        if (event.type === 'records')
+          lines.push(...event.records.map(({ key, value }) => `${key.text} ${value.text}`))
+      return lines.join('\n')
     },
   }
 }
@@ -471,7 +469,7 @@ async function createTopicWithRecord(id: ConnectionId, topic: string, value: str
   })
 }
 
-it('masks keys, values, headers and raw bytes, both in record details and in exports', async () => {
+it('masks keys, values, headers and raw bytes, both in record details and in scans', async () => {
   const id = await saveAdminConnection('masked')
   await createTopicWithRecord(id, 'cards', '{"pin":"hidden","kind":"debit"}')
   const record = await createRecordReader(id, 'cards').getFirstRecord()
@@ -480,7 +478,7 @@ it('masks keys, values, headers and raw bytes, both in record details and in exp
   for (const text of [
     JSON.stringify(record),
     rawPayloadText,
-    await createRecordReader(id, 'cards').exportRecords(),
+    await createRecordReader(id, 'cards').scanRecords(),
   ]) {
     expect(text).toContain('debit')
     expect(text).not.toContain('hidden')
@@ -496,10 +494,10 @@ it('writes allowed and denied requests to the audit log', async () => {
     secrets: {},
   })
   await connections.client(anonymousConnectionId).admin.deleteTopics(['audited'])
-  const { exportRecords } = createRecordReader(id, '_audit_log')
-  await expect.poll(exportRecords).toMatch(/User:ANONYMOUS.*DELETE.*audited.*false/)
-  expect(await exportRecords()).toMatch(/User:admin.*WRITE.*audited.*super-user/)
-  expect(await exportRecords()).not.toContain('loupe-internal')
+  const { scanRecords } = createRecordReader(id, '_audit_log')
+  await expect.poll(scanRecords).toMatch(/User:ANONYMOUS.*DELETE.*audited.*false/)
+  expect(await scanRecords()).toMatch(/User:admin.*WRITE.*audited.*super-user/)
+  expect(await scanRecords()).not.toContain('loupe-internal')
 })
 
 it('reaches the brokers through an SSH server, and explains SSH failures', REQUIRES_SSHD, async () => {

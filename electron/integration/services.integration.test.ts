@@ -12,7 +12,6 @@ import { createBrokersService } from '../services/brokers/brokers-service.ts'
 import { ClusterWatches } from '../services/brokers/cluster-watches.ts'
 import type { Connections } from '../services/connections/connections-service.ts'
 import { createGroupsService } from '../services/groups/groups-service.ts'
-import { JobManager } from '../services/jobs/jobs.ts'
 import { createMessagesService } from '../services/messages/messages-service.ts'
 import { ReaderThread } from '../services/messages/reader-thread.ts'
 import { ProducingService } from '../services/producing/producing-service.ts'
@@ -42,7 +41,6 @@ beforeAll(async () => {
   messagesService = createMessagesService(connections, {
     records: readerThread.records,
     clock: systemRuntime.clock,
-    jobs: new JobManager({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
   producingService = new ProducingService(connections, { clock, startJob: () => expect.fail('no run') })
 })

@@ -20,6 +20,12 @@ export interface Platform {
   readonly secretCipher: SecretCipher
   /** Shows a desktop notification. Null outside Electron. */
   readonly notify: ((notification: { readonly title: string; readonly body: string }) => void) | null
+  /** The folder picker and the file manager of the operating system. Missing outside Electron. */
+  readonly desktop?: {
+    /** Returns null if the user cancels. */
+    chooseFolder(current: string): Promise<string | null>
+    showFile(filePath: string): void
+  }
   /** Opens an https page in the default browser. Returns false when that is not possible. */
   openExternal(url: string): Promise<boolean>
 }

@@ -5,17 +5,14 @@ import { AUTOMATIC_FORMATS } from '#contract/messages'
 import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
 import { locateKey } from '../shared/cluster/key-partition.ts'
 import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
-import type { JobRunner } from '../shared/runtime/job-runner.ts'
 import { estimateHistogram } from './histogram.ts'
 import type { RecordsService } from './records-service.ts'
-import { startExport } from './start-export.ts'
 
 export function createMessagesService(
   access: ClusterAccess,
   dependencies: {
     readonly records: RecordsService
     readonly clock: Clock
-    readonly jobs: Pick<JobRunner, 'start'>
   },
 ): AppServices['messages'] {
   const { records, clock } = dependencies
@@ -26,8 +23,6 @@ export function createMessagesService(
       records.get({ ...access.address(connectionId), address, formats }, context),
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.readValue({ ...access.address(connectionId), address, formats }, context),
-    export: async (input) =>
-      startExport(input, { ...dependencies, address: access.address(input.scan.connectionId) }),
     histogram: (input, { signal }) =>
       withAppErrors(`Reading the offsets of ${input.topic}`, () =>
         estimateHistogram(access.client(input.connectionId), input, { signal, clock }),

@@ -5,9 +5,7 @@
 import { z } from 'zod'
 import type { RecordAddress } from '#broker'
 import { query, stream } from '#contract/define'
-import type { CsvForm } from '#contract/logic/csv-text'
 import type {
-  ExportFormat,
   PayloadFormats,
   ReadEvent,
   RecordDetail,
@@ -16,16 +14,9 @@ import type {
   ValueChunk,
 } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
-import type { ExportProgress } from './export-records.ts'
 
 export interface ScanCall extends ClusterAddress {
   readonly input: ScanInput
-}
-
-export interface ExportCall extends ScanCall {
-  readonly format: ExportFormat
-  readonly csvForm?: CsvForm | undefined
-  readonly filePath: string
 }
 
 export interface GetCall extends ClusterAddress {
@@ -41,13 +32,6 @@ export const readerContract = {
       doc: 'Same as messages.scan.',
       input: z.custom<ScanCall>(),
       item: z.custom<ScanEvent>(),
-      errors: [...errors],
-    }),
-    export: stream({
-      doc: 'Writes the records of a scan to a file and streams the progress.',
-      input: z.custom<ExportCall>(),
-      item: z.custom<ExportProgress>(),
-      maxUnread: 1, // backpressure: the export pauses when the caller stops reading
       errors: [...errors],
     }),
     read: stream({

@@ -22,7 +22,6 @@ export class ReaderThread {
     const thread = this.#thread
     return {
       scan: (call, context) => thread.stream(context, ({ records }) => records.scan(call, context)),
-      export: (call, context) => thread.stream(context, ({ records }) => records.export(call, context)),
       read: (call, context) => thread.stream(context, ({ records }) => records.read(call, context)),
       readValue: (call, context) => thread.stream(context, ({ records }) => records.readValue(call, context)),
       get: async (call, context) => (await thread.client()).records.get(call, context),

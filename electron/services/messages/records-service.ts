@@ -17,8 +17,6 @@ import { type ClusterAddress, toAppError, withAppErrors } from '../shared/cluste
 import { Masker } from '../shared/payloads/masker.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
-import { exportParquet } from './export-parquet.ts'
-import { exportRecords } from './export-records.ts'
 import { isExportRow, toExportRow } from './export-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
@@ -50,22 +48,6 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         yield* scan({ ...options, ...dependenciesFor(address), input: withTopicFormats(input), signal })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
-      }
-    },
-    export: async function* ({ input, format, csvForm, filePath, ...address }, { signal }) {
-      try {
-        const exportOptions = {
-          ...options,
-          ...dependenciesFor(address),
-          input: withTopicFormats(input),
-          filePath,
-          signal,
-        }
-        yield* format === 'parquet'
-          ? exportParquet(exportOptions)
-          : exportRecords({ ...exportOptions, format, csvForm })
-      } catch (error) {
-        if (!signal.aborted) throw toAppError(error, `Exporting ${input.topic}`)
       }
     },
     read: async function* ({ input, ...address }, { signal }) {

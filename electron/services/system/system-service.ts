@@ -1,5 +1,6 @@
 /** The `system` service. It returns version and platform information and the changelog, and opens external links. */
 
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import zlib from 'node:zlib'
 import type { AppServices } from '#contract'
@@ -20,6 +21,10 @@ export function createSystemService(options: {
 }): AppServices['system'] {
   const { platform, database } = options
   const changelogVersions = parseChangelog(options.changelog)
+  const requireDesktop = () => {
+    if (platform.desktop !== undefined) return platform.desktop
+    throw new AppError('unsupported', 'Only the desktop app can open a folder.')
+  }
   return {
     info: async () => ({
       version: platform.version,
@@ -43,6 +48,12 @@ export function createSystemService(options: {
       ),
     mcpCommand: async () => describeMcpCommand(platform),
     whatsNew: async () => changelogVersions,
+    chooseFolder: async ({ current }) => ({ path: await requireDesktop().chooseFolder(current) }),
+    showFile: async ({ path: filePath }) => {
+      if (!existsSync(filePath)) throw new AppError('not-found', `${filePath} was moved or deleted.`)
+      requireDesktop().showFile(filePath)
+      return {}
+    },
     openExternal: async ({ url }) => {
       if (await platform.openExternal(url)) return {}
       throw new AppError('unsupported', 'Could not open a browser. Copy the link and open it manually.')

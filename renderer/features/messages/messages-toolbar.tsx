@@ -69,15 +69,10 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
 }
 
 function ExportButton({ messages }: { readonly messages: MessageBrowserState }) {
-  const { scan, view, histogram, isLiveOn } = messages
+  const { scan, view, histogram } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
-  const disabledReason =
-    input === null
-      ? 'No records have been read yet.'
-      : view.isLive
-        ? `A live tail cannot be exported. ${isLiveOn ? 'Turn off Live' : 'Click Refresh'} first.`
-        : null
+  const disabledReason = input === null ? 'No records have been read yet.' : null
   return (
     <>
       <IconButton

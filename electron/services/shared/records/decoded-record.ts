@@ -45,6 +45,11 @@ export class DecodedRecord extends RecordView {
     return this.#decoder.mayBeWindowed(part) ? null : this.#decoder.schemaOf(part)
   }
 
+  /** Returns the schema that may decode a payload, also if the payload is a windowed key. */
+  schemaOf(part: PayloadPart): PayloadWithDecoder | null {
+    return this.#decoder.schemaOf(part)
+  }
+
   /** Returns the decoded payload of the current record, or null if its bytes are shown as they are. */
   readonly getDecodedPayload = (part: PayloadPart): DecodedPayload | null => this.#decoder.decode(part)
 

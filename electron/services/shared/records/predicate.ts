@@ -1,19 +1,9 @@
-/**
- * Runs record filter conditions that a user writes in JavaScript. A condition runs in its own V8 context, which has no
- * modules, `process`, network access or `eval`. It receives only strings and numbers, so it cannot access objects of
- * this process. The caller enforces a time limit.
- */
-import vm from 'node:vm'
+/** Runs record filter conditions that a user writes in JavaScript. */
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
 import { selectJsonFields } from './json-fields.ts'
 import type { RecordTest } from './record-filter.ts'
-
-/**
- * Conditions must not use `import`: a failed dynamic import rejects with an error object from outside the sandbox,
- * which would allow a sandbox escape.
- */
-const IMPORT_KEYWORD = /\bimport\b/
+import { compileInSandbox, getErrorMessage } from './sandbox.ts'
 
 /**
  * Compiles an expression such as `value.total > 100`, or statements with a `return`. In the condition, `value` is the
@@ -21,9 +11,7 @@ const IMPORT_KEYWORD = /\bimport\b/
  * @throws AppError with code `invalid-input` if the condition is not valid JavaScript.
  */
 export function compilePredicate(source: string): RecordTest {
-  if (IMPORT_KEYWORD.test(source)) throw new AppError('invalid-input', 'A condition cannot use import.')
-  const context = vm.createContext(Object.create(null), { codeGeneration: { strings: false, wasm: false } })
-  const test = compileInSandbox(source, context)
+  const test = compileCondition(source)
   const usedParts: UsedParts = {
     usesKey: /\bkey\b/.test(source),
     usesValue: /\bvalue\b/.test(source),
@@ -66,10 +54,10 @@ type ConditionArguments = readonly [
   timestamp: number,
 ]
 
-function compileInSandbox(source: string, context: vm.Context): (...args: ConditionArguments) => unknown {
+function compileCondition(source: string): (...args: ConditionArguments) => unknown {
   const hasReturn = /\breturn\b/.test(source)
   const body = hasReturn ? source : `return (${source}\n)`
-  const wrapper = `'use strict'; delete globalThis.console; (() => {
+  const wrapper = `(() => {
   const { parse } = JSON
   const test = (key, value, headers, partition, offset, timestamp) => { ${body}\n }
   const valueOf = (text) => {
@@ -83,14 +71,7 @@ function compileInSandbox(source: string, context: vm.Context): (...args: Condit
   return (key, text, headers, partition, offset, timestamp) =>
     Boolean(test(key, text && valueOf(text), headers && parse(headers), partition, offset, timestamp))
 })()`
-  try {
-    // The cast is safe, because `wrapper` evaluates to a function with this signature.
-    return vm.runInContext(wrapper, context, { filename: 'condition.js', timeout: 1_000 }) as (
-      ...args: ConditionArguments
-    ) => unknown
-  } catch (cause) {
-    throw new AppError('invalid-input', `The condition cannot be read: ${getErrorMessage(cause)}.`)
-  }
+  return compileInSandbox(wrapper, 'condition')
 }
 
 /**
@@ -147,12 +128,4 @@ function headersAsJson(record: RecordView): string {
 
 function isTypeError(cause: unknown): boolean {
   return typeof cause === 'object' && cause !== null && Reflect.get(cause, 'name') === 'TypeError'
-}
-
-/** Errors thrown inside the sandbox fail `instanceof Error`, so this reads the `message` property directly. */
-function getErrorMessage(cause: unknown): string {
-  const message: unknown = typeof cause === 'object' && cause !== null ? Reflect.get(cause, 'message') : cause
-  return typeof message === 'string'
-    ? message.slice(0, 500).replace(/\.$/, '')
-    : 'it threw a value that is not an Error'
 }

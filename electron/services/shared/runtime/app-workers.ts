@@ -7,6 +7,7 @@ export const APP_WORKERS = {
     source: 'electron/services/messages/reader-worker.ts',
     heap: 'reader',
   },
+  copier: { bundle: 'copier', source: 'electron/services/copy/copy-worker.ts', heap: 'reader' },
   schemaReader: { bundle: 'schema-reader', source: 'electron/services/schemas/schemas-worker.ts' },
   sqlEngine: { bundle: 'sql-engine', source: 'electron/services/sql/sql-worker.ts', heap: 'large' },
 } as const satisfies Record<string, WorkerEntry>

@@ -1,0 +1,490 @@
+/** Copies records between two real clusters with schema registries, and through files. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import fc from 'fast-check'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import {
+  type BatchRecord,
+  type KafkaClient,
+  partitionForKey,
+  type RunningCluster,
+  startCluster,
+} from '#broker'
+import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/serde/schema-frame'
+import type { CopyRule, FileTarget } from '#contract/copy'
+import type { ConnectionId } from '#contract/values'
+import {
+  CALL_CONTEXT,
+  type CopyFixture,
+  createTestClient,
+  openCopyFixture,
+  readPartitions,
+  wholeTopic,
+} from '../testing/copy-fixture.ts'
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-copy-test-'))
+const dataDirectory = path.join(folder, 'data')
+let clusters: RunningCluster[]
+let shop: KafkaClient
+let laptop: KafkaClient
+let shopId: ConnectionId
+let laptopId: ConnectionId
+let fixture: CopyFixture
+
+beforeAll(async () => {
+  fs.mkdirSync(dataDirectory)
+  const start = () => startCluster({ brokers: 1, schemaRegistry: true })
+  const [first, second] = await Promise.all([start(), start()])
+  clusters = [first, second]
+  shop = createTestClient(first.bootstrap)
+  laptop = createTestClient(second.bootstrap)
+  fixture = await openCopyFixture(dataDirectory)
+  shopId = await fixture.connect('Shop', first)
+  laptopId = await fixture.connect('Laptop', second)
+})
+
+afterAll(async () => {
+  await fixture.app.dispose()
+  await Promise.all([shop.close(), laptop.close(), ...clusters.map((cluster) => cluster.stop())])
+  fs.rmSync(folder, { recursive: true, force: true })
+})
+
+async function createTopic(client: KafkaClient, name: string, { partitionCount = 1, configs = {} } = {}) {
+  const allConfigs = new Map<string, string>(Object.entries({ 'retention.ms': '-1', ...configs }))
+  await client.admin.createTopics([{ name, partitionCount, replicationFactor: 1, configs: allConfigs }])
+}
+
+async function fill(name: string, records: readonly Partial<BatchRecord>[], partitionCount = 1) {
+  await createTopic(shop, name, { partitionCount })
+  const producer = shop.producer()
+  await producer.sendBatch(
+    name,
+    records.map((record, index) => ({
+      key: null,
+      value: null,
+      partition: index % partitionCount,
+      ...record,
+    })),
+  )
+  await producer.close()
+  return wholeTopic(shopId, name)
+}
+
+const json = (value: unknown) => Buffer.from(JSON.stringify(value))
+const numbered = (count: number) =>
+  Array.from({ length: count }, (_, n) => ({ key: Buffer.from(`k${n}`), value: json({ n }) }))
+const toLaptop = (topic: string) => ({ type: 'topic', connectionId: laptopId, topic }) as const
+const valuesOf = async (topic: string) =>
+  (await readPartitions(laptop, topic)).flat().map(({ value }) => value?.toString() ?? null)
+
+function writeFile(name: string, content: string | Buffer) {
+  fs.writeFileSync(path.join(folder, name), content)
+  return { type: 'file', path: path.join(folder, name) } as const
+}
+
+async function registry(index: number, resource: string, body?: object) {
+  const request = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }
+  return (await (await fetch(`${clusters[index]?.schemaRegistry}/${resource}`, request)).json()) as {
+    id: number
+  }
+}
+
+const avro = (name: string, fields: object[]) => JSON.stringify({ type: 'record', name, fields })
+
+async function encoderFor(subject: string, text: string) {
+  const { id } = await registry(0, `subjects/${subject}/versions`, { schema: text })
+  return (value: string) =>
+    withSchemaFrame(id, openSchemaCodec({ type: 'AVRO', text, references: [] }).encode(value))
+}
+
+describe('a copy between topics', () => {
+  it('keeps bytes, order, partitions and timestamps, and leaves no group behind', async () => {
+    const binary = {
+      key: Buffer.from([0, 0, 0, 0, 9]),
+      value: Buffer.from([0xff]),
+      headers: [
+        { key: 'a', value: null },
+        { key: 'a', value: Buffer.from('1') },
+      ],
+      timestampMs: 5,
+    }
+    const source = await fill('plain', [binary, { key: Buffer.alloc(0) }, ...numbered(3_000)], 3)
+    const spec = { source, target: toLaptop('plain') }
+    expect(await fixture.plan(spec)).toMatchObject({
+      isExact: true,
+      recordCount: 3_002,
+      topic: { isNew: true, partitionCount: 3, hasTransactions: true },
+    })
+    expect(await fixture.run(spec)).toMatchObject({
+      state: 'done',
+      message: '3,002 records written to plain.',
+    })
+    expect(await readPartitions(laptop, 'plain')).toEqual(await readPartitions(shop, 'plain'))
+    expect(await fixture.services.groups.list({ connectionId: laptopId }, CALL_CONTEXT)).toMatchObject({
+      groups: [],
+    })
+  })
+
+  it('filters and applies rules in order, and skips a record that a rule cannot mask', async () => {
+    const value =
+      '{"id":9007199254740993,"user":42,"price":12.50,"card":{"pan":"4111","cvc":123},"lines":[{"sku":"a"}]}'
+    const source = await fill('rules', [
+      {
+        key: Buffer.from('42'),
+        value: Buffer.from(value),
+        headers: [{ key: 'dlt-cause', value: Buffer.from('x') }],
+      },
+      { key: Buffer.from('other'), value: json({}) },
+      { key: Buffer.from('43'), value: Buffer.from('pan 4111') },
+      { key: Buffer.from('44'), value: json({ drop: true }) },
+    ])
+    const field = (...names: string[]) => ({ type: 'field' as const, path: names })
+    const rules: CopyRule[] = [
+      { action: 'hash', target: { type: 'key' } },
+      { action: 'hash', target: field('user') },
+      { action: 'mask', target: field('card') },
+      { action: 'remove', target: field('lines', 'sku') },
+      { action: 'set', target: field('meta', 'from'), value: 'shop' },
+      { action: 'remove', target: { type: 'header', name: 'dlt-*' } },
+      {
+        action: 'script',
+        source: 'if (value.drop) return false; value.next = value.id + 1n; headers.copied = "yes"',
+      },
+    ]
+    const result = await fixture.run({
+      source,
+      predicate: 'key !== "other"',
+      rules,
+      target: toLaptop('rules'),
+    })
+    expect(result.counts).toEqual({ read: 4, written: 1, filtered: 2, skipped: 1 })
+    expect(result.skipped).toEqual([
+      { partition: 0, offset: 2, reason: 'A rule changes a field, but the value is not JSON.' },
+    ])
+    const [record] = (await readPartitions(laptop, 'rules')).flat()
+    expect(String(record?.key)).not.toBe('42')
+    expect(String(record?.value)).toBe(
+      `{"id":9007199254740993,"user":${String(record?.key)},"price":12.50,"card":{"pan":"••••","cvc":0},"lines":[{}],"meta":{"from":"shop"},"next":9007199254740994}`,
+    )
+    expect(record?.headers).toEqual([{ key: 'copied', value: Buffer.from('yes') }])
+  })
+
+  it('copies selected records with their edits, and lists one that does not exist', async () => {
+    const records = [
+      { partition: 1, offset: 2, value: 'edited', targetPartition: 0 },
+      { partition: 0, offset: 1 },
+      { partition: 0, offset: 9_000 },
+    ]
+    const result = await fixture.run({
+      source: { ...(await fill('chosen', numbered(10), 2)), records },
+      target: toLaptop('chosen'),
+    })
+    expect(result.skipped).toMatchObject([{ partition: 0, offset: 9_000 }])
+    expect((await readPartitions(laptop, 'chosen'))[0]?.map(({ value }) => String(value))).toEqual([
+      '{"n":2}',
+      'edited',
+    ])
+  })
+
+  it('partitions by key if the target has fewer partitions, or lists the records that do not fit', async () => {
+    const source = await fill(
+      'wide',
+      [...numbered(8), { key: Buffer.from('big'), value: Buffer.alloc(3_000, 'x') }],
+      4,
+    )
+    await createTopic(laptop, 'narrow', { partitionCount: 2, configs: { 'max.message.bytes': '2000' } })
+    expect((await fixture.plan({ source, target: toLaptop('narrow') })).warnings.join()).toContain(
+      'partitioned by key',
+    )
+    const result = await fixture.run({ source, target: toLaptop('narrow') })
+    expect(result.skipped).toMatchObject([
+      { offset: 2, reason: expect.stringContaining('max.message.bytes of narrow is 2000') },
+    ])
+    for (const [partition, records] of (await readPartitions(laptop, 'narrow')).entries())
+      for (const { key } of records) expect(partitionForKey(key ?? Buffer.alloc(0), 2)).toBe(partition)
+    const same = await fixture.run({ source, target: { ...toLaptop('narrow'), partitioning: 'same' } })
+    expect(same.counts).toEqual({ read: 9, written: 4, filtered: 0, skipped: 5 })
+  })
+
+  it('copies a topic into itself once', async () => {
+    const spec = {
+      source: await fill('own', numbered(50)),
+      target: { ...toLaptop('own'), connectionId: shopId },
+    }
+    expect((await fixture.plan(spec)).warnings.join()).toContain('cannot loop')
+    await fixture.run(spec)
+    expect((await readPartitions(shop, 'own')).flat()).toHaveLength(100)
+  })
+
+  it('applies the write protection of the target', async () => {
+    const source = await fill('guarded', numbered(1))
+    const cluster = clusters[1] ?? expect.fail()
+    const to = async (guard: 'readOnly' | 'typed') => ({
+      source,
+      target: { ...toLaptop('guarded'), connectionId: await fixture.connect(guard, cluster, guard) },
+    })
+    await expect(fixture.start(await to('readOnly'))).rejects.toMatchObject({ code: 'read-only' })
+    const typed = await to('typed')
+    await expect(fixture.start(typed, 'yes')).rejects.toMatchObject({ code: 'confirmation-required' })
+    expect(await fixture.waitForEnd(await fixture.start(typed, 'guarded'))).toMatchObject({ state: 'done' })
+  })
+
+  it('pauses, and continues after a restart, also if the last commit was not saved', async () => {
+    const source = await fill('slow', numbered(3_000), 2)
+    const id = await fixture.start({
+      source,
+      target: toLaptop('slow'),
+      speed: { type: 'rate', recordsPerSecond: 100 },
+    })
+    await fixture.waitFor(id, ({ progress }) => progress.counts.written > 0)
+    await fixture.services.copy.control({ id, action: 'pause' }, CALL_CONTEXT)
+    const paused = await fixture.waitFor(id, ({ state }) => state === 'paused')
+    expect(await valuesOf('slow')).toHaveLength(paused.progress.counts.written)
+    const file = path.join(dataDirectory, 'copies', `${id}.position.json`)
+    const read = () =>
+      JSON.parse(fs.readFileSync(file, 'utf8')) as {
+        data: { committed: { sequence: number; lastTransaction: number } }
+      }
+    const before = read()
+    await fixture.services.copy.control({ id, action: 'resume' }, CALL_CONTEXT)
+    await fixture.waitFor(id, ({ progress }) => progress.counts.written > paused.progress.counts.written)
+    await fixture.app.dispose()
+    // A crash between the commit and the next save leaves the position as `pending`.
+    const { committed } = read().data
+    const pending = { ...committed, sequence: committed.lastTransaction }
+    fs.writeFileSync(file, JSON.stringify({ ...before, data: { ...before.data, pending } }))
+    fixture = await openCopyFixture(dataDirectory)
+    await fixture.services.copy.adjust({ id, speed: { type: 'full' } }, CALL_CONTEXT)
+    await fixture.app.startLocalCluster()
+    expect(await fixture.waitForEnd(id)).toMatchObject({
+      state: 'done',
+      progress: { counts: { written: 3_000 } },
+    })
+    expect(await readPartitions(laptop, 'slow')).toEqual(await readPartitions(shop, 'slow'))
+  })
+
+  it('fails with the cause if the target is deleted, and can then be cancelled', async () => {
+    const source = await fill('gone', numbered(1_000))
+    const id = await fixture.start({
+      source,
+      target: toLaptop('gone'),
+      speed: { type: 'rate', recordsPerSecond: 20 },
+    })
+    await fixture.waitFor(id, ({ progress }) => progress.counts.written > 0)
+    await laptop.admin.deleteTopics(['gone'])
+    expect(await fixture.waitForEnd(id)).toMatchObject({
+      state: 'failed',
+      message: expect.stringContaining('gone was deleted'),
+    })
+    await fixture.services.copy.control({ id, action: 'cancel' }, CALL_CONTEXT)
+    await fixture.waitFor(id, ({ state }) => state === 'cancelled')
+  })
+})
+
+describe('schemas', () => {
+  const PAYMENT = avro('Payment', [
+    { name: 'id', type: 'long' },
+    { name: 'card', type: 'string' },
+  ])
+  const decodeAll = async (topic: string) => {
+    const { id } = await registry(1, `subjects/${topic}-value/versions/latest`)
+    const codec = openSchemaCodec({ type: 'AVRO', text: PAYMENT, references: [] })
+    return (await readPartitions(laptop, topic))
+      .flat()
+      .map(({ value }) => (value?.readInt32BE(1) === id ? codec.decode(value.subarray(5)) : 'wrong id'))
+  }
+
+  beforeAll(async () => {
+    await registry(1, 'subjects/taken-value/versions', { schema: '"string"' })
+    const encode = await encoderFor('payments-value', PAYMENT)
+    const longKey = Buffer.from('0000000001000007', 'hex') // starts like schema id 1
+    await fill('payments', [
+      { key: longKey, value: encode('{"id":1,"card":"4111"}') },
+      { value: withSchemaFrame(99, Buffer.from('x')) },
+    ])
+  })
+
+  it('registers missing schemas, rewrites ids, and encodes changed values again', async () => {
+    const spec = {
+      source: wholeTopic(shopId, 'payments'),
+      target: toLaptop('paid'),
+      rules: [{ action: 'mask', target: { type: 'field', path: ['card'] } }] satisfies CopyRule[],
+    }
+    expect((await fixture.plan(spec)).schemas).toMatchObject([
+      { sourceId: 1, state: 'new', targetSubject: 'paid-value' },
+    ])
+    expect(await registry(1, 'subjects')).toEqual(['taken-value'])
+    const result = await fixture.run(spec)
+    expect(result.skipped).toMatchObject([
+      { offset: 1, reason: expect.stringContaining('no schema with the id 99') },
+    ])
+    expect(await decodeAll('paid')).toEqual(['{"id":1,"card":"••••"}'])
+    expect((await readPartitions(laptop, 'paid'))[0]?.[0]?.key?.toString('hex')).toBe('0000000001000007')
+  })
+
+  it('refuses an incompatible subject, and can write JSON instead', async () => {
+    const source = wholeTopic(shopId, 'payments')
+    await expect(fixture.start({ source, target: toLaptop('taken') })).rejects.toThrow(
+      /taken-value refuses schema 1.*Nothing was written/s,
+    )
+    await fixture.run({ source, target: { ...toLaptop('taken'), schemas: 'json' } })
+    expect(await valuesOf('taken')).toEqual(['{"id":1,"card":"4111"}'])
+  })
+
+  it('registers the schemas that a schema refers to', async () => {
+    const money = avro('Money', [{ name: 'cents', type: 'int' }])
+    await registry(0, 'subjects/money/versions', { schema: money })
+    const references = [{ name: 'Money', subject: 'money', version: 1 }]
+    const { id } = await registry(0, 'subjects/bills-value/versions', {
+      schema: avro('Bill', [{ name: 'sum', type: 'Money' }]),
+      references,
+    })
+    await fixture.run({
+      source: await fill('bills', [{ value: withSchemaFrame(id, Buffer.from([2])) }]),
+      target: toLaptop('bills'),
+    })
+    expect(await registry(1, 'subjects/bills-value/versions/1')).toMatchObject({ references })
+  })
+
+  it('carries schemas in an export, and encodes a value that was edited in the file', async () => {
+    const target = { type: 'file', path: path.join(folder, 'payments.ndjson'), format: 'ndjson' } as const
+    await fixture.run({
+      source: { ...wholeTopic(shopId, 'payments'), to: { type: 'offset', offset: 1 } },
+      target,
+    })
+    const line = fs.readFileSync(target.path, 'utf8')
+    await fixture.run({
+      source: writeFile('edited.ndjson', line + line.replace('"4111"', '"5500"')),
+      target: toLaptop('carried'),
+    })
+    expect(await decodeAll('carried')).toEqual(['{"id":1,"card":"4111"}', '{"id":1,"card":"5500"}'])
+  })
+
+  it('encodes the rows of a table with the schema of the target, and lists those that do not match', async () => {
+    await registry(1, 'subjects/table-value/versions', { schema: PAYMENT })
+    const result = await fixture.run({
+      source: writeFile('table.csv', 'id;card\r\n7;4111\r\n1,5;5500\r\n'),
+      target: toLaptop('table'),
+    })
+    expect(await decodeAll('table')).toEqual(['{"id":7,"card":"4111"}'])
+    expect(result.skipped).toMatchObject([
+      { offset: 3, reason: expect.stringContaining('does not match the schema of table-value at 1.5') },
+    ])
+  })
+})
+
+describe('files', () => {
+  const trickyText = fc.constantFrom(
+    'null',
+    '"a"',
+    ' 1',
+    '{\n "a": 1.50\r\n}',
+    '=1+2',
+    "'=x",
+    '-5',
+    '007',
+    'TRUE',
+    'a;b\tc',
+    '\ufeffx',
+    ' ',
+    'Total',
+    '\ufffd',
+    '"',
+    '\r',
+    '"\\ud800"',
+  )
+  const bytes = fc.oneof(
+    fc.constant(null),
+    fc.uint8Array().map((array) => Buffer.from(array)),
+    fc.oneof(trickyText, fc.json(), fc.string({ unit: 'binary' })).map((text) => Buffer.from(text)),
+  )
+  const record = fc.record({
+    key: bytes,
+    value: bytes,
+    headers: fc.array(fc.record({ key: fc.string({ unit: 'grapheme' }), value: bytes }), { maxLength: 3 }),
+    timestampMs: fc.oneof(fc.constant(-1), fc.integer({ min: 0, max: 1_700_000_000_000 })),
+  })
+  beforeAll(async () => void (await fill('random', fc.sample(record, { seed: 35, numRuns: 1_500 }), 3)))
+
+  it.each<Pick<FileTarget, 'format' | 'csvForm'>>([
+    { format: 'ndjson', csvForm: 'raw' },
+    { format: 'json', csvForm: 'raw' },
+    { format: 'csv', csvForm: 'raw' },
+    { format: 'csv', csvForm: 'spreadsheet' },
+    { format: 'parquet', csvForm: 'raw' },
+  ])('imports any export as the same records: $format, $csvForm', async (form) => {
+    const name = `${form.csvForm}.${form.format}`
+    const file = { type: 'file', path: path.join(folder, name) } as const
+    await fixture.run({ source: wholeTopic(shopId, 'random'), target: { ...file, ...form } })
+    expect(await fixture.run({ source: file, target: toLaptop(name) })).toMatchObject({
+      state: 'done',
+      skipped: [],
+    })
+    expect(await readPartitions(laptop, name)).toEqual(await readPartitions(shop, 'random'))
+  })
+
+  it('stops at a broken line, and continues without a duplicate if it may skip', async () => {
+    const source = writeFile('broken.ndjson', '{"n":1}\n{"n":\n{"n":3}\n')
+    const { id, state, message } = await fixture.run({ source, target: toLaptop('broken'), maxSkipped: 0 })
+    expect([state, message]).toEqual([
+      'failed',
+      expect.stringMatching(/^Stopped at line 2\..*1 read: 1 written/),
+    ])
+    await fixture.services.copy.adjust({ id, maxSkipped: 1 }, CALL_CONTEXT)
+    await fixture.services.copy.control({ id, action: 'resume' }, CALL_CONTEXT)
+    expect((await fixture.waitForEnd(id)).progress.counts).toEqual({
+      read: 3,
+      written: 2,
+      filtered: 0,
+      skipped: 1,
+    })
+    expect(await valuesOf('broken')).toEqual(['{"n":1}', '{"n":3}'])
+  })
+
+  it('leaves a valid file after a cancel, never overwrites one, and masks it while masking is on', async () => {
+    const source = await fill(
+      'secret',
+      Array.from({ length: 500 }, () => ({
+        value: Buffer.from('{"pin":\n"hidden"}'),
+        headers: [{ key: 'PIN', value: Buffer.from('hidden') }],
+      })),
+    )
+    const target = { type: 'file', path: path.join(folder, 'stopped.json'), format: 'json' } as const
+    await fixture.services.settings.update(
+      { isMasking: true, maskingRules: { fields: ['pin'], patterns: [] } },
+      CALL_CONTEXT,
+    )
+    const id = await fixture.start({ source, target, speed: { type: 'rate', recordsPerSecond: 20 } })
+    await fixture.services.settings.update({ isMasking: false }, CALL_CONTEXT)
+    await fixture.waitFor(id, ({ progress }) => progress.counts.written > 0)
+    await fixture.services.copy.control({ id, action: 'cancel' }, CALL_CONTEXT)
+    const { progress } = await fixture.waitForEnd(id)
+    const text = fs.readFileSync(target.path, 'utf8')
+    expect(JSON.parse(text)).toHaveLength(progress.counts.written)
+    expect(text).not.toMatch(/hidden|original/)
+    await expect(fixture.start({ source, target })).rejects.toThrow('The file already exists.')
+    await expect(
+      fixture.start({ source, target: { ...target, path: path.join(folder, 'missing/') } }),
+    ).rejects.toThrow('The folder does not exist.')
+  })
+
+  it('copies a SQL result', async () => {
+    const text =
+      "SELECT 'k' AS _key, TIMESTAMP '2024-03-04 10:00:00' AS _timestamp, 9007199254740993 AS id, 12.50 AS price, [1] AS list"
+    const input = { connectionId: shopId, text, scope: 'all', parameters: {} } as const
+    let runId = ''
+    for await (const event of fixture.services.sql.run(input, CALL_CONTEXT))
+      if ('id' in event) runId = event.id
+    await fixture.run({ source: { type: 'sql', runId }, target: toLaptop('result') })
+    expect((await readPartitions(laptop, 'result')).flat()).toEqual([
+      {
+        key: Buffer.from('k'),
+        value: Buffer.from('{"id":9007199254740993,"price":12.50,"list":[1]}'),
+        headers: [],
+        timestampMs: Date.UTC(2024, 2, 4, 10),
+      },
+    ])
+  })
+})

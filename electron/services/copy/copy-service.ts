@@ -1,0 +1,333 @@
+/** The `copy` service. It keeps the list of copies; a worker thread plans and runs them. */
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import type { Clock } from '#broker/base/clock'
+import { describeError, type Logger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import type { ConnectionProfile } from '#contract/connections'
+import type { CopySpec, FileTarget } from '#contract/copy'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import type { MaskingRules } from '#contract/settings'
+import type { ConnectionId } from '#contract/values'
+import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
+import { buildExportFilePath } from '../shared/runtime/export-file.ts'
+import type { JobRunner } from '../shared/runtime/job-runner.ts'
+import { ServiceThread } from '../shared/runtime/service-thread.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
+import { CopyJob } from './copy-job.ts'
+import { CopyStore, type StoredCopy } from './copy-store.ts'
+import { toFileError } from './files/file-error.ts'
+import { partialPath } from './files/partial-path.ts'
+import { StagedFiles } from './staged-files.ts'
+import { type PlanCall, type ResolvedSpec, workerContract } from './worker-contract.ts'
+
+/** Maximum number of finished copies in the list, and of copies that can continue. */
+const MAX_FINISHED_COPIES = 50
+const MAX_OPEN_COPIES = 100
+const MAX_NAMED_FIELDS = 12
+
+interface CopyServiceOptions {
+  readonly access: Pick<ClusterAccess, 'address'> & { profileOf(id: ConnectionId): ConnectionProfile }
+  readonly dataDirectory: string
+  readonly jobs: JobRunner
+  readonly masking: () => { readonly maskingRules: MaskingRules; readonly isMasking: boolean }
+  readonly exportSql: AppServices['sql']['export']
+  readonly clock: Clock
+  readonly logger: Logger
+}
+
+export class CopyService {
+  readonly #options: CopyServiceOptions
+  readonly #thread: ServiceThread<typeof workerContract>
+  readonly #store: CopyStore
+  readonly #stagedFiles: StagedFiles
+  readonly #listeners = new Set<() => void>()
+  #loadedCopies: Map<string, CopyJob> | null = null
+  /** The SQL result that was staged last. Plans overlap while the user types. */
+  #stagedResult: { readonly key: string; readonly filePath: Promise<string> } | null = null
+
+  constructor(options: CopyServiceOptions) {
+    this.#options = options
+    this.#thread = new ServiceThread({
+      entry: APP_WORKERS.copier,
+      contract: workerContract,
+      logger: options.logger,
+    })
+    this.#store = new CopyStore(options.dataDirectory, options.logger)
+    this.#stagedFiles = new StagedFiles(this.#store.folder)
+  }
+
+  get service(): AppServices['copy'] {
+    return {
+      plan: async (spec, context) => (await this.#plan(spec, context)).plan,
+      start: async ({ connectionId, confirmation: _confirmation, ...spec }, context) => {
+        if (connectionId !== spec.target.connectionId)
+          throw new AppError('invalid-input', 'connectionId must be that of the target.')
+        return { id: (await this.#start(spec, context)).id }
+      },
+      export: async (spec, context) => {
+        const {
+          id,
+          spec: { target },
+        } = await this.#start(spec, context)
+        return { id, filePath: target.type === 'file' ? target.path : '' }
+      },
+      watch: (_, { signal }) =>
+        watchValue(
+          () => [...this.#copies.values()].map(({ view }) => view),
+          (listener) => {
+            this.#listeners.add(listener)
+            return () => void this.#listeners.delete(listener)
+          },
+          signal,
+        ),
+      get: async ({ id }) => {
+        const { spec } = this.#require(id).stored
+        const saved = this.#store.checkpoints(id).value
+        return { spec, skipped: saved?.skipped.slice(0, saved.committed.progress.counts.skipped) ?? [] }
+      },
+      control: async ({ id, action }) => {
+        const copy = this.#require(id)
+        if (action === 'resume') this.#checkWritable(copy.stored.spec)
+        if (action !== 'remove') copy.steer(action === 'resume' ? 'run' : action)
+        else if (copy.isFinished) this.#remove(id)
+        else throw new AppError('invalid-input', 'Cancel the copy first.')
+        return {}
+      },
+      adjust: async ({ id, ...change }) =>
+        this.#require(id)
+          .adjust(change)
+          .then(() => ({})),
+      upload: async ({ uploadId, name, base64 }) => {
+        const filePath = this.#stagedFiles.pathOf(uploadId, name)
+        await this.#stagedFiles.append(filePath, Buffer.from(base64, 'base64'))
+        return { path: filePath }
+      },
+    }
+  }
+
+  /** Continues the copies that were running when the app ended. */
+  async resumeInterrupted(): Promise<void> {
+    const warn = (error: unknown) =>
+      this.#options.logger.warn('could not continue a copy', { error: describeError(error) })
+    const resume = async (copy: CopyJob) => copy.isInterrupted && copy.steer('run')
+    await this.#removeOld()
+      .then(() => Promise.all([...this.#copies.values()].map((copy) => resume(copy).catch(warn))))
+      .catch(warn)
+  }
+
+  async dispose(): Promise<void> {
+    await Promise.all([...(this.#loadedCopies?.values() ?? [])].map((copy) => copy.close()))
+    await this.#thread.dispose()
+  }
+
+  get #copies(): Map<string, CopyJob> {
+    this.#loadedCopies ??= new Map(this.#store.load().map((stored) => [stored.id, this.#createJob(stored)]))
+    return this.#loadedCopies
+  }
+
+  async #plan(input: CopySpec, context: CallContext) {
+    const spec = await this.#resolve(input)
+    const { maskingRules, isMasking: isScreenMasked } = this.#options.masking()
+    const settings = { spec, maskingRules, isScreenMasked }
+    const { copier } = await this.#thread.client()
+    const { plan, decisions, unchangedFields } = await copier.plan(this.#createCall(settings), context)
+    const { source, target } = spec
+    const isProduction = (end: typeof source | typeof target) =>
+      end.type === 'topic' && this.#options.access.profileOf(end.connectionId).environment === 'production'
+    const fields = `${unchangedFields.slice(0, MAX_NAMED_FIELDS).join(', ')}${unchangedFields.length > MAX_NAMED_FIELDS ? ' and more' : ''}`
+    const warnings =
+      isProduction(source) && !isProduction(target)
+        ? [`These records leave a production cluster.${fields === '' ? '' : ` Not masked: ${fields}.`}`]
+        : []
+    return { ...settings, decisions, plan: { ...plan, warnings: [...warnings, ...plan.warnings] } }
+  }
+
+  async #start(
+    { resumes, ...input }: CopySpec & { readonly resumes?: string | undefined },
+    context: CallContext,
+  ): Promise<StoredCopy> {
+    if (resumes !== undefined) return this.#resumeWith(resumes, input)
+    if ([...this.#copies.values()].filter(({ isFinished }) => !isFinished).length >= MAX_OPEN_COPIES)
+      throw new AppError(
+        'invalid-input',
+        `${MAX_OPEN_COPIES} copies are not finished. Cancel some of them first.`,
+      )
+    const { plan, ...definition } = await this.#plan(input, context)
+    if (plan.problem !== null) throw new AppError('invalid-input', `${plan.problem} Nothing was written.`)
+    const { spec } = definition
+    const stored: StoredCopy = {
+      ...definition,
+      id: randomUUID(),
+      title: formatTitle(spec),
+      state: 'running',
+      message: null,
+      startedAtMs: this.#options.clock.nowMs(),
+    }
+    if (spec.target.type === 'file') reserveFile(spec.target.path)
+    try {
+      this.#store.create(stored)
+      const copy = this.#createJob(stored)
+      this.#copies.set(stored.id, copy)
+      copy.steer('run')
+    } catch (error) {
+      if (spec.target.type === 'file') fs.rmSync(partialPath(spec.target.path), { force: true })
+      if (this.#copies.has(stored.id)) this.#remove(stored.id)
+      throw error
+    }
+    await this.#removeOld().catch(() => {}) // the next start tries again
+    return stored
+  }
+
+  #resumeWith(id: string, { source, target, speed, maxSkipped }: CopySpec): StoredCopy {
+    const copy = this.#require(id)
+    const { spec, title, message } = copy.stored
+    if (copy.isFinished) throw new AppError('invalid-input', `This copy has ended. ${message}`)
+    if (nameOf(source) !== nameOf(spec.source) || nameOf(target) !== nameOf(spec.target))
+      throw new AppError('invalid-input', `The copy ${id} has another source or target: ${title}.`)
+    const connectionOf = (end: typeof source | typeof target) =>
+      end.type === 'topic' ? { connectionId: end.connectionId } : {}
+    copy.steer('run', {
+      ...spec,
+      speed,
+      maxSkipped,
+      source: { ...spec.source, ...connectionOf(source) },
+      target: { ...spec.target, ...connectionOf(target) },
+    })
+    return copy.stored
+  }
+
+  async #resolve({ source, target, ...rest }: CopySpec): Promise<ResolvedSpec> {
+    const resolvedSource =
+      source.type === 'sql'
+        ? { type: 'file' as const, path: await this.#stageResult(source.runId), columns: source.columns }
+        : source
+    const name = resolvedSource.type === 'topic' ? resolvedSource.topic : path.parse(resolvedSource.path).name
+    return {
+      ...rest,
+      source: resolvedSource,
+      target: target.type === 'file' ? { ...target, path: this.#chooseFilePath(target, name) } : target,
+    }
+  }
+
+  #stageResult(runId: string): Promise<string> {
+    const key = JSON.stringify([runId, this.#options.masking()])
+    if (this.#stagedResult?.key !== key) {
+      const file = this.#stagedFiles.pathOf(randomUUID(), 'SQL result.parquet')
+      const filePath = this.#options
+        .exportSql({ runId, format: 'parquet', file }, { signal: new AbortController().signal })
+        .then(() => file)
+      filePath.catch(() => (this.#stagedResult = null)) // the next plan tries again
+      this.#stagedResult = { key, filePath }
+    }
+    return this.#stagedResult.filePath
+  }
+
+  #chooseFilePath({ path: given, format }: FileTarget, name: string): string {
+    const trimmed = given.trim()
+    const isFolder =
+      !path.isAbsolute(trimmed) ||
+      /[\\/]$/.test(trimmed) ||
+      fs.statSync(trimmed, { throwIfNoEntry: false })?.isDirectory()
+    const filePath = isFolder
+      ? buildExportFilePath({ folder: trimmed, name, format, nowMs: this.#options.clock.nowMs() })
+      : trimmed
+    if (!fs.existsSync(path.dirname(filePath)))
+      throw new AppError('invalid-input', `${filePath} cannot be written. The folder does not exist.`)
+    const isTaken = (candidate: string) => fs.existsSync(candidate) || fs.existsSync(partialPath(candidate))
+    if (!isTaken(filePath)) return filePath
+    if (isFolder) return filePath.replace(/\.\w+$/, `-${randomUUID().slice(0, 4)}$&`)
+    const reason = fs.existsSync(filePath) ? 'The file already exists.' : 'An export to it is not finished.'
+    throw new AppError('invalid-input', `${filePath} cannot be written. ${reason}`)
+  }
+
+  #createCall({
+    spec,
+    maskingRules,
+    isScreenMasked,
+  }: Pick<StoredCopy, 'spec' | 'maskingRules' | 'isScreenMasked'>): PlanCall {
+    const addressOf = (end: ResolvedSpec['source' | 'target']) =>
+      end.type === 'topic' ? this.#options.access.address(end.connectionId) : null
+    return {
+      spec,
+      maskingRules,
+      screenMasking: isScreenMasked ? maskingRules : undefined,
+      hashSecret: spec.rules.some(({ action }) => action === 'hash') ? this.#store.hashSecret() : '',
+      sourceAddress: addressOf(spec.source),
+      targetAddress: addressOf(spec.target),
+    }
+  }
+
+  #createJob(stored: StoredCopy): CopyJob {
+    return new CopyJob(stored, {
+      ...this.#options,
+      thread: this.#thread,
+      store: this.#store,
+      createCall: (copy) => {
+        this.#checkWritable(copy.spec)
+        return this.#createCall(copy)
+      },
+      onChange: () => this.#notify(),
+    })
+  }
+
+  /** The user has confirmed the copy at its start, but the connection may have become read-only since. */
+  #checkWritable({ target }: ResolvedSpec): void {
+    const profile = target.type === 'topic' ? this.#options.access.profileOf(target.connectionId) : null
+    if (profile?.guard === 'readOnly')
+      throw new AppError(
+        'read-only',
+        `${profile.name} is read-only. To continue the copy, first edit the “Changes” setting of the connection.`,
+      )
+  }
+
+  async #removeOld(): Promise<void> {
+    const copies = [...this.#copies.values()]
+    for (const { stored } of copies.filter(({ isFinished }) => isFinished).slice(0, -MAX_FINISHED_COPIES))
+      this.#remove(stored.id)
+    const usedPaths = copies.flatMap(({ isFinished, stored: { spec } }) =>
+      !isFinished && spec.source.type === 'file' ? spec.source.path : [],
+    )
+    await this.#stagedFiles.removeOld({ nowMs: this.#options.clock.nowMs(), usedPaths })
+  }
+
+  #remove(id: string): void {
+    this.#store.remove(id)
+    this.#copies.delete(id)
+    this.#notify()
+  }
+
+  #require(id: string): CopyJob {
+    // A command may have started the copy after this process read the folder.
+    for (const stored of this.#copies.has(id) ? [] : this.#store.load())
+      if (stored.id === id) this.#copies.set(id, this.#createJob(stored))
+    const copy = this.#copies.get(id)
+    if (copy === undefined) throw new AppError('not-found', 'This copy no longer exists.')
+    return copy
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener()
+  }
+}
+
+/** Creates the partial file, so that a second export cannot choose the same name. */
+function reserveFile(filePath: string): void {
+  try {
+    fs.writeFileSync(partialPath(filePath), '', { flag: 'wx' })
+  } catch (error) {
+    throw toFileError(error, filePath, 'written')
+  }
+}
+
+function nameOf(end: CopySpec['source' | 'target']): string {
+  return end.type === 'topic' ? end.topic : end.type === 'file' ? path.basename(end.path) : end.runId
+}
+
+function formatTitle({ source, target }: ResolvedSpec): string {
+  const verb = target.type === 'file' ? 'Export' : source.type === 'file' ? 'Import' : 'Copy'
+  return `${verb} ${nameOf(source)} to ${nameOf(target)}`
+}

@@ -1,0 +1,48 @@
+/** The entry point of the worker thread that plans and runs copies. */
+import { deferred } from '#broker/base/deferred'
+import { silentLogger } from '#broker/base/logger'
+import { runWorker } from '#broker/cluster/run-worker'
+import type { ImplementsArea } from '#contract/define'
+import { createMessagePortTransport } from '../../host/message-port-transport.ts'
+import { serveTransport } from '../../host/rpc-server.ts'
+import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { Clients } from './open-source.ts'
+import { planCopy } from './plan-copy.ts'
+import { CopyRun } from './run-copy.ts'
+import { workerContract } from './worker-contract.ts'
+
+await runWorker(async (_data: null, port) => {
+  const runs = new Map<string, { readonly run: CopyRun; readonly whenEnded: Promise<void> }>()
+  const copier: ImplementsArea<typeof workerContract.copier> = {
+    plan: async (call, { signal }) => {
+      const clients = new Clients()
+      return withAppErrors('Planning the copy', () => planCopy(call, { clients, signal })).finally(() =>
+        clients.close(),
+      )
+    },
+    run: async function* (call, { signal }) {
+      // An aborted run can still be closing. Two runs must not write one checkpoint.
+      await runs.get(call.id)?.whenEnded
+      const run = new CopyRun(call)
+      const ended = deferred<void>()
+      runs.set(call.id, { run, whenEnded: ended.promise })
+      try {
+        yield* run.run(signal)
+      } catch (error) {
+        if (!signal.aborted && !run.isStopReason(error)) throw toAppError(error, 'Copying')
+      } finally {
+        runs.delete(call.id)
+        ended.resolve()
+      }
+    },
+    steer: async ({ id, speed }) => {
+      runs.get(id)?.run.steer(speed)
+      return null
+    },
+  }
+  serveTransport(
+    createMessagePortTransport(port, (message) => message),
+    { contract: workerContract, services: { copier }, logger: silentLogger },
+  )
+  return { stop: async () => {} }
+})

@@ -1,0 +1,128 @@
+/** Converts records to the lines of an export. */
+import { int64ToJson } from '#broker/base/int64'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { isJson, readText } from '#broker/serde/text-decoder'
+import type { FileTarget } from '#contract/copy'
+import { restoreCsvText } from '#contract/logic/csv-text'
+import {
+  recordAsCsv,
+  recordAsFlatJson,
+  recordAsJson,
+  type TextPayload,
+  type TextRecord,
+} from '#contract/logic/record-text'
+import { MASK, type Masker } from '../../shared/payloads/masker.ts'
+import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import type { PayloadReader } from '../payload-reader.ts'
+import { PARTS, type SourceRecord } from '../source-record.ts'
+import { checksumOf, type Original, type OriginalPart } from './original.ts'
+
+const HIDDEN: TextPayload = { kind: 'text', text: MASK }
+
+/** With a masker, the lines are masked like the screen, and do not contain the original bytes. */
+export function createLineConverter(
+  target: Pick<FileTarget, 'format' | 'csvForm'>,
+  { payloads, masker }: { readonly payloads: PayloadReader; readonly masker: Masker | null },
+): (record: SourceRecord) => string {
+  const carriedIds = new Set<SchemaIdOrGuid>()
+  const describeOriginal = (record: SourceRecord, texts: TextRecord): Original | null => {
+    const original: Original = { v: 1 }
+    for (const part of PARTS) {
+      const decoded = payloads.decode(part)
+      const schemaId = decoded !== null && 'text' in decoded ? decoded.key : undefined
+      const differing = findDifference(texts[part], record[part](), target)
+      // A payload with a JSON schema in a header equals its text, but still needs the schema.
+      if (schemaId !== undefined)
+        original[part] = { ...(differing ?? describeBytes(texts[part].text, record[part]())), schemaId }
+      else if (differing !== null) original[part] = differing
+    }
+    for (const [index, { value }] of record.headers().entries()) {
+      const differing = findDifference(texts.headers[index]?.value ?? HIDDEN, value, {
+        ...target,
+        format: 'json',
+      })
+      if (differing !== null) original.headers = { ...original.headers, [index]: differing }
+    }
+    const newIds = new Set(PARTS.flatMap((part) => original[part]?.schemaId ?? [])).difference(carriedIds)
+    const schemas = [...newIds].flatMap((id) =>
+      payloads.schemas === null ? [] : { id, schema: payloads.schemas.portable(id) },
+    )
+    for (const id of newIds) carriedIds.add(id)
+    if (schemas.length > 0) original.schemas = schemas
+    return Object.keys(original).length > 1 ? original : null
+  }
+  return (record) => {
+    const texts = toTextRecord(record, payloads, masker)
+    const original = masker === null ? describeOriginal(record, texts) : null
+    const originalText = original === null ? undefined : JSON.stringify(original)
+    if (target.format === 'csv')
+      return recordAsCsv({ ...texts, original: originalText ?? '' }, target.csvForm)
+    return (target.format === 'parquet' ? recordAsFlatJson : recordAsJson)({
+      ...texts,
+      original: originalText,
+    })
+  }
+}
+
+/** @throws The same errors as `PayloadReader.open`. */
+export function toTextRecord(
+  record: SourceRecord,
+  payloads: PayloadReader,
+  masker: Masker | null,
+): TextRecord {
+  payloads.open(record)
+  const mask = (payload: TextPayload): TextPayload => {
+    if (masker === null) return payload
+    return payload.kind === 'binary' ? HIDDEN : { ...payload, text: masker.mask(payload.text) }
+  }
+  const readPart = (part: PayloadPart) => {
+    const decoded = payloads.decode(part)
+    if (decoded !== null && 'text' in decoded) return mask({ kind: decoded.kind, text: decoded.text })
+    const format = payloads.formats[part]
+    const isBinary = !(format === 'auto' || format === 'registry' || format === 'text')
+    const payload = toTextPayload(record[part](), isBinary)
+    return mask(format === 'text' && payload.kind === 'json' ? { ...payload, kind: 'text' } : payload)
+  }
+  return {
+    partition: record.partition ?? -1,
+    offset: record.offset,
+    timestampMs: int64ToJson(record.timestampMs),
+    key: readPart('key'),
+    value: readPart('value'),
+    headers: record.headers().map(({ key, value }) => ({
+      key,
+      value: masker?.hidesField(key) ? HIDDEN : mask(toTextPayload(value, false)),
+    })),
+  }
+}
+
+function toTextPayload(bytes: Buffer | null, isBinary: boolean): TextPayload {
+  if (bytes === null) return { kind: 'null', text: '' }
+  if (bytes.length === 0) return { kind: 'empty', text: '' }
+  const text = isBinary ? null : readText(bytes)
+  if (typeof text !== 'string') return { kind: 'binary', text: bytes.toString('base64') }
+  return { kind: isJson(text) ? 'json' : 'text', text }
+}
+
+/** Returns the original bytes, unless an import gets the same bytes from the text. */
+function findDifference(
+  { kind, text }: TextPayload,
+  bytes: Buffer | null,
+  { format, csvForm }: Pick<FileTarget, 'format' | 'csvForm'>,
+): OriginalPart | null {
+  if (bytes === null || kind === 'binary') return null
+  let importedText: string | null = text
+  if (format === 'csv' && csvForm === 'raw') importedText = restoreCsvText(text)
+  if (kind === 'json' && (format === 'json' || format === 'ndjson')) {
+    importedText = text.replace(/[\r\n]+/g, ' ').trim()
+    if (importedText === 'null' || importedText.startsWith('"'))
+      importedText = JSON.parse(importedText) as string | null // the cast is safe for these two forms
+  }
+  return importedText !== null && bytes.equals(Buffer.from(importedText))
+    ? null
+    : describeBytes(importedText, bytes)
+}
+
+function describeBytes(importedText: string | null, bytes: Buffer | null): OriginalPart {
+  return { crc: checksumOf(importedText), base64: bytes?.toString('base64') ?? '' }
+}

@@ -1,0 +1,29 @@
+/** The rows of a file, in a form that is the same for all formats. */
+
+/** Null is a missing value. */
+export type Cell = {
+  /** The content as a key or value: a string without its quotes, or any other JSON value. */
+  readonly text: string
+  /** The content as a field of a JSON object, unless it is a string. */
+  readonly json?: string
+  readonly isBase64?: boolean
+} | null
+
+export type FileRow = { readonly line: number } & (
+  | { readonly problem: string }
+  | {
+      readonly cells: ReadonlyMap<string, Cell>
+      /** The row as the file has it. Null for a table, whose rows become JSON objects. */
+      readonly text: string | null
+    }
+)
+
+export interface FileRows {
+  /** Reads the file from its start. Empty rows are left out. */
+  chunks(): AsyncIterable<readonly FileRow[]>
+  /** The part of the file that `chunks` has yielded, from 0 to 1. */
+  fraction(): number
+  readonly notes: readonly string[]
+}
+
+export const INVALID_TEXT_PROBLEM = 'The line has bytes that are not valid text. Save the file as UTF-8.'

@@ -1,0 +1,126 @@
+/** Reads and writes Parquet files with DuckDB. */
+import { rm } from 'node:fs/promises'
+import type { DuckDBConnection } from '@duckdb/node-api'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import type { Cell, FileRow, FileRows } from './file-rows.ts'
+
+/** Maximum size of a record in the file that is converted. DuckDB allocates buffers of several times this size. */
+const MAX_RECORD_BYTES = 128 * 1024 * 1024
+
+const DUCKDB_OPTIONS = { threads: '1', memory_limit: '1GB', autoinstall_known_extensions: 'false' } as const
+
+/** The columns of an export. Payloads are text, or base64 if their encoding column says so. The headers are JSON. */
+const COLUMNS =
+  "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR',original:'VARCHAR'}"
+
+/** Converts a file with the lines of `recordAsFlatJson`. Parquet is columnar, and cannot be written record by record. */
+export async function convertToParquet(sourcePath: string, targetPath: string): Promise<void> {
+  const { connection, close } = await openDuckDb()
+  try {
+    const rows = `read_json(${quotePath(sourcePath)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES}, hive_partitioning=false)`
+    await connection.run(
+      `COPY (SELECT * FROM ${rows}) TO ${quote(targetPath)} (FORMAT parquet, COMPRESSION zstd)`,
+    )
+  } catch (cause) {
+    await rm(targetPath, { force: true })
+    throw toParquetError(`${targetPath} cannot be written`, cause)
+  } finally {
+    close()
+  }
+}
+
+export function readParquet(filePath: string): FileRows {
+  let readCount = 0
+  let totalCount = 1
+  async function* readRows(connection: DuckDBConnection): AsyncGenerator<FileRow[]> {
+    const table = `read_parquet(${quotePath(filePath)}, hive_partitioning=false)`
+    const query = async (sql: string) => (await connection.runAndReadAll(sql)).getRows()
+    totalCount = Number((await query(`SELECT count(*) FROM ${table}`))[0]?.[0]) || 1
+    const columns = (await query(`DESCRIBE SELECT * FROM ${table}`)).map(([name, type]) =>
+      describeColumn(String(name), String(type)),
+    )
+    // The driver drops a byte order mark at the start of a text, so each text gets a first character.
+    const result = await connection.stream(
+      `SELECT ${columns.map(({ sql }) => `'.' || ${sql}`).join(', ')} FROM ${table}`,
+    )
+    readCount = 0
+    for await (const rows of result.yieldRows())
+      yield rows.map((row) => {
+        readCount += 1
+        const cells = columns.map(({ name, toCell }, index) => {
+          const text = row[index]
+          return [name, typeof text === 'string' ? toCell(text.slice(1)) : null] as const
+        })
+        return { line: readCount, text: null, cells: new Map(cells) }
+      })
+    // A stream that fails ends like a complete one.
+    if (readCount > 0 && readCount < totalCount)
+      throw new AppError('invalid-input', `It is damaged after row ${readCount}.`)
+  }
+  return {
+    notes: [],
+    fraction: () => readCount / totalCount,
+    async *chunks() {
+      const { connection, close } = await openDuckDb()
+      try {
+        yield* readRows(connection)
+      } catch (cause) {
+        throw toParquetError(`${filePath} is not a complete Parquet file`, cause)
+      } finally {
+        close()
+      }
+    },
+  }
+}
+
+/** Selects each column as text, so that no number is rounded. */
+function describeColumn(
+  name: string,
+  type: string,
+): { name: string; sql: string; toCell: (text: string) => Cell } {
+  const column = `"${name.replaceAll('"', '""')}"`
+  if (type === 'BLOB') return { name, sql: `base64(${column})`, toCell: (text) => ({ text, isBase64: true }) }
+  if (/^TIMESTAMP[\w ]*$/.test(type))
+    return {
+      name,
+      sql: `replace(make_timestamp(epoch_us(${column}))::VARCHAR, ' ', 'T') || 'Z'`,
+      toCell: (text) => ({ text }),
+    }
+  if (/^(STRUCT|MAP|JSON)|\]$/.test(type))
+    return { name, sql: `to_json(${column})::VARCHAR`, toCell: (text) => ({ text, json: text }) }
+  const isLiteral = /INT(EGER)?$|^(BOOLEAN|FLOAT|DOUBLE|DECIMAL)/.test(type)
+  const toCell = (text: string) => (isLiteral && !/nan|inf/.test(text) ? { text, json: text } : { text })
+  return { name, sql: `${column}::VARCHAR`, toCell }
+}
+
+/** @throws AppError with code `unsupported` if DuckDB is not available. */
+export async function openDuckDb() {
+  const { DuckDBInstance } = await import('@duckdb/node-api').catch((cause: unknown) => {
+    throw new AppError(
+      'unsupported',
+      'Parquet needs DuckDB, which cannot be loaded. Select another format.',
+      { cause },
+    )
+  })
+  const instance = await DuckDBInstance.create(':memory:', DUCKDB_OPTIONS)
+  const connection = await instance.connect()
+  const close = () => {
+    connection.closeSync()
+    instance.closeSync()
+  }
+  return { connection, close }
+}
+
+function toParquetError(subject: string, cause: unknown): AppError {
+  return new AppError('invalid-input', `${subject}: ${describeError(cause).split('\n')[0]}`, { cause })
+}
+
+function quote(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`
+}
+
+/** DuckDB reads a path as a pattern. */
+function quotePath(filePath: string): string {
+  return quote(filePath.replace(/[*?[]/g, '[$&]'))
+}

@@ -1,0 +1,185 @@
+/** Converts the row of a file to a record. */
+import { int64FromJson } from '#broker/base/int64'
+import { isJson } from '#broker/serde/text-decoder'
+import type { RecordHeader } from '#broker/wire/record'
+import type { ColumnMapping } from '#contract/copy'
+import { normalizeColumnName } from '#contract/logic/text-table'
+import { Int64 } from '#contract/values'
+import { BadRecordError, SourceRecord } from '../source-record.ts'
+import type { FileSchemas } from '../source-schemas.ts'
+import type { Cell, FileRow } from './file-rows.ts'
+import { readJsonCells } from './json-rows.ts'
+import { checksumOf, Original, type OriginalPart } from './original.ts'
+
+type Cells = ReadonlyMap<string, Cell>
+
+/** The columns in the exports of Loupe, kcat and other tools. A file with any other column is a table of values. */
+const RECORD_COLUMN =
+  /^(topic|partition(id)?|offset|timestamp(type|ms)?|ts(type)?|broker|headers|original|(key|value|payload)(encoding|schemaid|size)?)$/
+
+/** The columns with which SQL describes a record. They are not fields of its value. */
+const SQL_COLUMN = /^_(key|partition|offset|timestamp|headers|value|bytes)$/
+
+/** Recognizes a file of whole records by its columns. Otherwise each row is a value. */
+export function detectColumns(names: readonly string[]): ColumnMapping {
+  const find = (pattern: RegExp) => names.find((name) => pattern.test(normalizeColumnName(name))) ?? null
+  const findSql = (name: string) => (names.includes(name) ? name : null)
+  const value = find(/^(value|payload)$/)
+  const hasAddress = find(/^partition$/) !== null && find(/^offset$/) !== null
+  const isExport =
+    hasAddress ||
+    (find(/^(key|headers)$/) !== null && names.every((name) => RECORD_COLUMN.test(normalizeColumnName(name))))
+  if (value !== null && isExport && !names.includes('_value'))
+    return {
+      key: find(/^key$/),
+      value,
+      headers: find(/^headers$/),
+      timestamp: find(/^(timestamp(ms)?|ts)$/),
+      partition: find(/^partition(id)?$/),
+    }
+  return {
+    key: findSql('_key'),
+    value: names.every((name) => SQL_COLUMN.test(name)) ? findSql('_value') : null,
+    headers: findSql('_headers'),
+    timestamp: findSql('_timestamp'),
+    partition: findSql('_partition'),
+  }
+}
+
+export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: FileSchemas): SourceRecord {
+  try {
+    if ('problem' in row) throw new BadRecordError(row.problem)
+    const { cells } = row
+    const cellOf = (name: string | null) => (name === null ? null : (cells.get(name) ?? null))
+    const encodedCell = (name: string | null) =>
+      withEncoding(cellOf(name), name === null ? null : findCell(cells, `${name}Encoding`))
+    if (columns.value !== null && !cells.has(columns.value))
+      throw new BadRecordError(`The record has no field “${columns.value}”. Write null for a tombstone.`)
+    const original = columns.value === null ? null : readOriginal(findCell(cells, 'original'), schemas)
+    const keyCell = encodedCell(columns.key)
+    const valueCell = columns.value === null ? toWholeValue(row.text, cells) : encodedCell(columns.value)
+    const key = toBytes(keyCell, original?.key, schemas)
+    const value = toBytes(valueCell, original?.value, schemas)
+    const timestampMs = readTimestamp(cellOf(columns.timestamp))
+    const headers = readHeaders(cellOf(columns.headers)).map(
+      ({ name, cell }, index): RecordHeader => ({
+        key: name,
+        value: toBytes(cell, original?.headers?.[index], schemas),
+      }),
+    )
+    const isText = {
+      key: keyCell?.isBase64 !== true && original?.key === undefined,
+      value: valueCell?.isBase64 !== true && original?.value === undefined,
+    }
+    return SourceRecord.create(
+      { key, value, headers, timestampMs: timestampMs ?? -1 },
+      {
+        partition: readPartition(cellOf(columns.partition)),
+        offset: row.line,
+        details: { isText, hasNoTimestamp: timestampMs === null },
+      },
+    )
+  } catch (error) {
+    if (!(error instanceof BadRecordError)) throw error
+    return SourceRecord.createBroken(error.message, { partition: null, offset: row.line })
+  }
+}
+
+/** Finds a column whose name a spreadsheet user may have typed differently. */
+export function findCell(cells: Cells, name: string): Cell {
+  const cell = cells.get(name)
+  if (cell !== undefined || cells.has('value')) return cell ?? null
+  for (const [key, candidate] of cells)
+    if (normalizeColumnName(key) === normalizeColumnName(name)) return candidate
+  return null
+}
+
+function toWholeValue(text: string | null, cells: Cells): Cell {
+  if (text !== null) return { text }
+  const fields = [...cells].filter(([name]) => !SQL_COLUMN.test(name))
+  // SQL has the value in `_value` if it is not a JSON object, and nothing at all for a tombstone.
+  if (cells.has('_value') && fields.every(([, cell]) => cell === null)) return cells.get('_value') ?? null
+  const entries = fields.map(
+    ([name, cell]) => `${JSON.stringify(name)}:${cell?.json ?? JSON.stringify(cell?.text ?? null)}`,
+  )
+  return { text: `{${entries.join(',')}}` }
+}
+
+function withEncoding(cell: Cell, encoding: Cell): Cell {
+  return cell !== null && encoding?.text.toLowerCase() === 'base64'
+    ? { text: cell.text, isBase64: true }
+    : cell
+}
+
+function toBytes(cell: Cell, original: OriginalPart | undefined, schemas: FileSchemas): Buffer | null {
+  const originalBytes = original && Buffer.from(original.base64, 'base64')
+  if (originalBytes !== undefined && original?.crc === checksumOf(cell?.text ?? null)) return originalBytes
+  if (cell === null) return null
+  if (cell.isBase64 === true) {
+    if (cell.text.length % 4 === 0 && !/[^A-Za-z\d+/=]/.test(cell.text))
+      return Buffer.from(cell.text, 'base64')
+    throw new BadRecordError('A payload is marked as base64, but is not valid base64.')
+  }
+  if (original?.schemaId === undefined || originalBytes === undefined) return Buffer.from(cell.text)
+  return schemas.encodeEdited(cell.text, { id: original.schemaId, originalBytes })
+}
+
+function readOriginal(cell: Cell, schemas: FileSchemas): Original | null {
+  if (cell === null || cell.text === '') return null
+  const original = Original.safeParse(isJson(cell.text) ? JSON.parse(cell.text) : null).data
+  if (original === undefined)
+    throw new BadRecordError('The field “original” is damaged, or a newer version of Loupe wrote it.')
+  for (const { id, schema } of original.schemas ?? []) schemas.add(id, schema)
+  for (const part of ['key', 'value'] as const) {
+    const id = original[part]?.schemaId
+    if (id !== undefined) schemas.markUsed(id, part)
+  }
+  return original
+}
+
+/** Accepts an object, a list of objects with `key` and `value`, and kcat's list of alternating names and values. */
+function readHeaders(cell: Cell): { readonly name: string; readonly cell: Cell }[] {
+  const text = cell?.text.trim() ?? ''
+  if (text === '' || text === '[]') return []
+  const problem = 'The headers must be JSON, such as {"trace":"a1"} or [{"key":"trace","value":"a1"}].'
+  if (!/^[[{]/.test(text) || !isJson(text)) throw new BadRecordError(problem)
+  const entries = [...readJsonCells(text)]
+  if (text.startsWith('{')) return entries.map(([name, value]) => ({ name, cell: value }))
+  const items = entries.map(([, item]) => item)
+  if (!/^\[\s*\{/.test(text)) {
+    if (items.length % 2 === 1) throw new BadRecordError(problem)
+    return items.flatMap((item, index) =>
+      index % 2 === 0 ? { name: item?.text ?? '', cell: items[index + 1] ?? null } : [],
+    )
+  }
+  return items.map((item) => {
+    const fields = readJsonCells(item?.text ?? 'null')
+    const name = fields.get('key')?.text
+    if (name === undefined) throw new BadRecordError(problem)
+    return { name, cell: withEncoding(fields.get('value') ?? null, fields.get('valueEncoding') ?? null) }
+  })
+}
+
+function readTimestamp(cell: Cell): number | bigint | null {
+  const text = cell?.text.trim() ?? ''
+  if (text === '') return null
+  if (/^-?\d{1,15}$/.test(text)) return Number(text)
+  if (Int64.safeParse(text).success) return int64FromJson(text)
+  const [, date, time = '00:00', zone = 'Z'] =
+    /^(\d{4}-\d\d-\d\d)(?:[T ]([\d:.]+) ?(Z|[+-]\d\d(?::?\d\d)?)?)?$/.exec(text) ?? []
+  const timestampMs = Date.parse(
+    `${date}T${time}${zone.replace(/^([+-]\d\d):?(\d\d)?$/, (_, hours, minutes = '00') => `${hours}:${minutes}`)}`,
+  )
+  if (timestampMs >= 0) return timestampMs
+  const advice = /E\+\d+$/i.test(text)
+    ? 'A spreadsheet has rounded it. Import without the timestamp column.'
+    : 'Write milliseconds since 1970, or a time such as 2024-03-04T10:00:00Z.'
+  throw new BadRecordError(`“${text.slice(0, 40)}” is not a timestamp. ${advice}`)
+}
+
+function readPartition(cell: Cell): number | null {
+  const text = cell?.text.trim() ?? ''
+  if (text === '' || text === '-1') return null
+  if (/^\d{1,9}(\.0+)?$/.test(text)) return Number(text)
+  throw new BadRecordError(`“${text.slice(0, 40)}” is not the number of a partition.`)
+}

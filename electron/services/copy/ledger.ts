@@ -1,0 +1,120 @@
+/**
+ * Counts the records of a run, and keeps its checkpoint in step with the writer.
+ * Invariant: the counts, the position and the committed records of a checkpoint describe the same records.
+ */
+import { systemRuntime } from '#broker'
+import type { SkippedRecord } from '#contract/copy'
+import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
+import { toFileError } from './files/file-error.ts'
+import type { Pipeline } from './pipeline.ts'
+import { describePlace, toSkippedRecord } from './skipped-record.ts'
+import { BadRecordError, type Source, type SourceRecord } from './source-record.ts'
+import type { RunCall, RunEvent } from './worker-contract.ts'
+import type { Writer } from './writer.ts'
+
+const { clock } = systemRuntime
+
+/** A bad record exceeds the number of records that the copy may skip. */
+export class SkipLimitError extends Error {}
+
+interface LedgerParts<Output> {
+  readonly call: RunCall
+  readonly reader: Source
+  readonly pipeline: Pipeline<Output>
+  readonly writer: Writer<Output>
+  readonly store: CheckpointStore
+}
+
+export class Ledger<Output> {
+  readonly pipeline: Pipeline<Output>
+  committedAtMs = clock.monotonicMs()
+  readonly #parts: LedgerParts<Output>
+  readonly #counts
+  readonly #skipped: SkippedRecord[]
+  #committed: Checkpoint
+  #outputs: Output[] = []
+
+  constructor(parts: LedgerParts<Output>) {
+    this.#parts = parts
+    this.pipeline = parts.pipeline
+    this.#committed = parts.writer.start
+    this.#counts = { ...this.#committed.progress.counts }
+    this.#skipped = parts.store.value?.skipped.slice(0, this.#counts.skipped) ?? []
+  }
+
+  get hasChanges(): boolean {
+    return this.#counts.read > this.#committed.progress.counts.read
+  }
+
+  saveStart(): RunEvent {
+    this.#save(null)
+    return toEvent(this.#committed)
+  }
+
+  /** @throws SkipLimitError, without counting the record. */
+  add(record: SourceRecord, outcome: Output | null | BadRecordError): void {
+    const { reader, call } = this.#parts
+    if (outcome === null) this.#counts.filtered += 1
+    else if (outcome instanceof BadRecordError) {
+      const skipped = toSkippedRecord(record, outcome, call)
+      const count = this.#counts.skipped
+      if (count >= call.spec.maxSkipped)
+        throw new SkipLimitError(
+          `Stopped at ${describePlace(skipped)}${count === 0 ? '' : `, after ${count} skipped records`}. ${skipped.reason}`,
+        )
+      this.#counts.skipped = this.#skipped.push(skipped)
+    } else {
+      this.#outputs.push(outcome)
+      this.#counts.written += 1
+    }
+    this.#counts.read += 1
+    reader.advance(record)
+  }
+
+  write(): Promise<void> {
+    const outputs = this.#outputs
+    this.#outputs = []
+    return this.#parts.writer.write(outputs)
+  }
+
+  async commit(isComplete: boolean): Promise<RunEvent> {
+    await this.write()
+    const { reader, writer } = this.#parts
+    const previous = this.#committed
+    const { partitions, rowCount } = reader.position()
+    const { undecodedReason } = this.pipeline
+    const undecodedNotes =
+      undecodedReason === null
+        ? []
+        : [
+            `Some records could not be decoded. The filter saw only their bytes, so matches may be missing. ${undecodedReason}`,
+          ]
+    const schemas = [...writer.mappings(), ...previous.progress.schemas]
+    const progress = {
+      counts: { ...this.#counts },
+      fraction: isComplete ? 1 : Math.max(previous.progress.fraction, reader.fraction()),
+      partitions: isComplete ? partitions.map((range) => ({ ...range, position: range.to })) : partitions,
+      schemas: [
+        ...new Map(schemas.map((schema) => [`${schema.sourceId} ${schema.targetSubject}`, schema])).values(),
+      ],
+      notes: [...new Set([...previous.progress.notes, ...reader.notes, ...undecodedNotes])],
+    }
+    const checkpoint = { ...previous, sequence: previous.sequence + 1, progress, rowCount, isComplete }
+    this.#committed = await writer.commit(checkpoint, () => this.#save(checkpoint))
+    this.#save(null)
+    this.committedAtMs = clock.monotonicMs()
+    return toEvent(this.#committed)
+  }
+
+  #save(pending: Checkpoint | null): void {
+    try {
+      this.#parts.store.save({ committed: this.#committed, pending, skipped: this.#skipped })
+    } catch (error) {
+      throw toFileError(error, this.#parts.call.checkpointFile, 'written')
+    }
+  }
+}
+
+export function toEvent({ progress, isComplete }: Checkpoint): RunEvent {
+  return { progress, isComplete }
+}

@@ -1,0 +1,66 @@
+/** Opens the source of a copy, with the reader of its payloads. */
+import { createClientRuntime, KafkaClient, systemRuntime } from '#broker'
+import { assert } from '#broker/base/assert'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import { type FileReader, openFileReader } from './files/file-source.ts'
+import { PayloadReader } from './payload-reader.ts'
+import type { SourcePosition } from './source-record.ts'
+import { RegistrySchemas } from './source-schemas.ts'
+import { TopicReader } from './topic-source.ts'
+import type { PlanCall } from './worker-contract.ts'
+
+/** The clients of one plan or run. Closing them ends all its requests. */
+export class Clients {
+  readonly #clients = new Map<ClusterAddress, KafkaClient>()
+
+  of(address: ClusterAddress | null): KafkaClient {
+    assert(address !== null, 'a topic has a cluster')
+    const { bootstrapServers, access } = address
+    const client =
+      this.#clients.get(address) ??
+      new KafkaClient({ bootstrapServers, clientId: 'loupe-copy', runtime: createClientRuntime(access) })
+    this.#clients.set(address, client)
+    return client
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#clients.values()].map((client) => client.close()))
+  }
+}
+
+export interface SourceOptions extends SourcePosition {
+  readonly clients: Clients
+  readonly topicId: string | null
+  readonly isMerged: boolean
+  readonly temporaryPath: string | null
+  readonly signal: AbortSignal
+}
+
+export async function openSource(
+  { spec: { source }, sourceAddress }: PlanCall,
+  options: SourceOptions,
+): Promise<{ readonly reader: TopicReader | FileReader; readonly payloads: PayloadReader }> {
+  if (source.type === 'file') {
+    const reader = await openFileReader(source, options)
+    return { reader, payloads: new PayloadReader(reader.schemas, { topic: reader.schemas.topic }) }
+  }
+  const registry = sourceAddress?.schemaRegistry ?? null
+  const schemas =
+    registry &&
+    new RegistrySchemas(new SchemaDecoders(new RegistryClient(registry), systemRuntime.clock), source.topic)
+  const reader = new TopicReader({ ...options, source, client: options.clients.of(sourceAddress) })
+  return { reader, payloads: new PayloadReader(schemas, source) }
+}
+
+/** Returns the options of a `RecordConverter` that concern the registries. */
+export function describeRegistries({ sourceAddress, targetAddress }: PlanCall) {
+  const registry = targetAddress?.schemaRegistry ?? null
+  const source = sourceAddress?.schemaRegistry
+  // Two tunnels can reach different registries under one URL, so the whole endpoint must be equal.
+  return {
+    registry,
+    isSameRegistry: registry !== null && JSON.stringify(registry) === JSON.stringify(source),
+  }
+}

@@ -1,0 +1,113 @@
+/** Decodes the keys and values of a source as the message browser does, and encodes changed text in the same way. */
+import type { RecordView } from '#broker'
+import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { readText } from '#broker/serde/text-decoder'
+import { AppError } from '#contract/errors'
+import { findJsonValue } from '#contract/logic/json-outline'
+import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
+import { tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { isUtf8 } from '../shared/payloads/payload-format.ts'
+import type { DecodedPayload, PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
+import { DecodedRecord } from '../shared/records/decoded-record.ts'
+import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
+import { encodeLike, type SourceSchemas } from './source-schemas.ts'
+
+/** All methods except `open` refer to the record that was opened last. */
+export class PayloadReader {
+  readonly schemas: SourceSchemas | null
+  readonly formats: PayloadFormats
+  readonly #decoded: DecodedRecord
+  readonly #protoCodecs = new Map<PayloadPart, SchemaCodec>()
+  #record: RecordView | null = null
+
+  constructor(
+    schemas: SourceSchemas | null,
+    {
+      formats = AUTOMATIC_FORMATS,
+      topic,
+    }: { readonly formats?: PayloadFormats | undefined; readonly topic: string },
+  ) {
+    this.schemas = schemas
+    this.formats = formats
+    this.#decoded = new DecodedRecord({ ...formats, topic }, schemas)
+  }
+
+  /** @throws LoadNeeded; AppError if the registry does not answer, because no record may be skipped for that. */
+  open(record: RecordView): void {
+    if (record === this.#record) return
+    this.#record = null
+    const missingId = this.#decoded.resolveSchemasOrGetMissingId(record)
+    if (missingId !== null) throw new LoadNeeded(async () => this.schemas?.load(missingId))
+    for (const part of PARTS) {
+      const decoder = this.#decoded.schemaOf(part)?.decoder
+      if (decoder !== undefined && 'reason' in decoder && decoder.cause === 'outage')
+        throw new AppError('not-connected', decoder.reason, { isRetriable: true })
+    }
+    this.#record = record
+  }
+
+  /** Returns the view that filters test. */
+  decodedView(record: RecordView): RecordView {
+    this.open(record)
+    return this.#decoded.decodedView(record)
+  }
+
+  /** Returns null for a payload that needs no decoding. */
+  decode(part: PayloadPart): DecodedPayload | null {
+    return this.#decoded.getDecodedPayload(part)
+  }
+
+  /** Returns the payload's text, or the reason why it has none. */
+  text(part: PayloadPart, bytes: Buffer): string | { readonly reason: string } {
+    const decoded = this.decode(part)
+    if (decoded !== null) return 'text' in decoded ? decoded.text : decoded
+    return isUtf8(this.formats[part])
+      ? readText(bytes)
+      : { reason: 'The selected format shows the raw bytes.' }
+  }
+
+  /** Returns null if the payload has no schema. @throws BadRecordError if its schema is missing; LoadNeeded. */
+  schemaPayload(part: PayloadPart): SchemaPayload | null {
+    const schema = this.#decoded.schemaOf(part)
+    if (schema === null) return null
+    const { payload, decoder, isCertain } = schema
+    if (!('reason' in decoder)) return isCertain || this.decode(part)?.key !== undefined ? payload : null
+    if (decoder.cause === 'missing' && !this.schemas?.expectsSchema(payload.key, part)) return null
+    throw new BadRecordError(decoder.reason)
+  }
+
+  /** Encodes a changed text like `bytes`, the payload that it replaces. @throws BadRecordError. */
+  encode(part: PayloadPart, text: string, bytes: Buffer | null): Buffer {
+    const decoded = this.decode(part)
+    const schema = this.#decoded.schemaOf(part)
+    if (bytes === null || decoded === null) return Buffer.from(text)
+    if (decoded.format === 'connect') return replaceEnvelopePayload(bytes.toString(), text)
+    if (schema !== null && decoded.key !== undefined) {
+      if (decoded.format === undefined) return encodeLike(schema.payload, schema.decoder, text)
+      throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
+    }
+    const result = tryEncodeText(text, { format: decoded.format, schema: this.#protoSchema(part) })
+    if (Buffer.isBuffer(result)) return result
+    throw new BadRecordError(`The changed ${part} does not match its format. ${result.message}`)
+  }
+
+  #protoSchema(part: PayloadPart) {
+    const format = this.formats[part]
+    if (typeof format !== 'object') return undefined
+    const codec = this.#protoCodecs.get(part) ?? openPlainProtobufCodec(format.files, format.message)
+    this.#protoCodecs.set(part, codec)
+    return { codec, id: null }
+  }
+}
+
+/** Returns the payload of a Kafka Connect envelope as it is written. The decoded text has converted dates and decimals. */
+export function readEnvelopePayload(envelope: string): string {
+  const span = findJsonValue(envelope, ['payload'])
+  return envelope.slice(span?.start, span?.end)
+}
+
+function replaceEnvelopePayload(envelope: string, payload: string): Buffer {
+  const { start = 0, end = envelope.length } = findJsonValue(envelope, ['payload']) ?? {}
+  return Buffer.from(envelope.slice(0, start) + payload + envelope.slice(end))
+}

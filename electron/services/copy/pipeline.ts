@@ -1,0 +1,116 @@
+/** Filters and transforms records, and converts them for a target. A plan and a run use the same pipeline. */
+import { KafkaError } from '#broker'
+import type { CopySpec } from '#contract/copy'
+import { AppError } from '#contract/errors'
+import { RecordMatcher } from '../shared/records/record-matcher.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import { TimeLimitError, TimeLimiter } from '../shared/runtime/time-limit.ts'
+import type { PayloadReader } from './payload-reader.ts'
+import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
+import { compileRule, type RuleSettings, type RuleStep } from './transform/compile-rule.ts'
+import { Draft } from './transform/draft.ts'
+
+/** Time limit for a user's code. It covers a slice of records, which normally takes a few milliseconds. */
+const SLICE_TIMEOUT_MS = 5_000
+const SLICE_RECORDS = 100
+
+/** Maximum number of loads for one record: its schemas, their subjects, and their ids in the target. */
+const MAX_LOADS_PER_RECORD = 20
+
+/** What became of a record: its form in the target, null if a filter dropped it, or the reason to skip it. */
+export type Outcome<Output> = Output | null | BadRecordError
+
+export class Pipeline<Output> {
+  /** The indexes of the rules that have found the part that they name. */
+  readonly appliedRules = new Set<number>()
+  /** Set if a filter has seen the raw bytes of a payload that could not be decoded. */
+  undecodedReason: string | null = null
+  readonly #payloads: PayloadReader
+  readonly #matcher: RecordMatcher
+  readonly #steps: readonly RuleStep[]
+  readonly #convert: (record: SourceRecord) => Output
+  readonly #timeLimiter: TimeLimiter | null
+
+  /** `convert` can throw BadRecordError and LoadNeeded. @throws AppError for an invalid filter or rule. */
+  constructor(
+    spec: Pick<CopySpec, 'filters' | 'predicate' | 'rules'>,
+    options: RuleSettings & {
+      readonly payloads: PayloadReader
+      readonly convert: (record: SourceRecord) => Output
+    },
+  ) {
+    this.#payloads = options.payloads
+    this.#convert = options.convert
+    this.#matcher = new RecordMatcher(spec)
+    this.#steps = spec.rules.map((rule) => compileRule(rule, options))
+    this.#timeLimiter = spec.rules.some(({ action }) => action === 'script') ? new TimeLimiter() : null
+  }
+
+  /** Returns one outcome for each record. @throws AppError if a registry or a user's code does not answer. */
+  async process(records: readonly SourceRecord[]): Promise<Outcome<Output>[]> {
+    const outcomes: Outcome<Output>[] = []
+    const processSlice = () => {
+      for (const record of records.slice(outcomes.length, outcomes.length + SLICE_RECORDS))
+        outcomes.push(this.#processRecord(record))
+    }
+    let lastLoad = { index: -1, count: 0 }
+    while (outcomes.length < records.length) {
+      try {
+        this.#matcher.runWithTimeLimit(() =>
+          this.#timeLimiter === null ? processSlice() : this.#timeLimiter.run(SLICE_TIMEOUT_MS, processSlice),
+        )
+      } catch (error) {
+        if (error instanceof TimeLimitError)
+          throw new AppError(
+            'invalid-input',
+            `The function did not finish within ${SLICE_TIMEOUT_MS / 1_000} s.`,
+          )
+        if (!(error instanceof LoadNeeded)) throw error
+        lastLoad = {
+          index: outcomes.length,
+          count: lastLoad.index === outcomes.length ? lastLoad.count + 1 : 1,
+        }
+        if (lastLoad.count > MAX_LOADS_PER_RECORD)
+          throw new AppError('timeout', 'The schema registry is too slow to load a schema.', {
+            isRetriable: true,
+          })
+        await error.load()
+      }
+    }
+    return outcomes
+  }
+
+  #processRecord(record: SourceRecord): Outcome<Output> {
+    const { details } = record
+    if (details?.problem !== undefined) return new BadRecordError(details.problem)
+    try {
+      if (this.#matcher.isFiltering && !this.#matches(record)) return null
+      if (this.#steps.length === 0 && details?.editedValue === undefined) return this.#convert(record)
+      const draft = new Draft(record, this.#payloads)
+      if (details?.editedValue !== undefined) draft.write('value', details.editedValue)
+      for (const [index, step] of this.#steps.entries()) {
+        const result = step(draft)
+        if (result !== 'absent') this.appliedRules.add(index)
+        if (result === 'dropped') return null
+      }
+      return this.#convert(draft.toRecord())
+    } catch (error) {
+      if (error instanceof BadRecordError) return error
+      if (error instanceof KafkaError) return new BadRecordError(asSentence(error.message)) // damaged headers
+      throw error
+    }
+  }
+
+  #matches(record: SourceRecord): boolean {
+    const view = this.#payloads.decodedView(record)
+    for (const part of view === record ? [] : PARTS) {
+      const decoded = this.#payloads.decode(part)
+      if (decoded !== null && 'reason' in decoded) this.undecodedReason ??= decoded.reason
+    }
+    try {
+      return this.#matcher.matches(view, record.partition ?? 0)
+    } catch (error) {
+      throw error instanceof AppError ? new BadRecordError(error.message) : error
+    }
+  }
+}

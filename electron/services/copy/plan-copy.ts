@@ -1,0 +1,272 @@
+/** Runs a copy on a sample without writing anything, and estimates the whole from it. */
+import type { OffsetRange } from '#broker'
+import type { CopyPlan, CopyRule, CopySpeed, SampleRecord } from '#contract/copy'
+import { AppError } from '#contract/errors'
+import type { TextPayload } from '#contract/logic/record-text'
+import { PREVIEW_CHARACTERS } from '#contract/messages'
+import { Masker } from '../shared/payloads/masker.ts'
+import { formatHex } from '../shared/payloads/payload-format.ts'
+import { createLineConverter, toTextRecord } from './files/export-line.ts'
+import { readJsonCells } from './files/json-rows.ts'
+import { openDuckDb } from './files/parquet.ts'
+import { type Clients, describeRegistries, openSource } from './open-source.ts'
+import type { PayloadReader } from './payload-reader.ts'
+import { Pipeline } from './pipeline.ts'
+import { planTopicTarget } from './plan-target.ts'
+import { RecordConverter, sizeOf } from './record-converter.ts'
+import { toSkippedRecord } from './skipped-record.ts'
+import { BadRecordError, type SourceRecord } from './source-record.ts'
+import { describeTopic } from './target-topic.ts'
+import { planSourceRanges, rangesOfSelection } from './topic-source.ts'
+import type { Decisions, PlanCall } from './worker-contract.ts'
+
+const SAMPLE_RECORDS = 10_000
+const SAMPLE_BYTES = 16 * 1024 * 1024
+const PREVIEW_ROWS = 20
+const PREVIEW_HEADERS = 50
+const MAX_LISTED_SKIPPED = 20
+
+interface PlanContext {
+  readonly clients: Clients
+  readonly signal: AbortSignal
+}
+
+/** @throws AppError if the source or the target cannot be opened, or a filter or rule is invalid; KafkaError. */
+export async function planCopy(call: PlanCall, context: PlanContext) {
+  const { spec } = call
+  const { target } = spec
+  const source = await readSample(call, context)
+  const { sample, payloads, reader, sourceCount } = source
+  const isExact = source.isWholeSource
+  const masker = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
+  const compression = 'compression' in reader ? reader.compression : 'none'
+  const topicPlan =
+    target.type === 'topic'
+      ? await planTopicTarget(target, {
+          ...source,
+          ...context,
+          spec,
+          client: context.clients.of(call.targetAddress),
+        })
+      : null
+  const converter =
+    target.type === 'topic' && topicPlan !== null
+      ? new RecordConverter({
+          ...describeRegistries(call),
+          ...topicPlan.decisions,
+          topic: topicPlan.topic,
+          target,
+          compression,
+          payloads,
+          isDryRun: true,
+        })
+      : null
+  if (target.type === 'file' && target.format === 'parquet') (await openDuckDb()).close()
+  const toLine = target.type === 'file' ? createLineConverter(target, { payloads, masker }) : null
+  const convert = (after: SourceRecord) => ({
+    after,
+    sizeBytes: converter === null ? (toLine?.(after).length ?? 0) : sizeOf(converter.convert(after)),
+  })
+  const pipeline = new Pipeline(spec, { ...call, payloads, convert })
+  const outcomes = await pipeline.process(sample)
+  const results = sample.map((before, index) => ({ before, outcome: outcomes[index] ?? null }))
+  const written = results.flatMap(({ before, outcome }) =>
+    outcome === null || outcome instanceof BadRecordError ? [] : { before, ...outcome },
+  )
+  const skipped = results.flatMap(({ before, outcome }) =>
+    outcome instanceof BadRecordError ? toSkippedRecord(before, outcome, call) : [],
+  )
+  const scale = sample.length === 0 ? 0 : sourceCount / sample.length
+  const recordCount = Math.round(written.length * scale)
+  const shown =
+    spec.source.type === 'file'
+      ? written
+      : written.toSorted((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
+  const rows = await describeRows(shown.slice(0, PREVIEW_ROWS), { call, payloads, masker })
+  const schemas = converter?.mappings ?? []
+  const refused = schemas.find(({ reason }) => reason !== null)
+  const plan: CopyPlan = {
+    isExact,
+    sourceRecordCount: sourceCount,
+    recordCount,
+    sizeBytes: Math.round(written.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) * scale),
+    durationMs: estimateDuration(spec.speed, { recordCount, scale, sample }),
+    sample: {
+      read: sample.length,
+      written: written.length,
+      skipped: skipped.length,
+      filtered: sample.length - written.length - skipped.length,
+    },
+    rows,
+    skipped: skipped.slice(0, MAX_LISTED_SKIPPED),
+    file: 'layout' in reader ? reader.layout : null,
+    topic: topicPlan && {
+      isNew: topicPlan.decisions.newTopic !== null,
+      partitionCount: topicPlan.topic.partitionCount,
+      partitioning: topicPlan.decisions.partitioning,
+      hasTransactions: topicPlan.decisions.hasTransactions,
+      encodingSubjects: converter?.encodingSubjects ?? [],
+    },
+    schemas,
+    warnings: [
+      ...reader.notes,
+      ...(topicPlan?.warnings ?? []),
+      ...spec.rules.flatMap((rule, index) =>
+        written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),
+      ),
+      converter?.hasUnmappedSchemas === true &&
+        'The target has no schema registry, so the schema ids stay as they are. You can write plain JSON instead.',
+      masker !== null &&
+        (converter === null
+          ? 'Masking is on, so the file is masked too.'
+          : 'Masking hides parts of this preview, but not of the copied records. Add a rule to mask them.'),
+    ].filter((warning) => warning !== false),
+    problem:
+      refused === undefined
+        ? null
+        : `${refused.targetSubject} refuses schema ${refused.sourceId}. ${refused.reason} Choose another subject, or write plain JSON.`,
+  }
+  const decisions: Decisions = {
+    ...(topicPlan?.decisions ?? { partitioning: 'same', hasTransactions: false, newTopic: null }),
+    partitions: toPositions(source.ranges),
+    sourceId: 'fingerprint' in reader ? reader.fingerprint : (source.sourceTopic?.topicId ?? null),
+    compression,
+    valueSchemaIds: isExact ? (converter?.mapper?.valueIds ?? []) : [],
+  }
+  return { plan, decisions, unchangedFields: findUnchangedFields(rows) }
+}
+
+/** Reads the newest records of a topic, or the first ones of a selection or a file. */
+async function readSample(call: PlanCall, { clients, signal }: PlanContext) {
+  const { source } = call.spec
+  let ranges: readonly OffsetRange[] = []
+  let sampleRanges = ranges
+  const sourceTopic =
+    source.type === 'topic' ? await describeTopic(clients.of(call.sourceAddress), source.topic, signal) : null
+  if (source.type === 'topic') {
+    if (sourceTopic === null) throw new AppError('not-found', `Topic ${source.topic} does not exist.`)
+    const client = clients.of(call.sourceAddress)
+    ranges = source.records
+      ? rangesOfSelection(source.records)
+      : await planSourceRanges(client, source, { signal })
+    sampleRanges = source.records
+      ? ranges
+      : await planSourceRanges(client, source, { signal, ranges: [...ranges], readLimit: SAMPLE_RECORDS })
+  }
+  const partitions = toPositions(sampleRanges)
+  const opened = await openSource(call, {
+    clients,
+    signal,
+    partitions,
+    rowCount: 0,
+    topicId: null,
+    isMerged: false,
+    temporaryPath: null,
+  })
+  const sample: SourceRecord[] = []
+  let sizeBytes = 0
+  let isCut = false
+  for await (const records of opened.reader.chunks()) {
+    isCut = records.length > 0 && (sample.length >= SAMPLE_RECORDS || sizeBytes >= SAMPLE_BYTES)
+    if (isCut) break
+    for (const record of records) {
+      sample.push(record)
+      opened.reader.advance(record)
+      sizeBytes += record.end - record.keyEnd
+    }
+  }
+  const countOffsets = (list: readonly OffsetRange[]) =>
+    list.reduce((sum, { from, to }) => sum + to - from, 0)
+  const share =
+    (isCut ? opened.reader.fraction() : 1) * ((countOffsets(sampleRanges) || 1) / (countOffsets(ranges) || 1))
+  const selectedCount = source.type === 'topic' && isCut ? source.records?.length : undefined
+  const sourceCount = selectedCount ?? Math.round(sample.length / (share || 1))
+  return { ...opened, sample, ranges, sourceTopic, sourceCount, isWholeSource: !isCut && share === 1 }
+}
+
+function toPositions(ranges: readonly OffsetRange[]): Decisions['partitions'] {
+  return ranges.map(({ partition, from, to }) => ({ partition, from, position: from, to }))
+}
+
+async function describeRows(
+  pairs: readonly Record<'before' | 'after', SourceRecord>[],
+  {
+    call,
+    payloads,
+    masker,
+  }: { readonly call: PlanCall; readonly payloads: PayloadReader; readonly masker: Masker | null },
+): Promise<CopyPlan['rows']> {
+  const show = ({ kind, text }: TextPayload) => {
+    if (kind === 'null') return null
+    return (
+      kind === 'binary' ? formatHex(Buffer.from(text.slice(0, PREVIEW_CHARACTERS), 'base64')) : text
+    ).slice(0, PREVIEW_CHARACTERS)
+  }
+  const convert = (record: SourceRecord): SampleRecord => {
+    const { timestampMs, key, value, headers } = toTextRecord(record, payloads, masker)
+    return {
+      timestampMs: record.details?.hasNoTimestamp ? null : timestampMs,
+      key: show(key),
+      value: show(value),
+      headers: headers
+        .slice(0, PREVIEW_HEADERS)
+        .map((header) => ({ key: header.key, value: show(header.value) })),
+    }
+  }
+  const pipeline = new Pipeline({ filters: [], predicate: '', rules: [] }, { ...call, payloads, convert })
+  const { target } = call.spec
+  const rows: CopyPlan['rows'] = []
+  for (const pair of pairs) {
+    const unedited = [pair.before, pair.after].map((record) =>
+      Object.assign(record, { details: record.details && { ...record.details, editedValue: undefined } }),
+    )
+    // A registry that does not answer must not block a copy that needs no schemas.
+    const [before, after] = await pipeline.process(unedited).catch(() => [])
+    if (!before || !after || before instanceof BadRecordError || after instanceof BadRecordError) continue
+    rows.push({
+      before,
+      after: target.type === 'topic' && target.timestamps === 'now' ? { ...after, timestampMs: null } : after,
+    })
+  }
+  return rows
+}
+
+function estimateDuration(
+  speed: CopySpeed,
+  {
+    recordCount,
+    scale,
+    sample,
+  }: { readonly recordCount: number; readonly scale: number; readonly sample: readonly SourceRecord[] },
+): number | null {
+  if (speed.type === 'rate') return (1_000 * recordCount) / speed.recordsPerSecond
+  const times = sample
+    .map(({ timestampMs }) => Number(timestampMs))
+    .filter((time) => time >= 0)
+    .sort((a, b) => a - b)
+  return speed.type === 'full' ? null : ((times.at(-1) ?? 0) - (times[0] ?? 0)) * scale
+}
+
+function describeUnusedRule(rule: CopyRule): string[] {
+  if (!('target' in rule)) return []
+  const { target } = rule
+  const name =
+    'path' in target
+      ? `the field ${target.path.join('.')}`
+      : target.type === 'header'
+        ? `the header ${target.name}`
+        : `a ${target.type}`
+  return [`No record in the sample has ${name}, so its rule changes nothing.`]
+}
+
+function findUnchangedFields(rows: CopyPlan['rows']): string[] {
+  const names = rows.flatMap(({ before, after }) => {
+    if (before.value === null || !before.value.trimStart().startsWith('{'))
+      return before.value !== null && before.value === after.value ? 'value' : []
+    const afterCells = readJsonCells(after.value ?? 'null')
+    return [...readJsonCells(before.value)].flatMap(([name, cell]) =>
+      cell !== null && cell.text === afterCells.get(name)?.text ? name : [],
+    )
+  })
+  return [...new Set(names)]
+}

@@ -1,0 +1,108 @@
+/** Decides how a copy writes to a topic, and finds what the user should know first. */
+import { type KafkaClient, systemRuntime } from '#broker'
+import type { CopyPlan, CopyRule, TopicTarget } from '#contract/copy'
+import type { SourceRecord } from './source-record.ts'
+import {
+  describeTopic,
+  findTransactionObstacle,
+  MAX_NEW_PARTITIONS,
+  type TopicConfigs,
+  type TopicFacts,
+} from './target-topic.ts'
+import type { Decisions, ResolvedSpec } from './worker-contract.ts'
+
+/** The configs that a new topic takes from its source, so that it accepts and keeps the same records. */
+const COPIED_CONFIGS = ['cleanup.policy', 'max.message.bytes', 'retention.ms']
+/** Kafka's default of `retention.ms`. */
+const DEFAULT_RETENTION_MS = 7 * 24 * 3_600_000
+
+interface TargetContext {
+  readonly client: KafkaClient
+  readonly spec: ResolvedSpec
+  /** Null for a file. */
+  readonly sourceTopic: TopicFacts | null
+  readonly sample: readonly SourceRecord[]
+  readonly isWholeSource: boolean
+  readonly signal: AbortSignal
+}
+
+interface TargetPlan {
+  readonly topic: Omit<TopicFacts, 'topicId'>
+  readonly decisions: Pick<Decisions, 'partitioning' | 'hasTransactions' | 'newTopic'>
+  readonly warnings: CopyPlan['warnings']
+}
+
+export async function planTopicTarget(target: TopicTarget, context: TargetContext): Promise<TargetPlan> {
+  const { client, spec, sourceTopic, sample, signal } = context
+  const name = target.topic
+  const existing = await describeTopic(client, name, signal)
+  const obstacle = target.usesTransactions
+    ? await findTransactionObstacle(client, signal)
+    : 'Transactions are turned off'
+  const neededCount = countSourcePartitions(context)
+  const hasPartitions = neededCount > 0
+  const oldestMs = sample.reduce(
+    (oldest, { timestampMs }) => (timestampMs < 0 ? oldest : Math.min(oldest, Number(timestampMs))),
+    Number.POSITIVE_INFINITY,
+  )
+  const ageMs = target.timestamps === 'keep' ? systemRuntime.clock.nowMs() - oldestMs : 0
+  const topic = existing ?? {
+    partitionCount:
+      target.partitionCount ??
+      sourceTopic?.partitionCount ??
+      Math.min(MAX_NEW_PARTITIONS, Math.max(1, neededCount)),
+    configs: chooseConfigs(sourceTopic, ageMs),
+  }
+  const fits = neededCount <= topic.partitionCount
+  const canKeep = hasPartitions && fits && !spec.rules.some(changesKey)
+  const partitioning = target.partitioning === 'auto' ? (canKeep ? 'same' : 'key') : target.partitioning
+  const isCountOpen =
+    sourceTopic === null && hasPartitions && !context.isWholeSource && target.partitionCount === undefined
+  const { source } = spec
+  const isOwnSource =
+    source.type === 'topic' &&
+    source.topic === name &&
+    (source.connectionId === target.connectionId ||
+      (typeof existing?.topicId === 'string' && existing.topicId === sourceTopic?.topicId))
+  const retentionMs =
+    topic.configs['cleanup.policy'] === 'compact' ? -1 : Number(topic.configs['retention.ms'])
+  const usesAppendTime = topic.configs['message.timestamp.type'] === 'LogAppendTime'
+  const warnings = [
+    obstacle !== null && `${obstacle}. After a crash or an outage, some records can arrive twice.`,
+    isOwnSource &&
+      `${name} is also the source. The copy ends at the records that exist at its start, so it cannot loop.`,
+    !fits &&
+      target.partitioning !== 'key' &&
+      `The source has ${neededCount} partitions, but ${name} has ${topic.partitionCount}. ${partitioning === 'key' ? 'The records are partitioned by key.' : 'The records of the other partitions are skipped.'}`,
+    usesAppendTime &&
+      target.timestamps === 'keep' &&
+      `${name} uses LogAppendTime, so the broker replaces the timestamps.`,
+    !usesAppendTime &&
+      retentionMs > 0 &&
+      ageMs > retentionMs &&
+      `Some records are older than the retention of ${name}, so the broker can delete them at any time. Use the current time to keep them.`,
+  ].filter((warning) => warning !== false)
+  const newTopic = existing === null ? { ...topic, isCountOpen } : null
+  return { topic, warnings, decisions: { partitioning, hasTransactions: obstacle === null, newTopic } }
+}
+
+/** Returns 0 for a file without partitions. */
+function countSourcePartitions({ spec: { source }, sourceTopic, sample }: TargetContext): number {
+  const countOf = (partitions: readonly (number | null)[]) =>
+    partitions.reduce<number>((count, partition) => Math.max(count, (partition ?? -1) + 1), 0)
+  if (source.type === 'file') return countOf(sample.map(({ partition }) => partition))
+  if (source.records !== undefined)
+    return countOf(source.records.map(({ partition, targetPartition }) => targetPartition ?? partition))
+  return countOf(source.partitions) || (sourceTopic?.partitionCount ?? 0)
+}
+
+function chooseConfigs(sourceTopic: TopicFacts | null, ageMs: number): TopicConfigs {
+  const configs = Object.entries(sourceTopic?.configs ?? {}).filter(([name]) => COPIED_CONFIGS.includes(name))
+  const retentionMs = Number(sourceTopic?.configs['retention.ms'] ?? DEFAULT_RETENTION_MS)
+  return { ...Object.fromEntries(configs), ...(ageMs > retentionMs ? { 'retention.ms': '-1' } : {}) }
+}
+
+function changesKey(rule: CopyRule): boolean {
+  if (rule.action === 'script') return /\bkey\s*=(?!=)/.test(rule.source)
+  return 'target' in rule && (rule.target.type === 'key' || rule.target.type === 'keyField')
+}

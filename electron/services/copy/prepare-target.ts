@@ -1,0 +1,94 @@
+/** Prepares a run to a topic: creates the topic, opens the writer, and opens the source at the last commit. */
+import { assert } from '#broker/base/assert'
+import { AppError } from '#contract/errors'
+import type { Checkpoint, CheckpointStore } from './checkpoint.ts'
+import { type Clients, describeRegistries, type openSource } from './open-source.ts'
+import { RecordConverter } from './record-converter.ts'
+import type { SchemaMapper } from './schema-mapper.ts'
+import { BadRecordError, LoadNeeded } from './source-record.ts'
+import type { SourceSchemas } from './source-schemas.ts'
+import { createTopic, describeTopic, MAX_NEW_PARTITIONS, requireSameTopic } from './target-topic.ts'
+import { openTopicWriter } from './topic-writer.ts'
+import type { RunCall } from './worker-contract.ts'
+
+interface TargetOptions {
+  readonly clients: Clients
+  readonly store: CheckpointStore
+  readonly open: (checkpoint: Checkpoint) => ReturnType<typeof openSource>
+  readonly signal: AbortSignal
+}
+
+export async function prepareTopicTarget(call: RunCall, options: TargetOptions) {
+  const { clients, store, open, signal } = options
+  const {
+    spec: { target },
+    decisions,
+  } = call
+  assert(target.type === 'topic', 'the target is a topic')
+  assert(store.value !== null, 'the copy has a checkpoint')
+  const { committed, pending } = store.value
+  const client = clients.of(call.targetAddress)
+  const name = target.topic
+  let facts = await describeTopic(client, name, signal)
+  const isFirstRun = committed.sequence === 0 && committed.targetTopicId === null
+  if (facts === null && decisions.newTopic !== null && isFirstRun && !call.isCancelled) {
+    const { configs, isCountOpen } = decisions.newTopic
+    let { partitionCount } = decisions.newTopic
+    if (isCountOpen)
+      for await (const records of (await open(committed)).reader.chunks())
+        for (const { partition } of records) partitionCount = Math.max(partitionCount, (partition ?? 0) + 1)
+    await createTopic(
+      client,
+      { name, partitionCount: Math.min(partitionCount, MAX_NEW_PARTITIONS), configs },
+      { signal },
+    )
+    facts = await describeTopic(client, name, signal)
+    // Another broker may not know the topic yet.
+    if (facts === null) throw new AppError('timeout', `${name} is not ready yet.`, { isRetriable: true })
+  }
+  const topic = requireSameTopic(facts, { name, topicId: committed.targetTopicId })
+  const sink = await openTopicWriter({
+    ...decisions,
+    client,
+    copyId: call.id,
+    topic: name,
+    configs: topic.configs,
+    committed: { ...committed, targetTopicId: topic.topicId },
+    pending,
+    signal,
+  })
+  const { reader, payloads } = await open(sink.start)
+  const converter = new RecordConverter({
+    ...decisions,
+    ...describeRegistries(call),
+    target,
+    topic,
+    payloads,
+    isDryRun: false,
+  })
+  if (
+    converter.mapper !== null &&
+    payloads.schemas !== null &&
+    call.spec.source.type === 'topic' &&
+    !call.isCancelled
+  )
+    for (const id of decisions.valueSchemaIds) await registerAhead(converter.mapper, payloads.schemas, id)
+  return {
+    reader,
+    payloads,
+    writer: { ...sink, convert: converter.convert, mappings: () => converter.mappings },
+  }
+}
+
+/** Takes two loads: the schema with its references, and its id in the target. */
+async function registerAhead(mapper: SchemaMapper, schemas: SourceSchemas, id: number): Promise<void> {
+  await schemas.load(id)
+  for (let loadCount = 0; loadCount < 2; loadCount += 1) {
+    try {
+      mapper.targetId(id, 'value')
+    } catch (error) {
+      if (error instanceof LoadNeeded) await error.load()
+      else if (!(error instanceof BadRecordError)) throw error // the records with this schema report the error
+    }
+  }
+}

@@ -1,0 +1,228 @@
+/** Converts records for a topic: their schema ids, partitions and timestamps. Refuses records that the broker would. */
+import { type BatchRecord, partitionForKey, systemRuntime } from '#broker'
+import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { readSchemaFrame, SCHEMA_HEADERS, withSchemaFrame } from '#broker/serde/schema-frame'
+import { isJson } from '#broker/serde/text-decoder'
+import type { CompressionName } from '#broker/wire/compression/codec'
+import type { RecordHeader } from '#broker/wire/record'
+import { encodeBatch } from '#broker/wire/record-batch-records'
+import type { SchemaMapping, TopicTarget } from '#contract/copy'
+import { JSON_NUMBER_PATTERN } from '#contract/logic/compare-values'
+import { tryEncodeText } from '../shared/payloads/encode-text.ts'
+import { RegistryClient, type RegistryEndpoint } from '../shared/payloads/registry-client.ts'
+import { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import type { PayloadReader } from './payload-reader.ts'
+import { SchemaMapper } from './schema-mapper.ts'
+import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
+import type { TopicFacts } from './target-topic.ts'
+
+/** More than the size of a batch header and of a record without its key, value and headers. */
+const BATCH_OVERHEAD_BYTES = 128
+/** Maximum number of numbers in one row that become strings because the schema wants that. */
+const MAX_QUOTED_NUMBERS = 100
+const NO_HEADERS: readonly RecordHeader[] = []
+
+export interface ConverterOptions {
+  readonly target: TopicTarget
+  readonly topic: Omit<TopicFacts, 'topicId'>
+  readonly partitioning: 'same' | 'key'
+  readonly compression: CompressionName
+  readonly payloads: PayloadReader
+  readonly registry: RegistryEndpoint | null
+  /** If true, schema ids need no mapping. */
+  readonly isSameRegistry: boolean
+  readonly isDryRun: boolean
+}
+
+interface Content {
+  key: Buffer | null
+  value: Buffer | null
+  headers: readonly RecordHeader[]
+}
+
+type Encoding = { readonly subject: string; readonly id: number; readonly codec: SchemaCodec } | null
+
+export class RecordConverter {
+  /** True if a record had a schema that the target's registry cannot get, because the target has none. */
+  hasUnmappedSchemas = false
+  readonly #options: ConverterOptions
+  readonly #targetSchemas: SchemaDecoders | null
+  readonly #mapper: SchemaMapper | null
+  readonly #readsSchemas: boolean
+  readonly #encodings = new Map<PayloadPart, Encoding>()
+  readonly #limits
+
+  constructor(options: ConverterOptions) {
+    const { target, payloads, isDryRun, isSameRegistry, topic } = options
+    const registry =
+      options.registry && target.schemas === 'map' ? new RegistryClient(options.registry) : null
+    const source = payloads.schemas
+    this.#options = options
+    this.#targetSchemas = registry && new SchemaDecoders(registry, systemRuntime.clock)
+    this.#mapper =
+      registry && source && !isSameRegistry
+        ? new SchemaMapper({ source, registry, topic: target.topic, valueSubject: target.subject, isDryRun })
+        : null
+    const warnsOfSchemas = isDryRun && target.schemas === 'map' && registry === null
+    this.#readsSchemas =
+      source !== null && (this.#mapper !== null || target.schemas === 'json' || warnsOfSchemas)
+    const checksTime = topic.configs['message.timestamp.type'] !== 'LogAppendTime'
+    const limitOf = (name: string) => Number(topic.configs[name] ?? Number.POSITIVE_INFINITY)
+    const timeLimitOf = (side: string) =>
+      checksTime
+        ? Math.min(
+            limitOf(`message.timestamp.${side}.max.ms`),
+            limitOf('message.timestamp.difference.max.ms'),
+          )
+        : Number.POSITIVE_INFINITY
+    this.#limits = {
+      maxBytes: limitOf('max.message.bytes'),
+      needsKey: topic.configs['cleanup.policy']?.includes('compact') === true,
+      earliestMs: systemRuntime.clock.nowMs() - timeLimitOf('before'),
+      afterMs: timeLimitOf('after'),
+      startedAtMs: systemRuntime.clock.nowMs(),
+    }
+  }
+
+  get mapper(): SchemaMapper | null {
+    return this.#mapper
+  }
+
+  get mappings(): SchemaMapping[] {
+    return this.#mapper?.mappings ?? []
+  }
+
+  get encodingSubjects(): string[] {
+    return [...this.#encodings.values()].flatMap((encoding) => encoding?.subject ?? [])
+  }
+
+  /** @throws BadRecordError; LoadNeeded. */
+  readonly convert = (record: SourceRecord): BatchRecord => {
+    const headers = record.headerCount === 0 ? NO_HEADERS : record.headers()
+    const content: Content = { key: record.key(), value: record.value(), headers }
+    if (this.#readsSchemas || record.details !== null)
+      for (const part of PARTS) this.#convertPart(record, part, content)
+    const { key, value } = content
+    const { target } = this.#options
+    if (key === null && this.#limits.needsKey)
+      throw new BadRecordError(`${target.topic} is compacted, so each record needs a key.`)
+    const partition = this.#choosePartition(record, key)
+    this.#checkSize(content)
+    if (target.timestamps === 'now' || record.details?.hasNoTimestamp === true)
+      return { key, value, headers: content.headers, partition }
+    this.#checkTimestamp(Number(record.timestampMs))
+    return { key, value, headers: content.headers, partition, timestampMs: record.timestampMs }
+  }
+
+  #convertPart(record: SourceRecord, part: PayloadPart, content: Content): void {
+    const { payloads, target } = this.#options
+    const bytes = content[part]
+    if (bytes === null) return
+    if (record.details?.isText?.[part] === true) {
+      content[part] = this.#encodeText(bytes, part)
+      return
+    }
+    if (!this.#readsSchemas) return
+    payloads.open(record)
+    const payload = payloads.schemaPayload(part)
+    if (payload === null) return
+    const headerName = SCHEMA_HEADERS[part]
+    if (target.schemas === 'json') {
+      const text = payloads.text(part, bytes)
+      if (typeof text !== 'string') throw new BadRecordError(text.reason)
+      content[part] = Buffer.from(text)
+      content.headers = content.headers.filter(({ key }) => key !== headerName)
+      return
+    }
+    const id = this.#mapper?.targetId(payload.key, part)
+    if (id === undefined) this.hasUnmappedSchemas = true
+    else if (!payload.isInHeader) content[part] = withSchemaFrame(id, payload.bytes)
+    else
+      content.headers = content.headers.map(({ key, value }) => ({
+        key,
+        value:
+          key === headerName && value !== null
+            ? withSchemaFrame(id, value.subarray(readSchemaFrame(value)?.sizeBytes))
+            : value,
+      }))
+  }
+
+  /** Encodes the text of a file with the latest schema of the target, if it has one. */
+  #encodeText(bytes: Buffer, part: PayloadPart): Buffer {
+    const encoding = this.#targetSchemas === null ? null : this.#encodings.get(part)
+    if (encoding === undefined)
+      throw new LoadNeeded(async () => this.#encodings.set(part, await this.#loadEncoding(part)))
+    if (encoding === null) return bytes
+    // A file does not tell the number 42 from the string "42", so the schema decides.
+    const plainText = bytes.toString()
+    let text = isJson(plainText) ? plainText : JSON.stringify(plainText)
+    let firstProblem: string | undefined
+    for (let quotedCount = 0; quotedCount <= MAX_QUOTED_NUMBERS; quotedCount += 1) {
+      const result = tryEncodeText(text, { schema: encoding })
+      if (Buffer.isBuffer(result)) return result
+      const { start, end, message } = result
+      const excerpt = text.slice(start, end)
+      if (!excerpt.startsWith('"') || firstProblem === undefined)
+        firstProblem = `at ${excerpt.slice(0, 40)}. ${message}`
+      if (!JSON_NUMBER_PATTERN.test(excerpt)) break
+      text = `${text.slice(0, start)}"${excerpt}"${text.slice(end)}`
+    }
+    throw new BadRecordError(`The ${part} does not match the schema of ${encoding.subject} ${firstProblem}`)
+  }
+
+  async #loadEncoding(part: PayloadPart): Promise<Encoding> {
+    const { target } = this.#options
+    const subject = (part === 'value' ? target.subject : undefined) ?? `${target.topic}-${part}`
+    const schemas = this.#targetSchemas
+    const id = (await schemas?.findLatestId(subject)) ?? null
+    if (id === null || schemas === null) return null
+    return { subject, id, codec: openSchemaCodec(await schemas.registry.schema(id)) }
+  }
+
+  #choosePartition({ partition, details }: SourceRecord, key: Buffer | null): number | null {
+    const { partitioning, topic, target } = this.#options
+    const { partitionCount } = topic
+    const samePartition = details?.targetPartition ?? partition
+    if (partitioning === 'key' || samePartition === null) {
+      if (key !== null) return partitionForKey(key, partitionCount)
+      return samePartition === null ? null : samePartition % partitionCount // keeps the order of records without a key
+    }
+    if (samePartition < partitionCount) return samePartition
+    throw new BadRecordError(
+      `${target.topic} has no partition ${samePartition}. Partition by key, or add partitions.`,
+    )
+  }
+
+  #checkSize(content: Content): void {
+    const { maxBytes } = this.#limits
+    if (sizeOf(content) + BATCH_OVERHEAD_BYTES <= maxBytes) return
+    const { compression, target } = this.#options
+    const sizeBytes = encodeBatch({ records: [{ ...content, timestampMs: 0 }], compression }).length
+    if (sizeBytes > maxBytes)
+      throw new BadRecordError(
+        `The record needs ${sizeBytes} bytes, but max.message.bytes of ${target.topic} is ${maxBytes}.`,
+      )
+  }
+
+  #checkTimestamp(timestampMs: number): void {
+    const { earliestMs, afterMs, startedAtMs } = this.#limits
+    const isLate = timestampMs > startedAtMs + afterMs && timestampMs > systemRuntime.clock.nowMs() + afterMs
+    if (timestampMs === -1 || !(isLate || timestampMs < earliestMs)) return
+    throw new BadRecordError(
+      `The timestamp is outside message.timestamp.${isLate ? 'after' : 'before'}.max.ms of ${this.#options.target.topic}. Use the current time instead.`,
+    )
+  }
+}
+
+/** Returns at least the size of the key, the value and the headers. */
+export function sizeOf({
+  key,
+  value,
+  headers = NO_HEADERS,
+}: Pick<BatchRecord, 'key' | 'value' | 'headers'>): number {
+  let sizeBytes = (key?.length ?? 0) + (value?.length ?? 0)
+  for (const header of headers) sizeBytes += Buffer.byteLength(header.key) + (header.value?.length ?? 0) + 8
+  return sizeBytes
+}

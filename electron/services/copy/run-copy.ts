@@ -1,0 +1,170 @@
+/** One run of a copy: it continues from the last checkpoint until the source ends, the user stops it, or it fails. */
+import { existsSync } from 'node:fs'
+import { setImmediate } from 'node:timers/promises'
+import { systemRuntime } from '#broker'
+import { ChangeNotifier } from '#broker/base/change-notifier'
+import { silentLogger } from '#broker/base/logger'
+import type { CopySpeed } from '#contract/copy'
+import { AppError } from '#contract/errors'
+import { Masker } from '../shared/payloads/masker.ts'
+import { type Checkpoint, type CheckpointStore, openCheckpoints } from './checkpoint.ts'
+import { createLineConverter } from './files/export-line.ts'
+import { openFileWriter } from './files/file-writer.ts'
+import { partialPath } from './files/partial-path.ts'
+import { Ledger, SkipLimitError, toEvent } from './ledger.ts'
+import { Clients, openSource } from './open-source.ts'
+import { Pacer } from './pacer.ts'
+import { Pipeline } from './pipeline.ts'
+import { prepareTopicTarget } from './prepare-target.ts'
+import { BadRecordError, type SourceRecord } from './source-record.ts'
+import type { RunCall, RunEvent } from './worker-contract.ts'
+import type { Writer } from './writer.ts'
+
+const { clock } = systemRuntime
+
+const COMMIT_INTERVAL_MS = 1_000
+/** A copy with a speed limit commits more often, because consumers with `read_committed` see only whole transactions. */
+const PACED_COMMIT_INTERVAL_MS = 250
+const MIN_PACING_WAIT_MS = 5
+
+export class CopyRun {
+  readonly #call: RunCall
+  readonly #pacer: Pacer
+  readonly #wakeUp = new ChangeNotifier()
+  /** Ends the reading. The run then commits what it has written. */
+  readonly #stopper = new AbortController()
+
+  constructor(call: RunCall) {
+    this.#call = call
+    this.#pacer = new Pacer(call.spec.speed)
+    if (call.isCancelled) this.#stopper.abort()
+  }
+
+  steer(speed: CopySpeed | null): void {
+    if (speed === null) this.#stopper.abort()
+    else this.#pacer.setSpeed(speed)
+    this.#wakeUp.notify()
+  }
+
+  isStopReason(error: unknown): boolean {
+    return this.#stopper.signal.aborted && error === this.#stopper.signal.reason
+  }
+
+  /** If `signal` aborts, the run ends at once, as if it had crashed. */
+  async *run(signal: AbortSignal): AsyncGenerator<RunEvent> {
+    signal.throwIfAborted()
+    const call = this.#call
+    const { target, source, speed } = call.spec
+    const store = openCheckpoints(call.checkpointFile, silentLogger)
+    if (store.value === null)
+      throw new AppError(
+        'not-found',
+        'The saved position of the copy is missing or damaged. Start a new copy.',
+      )
+    const { committed } = store.value
+    if (target.type === 'file' && committed.isComplete && !existsSync(partialPath(target.path)))
+      return yield toEvent(committed)
+    const clients = new Clients()
+    const abort = () => {
+      this.steer(null)
+      void clients.close()
+    }
+    signal.addEventListener('abort', abort, { once: true })
+    const open = async ({ progress, rowCount }: Checkpoint) => {
+      const opened = await openSource(call, {
+        clients,
+        partitions: progress.partitions,
+        rowCount,
+        topicId: call.decisions.sourceId,
+        isMerged: target.type === 'file' || speed.type !== 'full',
+        temporaryPath: `${call.checkpointFile}.rows`,
+        signal: this.#stopper.signal,
+      })
+      if (
+        source.type === 'file' &&
+        'fingerprint' in opened.reader &&
+        opened.reader.fingerprint !== call.decisions.sourceId
+      )
+        throw new AppError(
+          'invalid-input',
+          `${source.path} has changed since the copy started. Start a new copy.`,
+        )
+      return opened
+    }
+    try {
+      if (target.type === 'topic') {
+        const { writer, ...opened } = await prepareTopicTarget(call, { clients, store, open, signal })
+        return yield* this.#pump({ ...opened, writer, store })
+      }
+      const { reader, payloads } = await open(committed)
+      const masker = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
+      const writer = await openFileWriter(target, {
+        start: committed,
+        convert: createLineConverter(target, { payloads, masker }),
+      })
+      yield* this.#pump({ reader, payloads, writer, store })
+    } finally {
+      await clients.close()
+    }
+  }
+
+  async *#pump<Output>(
+    parts: Awaited<ReturnType<typeof openSource>> & {
+      readonly writer: Writer<Output>
+      readonly store: CheckpointStore
+    },
+  ): AsyncGenerator<RunEvent> {
+    const { reader, writer, payloads } = parts
+    const stopSignal = this.#stopper.signal
+    try {
+      const pipeline = new Pipeline(this.#call.spec, { ...this.#call, payloads, convert: writer.convert })
+      const ledger = new Ledger({ ...parts, pipeline, call: this.#call })
+      yield ledger.saveStart()
+      let isComplete = writer.start.isComplete
+      try {
+        if (!isComplete && !stopSignal.aborted) {
+          for await (const records of reader.chunks()) yield* this.#writeChunk(records, ledger)
+          isComplete = true
+        }
+      } catch (error) {
+        if (!this.isStopReason(error) && !(error instanceof SkipLimitError)) throw error
+        yield await ledger.commit(false)
+        if (error instanceof SkipLimitError) throw new AppError('invalid-input', error.message)
+        return
+      }
+      const last = await ledger.commit(isComplete)
+      if (isComplete || this.#call.isCancelled) await writer.finish()
+      yield last
+    } finally {
+      await writer.close().catch(() => {}) // the coordinator aborts a transaction that cannot be aborted here
+    }
+  }
+
+  async *#writeChunk<Output>(
+    records: readonly SourceRecord[],
+    ledger: Ledger<Output>,
+  ): AsyncGenerator<RunEvent> {
+    const outcomes = await ledger.pipeline.process(records)
+    let index = 0
+    do {
+      this.#stopper.signal.throwIfAborted()
+      const nowMs = clock.monotonicMs()
+      let waitMs = 0
+      for (; index < records.length; index += 1) {
+        const record = records[index] as SourceRecord // the index is in range
+        const outcome = outcomes[index] ?? null
+        if (this.#pacer.isLimited && outcome !== null && !(outcome instanceof BadRecordError))
+          waitMs = this.#pacer.take(Number(record.timestampMs), nowMs)
+        if (waitMs > 0) break
+        ledger.add(record, outcome)
+      }
+      await ledger.write()
+      const intervalMs = this.#pacer.isLimited ? PACED_COMMIT_INTERVAL_MS : COMMIT_INTERVAL_MS
+      if (ledger.hasChanges && clock.monotonicMs() + waitMs >= ledger.committedAtMs + intervalMs)
+        yield await ledger.commit(false)
+      if (waitMs > 0)
+        await this.#wakeUp.wait(clock, Math.min(COMMIT_INTERVAL_MS, Math.max(MIN_PACING_WAIT_MS, waitMs)))
+      else await setImmediate() // lets the thread send its requests, and receive a stop
+    } while (index < records.length)
+  }
+}

@@ -1,0 +1,116 @@
+/** Finds the id of each source schema in the target's registry, and registers the schemas that it lacks. */
+import { z } from 'zod'
+import type { SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import type { SchemaMapping } from '#contract/copy'
+import { AppError } from '#contract/errors'
+import type { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { nullIfNotFound, subjectPath } from '../shared/payloads/registry-reader.ts'
+import type { PayloadPart } from '../shared/payloads/schema-payload.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import type { Definition, PortableSchema } from './portable-schema.ts'
+import { BadRecordError, LoadNeeded } from './source-record.ts'
+import type { SourceSchemas } from './source-schemas.ts'
+
+const Version = z.object({ id: z.number().int(), version: z.number().int() })
+const Compatibility = z.object({ is_compatible: z.boolean(), messages: z.array(z.string()).nullish() })
+const MAX_REASON_CHARACTERS = 400
+
+interface SchemaMapperOptions {
+  readonly source: SourceSchemas
+  readonly registry: RegistryClient
+  readonly topic: string
+  readonly valueSubject: string | undefined
+  /** If true, nothing is registered. */
+  readonly isDryRun: boolean
+}
+
+type Reference = { readonly name: string; readonly subject: string; readonly version: number }
+
+export class SchemaMapper {
+  readonly #options: SchemaMapperOptions
+  readonly #mappings = {
+    key: new Map<SchemaIdOrGuid, SchemaMapping>(),
+    value: new Map<SchemaIdOrGuid, SchemaMapping>(),
+  }
+
+  constructor(options: SchemaMapperOptions) {
+    this.#options = options
+  }
+
+  get mappings(): SchemaMapping[] {
+    return [...this.#mappings.key.values(), ...this.#mappings.value.values()]
+  }
+
+  /** The numeric ids of the values' schemas, oldest first. */
+  get valueIds(): number[] {
+    return [...this.#mappings.value.keys()].filter((id) => typeof id === 'number').sort((a, b) => a - b)
+  }
+
+  /** Returns 0 in a dry run if the schema is new. @throws LoadNeeded; BadRecordError if the target refuses it. */
+  targetId(id: SchemaIdOrGuid, part: PayloadPart): number {
+    const mapping = this.#mappings[part].get(id)
+    if (mapping === undefined) {
+      const schema = this.#options.source.portable(id)
+      throw new LoadNeeded(async () => this.#mappings[part].set(id, await this.#map(id, schema, part)))
+    }
+    if (mapping.reason !== null)
+      throw new BadRecordError(`${mapping.targetSubject} refuses schema ${id}. ${mapping.reason}`)
+    return mapping.targetId ?? 0
+  }
+
+  async #map(sourceId: SchemaIdOrGuid, schema: PortableSchema, part: PayloadPart): Promise<SchemaMapping> {
+    const targetSubject = this.#chooseSubject(schema.subject, part)
+    const mapping = { sourceId, sourceSubject: schema.subject, targetSubject, reason: null }
+    try {
+      const references: Reference[] = []
+      for (const reference of schema.references) {
+        const { found } = await this.#findOrRegister(reference, { subject: reference.subject, references })
+        if (found === null) return { ...mapping, targetId: null, state: 'new' }
+        references.push({ name: reference.name, subject: reference.subject, version: found.version })
+      }
+      const { found, isNew } = await this.#findOrRegister(schema, { subject: targetSubject, references })
+      return { ...mapping, targetId: found?.id ?? null, state: isNew ? 'new' : 'exists' }
+    } catch (error) {
+      if (!(error instanceof AppError && error.code === 'invalid-input')) throw error
+      const reason = asSentence(error.message.slice(0, MAX_REASON_CHARACTERS))
+      return { ...mapping, targetId: null, state: 'incompatible', reason }
+    }
+  }
+
+  /** A subject that is named after a record, and not after a topic, keeps its name. */
+  #chooseSubject(sourceSubject: string | null, part: PayloadPart): string {
+    const { topic, valueSubject, source } = this.#options
+    if (part === 'value' && valueSubject !== undefined) return valueSubject
+    if (sourceSubject === null || /-(key|value)$/.test(sourceSubject)) return `${topic}-${part}`
+    return sourceSubject.startsWith(`${source.topic}-`)
+      ? topic + sourceSubject.slice(source.topic.length)
+      : sourceSubject
+  }
+
+  /** @throws AppError with code `invalid-input` if the subject does not accept the schema. */
+  async #findOrRegister(
+    { type, text, imports }: Definition,
+    { subject, references }: { readonly subject: string; readonly references: readonly Reference[] },
+  ) {
+    const { registry, isDryRun } = this.#options
+    const body = {
+      schemaType: type,
+      schema: text,
+      references: references.filter(({ name }) => imports.includes(name)),
+    }
+    const post = <Reply extends z.ZodType>(reply: Reply, path: string) =>
+      registry.request(reply, { method: 'POST', path, body })
+    const found = await nullIfNotFound(post(Version, subjectPath(subject)))
+    if (found !== null) return { found, isNew: false }
+    if (!isDryRun) {
+      await post(z.object({}), `${subjectPath(subject)}/versions`)
+      return { found: await post(Version, subjectPath(subject)), isNew: true }
+    }
+    const check = await nullIfNotFound(
+      post(Compatibility, `compatibility/${subjectPath(subject)}/versions?verbose=true`),
+    )
+    if (check?.is_compatible === false)
+      throw new AppError('invalid-input', check.messages?.[0] ?? 'It is not compatible')
+    return { found: null, isNew: true }
+  }
+}

@@ -1,0 +1,161 @@
+/** The schemas of a source: those of its registry, or those that a file carries. */
+import { describeError } from '#broker/base/logger'
+import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { readSchemaFrame, type SchemaIdOrGuid } from '#broker/serde/schema-frame'
+import { AppError } from '#contract/errors'
+import { tryEncodeText } from '../shared/payloads/encode-text.ts'
+import type { SchemaDecoder, SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
+import type { Schemas } from '../shared/payloads/schema-matcher.ts'
+import type { PayloadPart, SchemaPayload } from '../shared/payloads/schema-payload.ts'
+import { loadPortableSchema, type PortableSchema, toSchemaText } from './portable-schema.ts'
+import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
+
+/** Maximum number of schemas in one source. */
+const MAX_SCHEMAS = 10_000
+
+export interface SourceSchemas extends Schemas {
+  /** The topic that the subjects are named after. */
+  readonly topic: string
+  /** Loads a schema that `find` does not know yet. */
+  load(id: SchemaIdOrGuid): Promise<unknown>
+  /** @throws LoadNeeded. */
+  portable(id: SchemaIdOrGuid): PortableSchema
+  /** If false, bytes that start like an unknown schema id are other binary data. @throws LoadNeeded. */
+  expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean
+}
+
+export class RegistrySchemas implements SourceSchemas {
+  readonly topic: string
+  readonly #decoders: SchemaDecoders
+  readonly #portableSchemas = new Map<SchemaIdOrGuid, PortableSchema>()
+  readonly #hasSubject = new Map<PayloadPart, boolean>()
+
+  constructor(decoders: SchemaDecoders, topic: string) {
+    this.#decoders = decoders
+    this.topic = topic
+  }
+
+  find = (id: SchemaIdOrGuid) => this.#decoders.find(id)
+  findSubjects = (id: SchemaIdOrGuid) => this.#decoders.findSubjects(id)
+  load = (id: SchemaIdOrGuid) => this.#decoders.load(id)
+
+  portable(id: SchemaIdOrGuid): PortableSchema {
+    const schema = this.#portableSchemas.get(id)
+    if (schema !== undefined) return schema
+    checkSchemaCount(this.#portableSchemas.size)
+    const names = this.findSubjects(id)?.names ?? []
+    const subject = names.find((name) => name.startsWith(`${this.topic}-`)) ?? names[0] ?? null
+    throw new LoadNeeded(async () =>
+      this.#portableSchemas.set(id, await loadPortableSchema(this.#decoders.registry, { id, subject })),
+    )
+  }
+
+  expectsSchema(_id: SchemaIdOrGuid, part: PayloadPart): boolean {
+    const hasSubject = this.#hasSubject.get(part)
+    if (hasSubject !== undefined) return hasSubject
+    throw new LoadNeeded(async () =>
+      this.#hasSubject.set(part, (await this.#decoders.findLatestId(`${this.topic}-${part}`)) !== null),
+    )
+  }
+}
+
+export class FileSchemas implements SourceSchemas {
+  readonly topic = 'file'
+  readonly #schemas = new Map<
+    SchemaIdOrGuid,
+    { readonly schema: PortableSchema; readonly decoder: SchemaDecoder }
+  >()
+  readonly #usedIds = { key: new Set<SchemaIdOrGuid>(), value: new Set<SchemaIdOrGuid>() }
+
+  add(id: SchemaIdOrGuid, schema: PortableSchema): void {
+    const knownSchema = this.#schemas.get(id)?.schema
+    if (knownSchema?.text === schema.text) return
+    if (knownSchema !== undefined)
+      throw new AppError(
+        'invalid-input',
+        `The file has two different schemas with the id ${id}. Import the exports of different registries separately.`,
+      )
+    checkSchemaCount(this.#schemas.size)
+    try {
+      const text = toSchemaText(schema)
+      this.#schemas.set(id, { schema, decoder: { schema: text, codec: openSchemaCodec(text) } })
+    } catch (error) {
+      throw new BadRecordError(`Schema ${id} in the file is not valid: ${describeError(error)}`)
+    }
+  }
+
+  markUsed(id: SchemaIdOrGuid, part: PayloadPart): void {
+    checkSchemaCount(this.#usedIds[part].size)
+    this.#usedIds[part].add(id)
+  }
+
+  find(id: SchemaIdOrGuid): SchemaDecoder {
+    const reason = `The file lacks schema ${id}. The first exported record with this schema carries it.`
+    return this.#schemas.get(id)?.decoder ?? { reason, cause: 'missing' }
+  }
+
+  /** Names the part that uses a schema, so that a key such as a Long is not mistaken for the id of a value's schema. */
+  findSubjects(id: SchemaIdOrGuid) {
+    const names = PARTS.filter((part) => this.expectsSchema(id, part)).map((part) => `${this.topic}-${part}`)
+    return { names, isStale: false }
+  }
+
+  load = async () => {}
+
+  portable(id: SchemaIdOrGuid): PortableSchema {
+    const schema = this.#schemas.get(id)?.schema
+    if (schema === undefined) throw new BadRecordError(`The file lacks schema ${id}.`)
+    return schema
+  }
+
+  expectsSchema(id: SchemaIdOrGuid, part: PayloadPart): boolean {
+    return this.#usedIds[part].has(id)
+  }
+
+  /** Encodes a text that somebody has edited in the file. @throws BadRecordError. */
+  encodeEdited(
+    text: string,
+    { id, originalBytes }: { readonly id: SchemaIdOrGuid; readonly originalBytes: Buffer },
+  ): Buffer {
+    const frame = readSchemaFrame(originalBytes)
+    if (frame?.key !== id)
+      throw new BadRecordError('The text was edited, but its schema id is in a header. Use a rule instead.')
+    const payload = {
+      key: id,
+      rawBytes: originalBytes,
+      bytes: originalBytes.subarray(frame.sizeBytes),
+      isInHeader: false,
+    }
+    return encodeLike(payload, this.find(id), text)
+  }
+}
+
+/** The codecs that encode other Protobuf messages than the first of their schema. */
+const messageCodecs = new WeakMap<SchemaCodec, Map<string, SchemaCodec>>()
+
+/** Encodes a text with the schema, the message type and the frame of a payload. @throws BadRecordError. */
+export function encodeLike(payload: SchemaPayload, decoder: SchemaDecoder, text: string): Buffer {
+  if ('reason' in decoder) throw new BadRecordError(decoder.reason)
+  let { codec } = decoder
+  const message = codec.messageNameOf?.(payload.bytes)
+  if (message !== undefined) {
+    const codecs = messageCodecs.get(codec) ?? new Map<string, SchemaCodec>()
+    messageCodecs.set(codec, codecs)
+    codec = codecs.get(message) ?? openSchemaCodec(decoder.schema, { message })
+    codecs.set(message, codec)
+  }
+  const bytes = tryEncodeText(text, { schema: { codec, id: null } })
+  if (!Buffer.isBuffer(bytes))
+    throw new BadRecordError(`The changed text does not match schema ${payload.key}. ${bytes.message}`)
+  // With the id in a header, the header has the message indexes of Protobuf, so the difference is negative.
+  const frameBytes = payload.rawBytes.length - payload.bytes.length
+  return frameBytes < 0
+    ? bytes.subarray(-frameBytes)
+    : Buffer.concat([payload.rawBytes.subarray(0, frameBytes), bytes])
+}
+
+function checkSchemaCount(count: number): void {
+  if (count > MAX_SCHEMAS)
+    throw new AppError('unsupported', `The source uses more than ${MAX_SCHEMAS} schemas.`)
+}

@@ -1,0 +1,112 @@
+/** Looks up the target topic and its cluster, and creates the topic. */
+import { type KafkaClient, KafkaError, systemRuntime } from '#broker'
+import { findCoordinator } from '#broker/wire/generated/find-coordinator'
+import { AppError } from '#contract/errors'
+import { waitForLeaders } from '../shared/cluster/wait-for-leaders.ts'
+
+/** Maximum number of partitions that a file can make Loupe create. */
+export const MAX_NEW_PARTITIONS = 1_000
+const MAX_REPLICATION_FACTOR = 3
+const COORDINATOR_NOT_AVAILABLE = 15
+const FIRST_VERSION_FOR_SEVERAL_KEYS = 4
+
+/** The prefix of the transactional id of a copy, and of the group that stores which transaction was the last. */
+export const COPY_ID_PREFIX = 'loupe-copy-'
+
+export type TopicConfigs = Readonly<Record<string, string>>
+
+export interface TopicFacts {
+  readonly topicId: string | null
+  readonly partitionCount: number
+  /** Empty if the user may not read them. */
+  readonly configs: TopicConfigs
+}
+
+/** Returns null if the topic does not exist. @throws KafkaError. */
+export async function describeTopic(
+  client: KafkaClient,
+  name: string,
+  signal: AbortSignal,
+): Promise<TopicFacts | null> {
+  const topic = (await client.metadata({ topics: [name], fresh: true, signal })).topics.get(name)
+  if (topic === undefined || topic.error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return null
+  if (topic.error !== null) throw topic.error
+  const configs = await readConfigs(client, { type: 'topic', name }, signal)
+  return { topicId: topic.topicId, partitionCount: topic.partitions.length, configs }
+}
+
+/** Does nothing if an earlier attempt has created the topic. @throws KafkaError. */
+export async function createTopic(
+  client: KafkaClient,
+  { name, partitionCount, configs }: Omit<TopicFacts, 'topicId'> & { readonly name: string },
+  { signal, validateOnly = false }: { readonly signal: AbortSignal; readonly validateOnly?: boolean },
+): Promise<void> {
+  const { brokers } = await client.metadata({ topics: [], signal })
+  const replicationFactor = Math.min(MAX_REPLICATION_FACTOR, brokers.length)
+  const topic = { name, partitionCount, replicationFactor, configs: new Map(Object.entries(configs)) }
+  const [result] = await client.admin.createTopics([topic], { signal, validateOnly })
+  if (result?.error && result.error.errorName !== 'TOPIC_ALREADY_EXISTS') throw result.error
+  if (!validateOnly) await waitForLeaders(client, name, { clock: systemRuntime.clock, signal })
+}
+
+/** Returns why the cluster cannot run the transactions of a copy, or null if it can. @throws KafkaError. */
+export async function findTransactionObstacle(
+  client: KafkaClient,
+  signal: AbortSignal,
+): Promise<string | null> {
+  const key = `${COPY_ID_PREFIX}check`
+  const { brokers } = await client.metadata({ topics: [], signal })
+  const checks = [
+    {
+      keyType: 1,
+      subject: `transactional ids that begin with ${COPY_ID_PREFIX}`,
+      config: 'transaction.state.log.replication.factor',
+    },
+    {
+      keyType: 0,
+      subject: `groups that begin with ${COPY_ID_PREFIX}`,
+      config: 'offsets.topic.replication.factor',
+    },
+  ]
+  for (const { keyType, subject, config } of checks) {
+    const createRequest = (version: number) =>
+      version >= FIRST_VERSION_FOR_SEVERAL_KEYS ? { keyType, coordinatorKeys: [key] } : { keyType, key }
+    const response = await client
+      .send(findCoordinator, createRequest, { broker: 'any', signal })
+      .catch((error: unknown) => {
+        if (error instanceof KafkaError && error.errorName === 'UNSUPPORTED_VERSION') return null
+        throw error
+      })
+    if (response === null) return 'The cluster has no transactions'
+    const { errorCode } = response.coordinators[0] ?? response
+    if (errorCode === 0) continue
+    if (errorCode !== COORDINATOR_NOT_AVAILABLE) return `The cluster refuses ${subject}`
+    // The first request creates the coordinator's topic, unless the cluster has too few brokers for it.
+    const configs = await readConfigs(client, { type: 'broker', name: String(brokers[0]?.brokerId) }, signal)
+    if (Number(configs[config]) > brokers.length) return `The cluster has fewer brokers than its ${config}`
+  }
+  return null
+}
+
+/** @throws AppError with code `not-found` if the topic is gone, or is another one with the same name. */
+export function requireSameTopic(
+  facts: TopicFacts | null,
+  { name, topicId }: { readonly name: string; readonly topicId: string | null },
+): TopicFacts {
+  if (facts !== null && (topicId === null || facts.topicId === topicId)) return facts
+  throw new AppError(
+    'not-found',
+    `The target topic ${name} was deleted, and with it the records that were copied. Start a new copy.`,
+  )
+}
+
+async function readConfigs(
+  client: KafkaClient,
+  resource: { readonly type: 'topic' | 'broker'; readonly name: string },
+  signal: AbortSignal,
+): Promise<TopicConfigs> {
+  const [result] = await client.admin.describeConfigs([{ ...resource, omitsDetails: true }], { signal })
+  return Object.fromEntries(
+    result?.configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])) ?? [],
+  )
+}

@@ -1,0 +1,101 @@
+/** Writes records to a topic, in transactions if the cluster has them. */
+import type { BatchRecord, KafkaClient, Producer, TransactionalProducer } from '#broker'
+import type { CompressionName } from '#broker/wire/compression/codec'
+import { AppError } from '#contract/errors'
+import type { Checkpoint } from './checkpoint.ts'
+import { COPY_ID_PREFIX, type TopicConfigs } from './target-topic.ts'
+import type { Writer } from './writer.ts'
+
+const BATCH_BYTES = 512 * 1024
+const MAX_BUFFERED_BYTES = 128 * 1024 * 1024
+/** Maximum number of `write` calls whose records are not acknowledged. It limits the memory. */
+const MAX_OPEN_WRITES = 8
+const DELIVERY_TIMEOUT_MS = 20_000
+const CLEAN_UP_TIMEOUT_MS = 3_000
+
+interface TopicWriterOptions {
+  readonly topic: string
+  readonly configs: TopicConfigs
+  readonly compression: CompressionName
+  readonly client: KafkaClient
+  readonly copyId: string
+  readonly hasTransactions: boolean
+  readonly committed: Checkpoint
+  readonly pending: Checkpoint | null
+  readonly signal: AbortSignal
+}
+
+/** Fences the earlier runs of the copy, and finds out which of their transactions was the last to commit. */
+export async function openTopicWriter(
+  options: TopicWriterOptions,
+): Promise<Omit<Writer<BatchRecord>, 'convert' | 'mappings'>> {
+  const { client, topic, compression, signal } = options
+  const groupId = COPY_ID_PREFIX + options.copyId
+  const producerOptions = {
+    compression,
+    batchBytes: Math.min(BATCH_BYTES, Number(options.configs['max.message.bytes'] ?? BATCH_BYTES) / 2),
+    maxBufferedBytes: MAX_BUFFERED_BYTES,
+    deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
+    allowAutoTopicCreation: false,
+  }
+  const transaction = options.hasTransactions
+    ? client.transactionalProducer({ ...producerOptions, transactionalId: groupId })
+    : null
+  const producer: Producer | TransactionalProducer = transaction ?? client.producer(producerOptions)
+  const callOptions = { signal, timeoutMs: DELIVERY_TIMEOUT_MS }
+  await transaction?.init(callOptions)
+  const openWrites: Promise<unknown>[] = []
+  let isInTransaction = false
+  return {
+    start: await findLastCommit(options, groupId),
+    async write(records) {
+      if (records.length === 0) return
+      if (!isInTransaction) await transaction?.begin(callOptions)
+      isInTransaction = true
+      const sent = producer.sendBatch(topic, records, { timeoutMs: DELIVERY_TIMEOUT_MS })
+      sent.catch(() => {}) // a later call awaits the promise
+      if (openWrites.push(sent) > MAX_OPEN_WRITES) await openWrites.shift()
+    },
+    async commit(checkpoint, savePending) {
+      await Promise.all(openWrites.splice(0))
+      if (transaction !== null && isInTransaction) {
+        savePending()
+        const marker = { topic, partition: 0, offset: 0, metadata: String(checkpoint.sequence) }
+        await transaction.sendOffsets([marker], { groupId, member: null }, callOptions)
+        await transaction.commit(callOptions)
+        isInTransaction = false
+        return { ...checkpoint, lastTransaction: checkpoint.sequence }
+      }
+      isInTransaction = false
+      return checkpoint
+    },
+    async finish() {
+      if (transaction === null) return
+      // The group expires by itself if it cannot be deleted. Reading it waits until the last transaction has ended.
+      const cleanUpOptions = { timeoutMs: CLEAN_UP_TIMEOUT_MS, requireStable: true }
+      await client.admin
+        .listGroupOffsets([groupId], cleanUpOptions)
+        .then(() => client.admin.deleteGroups([groupId], cleanUpOptions))
+        .catch(() => {})
+    },
+    close: () => producer.close(),
+  }
+}
+
+async function findLastCommit(
+  { client, committed, pending, signal }: TopicWriterOptions,
+  groupId: string,
+): Promise<Checkpoint> {
+  if (pending === null) return committed
+  const [group] = await client.admin.listGroupOffsets([groupId], { requireStable: true, signal })
+  const error = group?.error ?? group?.partitions[0]?.error ?? null
+  if (error !== null && error.errorName !== 'GROUP_ID_NOT_FOUND') throw error
+  const sequence = Number(group?.partitions[0]?.metadata || 0)
+  if (sequence === pending.sequence) return { ...pending, lastTransaction: sequence }
+  if (sequence === committed.lastTransaction) return committed
+  const [least, most] = [committed, pending].map(({ progress }) => progress.counts.written)
+  throw new AppError(
+    'not-found',
+    `The group ${groupId} has expired or was deleted, so Loupe cannot tell whether ${least} or ${most} records were written. Start a new copy.`,
+  )
+}

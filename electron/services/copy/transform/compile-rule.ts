@@ -1,0 +1,151 @@
+/** Compiles the rules of a copy to functions that change a record. */
+import { type JsonNode, parseJsonNode } from '#broker/serde/json-node'
+import { PayloadError } from '#broker/serde/payload-error'
+import { isJson, readText } from '#broker/serde/text-decoder'
+import type { CopyRule } from '#contract/copy'
+import type { MaskingRules } from '#contract/settings'
+import { MASK, Masker } from '../../shared/payloads/masker.ts'
+import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import { BadRecordError, PARTS } from '../source-record.ts'
+import type { Draft } from './draft.ts'
+import { editJson, mapScalars } from './edit-json.ts'
+import { Hasher } from './hasher.ts'
+import { compileScriptRule } from './script-rule.ts'
+
+export interface RuleSettings {
+  readonly hashSecret: string
+  readonly maskingRules: MaskingRules
+}
+
+/** `absent`: the record lacks the part that the rule names. @throws BadRecordError. */
+export type RuleStep = (draft: Draft) => 'applied' | 'absent' | 'dropped'
+
+type PartRule = Extract<CopyRule, { readonly target: unknown }>
+
+/** What a rule makes of a JSON value, of text and of bytes. Null removes them. */
+interface Replacer {
+  readonly json: (node: JsonNode) => string | null
+  readonly text: (text: string) => string | null
+  readonly bytes: (bytes: Buffer) => Buffer | null
+}
+
+/** @throws AppError with code `invalid-input` for invalid JavaScript or an invalid masking pattern. */
+export function compileRule(rule: CopyRule, settings: RuleSettings): RuleStep {
+  if (rule.action === 'maskingRules') return compileMasking(new Masker(settings.maskingRules))
+  if (rule.action === 'script') {
+    const run = compileScriptRule(rule.source)
+    return (draft) => (run(draft) ? 'applied' : 'dropped')
+  }
+  const { target } = rule
+  const replacer = createReplacer(rule, new Hasher(settings.hashSecret))
+  if (target.type === 'header') return compileHeaderRule(rule, target.name, replacer)
+  if (!('path' in target))
+    return (draft) => replacePart(draft, target.type, { replacer, isSet: rule.action === 'set' })
+  const part = target.type === 'field' ? 'value' : 'key'
+  const missing = rule.action === 'set' ? toJson(rule.value) : undefined
+  return (draft) => {
+    const text = draft.readJson(part)
+    if (text === null) return 'absent'
+    let isFound = missing !== undefined
+    const replace = (node: JsonNode) => {
+      isFound = true
+      return replacer.json(node)
+    }
+    draft.write(part, editJson(text, parse(text), { path: target.path, replace, missing }))
+    return isFound ? 'applied' : 'absent'
+  }
+}
+
+function createReplacer(rule: PartRule, hasher: Hasher): Replacer {
+  switch (rule.action) {
+    case 'remove':
+      return { json: () => null, text: () => null, bytes: () => null }
+    case 'set':
+      return { json: () => toJson(rule.value), text: () => rule.value, bytes: () => Buffer.from(rule.value) }
+    case 'mask':
+      return {
+        json: (node) =>
+          mapScalars(node, ({ kind }) => ({ string: `"${MASK}"`, number: '0', boolean: 'false' })[kind]),
+        text: (text) => (/^-?\d+$/.test(text) ? '0' : MASK),
+        bytes: (bytes) => Buffer.alloc(bytes.length),
+      }
+    case 'hash':
+      return {
+        json: (node) =>
+          mapScalars(node, (scalar) => {
+            if (scalar.kind === 'string') return JSON.stringify(hasher.hashText(scalar.value))
+            return scalar.kind === 'number' ? hasher.hashNumber(scalar.text) : String(scalar.value)
+          }),
+        text: (text) => hasher.hashText(text),
+        bytes: (bytes) => Buffer.alloc(bytes.length, hasher.hashBytes(bytes)),
+      }
+  }
+}
+
+function replacePart(
+  draft: Draft,
+  part: PayloadPart,
+  { replacer, isSet }: { readonly replacer: Replacer; readonly isSet: boolean },
+): ReturnType<RuleStep> {
+  const content = draft.read(part)
+  if (content === null && !isSet) return 'absent'
+  if (typeof content !== 'string') draft.write(part, replacer.bytes(content ?? Buffer.alloc(0)))
+  else {
+    const staysJson = draft.isEncodedJson(part) || (!isSet && /^\s*[[{"]/.test(content) && isJson(content))
+    draft.write(part, staysJson && isJson(content) ? replacer.json(parse(content)) : replacer.text(content))
+  }
+  return 'applied'
+}
+
+function compileHeaderRule(rule: PartRule, name: string, replacer: Replacer): RuleStep {
+  const matcher = new Masker({ fields: [name], patterns: [] })
+  return (draft) => {
+    const isFound = draft.headers.some(({ key }) => matcher.hidesField(key))
+    draft.headers = draft.headers.flatMap((header) => {
+      if (!matcher.hidesField(header.key)) return header
+      if (rule.action === 'remove') return []
+      if (header.value === null && rule.action !== 'set') return header
+      const bytes = header.value ?? Buffer.alloc(0)
+      const text = readText(bytes)
+      return {
+        key: header.key,
+        value: typeof text === 'string' ? Buffer.from(replacer.text(text) ?? '') : replacer.bytes(bytes),
+      }
+    })
+    if (rule.action !== 'set') return isFound ? 'applied' : 'absent'
+    if (!isFound) draft.headers = [...draft.headers, { key: name, value: Buffer.from(rule.value) }]
+    return 'applied'
+  }
+}
+
+/** Binary data is hidden completely, as on the screen. */
+function compileMasking(masker: Masker): RuleStep {
+  const hidden = Buffer.from(MASK)
+  return (draft) => {
+    for (const part of PARTS) {
+      const content = draft.read(part)
+      if (content !== null) draft.write(part, typeof content === 'string' ? masker.mask(content) : hidden)
+    }
+    draft.headers = draft.headers.map(({ key, value }) => {
+      if (value === null || /^__(key|value)_schema_id$/.test(key)) return { key, value }
+      const text = readText(value)
+      return {
+        key,
+        value: typeof text === 'string' && !masker.hidesField(key) ? Buffer.from(masker.mask(text)) : hidden,
+      }
+    })
+    return 'applied'
+  }
+}
+
+function toJson(text: string): string {
+  return isJson(text) ? text : JSON.stringify(text)
+}
+
+function parse(text: string): JsonNode {
+  try {
+    return parseJsonNode(text, { allowsDuplicateKeys: true })
+  } catch (error) {
+    throw error instanceof PayloadError ? new BadRecordError(error.message) : error
+  }
+}

@@ -1,0 +1,71 @@
+/** A record while the rules change it. A part that no rule changes keeps its bytes. */
+import type { Int64 } from '#broker/base/int64'
+import { isJson } from '#broker/serde/text-decoder'
+import type { RecordHeader } from '#broker/wire/record'
+import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
+import { type PayloadReader, readEnvelopePayload } from '../payload-reader.ts'
+import { BadRecordError, SourceRecord } from '../source-record.ts'
+
+export class Draft {
+  readonly record: SourceRecord
+  headers: readonly RecordHeader[]
+  timestampMs: Int64
+  readonly #payloads: PayloadReader
+  /** A string is text that is not encoded yet. */
+  readonly #changes: Partial<Record<PayloadPart, string | Buffer | null>> = {}
+
+  /** @throws The same errors as `PayloadReader.open`. */
+  constructor(record: SourceRecord, payloads: PayloadReader) {
+    payloads.open(record)
+    this.record = record
+    this.headers = record.headers()
+    this.timestampMs = record.timestampMs
+    this.#payloads = payloads
+  }
+
+  /** Returns the text of a part, or its bytes if it is binary. */
+  read(part: PayloadPart): string | Buffer | null {
+    const change = this.#changes[part]
+    if (change !== undefined) return change
+    const bytes = this.record[part]()
+    if (bytes === null) return null
+    if (this.#payloads.decode(part)?.format === 'connect') return readEnvelopePayload(bytes.toString())
+    const text = this.#payloads.text(part, bytes)
+    return typeof text === 'string' ? text : bytes
+  }
+
+  /** @throws BadRecordError for a binary part, so that a record never passes a rule unmasked. */
+  readJson(part: PayloadPart): string | null {
+    const content = this.read(part)
+    if (content === null || content.length === 0) return null
+    if (typeof content === 'string' && isJson(content)) return content
+    const text = typeof content === 'string' ? content : this.#payloads.text(part, content)
+    throw new BadRecordError(
+      `A rule changes a field, but the ${part} is not JSON.${typeof text === 'string' ? '' : ` ${text.reason}`}`,
+    )
+  }
+
+  /** True if the text of the part comes from a schema or a format such as MessagePack, and must stay JSON. */
+  isEncodedJson(part: PayloadPart): boolean {
+    const decoded = this.#payloads.decode(part)
+    return decoded !== null && 'kind' in decoded && decoded.kind === 'json'
+  }
+
+  write(part: PayloadPart, content: string | Buffer | null): void {
+    if (content !== this.read(part)) this.#changes[part] = content
+  }
+
+  /** @throws BadRecordError if a changed text does not match its schema or format. */
+  toRecord(): SourceRecord {
+    const { record, headers, timestampMs } = this
+    const toBytes = (part: PayloadPart) => {
+      const change = this.#changes[part]
+      if (change === undefined) return record[part]()
+      return typeof change === 'string' ? this.#payloads.encode(part, change, record[part]()) : change
+    }
+    const details =
+      timestampMs === record.timestampMs ? record.details : { ...record.details, hasNoTimestamp: false }
+    const content = { key: toBytes('key'), value: toBytes('value'), headers, timestampMs }
+    return SourceRecord.create(content, { partition: record.partition, offset: record.offset, details })
+  }
+}

@@ -1,0 +1,94 @@
+/** Runs a user's JavaScript on a record, in the sandbox of the filters and with the same variables. */
+import { z } from 'zod'
+import { compileInSandbox, getErrorMessage } from '../../shared/records/sandbox.ts'
+import { BadRecordError } from '../source-record.ts'
+import type { Draft } from './draft.ts'
+
+/** A part that the code has not changed is missing. */
+const Changes = z.object({
+  key: z.string().nullish(),
+  value: z.string().nullish(),
+  headers: z.record(z.string(), z.string().nullable()),
+  timestamp: z.number().refine(Number.isInteger),
+})
+
+/**
+ * The code between the user's function and this thread. An integer that a double would round becomes a BigInt, and a
+ * number that the function leaves in its place keeps its text, such as 12.50.
+ */
+const wrap = (source: string) => `((run) => {
+  const { parse, stringify, rawJSON } = JSON
+  return (key, text, headersText, partition, offset, timestamp) => {
+    const sources = new Map()
+    function revive(name, value, { source }) {
+      if (typeof value !== 'number' || String(value) === source) return value
+      if (/^-?\\d{16,}$/.test(source)) return BigInt(source)
+      sources.set(this, (sources.get(this) ?? new Map()).set(name, source))
+      return value
+    }
+    function replace(name, value) {
+      const source = typeof value === 'bigint' ? String(value) : sources.get(this)?.get(name)
+      return source !== undefined && (typeof value === 'bigint' || Number(source) === value) ? rawJSON(source) : value
+    }
+    const toText = (value) => (value === undefined || value === null ? null : typeof value === 'string' ? value : stringify(value, replace))
+    let value = text
+    try {
+      if (text !== null && !/^\\s*"/.test(text)) value = parse(text, revive)
+    } catch {}
+    const textBefore = toText(value)
+    const after = run(key, value, parse(headersText), partition, offset, timestamp)
+    if (after === null) return null
+    return stringify({
+      key: toText(after.key) === key ? undefined : toText(after.key),
+      value: toText(after.value) === textBefore ? undefined : toText(after.value),
+      headers: Object.fromEntries(Object.entries(after.headers ?? {}).map(([name, header]) => [name, toText(header)])),
+      timestamp: Number(after.timestamp),
+    })
+  }
+})((key, value, headers, partition, offset, timestamp) => {
+  const result = (() => { ${source}\n })()
+  if (typeof result === 'object' && result !== null) throw new TypeError('assign to value instead of returning it')
+  return result === false || result === null ? null : { key, value, headers, timestamp }
+})`
+
+/** The result returns false if the code drops the record. @throws AppError if the code is not valid JavaScript. */
+export function compileScriptRule(source: string): (draft: Draft) => boolean {
+  const run = compileInSandbox(wrap(source), 'function')
+  return (draft) => {
+    const { partition, offset } = draft.record
+    const [key, value] = [draft.read('key'), draft.read('value')].map(
+      (content) => content?.toString() ?? null,
+    )
+    const headers = new Map(draft.headers.map((header) => [header.key, header.value?.toString() ?? null]))
+    const timestamp = Number(draft.timestampMs)
+    let result: unknown
+    try {
+      result = run(
+        key ?? null,
+        value ?? null,
+        JSON.stringify(Object.fromEntries(headers)),
+        partition,
+        offset,
+        timestamp,
+      )
+    } catch (cause) {
+      throw new BadRecordError(`The function failed: ${getErrorMessage(cause)}.`)
+    }
+    if (result === null) return false
+    const changes = Changes.safeParse(typeof result === 'string' ? JSON.parse(result) : null).data
+    if (changes === undefined)
+      throw new BadRecordError('The function must leave a whole number in timestamp.')
+    if (changes.key !== undefined) draft.write('key', changes.key)
+    if (changes.value !== undefined) draft.write('value', changes.value)
+    if (changes.timestamp !== timestamp) draft.timestampMs = changes.timestamp
+    // A header whose text is the same keeps its bytes and its repetitions.
+    const texts = new Map(Object.entries(changes.headers))
+    draft.headers = [
+      ...draft.headers.filter((header) => texts.get(header.key) === headers.get(header.key)),
+      ...[...texts].flatMap(([name, text]) =>
+        text === headers.get(name) ? [] : { key: name, value: text === null ? null : Buffer.from(text) },
+      ),
+    ]
+    return true
+  }
+}

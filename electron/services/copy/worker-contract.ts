@@ -1,0 +1,99 @@
+/**
+ * The methods of the thread that copies records. The caller and the thread come from the same build, so the inputs and
+ * outputs are not validated.
+ */
+import { z } from 'zod'
+import { COMPRESSION_NAMES } from '#broker/wire/compression/codec'
+import {
+  type CopyPlan,
+  CopyProgress,
+  CopySpec,
+  type CopySpeed,
+  FileSource,
+  TopicSource,
+} from '#contract/copy'
+import { query, stream } from '#contract/define'
+import type { MaskingRules } from '#contract/settings'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { RuleSettings } from './transform/compile-rule.ts'
+
+/** A copy whose SQL result has become a file, and whose file target has its name. */
+export const ResolvedSpec = CopySpec.extend({
+  source: z.discriminatedUnion('type', [TopicSource, FileSource]),
+})
+export type ResolvedSpec = z.infer<typeof ResolvedSpec>
+
+/** What a plan decides, and all runs of a copy keep to. */
+export const Decisions = z.object({
+  partitions: CopyProgress.shape.partitions,
+  /** The id of the source topic, or the fingerprint of the file. */
+  sourceId: z.string().nullable(),
+  compression: z.enum(COMPRESSION_NAMES),
+  partitioning: z.enum(['same', 'key']),
+  hasTransactions: z.boolean(),
+  newTopic: z
+    .object({
+      partitionCount: z.number().int(),
+      /** True if the rest of a file can name higher partitions than the sample. */
+      isCountOpen: z.boolean(),
+      configs: z.record(z.string(), z.string()),
+    })
+    .nullable(),
+  /** The schemas of the values, oldest first, if the plan has seen all. They are registered in this order. */
+  valueSchemaIds: z.array(z.number().int()),
+})
+export type Decisions = z.infer<typeof Decisions>
+
+export interface PlanCall extends RuleSettings {
+  readonly spec: ResolvedSpec
+  /** Null for a file. */
+  readonly sourceAddress: ClusterAddress | null
+  readonly targetAddress: ClusterAddress | null
+  /** The rules that mask the preview and an export. Undefined while masking is off. */
+  readonly screenMasking: MaskingRules | undefined
+}
+
+export interface RunCall extends PlanCall {
+  readonly id: string
+  readonly decisions: Decisions
+  readonly checkpointFile: string
+  /** If true, the run only completes the target of a cancelled copy. */
+  readonly isCancelled: boolean
+}
+
+export interface RunEvent {
+  readonly progress: CopyProgress
+  readonly isComplete: boolean
+}
+
+const errors = [
+  'not-connected',
+  'timeout',
+  'not-found',
+  'broker-error',
+  'invalid-input',
+  'unsupported',
+] as const
+
+export const workerContract = {
+  copier: {
+    plan: query({
+      doc: 'Runs a copy on a sample. `unchangedFields` are the fields of the values that no rule changes.',
+      input: z.custom<PlanCall>(),
+      output: z.custom<{ plan: CopyPlan; decisions: Decisions; unchangedFields: string[] }>(),
+      errors: [...errors],
+    }),
+    run: stream({
+      doc: 'Continues a copy from its checkpoint, and sends the progress after each commit.',
+      input: z.custom<RunCall>(),
+      item: z.custom<RunEvent>(),
+      errors: [...errors],
+    }),
+    steer: query({
+      doc: 'Changes the speed of a run. Without a speed, it makes the run commit and end.',
+      input: z.custom<{ id: string; speed: CopySpeed | null }>(),
+      output: z.null(),
+      errors: [],
+    }),
+  },
+} as const
