@@ -19,7 +19,13 @@ export const FILE_GROUPS = {
   integration: {
     pattern: '{broker,electron}/**/*.integration.test.ts',
     defaultTier: 'fast',
-    exceptions: ['development-security', 'large-json-schemas', 'local-cluster-service', 'offset-failover'],
+    exceptions: [
+      'copy-commands',
+      'development-security',
+      'large-json-schemas',
+      'local-cluster-service',
+      'offset-failover',
+    ],
   },
   /** The fast tier has one file for each third-party client, and the checks of the released versions. */
   wire: {

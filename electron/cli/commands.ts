@@ -5,6 +5,7 @@ import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
 import { connections } from './commands/connections.ts'
 import { consume } from './commands/consume.ts'
+import { copy, exportRecords, importRecords } from './commands/copy.ts'
 import { groups } from './commands/groups.ts'
 import { mcp } from './commands/mcp.ts'
 import { produce } from './commands/produce.ts'
@@ -30,6 +31,9 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   topics,
   consume,
   produce,
+  copy,
+  importRecords,
+  exportRecords,
   groups,
   schemas,
   acls,

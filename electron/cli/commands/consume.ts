@@ -20,7 +20,7 @@ import {
 } from '../read-records.ts'
 import { toPrintableText } from '../terminal.ts'
 
-const FLAGS = {
+export const CONSUME_FLAGS = {
   from: textFlag(
     'POSITION',
     'earliest (default), latest, an offset, a time, or group:ID for the offsets of a group',
@@ -50,7 +50,7 @@ const FLAGS = {
   spreadsheet: FORMAT_FLAGS.spreadsheet,
 }
 
-type ConsumeCall = ClusterCall<typeof FLAGS>
+type ConsumeCall = ClusterCall<typeof CONSUME_FLAGS>
 
 export const consume = clusterCommand({
   usage: 'consume <topic>',
@@ -60,7 +60,7 @@ export const consume = clusterCommand({
     'consume orders --last 10 --follow',
     'consume orders --from "2h ago" --filter "status = failed" --format json',
   ],
-  flags: FLAGS,
+  flags: CONSUME_FLAGS,
   run: (call) => {
     const { flags, options } = call
     const [topic = ''] = call.args
@@ -73,7 +73,10 @@ export const consume = clusterCommand({
   },
 })
 
-async function toScanInput(call: ConsumeCall, topic: string): Promise<ScanInput> {
+/** The flags that select and decode records. */
+type RangeFlags = Omit<typeof CONSUME_FLAGS, 'follow' | 'format' | 'spreadsheet'>
+
+export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string): Promise<ScanInput> {
   const { flags, connectionId } = call
   return {
     connectionId,

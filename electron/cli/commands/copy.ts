@@ -1,0 +1,284 @@
+/** `loupe copy`, `loupe import` and `loupe export-records` */
+import path from 'node:path'
+import type { ConnectionProfile } from '#contract/connections'
+import {
+  type CopyRule,
+  CopySpec,
+  type CopySpecInput,
+  ImportFormat,
+  MAX_SKIPPED_RECORDS,
+  type TopicTarget,
+} from '#contract/copy'
+import { AppError } from '#contract/errors'
+import { parseRuleTarget } from '#contract/logic/rule-target'
+import { ExportFormat } from '#contract/messages'
+import { TopicName } from '#contract/values'
+import { UsageError } from '../../options.ts'
+import type { ChangeCall, ClusterCall } from '../call.ts'
+import { changeCommand, clusterCommand } from '../command.ts'
+import { confirmPlan } from '../confirm-plan.ts'
+import {
+  choiceFlag,
+  type FlagValues,
+  FORMAT_FLAGS,
+  integerFlag,
+  listFlag,
+  pairsFlag,
+  switchFlag,
+  textFlag,
+} from '../flags.ts'
+import { describeSkipped, followCopy } from '../follow-copy.ts'
+import { parseFilters, withTopicSuggestion } from '../read-records.ts'
+import { selectConnection } from '../select-connection.ts'
+import { CONSUME_FLAGS, toScanInput } from './consume.ts'
+
+const pick = <Name extends keyof typeof CONSUME_FLAGS>(...names: readonly Name[]) =>
+  // The cast is safe, because the entries have exactly these names.
+  Object.fromEntries(names.map((name) => [name, CONSUME_FLAGS[name]])) as Pick<typeof CONSUME_FLAGS, Name>
+
+const RANGE_FLAGS = pick('from', 'to', 'partition', 'read-uncommitted', 'key-format', 'value-format')
+
+const PIPELINE_FLAGS = {
+  ...pick('filter', 'where', 'case-sensitive'),
+  mask: listFlag('PART', 'hide a field such as card.number, or key, value or header:NAME'),
+  hash: listFlag('PART', 'replace a part with a hash of the same type; equal values stay equal'),
+  remove: listFlag('PART', 'remove a part'),
+  set: pairsFlag('set a part'),
+  transform: textFlag('SCRIPT', 'JavaScript that assigns key, value, headers or timestamp; it runs last'),
+  rate: integerFlag('write at most this many records per second', { min: 1, max: 1e9 }),
+  'as-recorded': switchFlag('keep the time between the records'),
+  'max-skipped': integerFlag('skip and list up to this many bad records (default: 0, stop at the first)', {
+    min: 0,
+    max: MAX_SKIPPED_RECORDS,
+  }),
+  resume: textFlag('ID', 'continue an interrupted or failed run of the same command'),
+}
+
+const TARGET_FLAGS = {
+  partitioning: choiceFlag('keep the partition, or choose it by key', ['auto', 'same', 'key'], 'auto'),
+  partitions: integerFlag('the number of partitions, if the target is new', { min: 1, max: 10_000 }),
+  timestamps: choiceFlag('the timestamps to write', ['keep', 'now'], 'keep'),
+  schemas: choiceFlag('map schema ids, keep the bytes, or write JSON', ['map', 'keep', 'json'], 'map'),
+  subject: textFlag('NAME', 'the subject of the values in the target (default: TOPIC-value)'),
+  'no-transactions': switchFlag('write without transactions; after a crash, records can arrive twice'),
+}
+
+export const copy = changeCommand({
+  usage: 'copy <source> <target>',
+  summary: 'copy the records of a topic to another topic, also of another cluster',
+  examples: [
+    'copy orders orders.replay --from "2h ago" --rate 1000',
+    'copy payments payments -c "Shop production" --target-connection local --hash key --mask card.number',
+  ],
+  flags: {
+    'target-connection': textFlag('NAME', 'the saved connection of the target (default: that of the source)'),
+    'target-bootstrap': textFlag('HOST:PORT', 'the address of the target cluster'),
+    'target-command-config': textFlag('FILE', 'like --command-config, for the target'),
+    'target-schema-registry': textFlag('URL', 'like --schema-registry, for the target'),
+    ...RANGE_FLAGS,
+    ...PIPELINE_FLAGS,
+    ...TARGET_FLAGS,
+  },
+  run: async (call) => {
+    const { flags } = call
+    const [topic = '', targetTopic = ''] = call.args
+    const address = {
+      connection: flags['target-connection'],
+      bootstrap: flags['target-bootstrap'],
+      'command-config': flags['target-command-config'],
+      'schema-registry': flags['target-schema-registry'],
+    }
+    const hasOwnTarget = Object.values(address).some((text) => text !== undefined)
+    const connection = hasOwnTarget
+      ? await selectConnection({ ...call, flags: { ...flags, ...address } })
+      : call.connection
+    const source = await toTopicSource(call, topic)
+    return withTopicSuggestion({ ...call, ...call.options, topic }, () =>
+      copyToTopic(call, { source, connection, topic: targetTopic }),
+    )
+  },
+})
+
+export const importRecords = changeCommand({
+  usage: 'import <file> <topic>',
+  summary: 'write the records of an export, JSON, CSV, Parquet, kcat -J or plain lines to a topic',
+  examples: [
+    'import orders.ndjson orders',
+    'import customers.csv customers --key-column id --max-skipped 100',
+  ],
+  flags: {
+    'file-format': choiceFlag('the format, if detecting it fails', ImportFormat.options, undefined),
+    'key-column': textFlag('NAME', 'the column or field with the key; "" for none'),
+    'value-column': textFlag('NAME', 'the same for the value; "" for the whole row'),
+    'headers-column': textFlag('NAME', 'the same for the headers'),
+    'timestamp-column': textFlag('NAME', 'the same for the timestamp'),
+    'partition-column': textFlag('NAME', 'the same for the partition'),
+    ...PIPELINE_FLAGS,
+    ...TARGET_FLAGS,
+  },
+  run: (call) => {
+    const { flags, connection } = call
+    const [file = '', topic = ''] = call.args
+    if (file === '-') throw new UsageError('import reads a file. For stdin, use loupe produce.')
+    const parts = ['key', 'value', 'headers', 'timestamp', 'partition'] as const
+    const columns = Object.fromEntries(
+      parts.flatMap((part) =>
+        flags[`${part}-column`] === undefined ? [] : [[part, flags[`${part}-column`] || null]],
+      ),
+    )
+    return copyToTopic(call, {
+      source: { type: 'file', path: path.resolve(file), format: flags['file-format'], columns },
+      connection,
+      topic,
+    })
+  },
+})
+
+export const exportRecords = clusterCommand({
+  usage: 'export-records <topic> <file>',
+  summary: 'write the records of a topic to a new file, which import reads back exactly',
+  examples: [
+    'export-records orders orders.ndjson',
+    'export-records orders failed.parquet --filter "status = failed"',
+  ],
+  use: 'change',
+  flags: {
+    'file-format': choiceFlag(
+      'the format, if the extension does not name it',
+      ExportFormat.options,
+      undefined,
+    ),
+    ...RANGE_FLAGS,
+    ...PIPELINE_FLAGS,
+    ...FORMAT_FLAGS,
+  },
+  run: async (call) => {
+    const { flags, client, options } = call
+    const [topic = '', file = ''] = call.args
+    if (file === '-') throw new UsageError('export-records writes a file. For stdout, use loupe consume.')
+    const format =
+      flags['file-format'] ??
+      ExportFormat.safeParse(path.extname(file).slice(1).toLowerCase()).data ??
+      'ndjson'
+    const target = {
+      type: 'file',
+      path: path.resolve(file),
+      format,
+      csvForm: flags.spreadsheet ? 'spreadsheet' : 'raw',
+    } as const
+    const input = {
+      ...toPipeline(flags),
+      source: await toTopicSource(call, topic),
+      target,
+      resumes: flags.resume,
+    }
+    const { id } = await withTopicSuggestion({ ...call, ...options, topic }, () => client.copy.export(input))
+    return followCopy(call, id)
+  },
+})
+
+async function toTopicSource(call: ClusterCall<typeof RANGE_FLAGS & typeof PIPELINE_FLAGS>, topic: string) {
+  const scan = await toScanInput(
+    { ...call, flags: { ...call.flags, limit: undefined, last: undefined } },
+    topic,
+  )
+  return { ...scan, type: 'topic' as const }
+}
+
+async function copyToTopic(
+  call: ChangeCall<typeof PIPELINE_FLAGS & typeof TARGET_FLAGS>,
+  {
+    source,
+    connection,
+    topic,
+  }: {
+    readonly source: CopySpecInput['source']
+    readonly connection: ConnectionProfile
+    readonly topic: string
+  },
+): Promise<number> {
+  const { flags, client, options } = call
+  const nameProblem = TopicName.safeParse(topic).error?.issues[0]?.message
+  if (nameProblem !== undefined) throw new UsageError(`"${topic}" is not a topic name. ${nameProblem}`)
+  const { partitioning, timestamps, schemas, subject } = flags
+  const connectionId = connection.id
+  const target: TopicTarget = {
+    type: 'topic',
+    connectionId,
+    topic,
+    partitioning,
+    partitionCount: flags.partitions,
+    timestamps,
+    schemas,
+    subject,
+    usesTransactions: !flags['no-transactions'],
+  }
+  const spec = { ...CopySpec.parse({ ...toPipeline(flags), source, target }), target }
+  const plan = flags.resume === undefined ? await client.copy.plan(spec, options) : null
+  if (typeof plan?.problem === 'string')
+    throw new AppError('invalid-input', `${plan.problem} Nothing was changed.`)
+  const row = (action: string, object: string, facts = {}) => ({
+    action,
+    object,
+    records: null,
+    bytes: null,
+    isEstimate: null,
+    ...facts,
+  })
+  const rows = [
+    ...(plan?.topic?.isNew ? [row('Create topic', topic)] : []),
+    ...(plan?.schemas.flatMap(({ state, targetSubject }) =>
+      state === 'new' ? row('Register schema', targetSubject) : [],
+    ) ?? []),
+    plan === null
+      ? row('Resume', topic)
+      : row('Write records', topic, {
+          records: plan.recordCount,
+          bytes: plan.sizeBytes,
+          isEstimate: !plan.isExact,
+        }),
+  ]
+  const notes = [
+    ...(plan?.warnings ?? []),
+    ...(plan?.topic?.encodingSubjects.map(
+      (name) => `The text is encoded with the latest schema of ${name}.`,
+    ) ?? []),
+    ...(plan?.skipped
+      .slice(0, 1)
+      .map(
+        (first) =>
+          `${plan.sample.skipped} of ${plan.sample.read} sampled records cannot be written. ${describeSkipped(first)}`,
+      ) ?? []),
+  ]
+  const confirmation = await confirmPlan({ ...call, connection }, { rows, notes, objectName: topic })
+  if (confirmation === null) return 0
+  const { id } = await client.copy.start({ ...spec, connectionId, confirmation, resumes: flags.resume })
+  return followCopy(call, id)
+}
+
+function toPipeline(flags: FlagValues<typeof PIPELINE_FLAGS>): Omit<CopySpec, 'source' | 'target'> {
+  if (flags.rate !== undefined && flags['as-recorded'])
+    throw new UsageError('Use either --rate or --as-recorded.')
+  const toTarget = (text: string) => {
+    const target = parseRuleTarget(text)
+    if (target === null) throw new UsageError(`"${text}" is not a field, key, value or header:NAME.`)
+    return target
+  }
+  const rules: CopyRule[] = [
+    ...(['mask', 'hash', 'remove'] as const).flatMap((action) =>
+      flags[action].map((text) => ({ action, target: toTarget(text) })),
+    ),
+    ...flags.set.map(([text, value]) => ({ action: 'set' as const, target: toTarget(text), value })),
+    ...(flags.transform === undefined ? [] : [{ action: 'script' as const, source: flags.transform }]),
+  ]
+  return {
+    filters: parseFilters(flags.filter, flags['case-sensitive']),
+    predicate: flags.where ?? '',
+    rules,
+    speed:
+      flags.rate === undefined
+        ? { type: flags['as-recorded'] ? 'recorded' : 'full' }
+        : { type: 'rate', recordsPerSecond: flags.rate },
+    maxSkipped: flags['max-skipped'] ?? 0,
+  }
+}

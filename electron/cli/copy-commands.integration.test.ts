@@ -1,0 +1,53 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+import { createTestClient, readPartitions } from '../testing/copy-fixture.ts'
+
+const loupe = createCommandFixture()
+let cluster: RunningCluster
+const argsOf = (line: string) => [...line.split(' '), '-b', cluster.bootstrap, '--format', 'json']
+const run = (line: string) => loupe.run(argsOf(line))
+const fileOf = (name: string) => path.join(loupe.dataDirectory, name)
+const resumeIdOf = (stderr: string) => /--resume (\S+)/.exec(stderr)?.[1]
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 })
+})
+afterAll(async () => {
+  await cluster.stop()
+  loupe.remove()
+})
+
+it('imports, copies and exports, and resumes after a bad line and after a kill', async () => {
+  const rows = Array.from({ length: 500 }, (_, id) => (id === 100 ? 'a;b;c' : `${id};secret`))
+  fs.writeFileSync(fileOf('people.csv'), `\ufeffid;name\r\n${rows.join('\r\n')}\r\n`)
+  const importLine = 'import people.csv people --key-column ID --partitions 2 --yes'
+  const stopped = await run(importLine)
+  expect(stopped).toMatchObject({ status: 1, stderr: expect.stringContaining('Stopped at line 102') })
+  const resumed = await run(`${importLine} --max-skipped 1 --resume ${resumeIdOf(stopped.stderr)}`)
+  expect(JSON.parse(resumed.stdout)).toMatchObject([{ state: 'done', read: 500, written: 499, skipped: 1 }])
+
+  const killed = loupe.start(argsOf('copy people people.copy --rate 20 --yes'))
+  const client = createTestClient(cluster.bootstrap)
+  const countCopied = () =>
+    readPartitions(client, 'people.copy').then(
+      (partitions) => partitions.flat().length,
+      () => 0,
+    )
+  await expect.poll(countCopied, { timeout: WAIT_TIMEOUT_MS }).toBeGreaterThan(0)
+  killed.child.kill('SIGKILL')
+  const id = resumeIdOf((await killed.result).stderr)
+  expect(await run(`copy people people.copy --yes --resume ${id}`)).toMatchObject({ status: 0 })
+  expect(await readPartitions(client, 'people.copy')).toEqual(await readPartitions(client, 'people'))
+  await client.close()
+
+  expect(
+    await run('export-records people.copy out.json --filter key=7 --mask name --set header:by=me'),
+  ).toMatchObject({ status: 0 })
+  expect(JSON.parse(fs.readFileSync(fileOf('out.json'), 'utf8'))).toMatchObject([
+    { key: 7, value: { id: 7, name: '••••' }, headers: [{ key: 'by', value: 'me' }] },
+  ])
+})
