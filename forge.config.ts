@@ -1,10 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { MakerDeb } from '@electron-forge/maker-deb'
-import { MakerZIP } from '@electron-forge/maker-zip'
+import { FuseV1Options, FuseVersion } from '@electron/fuses'
+import { FusesPlugin } from '@electron-forge/plugin-fuses'
 import type { ForgeConfig } from '@electron-forge/shared-types'
 import { z } from 'zod'
+import { APP_ID } from './electron/platform/app-id.ts'
 import { externalPackages } from './scripts/entries.ts'
+import { ICON_FOLDER, LINUX_NAME } from './scripts/packaging/app-layout.ts'
+import { readSigningOptions, writeUpdateFeed } from './scripts/packaging/release-settings.ts'
 
 const root = import.meta.dirname
 
@@ -22,7 +25,7 @@ function isPackagedFile(file: string): boolean {
     '/package.json',
     '/CHANGELOG.md',
     '/LICENSE',
-    '/resources/icons',
+    '/resources/icons/256x256.png',
     '/node_modules',
   ]
   if (
@@ -61,17 +64,32 @@ function listUnbundledPackages(): string[] {
 const config: ForgeConfig = {
   packagerConfig: {
     name: 'Loupe',
-    executableName: 'loupe',
+    executableName: process.platform === 'linux' ? LINUX_NAME : 'Loupe',
+    appBundleId: APP_ID,
+    appCategoryType: 'public.app-category.developer-tools',
+    icon: path.join(ICON_FOLDER, 'icon'),
     asar: { unpack: '**/{*.node,*.so,*.so.*,*.dylib,*.dll}' },
     ignore: (file: string) => !isPackagedFile(file),
     prune: false,
     // On machines that cannot download Electron, set ELECTRON_ZIP_DIR to a folder that contains the Electron zip file.
     ...(process.env['ELECTRON_ZIP_DIR'] ? { electronZipDir: process.env['ELECTRON_ZIP_DIR'] } : {}),
+    ...readSigningOptions(process.env),
   },
   rebuildConfig: { onlyModules: [] },
-  makers: [
-    new MakerZIP({}, ['darwin', 'linux', 'win32']),
-    new MakerDeb({ options: { bin: 'loupe' } }, ['linux']),
+  hooks: {
+    packageAfterCopy: async (_config, appFolder) => writeUpdateFeed(path.dirname(appFolder), process.env),
+  },
+  plugins: [
+    // The app can read secrets from the keychain, so other programs must not run their code in it. `file:` keeps its
+    // privileges, because the UI loads modules and workers from it.
+    new FusesPlugin({
+      version: FuseVersion.V1,
+      [FuseV1Options.RunAsNode]: false,
+      [FuseV1Options.EnableNodeOptionsEnvironmentVariable]: false,
+      [FuseV1Options.EnableNodeCliInspectArguments]: false,
+      [FuseV1Options.EnableEmbeddedAsarIntegrityValidation]: true,
+      [FuseV1Options.OnlyLoadAppFromAsar]: true,
+    }),
   ],
 }
 

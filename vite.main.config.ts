@@ -11,6 +11,7 @@ export default defineConfig({
     ssr: true,
     outDir: 'dist/main',
     emptyOutDir: true,
+    license: { fileName: 'THIRD-PARTY-LICENSES.md' },
     target: 'node20',
     minify: false,
     sourcemap: true,

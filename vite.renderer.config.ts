@@ -3,11 +3,12 @@
  * imports only the Monaco modules that it needs (see `ui/code-editor`), so the bundle excludes about eighty unused
  * languages.
  */
+import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 
 export default defineConfig({
-  root: new URL('./renderer', import.meta.url).pathname,
+  root: fileURLToPath(new URL('./renderer', import.meta.url)),
   base: './',
   cacheDir: '../node_modules/.vite-renderer',
   plugins: [react()],
@@ -20,6 +21,7 @@ export default defineConfig({
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
+    license: { fileName: 'THIRD-PARTY-LICENSES.md' },
     target: 'chrome130',
     cssTarget: 'chrome130',
     chunkSizeWarningLimit: 4_500,

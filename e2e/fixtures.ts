@@ -5,7 +5,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { test as base, expect, type Page } from '@playwright/test'
+import { test as base, expect } from '@playwright/test'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { type AppLauncher, openLauncher, type RunningApp } from './launch-app.ts'
 
@@ -23,8 +23,7 @@ interface AppOptions {
   readonly sampleSeconds: number
 }
 
-export interface LoupeApp {
-  readonly page: Page
+export interface LoupeApp extends Omit<RunningApp, 'close'> {
   readonly dataDirectory: string
   /** Stops the app and starts it again with the same data and a new port. */
   readonly restart: () => Promise<LoupeApp>

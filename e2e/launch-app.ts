@@ -2,9 +2,21 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import path from 'node:path'
 import { _electron, type Browser, chromium, type Page } from 'playwright'
+import { assert } from '#broker/base/assert'
+import { APP_FOLDER, LINUX_NAME } from '../scripts/packaging/app-layout.ts'
 import { CHROMIUM_FLAGS } from '../scripts/test-tools.ts'
+import { openDisplay } from './display.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
+
+export const PACKAGED_APP = path.join(APP_FOLDER, LINUX_NAME)
+
+const EXECUTABLES: Partial<Record<NodeJS.Platform, string>> = {
+  win32: 'electron.exe',
+  darwin: 'Electron.app/Contents/MacOS/Electron',
+}
+
+const SANDBOX_FLAGS = process.getuid?.() === 0 ? ['--no-sandbox'] : []
 
 export interface LaunchOptions {
   /** The flags of `npm start`. */
@@ -15,6 +27,8 @@ export interface LaunchOptions {
 
 export interface RunningApp {
   readonly page: Page
+  /** Only in Electron. */
+  readonly clickMenuItem?: (label: string) => Promise<void>
   readonly close: () => Promise<void>
 }
 
@@ -27,13 +41,10 @@ export interface AppLauncher {
 export async function openLauncher(project: string): Promise<AppLauncher> {
   if (project === 'electron') {
     const folder = process.env['ELECTRON_OVERRIDE_DIST_PATH'] ?? path.join(root, 'node_modules/electron/dist')
-    return openElectronLauncher(
-      path.join(folder, process.platform === 'win32' ? 'electron.exe' : 'electron'),
-      [root],
-    )
+    return openElectronLauncher(path.join(folder, EXECUTABLES[process.platform] ?? 'electron'))
   }
   // `npm run package` builds this program.
-  if (project === 'packaged') return openElectronLauncher(path.join(root, 'out/linux-unpacked/loupe'), [])
+  if (project === 'packaged') return openPackagedLauncher(PACKAGED_APP)
   const browser = await chromium.launch({
     args: [...CHROMIUM_FLAGS],
     ...(process.env['LOUPE_CHROMIUM'] ? { executablePath: process.env['LOUPE_CHROMIUM'] } : {}),
@@ -49,7 +60,7 @@ async function launchHeadless(browser: Browser, { flags, onPageError }: LaunchOp
   )
   const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
   const [url, page] = await Promise.all([
-    waitForAppUrl(appProcess),
+    waitForUrl(appProcess, /Loupe is ready at (\S+)/),
     browser.newPage({ viewport: { width: 1280, height: 800 } }),
   ])
   reportPageErrors(page, onPageError)
@@ -64,36 +75,66 @@ async function launchHeadless(browser: Browser, { flags, onPageError }: LaunchOp
   }
 }
 
-function waitForAppUrl(appProcess: ChildProcess): Promise<string> {
+function waitForUrl(appProcess: ChildProcess, pattern: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
-    appProcess.stdout?.on('data', (chunk) => {
-      const [, url] = /Loupe is ready at (\S+)/.exec(String(chunk)) ?? []
+    const output = appProcess.stdout ?? appProcess.stderr
+    output?.on('data', (chunk) => {
+      const [, url] = pattern.exec(String(chunk)) ?? []
       if (url !== undefined) resolve(url)
     })
     appProcess.once('exit', (code) => reject(new TypeError(`the app exited with code ${code}`)))
   })
 }
 
-async function openElectronLauncher(
-  executablePath: string,
-  appArgs: readonly string[],
-): Promise<AppLauncher> {
+async function openElectronLauncher(executablePath: string): Promise<AppLauncher> {
   const display = await openDisplay()
   return {
     launch: async ({ flags, onPageError }) => {
       const app = await _electron.launch({
         executablePath,
-        args: [...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), ...appArgs, '--', ...flags],
-        env: { ...process.env, ...(display === null ? {} : { DISPLAY: display.name }) } as Record<
-          string,
-          string
-        >, // the values of process.env are strings
+        args: [...SANDBOX_FLAGS, root, '--', ...flags],
+        env: { ...process.env, ...display.env } as Record<string, string>, // the values of process.env are strings
       })
       const page = await app.firstWindow()
       reportPageErrors(page, onPageError)
-      return { page, close: () => app.close() }
+      const clickMenuItem = (label: string) =>
+        app.evaluate(({ Menu }, label) => {
+          const items = Menu.getApplicationMenu()?.items.flatMap(({ submenu }) => submenu?.items ?? [])
+          items?.find((item) => item.label === label)?.click()
+        }, label)
+      return { page, clickMenuItem, close: () => app.close() }
     },
-    close: async () => display?.close(),
+    close: async () => display.close(),
+  }
+}
+
+/** The fuses of a packaged app turn off Node's inspector, which `_electron` needs, so this connects to Chromium. */
+export async function openPackagedLauncher(
+  executablePath: string,
+  env: Readonly<Record<string, string>> = {},
+): Promise<AppLauncher> {
+  const display = await openDisplay()
+  return {
+    launch: async ({ flags, onPageError }) => {
+      const appProcess = spawn(executablePath, [...SANDBOX_FLAGS, '--remote-debugging-port=0', ...flags], {
+        stdio: ['ignore', 'ignore', 'pipe'],
+        env: { ...process.env, ...display.env, ...env },
+      })
+      const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
+      const browser = await chromium.connectOverCDP(
+        await waitForUrl(appProcess, /DevTools listening on (\S+)/),
+      )
+      const [context] = browser.contexts()
+      assert(context !== undefined, 'Electron has a default context')
+      const page = context.pages()[0] ?? (await context.waitForEvent('page'))
+      reportPageErrors(page, onPageError)
+      const close = async () => {
+        appProcess.kill('SIGTERM')
+        await whenExited
+      }
+      return { page, close }
+    },
+    close: async () => display.close(),
   }
 }
 
@@ -102,22 +143,4 @@ function reportPageErrors(page: Page, onPageError: LaunchOptions['onPageError'])
   page.on('console', (message) => {
     if (message.type() === 'error') onPageError(message.text())
   })
-}
-
-/** Starts a virtual display if LOUPE_XVFB is set. Xvfb selects a free display number and prints it. */
-async function openDisplay(): Promise<{ readonly name: string; readonly close: () => void } | null> {
-  const xvfbPath = process.env['LOUPE_XVFB']
-  if (!xvfbPath) return null
-  const xvfbProcess = spawn(
-    xvfbPath,
-    ['-displayfd', '1', '-screen', '0', '1680x1050x24', '-nolisten', 'tcp'],
-    {
-      stdio: ['ignore', 'pipe', 'ignore'],
-    },
-  )
-  const displayNumber = await new Promise<string>((resolve, reject) => {
-    xvfbProcess.stdout.once('data', (chunk) => resolve(String(chunk).trim()))
-    xvfbProcess.once('exit', (code) => reject(new TypeError(`Xvfb exited with code ${code}`)))
-  })
-  return { name: `:${displayNumber}`, close: () => void xvfbProcess.kill() }
 }

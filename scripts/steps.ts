@@ -45,7 +45,8 @@ export function runCommand(
 ): Promise<boolean> {
   const binFolder = path.join(root, 'node_modules', '.bin')
   const isNode = program === 'node'
-  const child = spawn(isNode ? process.execPath : path.join(binFolder, program), args, {
+  // Other programs are found on the PATH below. On Windows, the shell would split a full path at its spaces.
+  const child = spawn(isNode ? process.execPath : program, args, {
     cwd: root,
     stdio: ['ignore', 'inherit', 'inherit'],
     shell: process.platform === 'win32' && !isNode,

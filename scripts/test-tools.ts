@@ -22,9 +22,10 @@ export const CHROMIUM_FLAGS = [
   '--disable-sync',
 ] as const
 
-/** Debian packages that Electron needs at run time, and a virtual display. */
+/** Debian packages that Electron needs at run time, a virtual display, and `zip` for `npm run package`. */
 const ELECTRON_PACKAGES = [
   'xvfb',
+  'zip',
   'xauth',
   'libgtk-3-0',
   'libnss3',
@@ -92,7 +93,9 @@ export function findElectronRuntime():
     }
   }
   if (process.platform !== 'linux' || process.env['DISPLAY']) return { path: folder, xvfbPath: '' }
-  if (findExecutable('Xvfb') === null && !installDebianPackages(ELECTRON_PACKAGES)) {
+  if (findExecutable('Xvfb') === null || findExecutable('zip') === null)
+    installDebianPackages(ELECTRON_PACKAGES)
+  if (findExecutable('Xvfb') === null) {
     return { path: null, reason: 'there is no display, and Xvfb could not be installed' }
   }
   return { path: folder, xvfbPath: findExecutable('Xvfb') ?? '' }
@@ -103,7 +106,7 @@ function lookUpTool(name: string, reason: string): ToolLookup {
   return executable === null ? { path: null, reason } : { path: executable }
 }
 
-function findExecutable(name: string): string | null {
+export function findExecutable(name: string): string | null {
   const result = spawnSync(process.platform === 'win32' ? 'where' : 'which', [name], { encoding: 'utf8' })
   const firstMatch = result.stdout?.split(/\r?\n/)[0] ?? ''
   return result.status === 0 && firstMatch !== '' ? firstMatch : null

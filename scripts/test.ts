@@ -58,7 +58,8 @@ async function runElectronTests(): Promise<void> {
   const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }
   await runPlaywright('tests in Electron', 'electron', env)
   if (process.platform !== 'linux') return countSkipped('the packaged app', 'this test runs on Linux only')
-  const packageResult = await runStep('package', ['node', 'scripts/package.ts'], env)
+  const installerFlags = process.env['LOUPE_TEST_INSTALLERS'] ? ['--installers'] : []
+  const packageResult = await runStep('package', ['node', 'scripts/package.ts', ...installerFlags], env)
   countStep(packageResult)
   if (packageResult.isOk) await runPlaywright('the packaged app', 'packaged', env)
 }
