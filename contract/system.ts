@@ -15,8 +15,6 @@ export const SystemInfo = z.object({
   memoryBytes: SizeBytes,
   /** One sentence about a missing capability, for example why Loupe has no window. Null when nothing is missing. */
   notice: z.string().nullable(),
-  /** True if this Node.js version can decompress zstd batches. */
-  hasZstd: z.boolean(),
 })
 export type SystemInfo = z.infer<typeof SystemInfo>
 

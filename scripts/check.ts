@@ -13,6 +13,7 @@ export async function runStaticChecks(): Promise<StepResult[]> {
     await runStep('lint and types', ['oxlint', '--type-aware', '--type-check', '--deny-warnings', '.']),
   )
   results.push(await runStep('types of the preload script', ['tsc', '-p', 'electron/tsconfig.preload.json']))
+  results.push(await runStep('built-ins of Node 20', ['tsc', '-p', 'electron/tsconfig.node20.json']))
   results.push(await runStep('generated files', ['node', 'scripts/generate.ts', '--check']))
   results.push(await runStep('dead code', ['knip', '--cache']))
   return results

@@ -83,8 +83,7 @@ export interface PreparedBatches {
 /**
  * Validates the records if the topic requires it. Converts the batches to the topic's compression type and timestamp
  * type.
- * @throws InvalidRecordsError; KafkaError CORRUPT_MESSAGE, MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE,
- * UNSUPPORTED_COMPRESSION_TYPE.
+ * @throws InvalidRecordsError; KafkaError CORRUPT_MESSAGE, MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE.
  */
 export function convertForAppend(
   bytes: Buffer,

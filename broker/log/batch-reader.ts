@@ -100,7 +100,7 @@ export class BatchRecordReader {
   readonly #context: RecordContext
   #remainingCount: number
 
-  /** @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE. */
+  /** @throws KafkaError CORRUPT_MESSAGE. */
   constructor(bytes: Buffer, header: BatchHeader) {
     const storedRecords = bytes.subarray(
       header.position + BATCH_HEADER_BYTES,

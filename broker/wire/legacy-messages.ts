@@ -66,7 +66,7 @@ export function splitLogEntries(buffer: Buffer): (BatchHeader | LegacyEntry)[] {
 
 /**
  * Decodes an entry. The returned header has the format, compression and size of the entry. Records in v0 have the
- * timestamp -1. @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE.
+ * timestamp -1. @throws KafkaError CORRUPT_MESSAGE.
  */
 export function openLegacyEntry(
   buffer: Buffer,

@@ -54,10 +54,7 @@ export interface BatchInput {
   readonly isControl?: boolean
 }
 
-/**
- * Encodes one batch. The records must be in offset order.
- * @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE when the runtime does not support zstd.
- */
+/** Encodes one batch. The records must be in offset order. */
 export function encodeBatch(input: BatchInput): Buffer {
   const { records } = input
   const baseOffset = input.baseOffset ?? 0
@@ -117,7 +114,7 @@ export class BatchRecordReader {
   readonly #context: RecordContext
   #remainingRecords: number
 
-  /** @throws KafkaError CORRUPT_MESSAGE for a malformed or oversized batch, UNSUPPORTED_COMPRESSION_TYPE. */
+  /** @throws KafkaError CORRUPT_MESSAGE for a malformed or oversized batch. */
   constructor(buffer: Buffer, header: BatchHeader, maxDecompressedBytes = MAX_DECOMPRESSED_BATCH_BYTES) {
     const bytes = decompressPayload(buffer, header, maxDecompressedBytes)
     if (header.recordCount < 0 || header.recordCount * MIN_RECORD_BYTES > bytes.length) {
@@ -155,7 +152,7 @@ export class BatchRecordReader {
 /**
  * Calls `visit` with each record of a batch, in order, until `visit` returns false. Every call receives the same
  * `RecordView` object, which is updated for each record.
- * @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE.
+ * @throws KafkaError CORRUPT_MESSAGE.
  */
 export function forEachRecord(
   buffer: Buffer,
@@ -167,7 +164,7 @@ export function forEachRecord(
   while (recordReader.next()) if (visit(recordReader.view) === false) return
 }
 
-/** Returns all records of a batch. @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE. */
+/** Returns all records of a batch. @throws KafkaError CORRUPT_MESSAGE. */
 export function decodeRecords(
   buffer: Buffer,
   header: BatchHeader,

@@ -5,6 +5,7 @@
 
 import { AppError } from '../errors.ts'
 import { restoreCsvText } from './csv-text.ts'
+import { groupBy } from './group-by.ts'
 import { unwrapText } from './text-file.ts'
 
 /** One row of a table. */
@@ -158,7 +159,7 @@ function sampleRows(text: string, separator: string): TableRow[] {
 
 /** Of equally common values, the largest wins. Returns 0 for an empty list. */
 function mostCommon(values: readonly number[]): number {
-  const groups = [...Map.groupBy(values, (value) => value)]
+  const groups = [...groupBy(values, (value) => value)]
   return groups.toSorted(([a, as], [b, bs]) => bs.length - as.length || b - a)[0]?.[0] ?? 0
 }
 

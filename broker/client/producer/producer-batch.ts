@@ -114,10 +114,7 @@ export class ProducerBatch {
     this.#encodedBytes = null
   }
 
-  /**
-   * Encodes the batch and caches the result. @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE if the codec is not
-   * available.
-   */
+  /** Encodes the batch and caches the result. */
   encode(compression: CompressionName): Buffer {
     assert(this.isSealed, 'only a sealed batch is encoded')
     assert(this.records.length > 0, 'a batch has records')

@@ -32,7 +32,6 @@ export function compressionIdByName(name: CompressionName): number {
 /**
  * Compresses `bytes`. For gzip, `level` is 1 to 9, or -1 for the default. For zstd, it is -131072 to 22. If `level` is
  * undefined, the codec uses its default level. Snappy and lz4 have no levels.
- * @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE when the runtime does not support zstd.
  */
 export function compress(codec: CompressionName, bytes: Buffer, level?: number): Buffer {
   switch (codec) {
@@ -51,8 +50,7 @@ export function compress(codec: CompressionName, bytes: Buffer, level?: number):
 
 /**
  * Decompresses `bytes` to at most `maxOutputBytes`.
- * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`,
- * UNSUPPORTED_COMPRESSION_TYPE when the runtime does not support zstd.
+ * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`.
  */
 export function decompress(codec: CompressionName, bytes: Buffer, maxOutputBytes: number): Buffer {
   switch (codec) {

@@ -1,3 +1,4 @@
+import { groupBy } from '../group-by.ts'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
 
 const LOCALHOST_PATTERN = /^(localhost|127\.0\.0\.1):/
@@ -24,7 +25,7 @@ export function clientSectionsFromBrokerConfigs(
       const port = /(\d+):9092\b/.exec(valuesOf(entries, 'ports').join())?.[1]
       return port === undefined ? [] : [{ label, entries: [['bootstrap.servers', `localhost:${port}`]] }]
     })
-  const clusters = Map.groupBy(brokers, ({ label, entries }) => {
+  const clusters = groupBy(brokers, ({ label, entries }) => {
     const key = CLUSTER_CONFIGS.map((name) => valuesOf(entries, name).toSorted()).join()
     return key.includes('@localhost:') ? label : key
   })

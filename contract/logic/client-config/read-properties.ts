@@ -1,4 +1,5 @@
 /** Reads text with one `name=value` in each line: Java properties, librdkafka and INI files, `.env` files and exports. */
+import { groupBy } from '../group-by.ts'
 import {
   applyProfiles,
   type ConfigEntries,
@@ -34,7 +35,7 @@ export function readProperties(text: string): readonly ConfigSection[] {
   const documents = text.split(/^[#!]---\s*$/m).map(readDocument)
   return applyProfiles(
     documents.flatMap((entries) =>
-      [...Map.groupBy(entries, ([name]) => /^%([\w-]+)\./.exec(name)?.[1])].map(([profile, group]) => ({
+      [...groupBy(entries, ([name]) => /^%([\w-]+)\./.exec(name)?.[1])].map(([profile, group]) => ({
         label: profile ?? springProfileOf(group),
         entries: group.map(([name, value]) => [name.replace(/^%[\w-]+\./, ''), value] as const),
       })),

@@ -1,4 +1,5 @@
 /** Extracts connection settings from a Kafka client configuration that the user has pasted. */
+import { groupBy } from '../group-by.ts'
 import { unwrapText } from '../text-file.ts'
 import { clientSectionsFromBrokerConfigs } from './broker-entries.ts'
 import type { ConfigEntries, ConfigSection } from './config-entries.ts'
@@ -93,7 +94,7 @@ function selectDistinct(clusters: readonly PastedSettings[]): readonly PastedSet
       (Object.keys(cluster.security).length > 0 &&
         (!isAnyComplete || cluster.unused.some(({ name }) => /bootstrap|brokers/.test(name)))),
   )
-  const groups = Map.groupBy(usableClusters, ({ bootstrapServers, schemaRegistry, security, secrets }) =>
+  const groups = groupBy(usableClusters, ({ bootstrapServers, schemaRegistry, security, secrets }) =>
     JSON.stringify([bootstrapServers, schemaRegistry, security, secrets]),
   )
   return [...groups.values()].flatMap((group) => group.slice(0, 1))

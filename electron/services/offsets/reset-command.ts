@@ -1,4 +1,5 @@
 /** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
+import { groupBy } from '#contract/logic/group-by'
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
 import { type ClusterAddress, formatKafkaCommand } from '../shared/cluster/cluster-access.ts'
 
@@ -89,7 +90,7 @@ function shareGroupArguments({
 
 /** Returns `--topic orders` for a whole topic, or `--topic orders:0,2` for some of its partitions. */
 function scopeArguments(partitions: readonly PlannedOffset[]): readonly string[] {
-  const byTopic = Map.groupBy(partitions, ({ topic }) => topic)
+  const byTopic = groupBy(partitions, ({ topic }) => topic)
   return [...byTopic].flatMap(([topic, topicPartitions]) => {
     const selectedPartitions = topicPartitions.filter(({ isSelected }) => isSelected)
     if (selectedPartitions.length === 0) return []

@@ -1,7 +1,7 @@
 /** Turns a CSV or JSON file of the user into a table. */
 import fs from 'node:fs/promises'
-import { promisify } from 'node:util'
-import zlib from 'node:zlib'
+import { decompress } from '#broker/wire/compression/codec'
+import { OutputTooLargeError } from '#broker/wire/compression/malformed'
 import { AppError } from '#contract/errors'
 import { quoteStringLiteral } from '#contract/logic/sql-text'
 import { decodeTextFile } from '#contract/logic/text-file'
@@ -62,18 +62,18 @@ async function readContent(file: string, signal: AbortSignal): Promise<Buffer | 
   if ((await fs.stat(file)).size > MAX_FILE_BYTES) return null
   const bytes = await fs.readFile(file, { signal })
   if (!/\.(gz|zst)$/i.test(file)) return bytes
-  const decompress = /gz$/i.test(file) ? promisify(zlib.gunzip) : promisify(zlib.zstdDecompress)
-  return decompress(bytes, { maxOutputLength: MAX_FILE_BYTES }).catch((error: unknown) => {
-    if (error instanceof RangeError) return null
+  try {
+    return decompress(/gz$/i.test(file) ? 'gzip' : 'zstd', bytes, MAX_FILE_BYTES)
+  } catch (error) {
+    if (error instanceof OutputTooLargeError) return null
     throw error
-  })
+  }
 }
 
 async function loadJson(text: string, copyFile: string, signal: AbortSignal): Promise<LoadedTable> {
   await fs.writeFile(copyFile, text, { signal })
   const date = /[:[,]\s*"(\d\d?-\d\d?-\d\d(\d\d)?)( [\d:.]+( [AP]M)?)?"/.exec(text)?.[1]
-  const longNumber = text
-    .matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)
+  const longNumber = [...text.matchAll(/[:[,]\s*(-?\d[\d.]{16,})(?=\s*[,\]}])/g)]
     .map(([, number = '']) => number)
     .find((number) => !/^-?(\d{1,18}|[1-8]\d{18}|9[01]\d{17})$/.test(number) && !isExactDouble(number))
   const advice = "To keep it as text, pass columns = {name: 'VARCHAR', …} to read_json."

@@ -1,8 +1,10 @@
 /** Converts result rows to records. This reverses the way in which a topic becomes a table. */
+
 import { isUtf8 } from 'node:buffer'
 import type { ProducerRecord } from '#broker'
 import { parseJsonNode } from '#broker/serde/json-node'
 import { AppError } from '#contract/errors'
+import { groupBy } from '#contract/logic/group-by'
 import { classifySqlType, formatRowAsJson } from '#contract/logic/sql-text'
 import type { SqlColumn, SqlProduceOptions, SqlRow } from '#contract/sql'
 import type { PartEncoder } from './part-encoder.ts'
@@ -125,7 +127,7 @@ export class RowRecords {
         value: value.kind === 'null' ? null : (this.#readHex(text) ?? Buffer.from(text)),
       }
     })
-    return [...Map.groupBy(entries, ({ key }) => key).values()].flatMap((group) => [
+    return [...groupBy(entries, ({ key }) => key).values()].flatMap((group) => [
       ...group.slice(1),
       ...group.slice(0, 1),
     ])

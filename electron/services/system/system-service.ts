@@ -2,7 +2,6 @@
 
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import zlib from 'node:zlib'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { APP_ROOT } from '../../platform/app-root.ts'
@@ -35,7 +34,6 @@ export function createSystemService(options: {
       dataDirectory: platform.dataDirectory,
       memoryBytes: process.memoryUsage().rss,
       notice: platform.notice,
-      hasZstd: 'zstdDecompressSync' in zlib,
     }),
     watchStorage: (_, { signal }) =>
       watchValue(

@@ -1,5 +1,7 @@
 /** Finds the group with the highest lag on each topic. */
+
 import type { KafkaClient } from '#broker'
+import { groupBy } from '#contract/logic/group-by'
 import type { TopicLag } from '#contract/topics'
 import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
@@ -37,7 +39,7 @@ export async function readTopicLags(
     signal,
   )
   const groupTypes = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
-  const offsetsByGroupAndTopic = Map.groupBy(committedOffsets, ({ groupId, topic }) => `${groupId}\n${topic}`)
+  const offsetsByGroupAndTopic = groupBy(committedOffsets, ({ groupId, topic }) => `${groupId}\n${topic}`)
   const lags = [...offsetsByGroupAndTopic.values()].flatMap((offsets): GroupLag[] => {
     const [firstOffset] = offsets
     if (firstOffset === undefined) return []

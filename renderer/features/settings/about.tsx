@@ -16,17 +16,8 @@ export function About() {
   })
   if (infoQuery.isError) return <p className="secondary">{errorMessage(infoQuery.error)}</p>
   if (infoQuery.data === undefined) return null
-  const {
-    version,
-    host,
-    platform,
-    nodeVersion,
-    electronVersion,
-    dataDirectory,
-    memoryBytes,
-    notice,
-    hasZstd,
-  } = infoQuery.data
+  const { version, host, platform, nodeVersion, electronVersion, dataDirectory, memoryBytes, notice } =
+    infoQuery.data
   return (
     <div className="stack">
       <Properties
@@ -38,12 +29,6 @@ export function About() {
           ],
           ['Platform', `${platform}, Node ${nodeVersion}`],
           ['Memory', formatBytes(memoryBytes)],
-          [
-            'zstd',
-            hasZstd
-              ? 'Supported'
-              : 'Not supported by this runtime: zstd-compressed record batches cannot be read',
-          ],
           [
             'Data',
             <span key="data" className="row">
