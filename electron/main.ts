@@ -1,6 +1,6 @@
 /** Starts the app in Electron. There is one instance per data directory, with one window. */
 import path from 'node:path'
-import { app, type BrowserWindow, dialog, Menu } from 'electron'
+import { app, type BrowserWindow, dialog } from 'electron'
 import { DataDirectoryError, systemRuntime } from '#broker'
 import { contract } from '#contract'
 import { APP_HELP, type AppFlags, extractLoupeArguments, parseAppFlags } from './app-flags.ts'
@@ -8,16 +8,20 @@ import { type App, createApp } from './compose.ts'
 import { serveWindows } from './host/ipc-host.ts'
 import { onParentExit } from './lifetime.ts'
 import { formatUsageError, START_FAILED_EXIT_CODE, USAGE_EXIT_CODE, UsageError } from './options.ts'
+import { APP_ID } from './platform/app-id.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { lockDataDirectory } from './platform/data-directory.ts'
 import { createElectronPlatform } from './platform/electron/electron-platform.ts'
 import { openAppLogger } from './platform/log-file.ts'
 import { readVersion } from './platform/version.ts'
 import { openMainWindow } from './window/main-window.ts'
+import { setMenuBar } from './window/menu-bar.ts'
 import { isPageUrl, servePageFiles } from './window/page-files.ts'
+import { startUpdateChecks } from './window/updates.ts'
 
 const UI_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
 const PRELOAD_PATH = path.join(APP_ROOT, 'dist', 'preload', 'preload.cjs')
+const ICON_PATH = path.join(APP_ROOT, 'resources', 'icons', '256x256.png')
 
 /** Progress of the shutdown. The app quits only when the state is `disposed`. */
 type ShutdownState = 'no' | 'disposing' | 'disposed'
@@ -29,6 +33,8 @@ function start(flags: AppFlags): void {
     return
   }
   app.setPath('userData', flags.dataDirectory)
+  // Without an installer's shortcut, Windows accepts only the path of the program as its id.
+  if (process.platform === 'win32') app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath)
   const releaseDataDirectory = lockDirectoryOrFocusOwner(flags.dataDirectory)
   if (releaseDataDirectory === null) {
     printNotice('Loupe is already running. Its window is now in front.')
@@ -43,12 +49,14 @@ function start(flags: AppFlags): void {
     if (window === null) {
       window = openMainWindow({
         preloadPath: PRELOAD_PATH,
+        iconPath: ICON_PATH,
         staticDirectory: UI_DIRECTORY,
         dataDirectory: flags.dataDirectory,
       })
       window.on('closed', () => (window = null))
     } else if (window.isMinimized()) window.restore()
     window.focus()
+    return window
   }
   app.on('second-instance', showWindow)
   app.on('activate', showWindow)
@@ -68,7 +76,8 @@ function start(flags: AppFlags): void {
   })
   onParentExit(() => app.quit())
   void app.whenReady().then(async () => {
-    if (process.platform !== 'darwin') Menu.setApplicationMenu(null)
+    if (!app.isPackaged) app.dock?.setIcon(ICON_PATH)
+    app.setAboutPanelOptions({ applicationName: 'Loupe', applicationVersion: readVersion() })
     servePageFiles(UI_DIRECTORY)
     loupe = await createApp({
       platform: createElectronPlatform(flags.dataDirectory),
@@ -85,6 +94,8 @@ function start(flags: AppFlags): void {
       logger: logger.child('host'),
       isTrustedUrl: (url) => isPageUrl(url, UI_DIRECTORY),
     })
+    const checkForUpdates = startUpdateChecks(logger.child('updates'))
+    setMenuBar({ dataDirectory: flags.dataDirectory, showWindow, checkForUpdates })
     showWindow()
     void loupe.openCommandEndpoint()
     void loupe.startLocalCluster()

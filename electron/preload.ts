@@ -1,10 +1,12 @@
 /**
  * The preload script. It passes a new `MessagePort` to the UI each time the UI requests a connection. It also tells
- * the path of a file that the user has chosen or dropped. The UI has no other access to Electron.
+ * the path of a file that the user has chosen or dropped, and passes on the shortcuts of the menu bar. The UI has no
+ * other access to Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron'
 
 const CONNECT_CHANNEL = 'loupe:connect'
+const SHORTCUT_CHANNEL = 'loupe:shortcut'
 
 contextBridge.exposeInMainWorld('loupe', {
   host: 'electron',
@@ -19,4 +21,10 @@ window.addEventListener('message', (event: MessageEvent<unknown>) => {
 
 ipcRenderer.on(CONNECT_CHANNEL, (event) => {
   window.postMessage({ type: 'loupe-port' }, '*', [...event.ports])
+})
+
+ipcRenderer.on(SHORTCUT_CHANNEL, (_event, keys: string) => {
+  const names = keys.split('+')
+  const modifiers = { ctrlKey: names.includes('mod'), shiftKey: names.includes('shift') }
+  window.dispatchEvent(new KeyboardEvent('keydown', { key: names.at(-1) ?? '', ...modifiers }))
 })

@@ -12,6 +12,7 @@ const MIN_HEIGHT = 600
 
 export function openMainWindow(options: {
   readonly preloadPath: string
+  readonly iconPath: string
   readonly staticDirectory: string
   readonly dataDirectory: string
 }): BrowserWindow {
@@ -23,7 +24,7 @@ export function openMainWindow(options: {
     minHeight: MIN_HEIGHT,
     show: false,
     title: 'Loupe',
-    autoHideMenuBar: true,
+    icon: options.iconPath,
     webPreferences: {
       preload: options.preloadPath,
       contextIsolation: true,

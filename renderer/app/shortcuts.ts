@@ -19,6 +19,8 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
       { keys: 'mod+b', description: 'Collapse or expand the side bar' },
       { keys: 'mod+i', description: 'Open or close the inspector' },
       { keys: 'mod+j', description: 'Open activity and jobs' },
+      { keys: 'mod+,', description: 'Open the settings' },
+      { keys: 'mod+shift+n', description: 'Add a connection (in the desktop app)' },
       { keys: 'mod+shift+p', description: 'Open or close staged changes' },
       { keys: 'mod+shift+h', description: 'Mask sensitive data, for example to share the screen' },
       { keys: 'Esc', description: 'Close or go back one level' },

@@ -112,6 +112,10 @@ function ShellLayout() {
   const scrollPositions = useScrollPositions()
   useFocusAfterPageChange()
   useDoubleClickGuard()
+  const connectionName = current?.name
+  useEffect(() => {
+    document.title = connectionName === undefined ? 'Loupe' : `${connectionName} – Loupe`
+  }, [connectionName])
   const isProduction = current?.environment === 'production'
   useProductionColor(isProduction ? connectionColor(current) : null)
   const outage = useOutage()

@@ -1,5 +1,6 @@
 import { useRouter } from '@tanstack/react-router'
 import { useLayoutEffect, useRef } from 'react'
+import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { closeOpenTab, popClosedTab, tabStore } from '../../navigation/tab-store.ts'
@@ -36,6 +37,8 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
     const shortcutActions: readonly (readonly [string, () => void])[] = [
       ['mod+shift+p', () => handlersRef.current.toggleChangesPanel()],
       ['mod+j', () => openPage(routes.activity())],
+      ['mod+,', () => openPage(routes.settings())],
+      ['mod+shift+n', () => openConnectionDialog(null)],
       ['mod+k', () => handlersRef.current.openPalette()],
       ['mod+p', () => handlersRef.current.openPalette()],
       ['mod+b', () => handlersRef.current.toggleSideBar()],

@@ -1,0 +1,84 @@
+/** The menu bar. An item that acts on the UI sends it the keyboard shortcut, so that both do the same. */
+import { Menu, type MenuItemConstructorOptions, shell } from 'electron'
+
+/** `preload.ts` listens on this channel. */
+const SHORTCUT_CHANNEL = 'loupe:shortcut'
+
+const SEPARATOR = { type: 'separator' } as const
+
+export interface MenuBarOptions {
+  readonly dataDirectory: string
+  /** Returns the main window, and opens it if it is closed. */
+  readonly showWindow: () => Electron.BrowserWindow
+  /** Null if no update feed is configured. */
+  readonly checkForUpdates: (() => void) | null
+}
+
+export function setMenuBar({ dataDirectory, showWindow, checkForUpdates }: MenuBarOptions): void {
+  const isMac = process.platform === 'darwin'
+  const item = (label: string, keys: string): MenuItemConstructorOptions => ({
+    label,
+    // A key without a modifier would not reach text fields on macOS.
+    ...(keys.startsWith('mod+') ? { accelerator: keys.replace('mod', 'CmdOrCtrl') } : {}),
+    registerAccelerator: false,
+    click: () => showWindow().webContents.send(SHORTCUT_CHANNEL, keys),
+  })
+  const settings = item('Settings…', 'mod+,')
+  const about: MenuItemConstructorOptions[] = [
+    { role: 'about', label: 'About Loupe' },
+    ...(checkForUpdates === null ? [] : [{ label: 'Check for Updates…', click: checkForUpdates }]),
+  ]
+  const appMenu: MenuItemConstructorOptions = {
+    label: 'Loupe',
+    submenu: [
+      ...about,
+      SEPARATOR,
+      settings,
+      SEPARATOR,
+      ...roles('services', 'separator', 'hide', 'hideOthers', 'unhide', 'separator', 'quit'),
+    ],
+  }
+  const template: MenuItemConstructorOptions[] = [
+    ...(isMac ? [appMenu] : []),
+    {
+      label: '&File',
+      submenu: [
+        item('Add Connection…', 'mod+shift+n'),
+        SEPARATOR,
+        item('Close Tab', 'mod+w'),
+        item('Reopen Closed Tab', 'mod+shift+t'),
+        ...(isMac ? [] : [SEPARATOR, settings, ...roles('separator', 'quit')]),
+      ],
+    },
+    { role: 'editMenu', label: '&Edit' },
+    {
+      label: '&View',
+      submenu: [
+        item('Go To…', 'mod+k'),
+        item('Activity and Jobs', 'mod+j'),
+        SEPARATOR,
+        item('Side Bar', 'mod+b'),
+        item('Inspector', 'mod+i'),
+        item('Staged Changes', 'mod+shift+p'),
+        ...roles('separator', 'resetZoom', 'zoomIn', 'zoomOut', 'separator', 'togglefullscreen'),
+      ],
+    },
+    ...(isMac ? roles('windowMenu') : []),
+    {
+      role: 'help',
+      label: '&Help',
+      submenu: [
+        item('Keyboard Shortcuts', '?'),
+        { label: 'Open Data Directory', click: () => void shell.openPath(dataDirectory) },
+        ...(isMac ? [] : [SEPARATOR, ...about]),
+      ],
+    },
+  ]
+  Menu.setApplicationMenu(Menu.buildFromTemplate(template))
+}
+
+function roles(
+  ...names: readonly (NonNullable<MenuItemConstructorOptions['role']> | 'separator')[]
+): MenuItemConstructorOptions[] {
+  return names.map((role) => (role === 'separator' ? SEPARATOR : { role }))
+}
