@@ -30,7 +30,7 @@ const PARENT_CHECK_INTERVAL_MS = 400
  *   readonly cwd: string,
  *   readonly env?: NodeJS.ProcessEnv,
  *   readonly onError: (error: Error) => void,
- *   readonly onExit?: (exitCode: number, signal: string | null) => void,
+ *   readonly onExit?: (exitCode: number, signal: string | null, wasAskedToStop: boolean) => void,
  * }} options
  */
 export function runProgram(program, args, { cwd, env = process.env, onError, onExit }) {
@@ -59,7 +59,7 @@ export function runProgram(program, args, { cwd, env = process.env, onError, onE
     removeListeners()
     const exitCode = code ?? 128 + (signal === null ? 1 : os.constants.signals[signal])
     if (onExit === undefined) process.exit(exitCode)
-    onExit(exitCode, signal)
+    onExit(exitCode, signal, forwardedSignals.size > 0)
   })
 }
 
