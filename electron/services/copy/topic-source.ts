@@ -1,4 +1,5 @@
 /** Reads fixed offset ranges of a topic, or selected records in them. The records of a partition keep their order. */
+
 import { setTimeout } from 'node:timers/promises'
 import {
   type KafkaClient,
@@ -11,6 +12,7 @@ import {
 import type { CompressionName } from '#broker/wire/compression/codec'
 import type { CopyProgress, SelectedRecord, TopicSource } from '#contract/copy'
 import { AppError } from '#contract/errors'
+import { groupBy } from '#contract/logic/group-by'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
 import { planScan } from '../shared/records/scan-ranges.ts'
 import { type Source, type SourcePosition, SourceRecord } from './source-record.ts'
@@ -56,7 +58,7 @@ export async function planSourceRanges(
 
 /** Returns the range from the first to the last selected record of each partition. */
 export function rangesOfSelection(records: readonly SelectedRecord[]): OffsetRange[] {
-  return [...Map.groupBy(records, ({ partition }) => partition)].map(([partition, group]) => ({
+  return [...groupBy(records, ({ partition }) => partition)].map(([partition, group]) => ({
     partition,
     from: group.reduce((lowest, { offset }) => Math.min(lowest, offset), Number.MAX_SAFE_INTEGER),
     to: group.reduce((highest, { offset }) => Math.max(highest, offset + 1), 0),

@@ -43,8 +43,9 @@ export function createLineConverter(
       })
       if (differing !== null) original.headers = { ...original.headers, [index]: differing }
     }
-    const newIds = new Set(PARTS.flatMap((part) => original[part]?.schemaId ?? [])).difference(carriedIds)
-    const schemas = [...newIds].flatMap((id) =>
+    const usedIds = new Set(PARTS.flatMap((part) => original[part]?.schemaId ?? []))
+    const newIds = [...usedIds].filter((id) => !carriedIds.has(id))
+    const schemas = newIds.flatMap((id) =>
       payloads.schemas === null ? [] : { id, schema: payloads.schemas.portable(id) },
     )
     for (const id of newIds) carriedIds.add(id)
