@@ -37,7 +37,7 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
           className="answer-figure"
           title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
         >
-          <b>{ageText(displayedAge)}</b> behind
+          <b>{ageText(displayedAge)}</b> delay
         </p>
       )}
       <p className="answer-figure">

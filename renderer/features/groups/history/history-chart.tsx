@@ -42,7 +42,7 @@ export function HistoryChart(props: HistoryChartProps) {
   return (
     <section className="history" aria-label="History">
       <header className="history-head">
-        <h2>Records behind{partitionName !== null && <span className="muted"> in {partitionName}</span>}</h2>
+        <h2>Lag{partitionName !== null && <span className="muted"> in {partitionName}</span>}</h2>
         <span className="fill" />
         <IconButton
           isSmall
