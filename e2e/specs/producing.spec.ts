@@ -192,3 +192,19 @@ test('keeps the list of sent records after a reload, and “Send again” produc
   const [firstRecord, resentRecord] = await readStoredRecords(page, [0, 4])
   expect(resentRecord).toEqual(firstRecord)
 })
+
+test('reports a value that does not match the schema before it asks to confirm a run', async ({
+  loupe: { page },
+}) => {
+  await goToRoute(page, '#/c/local/topics/payments?tab=messages&produce=true')
+  const panel = page.getByRole('region', { name: 'Produce to payments' })
+  await panel.getByRole('radio', { name: 'Many' }).click()
+  await panel.getByRole('radio', { name: 'Text', exact: true }).click()
+  await panel.locator('.monaco-editor').first().click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.insertText('["{{key}}"]')
+  await panel.getByRole('textbox', { name: 'Total' }).fill('100000')
+  await panel.getByRole('button', { name: /^Start/ }).click()
+  await expect(panel.locator('.produce-notice--bad')).toContainText('expects record shop.Payment')
+  await expect(page.getByRole('dialog')).toBeHidden()
+})
