@@ -20,6 +20,7 @@ export {
   defaultContainerPort,
   exposureWarnings,
 } from './container-access.ts'
+export type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 export type { HostedService } from './ecosystem/service.ts'
 export { createClientRuntime, internalAccessOf } from './internal-access.ts'
 export type { SaslLogin } from './net/sasl-login.ts'
@@ -38,6 +39,7 @@ export {
   type ClusterServices,
   printServiceError,
   type ServiceName,
+  startConnect,
   startRegistry,
   startServices,
 } from './start-services.ts'

@@ -9,6 +9,7 @@ export {
   type BatchHeader,
   type ClientAccess,
   type ClusterProtocol,
+  type ConnectOptions,
   type ContainerAddresses,
   type ContainerOptions,
   createClientRuntime,

@@ -23,6 +23,7 @@ import {
   createContainerListener,
   exposureWarnings,
 } from './container-access.ts'
+import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
 import { type ListenerLayout, resolveListenerLayout } from './node/listener-layout.ts'
@@ -86,6 +87,8 @@ export interface StartClusterOptions {
   readonly logLevel?: LogLevel
   /** True to start a schema registry on a free port. Default: false. */
   readonly schemaRegistry?: boolean
+  /** True, or its options, to start Kafka Connect on a free port. Default: false. */
+  readonly connect?: boolean | ConnectOptions
   /**
    * The security protocol for clients: `ssl`, `sasl_plaintext` or `sasl_ssl`. `RunningCluster.client` then contains the
    * client settings. Default: no authentication and no encryption.
@@ -126,6 +129,8 @@ export interface RunningCluster {
   readonly listeners: Readonly<Record<string, string>>
   /** The URL of the schema registry, or undefined if no registry was started. */
   readonly schemaRegistry: string | undefined
+  /** The URL of Kafka Connect, or undefined if it was not started. */
+  readonly connect: string | undefined
   /** The addresses to use in a container; undefined without the option `containers`. */
   readonly containers: ContainerAddresses | undefined
   /** Startup time in milliseconds, until all brokers were ready to serve requests. */
@@ -334,7 +339,8 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     await supervisor.start()
     // The caller has asked for these services, and may call them while it blocks this thread.
     services = await startServices(supervisor, {
-      names: options.schemaRegistry === true ? ['schemaRegistry'] : [],
+      names: (['schemaRegistry', 'connect'] as const).filter((name) => options[name]),
+      connect: typeof options.connect === 'object' ? options.connect : undefined,
       port: 0,
       isEager: true,
       onError: printServiceError,
@@ -345,6 +351,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
   }
   return {
     schemaRegistry: services.urls.schemaRegistry,
+    connect: services.urls.connect,
     bootstrap: supervisor.bootstrapServers,
     client: supervisor.options.client ?? undefined,
     listeners: supervisor.listenerServers,

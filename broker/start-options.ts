@@ -33,6 +33,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'configs',
   'logLevel',
   'schemaRegistry',
+  'connect',
   'security',
   'listeners',
   'containers',
@@ -89,7 +90,9 @@ export function checkStartOptions(options: unknown): void {
   if (typeof dataDir !== 'string' || dataDir === '')
     throw invalidOptionError('dataDir must be the path of a folder')
   if (typeof ephemeral !== 'boolean') throw invalidOptionError('ephemeral must be true or false')
-  const { schemaRegistry = false } = options
+  const { schemaRegistry = false, connect = false } = options
+  if (typeof connect !== 'boolean' && typeof connect !== 'object')
+    throw invalidOptionError('connect must be true, false or an object')
   if (typeof schemaRegistry !== 'boolean') throw invalidOptionError('schemaRegistry must be true or false')
   const { isolation = 'thread', profile = 'kafka' } = options
   checkChoice(logLevel, 'logLevel', LOG_LEVELS)

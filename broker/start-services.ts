@@ -1,8 +1,11 @@
 /** Starts the services of a local cluster, for the app, `npm run cluster` and the library. */
+import path from 'node:path'
 import type { LocalCluster } from './cluster/local-cluster.ts'
 import { additionalClientListeners, usesSasl, usesTls } from './cluster/node-security.ts'
 import { CLUSTER_WORKERS } from './cluster/worker-entries.ts'
 import { containerHostsOf } from './container-access.ts'
+import { hasRunConnectors } from './ecosystem/connect/system/marker-file.ts'
+import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 import {
   type HostedService,
   type HostOptions,
@@ -15,6 +18,12 @@ import type { ServiceAccess } from './node/run-service.ts'
 /** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */
 export const SERVICES = {
   schemaRegistry: { name: 'schema registry', entry: CLUSTER_WORKERS.schemaRegistry, defaultPort: 8_081 },
+  connect: {
+    name: 'Connect worker',
+    entry: CLUSTER_WORKERS.connect,
+    defaultPort: 8_083,
+    hasStoredWork: async ({ connect }) => hasRunConnectors(connect?.markerFile),
+  },
 } as const satisfies Record<string, ServiceDefinition<ServiceAccess>>
 
 /** The key of a service in `SERVICES`. */
@@ -30,15 +39,23 @@ export type ClusterServices = { readonly [Name in ServiceName]?: HostedService }
 /** Resolves when the services hold their ports. If one fails, stops the others and rejects with its error. */
 export async function startServices(
   cluster: LocalCluster,
-  { names, ...options }: HostOptions & { readonly names: readonly ServiceName[] },
+  {
+    names,
+    connect,
+    ...options
+  }: HostOptions & { readonly names: readonly ServiceName[]; readonly connect?: ConnectOptions | undefined },
 ): Promise<ClusterServices> {
   const services = new Map<ServiceName, HostedService>()
   const stop = async () => {
     for (const service of [...services.values()].toReversed()) await service.stop()
   }
   try {
-    for (const name of names)
-      services.set(name, await hostService(SERVICES[name], serviceAccessOf(cluster), options))
+    for (const name of names) {
+      const schemaRegistry = services.get('schemaRegistry')?.endpoint ?? null
+      const markerFile = path.join(cluster.directory.path, 'connect.json')
+      const settings = { ...serviceAccessOf(cluster), connect: { ...connect, schemaRegistry, markerFile } }
+      services.set(name, await hostService<ServiceAccess>(SERVICES[name], settings, options))
+    }
   } catch (error) {
     await stop()
     throw error
@@ -87,4 +104,17 @@ export function startRegistry({
     { credentials: null, ...access },
     { port, isEager: true, onError: printServiceError },
   )
+}
+
+/** Starts Kafka Connect for any cluster, and continues its stored connectors. `port` works as in `startRegistry`. */
+export function startConnect({
+  port,
+  ...access
+}: Pick<ServiceAccess, 'bootstrapServers' | 'credentials' | 'connect'> &
+  Pick<HostOptions, 'port'>): Promise<HostedService> {
+  return hostService<ServiceAccess>(SERVICES.connect, access, {
+    port,
+    isEager: true,
+    onError: printServiceError,
+  })
 }

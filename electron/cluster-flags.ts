@@ -3,6 +3,7 @@ import {
   type AdditionalListener,
   CLUSTER_PROTOCOLS,
   type ClusterProtocol,
+  type ConnectOptions,
   type ContainerOptions,
   checkConfigs,
   ISOLATIONS,
@@ -17,6 +18,7 @@ import {
   TIMER_PROFILES,
   type TimerProfile,
 } from '#broker'
+import { toConnectOptions } from './connect-flags.ts'
 import {
   parseDataDirectoryOption,
   parseFirstPortOption,
@@ -59,6 +61,10 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --control-token T the control port requires the header "Authorization: Bearer T" (default: the environment variable
                     LOUPE_CONTROL_TOKEN, which other users cannot see in the process list)
   --no-registry     do not start the schema registry (port 8081, or the next free port)
+  --no-connect      do not start Kafka Connect (port 8083, or the next free port)
+  --connect-folder DIR   a folder whose files connectors may use, besides connect/files in the data directory; can be repeated
+  --connect-plugins DIR  the folder with JavaScript plugins (default: connect/plugins in the data directory)
+  --connect-env NAME     an environment variable that connector configs may use as \${env:NAME}; can be repeated
   --demo            create demo topics and produce records continuously
   --verbose         print the brokers' logs to stderr
   --version         print the version and exit
@@ -67,7 +73,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
 When every broker accepts requests, one JSON line is printed to stdout:
   {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
    "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
-with "schemaRegistry":"http://…" unless --no-registry is given, with "controlPort" if --control-port is given, with
+with "schemaRegistry":"http://…" unless --no-registry is given, with "connect":"http://…" unless --no-connect is given,
+with "controlPort" if --control-port is given, with
 "clientProperties":"…" if --security is given, with "listeners":{"NAME":"127.0.0.1:…"} if --security or --listener is given,
 and with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
@@ -100,6 +107,8 @@ export interface ClusterSettings {
   /** Undefined if the control port requires no token. */
   readonly controlToken: string | undefined
   readonly hasRegistry: boolean
+  /** Null with `--no-connect`. */
+  readonly connect: ConnectOptions | null
   readonly demo: boolean
   readonly verbose: boolean
 }
@@ -132,6 +141,10 @@ export function parseClusterFlags(
     'control-port': { type: 'string' },
     'control-token': { type: 'string' },
     'no-registry': { type: 'boolean', default: false },
+    'no-connect': { type: 'boolean', default: false },
+    'connect-folder': { type: 'string', multiple: true },
+    'connect-plugins': { type: 'string' },
+    'connect-env': { type: 'string', multiple: true },
     demo: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
     version: { type: 'boolean', default: false },
@@ -144,12 +157,18 @@ export function parseClusterFlags(
   }
   const brokers = parseIntegerOption(values.brokers, { name: 'brokers', min: 1, max: 9 })
   const port = parseFirstPortOption(values.port, brokers)
+  const dataDir = values.ephemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory)
+  const connectFlags = {
+    folders: values['connect-folder'],
+    pluginFolder: values['connect-plugins'],
+    variables: values['connect-env'],
+  }
   return checkListeners({
     brokers,
     controllers: parseControllersOption(values.controllers, { brokers, isCombined: values.combined }),
     combined: values.combined || undefined,
     port,
-    dataDir: values.ephemeral ? null : parseDataDirectoryOption(values['data-dir'], defaultDataDirectory),
+    dataDir,
     profile: parseChoiceOption(values.profile, 'profile', TIMER_PROFILES),
     isolation: parseChoiceOption(values.isolation, 'isolation', ISOLATIONS),
     logDirs: parseIntegerOption(values['log-dirs'], { name: 'log-dirs', min: 1, max: 8 }),
@@ -166,6 +185,7 @@ export function parseClusterFlags(
     controlPort: parseControlPortOption(values['control-port'], { port, brokerCount: brokers }),
     controlToken: parseControlToken(values, environment),
     hasRegistry: !values['no-registry'],
+    connect: values['no-connect'] ? null : toConnectOptions(connectFlags, dataDir),
     demo: values.demo,
     verbose: values.verbose,
   })

@@ -80,7 +80,10 @@ async function main(): Promise<void> {
     }
   }
   services = await startServices(cluster, {
-    names: settings.hasRegistry ? ['schemaRegistry'] : [],
+    names: (['schemaRegistry', 'connect'] as const).filter((name) =>
+      name === 'connect' ? settings.connect : settings.hasRegistry,
+    ),
+    connect: settings.connect ?? undefined,
     port: null,
     onError: printServiceError,
   })

@@ -177,7 +177,7 @@ export const importRules: readonly ImportRule[] = [
     'engine-uses-runtime',
     'Access the clock, random numbers, network and disk through the Runtime interface, which node/ implements.',
     {
-      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|start-cluster[.]ts)/,
+      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|start-cluster[.]ts|ecosystem\/connect\/(connectors|system)\/)/,
       to: /^node:(net|tls|fs|dgram|http|https|timers|worker_threads|child_process|perf_hooks)(\/|$)/,
       allowedSources: TEST_FILE,
     },

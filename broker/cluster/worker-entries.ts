@@ -12,4 +12,6 @@ export interface WorkerEntry {
 export const CLUSTER_WORKERS = {
   node: { bundle: 'broker-worker', source: 'broker/node/worker.ts' },
   schemaRegistry: { bundle: 'schema-registry', source: 'broker/node/registry-worker.ts' },
+  connect: { bundle: 'connect', source: 'broker/node/connect-worker.ts' },
+  connectJob: { bundle: 'connect-job', source: 'broker/node/connect-job.ts' },
 } as const satisfies Record<string, WorkerEntry>

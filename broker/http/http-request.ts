@@ -67,6 +67,11 @@ export class HttpRequest {
     }
   }
 
+  /** Returns the body as text. @throws HttpError 413 when the body is too large. */
+  async text(): Promise<string> {
+    return (await this.#readBody()).toString('utf8')
+  }
+
   async #readBody(): Promise<Buffer> {
     const chunks: Buffer[] = []
     let sizeBytes = 0

@@ -6,7 +6,7 @@ import type { HttpRequest } from './http-request.ts'
 /** The handler for one HTTP method and path. */
 export interface HttpRoute {
   /** A GET route also serves HEAD requests. */
-  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'
+  readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
   /**
    * For example `/brokers/{id}/kill`, where `{id}` matches one segment. `*` as the last segment matches all
    * remaining segments.

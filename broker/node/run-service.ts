@@ -1,6 +1,7 @@
 /** The counterpart of `hostService()` that runs inside the thread of a service. */
 import { createLogger } from '../base/logger.ts'
 import { runWorker } from '../cluster/run-worker.ts'
+import type { WorkerOptions } from '../ecosystem/connect/worker-options.ts'
 import type { OpenService, ServiceContext, ServiceSettings } from '../ecosystem/service.ts'
 import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
 import { createServiceSecurity, type ServiceSecuritySettings } from './service-security.ts'
@@ -11,28 +12,33 @@ export interface ServiceAccess extends InternalAccess {
   /** Undefined for a cluster without security. */
   readonly security?: ServiceSecuritySettings
   readonly containers?: ServiceSettings['containers']
+  /** Only for Kafka Connect. */
+  readonly connect?: WorkerOptions
 }
 
 /** Runs a service in this thread until its host stops it. */
 export function runService(
   name: string,
-  open: (context: ServiceContext) => Promise<OpenService>,
+  open: (context: ServiceContext, access: ServiceAccess) => Promise<OpenService>,
 ): Promise<void> {
   return runWorker<ServiceAccess & { readonly port: number }>(async (data, messagePort) => {
-    const service = await open({
-      bootstrapServers: data.bootstrapServers,
-      port: data.port,
-      containerHost: data.containers?.advertisedHost,
-      security: data.security && createServiceSecurity(data.security),
-      runtime: createClientRuntime(data.credentials),
-      logger: createLogger({
-        source: name,
-        level: 'error',
-        nowMs: () => systemClock.nowMs(),
-        sink: ({ source, message, fields }) =>
-          process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
-      }),
-    })
+    const service = await open(
+      {
+        bootstrapServers: data.bootstrapServers,
+        port: data.port,
+        containerHost: data.containers?.advertisedHost,
+        security: data.security && createServiceSecurity(data.security),
+        runtime: createClientRuntime(data.credentials),
+        logger: createLogger({
+          source: name,
+          level: 'error',
+          nowMs: () => systemClock.nowMs(),
+          sink: ({ source, message, fields }) =>
+            process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
+        }),
+      },
+      data,
+    )
     messagePort.postMessage(service.port)
     return service
   })

@@ -3,6 +3,7 @@ import { UsageError } from '../options.ts'
 import { type Command, type CommandGroup, plainCommand } from './command.ts'
 import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
+import { connect } from './commands/connect.ts'
 import { connections } from './commands/connections.ts'
 import { consume } from './commands/consume.ts'
 import { copy, exportRecords, importRecords } from './commands/copy.ts'
@@ -41,6 +42,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   connections,
   activity,
   undo,
+  connect,
   mcp,
   completion,
 ]

@@ -1,0 +1,9 @@
+/** All built-in plugins. A plugin imports its driver only when it runs, so this list is cheap to load. */
+import { fileSink } from './connectors/file/file-sink.ts'
+import { fileSource } from './connectors/file/file-source.ts'
+import { jsonConverter } from './converters/json-converter.ts'
+import { SIMPLE_CONVERTERS } from './converters/simple-converters.ts'
+import type { Plugin } from './plugin.ts'
+
+/** In the order of the REST API. */
+export const BUILT_IN_PLUGINS: readonly Plugin[] = [fileSource, fileSink, jsonConverter, ...SIMPLE_CONVERTERS]

@@ -1,0 +1,43 @@
+/** Resolves the class names in configs. */
+import { ConfigError } from './errors.ts'
+import type { Plugin, PluginsByType } from './plugin.ts'
+
+/** The Connect API that Loupe follows. The suffix tells it from Java. */
+export const CONNECT_VERSION = '4.1.1-loupe'
+
+/** Finds a plugin by its full name or its short forms. @throws ConfigError for `setting`. */
+export function findPlugin<Type extends Plugin['type']>(
+  plugins: readonly Plugin[],
+  {
+    types,
+    name,
+    setting,
+  }: { readonly types: readonly Type[]; readonly name: string; readonly setting: string },
+): PluginsByType[Type] {
+  const wantedTypes: readonly string[] = types
+  const candidates = plugins.filter((plugin): plugin is PluginsByType[Type] =>
+    wantedTypes.includes(plugin.type),
+  )
+  const shortName = (plugin: Plugin) => plugin.name.slice(plugin.name.lastIndexOf('.') + 1)
+  const wanted = name.trim()
+  const exact = candidates.filter((plugin) => plugin.name === wanted)
+  const [match, otherMatch] =
+    exact.length > 0
+      ? exact
+      : candidates.filter((plugin) =>
+          [wanted, `${wanted}Connector`, `${wanted}Converter`].includes(shortName(plugin)),
+        )
+  if (match === undefined) {
+    const names = [...new Set(candidates.map(shortName))].join(', ')
+    throw new ConfigError(
+      setting,
+      `Loupe has no plugin "${wanted}", and cannot run Java classes. Available: ${names}.`,
+    )
+  }
+  if (otherMatch !== undefined)
+    throw new ConfigError(
+      setting,
+      `"${wanted}" can mean ${match.name} or ${otherMatch.name}. Use the full name.`,
+    )
+  return match
+}

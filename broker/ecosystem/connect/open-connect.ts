@@ -1,0 +1,86 @@
+/** Starts Kafka Connect in this thread: its worker and its REST API. */
+import { MIB } from '../../base/units.ts'
+import { KafkaClient } from '../../client/index.ts'
+import { HttpError } from '../../http/http-error.ts'
+import type { HttpRoute } from '../../http/http-routes.ts'
+import { openHttpServer } from '../../http/http-server.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
+import type { OpenService, ServiceContext } from '../service.ts'
+import { ServiceGuard } from '../service-guard.ts'
+import { ConnectError } from './errors.ts'
+import { connectorRoutes } from './rest/connector-routes.ts'
+import { offsetRoutes } from './rest/offset-routes.ts'
+import { pluginRoutes } from './rest/plugin-routes.ts'
+import { PluginRegistry } from './runtime/plugin-registry.ts'
+import { Worker } from './runtime/worker.ts'
+import { WorkerTopics } from './runtime/worker-topics.ts'
+import { hasRunConnectors } from './system/marker-file.ts'
+import type { LaunchJob } from './tasks/task-messages.ts'
+import { readWorkerNames, type WorkerOptions } from './worker-options.ts'
+
+const MAX_BODY_BYTES = 4 * MIB
+
+/** Resolves when the REST API accepts requests. Rejects with `EADDRINUSE` if the port is in use. */
+export async function openConnect(
+  { port, logger, security, containerHost, bootstrapServers, runtime }: ServiceContext,
+  { options, launch }: { readonly options: WorkerOptions; readonly launch: LaunchJob },
+): Promise<OpenService> {
+  const { clock } = runtime
+  const client = new KafkaClient({ bootstrapServers, clientId: 'connect-worker', runtime })
+  const worker = new Worker(
+    {
+      client,
+      clock,
+      launch,
+      options,
+      topics: new WorkerTopics(client, options),
+      plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),
+      workerId: () => `127.0.0.1:${server.port}`,
+    },
+    (message) => logger.error(message),
+  )
+  const guard = security && new ServiceGuard(security, { readAcls: () => client.admin.describeAcls(), clock })
+  const topic = readWorkerNames(options).configTopic
+  const routes = [...pluginRoutes(worker), ...connectorRoutes(worker), ...offsetRoutes(worker)].map(
+    (route): HttpRoute => ({
+      ...route,
+      handle: async (request) => {
+        try {
+          await guard?.check(request, { operation: route.method === 'GET' ? 'READ' : 'WRITE', topic })
+          if (route.path.startsWith('/connectors')) await worker.refresh()
+          return await route.handle(request)
+        } catch (error) {
+          if (error instanceof ConnectError) throw new HttpError(400, error.message)
+          if (error instanceof KafkaError)
+            throw new HttpError(500, `The request to the Kafka cluster failed: ${error.message}`)
+          throw error
+        }
+      },
+    }),
+  )
+  const server = await openHttpServer({
+    port,
+    // Tutorials write `/connectors/`, which Java accepts.
+    routes: routes.flatMap((route) =>
+      route.path === '/' ? [route] : [{ ...route, path: `${route.path}/` }, route],
+    ),
+    additionalHost: containerHost,
+    certificates: security?.certificates,
+    originPolicy: 'deny-all',
+    logger,
+    errorBody: ({ status, message }) => ({
+      error_code: status,
+      message: message.replace(/ Available: GET .*/, ''),
+    }),
+    maxBodyBytes: MAX_BODY_BYTES,
+  })
+  if (hasRunConnectors(options.markerFile)) worker.resume()
+  return {
+    port: server.port,
+    stop: async () => {
+      await server.close()
+      await worker.stop()
+      await client.close()
+    },
+  }
+}

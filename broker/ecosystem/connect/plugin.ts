@@ -1,0 +1,153 @@
+/** The interface of connectors, converters, transforms and predicates. Built-in plugins and those of users share it. */
+import type { Clock } from '../../base/clock.ts'
+import type { Int64 } from '../../base/int64.ts'
+import type { HttpEndpoint } from '../../http/http-client.ts'
+import type { Data } from './data/schema.ts'
+import type { Config, SettingDefinition, Settings } from './settings.ts'
+
+/** A header of a record. */
+export interface Header extends Data {
+  readonly key: string
+}
+
+/** A record between a connector and its converters. */
+export interface ConnectRecord {
+  readonly topic: string
+  /** In a source record, null selects the partition by the key. */
+  readonly partition: number | null
+  /** In a source record, null selects the current time. */
+  readonly timestampMs: Int64 | null
+  readonly key: Data
+  readonly value: Data
+  readonly headers: readonly Header[]
+  /** Where a sink record was read. Transforms do not change it. */
+  readonly origin?: RecordOrigin | undefined
+}
+
+/** The position of a record in Kafka. */
+export interface RecordOrigin {
+  readonly topic: string
+  readonly partition: number
+  readonly offset: number
+}
+
+/** A record for a sink. */
+export interface SinkRecord extends ConnectRecord {
+  readonly origin: RecordOrigin
+}
+
+/** A source partition or offset. Java compares partitions as bytes, so keep the field order of the Java connector. */
+export type OffsetFields = Readonly<Record<string, string | Int64 | boolean | null>>
+
+/** Records of a source, and the position from which it would continue after the last one. A batch can have no records. */
+export interface SourceBatch {
+  readonly records: readonly ConnectRecord[]
+  readonly partition?: OffsetFields
+  readonly offset?: OffsetFields
+}
+
+/** What the worker offers to every plugin. */
+export interface PluginContext {
+  readonly connectorName: string
+  readonly clock: Clock
+  /** Aborted when the task must stop. */
+  readonly signal: AbortSignal
+  /** The registry of the cluster, for converters that name no other. */
+  readonly schemaRegistry: HttpEndpoint | null
+  /** Returns the real path. @throws ConfigError for `setting` if the path is outside the allowed folders. */
+  allowPath(setting: string, path: string): string
+}
+
+/** The context of a source task. */
+export interface SourceContext extends PluginContext {
+  readonly taskId: number
+  /** True while a user looks at the first records. The source must then change nothing, and no offset is stored. */
+  readonly isPreview: boolean
+  /** Returns the committed offset at the start of the task. */
+  storedOffset(partition: OffsetFields): OffsetFields | null
+  /** Calls `listener` after Kafka has stored an offset, and all records before it. */
+  onCommitted(listener: (offset: OffsetFields) => void): void
+}
+
+/** The context of a sink task. */
+export interface SinkContext extends PluginContext {
+  readonly taskId: number
+  /** Skips one record, or fails the task, as `errors.tolerance` says. Its dead letter is written before its offset. */
+  reject(record: SinkRecord, error: unknown): void
+}
+
+/** A running sink. */
+export interface SinkTask {
+  /** Receives the records of each partition in order. It can buffer them until `flush`. */
+  put(records: readonly SinkRecord[]): void | Promise<void>
+  /**
+   * Writes buffered records. Their offsets are committed afterwards. A sink that keeps records back, unless `isFinal`
+   * is true, returns the first one that it keeps of each partition.
+   */
+  flush?(isFinal: boolean): void | readonly RecordOrigin[] | Promise<void | readonly RecordOrigin[]>
+  close?(): void | Promise<void>
+}
+
+/** What every plugin declares. */
+export interface PluginDefinition {
+  /** The class name that configs use. Its last part, also without the suffix `Connector` or `Converter`, works too. */
+  readonly name: string
+  readonly config: readonly SettingDefinition[]
+  /** Only for plugins of users. */
+  readonly version?: string
+}
+
+interface ConnectorDefinition extends PluginDefinition {
+  /** Checks what the definitions cannot, such as a login. @throws ConfigError. */
+  validate?(settings: Settings, context: PluginContext): void | Promise<void>
+  /** Returns the settings that each task gets in addition. Default: one task for a source, `maxTasks` for a sink. */
+  taskConfigs?(settings: Settings, maxTasks: number): readonly Config[]
+}
+
+/** A connector that writes to Kafka. */
+export interface SourcePlugin extends ConnectorDefinition {
+  readonly type: 'source'
+  /** True if the source can continue at exactly its stored offsets. */
+  readonly supportsExactlyOnce?: boolean
+  /** Checks an offset that a user sets. @throws ConnectError. */
+  checkOffset?(partition: OffsetFields, offset: OffsetFields): void
+  /** Yields batches until `context.signal` is aborted, or until there are no more records. */
+  read(settings: Settings, context: SourceContext): AsyncIterable<SourceBatch>
+}
+
+/** A connector that reads from Kafka. Delivery is at least once. */
+export interface SinkPlugin extends ConnectorDefinition {
+  readonly type: 'sink'
+  open(settings: Settings, context: SinkContext): SinkTask | Promise<SinkTask>
+}
+
+/** Changes one record. Returning null drops it. */
+export interface TransformPlugin extends PluginDefinition {
+  readonly type: 'transformation'
+  create(settings: Settings): (record: ConnectRecord) => ConnectRecord | null
+}
+
+/** Decides whether a transform applies to a record. */
+export interface PredicatePlugin extends PluginDefinition {
+  readonly type: 'predicate'
+  create(settings: Settings): (record: ConnectRecord) => boolean
+}
+
+/** Converts between bytes and data. A method returns a promise only while it waits for a schema registry. */
+export interface Converter {
+  toBytes(data: Data, topic: string): Buffer | null | Promise<Buffer | null>
+  toData(bytes: Buffer | null, topic: string): Data | Promise<Data>
+}
+
+/** Converts keys, values or headers. */
+export interface ConverterPlugin extends PluginDefinition {
+  readonly type: 'converter'
+  create(settings: Settings, context: PluginContext & { readonly isKey: boolean }): Converter
+}
+
+/** A source or a sink. */
+export type ConnectorPlugin = SourcePlugin | SinkPlugin
+/** Any plugin. */
+export type Plugin = ConnectorPlugin | TransformPlugin | PredicatePlugin | ConverterPlugin
+/** The plugin of each type. */
+export type PluginsByType = { readonly [Each in Plugin as Each['type']]: Each }

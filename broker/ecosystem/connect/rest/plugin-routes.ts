@@ -1,0 +1,166 @@
+/** The routes about the worker and its plugins, and Loupe's additions below `/loupe`. */
+import { HttpError } from '../../../http/http-error.ts'
+import { jsonReply } from '../../../http/http-reply.ts'
+import type { HttpRequest } from '../../../http/http-request.ts'
+import type { HttpRoute } from '../../../http/http-routes.ts'
+import { getJsonProperty, type JsonNode } from '../../../serde/json-node.ts'
+import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
+import { superviseJob } from '../runtime/supervise-job.ts'
+import { resolveConfig, toRestDefinition, validateConfig } from '../runtime/validate-config.ts'
+import type { Worker } from '../runtime/worker.ts'
+import { findConnector } from '../tasks/pipeline.ts'
+import type { SampleRecord } from '../tasks/task-messages.ts'
+import { readBody, readSettingValues, withoutNulls } from './rest-body.ts'
+
+const PREVIEW_RECORDS = 20
+/** Each preview has a thread or process of its own. */
+const MAX_RUNNING_PREVIEWS = 4
+
+const ALL_TYPES = ['source', 'sink', 'transformation', 'predicate', 'converter'] as const
+
+/** Returns the routes. */
+export function pluginRoutes(worker: Worker): HttpRoute[] {
+  const { client, plugins, options } = worker.parts
+  const findByPath = async (request: HttpRequest) => {
+    try {
+      return findPlugin((await plugins.load()).plugins, {
+        types: ALL_TYPES,
+        name: request.param('plugin'),
+        setting: '',
+      })
+    } catch (error) {
+      throw error instanceof Error ? new HttpError(404, error.message) : error
+    }
+  }
+  let previewCount = 0
+  const get = (path: string, read: (request: HttpRequest) => Promise<object>): HttpRoute => ({
+    method: 'GET',
+    path,
+    handle: async (request) => jsonReply(await read(request)),
+  })
+  return [
+    get('/', async () => ({
+      version: CONNECT_VERSION,
+      commit: 'loupe',
+      kafka_cluster_id: (await client.admin.describeCluster()).clusterId,
+    })),
+    get('/health', async () => ({ status: 'healthy', message: 'The worker accepts requests.' })),
+    get('/connector-plugins', async ({ query }) =>
+      (await plugins.load()).plugins
+        .filter(({ type }) => type === 'source' || type === 'sink' || query.get('connectorsOnly') === 'false')
+        .map(({ name, type, version = CONNECT_VERSION }) => ({ class: name, type, version })),
+    ),
+    get('/connector-plugins/{plugin}/config', async (request) =>
+      (await findByPath(request)).config.map(toRestDefinition),
+    ),
+    {
+      method: 'PUT',
+      path: '/connector-plugins/{plugin}/config/validate',
+      handle: async (request) => {
+        const { name } = await findByPath(request)
+        const config = {
+          'connector.class': name,
+          ...withoutNulls(readSettingValues(await readBody(request))),
+        }
+        const pluginSet = await plugins.load()
+        if (findConnector(pluginSet.plugins, config).name !== name)
+          throw new HttpError(400, `The connector.class of the config is not ${name}.`)
+        return jsonReply(
+          toValidationReply(
+            name,
+            config,
+            await validateConfig(config, { ...worker.parts, plugins: pluginSet.plugins }),
+          ),
+        )
+      },
+    },
+    get('/loupe/worker', async () => ({
+      allowedFolders: options.allowedFolders ?? [],
+      pluginFolder: options.pluginFolder ?? null,
+      pluginProblems: (await plugins.load()).problems,
+    })),
+    get('/loupe/tasks', async () =>
+      [...worker.running].flatMap(([connector, { tasks }]) =>
+        [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log }]) => ({
+          connector,
+          id,
+          ...counts,
+          recordsPerSec,
+          restartCount,
+          failure: failure && { message: failure.message, record: failure.record },
+          log,
+        })),
+      ),
+    ),
+    {
+      method: 'POST',
+      path: '/loupe/preview',
+      handle: async (request) => {
+        const body = await readBody(request)
+        if (previewCount >= MAX_RUNNING_PREVIEWS)
+          throw new HttpError(503, 'Too many previews are running. Try again.')
+        previewCount += 1
+        return preview(worker, body, request.signal).finally(() => (previewCount -= 1))
+      },
+    },
+  ]
+}
+
+function toValidationReply(
+  name: string,
+  config: Readonly<Record<string, string>>,
+  results: Awaited<ReturnType<typeof validateConfig>>,
+) {
+  return {
+    name,
+    error_count: results.reduce((sum, { errors }) => sum + errors.length, 0),
+    groups: [...new Set(results.flatMap(({ definition }) => definition.group ?? []))],
+    configs: results.map(({ definition, errors, warnings }, index) => {
+      const value = config[definition.name] ?? definition.default ?? null
+      return {
+        definition: toRestDefinition(definition, index),
+        value: {
+          name: definition.name,
+          value: definition.type === 'PASSWORD' && value !== null ? '[hidden]' : value,
+          recommended_values: definition.choices ?? [],
+          errors,
+          // A form needs to show such a setting only if the config has it.
+          visible: definition.support === undefined || Object.hasOwn(config, definition.name),
+          ...(warnings.length === 0 ? {} : { warnings }),
+        },
+      }
+    }),
+  }
+}
+
+async function preview({ parts }: Worker, body: JsonNode, signal: AbortSignal) {
+  const resolved = resolveConfig(
+    { name: 'preview', ...withoutNulls(readSettingValues(getJsonProperty(body, 'config'))) },
+    parts.options,
+  )
+  const list = getJsonProperty(body, 'samples')
+  const samples = list?.kind === 'array' ? list.items.slice(0, PREVIEW_RECORDS).map(readSample) : null
+  const pluginFiles = (await parts.plugins.load()).filesOf(resolved.config)
+  const options = { ...parts.options, environment: {} }
+  const job = superviseJob(
+    { type: 'preview', ...resolved, options, pluginFiles, samples, limit: PREVIEW_RECORDS },
+    parts,
+  )
+  const stop = () => job.stop()
+  signal.addEventListener('abort', stop)
+  const { failure, result } = await job.outcome
+  signal.removeEventListener('abort', stop)
+  if (failure !== null) throw new HttpError(400, failure.message)
+  return jsonReply({ records: result })
+}
+
+function readSample(node: JsonNode, index: number): SampleRecord {
+  const { topic, partition, offset, key = null, value = null } = readSettingValues(node)
+  return {
+    topic: topic ?? 'sample',
+    partition: Number(partition ?? 0),
+    offset: Number(offset ?? index),
+    key,
+    value,
+  }
+}

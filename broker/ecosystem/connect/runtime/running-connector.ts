@@ -1,0 +1,187 @@
+/** One connector with one config and target state. A change of either replaces this object. */
+import type { KafkaClient } from '../../../client/index.ts'
+import { commonSettingsFor } from '../common-settings.ts'
+import { ConnectError } from '../errors.ts'
+import { CONNECT_VERSION } from '../find-plugin.ts'
+import { type Config, Settings } from '../settings.ts'
+import { findConnector } from '../tasks/pipeline.ts'
+import { toFailure } from '../tasks/run-job.ts'
+import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
+import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
+import type { PluginRegistry, PluginSet } from './plugin-registry.ts'
+import type { JobRunner } from './supervise-job.ts'
+import { TaskRunner } from './task-runner.ts'
+import { isExactlyOnce, resolveConfig } from './validate-config.ts'
+import type { Status, TargetState, WorkerTopics } from './worker-topics.ts'
+
+/** Each task has a thread or process of its own. */
+const MAX_TASKS_PER_CONNECTOR = 8
+
+/** The parts of the worker that its connectors use. */
+export interface WorkerParts extends JobRunner {
+  readonly client: KafkaClient
+  readonly topics: WorkerTopics
+  readonly plugins: PluginRegistry
+  readonly options: WorkerOptions
+  /** `host:port` of the REST API. */
+  readonly workerId: () => string
+}
+
+/** A paused connector runs no task, and so costs nothing. Its tasks continue at their committed offsets. */
+export class RunningConnector {
+  readonly config: Config
+  readonly targetState: TargetState
+  /** The settings that each task gets in addition to `config`. */
+  readonly taskConfigs: readonly Config[] = []
+  readonly tasks = new Map<number, TaskRunner>()
+  readonly failure: JobFailure | null = null
+  readonly #parts: WorkerParts
+  readonly #name: string
+  readonly #version: string = CONNECT_VERSION
+  readonly #settings: Settings | null = null
+  readonly #isExactlyOnce: boolean = false
+  #publishedTaskCount = 0
+
+  constructor(
+    parts: WorkerParts,
+    {
+      name,
+      config,
+      targetState,
+      pluginSet,
+    }: { name: string; config: Config; targetState: TargetState; pluginSet: PluginSet },
+  ) {
+    this.#parts = parts
+    this.#name = name
+    this.config = config
+    this.targetState = targetState
+    if (targetState === 'STOPPED') return
+    let secrets: readonly string[] = []
+    try {
+      const connector = findConnector(pluginSet.plugins, config)
+      const resolved = resolveConfig(config, parts.options)
+      secrets = resolved.secrets
+      const settings = new Settings([...commonSettingsFor(connector), ...connector.config], resolved.config)
+      const maxTasks = Math.min(settings.number('tasks.max'), MAX_TASKS_PER_CONNECTOR)
+      this.taskConfigs =
+        connector.taskConfigs?.(settings, maxTasks) ??
+        Array.from({ length: connector.type === 'sink' ? maxTasks : 1 }, () => ({}))
+      this.#settings = settings
+      this.#version = connector.version ?? CONNECT_VERSION
+      this.#isExactlyOnce = isExactlyOnce(connector, resolved.config, parts.options)
+    } catch (error) {
+      this.failure = toFailure(error, secrets)
+    }
+  }
+
+  start(): void {
+    if (this.targetState === 'STARTED') for (const taskId of this.taskConfigs.keys()) this.#startTask(taskId)
+    this.#publishedTaskCount = Math.max(-1, ...this.#parts.topics.readStatuses(this.#name).tasks.keys()) + 1
+    void this.publishStatus()
+  }
+
+  async restartTask(taskId: number): Promise<void> {
+    const task = this.tasks.get(taskId)
+    if (task === undefined) return
+    await task.stop()
+    this.#startTask(taskId)
+    void this.publishStatus()
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([...this.tasks.values()].map((task) => task.stop()))
+  }
+
+  status(): { readonly connector: Status; readonly tasks: ReadonlyMap<number, Status> } {
+    const toStatus = (state: Status['state'], failure: JobFailure | null = null): Status => ({
+      state,
+      trace: failure?.trace ?? null,
+      worker_id: this.#parts.workerId(),
+      version: this.#version,
+    })
+    const state = this.targetState === 'STARTED' ? 'RUNNING' : this.targetState
+    const tasks = this.taskConfigs.map(
+      (_, id) => [id, toStatus(this.tasks.get(id)?.state ?? state, this.tasks.get(id)?.failure)] as const,
+    )
+    return {
+      connector: toStatus(this.failure === null ? state : 'FAILED', this.failure),
+      tasks: new Map(tasks),
+    }
+  }
+
+  /** Writes the status topic for other tools. `replacement` overrides the states; null deletes them. */
+  async publishStatus(replacement?: 'UNASSIGNED' | null): Promise<void> {
+    const { connector, tasks } = this.status()
+    const toJson = (status: Status | undefined) =>
+      replacement === null || status === undefined
+        ? null
+        : JSON.stringify({ ...status, state: replacement ?? status.state, generation: 0 })
+    const taskIds = Array.from({ length: Math.max(tasks.size, this.#publishedTaskCount) }, (_, id) => id)
+    await this.#parts.topics.statuses
+      .write([
+        [`status-connector-${this.#name}`, toJson(connector)],
+        ...taskIds.map((id) => [`status-task-${this.#name}-${id}`, toJson(tasks.get(id))] as const),
+      ])
+      .catch(() => null) // the REST API answers from memory, and the next change writes all statuses again
+  }
+
+  #startTask(taskId: number): void {
+    const { launch, clock, client, topics } = this.#parts
+    const transactionalId = this.#isExactlyOnce ? this.#toTransactionalId(taskId) : null
+    const runner = new TaskRunner({
+      launch,
+      clock,
+      prepare: () => this.#prepareTask(taskId, transactionalId),
+      cleanUp: async () =>
+        void (transactionalId === null || (await client.admin.fenceProducers([transactionalId]))),
+      retryTimeoutMs: this.#settings?.number('errors.retry.timeout') ?? 0,
+      maxDelayMs: this.#settings?.number('errors.retry.delay.max.ms') ?? 0,
+      onStateChange: () => void this.publishStatus(),
+      onTopic: (name) => {
+        const topic = { name, connector: this.#name, task: taskId, discoverTimestamp: clock.nowMs() }
+        // The list of active topics is only informative.
+        topics.statuses
+          .write([[`status-topic-${name}:connector-${this.#name}`, JSON.stringify({ topic })]])
+          .catch(() => null)
+      },
+    })
+    this.tasks.set(taskId, runner)
+  }
+
+  /** Fences earlier tasks before it reads the offsets, so that none of them can still move an offset. */
+  async #prepareTask(taskId: number, transactionalId: string | null): Promise<TaskJob> {
+    const { client, topics, plugins, options } = this.#parts
+    const pluginSet = await plugins.load()
+    const { config, secrets } = resolveConfig({ ...this.config, name: this.#name }, options)
+    if (transactionalId !== null) {
+      const taskCount = this.taskConfigs.length
+      const removedIds = Array.from({ length: topics.fencedTaskCountOf(this.#name) }, (_, id) =>
+        this.#toTransactionalId(id),
+      ).slice(taskCount)
+      const { error = null } =
+        (await client.admin.fenceProducers([transactionalId, ...removedIds])).find(
+          (result) => result.error !== null,
+        ) ?? {}
+      if (error !== null)
+        throw error.isRetriable
+          ? error
+          : new ConnectError(`Earlier tasks cannot be fenced: ${error.message}`, { cause: error })
+      await topics.saveFencedTaskCount(this.#name, taskCount)
+    }
+    const isSource = findConnector(pluginSet.plugins, config).type === 'source'
+    return {
+      type: 'task',
+      taskId,
+      transactionalId,
+      config: { ...config, ...this.taskConfigs[taskId] },
+      secrets,
+      options: { ...options, environment: {} },
+      pluginFiles: pluginSet.filesOf(config),
+      offsets: isSource ? await topics.readOffsets(this.#name) : [],
+    }
+  }
+
+  #toTransactionalId(taskId: number): string {
+    return `${readWorkerNames(this.#parts.options).groupId}-${this.#name}-${taskId}`
+  }
+}

@@ -1,0 +1,123 @@
+/** Keeps one task running: starts it again after a temporary failure, with a growing delay, and remembers why. */
+import { delay } from '../../../base/clock.ts'
+import { toFailure } from '../tasks/run-job.ts'
+import type { JobFailure, JobMessage, TaskCounts, TaskJob } from '../tasks/task-messages.ts'
+import { type JobRunner, superviseJob } from './supervise-job.ts'
+
+const FIRST_RESTART_DELAY_MS = 500
+/** A task that has run this long was healthy, so its next failure starts with the shortest delay. */
+const HEALTHY_RUN_MS = 120_000
+const MAX_LOG_ENTRIES = 100
+
+/** One line of the history of a task. */
+export interface TaskLogEntry {
+  readonly timeMs: number
+  readonly text: string
+}
+
+interface TaskRunnerOptions extends JobRunner {
+  /** Reads the secrets and offsets anew for each start. */
+  readonly prepare: () => Promise<TaskJob>
+  /** Ends an open transaction of the task, which would block the readers of its topics. */
+  readonly cleanUp: () => Promise<void>
+  readonly retryTimeoutMs: number
+  readonly maxDelayMs: number
+  readonly onStateChange: () => void
+  readonly onTopic: (topic: string) => void
+}
+
+/** A task from its start until `stop`. */
+export class TaskRunner {
+  state: 'RUNNING' | 'RESTARTING' | 'FAILED' = 'RUNNING'
+  /** Null while the task runs. */
+  failure: JobFailure | null = null
+  /** Of the current or last run. */
+  counts: TaskCounts | null = null
+  recordsPerSec = 0
+  restartCount = 0
+  readonly log: TaskLogEntry[] = []
+  readonly #options: TaskRunnerOptions
+  readonly #stop = new AbortController()
+  readonly #whenStopped = new Promise<null>((resolve) =>
+    this.#stop.signal.addEventListener('abort', () => resolve(null)),
+  )
+  readonly #loop: Promise<void>
+  #countedAtMs = 0
+
+  constructor(options: TaskRunnerOptions) {
+    this.#options = options
+    this.#loop = this.#run()
+  }
+
+  /** Resolves when the task has committed its offsets, or was killed. */
+  stop(): Promise<void> {
+    this.#stop.abort()
+    return this.#loop
+  }
+
+  async #run(): Promise<void> {
+    const { clock, retryTimeoutMs, maxDelayMs } = this.#options
+    const { signal } = this.#stop
+    let failingSinceMs = 0
+    for (let failureCount = 0; !signal.aborted; this.restartCount += 1) {
+      const startedAtMs = clock.monotonicMs()
+      const failure = await this.#runOnce().catch((error: unknown) => toFailure(error, []))
+      this.recordsPerSec = 0
+      if (failure === null) return
+      this.#addLogEntry(failure.message)
+      await this.#options.cleanUp().catch(() => null) // the next start, or the transaction's timeout, does it too
+      if (signal.aborted) return
+      const nowMs = clock.monotonicMs()
+      if (failureCount === 0 || nowMs - startedAtMs > HEALTHY_RUN_MS)
+        [failureCount, failingSinceMs] = [0, nowMs]
+      const canRetry = failure.isRetriable && (retryTimeoutMs < 0 || nowMs - failingSinceMs < retryTimeoutMs)
+      this.#setState(canRetry ? 'RESTARTING' : 'FAILED', failure)
+      if (!canRetry) return
+      await delay(clock, Math.min(maxDelayMs, FIRST_RESTART_DELAY_MS * 2 ** failureCount), signal).catch(
+        () => null,
+      ) // the loop ends
+      failureCount += 1
+    }
+  }
+
+  async #runOnce(): Promise<JobFailure | null> {
+    const { signal } = this.#stop
+    const taskJob = await Promise.race([this.#options.prepare(), this.#whenStopped])
+    if (taskJob === null || signal.aborted) return null
+    this.counts = null
+    const job = superviseJob(taskJob, this.#options, (message) => this.#handleMessage(message))
+    const stop = () => job.stop()
+    signal.addEventListener('abort', stop)
+    const { failure } = await job.outcome
+    signal.removeEventListener('abort', stop)
+    return failure
+  }
+
+  #handleMessage(message: JobMessage): void {
+    if (message.type === 'topic') this.#options.onTopic(message.topic)
+    if (message.type === 'log') this.#addLogEntry(message.text)
+    if (message.type !== 'alive') return
+    const nowMs = this.#options.clock.monotonicMs()
+    if (this.counts !== null) {
+      this.recordsPerSec =
+        ((message.counts.writtenCount - this.counts.writtenCount) * 1_000) /
+        Math.max(1, nowMs - this.#countedAtMs)
+    }
+    // A start that fails at once sends one message, so the state does not flicker while a server is down.
+    if (this.state === 'RESTARTING' && (this.counts !== null || message.counts.writtenCount > 0))
+      this.#setState('RUNNING', null)
+    this.counts = message.counts
+    this.#countedAtMs = nowMs
+  }
+
+  #setState(state: TaskRunner['state'], failure: JobFailure | null): void {
+    this.state = state
+    this.failure = failure
+    this.#options.onStateChange()
+  }
+
+  #addLogEntry(text: string): void {
+    this.log.push({ timeMs: this.#options.clock.nowMs(), text })
+    if (this.log.length > MAX_LOG_ENTRIES) this.log.shift()
+  }
+}

@@ -1,0 +1,178 @@
+/** Checks the config of a connector, and describes its settings in the shape of Connect's REST API. */
+import type { Clock } from '../../../base/clock.ts'
+import { describeError } from '../../../base/logger.ts'
+import { commonSettingsFor } from '../common-settings.ts'
+import { ConfigError } from '../errors.ts'
+import { findPlugin } from '../find-plugin.ts'
+import type { ConnectorPlugin, Plugin } from '../plugin.ts'
+import { type Config, checkSetting, type SettingDefinition, type Settings, withPrefix } from '../settings.ts'
+import { hideSecrets, type ResolvedConfig, resolveReferences } from '../system/config-providers.ts'
+import { findConnector, listPluginUses, Pipeline } from '../tasks/pipeline.ts'
+import { createPluginContext } from '../tasks/run-job.ts'
+import { readClientOptions } from '../tasks/task-context.ts'
+import type { WorkerOptions } from '../worker-options.ts'
+
+/** How long a connector may take to check its server. */
+const VALIDATE_TIMEOUT_MS = 15_000
+
+/** The result for one setting. Warnings are Loupe's addition: a setting without effect, or an unknown one. */
+export interface CheckedSetting {
+  readonly definition: SettingDefinition
+  readonly errors: string[]
+  readonly warnings: readonly string[]
+}
+
+interface ValidationContext {
+  readonly plugins: readonly Plugin[]
+  readonly options: WorkerOptions
+  readonly clock: Clock
+}
+
+/** Adds the worker's default converters, and resolves the references. @throws ConfigError. */
+export function resolveConfig(config: Config, options: WorkerOptions): ResolvedConfig {
+  const defaults = Object.entries(options.properties ?? {}).filter(([name]) => {
+    const [converter] = /^(?:key|value|header)\.converter/.exec(name) ?? []
+    return converter !== undefined && config[converter] === undefined
+  })
+  return resolveReferences({ ...Object.fromEntries(defaults), ...config }, options)
+}
+
+/** Returns one entry for each known or given setting. @throws ConfigError if the connector class is unknown. */
+export async function validateConfig(
+  rawConfig: Config,
+  context: ValidationContext,
+): Promise<CheckedSetting[]> {
+  const connector = findConnector(context.plugins, rawConfig)
+  const errors: [setting: string, message: string][] = []
+  const attempt = async (check: () => unknown) => {
+    try {
+      await check()
+    } catch (error) {
+      errors.push([error instanceof ConfigError ? error.setting : 'connector.class', describeError(error)])
+    }
+  }
+  let resolved: ResolvedConfig = { config: rawConfig, secrets: [] }
+  await attempt(() => (resolved = resolveConfig(rawConfig, context.options)))
+  const { config, secrets } = resolved
+  const definitions = [...commonSettingsFor(connector), ...connector.config]
+  for (const { type, setting, prefix, alias } of listPluginUses(config)) {
+    const group =
+      type === 'converter' ? 'Common' : `${type === 'predicate' ? 'Predicates' : 'Transforms'}: ${alias}`
+    const name =
+      config[setting]?.trim() || definitions.find((definition) => definition.name === setting)?.default
+    const add = (list: readonly SettingDefinition[]) =>
+      definitions.push(
+        ...list.map((definition) => ({ ...definition, name: prefix + definition.name, group })),
+      )
+    if (type !== 'converter') add([{ name: 'type', type: 'CLASS', required: true, doc: 'The plugin.' }])
+    if (type === 'transformation') add(TRANSFORM_SETTINGS)
+    if (name !== undefined)
+      await attempt(() => add(findPlugin(context.plugins, { types: [type], name, setting }).config))
+  }
+  for (const definition of definitions) {
+    const problem = errors.some(([name]) => name === definition.name)
+      ? null
+      : checkSetting(definition, config[definition.name])
+    if (problem !== null) errors.push([definition.name, problem])
+  }
+  if (errors.length === 0) await attempt(() => checkAsWhole(config, context))
+  const knownNames = new Set(definitions.map(({ name }) => name))
+  const otherNames = [...new Set([...Object.keys(rawConfig), ...errors.map(([name]) => name)])].filter(
+    (name) => !knownNames.has(name),
+  )
+  return [...definitions, ...otherNames.map((name): SettingDefinition => ({ name, doc: '' }))].map(
+    (definition) => ({
+      definition,
+      errors: errors.flatMap(([name, message]) =>
+        name === definition.name ? hideSecrets(message, secrets) : [],
+      ),
+      warnings: Object.hasOwn(rawConfig, definition.name)
+        ? findWarnings(definition, knownNames.has(definition.name))
+        : [],
+    }),
+  )
+}
+
+const TRANSFORM_SETTINGS: readonly SettingDefinition[] = [
+  { name: 'predicate', doc: 'The alias of a predicate that a record must match.' },
+  { name: 'negate', type: 'BOOLEAN', default: 'false', doc: 'Whether the record must not match it instead.' },
+]
+
+function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): string[] {
+  if (support === 'no-effect') return [`The setting ${name} has no effect in Loupe.`]
+  return isKnown || /^((producer|consumer)\.override|topic\.creation)\./.test(name)
+    ? []
+    : [`Loupe does not know the setting ${name}, so it has no effect.`]
+}
+
+async function checkAsWhole(config: Config, { plugins, options, clock }: ValidationContext): Promise<void> {
+  const context = createPluginContext(
+    { config, options },
+    { clock, signal: AbortSignal.timeout(VALIDATE_TIMEOUT_MS) },
+  )
+  const { connector, settings } = new Pipeline(plugins, config, context)
+  if (/\p{Cc}/u.test(settings.text('name')))
+    throw new ConfigError('name', 'The name must not contain control characters.')
+  for (const role of ['producer', 'consumer'] as const) {
+    try {
+      readClientOptions({ config, options }, role)
+    } catch (error) {
+      const names = Object.keys(withPrefix(config, `${role}.override.`))
+      throw new ConfigError(
+        `${role}.override.${names.find((name) => describeError(error).includes(name)) ?? names[0]}`,
+        describeError(error),
+      )
+    }
+  }
+  if (connector.type === 'sink') checkTopics(settings)
+  else if (settings.text('exactly.once.support') === 'required' && connector.supportsExactlyOnce !== true)
+    throw new ConfigError(
+      'exactly.once.support',
+      'This connector cannot continue at exactly its last record.',
+    )
+  await connector.validate?.(settings, context)
+}
+
+function checkTopics(settings: Settings): void {
+  const topics = settings.list('topics')
+  const pattern = settings.text('topics.regex') === '' ? null : settings.pattern('topics.regex')
+  if ((pattern === null) === (topics.length === 0))
+    throw new ConfigError('topics', 'Set either topics or topics.regex.')
+  const setting = 'errors.deadletterqueue.topic.name'
+  const deadLetterTopic = settings.text(setting)
+  if (deadLetterTopic !== '' && (topics.includes(deadLetterTopic) || pattern?.test(deadLetterTopic)))
+    throw new ConfigError(setting, `The connector would read its own dead letter topic ${deadLetterTopic}.`)
+}
+
+/** True if the tasks of a connector write in transactions. */
+export function isExactlyOnce(
+  connector: ConnectorPlugin,
+  config: Config,
+  { properties = {} }: WorkerOptions,
+): boolean {
+  const isRequired = config['exactly.once.support']?.trim().toLowerCase() === 'required'
+  return (
+    connector.type === 'source' &&
+    (isRequired || properties['exactly.once.source.support']?.toLowerCase() === 'enabled')
+  )
+}
+
+/** Returns the definition of a setting as Connect's REST API has it. */
+export function toRestDefinition(
+  { name, type = 'STRING', required = false, doc, group, ...definition }: SettingDefinition,
+  index: number,
+) {
+  return {
+    name,
+    type,
+    required,
+    default_value: definition.default ?? null,
+    importance: definition.importance ?? (required ? 'HIGH' : 'LOW'),
+    documentation: doc,
+    group: group ?? null,
+    width: 'NONE',
+    display_name: name,
+    dependents: [],
+    order: index + 1,
+  }
+}

@@ -1,0 +1,154 @@
+/**
+ * The Connect worker. The config topic says what should run, and `#reconcile` makes it so. Changes run one at a time.
+ * Reading creates no topic and joins no group.
+ */
+import { describeError } from '../../../base/logger.ts'
+import { HttpError } from '../../../http/http-error.ts'
+import type { Config } from '../settings.ts'
+import { markConnectorsRun } from '../system/marker-file.ts'
+import { readWorkerNames } from '../worker-options.ts'
+import { RunningConnector, type WorkerParts } from './running-connector.ts'
+import { WorkerGroup } from './worker-group.ts'
+import type { TargetState } from './worker-topics.ts'
+
+const MAX_CONNECTORS = 100
+const MAX_WAITING_CHANGES = 100
+const RETRY_DELAY_MS = 2_000
+
+/** Runs the connectors of one group. */
+export class Worker {
+  readonly parts: WorkerParts
+  readonly running = new Map<string, RunningConnector>()
+  readonly #group: WorkerGroup
+  readonly #onError: (message: string) => void
+  #lastChange: Promise<unknown> = Promise.resolve()
+  #waitingCount = 0
+  #isStopping = false
+
+  constructor(parts: WorkerParts, onError: (message: string) => void) {
+    this.parts = parts
+    this.#onError = onError
+    this.#group = new WorkerGroup(parts.client, readWorkerNames(parts.options).groupId, () =>
+      this.#reconcileSoon(),
+    )
+  }
+
+  /** Continues the stored connectors, if there are any. Retries while the cluster cannot be reached. */
+  resume(): void {
+    const { topics, clock } = this.parts
+    const join = async () => {
+      await topics.configs.catchUp()
+      if (topics.connectorNames().length > 0) await this.#group.join()
+    }
+    join().catch((error: unknown) => {
+      if (this.#isStopping) return
+      if (error instanceof HttpError && error.status === 409) this.#onError(error.message)
+      else clock.after(RETRY_DELAY_MS, () => this.resume())
+    })
+  }
+
+  /** Reads what other workers have stored. The active worker is the only writer, so it is up to date. */
+  async refresh(): Promise<void> {
+    const { configs, statuses } = this.parts.topics
+    if (this.running.size === 0) await Promise.all([configs.catchUp(), statuses.catchUp()])
+  }
+
+  /** @throws HttpError 404. */
+  configOf(name: string): Config {
+    const config = this.parts.topics.configOf(name)
+    if (config === undefined) throw new HttpError(404, `Connector ${name} not found`)
+    return config
+  }
+
+  /** Runs a change as the active worker, after all earlier changes. @throws HttpError 409 if another worker is active. */
+  async change<Result>(run: () => Promise<Result>): Promise<Result> {
+    if (this.#waitingCount >= MAX_WAITING_CHANGES)
+      throw new HttpError(503, 'Too many changes are waiting. Try again.')
+    return this.#enqueue(async () => {
+      await Promise.all([this.#group.join(), this.parts.topics.create()])
+      markConnectorsRun(this.parts.options.markerFile)
+      await this.parts.topics.configs.catchUp()
+      return run()
+    })
+  }
+
+  /** Stores and applies a config or target state. A config of null deletes the connector. Call it inside `change`. */
+  async save(
+    name: string,
+    update: { readonly config?: Config | null; readonly state?: TargetState | null },
+  ): Promise<void> {
+    const { topics } = this.parts
+    if (topics.configOf(name) === undefined && topics.connectorNames().length >= MAX_CONNECTORS)
+      throw new HttpError(400, `A Loupe worker runs at most ${MAX_CONNECTORS} connectors.`)
+    await topics.saveConnector(name, update)
+    await this.#reconcile()
+  }
+
+  /** Starts the connector and its tasks anew. Call it inside `change`. */
+  async restart(name: string): Promise<void> {
+    await this.running.get(name)?.stop()
+    this.running.delete(name)
+    await this.#reconcile()
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true
+    await Promise.all(
+      [...this.running.values()].map(async (connector) => {
+        await connector.stop()
+        await connector.publishStatus('UNASSIGNED')
+      }),
+    )
+    await this.#group.leave()
+  }
+
+  #enqueue<Result>(run: () => Promise<Result>): Promise<Result> {
+    this.#waitingCount += 1
+    const result = this.#lastChange.then(run).finally(() => (this.#waitingCount -= 1))
+    this.#lastChange = result.catch(() => null) // the caller receives the error
+    return result
+  }
+
+  #reconcileSoon(): void {
+    const { topics, clock } = this.parts
+    this.#enqueue(async () => {
+      if (this.#group.isActive)
+        await topics.create().then(() => Promise.all([topics.configs.catchUp(), topics.statuses.catchUp()]))
+      await this.#reconcile()
+    }).catch((error: unknown) => {
+      if (this.#isStopping) return
+      this.#onError(`The connectors cannot start yet: ${describeError(error)}`)
+      clock.after(RETRY_DELAY_MS, () => this.#reconcileSoon())
+    })
+  }
+
+  async #reconcile(): Promise<void> {
+    const { topics, plugins } = this.parts
+    const outdated = [...this.running].filter(
+      ([name, { config, targetState }]) =>
+        !this.#group.isActive ||
+        targetState !== topics.targetStateOf(name) ||
+        JSON.stringify(config) !== JSON.stringify(topics.configOf(name)),
+    )
+    await Promise.all(outdated.map(([, connector]) => connector.stop()))
+    const pluginSet = await plugins.load()
+    await Promise.all(
+      outdated.flatMap(([name, connector]) =>
+        this.#group.isActive && topics.configOf(name) === undefined ? connector.publishStatus(null) : [],
+      ),
+    )
+    if (outdated.length > 0 && this.#group.isActive) await topics.statuses.catchUp()
+    for (const [name] of outdated) this.running.delete(name)
+    if (!this.#group.isActive || this.#isStopping) return
+    for (const name of topics.connectorNames().filter((stored) => !this.running.has(stored))) {
+      const connector = new RunningConnector(this.parts, {
+        name,
+        config: this.configOf(name),
+        targetState: topics.targetStateOf(name),
+        pluginSet,
+      })
+      this.running.set(name, connector)
+      connector.start()
+    }
+  }
+}

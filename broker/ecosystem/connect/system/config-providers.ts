@@ -1,0 +1,103 @@
+/** Resolves `${file:PATH:KEY}`, `${directory:PATH:FILE}` and `${env:NAME}`, and keeps their values out of messages. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { ConfigError } from '../errors.ts'
+import type { Config } from '../settings.ts'
+import type { ConnectOptions } from '../worker-options.ts'
+import { allowPath } from './allowed-paths.ts'
+
+/** Other placeholders, such as `${topic}`, belong to plugins. */
+const REFERENCE = /\$\{(file|directory|env):(?:([^}]*):)?([^}:]*)\}/g
+const SECRET_NAME = /password|secret|token|credential|user\.info|jaas/i
+/** Hiding a shorter value would garble the message, and would not protect the value. */
+const MIN_HIDDEN_CHARACTERS = 3
+
+/** A config with its references replaced. */
+export interface ResolvedConfig {
+  readonly config: Config
+  /** The values that `hideSecrets` must remove. */
+  readonly secrets: readonly string[]
+}
+
+/** @throws ConfigError if a reference cannot be resolved. */
+export function resolveReferences(config: Config, options: ConnectOptions): ResolvedConfig {
+  const secrets: string[] = []
+  const entries = Object.entries(config).map(([setting, text]) => {
+    const value = text.replace(
+      REFERENCE,
+      (reference, provider: string, location: string | undefined, key: string) => {
+        const secret =
+          provider === 'env'
+            ? readVariable(key, options)
+            : readFromFile({ setting, provider, location, key }, options)
+        if (secret === undefined) {
+          const hint = provider === 'env' ? ' Only allowed environment variables can be used.' : ''
+          throw new ConfigError(setting, `${reference} has no value.${hint}`)
+        }
+        secrets.push(secret)
+        return secret
+      },
+    )
+    if (SECRET_NAME.test(setting)) secrets.push(value)
+    secrets.push(
+      ...(/(?:\/\/[^/:@]*:|[?&;]password=)([^@&;/]+)(?=[@&;]|$)/i
+        .exec(value)
+        ?.slice(1)
+        .filter((part) => !/^\d{1,5}$/.test(part)) ?? []),
+    )
+    return [setting, value]
+  })
+  return { config: Object.fromEntries(entries), secrets }
+}
+
+/** Replaces each secret in a message or trace. */
+export function hideSecrets(text: string, secrets: readonly string[]): string {
+  return secrets
+    .filter(({ length }) => length >= MIN_HIDDEN_CHARACTERS)
+    .toSorted((a, b) => b.length - a.length)
+    .reduce((result, secret) => result.replaceAll(secret, '[hidden]'), text)
+}
+
+/** Parses a Java properties file, as people save it. */
+export function parseProperties(text: string): Config {
+  const escapes: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' }
+  const unescape = (part: string) =>
+    part.replace(/\\(?:u([\da-fA-F]{4})|(.))/gs, (_, hex?: string, character = '') =>
+      hex === undefined ? (escapes[character] ?? character) : String.fromCharCode(Number.parseInt(hex, 16)),
+    )
+  const lines = text
+    .replace(/^\ufeff/, '')
+    .replace(/\r\n?/g, '\n')
+    .replace(/^[ \t]*[#!].*$/gm, '')
+    .replace(/(?<!\\)((?:\\\\)*)\\\n[ \t]*/g, '$1')
+    .split('\n')
+  return Object.fromEntries(
+    lines.flatMap((line) => {
+      const [, key, value = ''] = /^\s*((?:[^\s=:\\]|\\.)+)\s*[=:]?\s*(.*)$/.exec(line) ?? []
+      return key === undefined ? [] : [[unescape(key), unescape(value)]]
+    }),
+  )
+}
+
+function readVariable(name: string, { environment = {} }: ConnectOptions): string | undefined {
+  return Object.hasOwn(environment, name) ? environment[name] : undefined
+}
+
+function readFromFile(
+  {
+    setting,
+    provider,
+    location = '',
+    key,
+  }: { setting: string; provider: string; location: string | undefined; key: string },
+  { allowedFolders = [] }: ConnectOptions,
+): string | undefined {
+  const file = allowPath(allowedFolders, setting, provider === 'file' ? location : path.join(location, key))
+  let text: string
+  try {
+    text = fs.readFileSync(file, 'utf8')
+  } catch (cause) {
+    throw new ConfigError(setting, `The file ${file} cannot be read.`, { cause })
+  }
+  return provider === 'file' ? new Map(Object.entries(parseProperties(text))).get(key) : text
+}

@@ -1,0 +1,193 @@
+/** Passes a few real records through the converters and each transform, and writes nothing. */
+import { isUtf8 } from 'node:buffer'
+import { describeError } from '../../../base/logger.ts'
+import type { KafkaClient } from '../../../client/index.ts'
+import type { Data } from '../data/schema.ts'
+import { writeJsonSchema, writeReadableJson } from '../data/write-json.ts'
+import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'
+import type { Pipeline, RawRecord } from './pipeline.ts'
+import type { SampleRecord } from './task-messages.ts'
+
+/** How long a preview waits for records. */
+const READ_TIMEOUT_MS = 5_000
+const MAX_TEXT_CHARACTERS = 20_000
+
+/** A record after one step. Keys and values are text, so that no number is rounded. */
+export interface PreviewStep {
+  readonly label: string
+  readonly outcome: 'passed' | 'dropped' | 'failed'
+  readonly error?: string
+  readonly topic?: string
+  readonly key?: string | null
+  readonly value?: string | null
+  readonly valueSchema?: string | null
+  readonly headers?: readonly (readonly [string, string | null])[]
+}
+
+interface PreviewOptions {
+  readonly client: KafkaClient
+  readonly pipeline: Pipeline
+  readonly plugin: PluginContext
+  readonly limit: number
+  readonly samples: readonly SampleRecord[] | null
+}
+
+/** Returns the steps of each record: the first records of a source, or the newest ones of the topics of a sink. */
+export async function previewRecords(options: PreviewOptions): Promise<PreviewStep[][]> {
+  const { pipeline, samples } = options
+  const results: PreviewStep[][] = []
+  if (pipeline.connector.type === 'source') {
+    for (const record of await readFirstRecords(pipeline.connector, options))
+      results.push(
+        await traceRecord(pipeline, {
+          first: describeRecord('the source', record),
+          load: async () => record,
+        }),
+      )
+    return results
+  }
+  const fromBase64 = (text: string | null) => (text === null ? null : Buffer.from(text, 'base64'))
+  const rawRecords =
+    samples?.map((sample) => ({
+      ...sample,
+      key: fromBase64(sample.key),
+      value: fromBase64(sample.value),
+      headers: [],
+      timestampMs: options.plugin.clock.nowMs(),
+    })) ?? (await readNewestRecords(options))
+  for (const record of rawRecords)
+    results.push(
+      await traceRecord(pipeline, {
+        first: describeBytes(`offset ${record.offset} of partition ${record.partition}`, record),
+        load: async () => pipeline.decode(record),
+      }),
+    )
+  return results
+}
+
+async function traceRecord(
+  pipeline: Pipeline,
+  { first, load }: { first: PreviewStep; load: () => Promise<ConnectRecord> },
+) {
+  const isSource = pipeline.connector.type === 'source'
+  const steps = [first]
+  let label = 'the converters'
+  try {
+    let record = await load()
+    if (!isSource) steps.push(describeRecord(label, record))
+    for (const step of pipeline.transforms) {
+      label = step.label
+      const result = pipeline.transform(record, [step])
+      if (result === null) return [...steps, { label, outcome: 'dropped' } as const]
+      record = result
+      steps.push(describeRecord(label, record))
+    }
+    label = 'the converters'
+    if (isSource)
+      steps.push(describeBytes(label, { ...(await pipeline.encode(record)), topic: record.topic }))
+  } catch (error) {
+    steps.push({ label, outcome: 'failed', error: describeError(error) })
+  }
+  return steps
+}
+
+function describeRecord(label: string, { topic, key, value, headers }: ConnectRecord): PreviewStep {
+  const toText = (data: Data) =>
+    data.value === null ? null : shorten(writeReadableJson(data.schema, data.value))
+  const valueSchema = value.schema && shorten(writeJsonSchema(value.schema))
+  return {
+    label,
+    outcome: 'passed',
+    topic,
+    key: toText(key),
+    value: toText(value),
+    valueSchema,
+    headers: headers.map((header) => [header.key, toText(header)]),
+  }
+}
+
+function describeBytes(
+  label: string,
+  record: Pick<RawRecord, 'topic' | 'key' | 'value'> & Partial<Pick<RawRecord, 'headers'>>,
+): PreviewStep {
+  const toText = (bytes: Buffer | null) =>
+    bytes && shorten(isUtf8(bytes) && bytes[0] !== 0 ? bytes.toString() : `0x${bytes.toString('hex')}`)
+  const headers = (record.headers ?? []).map(({ key, value }) => [key, toText(value)] as const)
+  return {
+    label,
+    outcome: 'passed',
+    topic: record.topic,
+    key: toText(record.key),
+    value: toText(record.value),
+    headers,
+  }
+}
+
+function shorten(text: string): string {
+  return text.length > MAX_TEXT_CHARACTERS ? `${text.slice(0, MAX_TEXT_CHARACTERS)}…` : text
+}
+
+async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, limit }: PreviewOptions) {
+  const records: ConnectRecord[] = []
+  const stop = new AbortController()
+  const cancelTimer = plugin.clock.after(READ_TIMEOUT_MS, () => stop.abort())
+  const context = {
+    ...plugin,
+    signal: stop.signal,
+    taskId: 0,
+    isPreview: true,
+    storedOffset: () => null,
+    onCommitted: () => {},
+  }
+  try {
+    for await (const batch of connector.read(pipeline.settings, context)) {
+      records.push(...batch.records.slice(0, limit - records.length))
+      if (records.length > 0) break
+    }
+  } catch (error) {
+    if (!stop.signal.aborted) throw error
+  } finally {
+    cancelTimer()
+  }
+  return records
+}
+
+async function readNewestRecords({
+  client,
+  pipeline: { settings },
+  plugin: { clock },
+  limit,
+}: PreviewOptions): Promise<RawRecord[]> {
+  const pattern = settings.text('topics.regex') === '' ? null : settings.pattern('topics.regex')
+  const partitions = [...(await client.metadata({ fresh: true })).topics.values()]
+    .filter(({ name, isInternal }) =>
+      pattern === null ? settings.list('topics').includes(name) : !isInternal && pattern.test(name),
+    )
+    .flatMap(({ name, partitions: list }) => list.map(({ partition }) => ({ topic: name, partition })))
+  const offsetsAt = (timestampMs: number) =>
+    client.admin.listOffsets(
+      partitions.map((row) => ({ ...row, timestampMs })),
+      { isolation: 'readCommitted' },
+    )
+  const [starts, ends] = await Promise.all([offsetsAt(-2), offsetsAt(-1)])
+  const ranges = ends
+    .map(({ topic, partition, offset }, index) => ({
+      topic,
+      partition,
+      end: offset,
+      offset: Math.max(starts[index]?.offset ?? 0, offset - limit),
+    }))
+    .filter(({ offset, end }) => offset < end)
+    .slice(0, limit)
+  const consumer = client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
+  consumer.assign(ranges)
+  const records: RawRecord[] = []
+  const deadlineMs = clock.monotonicMs() + READ_TIMEOUT_MS
+  while (
+    clock.monotonicMs() < deadlineMs &&
+    ranges.some(({ topic, partition, end }) => (consumer.position(topic, partition) ?? 0) < end)
+  )
+    records.push(...(await consumer.poll({ maxWaitMs: READ_TIMEOUT_MS / 10 })))
+  await consumer.close()
+  return records.sort((a, b) => Number(a.timestampMs) - Number(b.timestampMs)).slice(-limit)
+}

@@ -1,0 +1,110 @@
+/** The code that runs inside the thread or process of a job. */
+import { describeError } from '../../../base/logger.ts'
+import { KafkaClient, type KafkaClientOptions } from '../../../client/index.ts'
+import { BUILT_IN_PLUGINS } from '../catalog.ts'
+import { formatTrace } from '../errors.ts'
+import type { PluginContext } from '../plugin.ts'
+import { allowPath } from '../system/allowed-paths.ts'
+import { hideSecrets } from '../system/config-providers.ts'
+import { loadUserPlugin } from '../system/user-plugins.ts'
+import { Pipeline, RecordError } from './pipeline.ts'
+import { previewRecords } from './preview.ts'
+import { runSinkTask } from './sink-task.ts'
+import { runSourceTask } from './source-task.ts'
+import { isRetriable } from './task-context.ts'
+import type {
+  ConnectorJob,
+  Job,
+  JobFailure,
+  JobMessage,
+  PluginDescription,
+  TaskCounts,
+} from './task-messages.ts'
+
+const ALIVE_INTERVAL_MS = 1_000
+
+/** What the thread or process provides. */
+export interface JobHost extends Pick<KafkaClientOptions, 'runtime' | 'bootstrapServers'> {
+  readonly signal: AbortSignal
+  readonly send: (message: JobMessage) => void
+}
+
+/** Runs a job and sends its result. Never rejects. */
+export async function runJob(job: Job, host: JobHost): Promise<void> {
+  const counts = { readCount: 0, writtenCount: 0, filteredCount: 0, skippedCount: 0, unflushedCount: 0 }
+  const sendCounts = () => host.send({ type: 'alive', counts })
+  const stopTimer = host.runtime.clock.every(ALIVE_INTERVAL_MS, sendCounts)
+  const outcome = await (job.type === 'describe'
+    ? describePlugin(job.file)
+    : runConnector(job, host, counts)
+  ).then(
+    (result: unknown) => ({ failure: null, result }),
+    (error: unknown) => ({ failure: toFailure(error, job.type === 'describe' ? [] : job.secrets) }),
+  )
+  stopTimer()
+  sendCounts()
+  host.send({ type: 'ended', ...outcome })
+}
+
+/** Describes an error without the secrets of its connector. */
+export function toFailure(error: unknown, secrets: readonly string[]): JobFailure {
+  return {
+    message: hideSecrets(describeError(error), secrets),
+    trace: hideSecrets(formatTrace(error), secrets),
+    isRetriable: isRetriable(error),
+    record: error instanceof RecordError ? error.origin : null,
+  }
+}
+
+/** Creates the context of the plugins of a connector. */
+export function createPluginContext(
+  { config, options }: Pick<ConnectorJob, 'config' | 'options'>,
+  { clock, signal }: Pick<PluginContext, 'clock' | 'signal'>,
+): PluginContext {
+  return {
+    connectorName: config['name'] ?? '',
+    clock,
+    signal,
+    schemaRegistry: options.schemaRegistry ?? null,
+    allowPath: (setting, path) => allowPath(options.allowedFolders ?? [], setting, path),
+  }
+}
+
+async function describePlugin(file: string): Promise<PluginDescription> {
+  const plugin = await loadUserPlugin(file)
+  const { type, name, version = '0', config } = plugin
+  return {
+    type,
+    name,
+    version,
+    config,
+    supportsExactlyOnce: plugin.type === 'source' && plugin.supportsExactlyOnce === true,
+  }
+}
+
+async function runConnector(
+  job: Exclude<Job, { type: 'describe' }>,
+  host: JobHost,
+  counts: TaskCounts,
+): Promise<unknown> {
+  const { runtime, bootstrapServers, signal } = host
+  const plugins = [...BUILT_IN_PLUGINS, ...(await Promise.all(job.pluginFiles.map(loadUserPlugin)))]
+  const plugin = createPluginContext(job, { clock: runtime.clock, signal })
+  const pipeline = new Pipeline(plugins, job.config, plugin)
+  const { connector } = pipeline
+  const clientId = `connector-${plugin.connectorName}-${job.type === 'task' ? job.taskId : job.type}`
+  const client = new KafkaClient({ bootstrapServers, clientId, runtime })
+  const hide = (text: string) => hideSecrets(text, job.secrets)
+  if (job.type === 'preview') {
+    const records = await previewRecords({ ...job, client, pipeline, plugin })
+    return records.map((steps) =>
+      steps.map((step) => (step.error === undefined ? step : { ...step, error: hide(step.error) })),
+    )
+  }
+  // The worker cannot call `validate` of a user's connector, because it must not run that code.
+  if (connector.version !== undefined) await connector.validate?.(pipeline.settings, plugin)
+  const send = (message: JobMessage) =>
+    host.send(message.type === 'log' ? { ...message, text: hide(message.text) } : message)
+  const context = { job, client, pipeline, plugin, counts, send, hideSecrets: hide }
+  return connector.type === 'source' ? runSourceTask(connector, context) : runSinkTask(connector, context)
+}

@@ -1,0 +1,170 @@
+/** Runs a sink task. An offset is committed only after the sink and the dead letter topic have the records before it. */
+import type { Consumer } from '../../../client/index.ts'
+import type { RecordOrigin, SinkPlugin, SinkRecord, SinkTask } from '../plugin.ts'
+import { DeadLetters } from './dead-letters.ts'
+import { type RawRecord, RecordError } from './pipeline.ts'
+import { readClientOptions, type TaskContext, tolerate } from './task-context.ts'
+
+const COMMIT_INTERVAL_MS = 1_000
+/** After a crash, the partitions of the old task are free again after this time. Java's default is 45 s. */
+const SESSION_TIMEOUT_MS = 10_000
+/** A sink is often created before its topic, and its first records should not wait long. */
+const METADATA_REFRESH_MS = 2_000
+const MAX_POLL_RECORDS = 2_000
+
+/** Returns the consumer group of a sink. */
+export function sinkGroupId(config: Readonly<Record<string, string>>): string {
+  return config['consumer.override.group.id'] ?? `connect-${config['name']}`
+}
+
+/** Resolves after a stop, when the offsets are committed. */
+export async function runSinkTask(connector: SinkPlugin, context: TaskContext): Promise<void> {
+  const { job, client, pipeline, plugin } = context
+  const { settings } = pipeline
+  const consumer = client.consumer({
+    sessionTimeoutMs: SESSION_TIMEOUT_MS,
+    metadataRefreshIntervalMs: METADATA_REFRESH_MS,
+    maxPollRecords: MAX_POLL_RECORDS,
+    ...readClientOptions(job, 'consumer').consumer,
+    groupId: sinkGroupId(job.config),
+    autoCommitIntervalMs: null,
+  })
+  const loop = new SinkLoop(consumer, context)
+  const step = { stage: 'TASK_PUT', className: connector.name, label: 'the sink' } as const
+  const task = await connector.open(settings, {
+    ...plugin,
+    taskId: job.taskId,
+    reject: ({ origin }, cause) => loop.skip(origin, new RecordError(step, { cause, origin })),
+  })
+  try {
+    const topics =
+      settings.text('topics.regex') === '' ? settings.list('topics') : settings.pattern('topics.regex')
+    await consumer.subscribe(topics, {
+      onRevoked: () => loop.commit(task, true),
+      onLost: () => loop.forget(),
+    })
+    await loop.run(task)
+  } finally {
+    loop.forget() // after a failure, closing the consumer must not commit
+    await consumer.close()
+    await task.close?.()
+  }
+}
+
+class SinkLoop {
+  readonly #consumer: Consumer
+  readonly #context: TaskContext
+  readonly #deadLetters: DeadLetters
+  /** The bytes of each record that the sink still holds, for its dead letter. */
+  readonly #rawRecords = new WeakMap<RecordOrigin, RawRecord>()
+  /** The last record of each partition that was passed on and is not committed. */
+  readonly #lastRecords = new Map<string, RecordOrigin>()
+  readonly #knownTopics = new Set<string>()
+  /** True if the consumer has returned records that were not passed on. */
+  #hasUndeliveredRecords = false
+
+  constructor(consumer: Consumer, context: TaskContext) {
+    this.#consumer = consumer
+    this.#context = context
+    this.#deadLetters = new DeadLetters(context)
+  }
+
+  async run(task: SinkTask): Promise<void> {
+    const { clock, signal } = this.#context.plugin
+    let commitAtMs = 0
+    while (!signal.aborted) {
+      const rawRecords = await this.#consumer
+        .poll({ signal, maxWaitMs: COMMIT_INTERVAL_MS })
+        .catch((error: unknown) => (signal.aborted ? [] : Promise.reject(error)))
+      await this.#deliver(task, rawRecords)
+      if (clock.monotonicMs() < commitAtMs) continue
+      await this.commit(task, false)
+      commitAtMs = clock.monotonicMs() + COMMIT_INTERVAL_MS
+    }
+    await this.commit(task, true)
+  }
+
+  skip(origin: RecordOrigin, error: unknown, rawRecord = this.#rawRecords.get(origin)): void {
+    tolerate(error, this.#context)
+    if (this.#rawRecords.has(origin)) this.#context.counts.writtenCount -= 1
+    if (rawRecord !== undefined) this.#deadLetters.add(rawRecord, error)
+  }
+
+  async commit(task: SinkTask, isFinal: boolean): Promise<void> {
+    if (this.#lastRecords.size === 0) return
+    const keptRecords = new Map(
+      ((await task.flush?.(isFinal)) ?? []).map((origin) => [keyOf(origin), origin]),
+    )
+    await this.#deadLetters.flush()
+    let unflushedCount = 0
+    const offsets = [...this.#lastRecords].map(([key, { topic, partition, offset: lastOffset }]) => {
+      const offset = keptRecords.get(key)?.offset ?? lastOffset + 1
+      unflushedCount += lastOffset + 1 - offset
+      // The position also passes the transaction markers, which would otherwise look like lag.
+      const isAtPosition = offset > lastOffset && !this.#hasUndeliveredRecords
+      return {
+        topic,
+        partition,
+        offset: (isAtPosition ? this.#consumer.position(topic, partition) : null) ?? offset,
+      }
+    })
+    await this.#consumer.commit(offsets)
+    for (const key of this.#lastRecords.keys()) if (!keptRecords.has(key)) this.#lastRecords.delete(key)
+    this.#context.counts.unflushedCount = unflushedCount
+  }
+
+  forget(): void {
+    this.#lastRecords.clear()
+  }
+
+  /** If a record fails, the records before it are delivered and committed, so that the task starts at the bad one. */
+  async #deliver(task: SinkTask, rawRecords: readonly RawRecord[]): Promise<void> {
+    const { pipeline, counts } = this.#context
+    const records: SinkRecord[] = []
+    const passedRecords: RawRecord[] = []
+    let failure: { readonly error: unknown } | null = null
+    for (const rawRecord of rawRecords) {
+      try {
+        const decoding = pipeline.decode(rawRecord)
+        const decoded = decoding instanceof Promise ? await decoding : decoding
+        const record = pipeline.transform(decoded)
+        if (record === null) counts.filteredCount += 1
+        else {
+          this.#rawRecords.set(decoded.origin, rawRecord)
+          records.push(record === decoded ? decoded : { ...record, origin: decoded.origin })
+        }
+      } catch (error) {
+        try {
+          this.skip(rawRecord, error, rawRecord)
+        } catch {
+          failure = { error } // thrown below
+          break
+        }
+      }
+      passedRecords.push(rawRecord)
+    }
+    counts.readCount += passedRecords.length
+    if (records.length > 0) await task.put(records)
+    counts.writtenCount += records.length
+    counts.unflushedCount += records.length
+    for (const [index, record] of passedRecords.entries()) {
+      const next = passedRecords[index + 1]
+      if (next?.partition === record.partition && next.topic === record.topic) continue
+      this.#lastRecords.set(keyOf(record), {
+        topic: record.topic,
+        partition: record.partition,
+        offset: record.offset,
+      })
+      if (!this.#knownTopics.has(record.topic)) this.#context.send({ type: 'topic', topic: record.topic })
+      this.#knownTopics.add(record.topic)
+    }
+    if (failure === null) return
+    this.#hasUndeliveredRecords = true
+    await this.commit(task, true)
+    throw failure.error
+  }
+}
+
+function keyOf({ topic, partition }: RecordOrigin): string {
+  return `${partition} ${topic}`
+}

@@ -1,0 +1,238 @@
+/** Runs a source task. An offset is stored only after all records before it; with exactly-once, in their transaction. */
+import {
+  type BatchRecord,
+  BatchSendError,
+  type Producer,
+  type TransactionalProducer,
+} from '../../../client/index.ts'
+import { parseJsonNode } from '../../../serde/json-node.ts'
+import type { OffsetFields, SourceBatch, SourcePlugin } from '../plugin.ts'
+import { type Settings, withPrefix } from '../settings.ts'
+import { readWorkerNames } from '../worker-options.ts'
+import { readOffsetFields, toOffsetKey, toPartitionId, writeOffsetFields } from './offset-json.ts'
+import { RecordError } from './pipeline.ts'
+import { ensureTopic, type NewTopic, readClientOptions, type TaskContext, tolerate } from './task-context.ts'
+
+/** Java's default is a minute. A second limits the duplicates after a crash, and frees PostgreSQL's WAL sooner. */
+const COMMIT_DELAY_MS = 1_000
+/** With the boundary `poll`, batches that arrive within this time share a transaction. */
+const POLL_COMMIT_DELAY_MS = 100
+const PRODUCE_STEP = { stage: 'KAFKA_PRODUCE', className: 'producer', label: 'the producer' } as const
+
+/** Resolves after a stop, when the offsets are committed. */
+export async function runSourceTask(connector: SourcePlugin, context: TaskContext): Promise<void> {
+  const { job, plugin } = context
+  const failure = new AbortController()
+  const signal = AbortSignal.any([plugin.signal, failure.signal])
+  const writer = new SourceWriter(context, (error) => failure.abort(error))
+  const offsets = new Map(
+    job.offsets.map(([partition, offset]) => [
+      toPartitionId(readOffsetFields(parseJsonNode(partition))),
+      offset,
+    ]),
+  )
+  const batches = connector.read(context.pipeline.settings, {
+    ...plugin,
+    signal,
+    taskId: job.taskId,
+    isPreview: false,
+    storedOffset: (partition) => {
+      const offset = offsets.get(toPartitionId(partition))
+      return offset === undefined ? null : readOffsetFields(parseJsonNode(offset))
+    },
+    onCommitted: (listener) => void writer.commitListeners.push(listener),
+  })
+  try {
+    for await (const batch of batches) {
+      await writer.write(batch)
+      if (signal.aborted) break
+    }
+  } catch (error) {
+    // After a stop, the source throws only because its reads were aborted.
+    if (!signal.aborted) {
+      await writer.salvage()
+      throw error
+    }
+  }
+  failure.signal.throwIfAborted()
+  await writer.commit()
+}
+
+class SourceWriter {
+  readonly commitListeners: ((offset: OffsetFields) => void)[] = []
+  readonly #context: TaskContext
+  readonly #onFailure: (error: unknown) => void
+  readonly #producer: Producer | TransactionalProducer
+  readonly #commitDelayMs: number
+  readonly #knownTopics = new Set<string>()
+  /** By the JSON of their partition. */
+  #pendingOffsets = new Map<string, OffsetFields>()
+  #pendingSends: Promise<void>[] = []
+  #sendError: unknown = null
+  #isInitialized = false
+  #isInTransaction = false
+  #cancelCommit: (() => void) | null = null
+  /** Writes and commits take turns, so that a transaction contains whole batches. */
+  #lastOperation: Promise<unknown> = Promise.resolve()
+
+  constructor(context: TaskContext, onFailure: (error: unknown) => void) {
+    const { client, job, pipeline } = context
+    const { transactionalId } = job
+    const options = readClientOptions(job, 'producer').producer
+    this.#context = context
+    this.#onFailure = onFailure
+    this.#producer =
+      transactionalId === null
+        ? client.producer(options)
+        : client.transactionalProducer({ ...options, transactionalId })
+    const isInterval = pipeline.settings.text('transaction.boundary') === 'interval'
+    const transactionDelayMs = isInterval
+      ? pipeline.settings.number('transaction.boundary.interval.ms')
+      : POLL_COMMIT_DELAY_MS
+    this.#commitDelayMs = transactionalId === null ? COMMIT_DELAY_MS : transactionDelayMs
+  }
+
+  /** Resolves when the records are in the producer's buffer. */
+  async write({ records, partition, offset }: SourceBatch): Promise<void> {
+    const recordsByTopic = await this.#encode(records)
+    await this.#enqueue(async () => {
+      for (const [topic, encodedRecords] of recordsByTopic) {
+        await this.#prepare(topic)
+        await this.#producer.waitForBufferSpace()
+        this.#send(topic, encodedRecords)
+      }
+      if (partition !== undefined && offset !== undefined)
+        this.#pendingOffsets.set(writeOffsetFields(partition), offset)
+    })
+    this.#cancelCommit ??= this.#context.plugin.clock.after(
+      this.#commitDelayMs,
+      () => void this.commit().catch(this.#onFailure),
+    )
+  }
+
+  commit(): Promise<void> {
+    this.#cancelCommit?.()
+    this.#cancelCommit = null
+    return this.#enqueue(async () => {
+      const offsets = this.#pendingOffsets
+      this.#pendingOffsets = new Map()
+      await Promise.all(this.#pendingSends.splice(0))
+      if (this.#sendError !== null) throw this.#sendError
+      const { job, plugin } = this.#context
+      const records = [...offsets].map(([partition, offset]) => ({
+        key: Buffer.from(toOffsetKey(plugin.connectorName, partition)),
+        value: Buffer.from(writeOffsetFields(offset)),
+      }))
+      if (records.length > 0) {
+        await this.#begin()
+        await this.#producer.sendBatch(readWorkerNames(job.options).offsetTopic, records)
+      }
+      if (this.#isInTransaction && 'commit' in this.#producer) await this.#producer.commit()
+      this.#isInTransaction = false
+      for (const offset of offsets.values()) for (const listener of this.commitListeners) listener(offset)
+    })
+  }
+
+  /** After a failure, commits the whole batches before it, so that a restart does not repeat them. */
+  async salvage(): Promise<void> {
+    await this.commit().catch(() => null) // the first error says more, and the worker aborts an open transaction
+  }
+
+  /** After one operation has failed, all later ones fail too, so no offset can pass the records that it lost. */
+  #enqueue(operation: () => Promise<void>): Promise<void> {
+    const result = this.#lastOperation.then(operation)
+    this.#lastOperation = result
+    return result
+  }
+
+  async #encode(records: SourceBatch['records']): Promise<Map<string, BatchRecord[]>> {
+    const { pipeline, counts } = this.#context
+    const recordsByTopic = new Map<string, BatchRecord[]>()
+    for (const record of records) {
+      counts.readCount += 1
+      try {
+        const transformed = pipeline.transform(record)
+        if (transformed === null) {
+          counts.filteredCount += 1
+          continue
+        }
+        const encoding = pipeline.encode(transformed)
+        const encoded = encoding instanceof Promise ? await encoding : encoding
+        const topicRecords = recordsByTopic.get(transformed.topic)
+        if (topicRecords === undefined) recordsByTopic.set(transformed.topic, [encoded])
+        else topicRecords.push(encoded)
+      } catch (error) {
+        tolerate(error, this.#context)
+      }
+    }
+    return recordsByTopic
+  }
+
+  async #prepare(topic: string): Promise<void> {
+    if (!this.#knownTopics.has(topic)) {
+      await ensureTopic(this.#context.client, describeNewTopic(this.#context.pipeline.settings, topic))
+      this.#knownTopics.add(topic)
+      this.#context.send({ type: 'topic', topic })
+    }
+    await this.#begin()
+  }
+
+  async #begin(): Promise<void> {
+    if (this.#isInTransaction || !('begin' in this.#producer)) return
+    if (!this.#isInitialized) await this.#producer.init()
+    this.#isInitialized = true
+    await this.#producer.begin()
+    this.#isInTransaction = true
+  }
+
+  #send(topic: string, records: readonly BatchRecord[]): void {
+    const { counts } = this.#context
+    const send = async () => {
+      try {
+        await this.#producer.sendBatch(topic, records)
+        counts.writtenCount += records.length
+      } catch (error) {
+        // A transaction cannot skip a record that it has sent.
+        if (!(error instanceof BatchSendError) || this.#isInTransaction) throw error
+        for (const cause of error.errorByIndex.values()) {
+          if (Reflect.get(cause, 'errorName') !== 'MESSAGE_TOO_LARGE') throw cause
+          tolerate(new RecordError(PRODUCE_STEP, { cause, origin: undefined }), this.#context)
+        }
+        counts.writtenCount += records.length - error.errorByIndex.size
+      }
+    }
+    this.#pendingSends.push(
+      send().catch((error: unknown) => {
+        this.#sendError ??= error
+        this.#onFailure(error)
+      }),
+    )
+  }
+}
+
+/** Applies the first `topic.creation` group that matches, on top of the group `default`. */
+function describeNewTopic(settings: Settings, name: string): NewTopic {
+  const matches = (setting: string) =>
+    settings.list(setting).some((source) => settings.pattern(setting, source).test(name))
+  const group = settings
+    .list('topic.creation.groups')
+    .find(
+      (alias) => matches(`topic.creation.${alias}.include`) && !matches(`topic.creation.${alias}.exclude`),
+    )
+  const {
+    partitions = '-1',
+    'replication.factor': replicas = '-1',
+    include: _include,
+    exclude: _exclude,
+    ...configs
+  } = {
+    ...withPrefix(settings.config, 'topic.creation.default.'),
+    ...withPrefix(settings.config, `topic.creation.${group ?? 'default'}.`),
+  }
+  return {
+    name,
+    partitionCount: Number(partitions),
+    replicationFactor: Number(replicas),
+    configs: new Map(Object.entries(configs)),
+  }
+}

@@ -1,0 +1,38 @@
+/** The options of a Connect worker. They are plain data, because they are sent to its threads and processes. */
+import type { HttpEndpoint } from '../../http/http-client.ts'
+import type { Config } from './settings.ts'
+
+/** What the user of a worker can choose. */
+export interface ConnectOptions {
+  /** The folders in which connectors and `${file:…}` may read and write. Default: none. */
+  readonly allowedFolders?: readonly string[]
+  /** The folder whose `.js` and `.mjs` files are plugins. */
+  readonly pluginFolder?: string
+  /** The values that `${env:NAME}` may use. */
+  readonly environment?: Config
+  /**
+   * Worker properties as in Java: `group.id`, the three `*.storage.topic`, `exactly.once.source.support`, the default
+   * converters, and client settings with the prefix `producer.` or `consumer.`.
+   */
+  readonly properties?: Config
+}
+
+/** The options, and what the host adds. */
+export interface WorkerOptions extends ConnectOptions {
+  readonly schemaRegistry?: HttpEndpoint | null
+  /**
+   * The worker creates this file when it first runs connectors, and then continues them at each start. Until then, it
+   * leaves the topics alone, because a Java worker may own them. Without a file, it continues them at once.
+   */
+  readonly markerFile?: string
+}
+
+/** Returns the names of the group and of the topics, with the defaults of Kafka's sample configuration. */
+export function readWorkerNames({ properties = {} }: ConnectOptions) {
+  return {
+    groupId: properties['group.id'] ?? 'connect-cluster',
+    configTopic: properties['config.storage.topic'] ?? 'connect-configs',
+    offsetTopic: properties['offset.storage.topic'] ?? 'connect-offsets',
+    statusTopic: properties['status.storage.topic'] ?? 'connect-status',
+  }
+}

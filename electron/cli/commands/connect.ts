@@ -1,0 +1,62 @@
+/** `loupe connect` */
+import { once } from 'node:events'
+import { toConnectOptions } from '../../connect-flags.ts'
+import { UsageError } from '../../options.ts'
+import { plainCommand } from '../command.ts'
+import { ADDRESS_FLAGS, integerFlag, listFlag, textFlag } from '../flags.ts'
+import { readUserFile } from '../read-input.ts'
+import { readAddress } from '../select-connection.ts'
+
+export const connect = plainCommand({
+  usage: 'connect [worker.properties]',
+  summary: 'run Kafka Connect against any cluster; the file is that of a distributed Java worker',
+  examples: [
+    'connect --bootstrap localhost:9092 --folder ./data',
+    'connect connect-distributed.properties --plugins ./plugins',
+  ],
+  flags: {
+    port: integerFlag('the port of the REST API; 0 picks a free one (default: 8083, or the next free one)', {
+      min: 0,
+      max: 65_535,
+    }),
+    folder: listFlag('DIR', 'a folder whose files connectors may use'),
+    plugins: textFlag('DIR', 'a folder with JavaScript plugins'),
+    env: listFlag('NAME', 'an environment variable that configs may use as ${env:NAME}'),
+    ...ADDRESS_FLAGS,
+  },
+  run: async (call) => {
+    const { flags, terminal } = call
+    const [file] = call.args
+    const options = toConnectOptions(
+      { folders: flags.folder, pluginFolder: flags.plugins, variables: flags.env },
+      null,
+    )
+    const address = await readAddress({
+      ...call,
+      flags: { ...flags, 'command-config': flags['command-config'] ?? file },
+    })
+    if (address === null)
+      throw new UsageError('Pass --bootstrap, --command-config or a worker.properties file.')
+    // Imported here, because they load the Kafka client.
+    const { startConnect } = await import('#broker')
+    const { parseProperties } = await import('#broker/ecosystem/connect/system/config-providers')
+    const { buildClientAccess, buildRegistryEndpoint } = await import(
+      '../../services/connections/client-access.ts'
+    )
+    const { security, secrets, schemaRegistry } = address
+    const worker = await startConnect({
+      port: flags.port ?? null,
+      bootstrapServers: address.bootstrapServers.split(','),
+      credentials: buildClientAccess(security, secrets),
+      connect: {
+        ...options,
+        properties: file === undefined ? {} : parseProperties(await readUserFile(file, terminal)),
+        schemaRegistry:
+          schemaRegistry === null ? null : buildRegistryEndpoint(schemaRegistry, security, secrets),
+      },
+    })
+    await terminal.print(`${JSON.stringify({ connect: worker.url })}\n`)
+    if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
+    await worker.stop()
+  },
+})
