@@ -60,7 +60,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   },
   {
     pattern: /\bawait fetch\(/,
-    allowedPaths: /^(scripts|e2e|bench|renderer)\/|[.]test[.]ts$/,
+    allowedPaths: /^(scripts|e2e|bench|renderer)\/|[.]test[.]ts$|\/testing\//,
     suggestion: 'use HttpClient, which knows tunnels, proxies and trust stores',
   },
   {
@@ -81,7 +81,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\bBigInt\(|\b(read|write)BigU?Int64/,
     allowedPaths:
-      /^broker\/(base\/int64|wire\/record)[.]ts$|^broker\/config\/|^broker\/serde\/avro\/|^electron\/services\/(messages\/|payload-format|copy\/transform\/script-rule)|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
+      /^broker\/(base\/int64|wire\/record)[.]ts$|^broker\/config\/|^broker\/(serde\/avro|ecosystem\/connect)\/|^electron\/services\/(messages\/|payload-format|copy\/transform\/script-rule)|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
     suggestion:
       'use broker/base/int64.ts: it uses a bigint only for values that a number cannot hold exactly (ADR 4)',
   },

@@ -4,6 +4,17 @@ import { fileSource } from './connectors/file/file-source.ts'
 import { jsonConverter } from './converters/json-converter.ts'
 import { SIMPLE_CONVERTERS } from './converters/simple-converters.ts'
 import type { Plugin } from './plugin.ts'
+import { FIELD_TRANSFORMS } from './transforms/field-transforms.ts'
+import { RECORD_TRANSFORMS } from './transforms/record-transforms.ts'
+import { VALUE_TRANSFORMS } from './transforms/value-transforms.ts'
 
 /** In the order of the REST API. */
-export const BUILT_IN_PLUGINS: readonly Plugin[] = [fileSource, fileSink, jsonConverter, ...SIMPLE_CONVERTERS]
+export const BUILT_IN_PLUGINS: readonly Plugin[] = [
+  fileSource,
+  fileSink,
+  jsonConverter,
+  ...SIMPLE_CONVERTERS,
+  ...FIELD_TRANSFORMS,
+  ...VALUE_TRANSFORMS,
+  ...RECORD_TRANSFORMS,
+]

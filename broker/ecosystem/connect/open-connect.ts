@@ -12,7 +12,7 @@ import { connectorRoutes } from './rest/connector-routes.ts'
 import { offsetRoutes } from './rest/offset-routes.ts'
 import { pluginRoutes } from './rest/plugin-routes.ts'
 import { PluginRegistry } from './runtime/plugin-registry.ts'
-import { Worker } from './runtime/worker.ts'
+import { ConnectWorker } from './runtime/worker.ts'
 import { WorkerTopics } from './runtime/worker-topics.ts'
 import { hasRunConnectors } from './system/marker-file.ts'
 import type { LaunchJob } from './tasks/task-messages.ts'
@@ -27,7 +27,7 @@ export async function openConnect(
 ): Promise<OpenService> {
   const { clock } = runtime
   const client = new KafkaClient({ bootstrapServers, clientId: 'connect-worker', runtime })
-  const worker = new Worker(
+  const worker = new ConnectWorker(
     {
       client,
       clock,

@@ -59,6 +59,11 @@ export function logActions(service: Service, recordActivity: RecordActivity): Se
       `node ${nodeId}`,
       latencyMs === 0 ? 'off' : `${latencyMs} ms`,
     ]),
+    allowContainers: logged(service.allowContainers, ({ bindHost }) => [
+      'Allow containers',
+      CLUSTER,
+      bindHost ?? 'off',
+    ]),
     reset: logged(service.reset, () => ['Delete all data', CLUSTER]),
     secure: logged(service.secure, ({ isSecured }) => ['Secure cluster', CLUSTER, isSecured ? 'on' : 'off']),
   }

@@ -5,7 +5,7 @@ import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty } from '../../../serde/json-node.ts'
 import { validateConfig } from '../runtime/validate-config.ts'
-import type { Worker } from '../runtime/worker.ts'
+import type { ConnectWorker } from '../runtime/worker.ts'
 import type { Status, TargetState } from '../runtime/worker-topics.ts'
 import type { Config } from '../settings.ts'
 import { findConnector } from '../tasks/pipeline.ts'
@@ -18,7 +18,7 @@ const INITIAL_STATES: Readonly<Record<string, TargetState>> = {
 }
 
 /** Returns the routes. */
-export function connectorRoutes(worker: Worker): HttpRoute[] {
+export function connectorRoutes(worker: ConnectWorker): HttpRoute[] {
   const { topics } = worker.parts
   /** A route of one connector, which must exist. */
   const route = (
@@ -97,7 +97,7 @@ export function connectorRoutes(worker: Worker): HttpRoute[] {
 }
 
 /** Returns `source`, `sink`, or `unknown` for a class that Loupe does not have. */
-export async function typeOfConnector(worker: Worker, name: string): Promise<string> {
+export async function typeOfConnector(worker: ConnectWorker, name: string): Promise<string> {
   const config = worker.configOf(name)
   const { plugins } = await worker.parts.plugins.load()
   try {
@@ -107,7 +107,7 @@ export async function typeOfConnector(worker: Worker, name: string): Promise<str
   }
 }
 
-async function listConnectors(worker: Worker, expansions: readonly string[]): Promise<object> {
+async function listConnectors(worker: ConnectWorker, expansions: readonly string[]): Promise<object> {
   const names = worker.parts.topics.connectorNames()
   if (expansions.length === 0) return names
   const entries = names.map(async (name) => {
@@ -123,7 +123,7 @@ async function listConnectors(worker: Worker, expansions: readonly string[]): Pr
   return Object.fromEntries(await Promise.all(entries))
 }
 
-async function createConnector(worker: Worker, request: HttpRequest) {
+async function createConnector(worker: ConnectWorker, request: HttpRequest) {
   const body = await readBody(request)
   const unknownKey =
     body.kind === 'object'
@@ -150,7 +150,7 @@ async function createConnector(worker: Worker, request: HttpRequest) {
 
 /** With a `state`, the connector must be new. */
 async function saveConnector(
-  worker: Worker,
+  worker: ConnectWorker,
   request: HttpRequest,
   { name, config, state }: { name: string; config: Config; state?: TargetState },
 ) {
@@ -176,7 +176,7 @@ async function saveConnector(
 }
 
 /** Returns the config with its name. @throws HttpError 400. */
-async function checkConfig({ parts }: Worker, name: string, config: Config): Promise<Config> {
+async function checkConfig({ parts }: ConnectWorker, name: string, config: Config): Promise<Config> {
   if ((config['name'] ?? name) !== name)
     throw new HttpError(
       400,
@@ -196,7 +196,7 @@ async function checkConfig({ parts }: Worker, name: string, config: Config): Pro
   return namedConfig
 }
 
-async function restartConnector(worker: Worker, name: string, query: URLSearchParams) {
+async function restartConnector(worker: ConnectWorker, name: string, query: URLSearchParams) {
   const [includesTasks, isOnlyFailed] = ['includeTasks', 'onlyFailed'].map(
     (flag) => query.get(flag)?.toLowerCase() === 'true',
   )
@@ -219,7 +219,7 @@ async function restartConnector(worker: Worker, name: string, query: URLSearchPa
   )
 }
 
-function statusesOf(worker: Worker, name: string) {
+function statusesOf(worker: ConnectWorker, name: string) {
   return worker.running.get(name)?.status() ?? worker.parts.topics.readStatuses(name)
 }
 
@@ -228,7 +228,7 @@ function toRestStatus(status: Status | undefined) {
   return { state, worker_id, version, ...(trace === null ? {} : { trace }) }
 }
 
-async function describeStatus(worker: Worker, name: string) {
+async function describeStatus(worker: ConnectWorker, name: string) {
   const { connector, tasks } = statusesOf(worker, name)
   const taskStatuses = [...tasks].map(([id, status]) => ({ id, ...toRestStatus(status) }))
   return {
@@ -239,12 +239,12 @@ async function describeStatus(worker: Worker, name: string) {
   }
 }
 
-async function describeConnector(worker: Worker, name: string) {
+async function describeConnector(worker: ConnectWorker, name: string) {
   const tasks = [...statusesOf(worker, name).tasks.keys()].map((task) => ({ connector: name, task }))
   return { name, config: worker.configOf(name), tasks, type: await typeOfConnector(worker, name) }
 }
 
-function findTask(worker: Worker, name: string, request: HttpRequest) {
+function findTask(worker: ConnectWorker, name: string, request: HttpRequest) {
   const id = Number(request.param('task'))
   const status = statusesOf(worker, name).tasks.get(id)
   if (status === undefined)

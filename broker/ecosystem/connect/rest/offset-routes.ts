@@ -4,7 +4,7 @@ import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, parseJsonNode } from '../../../serde/json-node.ts'
 import type { OffsetFields } from '../plugin.ts'
-import type { Worker } from '../runtime/worker.ts'
+import type { ConnectWorker } from '../runtime/worker.ts'
 import { readOffsetFields, toOffsetKey, toPartitionId, writeOffsetFields } from '../tasks/offset-json.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { sinkGroupId } from '../tasks/sink-task.ts'
@@ -20,7 +20,7 @@ interface OffsetChange {
 const PATH = '/connectors/{name}/offsets'
 
 /** Returns the routes. */
-export function offsetRoutes(worker: Worker): HttpRoute[] {
+export function offsetRoutes(worker: ConnectWorker): HttpRoute[] {
   const change = (name: string, verb: string, readChanges: () => Promise<readonly OffsetChange[]>) => {
     worker.configOf(name)
     return worker.change(async () => {
@@ -79,7 +79,7 @@ export function offsetRoutes(worker: Worker): HttpRoute[] {
 }
 
 async function readOffsets(
-  worker: Worker,
+  worker: ConnectWorker,
   name: string,
 ): Promise<(readonly [partition: string, offset: string])[]> {
   const { client, topics } = worker.parts
@@ -95,7 +95,7 @@ async function readOffsets(
 }
 
 async function writeSourceOffsets(
-  worker: Worker,
+  worker: ConnectWorker,
   name: string,
   changes: readonly OffsetChange[],
 ): Promise<void> {
@@ -119,7 +119,7 @@ async function writeSourceOffsets(
 }
 
 async function writeSinkOffsets(
-  worker: Worker,
+  worker: ConnectWorker,
   name: string,
   changes: readonly OffsetChange[],
 ): Promise<void> {

@@ -7,7 +7,7 @@ import { getJsonProperty, type JsonNode } from '../../../serde/json-node.ts'
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
 import { superviseJob } from '../runtime/supervise-job.ts'
 import { resolveConfig, toRestDefinition, validateConfig } from '../runtime/validate-config.ts'
-import type { Worker } from '../runtime/worker.ts'
+import type { ConnectWorker } from '../runtime/worker.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import type { SampleRecord } from '../tasks/task-messages.ts'
 import { readBody, readSettingValues, withoutNulls } from './rest-body.ts'
@@ -19,7 +19,7 @@ const MAX_RUNNING_PREVIEWS = 4
 const ALL_TYPES = ['source', 'sink', 'transformation', 'predicate', 'converter'] as const
 
 /** Returns the routes. */
-export function pluginRoutes(worker: Worker): HttpRoute[] {
+export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
   const { client, plugins, options } = worker.parts
   const findByPath = async (request: HttpRequest) => {
     try {
@@ -133,7 +133,7 @@ function toValidationReply(
   }
 }
 
-async function preview({ parts }: Worker, body: JsonNode, signal: AbortSignal) {
+async function preview({ parts }: ConnectWorker, body: JsonNode, signal: AbortSignal) {
   const resolved = resolveConfig(
     { name: 'preview', ...withoutNulls(readSettingValues(getJsonProperty(body, 'config'))) },
     parts.options,

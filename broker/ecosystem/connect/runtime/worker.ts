@@ -16,7 +16,7 @@ const MAX_WAITING_CHANGES = 100
 const RETRY_DELAY_MS = 2_000
 
 /** Runs the connectors of one group. */
-export class Worker {
+export class ConnectWorker {
   readonly parts: WorkerParts
   readonly running = new Map<string, RunningConnector>()
   readonly #group: WorkerGroup

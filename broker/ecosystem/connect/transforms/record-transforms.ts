@@ -1,0 +1,182 @@
+/** The transforms of topics and headers, the filter, and the predicates. */
+import { compileDatePattern } from '../data/date-pattern.ts'
+import { cacheBySchema, STRING_SCHEMA, Struct, type StructSchema } from '../data/schema.ts'
+import { ConfigError, DataError } from '../errors.ts'
+import type { Plugin, PredicatePlugin, TransformPlugin } from '../plugin.ts'
+import {
+  deriveSchema,
+  REPLACE_NULL,
+  readValues,
+  requireField,
+  requireFields,
+  structData,
+  TRANSFORMS_PACKAGE,
+} from './transform-parts.ts'
+
+function transform(
+  name: string,
+  config: Plugin['config'],
+  create: TransformPlugin['create'],
+): TransformPlugin {
+  return { type: 'transformation', name: `${TRANSFORMS_PACKAGE}.${name}`, config, create }
+}
+
+function predicate(
+  name: string,
+  config: Plugin['config'],
+  create: PredicatePlugin['create'],
+): PredicatePlugin {
+  return { type: 'predicate', name: `${TRANSFORMS_PACKAGE}.predicates.${name}`, config, create }
+}
+
+/** Replaces Java's `$1`, `${name}` and `\$` with the groups of a match. */
+export function expandReplacement(replacement: string, match: RegExpExecArray): string {
+  return replacement.replace(
+    /\\(.)|\$(\d)|\$\{(\w+)\}/g,
+    (_, escaped?: string, index?: string, name = '') =>
+      escaped ?? (index === undefined ? match.groups?.[name] : match[Number(index)]) ?? '',
+  )
+}
+
+function headerFrom(part: 'key' | 'value'): TransformPlugin {
+  return transform(
+    `HeaderFrom$${part === 'key' ? 'Key' : 'Value'}`,
+    [
+      { name: 'fields', type: 'LIST', required: true, doc: 'The fields that become headers.' },
+      {
+        name: 'headers',
+        type: 'LIST',
+        required: true,
+        doc: 'The names of their headers, in the same order.',
+      },
+      {
+        name: 'operation',
+        required: true,
+        choices: ['move', 'copy'],
+        doc: 'Whether the fields are removed.',
+      },
+      REPLACE_NULL,
+    ],
+    (settings) => {
+      const [names, headerNames] = [settings.list('fields'), settings.list('headers')]
+      if (names.length !== headerNames.length)
+        throw new ConfigError('headers', 'The settings fields and headers must have the same length.')
+      const replacesNull = settings.flag(REPLACE_NULL.name)
+      const isMoved = (name: unknown) =>
+        settings.text('operation') === 'move' && names.some((moved) => moved === name)
+      const derive = cacheBySchema((schema: StructSchema) =>
+        deriveSchema(
+          schema,
+          schema.fields.filter(({ name }) => !isMoved(name)),
+        ),
+      )
+      return (record) => {
+        const value = requireFields(record[part])
+        const headers = [
+          ...record.headers,
+          ...names.map((name, index) => ({
+            key: headerNames[index] ?? name,
+            ...requireField(value, name, replacesNull),
+          })),
+        ]
+        const data =
+          value instanceof Struct
+            ? structData(
+                derive(value.schema),
+                readValues(value, replacesNull).filter(
+                  (_, index) => !isMoved(value.schema.fields[index]?.name),
+                ),
+              )
+            : { ...record[part], value: new Map([...value].filter(([name]) => !isMoved(name))) }
+        return { ...record, headers, [part]: data }
+      }
+    },
+  )
+}
+
+/** The plugins. */
+export const RECORD_TRANSFORMS: readonly Plugin[] = [
+  transform(
+    'DropHeaders',
+    [{ name: 'headers', type: 'LIST', required: true, doc: 'The headers to remove.' }],
+    (settings) => {
+      const names = new Set(settings.list('headers'))
+      return (record) => ({ ...record, headers: record.headers.filter(({ key }) => !names.has(key)) })
+    },
+  ),
+  transform('Filter', [], () => () => null),
+  headerFrom('key'),
+  headerFrom('value'),
+  transform(
+    'InsertHeader',
+    [
+      { name: 'header', required: true, doc: 'The name of the header.' },
+      { name: 'value.literal', required: true, doc: 'Its value.' },
+    ],
+    (settings) => {
+      const header = {
+        key: settings.text('header'),
+        schema: STRING_SCHEMA,
+        value: settings.text('value.literal'),
+      }
+      return (record) => ({ ...record, headers: [...record.headers, header] })
+    },
+  ),
+  transform(
+    'RegexRouter',
+    [
+      { name: 'regex', required: true, doc: 'A pattern for the whole topic name.' },
+      { name: 'replacement', required: true, doc: 'The new name, with $1 for a group.' },
+    ],
+    (settings) => {
+      const pattern = settings.pattern('regex')
+      const replacement = settings.text('replacement')
+      return (record) => {
+        const match = pattern.exec(record.topic)
+        return match === null ? record : { ...record, topic: expandReplacement(replacement, match) }
+      }
+    },
+  ),
+  transform(
+    'TimestampRouter',
+    [
+      { name: 'topic.format', default: '${topic}-${timestamp}', doc: 'The new name.' },
+      {
+        name: 'timestamp.format',
+        default: 'yyyyMMdd',
+        doc: 'The SimpleDateFormat pattern of the timestamp.',
+      },
+    ],
+    (settings) => {
+      const pattern = compileDatePattern('timestamp.format', settings.text('timestamp.format'))
+      const format = settings.text('topic.format')
+      return (record) => {
+        const { topic, timestampMs } = record
+        if (timestampMs === null) throw new DataError('The record has no timestamp.')
+        return {
+          ...record,
+          topic: format.replace(/\$\{(topic|timestamp)\}/g, (_, name) =>
+            name === 'topic' ? topic : pattern.format(Number(timestampMs)),
+          ),
+        }
+      }
+    },
+  ),
+  predicate(
+    'HasHeaderKey',
+    [{ name: 'name', required: true, doc: 'The name of the header.' }],
+    (settings) => {
+      const name = settings.text('name')
+      return ({ headers }) => headers.some(({ key }) => key === name)
+    },
+  ),
+  predicate('RecordIsTombstone', [], () => (record) => record.value.value === null),
+  predicate(
+    'TopicNameMatches',
+    [{ name: 'pattern', required: true, doc: 'A pattern for the whole topic name.' }],
+    (settings) => {
+      const pattern = settings.pattern('pattern')
+      return ({ topic }) => pattern.test(topic)
+    },
+  ),
+]

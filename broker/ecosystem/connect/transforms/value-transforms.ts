@@ -1,0 +1,251 @@
+/** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
+import { type Int64, toInt64 } from '../../../base/int64.ts'
+import { compileDatePattern } from '../data/date-pattern.ts'
+import { Decimal } from '../data/decimal.ts'
+import { formatJavaText, toTimeMs } from '../data/java-text.ts'
+import { parseInteger } from '../data/read-json.ts'
+import {
+  cacheBySchema,
+  type Data,
+  isArray,
+  isMap,
+  LOGICAL_NAMES,
+  type PrimitiveType,
+  type Schema,
+  Struct,
+  type StructSchema,
+  type Value,
+} from '../data/schema.ts'
+import { ConfigError, DataError } from '../errors.ts'
+import type { TransformPlugin } from '../plugin.ts'
+import {
+  deriveSchema,
+  forKeyAndValue,
+  REPLACE_NULL,
+  readPairs,
+  readValues,
+  requireFields,
+  structData,
+} from './transform-parts.ts'
+
+const DAY_MS = 86_400_000
+const CAST_TYPES = ['int8', 'int16', 'int32', 'int64', 'float32', 'float64', 'boolean', 'string'] as const
+
+/** Changes one value, and the schema that goes with it. `value` never receives null. */
+interface Conversion {
+  schema(schema: Schema): Schema
+  value(schema: Schema | null, value: Value): Value
+}
+
+/** Applies conversions by field name. The name of the whole key or value is the empty text. */
+function convertFields(
+  conversions: ReadonlyMap<string, Conversion>,
+  replacesNull: boolean,
+): (data: Data) => Data {
+  const convert = (conversion: Conversion | undefined, schema: Schema | null, value: Value) =>
+    conversion === undefined || value === null ? value : conversion.value(schema, value)
+  const convertSchema = (conversion: Conversion, schema: Schema): Schema => {
+    const newSchema = conversion.schema(schema)
+    if (newSchema === schema) return schema
+    return {
+      ...newSchema,
+      optional: schema.optional,
+      defaultValue: convert(conversion, schema, schema.defaultValue ?? null),
+    }
+  }
+  const whole = conversions.get('')
+  if (whole !== undefined) {
+    const derive = cacheBySchema((schema: Schema) => convertSchema(whole, schema))
+    return ({ schema, value }) => ({ schema: schema && derive(schema), value: convert(whole, schema, value) })
+  }
+  const derive = cacheBySchema((schema: StructSchema): StructSchema => {
+    const fields = schema.fields.map((field) => {
+      const conversion = conversions.get(field.name)
+      return conversion === undefined ? field : { ...field, schema: convertSchema(conversion, field.schema) }
+    })
+    return { ...deriveSchema(schema, fields), optional: schema.optional }
+  })
+  return (data) => {
+    if (data.value === null) return data
+    const value = requireFields(data)
+    if (!(value instanceof Struct))
+      return {
+        ...data,
+        value: new Map(
+          [...value].map(([name, item]) => [
+            name,
+            convert(typeof name === 'string' ? conversions.get(name) : undefined, null, item),
+          ]),
+        ),
+      }
+    const values = readValues(value, replacesNull)
+    return structData(
+      derive(value.schema),
+      value.schema.fields.map(({ name, schema }, index) =>
+        convert(conversions.get(name), schema, values[index] ?? null),
+      ),
+    )
+  }
+}
+
+const cast = forKeyAndValue(
+  'Cast',
+  [
+    {
+      name: 'spec',
+      type: 'LIST',
+      required: true,
+      doc: `Pairs of field:type, or one type for the whole data. Types: ${CAST_TYPES.join(', ')}.`,
+    },
+    REPLACE_NULL,
+  ],
+  (settings) => {
+    const [first = '', second] = settings.list('spec')
+    const typeNames =
+      first.includes(':') || second !== undefined ? readPairs(settings, 'spec') : new Map([['', first]])
+    const conversions = [...typeNames].map(([name, typeName]): [string, Conversion] => {
+      const type = CAST_TYPES.find((candidate) => candidate === typeName.toLowerCase())
+      if (type === undefined)
+        throw new ConfigError('spec', `Cast has no type ${typeName}. Use one of: ${CAST_TYPES.join(', ')}.`)
+      return [
+        name,
+        { schema: () => ({ type }), value: (schema, value) => castValue({ schema, value }, type) },
+      ]
+    })
+    return convertFields(new Map(conversions), settings.flag(REPLACE_NULL.name))
+  },
+)
+
+/** Numbers are narrowed as in Java: a float saturates, and an integer keeps its lowest bits. */
+function castValue({ schema, value }: Data, type: PrimitiveType): Value {
+  const reject = () =>
+    new DataError(
+      `${typeof value === 'string' ? `"${value.slice(0, 40)}"` : 'The value'} cannot be cast to ${type}.`,
+    )
+  if (value instanceof Struct || isMap(value) || isArray(value) || value === null) throw reject()
+  if (type === 'string') return formatJavaText(schema, value)
+  if (Buffer.isBuffer(value)) throw reject()
+  if (type === 'float32' || type === 'float64') {
+    const number = Number(value instanceof Decimal ? value.toString() : value)
+    if (typeof value === 'string' && (value.trim() === '' || (Number.isNaN(number) && value !== 'NaN')))
+      throw reject()
+    return type === 'float32' ? Math.fround(number) : number
+  }
+  if (typeof value === 'string') {
+    const parsedValue = type === 'boolean' ? value.toLowerCase() === 'true' : parseInteger(value, type)
+    if (parsedValue === undefined) throw reject()
+    return parsedValue
+  }
+  const isFloat =
+    typeof value === 'number' && (schema?.type.startsWith('float') ?? !Number.isSafeInteger(value))
+  const limit = type === 'int64' || type === 'boolean' ? 2n ** 63n : 2n ** 31n
+  const integer =
+    value instanceof Decimal
+      ? BigInt(value.toString().split('.')[0] ?? '')
+      : BigInt(isFloat ? Math.trunc(Math.max(-1e19, Math.min(1e19, value || 0))) : value)
+  const saturated =
+    !isFloat || (integer >= -limit && integer < limit) ? integer : integer < 0n ? -limit : limit - 1n
+  return type === 'boolean'
+    ? saturated !== 0n
+    : toInt64(BigInt.asIntN(Number(type.slice('int'.length)), saturated))
+}
+
+const maskField = forKeyAndValue(
+  'MaskField',
+  [
+    { name: 'fields', type: 'LIST', required: true, doc: 'The fields to mask.' },
+    { name: 'replacement', doc: 'The value for strings and numbers. Default: the empty string, or 0.' },
+    REPLACE_NULL,
+  ],
+  (settings) => {
+    const replacement = settings.text('replacement')
+    const mask: Conversion['value'] = (schema, value) => {
+      if (typeof value === 'string') return replacement
+      if (value instanceof Decimal) return Decimal.parse(replacement || '0')
+      if (typeof value === 'number' || typeof value === 'bigint')
+        return castValue(
+          { schema: null, value: replacement || '0' },
+          CAST_TYPES.find((type) => type === schema?.type) ?? 'float64',
+        )
+      if (replacement === '' && !Buffer.isBuffer(value) && !(value instanceof Struct))
+        return typeof value === 'boolean' ? false : isMap(value) ? new Map() : []
+      throw new DataError(
+        `MaskField cannot mask a ${value?.constructor.name}${replacement === '' ? '' : ' with a replacement'}.`,
+      )
+    }
+    return convertFields(
+      new Map(settings.list('fields').map((name) => [name, { schema: (schema) => schema, value: mask }])),
+      settings.flag(REPLACE_NULL.name),
+    )
+  },
+)
+
+const TIME_SCHEMAS: Readonly<Record<string, Schema>> = {
+  string: { type: 'string' },
+  unix: { type: 'int64' },
+  Date: { type: 'int32', name: LOGICAL_NAMES.date, version: 1 },
+  Time: { type: 'int32', name: LOGICAL_NAMES.time, version: 1 },
+  Timestamp: { type: 'int64', name: LOGICAL_NAMES.timestamp, version: 1 },
+}
+const NANOSECONDS: Readonly<Record<string, bigint>> = {
+  seconds: 1_000_000_000n,
+  milliseconds: 1_000_000n,
+  microseconds: 1_000n,
+  nanoseconds: 1n,
+}
+
+const timestampConverter = forKeyAndValue(
+  'TimestampConverter',
+  [
+    { name: 'field', doc: 'The field with the time. Default: the whole data.' },
+    {
+      name: 'target.type',
+      required: true,
+      choices: Object.keys(TIME_SCHEMAS),
+      doc: 'The new form of the time.',
+    },
+    { name: 'format', doc: 'The SimpleDateFormat pattern of a time that is, or becomes, a string.' },
+    {
+      name: 'unix.precision',
+      default: 'milliseconds',
+      choices: Object.keys(NANOSECONDS),
+      doc: 'The unit of a time that is, or becomes, a number.',
+    },
+    REPLACE_NULL,
+  ],
+  (settings) => {
+    const target = settings.text('target.type')
+    const pattern =
+      settings.text('format') === '' ? null : compileDatePattern('format', settings.text('format'))
+    if (target === 'string' && pattern === null)
+      throw new ConfigError('format', 'The target type string needs a format.')
+    const unit = NANOSECONDS[settings.text('unix.precision')] ?? 1n
+    const read = (schema: Schema | null, value: Value): Int64 => {
+      if (typeof value === 'string' && pattern !== null) return pattern.parse(value)
+      const isUnix =
+        (schema?.type ?? 'int64') === 'int64' &&
+        (typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value)))
+      const timeMs = toTimeMs(schema, value) ?? (isUnix ? toInt64((BigInt(value) * unit) / 1_000_000n) : null)
+      if (timeMs === null)
+        throw new DataError(
+          'The value is no time, 64-bit number or string, or the setting format is missing.',
+        )
+      return timeMs
+    }
+    const write = (timeMs: Int64): Value => {
+      if (target === 'unix') return toInt64((BigInt(timeMs) * 1_000_000n) / unit)
+      const days = Math.floor(Number(timeMs) / DAY_MS)
+      if (target === 'Date' || target === 'Time')
+        return target === 'Date' ? days : Number(timeMs) - days * DAY_MS
+      return target === 'string' && pattern !== null ? pattern.format(Number(timeMs)) : timeMs
+    }
+    const conversion: Conversion = {
+      schema: (schema) => TIME_SCHEMAS[target] ?? schema,
+      value: (schema, value) => write(read(schema, value)),
+    }
+    return convertFields(new Map([[settings.text('field'), conversion]]), settings.flag(REPLACE_NULL.name))
+  },
+)
+
+/** The plugins. */
+export const VALUE_TRANSFORMS: readonly TransformPlugin[] = [...cast, ...maskField, ...timestampConverter]
