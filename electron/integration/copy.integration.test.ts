@@ -110,7 +110,14 @@ describe('a copy between topics', () => {
       ],
       timestampMs: 5,
     }
-    const source = await fill('plain', [binary, { key: Buffer.alloc(0) }, ...numbered(3_000)], 3)
+    const likeSchemaIds = Array.from({ length: 100 }, (_, id) => ({
+      value: withSchemaFrame(500 + id, Buffer.from('x')),
+    }))
+    const source = await fill(
+      'plain',
+      [binary, { key: Buffer.alloc(0) }, ...likeSchemaIds, ...numbered(2_900)],
+      3,
+    )
     const spec = { source, target: toLaptop('plain') }
     expect(await fixture.plan(spec)).toMatchObject({
       isExact: true,
@@ -216,6 +223,16 @@ describe('a copy between topics', () => {
     expect((await fixture.plan(spec)).warnings.join()).toContain('cannot loop')
     await fixture.run(spec)
     expect((await readPartitions(shop, 'own')).flat()).toHaveLength(100)
+  })
+
+  it('says first that it has no transactions, and copies without them', async () => {
+    const spec = {
+      source: await fill('direct', numbered(20)),
+      target: { ...toLaptop('direct'), usesTransactions: false },
+    }
+    expect((await fixture.plan(spec)).warnings.join()).toContain('can arrive twice')
+    await fixture.run(spec)
+    expect(await readPartitions(laptop, 'direct')).toEqual(await readPartitions(shop, 'direct'))
   })
 
   it('applies the write protection of the target', async () => {

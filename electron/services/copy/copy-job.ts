@@ -85,7 +85,9 @@ export class CopyJob {
   }: { [Name in 'speed' | 'maxSkipped']?: StoredCopy['spec'][Name] | undefined }): Promise<void> {
     const { spec, id } = this.stored
     this.#save({ spec: { ...spec, speed: speed ?? spec.speed, maxSkipped: maxSkipped ?? spec.maxSkipped } })
-    if (speed !== undefined && this.#stopRun !== null)
+    // The original timing needs a run that merges the partitions.
+    if (speed?.type === 'recorded' && spec.speed.type !== 'recorded') this.#stopRun?.()
+    else if (speed !== undefined && this.#stopRun !== null)
       await (await this.#options.thread.client()).copier.steer({ id, speed })
   }
 
@@ -110,6 +112,7 @@ export class CopyJob {
         connectionId:
           [target, source].find((end) => end.type === 'topic')?.connectionId ?? LOCAL_CONNECTION_ID,
         title: this.stored.title,
+        copyId: this.stored.id,
         setPaused: (isPaused) => this.steer(isPaused ? 'pause' : 'run'),
         run: (context) => {
           const result = this.#supervise(context, release)

@@ -109,11 +109,12 @@ export class CopyService {
     }
   }
 
-  /** Continues the copies that were running when the app ended. */
+  /** Continues the copies that were running when the app ended, and lists the paused ones as jobs. */
   async resumeInterrupted(): Promise<void> {
     const warn = (error: unknown) =>
       this.#options.logger.warn('could not continue a copy', { error: describeError(error) })
-    const resume = async (copy: CopyJob) => copy.isInterrupted && copy.steer('run')
+    const resume = async (copy: CopyJob) =>
+      copy.view.state === 'paused' && copy.steer(copy.isInterrupted ? 'run' : 'pause')
     await this.#removeOld()
       .then(() => Promise.all([...this.#copies.values()].map((copy) => resume(copy).catch(warn))))
       .catch(warn)
@@ -258,6 +259,9 @@ export class CopyService {
       hashSecret: spec.rules.some(({ action }) => action === 'hash') ? this.#store.hashSecret() : '',
       sourceAddress: addressOf(spec.source),
       targetAddress: addressOf(spec.target),
+      isTargetReadOnly:
+        spec.target.type === 'topic' &&
+        this.#options.access.profileOf(spec.target.connectionId).guard === 'readOnly',
     }
   }
 

@@ -4,7 +4,6 @@ import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { readText } from '#broker/serde/text-decoder'
 import { AppError } from '#contract/errors'
-import { findJsonValue } from '#contract/logic/json-outline'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
 import { tryEncodeText } from '../shared/payloads/encode-text.ts'
 import { isUtf8 } from '../shared/payloads/payload-format.ts'
@@ -77,12 +76,11 @@ export class PayloadReader {
     throw new BadRecordError(decoder.reason)
   }
 
-  /** Encodes a changed text like `bytes`, the payload that it replaces. @throws BadRecordError. */
-  encode(part: PayloadPart, text: string, bytes: Buffer | null): Buffer {
+  /** Encodes a changed text like the payload that it replaces. @throws BadRecordError. */
+  encode(part: PayloadPart, text: string): Buffer {
     const decoded = this.decode(part)
     const schema = this.#decoded.schemaOf(part)
-    if (bytes === null || decoded === null) return Buffer.from(text)
-    if (decoded.format === 'connect') return replaceEnvelopePayload(bytes.toString(), text)
+    if (decoded === null || decoded.format === 'connect') return Buffer.from(text)
     if (schema !== null && decoded.key !== undefined) {
       if (decoded.format === undefined) return encodeLike(schema.payload, schema.decoder, text)
       throw new BadRecordError('A rule cannot change a windowed key that has a schema.')
@@ -99,15 +97,4 @@ export class PayloadReader {
     this.#protoCodecs.set(part, codec)
     return { codec, id: null }
   }
-}
-
-/** Returns the payload of a Kafka Connect envelope as it is written. The decoded text has converted dates and decimals. */
-export function readEnvelopePayload(envelope: string): string {
-  const span = findJsonValue(envelope, ['payload'])
-  return envelope.slice(span?.start, span?.end)
-}
-
-function replaceEnvelopePayload(envelope: string, payload: string): Buffer {
-  const { start = 0, end = envelope.length } = findJsonValue(envelope, ['payload']) ?? {}
-  return Buffer.from(envelope.slice(0, start) + payload + envelope.slice(end))
 }

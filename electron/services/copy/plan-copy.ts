@@ -45,7 +45,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
       ? await planTopicTarget(target, {
           ...source,
           ...context,
-          spec,
+          ...call,
           client: context.clients.of(call.targetAddress),
         })
       : null
@@ -81,7 +81,7 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
   const shown =
     spec.source.type === 'file'
       ? written
-      : written.toSorted((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
+      : written.toReversed().sort((a, b) => Number(b.before.timestampMs) - Number(a.before.timestampMs))
   const rows = await describeRows(shown.slice(0, PREVIEW_ROWS), { call, payloads, masker })
   const schemas = converter?.mappings ?? []
   const refused = schemas.find(({ reason }) => reason !== null)

@@ -23,6 +23,7 @@ interface TargetContext {
   readonly sourceTopic: TopicFacts | null
   readonly sample: readonly SourceRecord[]
   readonly isWholeSource: boolean
+  readonly isTargetReadOnly: boolean
   readonly signal: AbortSignal
 }
 
@@ -36,9 +37,8 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
   const { client, spec, sourceTopic, sample, signal } = context
   const name = target.topic
   const existing = await describeTopic(client, name, signal)
-  const obstacle = target.usesTransactions
-    ? await findTransactionObstacle(client, signal)
-    : 'Transactions are turned off'
+  let obstacle = target.usesTransactions ? null : 'Transactions are turned off'
+  if (obstacle === null && !context.isTargetReadOnly) obstacle = await findTransactionObstacle(client, signal)
   const neededCount = countSourcePartitions(context)
   const hasPartitions = neededCount > 0
   const oldestMs = sample.reduce(

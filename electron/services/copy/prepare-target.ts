@@ -40,7 +40,7 @@ export async function prepareTopicTarget(call: RunCall, options: TargetOptions) 
     await createTopic(
       client,
       { name, partitionCount: Math.min(partitionCount, MAX_NEW_PARTITIONS), configs },
-      { signal },
+      signal,
     )
     facts = await describeTopic(client, name, signal)
     // Another broker may not know the topic yet.

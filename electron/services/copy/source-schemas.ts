@@ -14,6 +14,9 @@ import { BadRecordError, LoadNeeded, PARTS } from './source-record.ts'
 /** Maximum number of schemas in one source. */
 const MAX_SCHEMAS = 10_000
 
+/** Binary data can start like ever new schema ids. The limit is below that at which `SchemaDecoders` reports an outage. */
+const MAX_MISSING_SCHEMAS = 40
+
 export interface SourceSchemas extends Schemas {
   /** The topic that the subjects are named after. */
   readonly topic: string
@@ -29,6 +32,7 @@ export class RegistrySchemas implements SourceSchemas {
   readonly topic: string
   readonly #decoders: SchemaDecoders
   readonly #portableSchemas = new Map<SchemaIdOrGuid, PortableSchema>()
+  readonly #missingSchemas = new Map<SchemaIdOrGuid, SchemaDecoder>()
   readonly #hasSubject = new Map<PayloadPart, boolean>()
 
   constructor(decoders: SchemaDecoders, topic: string) {
@@ -36,9 +40,21 @@ export class RegistrySchemas implements SourceSchemas {
     this.topic = topic
   }
 
-  find = (id: SchemaIdOrGuid) => this.#decoders.find(id)
+  find(id: SchemaIdOrGuid): SchemaDecoder | undefined {
+    const decoder = this.#missingSchemas.get(id) ?? this.#decoders.find(id)
+    if (decoder !== undefined || this.#missingSchemas.size < MAX_MISSING_SCHEMAS) return decoder
+    return {
+      reason: `Schema ${id} was not requested, because the registry lacks ${MAX_MISSING_SCHEMAS} other ids of this topic.`,
+      cause: 'missing',
+    }
+  }
+
   findSubjects = (id: SchemaIdOrGuid) => this.#decoders.findSubjects(id)
-  load = (id: SchemaIdOrGuid) => this.#decoders.load(id)
+
+  async load(id: SchemaIdOrGuid): Promise<void> {
+    const decoder = await this.#decoders.load(id)
+    if ('reason' in decoder && decoder.cause === 'missing') this.#missingSchemas.set(id, decoder)
+  }
 
   portable(id: SchemaIdOrGuid): PortableSchema {
     const schema = this.#portableSchemas.get(id)

@@ -39,14 +39,14 @@ export async function describeTopic(
 export async function createTopic(
   client: KafkaClient,
   { name, partitionCount, configs }: Omit<TopicFacts, 'topicId'> & { readonly name: string },
-  { signal, validateOnly = false }: { readonly signal: AbortSignal; readonly validateOnly?: boolean },
+  signal: AbortSignal,
 ): Promise<void> {
   const { brokers } = await client.metadata({ topics: [], signal })
   const replicationFactor = Math.min(MAX_REPLICATION_FACTOR, brokers.length)
   const topic = { name, partitionCount, replicationFactor, configs: new Map(Object.entries(configs)) }
-  const [result] = await client.admin.createTopics([topic], { signal, validateOnly })
+  const [result] = await client.admin.createTopics([topic], { signal })
   if (result?.error && result.error.errorName !== 'TOPIC_ALREADY_EXISTS') throw result.error
-  if (!validateOnly) await waitForLeaders(client, name, { clock: systemRuntime.clock, signal })
+  await waitForLeaders(client, name, { clock: systemRuntime.clock, signal })
 }
 
 /** Returns why the cluster cannot run the transactions of a copy, or null if it can. @throws KafkaError. */

@@ -11,7 +11,7 @@ const MAX_BUFFERED_BYTES = 128 * 1024 * 1024
 /** Maximum number of `write` calls whose records are not acknowledged. It limits the memory. */
 const MAX_OPEN_WRITES = 8
 const DELIVERY_TIMEOUT_MS = 20_000
-const CLEAN_UP_TIMEOUT_MS = 3_000
+const CLEAN_UP_TIMEOUT_MS = 10_000
 
 interface TopicWriterOptions {
   readonly topic: string
@@ -71,10 +71,10 @@ export async function openTopicWriter(
     },
     async finish() {
       if (transaction === null) return
-      // The group expires by itself if it cannot be deleted. Reading it waits until the last transaction has ended.
-      const cleanUpOptions = { timeoutMs: CLEAN_UP_TIMEOUT_MS, requireStable: true }
+      // Fencing waits until the last transaction has ended. The group expires by itself if it cannot be deleted.
+      const cleanUpOptions = { timeoutMs: CLEAN_UP_TIMEOUT_MS }
       await client.admin
-        .listGroupOffsets([groupId], cleanUpOptions)
+        .fenceProducers([groupId], cleanUpOptions)
         .then(() => client.admin.deleteGroups([groupId], cleanUpOptions))
         .catch(() => {})
     },

@@ -49,6 +49,8 @@ export interface PlanCall extends RuleSettings {
   /** Null for a file. */
   readonly sourceAddress: ClusterAddress | null
   readonly targetAddress: ClusterAddress | null
+  /** If true, a plan does not ask for coordinators, because that can create their topics. */
+  readonly isTargetReadOnly: boolean
   /** The rules that mask the preview and an export. Undefined while masking is off. */
   readonly screenMasking: MaskingRules | undefined
 }

@@ -143,7 +143,7 @@ describe('JSON', () => {
   })
 })
 
-describe('an export of version 0.1', () => {
+describe('an export without original bytes', () => {
   const NDJSON =
     '{"partition":1,"offset":8,"timestamp":20,"key":"k","headers":[],"value":null}\n' +
     '{"partition":1,"offset":7,"timestamp":10,"key":"aGk=","headers":[{"key":"h","value":1}],"value":{"a":1.50},"keyEncoding":"base64"}\n'

@@ -68,8 +68,8 @@ export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: Fi
       }),
     )
     const isText = {
-      key: keyCell?.isBase64 !== true && original?.key === undefined,
-      value: valueCell?.isBase64 !== true && original?.value === undefined,
+      key: isTextPart(keyCell, original?.key, key),
+      value: isTextPart(valueCell, original?.value, value),
     }
     return SourceRecord.create(
       { key, value, headers, timestampMs: timestampMs ?? -1 },
@@ -103,6 +103,12 @@ function toWholeValue(text: string | null, cells: Cells): Cell {
     ([name, cell]) => `${JSON.stringify(name)}:${cell?.json ?? JSON.stringify(cell?.text ?? null)}`,
   )
   return { text: `{${entries.join(',')}}` }
+}
+
+/** Indented JSON has original bytes too, but is still text. */
+function isTextPart(cell: Cell, original: OriginalPart | undefined, bytes: Buffer | null): boolean {
+  if (original === undefined) return cell?.isBase64 !== true
+  return original.schemaId === undefined && isJson(bytes?.toString() ?? '')
 }
 
 function withEncoding(cell: Cell, encoding: Cell): Cell {

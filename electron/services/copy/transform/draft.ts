@@ -3,7 +3,7 @@ import type { Int64 } from '#broker/base/int64'
 import { isJson } from '#broker/serde/text-decoder'
 import type { RecordHeader } from '#broker/wire/record'
 import type { PayloadPart } from '../../shared/payloads/schema-payload.ts'
-import { type PayloadReader, readEnvelopePayload } from '../payload-reader.ts'
+import type { PayloadReader } from '../payload-reader.ts'
 import { BadRecordError, SourceRecord } from '../source-record.ts'
 
 export class Draft {
@@ -29,7 +29,8 @@ export class Draft {
     if (change !== undefined) return change
     const bytes = this.record[part]()
     if (bytes === null) return null
-    if (this.#payloads.decode(part)?.format === 'connect') return readEnvelopePayload(bytes.toString())
+    // The decoded text of a Kafka Connect envelope has converted dates and decimals, which its schema does not accept.
+    if (this.#payloads.decode(part)?.format === 'connect') return bytes.toString()
     const text = this.#payloads.text(part, bytes)
     return typeof text === 'string' ? text : bytes
   }
@@ -61,7 +62,7 @@ export class Draft {
     const toBytes = (part: PayloadPart) => {
       const change = this.#changes[part]
       if (change === undefined) return record[part]()
-      return typeof change === 'string' ? this.#payloads.encode(part, change, record[part]()) : change
+      return typeof change === 'string' ? this.#payloads.encode(part, change) : change
     }
     const details =
       timestampMs === record.timestampMs ? record.details : { ...record.details, hasNoTimestamp: false }

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest'
+import type { CopyRule } from '#contract/copy'
+import { parseRuleTarget } from '#contract/logic/rule-target'
+import type { PayloadFormats } from '#contract/messages'
+import { PayloadReader } from './payload-reader.ts'
+import { Pipeline } from './pipeline.ts'
+import { BadRecordError, SourceRecord } from './source-record.ts'
+import { Hasher } from './transform/hasher.ts'
+
+const rule = (action: 'mask' | 'hash' | 'remove', part: string): CopyRule => ({
+  action,
+  target: parseRuleTarget(part) ?? expect.fail(part),
+})
+
+/** Returns the value after the rules, or the reason why the record is skipped. */
+async function transform(value: string | Buffer | null, rules: CopyRule[], formats?: PayloadFormats) {
+  const content = {
+    key: null,
+    value: value === null ? null : Buffer.from(value),
+    headers: [],
+    timestampMs: 1,
+  }
+  const pipeline = new Pipeline(
+    { filters: [], predicate: '', rules },
+    {
+      payloads: new PayloadReader(null, { topic: 't', formats }),
+      convert: (record) => ({ value: record.value() }),
+      hashSecret: 'test',
+      maskingRules: { fields: ['pin'], patterns: [] },
+    },
+  )
+  const [outcome] = await pipeline.process([
+    SourceRecord.create(content, { partition: 0, offset: 0, details: null }),
+  ])
+  return outcome instanceof BadRecordError ? outcome.message : (outcome?.value?.toString('latin1') ?? null)
+}
+
+describe('a rule', () => {
+  it('keeps the bytes of a value that it does not change, and lets a tombstone pass', async () => {
+    expect(
+      await transform('{ "a" : 1.0 }\n', [rule('mask', 'b'), { action: 'script', source: 'value.a + 1' }]),
+    ).toBe('{ "a" : 1.0 }\n')
+    expect(await transform(null, [rule('mask', 'b'), rule('hash', 'value')])).toBeNull()
+  })
+
+  it('finds repeated fields, any letter case, and items of arrays', async () => {
+    expect(
+      await transform('{"a":1,"A":2,"l":[[{"a":3}],4]}', [rule('mask', 'a'), rule('remove', 'l.a')]),
+    ).toBe('{"a":0,"A":0,"l":[[{}],4]}')
+  })
+
+  it('keeps the dates in an envelope of Kafka Connect as they are written', async () => {
+    const schema =
+      '{"type":"struct","fields":[{"field":"day","type":"int32","name":"org.apache.kafka.connect.data.Date"}]}'
+    const envelope = (pin: number) => `{"schema":${schema},"payload":{"day":19000,"pin":${pin}}}`
+    expect(await transform(envelope(7), [rule('mask', 'payload.pin')])).toBe(envelope(0))
+  })
+
+  it('encodes the result in the format of the topic', async () => {
+    expect(
+      await transform(Buffer.from([0, 0, 0, 9]), [rule('mask', 'value')], { key: 'auto', value: 'int32' }),
+    ).toBe('\0\0\0\0')
+    expect(await transform(Buffer.from('\x81\xa3pin\x07', 'latin1'), [rule('mask', 'pin')])).toBe(
+      '\x81\xa3pin\0',
+    )
+  })
+
+  it('applies the masking rules of the settings', async () => {
+    expect(await transform('{"pin":"1234","n":1}', [{ action: 'maskingRules' }])).toMatch(
+      /^\{"pin":"\D+","n":1\}$/,
+    )
+  })
+
+  it('skips a record for which a function fails, and rejects code that is invalid', async () => {
+    expect(await transform('{}', [{ action: 'script', source: 'value.a.b = 1' }])).toMatch(
+      /^The function failed: Cannot set/,
+    )
+    expect(await transform('{}', [{ action: 'script', source: 'return value' }])).toContain('assign to value')
+    await expect(transform('{}', [{ action: 'script', source: 'value =' }])).rejects.toThrow('cannot be read')
+  })
+})
+
+it('gives different small integers different hashes that fit in 32 bits, and keeps the shape of other values', () => {
+  const hasher = new Hasher('test')
+  const hashes = Array.from({ length: 2_000 }, (_, id) => Number(hasher.hashNumber(String(id))))
+  expect(new Set(hashes).size).toBe(hashes.length)
+  expect(Math.max(...hashes)).toBeLessThan(2 ** 31)
+  expect(hasher.hashNumber('-12.50')).toMatch(/^-\d\d\.\d\d$/)
+  expect(hasher.hashText('9007199254740993')).toBe(hasher.hashNumber('9007199254740993'))
+  expect(hasher.hashText('123e4567-e89b-12d3-a456-426614174000')).toMatch(
+    /^[\da-f]{8}-[\da-f]{4}-4[\da-f-]{21}$/,
+  )
+  expect(new Hasher('other').hashText('a')).not.toBe(hasher.hashText('a'))
+})
