@@ -24,6 +24,8 @@ export const Job = z.object({
   connectionId: ConnectionId,
   /** The title starts with a verb, for example `Export orders to orders.csv`. */
   title: z.string(),
+  /** Set if the job runs a copy. */
+  copyId: z.string().optional(),
   state: z.enum(['running', 'done', 'failed', 'stopped']),
   /** True if the job supports the `jobs.pause` method. */
   canPause: z.boolean(),

@@ -37,7 +37,7 @@ export const FILE_GROUPS = {
   browser: {
     pattern: 'e2e/specs/**/*.spec.ts',
     defaultTier: 'slow',
-    exceptions: ['main-tasks', 'offset-reset', 'schemas', 'sql'],
+    exceptions: ['copy', 'main-tasks', 'offset-reset', 'schemas', 'sql'],
   },
 } as const satisfies Record<string, FileGroup>
 

@@ -3,6 +3,7 @@
 import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
+import { copyFeature } from '../features/copy/index.tsx'
 import { groupsFeature } from '../features/groups/index.tsx'
 import { localClusterFeature } from '../features/local-cluster/index.tsx'
 import { messagesFeature } from '../features/messages/index.ts'
@@ -26,6 +27,7 @@ export const features: readonly Feature[] = [
   aclsFeature,
   localClusterFeature,
   messagesFeature,
+  copyFeature,
   metricsFeature,
   offsetResetFeature,
   activityFeature,

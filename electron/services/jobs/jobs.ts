@@ -83,6 +83,7 @@ export class JobManager implements JobRunner {
       id,
       connectionId,
       title,
+      ...(spec.copyId === undefined ? {} : { copyId: spec.copyId }),
       state: 'running',
       canPause: setPaused !== undefined,
       isPaused: false,

@@ -3,6 +3,7 @@
  * checks the confirmation.
  */
 import { createContext, type ReactNode, useCallback, useContext, useMemo, useState } from 'react'
+import type { ConnectionId } from '#contract/values'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { useConnection } from '../connection/connection-context.tsx'
 
@@ -80,8 +81,9 @@ export function GuardProvider({ children }: { readonly children: ReactNode }) {
   )
 }
 
-export function useGuardedAction(): GuardedAction {
-  const { guard: protectionMode, name, profile, isUnknown } = useConnection()
+/** Applies to the current connection by default. */
+export function useGuardedAction(connectionId?: ConnectionId): GuardedAction {
+  const { guard: protectionMode, name, profile, isUnknown } = useConnection(connectionId)
   const askForConfirmation = useContext(ConfirmationContext)
   return useMemo(
     () => ({

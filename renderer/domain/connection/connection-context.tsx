@@ -82,8 +82,11 @@ export interface CurrentConnection {
   readonly state: ConnectionState | undefined
 }
 
-export function useConnection(): CurrentConnection {
-  const { currentId, current, states, isLoaded } = useContext(ConnectionsContext)
+export function useConnection(otherId?: ConnectionId): CurrentConnection {
+  const { states, isLoaded, ...connections } = useContext(ConnectionsContext)
+  const currentId = otherId ?? connections.currentId
+  const current =
+    otherId === undefined ? connections.current : connections.profiles.find(({ id }) => id === otherId)
   return {
     id: currentId,
     name: current?.name ?? currentId,

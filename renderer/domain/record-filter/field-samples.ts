@@ -39,7 +39,9 @@ interface FieldCounts {
   count: number
 }
 
-export function sampleFields(recordPreviews: readonly RecordPreview[]): FieldSamples {
+export function sampleFields(
+  recordPreviews: readonly { readonly value: Pick<RecordPreview['value'], 'kind' | 'text'> }[],
+): FieldSamples {
   const fields = new Map<string, FieldCounts>()
   const jsonRecords = recordPreviews.filter(({ value }) => value.kind === 'json').slice(0, MAX_RECORDS)
   for (const { value } of jsonRecords)

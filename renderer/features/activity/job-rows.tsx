@@ -2,10 +2,14 @@ import { useMutation } from '@tanstack/react-query'
 import type { Job } from '#contract/jobs'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useJobs } from '../../domain/app-state/jobs-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { copyRoute } from '../../domain/copy/copy-draft.ts'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent } from '../../lib/format-number.ts'
 import { nowMs } from '../../lib/now.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { linkTo } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
@@ -31,6 +35,7 @@ function JobRow({ job }: { readonly job: Job }) {
     mutationFn: () => client.jobs.pause({ id: job.id, isPaused: !job.isPaused }),
   })
   const dismiss = useMutation({ mutationFn: () => client.jobs.dismiss({ id: job.id }) })
+  const connectionId = useConnectionId()
   const ratio = progressRatioOf(job)
   const isRunning = job.state === 'running'
   return (
@@ -53,6 +58,9 @@ function JobRow({ job }: { readonly job: Job }) {
         </>
       )}
       <span className="job-actions">
+        {job.copyId !== undefined && (
+          <PageLink to={linkTo(copyRoute, { connectionId, id: job.copyId })}>Details</PageLink>
+        )}
         {isRunning && job.canPause && (
           <Button isSmall isBusy={pause.isPending} onClick={() => pause.mutate()}>
             {job.isPaused ? 'Resume' : 'Pause'}

@@ -1,13 +1,14 @@
-import { Download, RefreshCw } from 'lucide-react'
+import { CopyPlus, Download, RefreshCw } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { type FieldSamples, sampleFields } from '../../domain/record-filter/field-samples.ts'
 import { FilterField } from '../../domain/record-filter/filter-field.tsx'
+import { rangeLabel } from '../../domain/records/range.ts'
 import type { TopicTabProps } from '../../navigation/feature.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { ExportDialog } from './export-dialog.tsx'
 import { OptionsButton } from './options-button.tsx'
-import { rangeLabel } from './range/range.ts'
 import { RangeButton } from './range/range-button.tsx'
 import { estimateScanDurationMs } from './run/scan-speed.ts'
 import { SEARCH_READ_LIMIT } from './scan/scan-request.ts'
@@ -28,6 +29,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
   const { view, change, scan, problem } = messages
   const filterError =
     scan.state === 'failed' && scan.error?.code === 'invalid-input' ? scan.error.message : null
+  const openCopy = useOpenCopy()
   const problemText = problem ?? filterError
   return (
     <>
@@ -56,6 +58,11 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
             Live
           </Button>
         </span>
+        <IconButton
+          label="Copy records"
+          icon={<CopyPlus size={14} />}
+          onClick={() => openCopy({ ...view, topic })}
+        />
         <ExportButton messages={messages} />
       </div>
       {problemText !== null && (

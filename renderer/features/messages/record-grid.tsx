@@ -26,6 +26,7 @@ import { useFilterActions } from './filter-actions.ts'
 import { NoRecords, type NoRecordsProps } from './no-records.tsx'
 import { type RecordMenuActions, recordMenu } from './record-menu.ts'
 import { useFrozenRows } from './use-frozen-rows.ts'
+import { useRecordSelection } from './use-record-selection.ts'
 
 export interface RecordGridProps extends NoRecordsProps {
   readonly columns: FieldColumns
@@ -54,9 +55,13 @@ export function RecordGrid(props: RecordGridProps) {
   const { rows, justSent } = useJustSent(frozenRows.rows, props)
   const storedKey = usePersistedSelection(rows, props)
   const columns = useRecordColumns(rows, { fields: fieldColumns.paths, highlight, justSent })
+  const { selectionEntries, selectionProps } = useRecordSelection(topic, rows)
   const rowMenu = useCallback(
-    (row: RecordPreview, clickedCell: CellPoint | null) => recordMenu({ topic, row, clickedCell }, menu),
-    [topic, menu],
+    (row: RecordPreview, clickedCell: CellPoint | null) => [
+      ...recordMenu({ topic, row, clickedCell }, menu),
+      ...selectionEntries(row),
+    ],
+    [topic, menu, selectionEntries],
   )
   const scrollToTop = (event: { readonly currentTarget: Element }) => {
     unfreeze()
@@ -96,6 +101,7 @@ export function RecordGrid(props: RecordGridProps) {
         onPreview={props.onPreview}
         onOpen={menu.openInspector}
         rowMenu={rowMenu}
+        {...selectionProps}
         copyText={({ value }) => value.text}
         error={
           state === 'failed' && rows.length === 0 && scan.error?.code !== 'invalid-input' ? (

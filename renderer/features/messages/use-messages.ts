@@ -7,6 +7,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { REFRESH_STATE_NAME } from '../../domain/records/refresh-messages.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
@@ -43,7 +44,7 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
   const connectionId = useConnectionId()
   const { settings } = useSettings()
   const [view, setView] = usePageState(VIEW_STATE_KEY, DEFAULT_VIEW, parseView)
-  const [refreshCount, setRefreshCount] = usePageState('messages.refreshed', 0)
+  const [refreshCount, setRefreshCount] = usePageState(REFRESH_STATE_NAME, 0)
   const isApplyingLink = useDeepLink(setView)
   const { formats, setFormats } = useTopicFormats(topic)
   const keyPartitionLookup = useKeyPartition(topic, view, formats.key)

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { Condition } from '#contract/logic/filter/condition'
-import { Range, WHOLE_LOG } from './range/range.ts'
+import { Range, WHOLE_LOG } from '../../domain/records/range.ts'
 
 /** Maximum number of conditions. The back end enforces the same limit. */
 export const MAX_CONDITIONS = 32

@@ -6,6 +6,7 @@ import { SqlExportFormat, type SqlResult, type SqlRun } from '#contract/sql'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
@@ -79,6 +80,7 @@ function Result({
 }) {
   const client = useClient()
   const { settings } = useSettings()
+  const openCopy = useOpenCopy()
   const { readOnlyReason } = useGuardedAction()
   const { columns, rowCount, snapshotAtMs } = result
   const [selectedView, setView] = usePageState('view', 'Grid', asText)
@@ -146,6 +148,11 @@ function Result({
               label: 'Produce to a topic…',
               disabledReason: readOnlyReason,
               onSelect: () => setDialog('produce'),
+            },
+            {
+              id: 'copy',
+              label: 'Copy to any cluster, with rules…',
+              onSelect: () => openCopy({ sourceType: 'sql', runId: run.id }),
             },
           ]}
         >

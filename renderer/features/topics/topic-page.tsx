@@ -6,6 +6,7 @@ import type { TopicDetail } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ResourceAccess } from '../../domain/acls/resource-access.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { ImportDrop } from '../../domain/copy/file-drop.tsx'
 import { useMessagesTab } from '../../domain/records/messages-tab.ts'
 import { useMaskingKey } from '../../domain/records/use-masking.ts'
 import { topicQueries } from '../../domain/requests/queries.ts'
@@ -123,6 +124,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
         )}
       </TabPanel>
       {actions.dialogs}
+      <ImportDrop topic={name} />
       {dialog !== undefined && detail !== undefined && (
         <TopicDialogs
           activeDialog={{ ...detail, dialog, names: [name], partitionCount: detail.partitions.length }}

@@ -1,4 +1,5 @@
 import {
+  ArrowRightLeft,
   Copy,
   CopyPlus,
   Eraser,
@@ -7,12 +8,14 @@ import {
   Settings2,
   SplitSquareHorizontal,
   Trash2,
+  Upload,
   Users,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { TopicSummary } from '#contract/topics'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
@@ -55,6 +58,7 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
   const [activeDialog, setActiveDialog] = useState<ActiveDialog | null>(null)
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
+  const openCopy = useOpenCopy()
   const { readOnlyReason } = useGuardedAction()
   const closeDialog = () => setActiveDialog(null)
   const openDeleteDialog = (names: readonly string[]) => setActiveDialog({ dialog: 'delete', names })
@@ -74,12 +78,25 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
       shortcut: 'mod+c',
       onSelect: () => void copyText(topic.name),
     }
-    if (readOnlyReason !== null) return [copyEntry, 'divider', { caption: readOnlyReason }]
+    const copyRecordsEntry: MenuEntry = {
+      id: 'copyRecords',
+      label: 'Copy records…',
+      icon: <ArrowRightLeft size={14} />,
+      onSelect: () => openCopy({ topic: topic.name }),
+    }
+    if (readOnlyReason !== null) return [copyEntry, copyRecordsEntry, 'divider', { caption: readOnlyReason }]
     const createDialogOpener = (dialog: 'empty' | 'addPartitions' | 'clone') => () =>
       setActiveDialog({ dialog, ...topic })
     const internalTopicReason = topic.isInternal ? 'Kafka stores its own state in this topic.' : null
     return [
       copyEntry,
+      copyRecordsEntry,
+      {
+        id: 'import',
+        label: 'Import a file…',
+        icon: <Upload size={14} />,
+        onSelect: () => openCopy({ sourceType: 'file', targetTopic: topic.name }),
+      },
       {
         id: 'clone',
         label: 'Create similar topic…',

@@ -24,6 +24,7 @@ export interface JobSpec {
    * log shows the first word as the action.
    */
   readonly title: string
+  readonly copyId?: string
   /**
    * Runs the job and returns a sentence that describes the result. If `signal` is aborted, the function can return a
    * partial result.

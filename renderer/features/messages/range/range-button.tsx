@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useSettings } from '../../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { parseEnd, parseStart, RANGE_PRESETS, type Range, rangeLabel } from '../../../domain/records/range.ts'
 import { topicQueries } from '../../../domain/requests/queries.ts'
 import { cx } from '../../../lib/cx.ts'
 import { formatDateTime } from '../../../lib/format-time.ts'
@@ -10,7 +11,6 @@ import { nowMs } from '../../../lib/now.ts'
 import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
-import { parseEnd, parseStart, RANGE_PRESETS, type Range, rangeLabel } from './range.ts'
 
 export interface RangeButtonProps {
   readonly topic: string

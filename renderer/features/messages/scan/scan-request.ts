@@ -3,9 +3,9 @@
 import { type Condition, toRecordFilter } from '#contract/logic/filter/condition'
 import type { PayloadFormats, RecordFilter, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
+import { parseEnd, parseStart } from '../../../domain/records/range.ts'
 import { parsePartitions } from '../../../domain/topics/partition-picker-text.ts'
 import type { TimeZone } from '../../../lib/format-time.ts'
-import { parseEnd, parseStart } from '../range/range.ts'
 import { isFiltered, MAX_CONDITIONS, type MessagesView } from '../view.ts'
 
 /** Maximum number of records that a search reads, unless the user chooses to search the whole range. */

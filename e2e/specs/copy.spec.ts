@@ -1,0 +1,119 @@
+/** Copies, masks and imports records on the Copy records page. */
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
+import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+
+test.describe.configure({ mode: 'serial' })
+
+const RECORD_COUNT = 3_000
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const section = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
+
+async function enter(page: Page, field: ReturnType<Page['getByLabel']>, text: string): Promise<void> {
+  await field.fill(text)
+  await page.keyboard.press('Tab')
+}
+
+async function startCopying(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: 'Start copying' })
+  await expect(button).toBeEnabled()
+  await button.click()
+}
+
+test('previews a masked copy, keeps its draft, pauses it and changes its speed', async ({
+  loupe: { page },
+}) => {
+  await waitForLocalCluster(page)
+  const values = Array.from({ length: RECORD_COUNT }, (_, index) =>
+    index === 7
+      ? 'approved'
+      : JSON.stringify({
+          orderId: 1_080_545_136_041 + index,
+          card: `4111-${index}`,
+          amount: index / 4,
+          approved: index % 2 === 0,
+        }),
+  )
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, {
+      name: 'payments',
+      partitionCount: 3,
+      values: values.map((value) => Buffer.from(value)),
+    }),
+  )
+  await goToRoute(page, '#/c/local/topics/payments')
+  await click(page, 'Copy records')
+  await expect(section(page, 'Plan')).toContainText('Choose the target topic')
+  await saveScreenshotVariants(page, 'copy-empty')
+  await enter(page, section(page, 'To').getByRole('combobox', { name: 'Topic' }), 'payments.replay')
+  await click(page, 'Add a rule')
+  await enter(page, page.getByRole('combobox', { name: 'Part of rule 1' }), 'card')
+  await page.getByRole('radio', { name: 'At most' }).click()
+  await page.getByLabel('Records per second').fill('50')
+  await expect(page.getByRole('table', { name: 'Preview' })).toContainText('••••')
+  await page.reload()
+  await expect(section(page, 'Plan')).toContainText('at 50 rec/s')
+  await expect(section(page, 'Cannot be written')).toContainText('the value is not JSON')
+  await saveScreenshotVariants(page, 'copy-plan')
+  await expectAccessible(page)
+
+  await startCopying(page)
+  await expect(section(page, 'Skipped')).toContainText('the value is not JSON')
+  await expect(section(page, 'Progress')).toContainText('left')
+  await saveScreenshotVariants(page, 'copy-running')
+  await click(page, 'Pause')
+  await expect(page.getByText('Paused', { exact: true })).toBeVisible()
+  await expectAccessible(page)
+  await page.getByRole('radio', { name: 'Full speed' }).click()
+  await click(page, 'Resume')
+  await expect(section(page, 'Progress')).toContainText(
+    /3.000 read: 2.999 written, 0 filtered out, 1 skipped/,
+  )
+  await click(page, 'Retry skipped')
+  await expect(section(page, 'From')).toContainText('1 selected record')
+})
+
+test('copies selected records', async ({ loupe: { page } }) => {
+  await goToRoute(page, '#/c/local/topics/payments.replay')
+  const cells = page.getByRole('gridcell').filter({ hasText: '••••' })
+  await cells.nth(0).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Select several records' }).click()
+  await cells.nth(2).click({ modifiers: ['ControlOrMeta'] })
+  await cells.nth(2).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Send 2 records to a topic or file…' }).click()
+  await section(page, 'To').getByRole('radio', { name: 'File' }).click()
+  await expect(page.getByRole('table', { name: 'Preview' }).locator('tbody tr')).toHaveCount(2)
+})
+
+test('imports a file that is dropped on a topic, and stops at its broken line', async ({
+  loupe: { page },
+}) => {
+  await goToRoute(page, '#/c/local/topics/payments')
+  await expect(page.getByRole('button', { name: 'Topic actions' })).toBeVisible()
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File(['\ufeffid;city\r\n1;Köln\r\n2;a;b\r\n3;Oslo\r\n'], 'cities.csv'))
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+  })
+  await expect(page.getByRole('table', { name: 'Preview' })).toContainText('Köln')
+  await page.getByRole('combobox', { name: 'Key' }).click()
+  await page.getByRole('option', { name: 'id' }).click()
+  await page.getByRole('combobox', { name: 'If a record fails' }).click()
+  await page.getByRole('option', { name: 'Stop', exact: true }).click()
+  await expect(section(page, 'Cannot be written')).toContainText('3 cells')
+  await saveScreenshotVariants(page, 'copy-file')
+  await startCopying(page)
+  await expect(page.getByRole('alert')).toContainText('Stopped at line 3')
+  await saveScreenshotVariants(page, 'copy-failed')
+  await page.getByRole('combobox', { name: 'If a record fails' }).click()
+  await page.getByRole('option', { name: /stop after 100$/ }).click()
+  await click(page, 'Resume')
+  await expect(section(page, 'Progress')).toContainText('3 read: 2 written')
+  await click(page, 'Open the target')
+  await expect(page.getByRole('gridcell').filter({ hasText: 'Oslo' })).toBeVisible()
+})

@@ -1,0 +1,79 @@
+/** The pieces that the sections of the form share. */
+import { useQuery } from '@tanstack/react-query'
+import { type ReactNode, useId } from 'react'
+import type { CopyPlan } from '#contract/copy'
+import type { ConnectionId } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import type { CopyDraft } from '../../domain/copy/copy-draft.ts'
+import { topicQueries } from '../../domain/requests/queries.ts'
+import { SelectField } from '../../ui/select-field.tsx'
+import { SuggestField } from '../../ui/suggest-field.tsx'
+
+export interface SectionProps {
+  readonly draft: CopyDraft
+  /** Undefined until the first preview, and after the start. */
+  readonly plan: CopyPlan | undefined
+  readonly onChange: (change: Partial<CopyDraft>) => void
+}
+
+interface SectionLayout {
+  readonly title: string
+  /** Follows the title. */
+  readonly remark?: ReactNode
+  /** A control at the right of the title. */
+  readonly aside?: ReactNode
+  readonly help?: ReactNode
+  readonly children?: ReactNode
+}
+
+export function Section({ title, remark, aside, help, children }: SectionLayout) {
+  const titleId = useId()
+  return (
+    <section className="copy-section" aria-labelledby={titleId}>
+      <header>
+        <h2 id={titleId}>{title}</h2>
+        <span className="fill muted truncate">{remark}</span>
+        {aside}
+      </header>
+      {children}
+      {help && <p className="copy-help">{help}</p>}
+    </section>
+  )
+}
+
+interface TopicChoice {
+  readonly connectionId: ConnectionId
+  readonly topic: string
+}
+
+export function TopicFields({
+  value,
+  placeholder,
+  onChange,
+}: {
+  readonly value: TopicChoice
+  readonly placeholder: string
+  readonly onChange: (value: TopicChoice) => void
+}) {
+  const { connectionId, topic } = value
+  const { profiles } = useConnections()
+  const { data: topics = [] } = useQuery(topicQueries.list(useClient(), connectionId))
+  return (
+    <div className="copy-pair">
+      <SelectField
+        label="Cluster"
+        value={connectionId}
+        options={profiles.map(({ id, name }) => ({ value: id, label: name }))}
+        onChange={(id) => onChange({ connectionId: id, topic })}
+      />
+      <SuggestField
+        label="Topic"
+        value={topic}
+        placeholder={placeholder}
+        suggestions={topics.flatMap(({ name, isInternal }) => (isInternal ? [] : name))}
+        onChange={(name) => onChange({ connectionId, topic: name })}
+      />
+    </div>
+  )
+}

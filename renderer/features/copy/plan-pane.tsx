@@ -1,0 +1,99 @@
+/** The estimate and the preview of a copy that has not started. */
+import { Check } from 'lucide-react'
+import { useState } from 'react'
+import type { CopyPlan, CopySpec } from '#contract/copy'
+import { cx } from '../../lib/cx.ts'
+import { formatBytes } from '../../lib/format-bytes.ts'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
+import { Section } from './form-parts.tsx'
+import { PreviewTable } from './preview-table.tsx'
+import { Figure, Notices, SchemasSection, SkippedSection } from './result-tables.tsx'
+
+const VIEWS = [
+  { value: 'both', label: 'Before and after' },
+  { value: 'after', label: 'After only' },
+] as const
+
+interface PlanPaneProps {
+  readonly plan: CopyPlan
+  readonly spec: CopySpec
+  readonly isOutdated: boolean
+  /** Why the start has failed, or null. */
+  readonly startProblem: string | null
+}
+
+export function PlanPane({ plan, spec, isOutdated, startProblem }: PlanPaneProps) {
+  const [view, setView] = useState<'both' | 'after'>('both')
+  const { sample, durationMs } = plan
+  const about = plan.isExact ? '' : '≈ '
+  const hasRules = spec.rules.length > 0
+  const sampleText = `${plan.isExact ? 'all' : 'a sample of'} ${plural(sample.read, 'record')}`
+  return (
+    <div className={cx(isOutdated && 'copy-outdated')} aria-busy={isOutdated}>
+      <div className="copy-summary">
+        <div className="copy-figures">
+          <Figure value={`${about}${formatInteger(plan.recordCount)}`}>
+            {plan.recordCount === 1 ? 'record' : 'records'}
+          </Figure>
+          <Figure value={`${about}${formatBytes(plan.sizeBytes)}`}>to write</Figure>
+          {durationMs !== null && (
+            <Figure value={`≈ ${formatDuration(Math.max(1, Math.round(durationMs / 1_000)) * 1_000)}`}>
+              {spec.speed.type === 'rate'
+                ? `at ${formatInteger(spec.speed.recordsPerSecond)} rec/s`
+                : 'as recorded'}
+            </Figure>
+          )}
+        </div>
+        <p className="secondary">{describeEffects(plan)}</p>
+        <Notices problem={startProblem ?? plan.problem} warnings={plan.warnings} />
+      </div>
+      <Section
+        title="Preview"
+        remark={`${spec.source.type === 'topic' ? 'Newest matches' : 'First rows'}. Nothing is written.`}
+        aside={hasRules && <Segmented label="Preview" value={view} options={VIEWS} onChange={setView} />}
+      >
+        {plan.rows.length > 0 && <PreviewTable rows={plan.rows} showsBefore={hasRules && view === 'both'} />}
+        {sample.written === 0 && (
+          <EmptyState title={sample.read === 0 ? 'The source has no records' : 'No record to write'}>
+            {sample.read > 0 &&
+              `Loupe read ${sampleText}: ${formatInteger(sample.filtered)} filtered out, ${formatInteger(sample.skipped)} skipped.`}
+          </EmptyState>
+        )}
+        {sample.written > 0 && sample.skipped === 0 && (
+          <p className="copy-notice secondary">
+            <Check size={13} className="copy-check" aria-hidden="true" /> {plural(sample.written, 'record')}{' '}
+            {plan.isExact ? '' : 'of the sample '}passed all checks.
+          </p>
+        )}
+      </Section>
+      <SkippedSection
+        title="Cannot be written"
+        records={plan.skipped}
+        count={sample.skipped}
+        source={spec.source}
+      />
+      <SchemasSection schemas={plan.schemas} />
+      <StatusBarText>Preview from {sampleText}</StatusBarText>
+    </div>
+  )
+}
+
+function describeEffects({ topic, schemas }: CopyPlan): string {
+  if (topic === null) return 'Writes a new file, which Loupe can import again.'
+  const newCount = schemas.filter(({ state }) => state === 'new').length
+  return [
+    topic.isNew
+      ? `Creates a topic with ${plural(topic.partitionCount, 'partition')}.`
+      : 'Appends to the topic.',
+    newCount > 0 && `Registers ${plural(newCount, 'schema')}.`,
+    topic.encodingSubjects.length > 0 &&
+      `Encodes with the latest schema of ${topic.encodingSubjects.join(' and ')}.`,
+    topic.hasTransactions && 'Each record is committed exactly once.',
+  ]
+    .filter(Boolean)
+    .join(' ')
+}

@@ -1,0 +1,120 @@
+/** The sampled records before and after the rules, with one column for each field. */
+import { Fragment } from 'react'
+import type { CopyPlan, SampleRecord } from '#contract/copy'
+import { findJsonRoot, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+import { Timestamp } from '../../domain/values/values.tsx'
+
+const MAX_FIELD_COLUMNS = 5
+const MAX_FIELDS = 200
+const MAX_PAIRS = 7
+
+export function PreviewTable({
+  rows,
+  showsBefore,
+}: {
+  readonly rows: CopyPlan['rows']
+  readonly showsBefore: boolean
+}) {
+  const pairs = rows
+    .slice(0, showsBefore ? MAX_PAIRS : 2 * MAX_PAIRS)
+    .map(({ before, after }, index) => ({ id: index, before: toCells(before), after: toCells(after) }))
+  const names = [
+    ...new Set(pairs.flatMap(({ before, after }) => [...after.fields.keys(), ...before.fields.keys()])),
+  ]
+  const isChanged = (name: string) =>
+    pairs.some(({ before, after }) => before.fields.get(name) !== after.fields.get(name))
+  // Changed fields come first, so that each rule can be checked.
+  const shownNames = new Set(
+    [...names.filter(isChanged), ...names].slice(0, MAX_FIELD_COLUMNS + names.filter(isChanged).length),
+  )
+  const fieldNames = [...shownNames].slice(0, Math.max(MAX_FIELD_COLUMNS, names.filter(isChanged).length))
+  return (
+    <div className="copy-scroll">
+      <table className="copy-table copy-preview" aria-label="Preview">
+        <thead>
+          <tr>
+            {showsBefore && <td className="copy-side" />}
+            <th className="copy-time">Timestamp</th>
+            <th>Key</th>
+            {fieldNames.map((name) => (
+              <th key={name}>{name || 'Value'}</th>
+            ))}
+            <th className="copy-count">Headers</th>
+          </tr>
+        </thead>
+        <tbody>
+          {pairs.map(({ id, before, after }) => (
+            <Fragment key={id}>
+              {showsBefore && <Row side="Before" cells={before} other={before} fieldNames={fieldNames} />}
+              <Row side={showsBefore ? 'After' : null} cells={after} other={before} fieldNames={fieldNames} />
+            </Fragment>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+type Cells = ReturnType<typeof toCells>
+
+function Row({
+  side,
+  cells,
+  other,
+  fieldNames,
+}: {
+  readonly side: string | null
+  readonly cells: Cells
+  readonly other: Cells
+  readonly fieldNames: readonly string[]
+}) {
+  const { timestampMs } = cells
+  return (
+    <tr className={side === 'Before' ? 'copy-before' : undefined}>
+      {side !== null && <th scope="row">{side}</th>}
+      <td>{timestampMs === null ? <span className="muted">now</span> : <Timestamp ms={timestampMs} />}</td>
+      <Cell text={cells.key} isChanged={cells.key !== other.key} />
+      {fieldNames.map((name) => (
+        <Cell
+          key={name}
+          text={cells.fields.get(name)}
+          isChanged={cells.fields.get(name) !== other.fields.get(name)}
+        />
+      ))}
+      <td className="copy-count" title={cells.headers}>
+        {cells.headers === other.headers ? cells.headerCount : <mark>{cells.headerCount}</mark>}
+      </td>
+    </tr>
+  )
+}
+
+/** `text` is undefined for a missing field. */
+function Cell({
+  text,
+  isChanged,
+}: {
+  readonly text: string | null | undefined
+  readonly isChanged: boolean
+}) {
+  const content = text ?? <span className="muted">{text === null ? 'null' : isChanged ? 'removed' : ''}</span>
+  return <td title={text ?? undefined}>{isChanged ? <mark>{content}</mark> : content}</td>
+}
+
+/** A value that is not a JSON object is one field without a name. */
+function toCells({ timestampMs, key, value, headers }: SampleRecord) {
+  const root = findJsonRoot(value ?? '')
+  const children =
+    value !== null && root.type === 'object' ? listJsonChildren(value, root, MAX_FIELDS).children : []
+  const fields = new Map<string, string | null>(
+    value === null || children.length === 0
+      ? [['', value]]
+      : children.map((child) => [child.name, readJsonScalar(value, child)]),
+  )
+  return {
+    timestampMs,
+    key,
+    fields,
+    headerCount: headers.length,
+    headers: headers.map((header) => `${header.key}: ${header.value}`).join('\n'),
+  }
+}

@@ -1,0 +1,133 @@
+/** The lists that both the preview and a started copy show. */
+import type { ReactNode } from 'react'
+import type { CopySource, SchemaMapping, SkippedRecord } from '#contract/copy'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { Badge, StateDot } from '../../ui/badge.tsx'
+import { Section } from './form-parts.tsx'
+
+const MAX_SHOWN_SKIPPED = 100
+
+export function Figure({ value, children }: { readonly value: string; readonly children: ReactNode }) {
+  return (
+    <span className="copy-figure">
+      <b>{value}</b> {children}
+    </span>
+  )
+}
+
+export function Notices({
+  problem,
+  warnings,
+}: {
+  readonly problem: string | null
+  readonly warnings: readonly string[]
+}) {
+  return (
+    <>
+      {problem !== null && (
+        <p className="copy-notice" role="alert">
+          <StateDot tone="bad" label="Problem" isLabelHidden /> {problem}
+        </p>
+      )}
+      {warnings.map((warning) => (
+        <p key={warning} className="copy-notice">
+          <StateDot tone="notice" label="Warning" isLabelHidden /> {warning}
+        </p>
+      ))}
+    </>
+  )
+}
+
+interface SkippedProps {
+  readonly title: string
+  readonly records: readonly SkippedRecord[]
+  readonly count: number
+  readonly source: CopySource
+  readonly aside?: ReactNode
+}
+
+export function SkippedSection({ title, records, count, source, aside }: SkippedProps) {
+  if (count === 0) return null
+  const shownRecords = records.slice(0, MAX_SHOWN_SKIPPED)
+  return (
+    <Section
+      title={title}
+      remark={`${plural(count, 'record')}${shownRecords.length < count ? `, the first ${shownRecords.length} below` : ''}`}
+      aside={aside}
+    >
+      <table className="copy-table copy-skipped" aria-label={title}>
+        <thead>
+          <tr>
+            {source.type === 'topic' && <th className="copy-count">Partition</th>}
+            <th className="copy-count">{source.type === 'topic' ? 'Offset' : 'Line'}</th>
+            <th>Reason</th>
+          </tr>
+        </thead>
+        <tbody>
+          {shownRecords.map(({ partition, offset, reason }) => (
+            <tr key={`${partition} ${offset} ${reason}`}>
+              {source.type === 'topic' && <td className="copy-count">{partition}</td>}
+              <td className="copy-count">
+                {source.type === 'topic' ? (
+                  <PageLink
+                    to={routes.topic(source.connectionId, source.topic, {
+                      since: `offset ${offset}`,
+                      parts: String(partition),
+                    })}
+                  >
+                    {formatInteger(offset)}
+                  </PageLink>
+                ) : (
+                  formatInteger(offset)
+                )}
+              </td>
+              <td className="copy-reason">{reason}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  )
+}
+
+export function SchemasSection({ schemas }: { readonly schemas: readonly SchemaMapping[] }) {
+  if (schemas.length === 0) return null
+  return (
+    <Section title="Schema ids" remark="Rewritten in each record">
+      <table className="copy-table" aria-label="Schema ids">
+        <thead>
+          <tr>
+            <th>Source subject</th>
+            <th className="copy-count">Source id</th>
+            <th className="copy-count">Target id</th>
+            <th>Target subject</th>
+            <th>In the target registry</th>
+          </tr>
+        </thead>
+        <tbody>
+          {schemas.map(({ sourceId, sourceSubject, targetId, targetSubject, state }) => (
+            <tr key={`${sourceId} ${targetSubject}`}>
+              <td>{sourceSubject}</td>
+              <td className="copy-count" title={String(sourceId)}>
+                {sourceId}
+              </td>
+              <td className="copy-count">{targetId ?? (state === 'new' && <Badge>New</Badge>)}</td>
+              <td>{targetSubject}</td>
+              <td className="copy-reason">
+                {
+                  {
+                    exists: 'The same schema exists',
+                    new: targetId === null ? 'Will be registered' : 'Registered by this copy',
+                    incompatible: 'Refused',
+                  }[state]
+                }
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  )
+}

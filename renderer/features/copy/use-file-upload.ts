@@ -1,0 +1,61 @@
+import { useEffect, useRef, useState } from 'react'
+import { UPLOAD_CHUNK_BYTES } from '#contract/copy'
+import { useClient } from '../../bridge/client-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { formatPercent } from '../../lib/format-number.ts'
+
+export interface FileUpload {
+  /** The progress or the error, or null. */
+  readonly status: string | null
+  readonly open: (file: File) => void
+}
+
+/** Finds the path of a chosen file. The desktop app knows it; a browser must send the content to the back end. */
+export function useFileUpload(onReady: (path: string) => void): FileUpload {
+  const client = useClient()
+  const [status, setStatus] = useState<string | null>(null)
+  const latest = useRef({ onReady, uploadId: '' })
+  useEffect(() => {
+    latest.current.onReady = onReady
+  })
+  const upload = async (file: File, uploadId: string) => {
+    let path = findLocalPath(file)
+    for (let start = 0; start === 0 ? path === '' : start < file.size; start += UPLOAD_CHUNK_BYTES) {
+      setStatus(`Reading ${file.name}: ${formatPercent(start / (file.size || 1))}`)
+      const base64 = await readBase64(file.slice(start, start + UPLOAD_CHUNK_BYTES))
+      path = (await client.copy.upload({ uploadId, name: file.name, base64 })).path
+      if (latest.current.uploadId !== uploadId) return // the user has chosen another file
+    }
+    setStatus(null)
+    latest.current.onReady(path)
+  }
+  return {
+    status,
+    open: (file) => {
+      latest.current.uploadId = crypto.randomUUID()
+      upload(file, latest.current.uploadId).catch((error: unknown) =>
+        setStatus(
+          error instanceof DOMException
+            ? `${file.name} cannot be read. Choose a file, not a folder.`
+            : errorMessage(error),
+        ),
+      )
+    },
+  }
+}
+
+function findLocalPath(file: File): string {
+  const pathOfFile: unknown = Reflect.get(Object(Reflect.get(window, 'loupe')), 'pathOfFile')
+  return typeof pathOfFile === 'function' ? String(pathOfFile(file)) : ''
+}
+
+function readBase64(blob: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.addEventListener('load', () =>
+      resolve(typeof reader.result === 'string' ? (reader.result.split(',')[1] ?? '') : ''),
+    )
+    reader.addEventListener('error', () => reject(reader.error))
+    reader.readAsDataURL(blob)
+  })
+}

@@ -1,0 +1,46 @@
+/** The records that the user has selected to copy. The table shows its check boxes only while there are some. */
+import { useCallback, useState } from 'react'
+import type { RecordPreview } from '#contract/messages'
+import { useOpenCopy } from '../../domain/copy/copy-draft.ts'
+import { plural } from '../../lib/format-number.ts'
+import type { MenuEntry } from '../../ui/menu.tsx'
+import { recordRowKey } from './columns.tsx'
+
+export function useRecordSelection(topic: string, rows: readonly RecordPreview[]) {
+  const openCopy = useOpenCopy()
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
+  const selectionEntries = useCallback(
+    (row: RecordPreview): readonly MenuEntry[] => {
+      const isSelected = selected.has(recordRowKey(row))
+      const chosenRows = isSelected
+        ? rows.filter((candidate) => selected.has(recordRowKey(candidate)))
+        : [row]
+      const records = chosenRows.map(({ partition, offset }) => ({ partition, offset }))
+      return [
+        'divider',
+        selected.size === 0
+          ? {
+              id: 'select',
+              label: 'Select several records',
+              onSelect: () => setSelected(new Set([recordRowKey(row)])),
+            }
+          : {
+              id: 'select',
+              label: 'Clear the selection',
+              shortcut: 'Escape',
+              onSelect: () => setSelected(new Set()),
+            },
+        {
+          id: 'copy-to',
+          label: `Send ${plural(records.length, 'record')} to a topic or file…`,
+          onSelect: () => openCopy({ topic, records }),
+        },
+      ]
+    },
+    [topic, rows, selected, openCopy],
+  )
+  return {
+    selectionEntries,
+    selectionProps: selected.size === 0 ? {} : { selection: { selected, onChange: setSelected } },
+  }
+}
