@@ -5,7 +5,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { findChromium } from '../../scripts/test-tools.ts'
 import { CheckFailure } from './checks.ts'
-import type { StartedCommand } from './commands.ts'
+import type { Command, StartedCommand } from './commands.ts'
 import { withLoupeClient } from './kafka-tools/tool.ts'
 import type { Program, RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
@@ -53,11 +53,16 @@ export async function runUiTests(
  * Starts an Apache Kafka cluster of the same size as the Loupe cluster in `run`. The first broker is also the
  * controller. Returns the bootstrap servers.
  */
-export async function startApacheKafka(
+export async function startApacheKafka(...args: Parameters<typeof startKafkaNodes>): Promise<string> {
+  return (await startKafkaNodes(...args)).bootstrap
+}
+
+/** Like `startApacheKafka`, but can also kill a node. */
+export async function startKafkaNodes(
   run: RunContext,
   customizeConfig: (config: ServerConfig) => ServerConfig = (config) => config,
   firstNodeEnv: Readonly<Record<string, string>> = {},
-): Promise<string> {
+) {
   const controllerPort = await findFreePort()
   const nodes = await Promise.all(
     Array.from({ length: run.brokerCount }, async (_, index) => ({
@@ -65,7 +70,7 @@ export async function startApacheKafka(
       port: await findFreePort(),
     })),
   )
-  const startedNodes: StartedCommand[] = []
+  const nodeCommands: Command[] = []
   for (const node of nodes) {
     const configPath = await formatKafkaNode(run, { ...node, controllerPort }, customizeConfig)
     // Java reads `krb5.conf` only if a listener uses Kerberos.
@@ -73,11 +78,18 @@ export async function startApacheKafka(
       JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}`,
       ...(node.id === 1 ? firstNodeEnv : {}),
     }
-    startedNodes.push(run.commands.start({ ...javaCommand('kafka.Kafka', [configPath]), env }))
+    nodeCommands.push({ ...javaCommand('kafka.Kafka', [configPath]), env })
   }
+  const startedNodes = nodeCommands.map((command) => run.commands.start(command))
   const bootstrap = nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')
   await waitForBrokers({ ...run, bootstrap }, startedNodes)
-  return bootstrap
+  const killAndRestartLastNode = async () => {
+    const node = startedNodes.pop()
+    node?.signal('SIGKILL')
+    await node?.whenExited
+    startedNodes.push(...nodeCommands.slice(-1).map((command) => run.commands.start(command)))
+  }
+  return { bootstrap, killAndRestartLastNode }
 }
 
 /** Writes the config of a node and formats its log directory. Returns the path of the config. */

@@ -6,6 +6,7 @@ import { javaPrograms } from './java-programs.ts'
 import { clusterTools } from './kafka-tools/cluster.ts'
 import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
+import { killedCopyProgram } from './killed-copy.ts'
 import { metricsPrograms } from './metrics.ts'
 import { metricsAgentPrograms } from './metrics-agents.ts'
 import { mixedGroupPrograms } from './mixed-group.ts'
@@ -145,6 +146,7 @@ export const programs: readonly Program[] = [
   ...javaPrograms,
   ...mixedGroupPrograms,
   apacheKafkaProgram,
+  killedCopyProgram,
   oldKafkaProgram,
   ...metricsPrograms,
   ...metricsAgentPrograms,
