@@ -4,6 +4,7 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { LONG_RUNNING_NODE_FLAGS, runProgram } from '../electron/launcher/run-program.mjs'
@@ -33,6 +34,7 @@ const SOURCE_FOLDERS = ['contract', 'broker', 'electron', 'renderer', 'resources
 const SOURCE_FILES = ['package.json', 'vite.main.config.ts', 'vite.renderer.config.ts', 'scripts/entries.ts']
 const MIN_SYSTEM_NODE_MAJOR = 20
 const MIN_RUNTIME_NODE_MAJOR = 24
+const MIN_LINUX_NPM = '9.6.5'
 
 const [command = '', ...args] = process.argv.slice(2)
 const commandOptions = COMMANDS[command]
@@ -54,24 +56,26 @@ function install() {
   const packages = Object.entries(JSON.parse(lock).packages ?? {}).filter(isNeededPackage)
   const listMissing = () => packages.filter((entry) => !isInstalled(entry))
   if (listMissing().length > 0) {
+    checkNpmVersion()
     const startedAt = Date.now()
     printNotice('Installing packages (once; about a minute)…')
     runNpmInstall(process.execPath)
     // npm skips an optional package that asks for a newer Node than npm runs on, such as the bundler's native binding.
-    if (listMissing().length > 0) runNpmInstall(findNode())
+    if (listMissing().length > 0) runNpmInstall(copyOnWindows(findNode()))
     printNotice(`Packages installed in ${formatElapsedTime(startedAt)}.`)
   }
+  linkNode()
   const missingNames = listMissing().map(([folder]) => folder.split('node_modules/').at(-1))
   if (missingNames.length === 0) replaceFile(installStamp, expected)
   else printNotice(`npm did not install ${missingNames.join(', ')}. The next command tries again.`)
 }
 
 /** True for a required package of the lock file, and for a package with binaries for this machine. */
-function isNeededPackage([folder, { optional, os, cpu, libc }]) {
+function isNeededPackage([folder, { optional, os: systems, cpu, libc }]) {
   if (!folder.startsWith('node_modules/')) return false
   if (!optional) return true
   const allows = (values, value) => values === undefined || [values].flat().includes(value)
-  if (os === undefined || !allows(os, process.platform) || !allows(cpu, process.arch)) return false
+  if (systems === undefined || !allows(systems, process.platform) || !allows(cpu, process.arch)) return false
   return (
     libc === undefined || allows(libc, /ld-musl/.test(readIfExists('/proc/self/maps')) ? 'musl' : 'glibc')
   )
@@ -80,6 +84,32 @@ function isNeededPackage([folder, { optional, os, cpu, libc }]) {
 function isInstalled([folder, { version, link }]) {
   const manifest = readIfExists(path.join(root, folder, 'package.json'))
   return manifest !== null && (link || JSON.parse(manifest).version.replace(/^v/, '') === version)
+}
+
+/** Before 9.6.5, npm does not recognise glibc, and skips every native package. */
+function checkNpmVersion() {
+  const [, version] = /^npm\/(\S+)/.exec(process.env.npm_config_user_agent ?? '') ?? []
+  if (process.platform === 'linux' && version?.localeCompare(MIN_LINUX_NPM, 'en', { numeric: true }) < 0)
+    fail(`Loupe needs npm ${MIN_LINUX_NPM} or newer. This is npm ${version}. Run: npm install --global npm@9`)
+}
+
+/** npm may replace the package that contains Node, which Windows refuses while that Node runs. */
+function copyOnWindows(original) {
+  if (process.platform !== 'win32') return original
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-node-'))
+  process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }))
+  const copy = path.join(folder, path.basename(original))
+  fs.copyFileSync(original, copy)
+  return copy
+}
+
+/** npm 10 deletes this link when it skips the Node packages of other systems. Scripts such as `npm run unit` need it. */
+function linkNode() {
+  const link = path.join(modules, '.bin', 'node')
+  const target = findNode()
+  if (process.platform === 'win32' || !target.startsWith(modules) || fs.existsSync(link)) return
+  fs.rmSync(link, { force: true })
+  fs.symlinkSync(path.relative(path.dirname(link), target), link)
 }
 
 /** Installs the packages of the lock file, with npm running on `node`. */
