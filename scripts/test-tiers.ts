@@ -25,6 +25,7 @@ export const FILE_GROUPS = {
       'large-json-schemas',
       'local-cluster-service',
       'offset-failover',
+      'postgres',
     ],
   },
   /** The fast tier has one file for each third-party client, and the checks of the released versions. */

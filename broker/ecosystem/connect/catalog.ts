@@ -1,6 +1,9 @@
 /** All built-in plugins. A plugin imports its driver only when it runs, so this list is cheap to load. */
+import { extractNewRecordState } from './connectors/debezium/extract-new-record-state.ts'
+import { outboxRouter } from './connectors/debezium/outbox-router.ts'
 import { fileSink } from './connectors/file/file-sink.ts'
 import { fileSource } from './connectors/file/file-source.ts'
+import { postgresConnector } from './connectors/postgres/postgres-connector.ts'
 import { jsonConverter } from './converters/json-converter.ts'
 import { SIMPLE_CONVERTERS } from './converters/simple-converters.ts'
 import type { Plugin } from './plugin.ts'
@@ -12,9 +15,12 @@ import { VALUE_TRANSFORMS } from './transforms/value-transforms.ts'
 export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   fileSource,
   fileSink,
+  postgresConnector,
   jsonConverter,
   ...SIMPLE_CONVERTERS,
   ...FIELD_TRANSFORMS,
   ...VALUE_TRANSFORMS,
   ...RECORD_TRANSFORMS,
+  extractNewRecordState,
+  outboxRouter,
 ]

@@ -97,7 +97,21 @@ export interface PluginDefinition {
   readonly version?: string
 }
 
+/** One fact about the server of a connector. */
+export interface Finding {
+  readonly level: 'ok' | 'warning' | 'error'
+  readonly text: string
+  readonly fix?: string
+  readonly setting?: string
+  /** The log that the server keeps for this connector. */
+  readonly retainedBytes?: number
+}
+
 interface ConnectorDefinition extends PluginDefinition {
+  /** Checks the server, and changes nothing. Only built-in connectors can have it. */
+  inspect?(settings: Settings, context: PluginContext): Promise<readonly Finding[]>
+  /** Removes what a deleted connector has left on its server, such as a replication slot. Only for built-in connectors. */
+  release?(settings: Settings, context: PluginContext): Promise<void>
   /** Checks what the definitions cannot, such as a login. @throws ConfigError. */
   validate?(settings: Settings, context: PluginContext): void | Promise<void>
   /** Returns the settings that each task gets in addition. Default: one task for a source, `maxTasks` for a sink. */

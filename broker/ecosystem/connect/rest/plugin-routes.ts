@@ -1,16 +1,22 @@
 /** The routes about the worker and its plugins, and Loupe's additions below `/loupe`. */
+
+import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-node.ts'
 import { CONNECT_VERSION, findPlugin } from '../find-plugin.ts'
+import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
 import { superviseJob } from '../runtime/supervise-job.ts'
 import { resolveConfig, toRestDefinition, validateConfig } from '../runtime/validate-config.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
+import { Settings } from '../settings.ts'
+import { hideSecrets } from '../system/config-providers.ts'
 import { findConnector } from '../tasks/pipeline.ts'
+import { createPluginContext } from '../tasks/run-job.ts'
 import type { SampleRecord } from '../tasks/task-messages.ts'
-import { readBody, readSettingValues, withoutNulls } from './rest-body.ts'
+import { emptyReply, readBody, readSettingValues, withoutNulls } from './rest-body.ts'
 
 const PREVIEW_RECORDS = 20
 /** Each preview has a thread or process of its own. */
@@ -94,6 +100,24 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
     ),
     {
       method: 'POST',
+      path: '/loupe/inspect',
+      handle: async (request) =>
+        jsonReply({
+          findings:
+            (await callConnector(worker, request, (connector, ...args) => connector.inspect?.(...args))) ??
+            [],
+        }),
+    },
+    {
+      method: 'POST',
+      path: '/loupe/release',
+      handle: (request) =>
+        callConnector(worker, request, (connector, ...args) => connector.release?.(...args)).then(() =>
+          emptyReply(204),
+        ),
+    },
+    {
+      method: 'POST',
       path: '/loupe/preview',
       handle: async (request) => {
         const body = await readBody(request)
@@ -130,6 +154,32 @@ function toValidationReply(
         },
       }
     }),
+  }
+}
+
+/** Takes the config from the request, so that it also works for a connector that is deleted, or on another worker. */
+async function callConnector<Result>(
+  { parts }: ConnectWorker,
+  request: HttpRequest,
+  call: (connector: ConnectorPlugin, settings: Settings, context: PluginContext) => Result,
+): Promise<Awaited<Result>> {
+  const { config, secrets } = resolveConfig(
+    withoutNulls(readSettingValues(getJsonProperty(await readBody(request), 'config'))),
+    parts.options,
+  )
+  const connector = findConnector((await parts.plugins.load()).plugins, config)
+  const context = createPluginContext(
+    { config, options: parts.options },
+    { clock: parts.clock, signal: request.signal },
+  )
+  try {
+    // Settings that Loupe cannot run with do not matter for a look at the server.
+    const definitions = connector.config
+      .filter(({ support }) => support === undefined)
+      .map((definition) => ({ ...definition, choices: undefined }))
+    return await call(connector, new Settings(definitions, config), context)
+  } catch (error) {
+    throw new HttpError(400, hideSecrets(describeError(error), secrets))
   }
 }
 

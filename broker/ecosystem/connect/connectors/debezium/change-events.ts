@@ -1,0 +1,355 @@
+/** Builds Debezium's records: change events, tombstones, transaction boundaries and heartbeats. */
+import { randomUUID } from 'node:crypto'
+import type { Clock } from '../../../../base/clock.ts'
+import { Decimal } from '../../data/decimal.ts'
+import {
+  type Data,
+  type Field,
+  LOGICAL_NAMES,
+  NULL_DATA,
+  type Schema,
+  STRING_SCHEMA,
+  Struct,
+  type StructSchema,
+  type Value,
+} from '../../data/schema.ts'
+import { writeReadableJson } from '../../data/write-json.ts'
+import type { ConnectRecord, Header } from '../../plugin.ts'
+import type { Settings } from '../../settings.ts'
+import { createNameFilter, findCustomKey } from './capture-settings.ts'
+import { semanticSchema } from './column-types.ts'
+
+const INT64: Schema = { type: 'int64' }
+const OPTIONAL_INT64: Schema = { type: 'int64', optional: true }
+
+/** Returns a struct schema whose fields have the order of the object. */
+export function structOf(
+  properties: Omit<StructSchema, 'type' | 'fields'>,
+  fields: Readonly<Record<string, Schema>>,
+): StructSchema {
+  return {
+    type: 'struct',
+    ...properties,
+    fields: Object.entries(fields).map(([name, schema]) => ({ name, schema })),
+  }
+}
+
+/** The first fields of the `source` block of every connector. */
+export const SOURCE_FIELDS: Readonly<Record<string, Schema>> = {
+  version: STRING_SCHEMA,
+  connector: STRING_SCHEMA,
+  name: STRING_SCHEMA,
+  ts_ms: INT64,
+  snapshot: {
+    ...semanticSchema('string', 'data.Enum', {
+      allowed: 'true,first,first_in_data_collection,last_in_data_collection,last,false,incremental',
+    }),
+    optional: true,
+    defaultValue: 'false',
+  },
+  db: STRING_SCHEMA,
+  sequence: { type: 'string', optional: true },
+  ts_us: OPTIONAL_INT64,
+  ts_ns: OPTIONAL_INT64,
+}
+
+/** The Debezium release whose events Loupe follows. */
+export const DEBEZIUM_VERSION = '3.7.1-loupe'
+
+const common = (name: string) => ({ name: `io.debezium.connector.common.${name}`, version: 1 })
+const TRANSACTION_BLOCK = structOf(
+  { name: 'event.block', version: 1, optional: true },
+  { id: STRING_SCHEMA, total_order: INT64, data_collection_order: INT64 },
+)
+const TABLE_COUNT = structOf(
+  { name: 'event.collection', version: 1, optional: true },
+  { data_collection: STRING_SCHEMA, event_count: INT64 },
+)
+const TRANSACTION_KEY = structOf(common('TransactionMetadataKey'), { id: STRING_SCHEMA })
+const TRANSACTION_VALUE = structOf(common('TransactionMetadataValue'), {
+  status: STRING_SCHEMA,
+  id: STRING_SCHEMA,
+  event_count: OPTIONAL_INT64,
+  data_collections: { type: 'array', items: TABLE_COUNT, optional: true },
+  ts_ms: INT64,
+})
+const HEARTBEAT_KEY = structOf(common('ServerNameKey'), { serverName: STRING_SCHEMA })
+const HEARTBEAT_VALUE = structOf(common('Heartbeat'), { ts_ms: INT64 })
+
+/** The values of all columns of a table, including those that the settings leave out. */
+export type Row = readonly Value[]
+
+/** A table with the schemas of its events. */
+export interface EventTable {
+  /** `schema.table` */
+  readonly id: string
+  readonly topic: string
+  readonly columns: readonly Field[]
+  readonly key: Projection | null
+  readonly value: Projection
+  readonly envelope: StructSchema
+}
+
+interface Projection {
+  readonly schema: StructSchema
+  readonly indexes: readonly number[]
+}
+
+/** One change of a table. `r` is a row of the snapshot, and `t` a truncate. */
+export interface Change {
+  readonly op: 'r' | 'c' | 'u' | 'd' | 't'
+  readonly before: Row | null
+  readonly after: Row | null
+  readonly source: Struct
+  /** True if `before` has only the key. The update event then has no `before`. */
+  readonly isBeforePartial?: boolean
+  /** The id of the transaction, if it is known. */
+  readonly transactionId?: string
+}
+
+/** Returns the flag `source.snapshot` of a row. */
+export function snapshotMarker(
+  place: Readonly<Record<'isFirst' | 'isFirstOfTable' | 'isLastOfTable' | 'isLast', boolean>>,
+): string {
+  if (place.isLast) return 'last'
+  if (place.isLastOfTable) return 'last_in_data_collection'
+  if (place.isFirst) return 'first'
+  return place.isFirstOfTable ? 'first_in_data_collection' : 'true'
+}
+
+/** Creates the records of one run of a task. */
+export class ChangeEvents {
+  readonly #settings: Settings
+  readonly #clock: Clock
+  readonly #sourceSchema: StructSchema
+  readonly #headers: readonly Header[]
+  readonly #skippedOperations: ReadonlySet<string>
+  readonly #hasTombstones: boolean
+  readonly #hasTransactions: boolean
+  readonly #countByTable = new Map<string, number>()
+  #transactionEventCount = 0
+  #heartbeatAtMs = 0
+
+  constructor(
+    settings: Settings,
+    options: { readonly clock: Clock; readonly connectorName: string; readonly sourceSchema: StructSchema },
+  ) {
+    this.#settings = settings
+    this.#clock = options.clock
+    this.#sourceSchema = options.sourceSchema
+    this.#skippedOperations = new Set(settings.list('skipped.operations'))
+    this.#hasTombstones = settings.flag('tombstones.on.delete')
+    this.#hasTransactions = settings.flag('provide.transaction.metadata')
+    const context = {
+      connectorLogicalName: settings.text('topic.prefix'),
+      taskId: '0',
+      connectorName: options.connectorName,
+      runId: randomUUID(),
+    }
+    this.#headers = settings.flag('extended.headers.enabled')
+      ? Object.entries(context).map(([name, value]) => ({
+          key: `__debezium.context.${name}`,
+          schema: STRING_SCHEMA,
+          value,
+        }))
+      : []
+  }
+
+  /** `path` is the schema or database, and the name of the table. A column whose schema is null is left out. */
+  defineTable(
+    path: readonly [string, string],
+    allColumns: readonly { name: string; schema: Schema | null }[],
+    keyNames: readonly string[],
+  ): EventTable {
+    const settings = this.#settings
+    const id = path.join('.')
+    const name = `${settings.text('topic.prefix')}.${id}`
+    const names = allColumns.map((column) => column.name)
+    const columns = allColumns.map((column) => ({
+      name: column.name,
+      schema: column.schema ?? ({ type: 'string', optional: true } as const),
+    }))
+    const project = (
+      properties: Omit<StructSchema, 'type' | 'fields'>,
+      chosenNames: readonly string[],
+    ): Projection => {
+      const indexes = chosenNames
+        .map((chosen) => names.indexOf(chosen))
+        .filter((index) => allColumns[index]?.schema)
+      return {
+        indexes,
+        schema: { type: 'struct', ...properties, fields: indexes.flatMap((index) => columns[index] ?? []) },
+      }
+    }
+    const isCaptured = createNameFilter(settings, 'column')
+    const key = project({ name: `${name}.Key` }, findCustomKey(settings, id, names) ?? keyNames)
+    const value = project(
+      { name: `${name}.Value`, optional: true },
+      names.filter((column) => isCaptured(`${id}.${column}`)),
+    )
+    const times = { ts_ms: OPTIONAL_INT64, ts_us: OPTIONAL_INT64, ts_ns: OPTIONAL_INT64 }
+    const parts = {
+      before: value.schema,
+      after: value.schema,
+      source: this.#sourceSchema,
+      transaction: TRANSACTION_BLOCK,
+      op: STRING_SCHEMA,
+      ...times,
+    }
+    return {
+      id,
+      topic: [settings.text('topic.prefix'), ...path]
+        .join(settings.text('topic.delimiter'))
+        .replace(/[^\w.-]/g, '_'),
+      columns,
+      key: key.indexes.length === 0 ? null : key,
+      value,
+      envelope: structOf({ name: `${name}.Envelope`, version: 2 }, parts),
+    }
+  }
+
+  /** A change of the key becomes a delete, a tombstone and a create. */
+  toRecords(table: EventTable, change: Change): ConnectRecord[] {
+    const { op, before, after } = change
+    if (this.#skippedOperations.has(op)) return []
+    const key = readKey(table, after ?? before)
+    if (op === 'd') return this.#toDeletion(table, change, { key, headers: this.#headers })
+    const oldKey = op === 'u' && before !== null ? readKey(table, before) : key
+    if (
+      oldKey === key ||
+      writeReadableJson(oldKey.schema, oldKey.value) === writeReadableJson(key.schema, key.value)
+    )
+      return [
+        this.#toEvent(table, change.isBeforePartial ? { ...change, before: null } : change, {
+          key,
+          headers: this.#headers,
+        }),
+      ]
+    return [
+      ...this.#toDeletion(
+        table,
+        { ...change, op: 'd', after: null },
+        { key: oldKey, headers: [{ key: '__debezium.newkey', ...key }, ...this.#headers] },
+      ),
+      this.#toEvent(
+        table,
+        { ...change, op: 'c', before: null },
+        { key, headers: [{ key: '__debezium.oldkey', ...oldKey }, ...this.#headers] },
+      ),
+    ]
+  }
+
+  /** Returns the record for the start or end of a transaction, if the settings ask for it. */
+  toBoundary(status: 'BEGIN' | 'END', id: string, timeMs: number): ConnectRecord[] {
+    if (!this.#hasTransactions) return []
+    const counts = [...this.#countByTable].map((entry) => new Struct(TABLE_COUNT, entry))
+    const totals = status === 'END' ? [this.#transactionEventCount, counts] : [null, null]
+    this.#countByTable.clear()
+    this.#transactionEventCount = 0
+    const topic = [this.#settings.text('topic.prefix'), 'transaction'].join(
+      this.#settings.text('topic.delimiter'),
+    )
+    return [
+      toRecord(topic, {
+        key: toData(TRANSACTION_KEY, [id]),
+        value: toData(TRANSACTION_VALUE, [status, id, ...totals, timeMs]),
+        headers: [],
+      }),
+    ]
+  }
+
+  /** Returns a heartbeat if one is due. */
+  toHeartbeat(): ConnectRecord[] {
+    const settings = this.#settings
+    const nowMs = this.#clock.nowMs()
+    if (settings.number('heartbeat.interval.ms') === 0 || nowMs < this.#heartbeatAtMs) return []
+    this.#heartbeatAtMs = nowMs + settings.number('heartbeat.interval.ms')
+    const prefix = settings.text('topic.prefix')
+    const topic = [settings.text('topic.heartbeat.prefix'), prefix].join(settings.text('topic.delimiter'))
+    return [
+      toRecord(topic, {
+        key: toData(HEARTBEAT_KEY, [prefix]),
+        value: toData(HEARTBEAT_VALUE, [nowMs]),
+        headers: [],
+      }),
+    ]
+  }
+
+  #toDeletion(
+    table: EventTable,
+    change: Change,
+    parts: Pick<ConnectRecord, 'key' | 'headers'>,
+  ): ConnectRecord[] {
+    const event = this.#toEvent(table, change, parts)
+    return this.#hasTombstones && parts.key.value !== null ? [event, { ...event, value: NULL_DATA }] : [event]
+  }
+
+  #toEvent(
+    table: EventTable,
+    { op, before, after, source, transactionId }: Change,
+    { key, headers }: Pick<ConnectRecord, 'key' | 'headers'>,
+  ): ConnectRecord {
+    let transaction: Struct | null = null
+    if (this.#hasTransactions && transactionId !== undefined) {
+      const tableCount = (this.#countByTable.get(table.id) ?? 0) + 1
+      this.#countByTable.set(table.id, tableCount)
+      this.#transactionEventCount += 1
+      transaction = new Struct(TRANSACTION_BLOCK, [transactionId, this.#transactionEventCount, tableCount])
+    }
+    const nowMs = this.#clock.nowMs()
+    const rows = [before && project(table.value, before), after && project(table.value, after)]
+    const value = toData(table.envelope, [
+      ...rows,
+      source,
+      transaction,
+      op,
+      nowMs,
+      nowMs * 1_000,
+      BigInt(nowMs) * 1_000_000n,
+    ])
+    return toRecord(table.topic, { key, value, headers })
+  }
+}
+
+function toRecord(
+  topic: string,
+  { key, value, headers }: Pick<ConnectRecord, 'key' | 'value' | 'headers'>,
+): ConnectRecord {
+  return { topic, partition: null, timestampMs: null, key, value, headers }
+}
+
+function toData(schema: StructSchema, values: readonly Value[]): Data {
+  return { schema, value: new Struct(schema, values) }
+}
+
+function readKey({ key }: EventTable, row: Row | null): Data {
+  return key === null || row === null ? NULL_DATA : { schema: key.schema, value: project(key, row) }
+}
+
+function project({ schema, indexes }: Projection, row: Row): Struct {
+  return new Struct(
+    schema,
+    indexes.map((index, position) => row[index] ?? fallbackOf(schema.fields[position]?.schema)),
+  )
+}
+
+/** The old row of a delete often has only its key. Debezium fills the other required columns with empty values. */
+function fallbackOf(schema: Schema | undefined): Value {
+  if (schema === undefined || schema.optional === true) return null
+  if (schema.defaultValue !== undefined && schema.defaultValue !== null) return schema.defaultValue
+  if (schema.type === 'struct')
+    return new Struct(
+      schema,
+      schema.fields.map((field) => fallbackOf(field.schema)),
+    )
+  if (schema.name === LOGICAL_NAMES.decimal) return new Decimal(0n, 0)
+  if (schema.name === 'io.debezium.time.ZonedTimestamp') return '1970-01-01T00:00:00.000000Z'
+  const emptyValues: Readonly<Record<string, Value>> = {
+    string: '',
+    boolean: false,
+    bytes: Buffer.alloc(0),
+    array: [],
+    map: new Map(),
+  }
+  return emptyValues[schema.type] ?? 0
+}

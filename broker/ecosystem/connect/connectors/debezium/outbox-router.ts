@@ -1,0 +1,146 @@
+/** Debezium's outbox EventRouter: turns each inserted row of an outbox table into the message that it describes. */
+import { CONNECT_TIME_TYPES } from '../../../../serde/connect/connect-types.ts'
+import { parseJsonNode } from '../../../../serde/json-node.ts'
+import { readSchemalessJson } from '../../data/read-json.ts'
+import { cacheBySchema, type Data, NULL_DATA, Struct, type StructSchema } from '../../data/schema.ts'
+import { ConfigError, DataError } from '../../errors.ts'
+import type { TransformPlugin } from '../../plugin.ts'
+import { refused, withoutEffect } from '../../settings.ts'
+import { expandReplacement } from '../../transforms/record-transforms.ts'
+import { requireField, structData } from '../../transforms/transform-parts.ts'
+import { asEnvelope } from './extract-new-record-state.ts'
+
+const PLACEMENT = 'table.fields.additional.placement'
+
+/** The plugin. */
+export const outboxRouter: TransformPlugin = {
+  type: 'transformation',
+  name: 'io.debezium.transforms.outbox.EventRouter',
+  config: [
+    { name: 'table.field.event.id', default: 'id', doc: 'The column for the header id.' },
+    { name: 'table.field.event.key', default: 'aggregateid', doc: 'The column for the key.' },
+    { name: 'table.field.event.payload', default: 'payload', doc: 'The column for the value.' },
+    {
+      name: 'table.field.event.timestamp',
+      doc: 'The column for the timestamp. Default: the time of the event.',
+    },
+    {
+      name: 'table.expand.json.payload',
+      type: 'BOOLEAN',
+      default: 'false',
+      doc: 'Whether JSON text becomes data. Debezium infers a schema for it; Loupe gives it none.',
+    },
+    {
+      name: PLACEMENT,
+      type: 'LIST',
+      doc: 'More columns, as column:header:name, column:envelope:name or column:partition.',
+    },
+    { name: 'route.by.field', default: 'aggregatetype', doc: 'The column that selects the topic.' },
+    { name: 'route.topic.regex', default: '(?<routedByValue>.*)', doc: 'A pattern for its value.' },
+    { name: 'route.topic.replacement', default: 'outbox.event.${routedByValue}', doc: 'The topic.' },
+    {
+      name: 'route.tombstone.on.empty.payload',
+      type: 'BOOLEAN',
+      default: 'false',
+      doc: 'Whether an empty payload becomes a tombstone.',
+    },
+    {
+      name: 'table.op.invalid.behavior',
+      default: 'warn',
+      choices: ['warn', 'error', 'fatal'],
+      doc: 'An update of the table is dropped, and with fatal fails the task.',
+    },
+    ...withoutEffect('tracing.span.context.field tracing.operation.name tracing.with.context.field.only'),
+    ...refused(
+      'table.field.event.schema.version table.json.payload.null.behavior=ignore table.fields.additional.error.on.missing=true',
+    ),
+  ],
+  create: (settings) => {
+    const pattern = settings.pattern('route.topic.regex')
+    const placements = settings.list(PLACEMENT).map((text) => {
+      const [column = '', place = '', name = column] = text.split(':')
+      if (!['header', 'envelope', 'partition'].includes(place))
+        throw new ConfigError(
+          PLACEMENT,
+          `"${text}" must be column:header, column:envelope or column:partition.`,
+        )
+      return { column, place, name }
+    })
+    const envelopeParts = [
+      { column: settings.text('table.field.event.payload'), name: 'payload' },
+      ...placements.filter(({ place }) => place === 'envelope'),
+    ]
+    const derive = cacheBySchema(
+      (row: StructSchema): StructSchema => ({
+        type: 'struct',
+        fields: envelopeParts.flatMap(({ column, name }) =>
+          row.fields.flatMap((field) => (field.name === column ? { name, schema: field.schema } : [])),
+        ),
+      }),
+    )
+    return (record) => {
+      if (record.value.value === null) return null
+      const envelope = asEnvelope(record.value)
+      if (envelope === null) return record
+      const row = envelope.get('after')
+      if (envelope.get('op') === 'u' && settings.text('table.op.invalid.behavior') === 'fatal')
+        throw new DataError('A row of the outbox table was updated.')
+      if (envelope.get('op') === 'u' || !(row instanceof Struct)) return null
+      const read = (column: string) => requireField(row, column, true)
+      const route = read(settings.text('route.by.field')).value
+      if (typeof route !== 'string')
+        throw new DataError(
+          `The column ${settings.text('route.by.field')} must contain the text that selects the topic.`,
+        )
+      const match = pattern.exec(route)
+      const rawPayload = read(settings.text('table.field.event.payload'))
+      const payload = settings.flag('table.expand.json.payload') ? expandJson(rawPayload) : rawPayload
+      const partValues = envelopeParts.map(
+        ({ column }, index) => (index === 0 ? payload : read(column)).value,
+      )
+      const wrapped =
+        payload.schema === null
+          ? {
+              schema: null,
+              value: new Map(envelopeParts.map(({ name }, index) => [name, partValues[index] ?? null])),
+            }
+          : structData(derive(row.schema), partValues)
+      const isTombstone =
+        settings.flag('route.tombstone.on.empty.payload') &&
+        (rawPayload.value === null || rawPayload.value === '')
+      const partition = placements.find(({ place }) => place === 'partition')
+      const timeColumn = settings.text('table.field.event.timestamp')
+      return {
+        topic: match === null ? route : expandReplacement(settings.text('route.topic.replacement'), match),
+        partition: partition === undefined ? null : Number(read(partition.column).value),
+        timestampMs: timeColumn === '' ? Number(envelope.get('ts_ms')) : toTimestampMs(read(timeColumn)),
+        key: read(settings.text('table.field.event.key')),
+        value: isTombstone ? NULL_DATA : envelopeParts.length > 1 ? wrapped : payload,
+        headers: [
+          ...record.headers,
+          { key: 'id', ...read(settings.text('table.field.event.id')) },
+          ...placements.flatMap(({ column, place, name }) =>
+            place === 'header' ? { key: name, ...read(column) } : [],
+          ),
+        ],
+      }
+    }
+  },
+}
+
+function expandJson(payload: Data): Data {
+  try {
+    return typeof payload.value === 'string'
+      ? { schema: null, value: readSchemalessJson(parseJsonNode(payload.value)) }
+      : payload
+  } catch {
+    return payload // as in Debezium, text that is not JSON stays text
+  }
+}
+
+function toTimestampMs({ schema, value }: Data): number | null {
+  if (typeof value === 'string') return Date.parse(value) || null
+  return value === null
+    ? null
+    : Math.floor(Number(value) / 10 ** ((CONNECT_TIME_TYPES.get(schema?.name)?.fractionDigits ?? 3) - 3))
+}

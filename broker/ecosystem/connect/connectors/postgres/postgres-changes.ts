@@ -1,0 +1,232 @@
+/**
+ * Turns the replication stream into change events. PostgreSQL resends whole transactions, so an offset inside one names
+ * the end of the previous transaction and the last event, and a restart skips up to that event.
+ */
+import { type Int64, readInt64 } from '../../../../base/int64.ts'
+import type { ConnectRecord, OffsetFields, SourceBatch } from '../../plugin.ts'
+import { decodePgoutput, type RowMessage } from './pgoutput.ts'
+import { type Capture, createSourceBuilder, toCommitOffset } from './postgres-capture.ts'
+import {
+  type CapturedTable,
+  createTableFilter,
+  type RelationColumn,
+  type TableName,
+} from './postgres-catalog.ts'
+import type { ReplicationStream } from './replication-stream.ts'
+
+const MAX_BATCH_RECORDS = 1_000
+/** While only other tables change, the position is stored at this interval, so that the slot does not retain WAL. */
+const IDLE_OFFSET_INTERVAL_MS = 10_000
+const WAL_DATA = 0x77
+/** The type, two positions and a time come before the message of `pgoutput`. */
+const WAL_HEADER_BYTES = 25
+const OPERATIONS = { INSERT: 'c', UPDATE: 'u', DELETE: 'd', TRUNCATE: 't' } as const
+
+interface Relation {
+  readonly name: TableName
+  readonly columns: readonly RelationColumn[]
+  readonly nullableNames: Set<string>
+  table: CapturedTable
+}
+
+/** Returns a position from an offset. */
+export function readLsn(offset: OffsetFields | null, ...names: readonly string[]): Int64 | null {
+  return (
+    names
+      .map((name) => offset?.[name])
+      .find((value) => typeof value === 'number' || typeof value === 'bigint') ?? null
+  )
+}
+
+/** The state of the stream between its messages. */
+export class ChangeReader {
+  readonly #capture: Capture
+  readonly #toSource: ReturnType<typeof createSourceBuilder>
+  readonly #isCaptured: ReturnType<typeof createTableFilter>
+  readonly #relations = new Map<number, Relation>()
+  /** Null once the stream has passed it. */
+  #resumeOffset: OffsetFields | null
+  #commitLsn: Int64
+  #transaction: { readonly transactionId: number; readonly timeMicros: number } | null = null
+  #event = { lsn: 0 as Int64, count: 0, type: 'BEGIN' }
+  #lastTransactionId: number | null = null
+  #records: ConnectRecord[] = []
+
+  constructor(capture: Capture, start: { readonly lsn: Int64; readonly offset: OffsetFields | null }) {
+    this.#capture = capture
+    this.#toSource = createSourceBuilder(capture.settings)
+    this.#isCaptured = createTableFilter(capture.settings)
+    this.#commitLsn = start.lsn
+    this.#resumeOffset = start.offset?.['messageType'] === 'COMMIT' ? null : start.offset
+  }
+
+  async *read(stream: ReplicationStream): AsyncGenerator<SourceBatch> {
+    const { context, events } = this.#capture
+    let storedLsn = this.#commitLsn
+    let storeAtMs = 0
+    let hasOpenOffset = false
+    while (!context.signal.aborted) {
+      for (const bytes of await stream.next(context.signal)) {
+        const waiting = this.#handle(bytes)
+        if (waiting !== undefined) await waiting
+        if (this.#records.length >= MAX_BATCH_RECORDS) yield this.#takeBatch()
+      }
+      this.#records.push(...events.toHeartbeat())
+      const hasMoved = this.#transaction === null && this.#commitLsn > storedLsn
+      if (
+        this.#records.length === 0 &&
+        !(hasMoved && (hasOpenOffset || context.clock.monotonicMs() >= storeAtMs))
+      )
+        continue
+      storedLsn = this.#commitLsn
+      storeAtMs = context.clock.monotonicMs() + IDLE_OFFSET_INTERVAL_MS
+      hasOpenOffset = this.#transaction !== null
+      yield this.#takeBatch()
+    }
+  }
+
+  #takeBatch(): SourceBatch {
+    const { partition, context } = this.#capture
+    const records = this.#records
+    this.#records = []
+    if (this.#resumeOffset !== null) return { records } // the stored offset is still ahead
+    if (this.#transaction === null) {
+      const timeMicros = Math.round(context.clock.nowMs()) * 1_000
+      return {
+        records,
+        partition,
+        offset: toCommitOffset({ lsn: this.#commitLsn, transactionId: this.#lastTransactionId, timeMicros }),
+      }
+    }
+    const { lsn, count, type } = this.#event
+    const { transactionId: txId, timeMicros } = this.#transaction
+    return {
+      records,
+      partition,
+      offset: {
+        lsn_proc: lsn,
+        lsn_events_processed: count,
+        messageType: type,
+        lsn_commit: this.#commitLsn,
+        lsn,
+        txId,
+        ts_usec: timeMicros,
+      },
+    }
+  }
+
+  /** Returns a promise only if the message needs the catalog. */
+  #handle(bytes: Buffer): Promise<void> | undefined {
+    const lsn = readInt64(bytes, 1)
+    if (bytes[0] !== WAL_DATA) {
+      // A keepalive: the server has sent all transactions that ended before this position.
+      if (this.#transaction === null && this.#resumeOffset === null && lsn > this.#commitLsn)
+        this.#commitLsn = lsn
+      return undefined
+    }
+    const message = decodePgoutput(bytes, WAL_HEADER_BYTES)
+    const { events } = this.#capture
+    switch (message.type) {
+      case 'BEGIN':
+        this.#transaction = message
+        this.#event = { lsn, count: 0, type: 'BEGIN' }
+        // The transaction of the stored offset is the first that the server sends, unless the slot has passed it.
+        if (this.#resumeOffset?.['txId'] !== message.transactionId) this.#resumeOffset = null
+        this.#add(
+          events.toBoundary(
+            'BEGIN',
+            `${message.transactionId}:${lsn}`,
+            Math.floor(message.timeMicros / 1_000),
+          ),
+        )
+        return undefined
+      case 'COMMIT': {
+        const { transactionId = 0, timeMicros = 0 } = this.#transaction ?? {}
+        this.#resumeOffset = null
+        this.#add(
+          events.toBoundary('END', `${transactionId}:${message.endLsn}`, Math.floor(timeMicros / 1_000)),
+        )
+        this.#commitLsn = message.endLsn
+        this.#lastTransactionId = transactionId
+        this.#transaction = null
+        return undefined
+      }
+      case 'relation':
+        return this.#describe(message.table, { columns: message.columns, nullableNames: new Set() })
+      case 'other':
+        return undefined
+      default:
+        return this.#handleRows(message, lsn)
+    }
+  }
+
+  #handleRows(message: RowMessage, lsn: Int64): Promise<void> | undefined {
+    const { type, oldRow, isOldRowKey } = message
+    const relation = this.#relations.get(message.oids[0] ?? 0)
+    const wrongColumns =
+      relation?.table.events.columns.filter(
+        ({ schema }, index) => schema.optional !== true && message.newRow?.[index] === null,
+      ) ?? []
+    if (relation !== undefined && wrongColumns.length > 0) {
+      for (const { name } of wrongColumns) relation.nullableNames.add(name)
+      return this.#describe(relation.name, relation).then(() => this.#handleRows(message, lsn))
+    }
+    // The rows of one COPY share a position.
+    this.#event = { lsn, type, count: lsn === this.#event.lsn ? this.#event.count + 1 : 1 }
+    if (this.#isAfterStoredOffset()) this.#resumeOffset = null
+    const newRow =
+      message.newRow?.map((text, index) => (text === undefined ? (oldRow?.[index] ?? undefined) : text)) ??
+      null
+    const { transactionId = null, timeMicros = 0 } = this.#transaction ?? {}
+    for (const oid of message.oids) {
+      const table = this.#relations.get(oid)?.table
+      if (table === undefined) continue
+      const source = this.#toSource(
+        table,
+        { lsn, commitLsn: this.#commitLsn, transactionId, timeMicros },
+        null,
+      )
+      const rows = { before: oldRow && table.parseRow(oldRow), after: newRow && table.parseRow(newRow) }
+      // Skipped changes are built too, so that the counts of their transaction stay right.
+      this.#add(
+        this.#capture.events.toRecords(table.events, {
+          op: OPERATIONS[type],
+          ...rows,
+          source,
+          isBeforePartial: isOldRowKey,
+          transactionId: `${transactionId}:${lsn}`,
+        }),
+      )
+    }
+    return undefined
+  }
+
+  #isAfterStoredOffset(): boolean {
+    const offset = this.#resumeOffset
+    if (offset === null || offset['messageType'] === 'BEGIN') return true
+    const storedLsn = readLsn(offset, 'lsn_proc', 'lsn') ?? 0
+    const { lsn, count } = this.#event
+    return (
+      lsn > storedLsn ||
+      (lsn === storedLsn && count > Number(offset['lsn_events_processed'] ?? Number.POSITIVE_INFINITY))
+    )
+  }
+
+  #add(records: readonly ConnectRecord[]): void {
+    if (this.#resumeOffset === null) this.#records.push(...records)
+  }
+
+  async #describe(
+    name: TableName,
+    { columns, nullableNames }: Pick<Relation, 'columns' | 'nullableNames'>,
+  ): Promise<void> {
+    if (!this.#isCaptured(name)) this.#relations.delete(name.oid)
+    else
+      this.#relations.set(name.oid, {
+        name,
+        columns,
+        nullableNames,
+        table: await this.#capture.catalog.describe(name, { columns, nullableNames }),
+      })
+  }
+}

@@ -1,0 +1,304 @@
+/** Debezium's PostgresConnector: a snapshot of the tables, and then their changes from a `pgoutput` slot. */
+import fs from 'node:fs'
+import { delay } from '../../../../base/clock.ts'
+import { describeError } from '../../../../base/logger.ts'
+import { ConfigError, ConnectError } from '../../errors.ts'
+import type { PluginContext, SourceBatch, SourcePlugin } from '../../plugin.ts'
+import { refused, type Settings, withoutEffect } from '../../settings.ts'
+import { captureSettings, checkCaptureSettings, UNAVAILABLE_VALUE } from '../debezium/capture-settings.ts'
+import { ChangeEvents } from '../debezium/change-events.ts'
+import { type Capture, SOURCE_SCHEMA, toCommitOffset } from './postgres-capture.ts'
+import { createTableFilter, listTables, PostgresCatalog } from './postgres-catalog.ts'
+import { ChangeReader, readLsn } from './postgres-changes.ts'
+import { checkPostgres } from './postgres-check.ts'
+import {
+  connectToPostgres,
+  type PostgresAddress,
+  type PostgresSession,
+  quoteIdentifier,
+} from './postgres-client.ts'
+import { readSnapshot } from './postgres-snapshot.ts'
+import { parseLsn } from './postgres-text.ts'
+import { ReplicationStream } from './replication-stream.ts'
+
+/** A slot stays in use for a moment after its task has stopped. */
+const MAX_DROP_ATTEMPTS = 10
+const DROP_RETRY_DELAY_MS = 300
+
+/** The setting to which a login error belongs, by SQL state. */
+const SETTINGS_BY_STATE: Readonly<Record<string, string>> = {
+  '28P01': 'database.password',
+  '28000': 'database.user',
+  '3D000': 'database.dbname',
+}
+
+/** The plugin. */
+export const postgresConnector: SourcePlugin = {
+  type: 'source',
+  name: 'io.debezium.connector.postgresql.PostgresConnector',
+  supportsExactlyOnce: true,
+  config: [
+    ...captureSettings(5_432),
+    { name: 'database.dbname', required: true, group: 'Connection', doc: 'The database.' },
+    {
+      name: 'database.sslmode',
+      default: 'prefer',
+      choices: ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'],
+      group: 'Connection',
+      doc: 'Whether TLS is used and checked.',
+    },
+    {
+      name: 'database.sslrootcert',
+      group: 'Connection',
+      doc: 'A PEM file with the trusted certificates, in an allowed folder.',
+    },
+    { name: 'database.sslcert', group: 'Connection', doc: "A PEM file with the client's certificate." },
+    { name: 'database.sslkey', group: 'Connection', doc: "A PEM file with the client's key." },
+    { name: 'database.sslpassword', type: 'PASSWORD', group: 'Connection', doc: 'The password of that key.' },
+    {
+      name: 'plugin.name',
+      default: 'pgoutput',
+      choices: ['pgoutput'],
+      group: 'Replication',
+      doc: 'The output plugin. Set it for a Java worker, whose default is decoderbufs.',
+    },
+    {
+      name: 'slot.name',
+      default: 'debezium',
+      importance: 'MEDIUM',
+      group: 'Replication',
+      doc: 'The replication slot. Each connector needs its own.',
+    },
+    { name: 'publication.name', default: 'dbz_publication', group: 'Replication', doc: 'The publication.' },
+    {
+      name: 'publication.autocreate.mode',
+      default: 'all_tables',
+      choices: ['all_tables', 'filtered', 'no_tables', 'disabled'],
+      importance: 'MEDIUM',
+      group: 'Replication',
+      doc: 'Which tables a new publication has.',
+    },
+    {
+      name: 'schema.include.list',
+      type: 'LIST',
+      group: 'Tables',
+      doc: 'Patterns for the schemas to capture.',
+    },
+    {
+      name: 'schema.exclude.list',
+      type: 'LIST',
+      group: 'Tables',
+      doc: 'Patterns for the schemas to leave out.',
+    },
+    {
+      name: 'time.precision.mode',
+      default: 'adaptive',
+      choices: ['adaptive', 'adaptive_time_microseconds', 'connect'],
+      group: 'Events',
+      doc: 'The types of dates and times.',
+    },
+    {
+      name: 'interval.handling.mode',
+      default: 'numeric',
+      choices: ['numeric', 'string'],
+      group: 'Events',
+      doc: 'The type of intervals.',
+    },
+    {
+      name: 'hstore.handling.mode',
+      default: 'json',
+      choices: ['json', 'map'],
+      group: 'Events',
+      doc: 'The type of hstore columns.',
+    },
+    {
+      name: 'money.fraction.digits',
+      type: 'INT',
+      default: '2',
+      min: 0,
+      group: 'Events',
+      doc: 'The fraction digits of money.',
+    },
+    {
+      name: 'unavailable.value.placeholder',
+      default: UNAVAILABLE_VALUE,
+      group: 'Events',
+      doc: 'Stands for a large value that did not change.',
+    },
+    ...withoutEffect(
+      'slot.max.retries slot.retry.delay.ms status.update.interval.ms xmin.fetch.interval.ms schema.refresh.mode snapshot.isolation.mode',
+    ),
+    ...refused(`slot.drop.on.stop=false slot.stream.params slot.failover=false replica.identity.autoset.values
+      publish.via.partition.root=false flush.lsn.source=true message.prefix.include.list schema.whitelist schema.blacklist`),
+  ],
+  async validate(settings, context) {
+    checkCaptureSettings(settings)
+    if (!/^[a-z\d_]{1,63}$/.test(settings.text('slot.name')))
+      throw new ConfigError(
+        'slot.name',
+        'The setting slot.name may contain only small letters, digits and underscores.',
+      )
+    const findings = await withSession(settings, context, (session) =>
+      checkPostgres(session, settings),
+    ).catch((error: unknown) => {
+      if (error instanceof ConfigError) throw error
+      const state = Reflect.get(Object(error instanceof Error ? error.cause : null), 'code')
+      throw new ConfigError(SETTINGS_BY_STATE[state] ?? 'database.hostname', describeError(error))
+    })
+    const problem = findings.find(({ level }) => level === 'error')
+    if (problem !== undefined)
+      throw new ConfigError(problem.setting ?? 'database.hostname', `${problem.text} ${problem.fix}`)
+  },
+  inspect: (settings, context) =>
+    withSession(settings, context, (session) => checkPostgres(session, settings)),
+  release: (settings, context) =>
+    withSession(settings, context, async (session) => {
+      const drop =
+        'SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = $1 AND database = current_database()'
+      for (let attempt = 1; ; attempt += 1) {
+        try {
+          return void (await session.query(drop, [settings.text('slot.name')]))
+        } catch (error) {
+          if (attempt === MAX_DROP_ATTEMPTS) throw error
+          await delay(context.clock, DROP_RETRY_DELAY_MS, context.signal)
+        }
+      }
+    }),
+  checkOffset: (partition, offset) => {
+    if (typeof partition['server'] !== 'string' || readLsn(offset, 'lsn') === null)
+      throw new ConnectError('The partition needs a server, and the offset an lsn.')
+  },
+  async *read(settings, context) {
+    checkCaptureSettings(settings)
+    const session = await connectToPostgres(readAddress(settings, context), context)
+    try {
+      const events = new ChangeEvents(settings, {
+        clock: context.clock,
+        connectorName: 'postgresql',
+        sourceSchema: SOURCE_SCHEMA,
+      })
+      const capture = {
+        settings,
+        context,
+        session,
+        events,
+        catalog: new PostgresCatalog(session, settings, events),
+        partition: { server: settings.text('topic.prefix') },
+      }
+      if (context.isPreview || settings.text('snapshot.mode') === 'initial_only') {
+        if (!hasSnapshot(context.storedOffset(capture.partition)))
+          yield* readSnapshot(capture, { name: null, lsn: 0 })
+      } else yield* captureChanges(capture)
+    } finally {
+      await session.close()
+    }
+  },
+}
+
+async function* captureChanges(capture: Capture): AsyncGenerator<SourceBatch> {
+  const { settings, context, session, partition } = capture
+  const [slot = '', publication = '', mode] = ['slot.name', 'publication.name', 'snapshot.mode'].map((name) =>
+    settings.text(name),
+  )
+  let offset = context.storedOffset(partition)
+  // The publication must be older than the slot's first change.
+  await preparePublication(session, settings)
+  const [slotRow] = await session.query(
+    'SELECT confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = $1',
+    [slot],
+  )
+  if (slotRow === undefined && hasSnapshot(offset) && mode !== 'when_needed' && mode !== 'always')
+    throw new ConnectError(
+      `The slot ${slot} no longer exists, so the changes since the stored offset are lost. Reset the offsets to take a new snapshot.`,
+    )
+  const replication = await connectToPostgres(readAddress(settings, context), {
+    ...context,
+    isReplication: true,
+  })
+  let stream: ReplicationStream | null = null
+  try {
+    const [created] =
+      slotRow === undefined
+        ? await replication.query(
+            `CREATE_REPLICATION_SLOT ${quoteIdentifier(slot)} LOGICAL pgoutput EXPORT_SNAPSHOT`,
+          )
+        : []
+    if (created !== undefined) offset = null
+    const lsn =
+      (hasSnapshot(offset) ? readLsn(offset, 'lsn_commit', 'lsn') : null) ??
+      parseLsn(created?.[1] ?? slotRow?.[0])
+    if (mode === 'always' || (!hasSnapshot(offset) && mode !== 'no_data' && mode !== 'never')) {
+      // With an older slot, the stream repeats changes that the snapshot contains. Starting later could lose a delete.
+      yield* readSnapshot(capture, { name: created?.[2] ?? null, lsn })
+      offset = null
+    } else if (offset === null)
+      yield { records: [], partition, offset: toCommitOffset({ lsn, transactionId: null, timeMicros: 0 }) }
+    const startedStream = new ReplicationStream(replication, context.clock, { slot, publication, lsn })
+    stream = startedStream
+    context.onCommitted((committed) => startedStream.confirm(readLsn(committed, 'lsn_commit') ?? lsn))
+    yield* new ChangeReader(capture, {
+      lsn,
+      offset: offset?.['snapshot'] === undefined ? offset : null,
+    }).read(startedStream)
+  } finally {
+    stream?.close()
+    await replication.close()
+  }
+}
+
+function hasSnapshot(offset: Readonly<Record<string, unknown>> | null): boolean {
+  return offset !== null && (offset['snapshot'] === undefined || offset['snapshot_completed'] === true)
+}
+
+async function preparePublication(session: PostgresSession, settings: Settings): Promise<void> {
+  const mode = settings.text('publication.autocreate.mode')
+  const name = settings.text('publication.name')
+  const [existing] = await session.query('SELECT puballtables FROM pg_publication WHERE pubname = $1', [name])
+  if (existing === undefined && mode === 'disabled')
+    throw new ConnectError(`The publication ${name} does not exist.`)
+  if (existing === undefined)
+    await session.query(
+      `CREATE PUBLICATION ${quoteIdentifier(name)}${mode === 'all_tables' ? ' FOR ALL TABLES' : ''}`,
+    )
+  if (mode !== 'filtered' || existing?.[0] === 't') return
+  // Debezium replaces the list. Loupe only adds to it, because connectors often share the default name.
+  const published = await session.query(
+    'SELECT schemaname, tablename FROM pg_publication_tables WHERE pubname = $1',
+    [name],
+  )
+  for (const table of (await listTables(session)).filter(createTableFilter(settings)))
+    if (!published.some(([schema, tableName]) => schema === table.schema && tableName === table.name))
+      await session.query(
+        `ALTER PUBLICATION ${quoteIdentifier(name)} ADD TABLE ONLY ${quoteIdentifier(table.schema)}.${quoteIdentifier(table.name)}`,
+      )
+}
+
+async function withSession<Result>(
+  settings: Settings,
+  context: PluginContext,
+  run: (session: PostgresSession) => Promise<Result>,
+): Promise<Result> {
+  const session = await connectToPostgres(readAddress(settings, context), context)
+  return run(session).finally(() => session.close())
+}
+
+function readAddress(settings: Settings, context: PluginContext): PostgresAddress {
+  const files = Object.entries({
+    ca: 'database.sslrootcert',
+    cert: 'database.sslcert',
+    key: 'database.sslkey',
+  }).flatMap(([part, name]) =>
+    settings.text(name) === ''
+      ? []
+      : [[part, fs.readFileSync(context.allowPath(name, settings.text(name)), 'utf8')]],
+  )
+  return {
+    host: settings.text('database.hostname'),
+    port: settings.number('database.port'),
+    database: settings.text('database.dbname'),
+    user: settings.text('database.user'),
+    password: settings.text('database.password'),
+    sslMode: settings.text('database.sslmode'),
+    certificates: { ...Object.fromEntries(files), passphrase: settings.text('database.sslpassword') },
+  }
+}
