@@ -5,10 +5,12 @@ import { app, BrowserWindow, dialog } from 'electron'
 import type { AppUpdater } from 'electron-updater'
 import { describeError, type Logger } from '#broker/base/logger'
 
+/** Lets the window and the local cluster start first. */
+const FIRST_CHECK_DELAY_MS = 5_000
 const CHECK_INTERVAL_MS = 24 * 60 * 60_000
 
 /**
- * Checks now and then daily. Returns a function for a check that the user asks for, or null if the app was packaged
+ * Checks after the start and then daily. Returns a function for a check that the user asks for, or null if the app was packaged
  * without a feed.
  */
 export function startUpdateChecks(logger: Logger): (() => void) | null {
@@ -27,18 +29,17 @@ export function startUpdateChecks(logger: Logger): (() => void) | null {
         await offerUpdate(updater, result.updateInfo.version)
       } else if (isRequested) {
         const message = result === null ? 'This copy of Loupe cannot update itself.' : 'Loupe is up to date.'
-        await dialog.showMessageBox({ message, detail: `This is version ${app.getVersion()}.` })
+        await showMessage({ message, detail: `This is version ${app.getVersion()}.` })
       }
     } catch (error) {
       const [detail = ''] = describeError(error).split('\n')
       logger.warn('the update failed', { error: detail })
-      if (isUserWaiting)
-        await dialog.showMessageBox({ type: 'error', message: 'Loupe cannot update.', detail })
+      if (isUserWaiting) await showMessage({ type: 'error', message: 'Loupe cannot update.', detail })
     } finally {
       isChecking = false
     }
   }
-  void check(false)
+  setTimeout(() => void check(false), FIRST_CHECK_DELAY_MS).unref()
   setInterval(() => void check(false), CHECK_INTERVAL_MS).unref()
   return () => void check(true)
 }
@@ -53,7 +54,7 @@ async function loadUpdater(): Promise<AppUpdater> {
 
 async function offerUpdate(updater: AppUpdater, version: string): Promise<void> {
   const isAccepted = async (action: string, message: string, detail: string) =>
-    (await dialog.showMessageBox({ message, detail, buttons: [action, 'Later'], cancelId: 1 })).response === 0
+    (await showMessage({ message, detail, buttons: [action, 'Later'], cancelId: 1 })).response === 0
   if (
     !(await isAccepted('Download', `Loupe ${version} is available.`, `This is version ${app.getVersion()}.`))
   )
@@ -67,6 +68,13 @@ async function offerUpdate(updater: AppUpdater, version: string): Promise<void> 
     updater.off('download-progress', showProgress)
     showProgress({ percent: -1 })
   }
-  const detail = 'A restart stops the local cluster and running jobs. Otherwise, Loupe updates when you quit.'
-  if (await isAccepted('Restart', `Loupe ${version} is ready.`, detail)) updater.quitAndInstall()
+  // `quitAndInstall()` would start the new version while this one still stops its cluster and locks the data directory.
+  if (await isAccepted('Quit', `Loupe ${version} is ready.`, 'It is installed when you quit Loupe.'))
+    app.quit()
+}
+
+/** On macOS, a dialog without a parent window blocks the main thread, and with it all services. */
+function showMessage(options: Electron.MessageBoxOptions): Promise<Electron.MessageBoxReturnValue> {
+  const [window] = BrowserWindow.getAllWindows()
+  return window === undefined ? dialog.showMessageBox(options) : dialog.showMessageBox(window, options)
 }
