@@ -103,7 +103,7 @@ export const TopicTarget = z.object({
   type: z.literal('topic'),
   connectionId: ConnectionId,
   topic: TopicName,
-  /** `auto` keeps the partition if the target has enough partitions and no rule changes the key. */
+  /** `auto` keeps the partition if the target has the partitions of the source, and no rule changes the key. */
   partitioning: z.enum(['auto', 'same', 'key']).default('auto'),
   /** For a new topic. The default is the number of partitions in the source. */
   partitionCount: z.number().int().min(1).max(10_000).optional(),

@@ -211,6 +211,8 @@ describe('a copy between topics', () => {
     ])
     for (const [partition, records] of (await readPartitions(laptop, 'narrow')).entries())
       for (const { key } of records) expect(partitionForKey(key ?? Buffer.alloc(0), 2)).toBe(partition)
+    await createTopic(laptop, 'wider', { partitionCount: 5 })
+    expect((await fixture.plan({ source, target: toLaptop('wider') })).topic?.partitioning).toBe('key')
     const same = await fixture.run({ source, target: { ...toLaptop('narrow'), partitioning: 'same' } })
     expect(same.counts).toEqual({ read: 9, written: 4, filtered: 0, skipped: 5 })
   })

@@ -54,11 +54,16 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
     configs: chooseConfigs(sourceTopic, ageMs),
   }
   const fits = neededCount <= topic.partitionCount
-  const canKeep = hasPartitions && fits && !spec.rules.some(changesKey)
+  const { source } = spec
+  const namesPartitions =
+    source.type === 'file' ||
+    source.records?.some(({ targetPartition }) => targetPartition !== undefined) === true
+  // With another number of partitions, producers would send a key elsewhere than its copied records.
+  const isAlike = namesPartitions || sourceTopic?.partitionCount === topic.partitionCount
+  const canKeep = hasPartitions && fits && isAlike && !spec.rules.some(changesKey)
   const partitioning = target.partitioning === 'auto' ? (canKeep ? 'same' : 'key') : target.partitioning
   const isCountOpen =
     sourceTopic === null && hasPartitions && !context.isWholeSource && target.partitionCount === undefined
-  const { source } = spec
   const isOwnSource =
     source.type === 'topic' &&
     source.topic === name &&
@@ -74,6 +79,11 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
     !fits &&
       target.partitioning !== 'key' &&
       `The source has ${neededCount} partitions, but ${name} has ${topic.partitionCount}. ${partitioning === 'key' ? 'The records are partitioned by key.' : 'The records of the other partitions are skipped.'}`,
+    sourceTopic === null &&
+      ageMs > 0 &&
+      oldestMs >= 1e9 &&
+      oldestMs < 1e10 &&
+      'The timestamps look like seconds, but Kafka reads them as milliseconds, in 1970. The JavaScript rule “timestamp *= 1000” converts them.',
     usesAppendTime &&
       target.timestamps === 'keep' &&
       `${name} uses LogAppendTime, so the broker replaces the timestamps.`,

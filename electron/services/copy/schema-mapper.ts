@@ -38,7 +38,9 @@ export class SchemaMapper {
   }
 
   get mappings(): SchemaMapping[] {
-    return [...this.#mappings.key.values(), ...this.#mappings.value.values()]
+    return [...this.#mappings.key.values(), ...this.#mappings.value.values()].sort(
+      (a, b) => Number(a.sourceId) - Number(b.sourceId) || 0,
+    )
   }
 
   /** The numeric ids of the values' schemas, oldest first. */

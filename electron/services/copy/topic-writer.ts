@@ -1,4 +1,5 @@
 /** Writes records to a topic, in transactions if the cluster has them. */
+import { setTimeout } from 'node:timers/promises'
 import type { BatchRecord, KafkaClient, Producer, TransactionalProducer } from '#broker'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { AppError } from '#contract/errors'
@@ -11,6 +12,7 @@ const MAX_BUFFERED_BYTES = 128 * 1024 * 1024
 /** Maximum number of `write` calls whose records are not acknowledged. It limits the memory. */
 const MAX_OPEN_WRITES = 8
 const DELIVERY_TIMEOUT_MS = 20_000
+const CLOSE_TIMEOUT_MS = 2_000
 const CLEAN_UP_TIMEOUT_MS = 10_000
 
 interface TopicWriterOptions {
@@ -78,7 +80,8 @@ export async function openTopicWriter(
         .then(() => client.admin.deleteGroups([groupId], cleanUpOptions))
         .catch(() => {})
     },
-    close: () => producer.close(),
+    // Closing aborts an open transaction, which would wait long for a broker that is down.
+    close: () => Promise.race([producer.close(), setTimeout(CLOSE_TIMEOUT_MS, undefined, { ref: false })]),
   }
 }
 

@@ -56,6 +56,16 @@ export class CsvReader {
       name,
       type: types.find((type) => dataRows.every(({ cells }) => !cells[index] || type(cells[index]) !== null)),
     }))
+    for (const [index, { name, type }] of this.#columns.entries()) {
+      const filledRows = type === undefined ? dataRows.filter(({ cells }) => cells[index]) : []
+      const textRows = filledRows.filter(({ cells }) =>
+        types.every((candidate) => candidate(cells[index] ?? '') === null),
+      )
+      if (textRows.length > 0 && 2 * textRows.length <= filledRows.length)
+        this.notes.push(
+          `The column ${name} is read as text, because line ${textRows[0]?.line} has no plain number in it.`,
+        )
+    }
     this.#reader = reader
     this.#separator = table.separator
     this.#headerLine = header?.line ?? 0

@@ -41,7 +41,7 @@ export function createLineConverter(
         ...target,
         format: 'json',
       })
-      if (differing !== null) original.headers = { ...original.headers, [index]: differing }
+      if (differing !== null) original.headers = Object.assign(original.headers ?? {}, { [index]: differing })
     }
     const usedIds = new Set(PARTS.flatMap((part) => original[part]?.schemaId ?? []))
     const newIds = [...usedIds].filter((id) => !carriedIds.has(id))

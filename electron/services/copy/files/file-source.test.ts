@@ -77,6 +77,12 @@ describe('a table', () => {
     )
   })
 
+  it('says why a column of numbers is text', async () => {
+    expect((await read('prices.csv', 'a,price\nx,1.5\ny,"1,250.75"\nz,3\n')).notes).toContain(
+      'price is read as text, because line 3',
+    )
+  })
+
   it('names the line of a wide row, of an open quote and of a truncated end', async () => {
     expect((await read('bad.csv', 'a,b\n1,2\nx,y,z\n"x,2\n3,4\n5')).values).toEqual([
       '{"a":1,"b":2}',
@@ -102,6 +108,7 @@ describe('JSON', () => {
     ['lines', `${VALUES.join('\n')}\n`],
     ['lines from PowerShell', utf16(`${VALUES.join('\r\n')}\r\n\r\n`)],
     ['an array in one line', `\ufeff[${VALUES.join(',')}]`],
+    ['an indented array', '[\r\n  {\r\n    "id": 9007199254740993\r\n  },\r\n  {\r\n    "id": 2\r\n  }\r\n]'],
     ['an array', `[\r\n${VALUES.join(',\r\n')},\r\n]`],
   ])('is read from %s', async (_, content) => {
     expect((await read('values.txt', content)).values).toEqual(VALUES)
@@ -153,7 +160,10 @@ describe('an export without original bytes', () => {
     ['old.ndjson', NDJSON],
     ['old.json', `[\n${NDJSON.trim().replace('\n', ',\n')}\n]\n`],
     ['old.csv', CSV],
-    ['retyped.csv', CSV.replace(/^.*/, (header) => header.toUpperCase())],
+    [
+      'retyped.csv',
+      CSV.replace(/^.*/, (header) => header.replaceAll('Encoding', ' encoding').replace('offset', 'Offset')),
+    ],
   ])('is read oldest first from %s', async (name, content) => {
     expect((await read(name, content)).rows).toMatchObject([
       { partition: 1, timestampMs: 10, key: 'hi', value: '{"a":1.50}', headers: ['h=1'] },

@@ -44,7 +44,11 @@ function toCell(text: string, span: JsonSpan): Cell {
 
 function toJsonRow(text: string, line: number, isAtEnd: boolean): FileRow {
   if (!text.isWellFormed()) return { line, problem: INVALID_TEXT_PROBLEM }
-  if (isJson(text)) return { line, text, cells: text.startsWith('{') ? readJsonCells(text) : NO_CELLS }
+  if (isJson(text)) {
+    // Indentation and line ends belong to the file, not to the value.
+    const json = /[\r\n]/.test(text) ? text.replace(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, '$1') : text
+    return { line, text: json, cells: json.startsWith('{') ? readJsonCells(json) : NO_CELLS }
+  }
   return {
     line,
     problem: isAtEnd ? CUT_OFF : 'The line is not valid JSON. Check its commas, quotes and brackets.',

@@ -51,11 +51,12 @@ export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: Fi
     if ('problem' in row) throw new BadRecordError(row.problem)
     const { cells } = row
     const cellOf = (name: string | null) => (name === null ? null : (cells.get(name) ?? null))
+    const companion = (name: string) => (row.text === null ? findCell(cells, name) : cellOf(name))
     const encodedCell = (name: string | null) =>
-      withEncoding(cellOf(name), name === null ? null : findCell(cells, `${name}Encoding`))
+      withEncoding(cellOf(name), name === null ? null : companion(`${name}Encoding`))
     if (columns.value !== null && !cells.has(columns.value))
       throw new BadRecordError(`The record has no field “${columns.value}”. Write null for a tombstone.`)
-    const original = columns.value === null ? null : readOriginal(findCell(cells, 'original'), schemas)
+    const original = columns.value === null ? null : readOriginal(companion('original'), schemas)
     const keyCell = encodedCell(columns.key)
     const valueCell = columns.value === null ? toWholeValue(row.text, cells) : encodedCell(columns.value)
     const key = toBytes(keyCell, original?.key, schemas)
@@ -88,7 +89,7 @@ export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: Fi
 /** Finds a column whose name a spreadsheet user may have typed differently. */
 export function findCell(cells: Cells, name: string): Cell {
   const cell = cells.get(name)
-  if (cell !== undefined || cells.has('value')) return cell ?? null
+  if (cell !== undefined) return cell
   for (const [key, candidate] of cells)
     if (normalizeColumnName(key) === normalizeColumnName(name)) return candidate
   return null
