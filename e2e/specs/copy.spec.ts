@@ -1,4 +1,6 @@
 /** Copies, masks and imports records on the Copy records page. */
+import fs from 'node:fs'
+import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
@@ -116,4 +118,33 @@ test('imports a file that is dropped on a topic, and stops at its broken line', 
   await expect(section(page, 'Progress')).toContainText('3 read: 2 written')
   await click(page, 'Open the target')
   await expect(page.getByRole('gridcell').filter({ hasText: 'Oslo' })).toBeVisible()
+})
+
+test('exports during a live tail, and imports the chosen file', { tag: '@electron' }, async ({
+  loupe: { page, dataDirectory },
+}) => {
+  await waitForLocalCluster(page)
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
+    createTopic(client, { name: 'notes', values: [Buffer.from('hello')] }),
+  )
+  await goToRoute(page, '#/c/local/topics/notes')
+  await click(page, 'Live')
+  await click(page, 'Export')
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('that the topic has now')
+  await dialog.getByLabel('Folder').fill(dataDirectory)
+  await dialog.getByRole('button', { name: 'Export' }).click()
+  await expect(dialog.getByRole('button', { name: /^(Show file|Copy the path)$/ })).toBeVisible()
+  await saveScreenshotVariants(page, 'export-done')
+  await page.keyboard.press('Escape')
+  await click(page, 'Topic actions')
+  await page.getByRole('menuitem', { name: 'Import a file…' }).click()
+  const fileName = fs.readdirSync(dataDirectory).find((name) => name.startsWith('notes-')) ?? ''
+  await page.locator('input[type=file]').setInputFiles(path.join(dataDirectory, fileName))
+  await startCopying(page)
+  await expect(section(page, 'Progress')).toContainText('1 read: 1 written')
+  // The desktop app reads the file where it is.
+  expect(fs.existsSync(path.join(dataDirectory, 'copies', 'files'))).toBe(
+    test.info().project.name !== 'electron',
+  )
 })

@@ -49,6 +49,7 @@ export function TextField(props: TextFieldProps) {
       {...(rest.maxLength === undefined ? {} : { maxLength: rest.maxLength })}
       leftSection={rest.leftSection}
       rightSection={rest.rightSection}
+      rightSectionPointerEvents="auto"
       {...(rest.onBlur === undefined ? {} : { onBlur: rest.onBlur })}
       {...(rest.onKeyDown === undefined ? {} : { onKeyDown: rest.onKeyDown })}
       spellCheck={isData !== true}

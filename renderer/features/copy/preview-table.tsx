@@ -24,22 +24,24 @@ export function PreviewTable({
   const isChanged = (name: string) =>
     pairs.some(({ before, after }) => before.fields.get(name) !== after.fields.get(name))
   // Changed fields come first, so that each rule can be checked.
-  const shownNames = new Set(
-    [...names.filter(isChanged), ...names].slice(0, MAX_FIELD_COLUMNS + names.filter(isChanged).length),
+  const changedNames = names.filter(isChanged)
+  const fieldNames = [...new Set([...changedNames, ...names])].slice(
+    0,
+    Math.max(MAX_FIELD_COLUMNS, changedNames.length),
   )
-  const fieldNames = [...shownNames].slice(0, Math.max(MAX_FIELD_COLUMNS, names.filter(isChanged).length))
   return (
-    <div className="copy-scroll">
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll the table.
+    <div className="copy-scroll" tabIndex={0}>
       <table className="copy-table copy-preview" aria-label="Preview">
         <thead>
           <tr>
             {showsBefore && <td className="copy-side" />}
             <th className="copy-time">Timestamp</th>
+            <th className="copy-count">Headers</th>
             <th>Key</th>
             {fieldNames.map((name) => (
               <th key={name}>{name || 'Value'}</th>
             ))}
-            <th className="copy-count">Headers</th>
           </tr>
         </thead>
         <tbody>
@@ -73,6 +75,9 @@ function Row({
     <tr className={side === 'Before' ? 'copy-before' : undefined}>
       {side !== null && <th scope="row">{side}</th>}
       <td>{timestampMs === null ? <span className="muted">now</span> : <Timestamp ms={timestampMs} />}</td>
+      <td className="copy-count" title={cells.headers}>
+        {cells.headers === other.headers ? cells.headerCount : <mark>{cells.headerCount}</mark>}
+      </td>
       <Cell text={cells.key} isChanged={cells.key !== other.key} />
       {fieldNames.map((name) => (
         <Cell
@@ -81,9 +86,6 @@ function Row({
           isChanged={cells.fields.get(name) !== other.fields.get(name)}
         />
       ))}
-      <td className="copy-count" title={cells.headers}>
-        {cells.headers === other.headers ? cells.headerCount : <mark>{cells.headerCount}</mark>}
-      </td>
     </tr>
   )
 }
