@@ -62,7 +62,8 @@ test('has no feed by default; with a feed, it finds an update and downloads noth
     LOUPE_UPDATE_URL: `http://127.0.0.1:${typeof address === 'object' ? address?.port : 0}`,
   })
   const executable = path.join(copy, path.basename(PACKAGED_APP))
-  const readLog = () => fs.readFileSync(path.join(folder, 'data/logs/loupe.log'), 'utf8')
+  const logFile = path.join(folder, 'data/logs/loupe.log')
+  const readLog = () => (fs.existsSync(logFile) ? fs.readFileSync(logFile, 'utf8') : '')
   try {
     // The AppImage runtime sets this variable. On Linux, only an AppImage or a deb can update itself.
     await runApp(executable, { APPIMAGE: executable }, () =>
