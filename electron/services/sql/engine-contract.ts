@@ -51,6 +51,8 @@ export interface TopicSource {
   readonly formats: PayloadFormats
   readonly requirements: ScanRequirements
   readonly mayBeCompacted: boolean
+  /** True if the statement names a size or the schema id. */
+  readonly hasSizes?: boolean
   readonly sizeBytes: number | null
 }
 

@@ -88,7 +88,7 @@ async function loadTable(options: LoadTopicOptions): Promise<TableWithContent> {
 
   // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(options, plan.logRanges) : emptyContent()
-  const content = { ...emptyContent(), shape: sample.shape }
+  const content = { ...emptyContent(), shape: sample.shape, hasSizes: source.hasSizes === true }
   const ranges = isLimitedToNewest ? newestOffsetRanges(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
   const files = await readToFiles(options, {
     ...source.requirements,
@@ -194,7 +194,10 @@ async function refreshSnapshot(
   reusedSnapshot: Snapshot | null,
 ): Promise<Snapshot> {
   const takenAtMs = systemRuntime.clock.nowMs()
-  const content = reusedSnapshot === null ? emptyContent() : structuredClone(reusedSnapshot.content)
+  const content =
+    reusedSnapshot === null
+      ? { ...emptyContent(), hasSizes: options.source.hasSizes === true }
+      : structuredClone(reusedSnapshot.content)
   const ranges = rangesAfterSnapshot(logRanges, reusedSnapshot)
   const isUpToDate = reusedSnapshot !== null && countOffsets(ranges) === 0
   const files = isUpToDate ? [] : await readToFiles(options, { ranges, content, keys: null, fields: null })

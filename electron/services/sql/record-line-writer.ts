@@ -43,6 +43,8 @@ export class RecordLineWriter {
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #bufferedBytes = 0
   #lineCount = 0
+  /** The schema of the current value. */
+  #schemaKey: number | string | undefined
 
   constructor(options: RecordLineWriterOptions) {
     this.#options = options
@@ -65,6 +67,7 @@ export class RecordLineWriter {
     let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
     if (record.headerCount > 0) linePrefix += `,"h":${headersJson(record, masker)}`
     let value = needsValues ? this.#decodeValue(record) : null
+    if (content.hasSizes === true) linePrefix += this.#sizesJson(record)
     if (masker !== null && Buffer.isBuffer(value)) value = Buffer.from(masker.mask(value.toString()))
     if (value === null) this.#append(linePrefix, null)
     else if ('reason' in value) {
@@ -84,6 +87,13 @@ export class RecordLineWriter {
     this.#options.write(this.#buffer.subarray(0, this.#bufferedBytes), this.#lineCount)
     this.#lineCount = 0
     this.#bufferedBytes = 0
+  }
+
+  #sizesJson({ keyStart, keyEnd, valueStart, valueEnd }: RecordView): string {
+    const keySize = keyStart < 0 ? null : keyEnd - keyStart
+    const valueSize = valueStart < 0 ? null : valueEnd - valueStart
+    const schemaId = this.#schemaKey === undefined ? null : String(this.#schemaKey)
+    return `,"ks":${keySize},"vs":${valueSize},"s":${JSON.stringify(schemaId)}`
   }
 
   #countFailure(part: PayloadPart, description: string): void {
@@ -112,6 +122,7 @@ export class RecordLineWriter {
 
   #decodeValue(record: RecordView): Buffer | { readonly reason: string } | null {
     const decoded = this.#decoder.decode('value')
+    this.#schemaKey = decoded?.key
     if (decoded !== null) {
       if ('reason' in decoded) return decoded
       this.#addDeclaredTypes(decoded)

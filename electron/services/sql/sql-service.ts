@@ -48,6 +48,7 @@ import { listFiles, readQueries, writeFileChunk, writeQuery } from './query-file
 import { DATA_FILE_PATTERN, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
+import { SIZE_COLUMN_PATTERN } from './topic-content.ts'
 
 const GIB = 1024 ** 3
 const DEFAULT_LIMITS: SqlLimits = {
@@ -250,7 +251,7 @@ export class SqlService {
       await this.#resolveTables(statement, this.#settings.filesFolder, context)
     ).tables.values()) {
       if ('state' in table) continue
-      const source = await this.#createTopicSourceWithStats(table, context)
+      const source = withSizes(await this.#createTopicSourceWithStats(table, context), statement)
       scans.push(await (await this.#getEngine()).explain({ folder: this.#settings.folder, source }, context))
     }
     return scans
@@ -307,10 +308,12 @@ export class SqlService {
           })
           sources[view] = { columns: table.state.columns, rows, notes }
         } else
-          sources[view] =
+          sources[view] = withSizes(
             scope === 'snapshot'
               ? await this.#createTopicSource(table)
-              : await this.#createTopicSourceWithStats(table, context)
+              : await this.#createTopicSourceWithStats(table, context),
+            statement,
+          )
       }
       if (runInfo.maskingId !== this.#currentMaskingId(statement.connectionId))
         throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
@@ -420,4 +423,9 @@ export class SqlService {
     })
     return { jobId: id }
   }
+}
+
+/** A table with sizes has more columns, so it needs a snapshot of its own. */
+function withSizes(source: TopicSource, { text }: SqlStatement): TopicSource {
+  return SIZE_COLUMN_PATTERN.test(text) ? { ...source, hasSizes: true, key: `${source.key} sizes` } : source
 }

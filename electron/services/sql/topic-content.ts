@@ -20,6 +20,8 @@ export interface TopicContent {
   readonly undecoded: Readonly<Record<'key' | 'value', { count: number; first: string | null }>>
   /** True if a payload was not decoded because the schema registry was unavailable. */
   wasRegistryFailing: boolean
+  /** True if the table has the `SIZE_COLUMNS`. */
+  hasSizes?: boolean
 }
 
 const MAX_TYPE_CONFLICT_WARNINGS = 10
@@ -37,6 +39,16 @@ export const RECORD_COLUMNS = [
   },
   { name: '_headers', type: 'MAP(VARCHAR, VARCHAR)', source: 'coalesce(h, MAP {})' },
 ] as const
+/** A table has these columns only if the statement names one of them, so that `SELECT *` stays short. */
+const SIZE_COLUMNS = [
+  { name: '_key_size', type: 'INTEGER', source: 'ks' },
+  { name: '_value_size', type: 'INTEGER', source: 'vs' },
+  { name: '_schema_id', type: 'VARCHAR', source: 's' },
+]
+export const SIZE_COLUMN_PATTERN = new RegExp(
+  `\\b(${SIZE_COLUMNS.map(({ name }) => name).join('|')})\\b`,
+  'i',
+)
 const TEXT_COLUMN = { name: '_value', type: 'VARCHAR', source: 'x' }
 /** The bytes of a value that cannot be decoded, as hex digits. */
 const BYTES_COLUMN = { name: '_bytes', type: 'VARCHAR', source: 'b' }
@@ -54,17 +66,19 @@ export function columnsOf({
   shape,
   textCount,
   undecoded,
+  hasSizes,
 }: TopicContent): (SqlColumn & { readonly source: string })[] {
   const bytesColumns = undecoded.value.count > 0 ? [BYTES_COLUMN] : []
+  const recordColumns = [...RECORD_COLUMNS, ...(hasSizes === true ? SIZE_COLUMNS : [])]
   const isReserved = (name: string) =>
-    [...RECORD_COLUMNS, TEXT_COLUMN, ...bytesColumns].some((column) => column.name === name.toLowerCase())
+    [...recordColumns, TEXT_COLUMN, ...bytesColumns].some((column) => column.name === name.toLowerCase())
   const fields = shape.fields.map((field) => ({
     name: isReserved(field.name) ? `value.${field.name}` : field.name,
     type: sqlTypeOf(field),
     source: `v.${quoteIdentifier(field.name)}`,
   }))
   const hasText = textCount > 0 || shape.hasOtherFields || fields.length === 0
-  return [...fields, ...(hasText ? [TEXT_COLUMN] : []), ...bytesColumns, ...RECORD_COLUMNS]
+  return [...fields, ...(hasText ? [TEXT_COLUMN] : []), ...bytesColumns, ...recordColumns]
 }
 
 /**
@@ -89,7 +103,8 @@ export function buildReadNdjsonSql(
   // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
     maximum_object_size = ${lineSizeLimitBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
-    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', b: 'VARCHAR', v: ${quoteStringLiteral(valueType)}})`
+    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', b: 'VARCHAR', ks: 'INTEGER', vs: 'INTEGER', s: 'VARCHAR',
+    v: ${quoteStringLiteral(valueType)}})`
 }
 
 export function contentWarnings(topic: string, { shape, textCount, undecoded }: TopicContent): string[] {
