@@ -17,6 +17,7 @@ import { metrics } from './metrics.ts'
 import { offsets } from './offsets.ts'
 import { producing } from './producing.ts'
 import { quotas } from './quotas.ts'
+import { recovery } from './recovery.ts'
 import { schemas } from './schemas.ts'
 import { settings } from './settings.ts'
 import { sql } from './sql.ts'
@@ -37,6 +38,7 @@ export const contract = {
   copy,
   groups,
   offsets,
+  recovery,
   history,
   metrics,
   transactions,

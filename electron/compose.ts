@@ -39,6 +39,7 @@ import { createOffsetsService } from './services/offsets/offsets-service.ts'
 import { SnapshotStore } from './services/offsets/snapshot-store.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
 import { createQuotasService } from './services/quotas/quotas-service.ts'
+import { createRecoveryService } from './services/recovery/recovery-service.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
@@ -311,6 +312,14 @@ function createServices(
     logger: logger.child('copy'),
   })
   resources.defer(() => copies.dispose())
+  const topics = createTopicsService(connections, clock)
+  const producing = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
+  const offsets = createOffsetsService(connections, {
+    clock,
+    scan: messages.scan,
+    jobs,
+    snapshots: new SnapshotStore({ database, clock, logger: logger.child('offsets') }),
+  })
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: logActions(
@@ -318,16 +327,19 @@ function createServices(
       connections.recordActivity,
     ),
     brokers: createBrokersService(connections, watches),
-    topics: createTopicsService(connections, clock),
+    topics,
     messages,
-    producing: new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) }),
+    producing,
     copy: copies.service,
     groups: createGroupsService(connections, clock),
-    offsets: createOffsetsService(connections, {
+    offsets,
+    recovery: createRecoveryService({
+      access: connections,
       clock,
-      scan: messages.scan,
-      jobs,
-      snapshots: new SnapshotStore({ database, clock, logger: logger.child('offsets') }),
+      database,
+      workspace,
+      readRows: reader.records.readRows,
+      services: { offsets, producing, topics },
     }),
     history: createHistoryService({
       store: historyStore,

@@ -41,4 +41,7 @@ const VERSION_1 = `
   );
   CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, tone VARCHAR, text VARCHAR);`
 
-export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1]
+const VERSION_2 = `
+  CREATE TABLE IF NOT EXISTS sent_dead_letters (source VARCHAR, position VARCHAR, target VARCHAR, time_ms DOUBLE);`
+
+export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1, VERSION_2]

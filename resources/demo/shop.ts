@@ -142,7 +142,8 @@ export class Shop {
         headers,
       })),
     ]
-    if (this.#random.below(40) === 0) records.push(deadLetterRecord(customer, orderText, headers))
+    if (this.#random.below(40) === 0)
+      records.push(deadLetterRecord(customer, orderText, { headers, orderId }))
     return records
   }
 
@@ -190,15 +191,21 @@ export class Shop {
   }
 }
 
-function deadLetterRecord(key: string, orderText: string, headers: ShopRecord['headers']): ShopRecord {
+/** A third of the dead letters is broken. The others failed in the consumer, and can be sent back as they are. */
+function deadLetterRecord(
+  key: string,
+  orderText: string,
+  { headers, orderId }: Pick<ShopRecord, 'headers'> & Pick<Order, 'orderId'>,
+): ShopRecord {
+  const isBroken = orderId % 3n === 0n
   return {
     topic: 'orders.dead-letters',
     key,
-    value: orderText.slice(0, Math.floor(orderText.length * 0.6)),
+    value: isBroken ? orderText.slice(0, Math.floor(orderText.length * 0.6)) : orderText,
     headers: {
       ...headers,
-      'error.class': 'SyntaxError',
-      'error.message': 'Unexpected end of JSON input',
+      'error.class': isBroken ? 'SyntaxError' : 'TimeoutError',
+      'error.message': isBroken ? 'Unexpected end of JSON input' : 'The warehouse did not answer within 5 s',
       'original.topic': 'orders',
     },
   }

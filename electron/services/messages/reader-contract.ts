@@ -14,6 +14,7 @@ import type {
   ValueChunk,
 } from '#contract/messages'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { HeaderRowEvent, RowContent } from '../shared/records/header-rows.ts'
 
 export interface ScanCall extends ClusterAddress {
   readonly input: ScanInput
@@ -38,6 +39,13 @@ export const readerContract = {
       doc: 'Same as messages.read.',
       input: z.custom<ScanCall>(),
       item: z.custom<ReadEvent>(),
+      maxUnread: 2,
+      errors: [...errors],
+    }),
+    readRows: stream({
+      doc: 'Like `scan`, but the rows have headers. For other services.',
+      input: z.custom<ScanCall & { readonly content: RowContent }>(),
+      item: z.custom<HeaderRowEvent>(),
       maxUnread: 2,
       errors: [...errors],
     }),

@@ -18,6 +18,7 @@ import { Masker } from '../shared/payloads/masker.ts'
 import type { TopicFormats } from '../shared/payloads/record-decoder.ts'
 import type { SchemaDecoders } from '../shared/payloads/schema-decoders.ts'
 import { isExportRow, toExportRow } from './export-row.ts'
+import { HEADER_ROW_CREATORS } from './header-row.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
 import { splitPayload, toPayload } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
@@ -67,6 +68,24 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
                   .map((row) => ({ ...row, headers: [...row.headers] })),
               }
             : event
+      } catch (error) {
+        if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
+      }
+    },
+    readRows: async function* ({ input, content, ...address }, { signal }) {
+      try {
+        const dependencies = dependenciesFor(
+          content === 'bytes' ? { ...address, masking: undefined } : address,
+        )
+        const toRow = HEADER_ROW_CREATORS[content]
+        for await (const event of scan({
+          ...options,
+          ...dependencies,
+          input: withTopicFormats(input),
+          signal,
+          toRow,
+        }))
+          yield event.type === 'records' ? { ...event, records: event.records.filter(isExportRow) } : event
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }

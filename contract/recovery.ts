@@ -1,0 +1,122 @@
+/** Help for a stuck consumer: dead letters, the record at which a group stops, and skipping that record. */
+import { z } from 'zod'
+import { mutation, query } from './define.ts'
+import { PayloadFormats, RecordPreview, ScanRange } from './messages.ts'
+import { OffsetsResult } from './offsets.ts'
+import { PayloadInput } from './producing.ts'
+import {
+  Confirmation,
+  ConnectionId,
+  GroupId,
+  Offset,
+  PartitionIndex,
+  TimestampMs,
+  TopicName,
+} from './values.ts'
+
+/** Maximum number of dead letters in one response. */
+export const DEAD_LETTER_PAGE_RECORDS = 5_000
+
+/** Maximum number of records in one `sendBack` call. */
+export const MAX_SEND_BACK_RECORDS = 1_000
+
+const HeaderName = z.string().max(4_096)
+
+/** The headers of an application's own dead letters. An empty name means that there is no such header. */
+export const DeadLetterHeaders = z.object({ topic: HeaderName, cause: HeaderName, message: HeaderName })
+export type DeadLetterHeaders = z.infer<typeof DeadLetterHeaders>
+
+/** A record of a dead letter topic. A field is null if no header provides it. */
+export const DeadLetter = RecordPreview.extend({
+  originalTopic: z.string().nullable(),
+  /** Usually the class of the exception. */
+  cause: z.string().nullable(),
+  message: z.string().nullable(),
+  /** The last time that this installation sent the record back. */
+  sent: z.object({ topic: z.string(), atMs: TimestampMs }).nullable(),
+})
+export type DeadLetter = z.infer<typeof DeadLetter>
+
+const TopicFields = { connectionId: ConnectionId, topic: z.string() }
+const PositionFields = { partition: PartitionIndex, offset: Offset.min(0) }
+const readErrors = ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'] as const
+const writeErrors = [...readErrors, 'unsupported', 'read-only', 'confirmation-required'] as const
+
+/** The `recovery` service. It copies the bytes in the back end, so masking never changes what is written. */
+export const recovery = {
+  deadLetters: query({
+    doc: 'The newest records of a dead letter topic, newest first. Pass `rest` as `ranges` to get older ones.',
+    input: z.object({
+      ...TopicFields,
+      headerNames: DeadLetterHeaders.nullable(),
+      ranges: z.array(ScanRange).max(10_000).optional(),
+    }),
+    output: z.object({
+      letters: z.array(DeadLetter),
+      rest: z.array(ScanRange),
+      formats: PayloadFormats,
+      /** What is missing from the result, such as a partition without a leader. */
+      notes: z.array(z.string()),
+    }),
+    errors: readErrors,
+  }),
+  sendBack: mutation({
+    doc: 'Produces dead letters to their target topics without the dead letter headers, and remembers them. A record returns to its original partition if a header names it.',
+    effect: 'cluster-change',
+    input: z.object({
+      ...TopicFields,
+      topicId: z.string().nullable(),
+      headerNames: DeadLetterHeaders.nullable(),
+      records: z
+        .array(z.object({ ...PositionFields, targetTopic: TopicName }))
+        .min(1)
+        .max(MAX_SEND_BACK_RECORDS),
+      keepsTimestamps: z.boolean(),
+      /** Replaces the value of a single record. Refused while masking is on. */
+      editedValue: PayloadInput.optional(),
+      confirmation: Confirmation,
+    }),
+    label: ({ topic }) => ({ action: 'send dead letters back', objectName: topic }),
+    output: z.object({
+      sentCount: z.number().int(),
+      /** One entry for each requested record that was not sent. */
+      failures: z.array(z.object({ ...PositionFields, message: z.string() })),
+      /** Why the sent records could not be remembered, or null. */
+      storageProblem: z.string().nullable(),
+    }),
+    errors: writeErrors,
+  }),
+  explainPosition: query({
+    doc: 'The first committed record at or after an offset, and how it differs from the records around it.',
+    input: z.object({ ...TopicFields, ...PositionFields }),
+    output: z.object({
+      /** Null if only transaction markers, or records of open or aborted transactions, follow. */
+      record: RecordPreview.nullable(),
+      previousOffset: Offset.nullable(),
+      neighbourCount: z.number().int(),
+      /** Why the key or the value does not decode, or null. */
+      decodingProblem: z.string().nullable(),
+      differences: z.array(z.string()),
+      formats: PayloadFormats,
+    }),
+    errors: readErrors,
+  }),
+  skipRecord: mutation({
+    doc: 'Copies a record to a dead letter topic, which is created if necessary, and then commits the offset after the record. The group must have no members. `offsets.restore` undoes the commit.',
+    effect: 'cluster-change',
+    input: z.object({
+      ...TopicFields,
+      ...PositionFields,
+      topicId: z.string().nullable(),
+      groupId: GroupId,
+      /** The committed offset that the user saw. It is below `offset` if the log has a gap there. */
+      expectedOffset: Offset,
+      /** Null skips the record without a copy. */
+      deadLetterTopic: TopicName.nullable(),
+      confirmation: Confirmation,
+    }),
+    label: ({ groupId }) => ({ action: 'skip a record', objectName: groupId }),
+    output: OffsetsResult,
+    errors: writeErrors,
+  }),
+} as const

@@ -1,0 +1,302 @@
+/** Dead letters, stuck groups and topic statistics, with the app's services and a real cluster. */
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { type RunningCluster, readRecord, startCluster, systemRuntime } from '#broker'
+import { buildLatestValuesSql, buildStatisticsSql, TopicStatistics } from '#contract/logic/topic-statistics'
+import { DEAD_LETTER_PAGE_RECORDS, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
+import { committedOffsets } from '../testing/offsets-fixture.ts'
+import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../testing/sql-fixture.ts'
+
+let cluster: RunningCluster
+let app: SqlFixture
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 })
+  app = await openSqlFixture(cluster)
+})
+afterAll(async () => {
+  await app.close()
+  await cluster.stop()
+})
+
+const bytes = (text: string) => Buffer.from(text)
+const toHeaders = (values: Record<string, string | Buffer | null>) =>
+  Object.entries(values).map(([key, value]) => ({
+    key,
+    value: typeof value === 'string' ? bytes(value) : value,
+  }))
+
+async function read(topic: string, partition: number, offset: number) {
+  const found = await readRecord(
+    app.client,
+    { topic, topicId: null, partition, offset },
+    { runtime: systemRuntime },
+  )
+  const record = found?.record
+  return (
+    record && {
+      key: record.key(),
+      value: record.value(),
+      headers: record.headers(),
+      timestampMs: record.timestampMs,
+    }
+  )
+}
+
+async function list(topic: string, headerNames: DeadLetterHeaders | null = null) {
+  const input = { connectionId: app.connectionId, topic, headerNames }
+  const { letters, notes } = await app.services.recovery.deadLetters(input, CALL_CONTEXT)
+  expect(notes).toEqual([])
+  return letters.toSorted((left, right) => left.offset - right.offset)
+}
+
+async function sendAll(
+  topic: string,
+  overrides: Partial<Parameters<typeof app.services.recovery.sendBack>[0]> = {},
+) {
+  const headerNames = overrides.headerNames ?? null
+  const letters = await list(topic, headerNames)
+  const records = letters.map(({ partition, offset, originalTopic }) => ({
+    partition,
+    offset,
+    targetTopic: originalTopic ?? '',
+  }))
+  const input = {
+    connectionId: app.connectionId,
+    topic,
+    topicId: letters[0]?.topicId ?? null,
+    headerNames,
+    records,
+  }
+  return app.services.recovery.sendBack({ ...input, keepsTimestamps: true, ...overrides }, CALL_CONTEXT)
+}
+
+describe('dead letters', () => {
+  it('recognises each framework, and sends the bytes back to the original partition while masking is on', async () => {
+    await Promise.all([app.createTopic('a', 4), app.createTopic('a.dlq')])
+    const ownHeaders = toHeaders({
+      bom: '\ufeffx',
+      binary: Buffer.from([0, 255]),
+      none: null,
+      'error.class': 'own',
+    })
+    const originals = [bytes('{"email":"ann@example.com"}'), Buffer.from([0, 0, 0, 0, 9, 200]), null].map(
+      (value, index) => ({
+        key: index === 0 ? Buffer.alloc(0) : Buffer.from([index, 254]),
+        value,
+        headers: ownHeaders,
+        timestampMs: 1_700_000_000_000 + index,
+      }),
+    )
+    const added = [
+      {
+        '__connect.errors.topic': 'a',
+        '__connect.errors.partition': '1',
+        '__connect.errors.exception.class.name': 'Data',
+        '__connect.errors.stage': 'VALUE_CONVERTER',
+      },
+      {
+        '__streams.errors.topic': 'a',
+        '__streams.errors.partition': '2',
+        '__streams.errors.exception': 'Serde',
+      },
+      {
+        'kafka_dlt-original-topic': 'a',
+        'kafka_dlt-original-partition': Buffer.from([0, 0, 0, 3]),
+        'kafka_dlt-exception-fqcn': 'Listener',
+        'kafka_dlt-exception-cause-fqcn': 'Npe',
+      },
+    ]
+    await app.produce(
+      'a.dlq',
+      originals.map((record, index) => ({
+        ...record,
+        headers: [...ownHeaders, ...toHeaders(added[index] ?? {})],
+      })),
+    )
+    expect((await list('a.dlq')).map(({ cause }) => cause)).toEqual(['Data', 'Serde', 'Npe'])
+    await app.services.settings.update({ isMasking: true }, CALL_CONTEXT)
+    onTestFinished(async () => void (await app.services.settings.update({ isMasking: false }, CALL_CONTEXT)))
+    const letters = await list('a.dlq')
+    expect(letters.map(({ sent }) => sent)).toEqual([null, null, null])
+    expect(JSON.stringify(letters)).not.toContain('ann@example.com')
+    const edit = {
+      records: [{ partition: 0, offset: 0, targetTopic: 'a' }],
+      editedValue: { type: 'text', text: '••••' } as const,
+    }
+    await expect(sendAll('a.dlq', edit)).rejects.toThrow('Turn masking off')
+
+    expect(await sendAll('a.dlq')).toEqual({ sentCount: 3, failures: [], storageProblem: null })
+    expect(await Promise.all([1, 2, 3].map((partition) => read('a', partition, 0)))).toEqual(originals)
+    expect((await list('a.dlq')).map(({ sent }) => sent?.topic)).toEqual(['a', 'a', 'a'])
+  })
+
+  it('uses the header names of the user, sends an edited value, and lists what was not sent', async () => {
+    await Promise.all([app.createTopic('b'), app.createTopic('b.dlq')])
+    const headerNames = { topic: 'from', cause: 'why', message: '' }
+    await app.produce('b.dlq', [
+      { key: bytes('k'), value: bytes('{"a":'), headers: toHeaders({ from: 'b', why: 'Cut', trace: '1' }) },
+    ])
+    expect(await list('b.dlq')).toMatchObject([{ cause: null, originalTopic: null }])
+    const at = (offset: number, targetTopic: string) => ({
+      headerNames,
+      records: [{ partition: 0, offset, targetTopic }],
+    })
+    await expect(sendAll('b.dlq', at(0, 'gone'))).rejects.toMatchObject({ code: 'not-found' })
+    await expect(sendAll('b.dlq', at(0, 'b.dlq'))).rejects.toThrow('dead letter topic itself')
+    const connectionId = await app.saveConnection('Locked', 'readOnly')
+    await expect(sendAll('b.dlq', { headerNames, connectionId })).rejects.toMatchObject({ code: 'read-only' })
+    for (const stale of [at(7, 'b'), { headerNames, topicId: 'deleted' }])
+      expect(await sendAll('b.dlq', stale)).toMatchObject({
+        sentCount: 0,
+        failures: [{ message: expect.stringContaining('no longer exists') }],
+      })
+
+    await sendAll('b.dlq', { headerNames, editedValue: { type: 'text', text: '{"a":1}' } })
+    expect(await read('b', 0, 0)).toMatchObject({
+      key: bytes('k'),
+      value: bytes('{"a":1}'),
+      headers: toHeaders({ trace: '1' }),
+    })
+  })
+
+  it('lists a large topic in pages, and sends many records in their order', async () => {
+    await Promise.all([app.createTopic('many'), app.createTopic('many.dlq')])
+    const headers = toHeaders({ 'original.topic': 'many' })
+    const count = DEAD_LETTER_PAGE_RECORDS + 2
+    await app.produce(
+      'many.dlq',
+      Array.from({ length: count }, (_, index) => ({ value: bytes(String(index)), headers })),
+    )
+    const input = { connectionId: app.connectionId, topic: 'many.dlq', headerNames: null }
+    const { rest } = await app.services.recovery.deadLetters(input, CALL_CONTEXT)
+    const older = await app.services.recovery.deadLetters({ ...input, ranges: rest }, CALL_CONTEXT)
+    expect(older).toMatchObject({ letters: [{ offset: 1 }, { offset: 0 }], rest: [] })
+    const offsets = Array.from({ length: MAX_SEND_BACK_RECORDS }, (_, index) => 5 * index)
+    await sendAll('many.dlq', {
+      records: offsets.map((offset) => ({ partition: 0, offset, targetTopic: 'many' })),
+    })
+    expect((await list('many')).map(({ value }) => Number(value.text))).toEqual(offsets)
+  })
+
+  it('sends the other records if the target refuses one, and remembers only those', async () => {
+    const configs = { 'max.message.bytes': '1000' }
+    await app.services.topics.create(
+      { connectionId: app.connectionId, name: 'small', partitionCount: 1, replicationFactor: 1, configs },
+      CALL_CONTEXT,
+    )
+    await Promise.all([app.createTopic('wide'), app.createTopic('c.dlq')])
+    await app.produce(
+      'c.dlq',
+      ['small', 'wide'].map((topic) => ({
+        value: Buffer.alloc(5_000),
+        headers: toHeaders({ 'original.topic': topic }),
+      })),
+    )
+    expect(await sendAll('c.dlq')).toMatchObject({ sentCount: 1, failures: [{ offset: 0 }] })
+    expect((await list('c.dlq')).map(({ sent }) => sent?.topic)).toEqual([undefined, 'wide'])
+  })
+})
+
+describe('a stuck group', () => {
+  const good = Array.from({ length: 6 }, (_, index) => `{"id":${index},"buyer":{"name":"Ann"}}`)
+  const explain = (topic: string, offset: number) =>
+    app.services.recovery.explainPosition(
+      { connectionId: app.connectionId, topic, partition: 0, offset },
+      CALL_CONTEXT,
+    )
+
+  it('says whether a record decodes, and how it differs', async () => {
+    await app.createTopic('d')
+    await app.produce('d', [...good, '{"id":"6"}', '{"id":7,"buy', '{"id":"8"}'])
+    expect(await explain('d', 5)).toMatchObject({ decodingProblem: null, differences: [], previousOffset: 4 })
+    expect((await explain('d', 6)).differences).toEqual([
+      'The field id is a string; in its neighbours it is a number.',
+      'The field buyer is missing; in its neighbours it is an object.',
+    ])
+    expect((await explain('d', 7)).decodingProblem).toBe('The value is not valid JSON.')
+    expect((await explain('d', 8)).differences).toEqual([]) // the group has processed such a record
+    expect((await explain('d', 9)).record).toBeNull()
+  })
+
+  it('copies and skips exactly one record, which can be undone or sent back', async () => {
+    const { connectionId, services, client } = app
+    await app.createTopic('e')
+    await app.produce('e', [
+      ...good,
+      { key: bytes('k'), value: Buffer.from([255, 0]), headers: toHeaders({ trace: '1' }), timestampMs: 5 },
+    ])
+    const group = { connectionId, groupId: 'billing' }
+    await services.offsets.apply(
+      { ...group, reason: '', offsets: [{ topic: 'e', partition: 0, expectedOffset: null, offset: 6 }] },
+      CALL_CONTEXT,
+    )
+    const topicId = (await explain('e', 6)).record?.topicId ?? null
+    const input = {
+      ...group,
+      topic: 'e',
+      topicId,
+      partition: 0,
+      offset: 6,
+      expectedOffset: 6,
+      deadLetterTopic: 'e.dlq',
+    }
+    const guarded = { ...input, connectionId: await app.saveConnection('Production', 'typed') }
+    await expect(services.recovery.skipRecord(guarded, CALL_CONTEXT)).rejects.toMatchObject({
+      code: 'confirmation-required',
+    })
+
+    const { snapshotId } = await services.recovery.skipRecord(input, CALL_CONTEXT)
+    expect(await committedOffsets(client, 'billing')).toEqual({ 'e-0': 7 })
+    await expect(services.recovery.skipRecord(input, CALL_CONTEXT)).rejects.toThrow('Nothing was skipped')
+    expect(await list('e.dlq')).toMatchObject([{ cause: 'Skipped', originalTopic: 'e' }])
+    await services.offsets.restore({ ...group, snapshotId }, CALL_CONTEXT)
+    expect(await committedOffsets(client, 'billing')).toEqual({ 'e-0': 6 })
+    await sendAll('e.dlq')
+    expect(await read('e', 0, 7)).toEqual(await read('e', 0, 6))
+  })
+})
+
+describe('statistics and latest values', () => {
+  const readStatistics = async (topic: string) =>
+    TopicStatistics.parse(JSON.parse((await app.run(buildStatisticsSql(topic))).rows[0]?.[0] ?? ''))
+
+  it('counts sizes, keys, tombstones and nulls, and finds the last value of each key', async () => {
+    await app.createTopic('f.v1', 2)
+    expect((await readStatistics('f.v1')).totals).toMatchObject({ recordCount: 0, keyCount: 0 })
+    const records = [
+      ['a', '{"name":1}'],
+      ['a', '{"name":22,"r":true}'],
+      ["b'", '{"name":3}'],
+      ["b'", null],
+      [null, '{}'],
+    ] as const
+    await app.produce(
+      'f.v1',
+      records.map(([key, value]) => ({ partition: 1, key: key && bytes(key), value: value && bytes(value) })),
+    )
+    expect(await readStatistics('f.v1')).toMatchObject({
+      totals: {
+        recordCount: 5,
+        keyCount: 2,
+        nullKeyCount: 1,
+        tombstoneCount: 1,
+        valueSizes: [2, 10, 11, 20, 20],
+      },
+      partitions: [{ name: 1, count: 5, bytes: 48 }],
+      hotKeys: [
+        { name: 'a', count: 2 },
+        { name: "b'", count: 2 },
+      ],
+      schemas: [{ name: null, count: 4 }],
+      types: { name: 'BIGINT', r: 'BOOLEAN' },
+      valueCounts: { name: 3, r: 1 },
+    })
+    const latest = async (keyText: string, showsDeleted: boolean) =>
+      (await app.run(buildLatestValuesSql('f.v1', { keyText, showsDeleted }))).rows.map((row) =>
+        row.slice(0, 3),
+      )
+    expect(await latest('', false)).toEqual([['22', 'true', 'a']])
+    expect(await latest("B'", true)).toEqual([[null, null, "b'"]])
+    expect((await app.run('FROM "f.v1"')).columns.map(({ name }) => name)).not.toContain('_value_size')
+  })
+})

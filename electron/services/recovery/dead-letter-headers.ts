@@ -1,0 +1,115 @@
+/** The headers with which frameworks describe a dead letter. */
+import { type Int64, int64FromJson, readInt64 } from '#broker/base/int64'
+import type { DeadLetterHeaders } from '#contract/recovery'
+
+interface Convention {
+  /** The headers that the framework adds. They are removed when a record is sent back. */
+  readonly pattern: RegExp
+  readonly topic: string
+  readonly partition?: string
+  readonly timestamp?: string
+  /** The first of these headers that exists is used. */
+  readonly causes: readonly string[]
+  readonly messages: readonly string[]
+  /** True if numbers are big-endian integers instead of digits. */
+  readonly hasBinaryNumbers?: boolean
+}
+
+interface Header<Value> {
+  readonly key: string
+  readonly value: Value
+}
+
+const springConvention = (prefix: string, pattern: RegExp): Convention => ({
+  pattern,
+  topic: `${prefix}original-topic`,
+  partition: `${prefix}original-partition`,
+  timestamp: `${prefix}original-timestamp`,
+  // The outer exception is nearly always ListenerExecutionFailedException.
+  causes: ['exception-cause-fqcn', 'exception-fqcn', 'key-exception-fqcn'].map((name) => prefix + name),
+  messages: ['exception-message', 'key-exception-message'].map((name) => prefix + name),
+  hasBinaryNumbers: true,
+})
+
+const SPRING_HEADERS =
+  /^(kafka_(dlt|original|exception|key-exception)-|retry_topic-|springDeserializerException)/
+
+const CONVENTIONS: readonly Convention[] = [
+  // Kafka Connect (KIP-298)
+  {
+    pattern: /^__connect\.errors\./,
+    topic: '__connect.errors.topic',
+    partition: '__connect.errors.partition',
+    causes: ['__connect.errors.exception.class.name'],
+    messages: ['__connect.errors.exception.message'],
+  },
+  // Kafka Streams (KIP-1034)
+  {
+    pattern: /^__streams\.errors\./,
+    topic: '__streams.errors.topic',
+    partition: '__streams.errors.partition',
+    causes: ['__streams.errors.exception'],
+    messages: ['__streams.errors.message'],
+  },
+  // Spring's retry topics, its DeadLetterPublishingRecoverer, and Spring Cloud Stream
+  springConvention('kafka_', SPRING_HEADERS),
+  springConvention('kafka_dlt-', SPRING_HEADERS),
+  springConvention('x-', /^x-(original-(topic|partition|offset|timestamp)|exception-)/),
+  // Loupe's copy of a skipped record
+  {
+    pattern: /^(original\.(topic|partition|offset|timestamp)|error\.(class|message))$/,
+    topic: 'original.topic',
+    partition: 'original.partition',
+    timestamp: 'original.timestamp',
+    causes: ['error.class'],
+    messages: ['error.message'],
+  },
+]
+
+/** Reads the origin and the error of a dead letter. The user's header names take precedence. */
+export function describeDeadLetter(
+  headers: readonly Header<string | null>[],
+  names: DeadLetterHeaders | null,
+) {
+  const convention = findConvention(headers)
+  // A record that has failed repeatedly can repeat headers: the first names its origin, and the last its error.
+  const read = (method: 'find' | 'findLast', candidates: readonly (string | undefined)[]) =>
+    candidates
+      .map((name) => (name ? headers[method](({ key }) => key === name)?.value : null))
+      .find(Boolean) ?? null
+  return {
+    originalTopic: read('find', [names?.topic, convention?.topic]),
+    cause: read('findLast', [names?.cause, ...(convention?.causes ?? [])]),
+    message: read('findLast', [names?.message, ...(convention?.messages ?? [])]),
+  }
+}
+
+/** Returns the record's own headers, and its original position as far as the other headers tell it. */
+export function restoreOriginal(headers: readonly Header<Buffer | null>[], names: DeadLetterHeaders | null) {
+  const convention = findConvention(headers)
+  const read = (name: string | undefined) => headers.find(({ key }) => key === name)?.value ?? null
+  const readNumber = (name: string | undefined) =>
+    parseNumber(read(name), convention?.hasBinaryNumbers === true)
+  const customNames = Object.values(names ?? {}).filter(Boolean)
+  return {
+    headers: headers.filter(
+      ({ key }) => !customNames.includes(key) && convention?.pattern.test(key) !== true,
+    ),
+    topic: read(convention?.topic)?.toString() ?? null,
+    partition: readNumber(convention?.partition),
+    timestampMs: readNumber(convention?.timestamp),
+  }
+}
+
+function findConvention(headers: readonly Header<unknown>[]): Convention | undefined {
+  const has = (name: string) => headers.some(({ key }) => key === name)
+  return CONVENTIONS.find(({ topic }) => has(topic)) ?? CONVENTIONS.find(({ causes }) => causes.some(has))
+}
+
+function parseNumber(bytes: Buffer | null, mayBeBinary: boolean): Int64 | null {
+  if (bytes === null) return null
+  const text = bytes.toString()
+  if (/^\d{1,19}$/.test(text)) return int64FromJson(text)
+  if (mayBeBinary && bytes.length === 4) return bytes.readInt32BE()
+  return mayBeBinary && bytes.length === 8 ? readInt64(bytes, 0) : null
+}

@@ -1,0 +1,80 @@
+/** What the parts of the `recovery` service share: their dependencies, and reading records. */
+import type { Clock } from '#broker/base/clock'
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import type { ScanInput } from '#contract/messages'
+import type { Database } from '../../store/database.ts'
+import type { WorkspaceStore } from '../../store/workspace-store.ts'
+import type { ClusterAccess, ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { HeaderRowEvent, RowContent, RowPayload } from '../shared/records/header-rows.ts'
+
+export type InputOf<Method extends keyof AppServices['recovery']> = Parameters<
+  AppServices['recovery'][Method]
+>[0]
+
+export interface RecoveryContext {
+  readonly access: ClusterAccess
+  readonly clock: Clock
+  readonly database: Database
+  readonly workspace: Pick<WorkspaceStore, 'read'>
+  readonly readRows: (
+    call: ClusterAddress & { readonly input: ScanInput; readonly content: RowContent },
+    context: CallContext,
+  ) => AsyncIterable<HeaderRowEvent>
+  /** Services without write protection. The calling mutation has already passed it. */
+  readonly services: Pick<AppServices, 'offsets' | 'producing' | 'topics'>
+}
+
+export type RowSelection = Pick<ScanInput, 'connectionId' | 'topic' | 'limit'> &
+  Partial<ScanInput> & { readonly content: RowContent }
+
+/** Reads committed records, by default oldest first. */
+export function scanRows(
+  context: RecoveryContext,
+  { content, ...selection }: RowSelection,
+  signal: AbortSignal,
+) {
+  const input: ScanInput = {
+    from: { type: 'earliest' },
+    to: { type: 'latest' },
+    order: 'oldest',
+    partitions: [],
+    readLimit: null,
+    filters: [],
+    predicate: '',
+    isolation: 'readCommitted',
+    ...(content === 'bytes' ? { formats: { key: 'hex', value: 'hex' } } : {}),
+    ...selection,
+  }
+  return context.readRows({ ...context.access.address(input.connectionId), input, content }, { signal })
+}
+
+/** Collects the rows of a scan. `problems` names the partitions and batches that could not be read. */
+export async function collectRows(context: RecoveryContext, selection: RowSelection, signal: AbortSignal) {
+  const events = []
+  for await (const event of scanRows(context, selection, signal)) events.push(event)
+  signal.throwIfAborted()
+  return {
+    rows: events.flatMap((event) => (event.type === 'records' ? event.records : [])),
+    rest: events.find((event) => event.type === 'done')?.rest ?? [],
+    problems: listProblems(events.findLast((event) => event.type === 'progress')),
+  }
+}
+
+export function listProblems(progress: Extract<HeaderRowEvent, { type: 'progress' }> | undefined): string[] {
+  return (progress?.partitions ?? []).flatMap(({ partition, error, skipped }) => {
+    const reason = error ?? skipped?.reason
+    return reason === undefined ? [] : [`Partition ${partition} could not be read completely: ${reason}`]
+  })
+}
+
+/** Converts a payload that was read with the content `bytes`. */
+export function toBytes({ kind, text }: RowPayload): Buffer | null {
+  return kind === 'null' ? null : Buffer.from(text, 'base64')
+}
+
+export function toPayloadInput(bytes: Buffer | null) {
+  return bytes === null
+    ? ({ type: 'null' } as const)
+    : ({ type: 'base64', base64: bytes.toString('base64') } as const)
+}

@@ -1,0 +1,96 @@
+/** The `recovery` service: dead letters, and the record at which a group is stuck. */
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
+import { type PayloadPreview, PREVIEW_CHARACTERS, type RecordPreview } from '#contract/messages'
+import { DEAD_LETTER_PAGE_RECORDS, type DeadLetter } from '#contract/recovery'
+import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { MASK } from '../shared/payloads/masker.ts'
+import { readTopicFormats } from '../shared/payloads/topic-formats.ts'
+import type { HeaderRow } from '../shared/records/header-rows.ts'
+import { describeDeadLetter } from './dead-letter-headers.ts'
+import { findDecodingProblem, findDifferences } from './find-differences.ts'
+import { collectRows, type InputOf, type RecoveryContext } from './recovery-context.ts'
+import { sendBack } from './send-back.ts'
+import { positionKey, readSent } from './sent-store.ts'
+import { skipRecord } from './skip-record.ts'
+
+/** Number of records on each side with which a record is compared. */
+const NEIGHBOUR_COUNT = 10
+/** Maximum length of a key, value or error message in the list of dead letters. */
+const LIST_CHARACTERS = 300
+
+export function createRecoveryService(context: RecoveryContext): AppServices['recovery'] {
+  return {
+    deadLetters: (input, { signal }) => listDeadLetters(context, input, signal),
+    sendBack: (input, { signal }) => withAppErrors('Sending back', () => sendBack(context, input, signal)),
+    explainPosition: (input, { signal }) => explainPosition(context, input, signal),
+    skipRecord: (input, { signal }) =>
+      withAppErrors('Skipping the record', () => skipRecord(context, input, signal)),
+  }
+}
+
+async function listDeadLetters(context: RecoveryContext, input: InputOf<'deadLetters'>, signal: AbortSignal) {
+  const { headerNames, ...source } = input
+  const formats = await readTopicFormats(context.workspace, source)
+  const { rows, rest, problems } = await collectRows(
+    context,
+    { ...source, formats, order: 'newest', limit: DEAD_LETTER_PAGE_RECORDS, content: 'preview' },
+    signal,
+  )
+  const notes = [...problems]
+  const sent = await readSent(context.database, { ...source, topicId: rows[0]?.topicId ?? null }, rows).catch(
+    (error: unknown) =>
+      void notes.push(`It is unknown which records were sent back. ${describeError(error)}`),
+  )
+  const letters = rows.map((row): DeadLetter => {
+    const headers = row.headers.map(({ key, value }) => ({
+      key,
+      value: value.text === MASK ? null : value.text.slice(0, LIST_CHARACTERS),
+    }))
+    return {
+      ...toPreview(row, LIST_CHARACTERS),
+      ...describeDeadLetter(headers, headerNames),
+      sent: sent?.get(positionKey(row)) ?? null,
+    }
+  })
+  return { letters, rest, formats, notes }
+}
+
+async function explainPosition(
+  context: RecoveryContext,
+  input: InputOf<'explainPosition'>,
+  signal: AbortSignal,
+) {
+  const { connectionId, topic, partition, offset } = input
+  const formats = await readTopicFormats(context.workspace, input)
+  const selection = { connectionId, topic, formats, partitions: [partition], content: 'whole' as const }
+  const position = { type: 'offset', offset } as const
+  const [earlier, later] = await Promise.all([
+    collectRows(context, { ...selection, to: position, order: 'newest', limit: NEIGHBOUR_COUNT }, signal),
+    collectRows(context, { ...selection, from: position, limit: NEIGHBOUR_COUNT + 1 }, signal),
+  ])
+  const [record, ...laterRows] = later.rows
+  if (later.problems[0] !== undefined && record?.offset !== offset)
+    throw new AppError('broker-error', later.problems[0])
+  // The group has processed the earlier records, so they are the better model. All later records may be broken too.
+  const neighbours =
+    earlier.rows.length >= NEIGHBOUR_COUNT / 2 ? earlier.rows : [...earlier.rows, ...laterRows]
+  return {
+    record: record === undefined ? null : toPreview(record, PREVIEW_CHARACTERS),
+    previousOffset: earlier.rows[0]?.offset ?? null,
+    neighbourCount: neighbours.length,
+    decodingProblem: record === undefined ? null : findDecodingProblem(record, neighbours),
+    differences: record === undefined ? [] : findDifferences(record, neighbours),
+    formats,
+  }
+}
+
+function toPreview(headerRow: HeaderRow, maxCharacters: number): RecordPreview {
+  const { headers: _headers, ...row } = headerRow
+  const shorten = (payload: PayloadPreview): PayloadPreview =>
+    payload.text.length > maxCharacters
+      ? { ...payload, text: payload.text.slice(0, maxCharacters), isTruncated: true }
+      : payload
+  return { ...row, key: shorten(row.key), value: shorten(row.value) }
+}

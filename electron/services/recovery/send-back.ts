@@ -1,0 +1,158 @@
+/** Sends dead letters back. Each requested record is either sent and remembered, or listed as a failure. */
+import { int64FromJson, int64ToJson } from '#broker/base/int64'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import { groupBy } from '#contract/logic/group-by'
+import { runLoggedChange, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { HeaderRow } from '../shared/records/header-rows.ts'
+import { fetchTopicMetadata } from '../shared/records/scan-ranges.ts'
+import { restoreOriginal } from './dead-letter-headers.ts'
+import {
+  type InputOf,
+  listProblems,
+  type RecoveryContext,
+  scanRows,
+  toBytes,
+  toPayloadInput,
+} from './recovery-context.ts'
+import { positionKey, rememberSent } from './sent-store.ts'
+
+type Input = InputOf<'sendBack'>
+type Request = Input['records'][number]
+
+const DELIVERY_TIMEOUT_MS = 15_000
+
+export async function sendBack(context: RecoveryContext, input: Input, signal: AbortSignal) {
+  const { connectionId, topic, records, editedValue } = input
+  if (editedValue !== undefined && records.length > 1)
+    throw new AppError('invalid-input', 'Only one record can be edited at a time.')
+  if (editedValue !== undefined && context.access.address(connectionId).masking !== undefined)
+    throw new AppError(
+      'invalid-input',
+      'An edited value could contain masked text. Turn masking off and edit it again.',
+    )
+  const partitionCounts = new Map<string, number>()
+  for (const target of new Set(records.map(({ targetTopic }) => targetTopic))) {
+    if (target === topic)
+      throw new AppError('invalid-input', `${topic} is the dead letter topic itself. Choose another topic.`)
+    const metadata = await withAppErrors(`Sending to ${target}`, () =>
+      fetchTopicMetadata(context.access.client(connectionId), target, {
+        signal,
+        isFresh: true,
+      }),
+    )
+    partitionCounts.set(target, metadata.partitions.length)
+  }
+  const outcome = ({ sentCount, failures }: Awaited<ReturnType<typeof sendRecords>>) => ({
+    after: `${sentCount} of ${records.length} to ${[...partitionCounts.keys()].join(', ')}`,
+    error: failures[0]?.message ?? null,
+  })
+  return runLoggedChange(
+    context.access,
+    { connectionId, objectName: topic, log: { action: 'Send back dead letters', command: null, outcome } },
+    () => sendRecords(context, input, partitionCounts),
+  )
+}
+
+/** Cannot be cancelled, because the caller would not know which records were written. */
+async function sendRecords(
+  context: RecoveryContext,
+  input: Input,
+  partitionCounts: ReadonlyMap<string, number>,
+) {
+  const { connectionId, topic, topicId, editedValue } = input
+  const { signal } = new AbortController()
+  const unread = new Map(input.records.map((request) => [positionKey(request), request]))
+  const ranges = [...groupBy(input.records, ({ partition }) => partition)].map(([partition, requests]) => {
+    const offsets = requests.map(({ offset }) => offset)
+    return { partition, from: Math.min(...offsets), to: Math.max(...offsets) + 1 }
+  })
+  const failures: (Request & { message: string })[] = []
+  const sent: Request[] = []
+  const producer = context.access.client(connectionId).producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
+  const send = async (row: HeaderRow) => {
+    const request = unread.get(positionKey(row))
+    if (request === undefined || row.topicId !== topicId) return
+    unread.delete(positionKey(row))
+    const { targetTopic } = request
+    const record = toOriginalRecord(row, input, {
+      topic: targetTopic,
+      partitionCount: partitionCounts.get(targetTopic) ?? 0,
+    })
+    try {
+      if (editedValue === undefined) await producer.send(record)
+      else await sendEdited(context, record, { ...input, editedValue })
+      sent.push(request)
+    } catch (error) {
+      failures.push({ ...request, message: describeError(error) })
+    }
+  }
+  let readProblem: string | undefined
+  try {
+    const selection = {
+      connectionId,
+      topic,
+      ranges,
+      limit: Number.MAX_SAFE_INTEGER,
+      content: 'bytes',
+    } as const
+    for await (const event of scanRows(context, selection, signal)) {
+      if (event.type === 'records') await Promise.all(event.records.map(send))
+      else if (event.type === 'progress') [readProblem] = listProblems(event)
+    }
+  } catch (error) {
+    readProblem = describeError(error)
+  } finally {
+    await producer.close()
+  }
+  for (const request of unread.values())
+    failures.push({ ...request, message: readProblem ?? `The record no longer exists in ${topic}.` })
+  const storageProblem = await rememberSent(
+    context.database,
+    { ...input, atMs: context.clock.nowMs() },
+    sent,
+  ).then(() => null, describeError)
+  return { sentCount: sent.length, failures, storageProblem }
+}
+
+function toOriginalRecord(
+  row: HeaderRow,
+  { headerNames, keepsTimestamps }: Input,
+  { topic, partitionCount }: { readonly topic: string; readonly partitionCount: number },
+) {
+  const original = restoreOriginal(
+    row.headers.map(({ key, value }) => ({ key, value: toBytes(value) })),
+    headerNames,
+  )
+  const partition = Number(original.partition ?? -1)
+  const timestampMs = original.timestampMs ?? int64FromJson(row.timestampMs)
+  return {
+    topic,
+    partition: original.topic === topic && partition >= 0 && partition < partitionCount ? partition : null,
+    key: toBytes(row.key),
+    value: toBytes(row.value),
+    headers: original.headers,
+    ...(keepsTimestamps && timestampMs >= 0 ? { timestampMs } : {}),
+  }
+}
+
+/** The `producing` service encodes the text with its schema or format. */
+function sendEdited(
+  { services }: RecoveryContext,
+  record: ReturnType<typeof toOriginalRecord>,
+  { connectionId, editedValue }: Input & { readonly editedValue: NonNullable<Input['editedValue']> },
+) {
+  return services.producing.send(
+    {
+      connectionId,
+      topic: record.topic,
+      partition: record.partition,
+      key: toPayloadInput(record.key),
+      value: editedValue,
+      headers: record.headers.map(({ key, value }) => ({ key, value: toPayloadInput(value) })),
+      timestampMs: record.timestampMs === undefined ? null : int64ToJson(record.timestampMs),
+      compression: 'none',
+    },
+    new AbortController(),
+  )
+}
