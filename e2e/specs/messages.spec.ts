@@ -171,6 +171,8 @@ test('lists the changes between records with the same key, and filters by a fiel
   await inspector.getByRole('button', { name: 'Records with this key' }).click()
   const keyHistory = inspector.getByRole('region', { name: 'Records with this key' })
   await expect(keyHistory.getByRole('status')).toHaveText(/^[1-9][0-9]* records?$/)
+  const olderButton = keyHistory.getByRole('button', { name: /^\d+ older$/ })
+  if (await olderButton.isVisible()) await olderButton.click()
   await expect(keyHistory.getByRole('button').last()).toContainText('created')
   const field = inspector.getByRole('treeitem').filter({ hasText: 'updatedAt' }).last()
   await field.hover()

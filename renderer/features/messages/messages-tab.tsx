@@ -28,6 +28,7 @@ import { ScanStatusBar } from './run/scan-status-bar.tsx'
 import { ScanNotes } from './scan-notes.tsx'
 import { formatScanSummary } from './scan-summary.ts'
 import { UnknownFieldNotes } from './unknown-field-note.tsx'
+import { useComparison } from './use-comparison.tsx'
 import { useCopyAs } from './use-copy-as.ts'
 import { type MessageBrowserState, useMessages } from './use-messages.ts'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from './view.ts'
@@ -173,6 +174,7 @@ function RecordsPane({
   const inspector = useInspector()
   const autoOpenInspector = useAutoOpenInspector()
   const copyAs = useCopyAs(topic, messages.formats)
+  const comparison = useComparison(topic, messages.formats)
   const { setOpen } = inspector
   const menu = useMemo(
     () => ({
@@ -181,8 +183,9 @@ function RecordsPane({
       addColumn: columns.add,
       removeColumn: columns.remove,
       copyAs,
+      compareEntries: comparison.menuEntries,
     }),
-    [setOpen, actions, columns.add, columns.remove, copyAs],
+    [setOpen, actions, columns.add, columns.remove, comparison.menuEntries, copyAs],
   )
   const activate = useCallback(
     (row: RecordPreview | null) => {
@@ -226,6 +229,7 @@ function RecordsPane({
       />
       <RecreatedTopicNote topic={topic} rows={scan.model.rows} onRefresh={refresh} />
       <ScanNotes scan={scan} partitionCount={partitionCount} onRetry={refresh} />
+      {comparison.dialog}
     </div>
   )
 }

@@ -21,6 +21,7 @@ export interface RecordMenuActions {
   readonly addColumn: (path: FieldPath) => void
   readonly removeColumn: (path: FieldPath) => void
   readonly copyAs: CopyAs
+  readonly compareEntries: (row: RecordPreview) => readonly MenuEntry[]
 }
 
 export function recordMenu(
@@ -40,6 +41,7 @@ export function recordMenu(
   return [
     ...cellMenuEntries(row, clickedCell, actions),
     { id: 'open', label: 'Open in the inspector', shortcut: 'Enter', onSelect: actions.openInspector },
+    ...actions.compareEntries(row),
     'divider',
     createCopyEntry('copy-value', 'Copy value', row.value.text),
     createCopyEntry('copy-key', 'Copy key', row.key.text),

@@ -1,19 +1,29 @@
 /** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
+import type { FieldChange } from '../../../domain/records/json-differences.ts'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { Timestamp } from '../../../domain/values/values.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { useFilterActions } from '../filter-actions.ts'
-import { compareRecordValues, type FieldChange, type RecordValueChange } from './field-changes.ts'
+import { useComparison } from '../use-comparison.tsx'
 import { useKeyHistory } from './use-key-history.ts'
+import { compareRecordValues, type RecordValueChange } from './value-change.ts'
 import './key-history.css'
+
+/** Number of records that are listed until the user asks for the older ones. */
+const INITIAL_ROW_COUNT = 10
 
 /** Scans the record's partition on mount. The scan can be slow if the partition is large. */
 export function KeyHistory({ record }: { readonly record: RecordDetail }) {
   const { rows, state, error, hasMore } = useKeyHistory(record)
-  const { select } = useFilterActions()
+  const { select, formats } = useFilterActions()
+  const comparison = useComparison(record.topic, formats)
+  const [showsAll, setShowsAll] = useState(false)
+  const olderRow = rows.find(({ offset }) => offset < record.offset)
+  const isSelectionHidden = rows.findIndex(({ offset }) => offset === record.offset) >= INITIAL_ROW_COUNT
+  const visibleRows = showsAll || isSelectionHidden ? rows : rows.slice(0, INITIAL_ROW_COUNT)
   const sectionRef = useRef<HTMLElement>(null)
   const hasRows = rows.length > 0
   useEffect(() => {
@@ -31,10 +41,20 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
               ? `newest ${recordCountText}`
               : recordCountText}
         </span>
+        {olderRow !== undefined && (
+          <button
+            type="button"
+            className="record-link"
+            title="Compare with the previous record of this key"
+            onClick={() => comparison.open(olderRow, record)}
+          >
+            Compare
+          </button>
+        )}
       </h3>
       {error !== null && <p role="alert">{errorMessage(error)}</p>}
       <ol>
-        {rows.map((row, index) => (
+        {visibleRows.map((row, index) => (
           <li key={row.offset}>
             <button
               type="button"
@@ -50,6 +70,12 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
           </li>
         ))}
       </ol>
+      {visibleRows.length < rows.length && (
+        <button type="button" className="record-link" onClick={() => setShowsAll(true)}>
+          {rows.length - visibleRows.length} older
+        </button>
+      )}
+      {comparison.dialog}
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { ChevronDown, CopyPlus } from 'lucide-react'
+import { ChevronDown, CopyPlus, GitCompareArrows } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { MAX_VALUE_BYTES } from '#contract/values'
@@ -10,14 +10,15 @@ import { topicQueries } from '../../../domain/requests/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { timestampAsText } from '../../../lib/record-time.ts'
-import { Button } from '../../../ui/button.tsx'
+import { Button, IconButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { Skeleton, useDelayedFlag } from '../../../ui/skeleton.tsx'
 import { Inspector } from '../../../ui/slots.tsx'
 import { useFilterActions } from '../filter-actions.ts'
+import { useComparison } from '../use-comparison.tsx'
 import { copyAsEntries, TOO_MANY_HEADERS_REASON, useCopyAs } from '../use-copy-as.ts'
 import { PayloadView, savePayload } from './payload-view.tsx'
-import { RecordProperties } from './record-properties.tsx'
+import { type HistoryChoice, RecordProperties } from './record-properties.tsx'
 import { partialRecordQuery, type RecordAddress, recordQuery } from './record-query.ts'
 import './inspector.css'
 
@@ -29,6 +30,7 @@ export interface RecordInspectorProps {
 
 /** Shows the selected record: its value on one side, and its key, timestamp and headers on the other. */
 export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProps) {
+  const [keyText, show] = useState<string | null>(null)
   if (row === null) return null
   return (
     <Inspector
@@ -42,6 +44,7 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
         key={`${row.partition}@${row.offset}`}
         topic={topic}
         row={row}
+        history={{ keyText, show }}
         onEditAsNew={onEditAsNew}
       />
     </Inspector>
@@ -66,11 +69,17 @@ function useRefetchIfTopicReplaced({ topic, topicId }: RecordAddress, refetch: (
   }, [topicId, currentTopicId, refetch])
 }
 
-function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { readonly row: RecordPreview }) {
+function LoadedRecord({
+  topic,
+  row,
+  history,
+  onEditAsNew,
+}: RecordInspectorProps & { readonly row: RecordPreview; readonly history: HistoryChoice }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const { formats } = useFilterActions()
   const copyAs = useCopyAs(topic, formats)
+  const comparison = useComparison(topic, formats)
   const { topicId, partition, offset } = row
   const address = { topic, topicId, partition, offset, formats }
   const partialQuery = useQuery(partialRecordQuery(client, connectionId, address))
@@ -129,6 +138,13 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
                     Copy <ChevronDown size={12} />
                   </Button>
                 </MenuButton>
+                <MenuButton position="bottom-end" label="Compare" entries={comparison.menuEntries(row)}>
+                  <IconButton
+                    isSmall
+                    label="Compare with another record"
+                    icon={<GitCompareArrows size={14} />}
+                  />
+                </MenuButton>
                 <Button
                   isSmall
                   icon={<CopyPlus size={13} />}
@@ -143,8 +159,9 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
             }
           />
         </div>
-        <RecordProperties record={record} fileName={fileNameOf(record)} />
+        <RecordProperties record={record} fileName={fileNameOf(record)} history={history} />
       </div>
+      {comparison.dialog}
     </div>
   )
 }

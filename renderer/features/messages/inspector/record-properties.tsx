@@ -14,16 +14,26 @@ export interface RecordPropertiesProps {
   readonly fileName: string
 }
 
+/** The key whose history is open. It stays open while the user selects other records with this key. */
+export interface HistoryChoice {
+  readonly keyText: string | null
+  readonly show: (keyText: string | null) => void
+}
+
 /** Shows the key, headers and metadata of a record, but not its value. */
-export function RecordProperties({ record, fileName }: RecordPropertiesProps) {
+export function RecordProperties({
+  record,
+  fileName,
+  history,
+}: RecordPropertiesProps & { readonly history: HistoryChoice }) {
   const { key, value, producerId } = record
-  const [showsHistory, setShowsHistory] = useState(false)
+  const showsHistory = key.text !== null && key.text === history.keyText
   return (
     <div className="record-facts">
       <dl>
         <PayloadRow label="Key" payload={key} partLabel="key" fileName={`${fileName}-key`}>
           {key.text !== null && key.text !== '' && !showsHistory && (
-            <button type="button" className="record-link" onClick={() => setShowsHistory(true)}>
+            <button type="button" className="record-link" onClick={() => history.show(key.text)}>
               Records with this key
             </button>
           )}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PayloadPreview } from '#contract/messages'
-import { compareRecordValues } from './field-changes.ts'
+import { compareRecordValues } from './value-change.ts'
 
 const jsonPreview = (text: string): PayloadPreview => ({
   kind: 'json',
@@ -18,7 +18,7 @@ describe('the change between two records with the same key', () => {
       type: 'fields',
       fields: [
         { path: ['id'], before: '9007199254740992', after: '9007199254740993' },
-        { path: ['state', 'name'], before: 'new', after: 'paid' },
+        { path: ['state', 'name'], before: '"new"', after: '"paid"' },
         { path: ['added'], before: null, after: 'true' },
         { path: ['old'], before: '1', after: null },
       ],

@@ -1,0 +1,23 @@
+/** Finds the differences between two records with the same key. */
+import type { PayloadPreview } from '#contract/messages'
+import { type FieldChange, findJsonDifferences } from '../../../domain/records/json-differences.ts'
+
+/**
+ * How the value of a key changed. The type `fields` lists the differences between two JSON values. The type `replaced`
+ * means that the values cannot be compared, because one of them is truncated or is not JSON.
+ */
+export type RecordValueChange =
+  | { readonly type: 'fields'; readonly fields: readonly FieldChange[] }
+  | { readonly type: 'deleted' | 'created' | 'replaced' | 'same' }
+
+/** Compares the values of two records. `before` is null if there is no earlier record with this key. */
+export function compareRecordValues(before: PayloadPreview | null, after: PayloadPreview): RecordValueChange {
+  if (after.kind === 'null') return { type: 'deleted' }
+  if (before === null || before.kind === 'null') return { type: 'created' }
+  if (before.text === after.text && before.sizeBytes === after.sizeBytes && !after.isTruncated)
+    return { type: 'same' }
+  const isComparable = [before, after].every(({ kind, isTruncated }) => kind === 'json' && !isTruncated)
+  if (!isComparable) return { type: 'replaced' }
+  const fields = findJsonDifferences(before.text, after.text)
+  return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields }
+}
