@@ -4,6 +4,7 @@ import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
 import { copyFeature } from '../features/copy/index.tsx'
+import { deadLettersFeature } from '../features/dead-letters/index.tsx'
 import { groupsFeature } from '../features/groups/index.tsx'
 import { localClusterFeature } from '../features/local-cluster/index.tsx'
 import { messagesFeature } from '../features/messages/index.ts'
@@ -27,6 +28,7 @@ export const features: readonly Feature[] = [
   aclsFeature,
   localClusterFeature,
   messagesFeature,
+  deadLettersFeature,
   copyFeature,
   metricsFeature,
   offsetResetFeature,

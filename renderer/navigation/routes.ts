@@ -26,6 +26,7 @@ export const pageRoutes = {
   overview: { name: 'overview', path: '/c/$connectionId/overview' },
   topics: { name: 'topics', path: '/c/$connectionId/topics' },
   topic: { name: 'topic', path: '/c/$connectionId/topics/$topic' },
+  deadLetters: { name: 'deadLetters', path: '/c/$connectionId/topics/$topic/dead-letters' },
   groups: { name: 'groups', path: '/c/$connectionId/groups' },
   group: { name: 'group', path: '/c/$connectionId/groups/$groupId' },
   schemas: { name: 'schemas', path: '/c/$connectionId/schemas' },
@@ -39,7 +40,14 @@ export const pageRoutes = {
 } as const satisfies Record<string, PageRoute>
 
 /** The tabs on the topic page. These are the values of the `tab` search parameter. */
-export type TopicTab = 'messages' | 'partitions' | 'configuration' | 'consumers' | 'access'
+export type TopicTab =
+  | 'messages'
+  | 'partitions'
+  | 'configuration'
+  | 'consumers'
+  | 'access'
+  | 'statistics'
+  | 'latest'
 
 /** The tabs on the subject page of the schema registry. */
 export type SchemaTab = 'versions' | 'evolve' | 'references' | 'usage'
@@ -55,6 +63,9 @@ export const routes = {
     topic: string,
     search: { readonly tab?: TopicTab } & PageSearch = {},
   ): Target => linkTo(pageRoutes.topic, { connectionId, topic }, search),
+  /** The records of a dead letter topic, grouped by cause. */
+  deadLetters: (connectionId: string, topic: string): Target =>
+    linkTo(pageRoutes.deadLetters, { connectionId, topic }),
   groups: (connectionId: string, search: PageSearch = {}): Target =>
     linkTo(pageRoutes.groups, { connectionId }, search),
   group: (connectionId: string, groupId: string, search: PageSearch = {}): Target =>

@@ -40,12 +40,14 @@ import { MembersPanel } from './members-panel.tsx'
 import { type GroupTableRow, partitionKey } from './partition-rows.ts'
 import { PartitionsTable } from './partitions-table.tsx'
 import { type GroupSelection, SelectionInspector } from './selection-inspector.tsx'
+import { StuckTab } from './stuck/stuck-tab.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
 
-const SearchParams = z.object({ tab: z.enum(['lag', 'access']).catch('lag') })
+const SearchParams = z.object({ tab: z.enum(['lag', 'stuck', 'access']).catch('lag') })
 const TABS = [
   { value: 'lag', label: 'Lag' },
+  { value: 'stuck', label: 'Why stuck?' },
   { value: 'access', label: 'Access' },
 ] as const
 
@@ -135,6 +137,11 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
           <ResourceAccess type="GROUP" name={groupId} />
         ) : isUnavailable ? (
           <GroupFailure groupId={groupId} detailStream={detailStream} />
+        ) : tab === 'stuck' ? (
+          <>
+            <OutdatedNotice detailStream={detailStream} />
+            {detail !== undefined && <StuckTab detail={detail} />}
+          </>
         ) : (
           <div className="group-fit">
             <OutdatedNotice detailStream={detailStream} />

@@ -38,6 +38,15 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
   const { readOnlyReason } = useGuardedAction()
   return [
     {
+      id: 'group.stuck',
+      title: 'Why is this group stuck?',
+      keywords: 'poison pill skip record consumer',
+      run: {
+        kind: 'Group',
+        onChoose: (groupId) => openPage(routes.group(connectionId, groupId, { tab: 'stuck' })),
+      },
+    },
+    {
       id: 'group.reset',
       title: 'Reset offsets of group…',
       keywords: 'rewind seek consumer',

@@ -25,12 +25,18 @@ import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { ConfigurationTab } from './configuration-tab.tsx'
 import { ConsumersTab } from './consumers-tab.tsx'
 import { PartitionsTab } from './partitions-tab.tsx'
+import { LatestValuesTab } from './statistics/latest-values-tab.tsx'
+import { StatisticsTab } from './statistics/statistics-tab.tsx'
 import { TopicFailure } from './topic-failure.tsx'
 import { calculateTopicTotals, describeTopicHealth, type Total } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
+const DEAD_LETTER_TOPIC_PATTERN = /dead[._-]?letter|(^|[._-])dl[qt]($|[._-])/i
+
 const SearchParams = z.object({
-  tab: z.enum(['messages', 'partitions', 'configuration', 'consumers', 'access']).catch('messages'),
+  tab: z
+    .enum(['messages', 'partitions', 'configuration', 'consumers', 'access', 'statistics', 'latest'])
+    .catch('messages'),
   /** Whether the Messages tab shows the Produce panel. */
   produce: z.boolean().catch(false),
   /** The dialog to open. The command palette sets this parameter. */
@@ -72,6 +78,9 @@ function TopicPageContent({ name }: { readonly name: string }) {
               onChange={(next) => setSearch({ tab: next })}
               options={[
                 { value: 'messages', label: 'Messages' },
+                ...(detail?.cleanupPolicy?.includes('compact') === true || tab === 'latest'
+                  ? [{ value: 'latest', label: 'Latest per key' } as const]
+                  : []),
                 {
                   value: 'partitions',
                   label: 'Partitions',
@@ -80,6 +89,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
                 { value: 'configuration', label: 'Configuration' },
                 { value: 'consumers', label: 'Consumers' },
                 { value: 'access', label: 'Access' },
+                { value: 'statistics', label: 'Statistics' },
               ]}
             />
           </>
@@ -163,6 +173,10 @@ function TabContent({
       return <ConfigurationTab name={name} />
     case 'consumers':
       return <ConsumersTab name={name} />
+    case 'statistics':
+      return detail && <StatisticsTab detail={detail} />
+    case 'latest':
+      return detail && <LatestValuesTab detail={detail} />
     case 'access':
       return <ResourceAccess type="TOPIC" name={name} />
   }
@@ -191,6 +205,9 @@ function TopicSummaryLine({
   return (
     <>
       {detail.isInternal && <Badge>internal</Badge>}
+      {DEAD_LETTER_TOPIC_PATTERN.test(name) && (
+        <PageLink to={routes.deadLetters(connectionId, name)}>Dead letters</PageLink>
+      )}
       {subjects.map((subject) => (
         <PageLink key={subject} title={subject} to={routes.schema(connectionId, subject)}>
           {subject.endsWith('-key') ? 'Key schema' : 'Schema'}

@@ -5,6 +5,7 @@ import {
   Eraser,
   FileText,
   Layers,
+  MailWarning,
   Settings2,
   SplitSquareHorizontal,
   Trash2,
@@ -84,12 +85,20 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
       icon: <ArrowRightLeft size={14} />,
       onSelect: () => openCopy({ topic: topic.name }),
     }
-    if (readOnlyReason !== null) return [copyEntry, copyRecordsEntry, 'divider', { caption: readOnlyReason }]
+    const deadLettersEntry: MenuEntry = {
+      id: 'deadLetters',
+      label: 'Show as dead letters',
+      icon: <MailWarning size={14} />,
+      onSelect: () => openPage(routes.deadLetters(connectionId, topic.name)),
+    }
+    if (readOnlyReason !== null)
+      return [copyEntry, deadLettersEntry, copyRecordsEntry, 'divider', { caption: readOnlyReason }]
     const createDialogOpener = (dialog: 'empty' | 'addPartitions' | 'clone') => () =>
       setActiveDialog({ dialog, ...topic })
     const internalTopicReason = topic.isInternal ? 'Kafka stores its own state in this topic.' : null
     return [
       copyEntry,
+      deadLettersEntry,
       copyRecordsEntry,
       {
         id: 'import',

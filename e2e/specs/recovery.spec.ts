@@ -1,0 +1,59 @@
+/** Follows a bad record from a stuck group to a dead letter topic and back, and opens the statistics of a topic. */
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { nodeRow } from '../screens/local-cluster.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
+import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+
+test('skips a broken record, undoes the skip, and sends the repaired copy back', async ({
+  loupe: { page },
+}) => {
+  await waitForLocalCluster(page)
+  const address = await nodeRow(page, 'Broker 1')
+    .getByText(/^127\.0\.0\.1:\d+$/)
+    .textContent()
+  await withKafkaClient(address ?? '', async (client) => {
+    await createTopic(client, {
+      name: 'invoices',
+      values: ['{"id":1}', '{"id":2}', '{"id":'].map((text) => Buffer.from(text)),
+    })
+    await client.admin.alterGroupOffsets('billing', [
+      { topic: 'invoices', partition: 0, offset: 2, metadata: '' },
+    ])
+  })
+  const dialog = page.getByRole('dialog')
+  await goToRoute(page, '#/c/local/groups/billing?tab=stuck')
+  const partition = page.getByRole('region', { name: 'invoices-0' })
+  await expect(partition).toContainText('The value is not valid JSON.')
+  await saveScreenshotVariants(page, 'stuck')
+  await partition.getByRole('button', { name: 'Compare with previous' }).click()
+  await expect(dialog.getByRole('row').last()).toHaveText('Value{"id":2}{"id":')
+  await page.keyboard.press('Escape')
+  await partition.getByRole('button', { name: 'Skip this record…' }).click()
+  await dialog.getByRole('button', { name: 'Skip', exact: true }).click()
+  await expect(page.getByText('No partition is stuck')).toBeVisible()
+  await saveScreenshotVariants(page, 'stuck-skipped')
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expect(partition).toBeVisible()
+  await expectAccessible(page)
+
+  await page.getByRole('link', { name: 'invoices.dead-letters' }).click()
+  await expect(page.getByRole('navigation', { name: 'Causes' })).toContainText(
+    'Skipped for the group billing',
+  )
+  await page.getByRole('gridcell', { name: 'waiting' }).click()
+  await page.getByRole('button', { name: 'Edit and send back…' }).click()
+  await dialog.getByRole('textbox', { name: 'Value' }).fill('{"id":3}')
+  await dialog.getByRole('button', { name: 'Send back' }).click()
+  await expect(dialog).toContainText('Sent 1 of 1 record.')
+  await dialog.getByRole('button', { name: 'Done' }).click()
+  await expect(page.getByRole('gridcell', { name: 'sent back' })).toBeVisible()
+  await expectAccessible(page)
+
+  await goToRoute(page, '#/c/local/topics/invoices?tab=statistics')
+  await expect(page.getByRole('region', { name: 'Fields' }).getByRole('row', { name: /^id/ })).toContainText(
+    /BIGINT.*25/,
+  )
+  await expectAccessible(page)
+})

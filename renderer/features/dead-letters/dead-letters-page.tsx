@@ -1,0 +1,188 @@
+import { RefreshCw, Undo2 } from 'lucide-react'
+import { useState } from 'react'
+import type { DeadLetter } from '#contract/recovery'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useMaskingKey } from '../../domain/records/use-masking.ts'
+import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { PageLink, useCurrentPage } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { DataTable } from '../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { MiddleTruncatedText } from '../../ui/middle-truncated-text.tsx'
+import { Page, Stat } from '../../ui/page.tsx'
+import { useInspector } from '../../ui/slots.tsx'
+import { CauseList } from './cause-list.tsx'
+import { LETTER_COLUMNS } from './columns.tsx'
+import { HeaderNamesDialog } from './header-names-dialog.tsx'
+import { LetterInspector } from './letter-inspector.tsx'
+import { SendBackDialog, type SendBackRequest } from './send-back-dialog.tsx'
+import { type DeadLettersState, letterKey, useDeadLetters } from './use-dead-letters.ts'
+import './dead-letters.css'
+
+const NO_KEYS: ReadonlySet<string> = new Set()
+
+export function DeadLettersPage() {
+  const topic = useCurrentPage().params['topic'] ?? ''
+  // The key discards an edit of a masked value when masking changes.
+  return <DeadLetters key={`${useConnectionId()} ${topic} ${useMaskingKey()}`} topic={topic} />
+}
+
+function DeadLetters({ topic }: { readonly topic: string }) {
+  const connectionId = useConnectionId()
+  const state = useDeadLetters(topic)
+  const { query, letters, causes, formats, headerNames } = state
+  const { readOnlyReason } = useGuardedAction()
+  const inspector = useInspector()
+  const [causeId, setCauseId] = useState<string | null>(null)
+  const [selected, setSelected] = useState(NO_KEYS)
+  const [active, setActive] = useState<DeadLetter | null>(null)
+  const [request, setRequest] = useState<SendBackRequest | null>(null)
+  const [isNamingHeaders, setNamingHeaders] = useState(false)
+  const cause = causes.find(({ id }) => id === causeId)
+  const rows = cause?.letters ?? letters
+  const lettersToSend = rows.filter((row) =>
+    selected.size > 0 ? selected.has(letterKey(row)) : row.sent === null,
+  )
+  return (
+    <Page
+      title={<MiddleTruncatedText text={topic} />}
+      isTitleMonospaced
+      summary={
+        query.data !== undefined && (
+          <>
+            <Stat label={letters.length === 1 ? 'dead letter' : 'dead letters'}>
+              {formatInteger(letters.length)}
+            </Stat>
+            <Stat label="sent back">{formatInteger(letters.filter(({ sent }) => sent !== null).length)}</Stat>
+            <PageLink to={routes.topic(connectionId, topic)}>Open the topic</PageLink>
+          </>
+        )
+      }
+      actions={
+        <>
+          <IconButton label="Refresh" icon={<RefreshCw size={14} />} onClick={() => void query.refetch()} />
+          <Button onClick={() => setNamingHeaders(true)}>Headers…</Button>
+          <Button
+            variant="primary"
+            isBusy={query.isFetching}
+            icon={<Undo2 size={13} aria-hidden="true" />}
+            disabledReason={
+              readOnlyReason ??
+              (query.isError ? 'Refresh the list first.' : null) ??
+              (lettersToSend.length === 0 ? 'No record is waiting. Select records to send them again.' : null)
+            }
+            onClick={() => setRequest({ letters: lettersToSend })}
+          >
+            Send back {formatInteger(lettersToSend.length)}
+            {selected.size > 0 && ' selected'}…
+          </Button>
+        </>
+      }
+    >
+      <Notices state={state} onNameHeaders={() => setNamingHeaders(true)} />
+      {query.isError && query.data === undefined ? (
+        <LoadFailure what="The dead letters" error={query.error} onRetry={() => void query.refetch()} />
+      ) : query.isSuccess && letters.length === 0 ? (
+        <EmptyState title="No dead letters">
+          Records that a consumer writes to {topic} appear here, grouped by cause.
+        </EmptyState>
+      ) : (
+        <div className="dead-letters">
+          <CauseList
+            causes={causes}
+            value={cause?.id ?? null}
+            onChange={(id) => {
+              setCauseId(id)
+              setSelected(NO_KEYS)
+            }}
+          />
+          <DataTable
+            label={`Dead letters of ${topic}`}
+            storageKey="dead-letters"
+            rows={rows}
+            rowKey={letterKey}
+            columns={LETTER_COLUMNS}
+            isLoading={query.isPending}
+            selection={{ selected, onChange: setSelected }}
+            onActiveChange={(row) => {
+              setActive(row)
+              if (row !== null && active === null) inspector.setOpen(true)
+            }}
+            onOpen={() => inspector.setOpen(true)}
+            onPreview={inspector.toggle}
+          />
+        </div>
+      )}
+      {active !== null && (
+        <LetterInspector
+          location={{ ...active, connectionId, topic, formats }}
+          onSend={(edit) =>
+            setRequest({ letters: letters.filter((row) => letterKey(row) === letterKey(active)), edit })
+          }
+        />
+      )}
+      {request !== null && (
+        <SendBackDialog
+          {...request}
+          topic={topic}
+          headerNames={headerNames}
+          onSent={() => {
+            setSelected(NO_KEYS)
+            void query.refetch()
+          }}
+          onClose={() => setRequest(null)}
+        />
+      )}
+      {isNamingHeaders && (
+        <HeaderNamesDialog
+          names={headerNames}
+          onSave={state.saveHeaderNames}
+          onClose={() => setNamingHeaders(false)}
+        />
+      )}
+    </Page>
+  )
+}
+
+function Notices({
+  state,
+  onNameHeaders,
+}: {
+  readonly state: DeadLettersState
+  readonly onNameHeaders: () => void
+}) {
+  const { query, letters, notes, canLoadMore } = state
+  const refreshErrors =
+    query.isError && query.data !== undefined ? [`Out of date: ${errorMessage(query.error)}`] : []
+  return (
+    <>
+      {[...refreshErrors, ...notes].map((note) => (
+        <p key={note} className="notice-strip" role="alert">
+          {note}
+        </p>
+      ))}
+      {letters.length > 0 &&
+        letters.every(({ originalTopic, cause }) => originalTopic === null && cause === null) && (
+          <p className="notice-strip" role="status">
+            No record has the headers of Kafka Connect, Kafka Streams or Spring.
+            <Button isSmall onClick={onNameHeaders}>
+              Name the headers…
+            </Button>
+          </p>
+        )}
+      {query.hasNextPage && (
+        <p className="notice-strip" role="status">
+          Only the newest {plural(letters.length, 'record')} are loaded.
+          {canLoadMore && (
+            <Button isSmall isBusy={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
+              Load older
+            </Button>
+          )}
+        </p>
+      )}
+    </>
+  )
+}

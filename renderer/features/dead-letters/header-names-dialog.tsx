@@ -1,0 +1,55 @@
+import { useState } from 'react'
+import type { DeadLetterHeaders } from '#contract/recovery'
+import { Dialog, DialogFooter } from '../../ui/dialog.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+
+const FIELDS = [
+  ['topic', 'Header with the original topic'],
+  ['cause', 'Header with the cause'],
+  ['message', 'Header with the error message'],
+] as const
+
+interface HeaderNamesDialogProps {
+  readonly names: DeadLetterHeaders | null
+  readonly onSave: (names: DeadLetterHeaders | null) => void
+  readonly onClose: () => void
+}
+
+export function HeaderNamesDialog({ names, onSave, onClose }: HeaderNamesDialogProps) {
+  const [draft, setDraft] = useState(names ?? { topic: '', cause: '', message: '' })
+  const save = () => {
+    const trimmedNames = {
+      topic: draft.topic.trim(),
+      cause: draft.cause.trim(),
+      message: draft.message.trim(),
+    }
+    onSave(Object.values(trimmedNames).some(Boolean) ? trimmedNames : null)
+    onClose()
+  }
+  return (
+    <Dialog
+      isOpen
+      title="Dead letter headers"
+      onClose={onClose}
+      onSubmit={save}
+      footer={<DialogFooter confirmLabel="Save" onCancel={onClose} />}
+    >
+      <p>
+        Loupe recognises the headers of Kafka Connect, Kafka Streams and Spring. If your application writes
+        others, name them here. They are removed from a record that you send back.
+      </p>
+      {FIELDS.map(([field, label]) => (
+        <TextField
+          key={field}
+          label={label}
+          placeholder="Automatic"
+          isData
+          maxLength={4_096}
+          autoFocus={field === 'topic'}
+          value={draft[field]}
+          onChange={(name) => setDraft({ ...draft, [field]: name })}
+        />
+      ))}
+    </Dialog>
+  )
+}

@@ -1,0 +1,183 @@
+import { useEffect, useRef, useState } from 'react'
+import { groupBy } from '#contract/logic/group-by'
+import type { PayloadInput } from '#contract/producing'
+import { type DeadLetter, type DeadLetterHeaders, MAX_SEND_BACK_RECORDS } from '#contract/recovery'
+import { TopicName } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnection, useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { Button } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
+import { Progress } from '../../ui/progress.tsx'
+import { Checkbox, TextArea, TextField } from '../../ui/text-field.tsx'
+
+const MAX_LISTED_PROBLEMS = 20
+
+export type EditedValue = Extract<PayloadInput, { type: 'text' }>
+
+export interface SendBackRequest {
+  readonly letters: readonly DeadLetter[]
+  /** The value of a single record, for the user to edit. */
+  readonly edit?: EditedValue | undefined
+}
+
+interface SendBackDialogProps extends SendBackRequest {
+  readonly topic: string
+  readonly headerNames: DeadLetterHeaders | null
+  readonly onSent: () => void
+  readonly onClose: () => void
+}
+
+export function SendBackDialog(props: SendBackDialogProps) {
+  const { topic, letters, edit, onClose } = props
+  const { guard } = useConnection()
+  const [otherTopic, setOtherTopic] = useState('')
+  const [text, setText] = useState(edit?.text ?? '')
+  const [keepsTimestamps, setKeepsTimestamps] = useState(true)
+  const [formProblem, setFormProblem] = useState<string | null>(null)
+  const { run, start, stop } = useSendBack(props)
+  const targetOf = ({ originalTopic }: DeadLetter) => otherTopic.trim() || (originalTopic ?? '')
+  const submit = () => {
+    const hasTargets = letters.every((letter) => TopicName.safeParse(targetOf(letter)).success)
+    setFormProblem(hasTargets ? null : 'Not every record has a valid target. Enter the name of a topic.')
+    const editedValue = edit === undefined || text === edit.text ? undefined : { ...edit, text }
+    if (hasTargets) void start({ targetOf, keepsTimestamps, editedValue })
+  }
+  // If nothing was sent, the form returns, so that the edit is not lost.
+  if (run !== null && (run.isRunning || run.sentCount > 0))
+    return (
+      <Dialog
+        isOpen
+        title={run.isRunning ? 'Sending back' : 'Sent back'}
+        onClose={run.isRunning ? stop : onClose}
+        footer={
+          <>
+            <div className="fill" />
+            <Button autoFocus onClick={run.isRunning ? stop : onClose}>
+              {run.isRunning ? 'Stop' : 'Done'}
+            </Button>
+          </>
+        }
+      >
+        <p role="status">
+          Sent {formatInteger(run.sentCount)} of {plural(letters.length, 'record')}.
+        </p>
+        {run.isRunning && <Progress label="Sent records" ratio={run.sentCount / letters.length} />}
+        {run.problems.slice(0, MAX_LISTED_PROBLEMS).map((problem, index) => (
+          <DialogProblem key={index}>{problem}</DialogProblem>
+        ))}
+        {run.problems.length > MAX_LISTED_PROBLEMS && (
+          <p>{plural(run.problems.length - MAX_LISTED_PROBLEMS, 'more problem')}.</p>
+        )}
+      </Dialog>
+    )
+  const againCount = letters.filter(({ sent }) => sent !== null).length
+  return (
+    <ConfirmDialog
+      title={`Send back ${plural(letters.length, 'record')}`}
+      confirmLabel="Send back"
+      {...(guard === 'typed' ? { nameToType: topic } : {})}
+      problem={formProblem ?? run?.problems[0] ?? null}
+      onCancel={onClose}
+      onConfirm={submit}
+    >
+      <ul>
+        {[...groupBy(letters, targetOf)].map(([target, group]) => (
+          <li key={target}>
+            {plural(group.length, 'record')} to{' '}
+            {target === '' ? 'an unknown topic' : <b className="mono">{target}</b>}
+          </li>
+        ))}
+      </ul>
+      <p className="muted">
+        Every group that reads the target gets the records again. The dead letter headers are removed. The
+        records also stay in {topic}.
+      </p>
+      {againCount > 0 && (
+        <p role="note">
+          <b>{plural(againCount, 'record was', 'records were')} sent back before.</b>
+        </p>
+      )}
+      {edit !== undefined && (
+        <TextArea label="Value" isData autoFocus rows={10} value={text} onChange={setText} />
+      )}
+      <TextField
+        label="Send to"
+        placeholder="The original topic"
+        isData
+        value={otherTopic}
+        onChange={setOtherTopic}
+      />
+      <Checkbox
+        label="Keep the timestamps"
+        help="Retention deletes a record by its timestamp."
+        isChecked={keepsTimestamps}
+        onChange={setKeepsTimestamps}
+      />
+    </ConfirmDialog>
+  )
+}
+
+interface Run {
+  readonly isRunning: boolean
+  readonly sentCount: number
+  readonly problems: readonly string[]
+}
+
+interface Choices {
+  readonly targetOf: (letter: DeadLetter) => string
+  readonly keepsTimestamps: boolean
+  readonly editedValue: EditedValue | undefined
+}
+
+/** Sends the records oldest first, in calls of limited size. Stopping takes effect between two calls. */
+function useSendBack({ topic, letters, headerNames, onSent }: SendBackDialogProps) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const [run, setRun] = useState<Run | null>(null)
+  const isStopped = useRef(false)
+  useEffect(() => () => void (isStopped.current = true), [])
+  const start = async ({ targetOf, editedValue, keepsTimestamps }: Choices) => {
+    isStopped.current = false
+    const records = letters.toReversed().map((letter) => ({
+      partition: letter.partition,
+      offset: letter.offset,
+      targetTopic: targetOf(letter),
+    }))
+    const input = {
+      connectionId,
+      topic,
+      topicId: letters[0]?.topicId ?? null,
+      headerNames,
+      keepsTimestamps,
+      confirmation: topic,
+    }
+    let sentCount = 0
+    const problems: string[] = []
+    try {
+      for (let index = 0; index < records.length && !isStopped.current; index += MAX_SEND_BACK_RECORDS) {
+        setRun({ isRunning: true, sentCount, problems: [...problems] })
+        const result = await client.recovery.sendBack({
+          ...input,
+          records: records.slice(index, index + MAX_SEND_BACK_RECORDS),
+          ...(editedValue === undefined ? {} : { editedValue }),
+        })
+        sentCount += result.sentCount
+        if (result.storageProblem !== null)
+          problems.unshift(`The sent records could not be marked. ${result.storageProblem}`)
+        problems.push(
+          ...result.failures.map(
+            ({ partition, offset, message }) => `Partition ${partition}, offset ${offset}: ${message}`,
+          ),
+        )
+      }
+    } catch (error) {
+      problems.unshift(errorMessage(error))
+    }
+    setRun({ isRunning: false, sentCount, problems })
+    if (sentCount > 0) onSent()
+  }
+  return { run, start, stop: () => void (isStopped.current = true) }
+}

@@ -1,0 +1,86 @@
+import { useInfiniteQuery } from '@tanstack/react-query'
+import { useMemo, useState } from 'react'
+import { z } from 'zod'
+import { groupBy } from '#contract/logic/group-by'
+import { AUTOMATIC_FORMATS, type ScanRange } from '#contract/messages'
+import { type DeadLetter, DeadLetterHeaders } from '#contract/recovery'
+import { useClient } from '../../bridge/client-context.tsx'
+import { connectionKey } from '../../bridge/contract-requests.ts'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { HAS_RECORDS_META } from '../../domain/records/use-masking.ts'
+import { readStored, writeStored } from '../../lib/local-store.ts'
+
+/** Maximum number of responses that the page holds. */
+const MAX_PAGES = 20
+
+const StoredHeaders = z.object({ version: z.literal(1), names: DeadLetterHeaders })
+
+/** The dead letters that have the same cause and original topic. */
+export interface Cause extends Pick<DeadLetter, 'cause' | 'originalTopic' | 'message'> {
+  readonly id: string
+  readonly letters: readonly DeadLetter[]
+  readonly unsentCount: number
+}
+
+export const letterKey = ({ partition, offset }: DeadLetter) => `${partition}@${offset}`
+
+export type DeadLettersState = ReturnType<typeof useDeadLetters>
+
+export function useDeadLetters(topic: string) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const storageKey = `deadLetterHeaders.${connectionId}.${topic}`
+  const [headerNames, setHeaderNames] = useState(() =>
+    readStored(storageKey, (value) => StoredHeaders.safeParse(value).data?.names ?? null),
+  )
+  const query = useInfiniteQuery({
+    queryKey: [...connectionKey(connectionId), 'dead-letters', topic, headerNames],
+    queryFn: ({ pageParam, signal }) =>
+      client.recovery.deadLetters(
+        { connectionId, topic, headerNames, ...(pageParam.length === 0 ? {} : { ranges: pageParam }) },
+        { signal },
+      ),
+    initialPageParam: new Array<ScanRange>(),
+    getNextPageParam: ({ rest, letters }) => (rest.length === 0 || letters.length === 0 ? null : rest),
+    retry: false,
+    refetchOnWindowFocus: false,
+    meta: HAS_RECORDS_META,
+  })
+  const pages = query.data?.pages
+  const letters = useMemo(() => pages?.flatMap((page) => page.letters) ?? [], [pages])
+  return {
+    query,
+    letters,
+    causes: useMemo(() => groupByCause(letters), [letters]),
+    notes: [...new Set(pages?.flatMap(({ notes }) => notes))],
+    formats: pages?.[0]?.formats ?? AUTOMATIC_FORMATS,
+    canLoadMore: (pages?.length ?? 0) < MAX_PAGES,
+    headerNames,
+    saveHeaderNames: (names: DeadLetterHeaders | null) => {
+      setHeaderNames(names)
+      writeStored(storageKey, names === null ? undefined : { version: 1, names })
+    },
+  }
+}
+
+function groupByCause(letters: readonly DeadLetter[]): Cause[] {
+  // Without a class, the message is the cause. Its numbers are usually ids and offsets.
+  const groups = groupBy(letters, ({ cause, message, originalTopic }) =>
+    JSON.stringify([cause ?? message?.replaceAll(/\d+/g, '#'), originalTopic]),
+  )
+  return [...groups]
+    .map(([id, group]) => ({
+      id,
+      cause: group[0]?.cause ?? null,
+      message: group[0]?.message ?? null,
+      originalTopic: group[0]?.originalTopic ?? null,
+      letters: group,
+      unsentCount: group.filter(({ sent }) => sent === null).length,
+    }))
+    .sort((left, right) => right.letters.length - left.letters.length)
+}
+
+/** Removes the package from the name of a Java class. */
+export function shortenCause(cause: string | null): string {
+  return cause?.replace(/^([a-z]\w*\.)+(?=[A-Z])/, '') ?? 'Unknown cause'
+}

@@ -1,0 +1,92 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { GroupDetail } from '#contract/groups'
+import type { OffsetsResult } from '#contract/offsets'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { formatLocation, type RecordLocation } from '../../../domain/records/use-record.ts'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
+import { Checkbox, TextField } from '../../../ui/text-field.tsx'
+
+export interface SkipTarget extends RecordLocation {
+  readonly expectedOffset: number
+}
+
+export interface SkippedRecord {
+  readonly target: SkipTarget
+  readonly deadLetterTopic: string | null
+  readonly result: OffsetsResult
+}
+
+interface SkipDialogProps {
+  readonly target: SkipTarget
+  readonly group: GroupDetail
+  readonly onSkipped: (skipped: SkippedRecord) => void
+  readonly onClose: () => void
+}
+
+export function SkipDialog({ target, group: { groupId, members }, onSkipped, onClose }: SkipDialogProps) {
+  const client = useClient()
+  const { guard } = useConnection()
+  const [keepsCopy, setKeepsCopy] = useState(true)
+  const [copyTopic, setCopyTopic] = useState(`${target.topic}.dead-letters`)
+  const skip = useMutation({
+    mutationFn: async () => {
+      const { connectionId, topic, topicId, partition, offset, expectedOffset } = target
+      const deadLetterTopic = keepsCopy ? copyTopic.trim() : null
+      const input = {
+        connectionId,
+        topic,
+        topicId,
+        partition,
+        offset,
+        expectedOffset,
+        groupId,
+        deadLetterTopic,
+      }
+      onSkipped({
+        target,
+        deadLetterTopic,
+        result: await client.recovery.skipRecord({ ...input, confirmation: groupId }),
+      })
+      onClose()
+    },
+  })
+  const membersProblem =
+    members.length === 0
+      ? null
+      : `The group has ${plural(members.length, 'member')}. Stop its consumers first: Kafka changes only the offsets of an empty group.`
+  return (
+    <ConfirmDialog
+      title="Skip this record"
+      confirmLabel="Skip"
+      {...(guard === 'typed' ? { nameToType: groupId } : {})}
+      isBusy={skip.isPending}
+      problem={membersProblem ?? (skip.isError ? errorMessage(skip.error) : null)}
+      onCancel={onClose}
+      onConfirm={() => membersProblem === null && !skip.isPending && skip.mutate()}
+    >
+      <p>
+        <span className="mono">{groupId}</span> continues after{' '}
+        <span className="mono">{formatLocation(target)}</span>. The record stays in its topic, and you can
+        undo the skip.
+      </p>
+      <Checkbox
+        label="Copy the record to a dead letter topic"
+        isChecked={keepsCopy}
+        onChange={setKeepsCopy}
+      />
+      {keepsCopy && (
+        <TextField
+          label="Dead letter topic"
+          help="Loupe creates the topic if it does not exist."
+          isData
+          value={copyTopic}
+          onChange={setCopyTopic}
+        />
+      )}
+    </ConfirmDialog>
+  )
+}

@@ -1,0 +1,25 @@
+/** Tracks the partitions in which a group has lag but commits nothing. */
+import type { GroupDetail, GroupPartition } from '#contract/groups'
+import { partitionKey } from '../partition-rows.ts'
+
+/** Twice the default `auto.commit.interval.ms`, so that a healthy consumer is not reported. */
+export const STUCK_AFTER_MS = 10_000
+
+export interface Standstill extends GroupPartition {
+  readonly offset: number
+  /** The first sample with this committed offset and a lag. */
+  readonly sinceMs: number
+}
+
+export function trackStandstills(
+  previous: readonly Standstill[],
+  { partitions, sampledAtMs }: Pick<GroupDetail, 'partitions' | 'sampledAtMs'>,
+): Standstill[] {
+  const previousByKey = new Map(previous.map((row) => [partitionKey(row), row]))
+  return partitions.flatMap((row) => {
+    if (row.committedOffset === null || (row.lagRecords ?? 0) <= 0) return []
+    const offset = Number(row.committedOffset)
+    const earlier = previousByKey.get(partitionKey(row))
+    return [{ ...row, offset, sinceMs: earlier?.offset === offset ? earlier.sinceMs : sampledAtMs }]
+  })
+}

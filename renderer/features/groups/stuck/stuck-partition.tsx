@@ -1,0 +1,137 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { CompareDialog } from '../../../domain/records/compare-dialog.tsx'
+import { PayloadText } from '../../../domain/records/payload-text.tsx'
+import { HAS_RECORDS_META } from '../../../domain/records/use-masking.ts'
+import { formatLocation } from '../../../domain/records/use-record.ts'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { Timestamp } from '../../../domain/values/values.tsx'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { PageLink } from '../../../navigation/navigation.tsx'
+import { routes } from '../../../navigation/routes.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { Properties } from '../../../ui/page.tsx'
+import { Skeleton } from '../../../ui/skeleton.tsx'
+import type { SkipTarget } from './skip-dialog.tsx'
+import type { Standstill } from './standstills.ts'
+
+interface StuckPartitionProps {
+  readonly standstill: Standstill
+  /** Null if the group has no members. */
+  readonly stoodMs: number | null
+  readonly onSkip: (target: SkipTarget) => void
+}
+
+export function StuckPartition({ standstill, stoodMs, onSkip }: StuckPartitionProps) {
+  const { topic, partition, offset, startOffset, lagRecords, memberIds } = standstill
+  const connectionId = useConnectionId()
+  const { readOnlyReason } = useGuardedAction()
+  const [isComparing, setComparing] = useState(false)
+  const { data, error, refetch } = useQuery({
+    ...contractQuery(useClient(), 'recovery.explainPosition', {
+      connectionId,
+      topic,
+      partition,
+      offset: Math.max(0, offset),
+    }),
+    retry: false,
+    meta: HAS_RECORDS_META,
+  })
+  const record = data?.record ?? null
+  const location = data && record && { ...record, connectionId, topic, formats: data.formats }
+  const previousOffset = data?.previousOffset ?? null
+  const findings = [
+    ...(offset < (startOffset ?? 0)
+      ? [`The committed offset ${offset} was deleted. The consumer follows its auto.offset.reset, or fails.`]
+      : []),
+    ...(stoodMs !== null && memberIds.length === 0 ? ['No member is assigned to this partition.'] : []),
+    ...(data?.differences ?? []),
+  ]
+  return (
+    <section className="stuck-partition" aria-label={`${topic}-${partition}`}>
+      <header className="row">
+        <PageLink
+          className="mono"
+          to={routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })}
+        >
+          {formatLocation(location ?? standstill)}
+        </PageLink>
+        <span className="muted fill">
+          Lag {formatInteger(lagRecords ?? 0)}
+          {stoodMs !== null && `, no commit for at least ${formatDuration(stoodMs)}`}
+        </span>
+        {location && (
+          <>
+            {previousOffset !== null && (
+              <Button isSmall onClick={() => setComparing(true)}>
+                Compare with previous
+              </Button>
+            )}
+            <Button
+              isSmall
+              disabledReason={readOnlyReason}
+              onClick={() => onSkip({ ...location, expectedOffset: offset })}
+            >
+              Skip this record…
+            </Button>
+          </>
+        )}
+      </header>
+      {error !== null && (
+        <p className="row" role="alert">
+          {errorMessage(error)}{' '}
+          <Button isSmall onClick={() => void refetch()}>
+            Retry
+          </Button>
+        </p>
+      )}
+      {data === undefined && error === null && <Skeleton />}
+      {data?.record === null && (
+        <p>
+          No committed record follows. The lag consists of transaction markers, or of an open or aborted
+          transaction.
+        </p>
+      )}
+      {data !== undefined && record !== null && (
+        <StateDot
+          tone={data.decodingProblem !== null ? 'bad' : data.differences.length > 0 ? 'notice' : 'good'}
+          label={data.decodingProblem ?? describeComparison(data.neighbourCount, data.differences.length)}
+        />
+      )}
+      {findings.length > 0 && (
+        <ul>
+          {findings.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      )}
+      {record !== null && (
+        <Properties
+          items={[
+            ['Time', <Timestamp key="time" ms={record.timestampMs} form="full" />],
+            ['Key', <PayloadText {...record.key} key="key" />],
+            ['Value', <PayloadText {...record.value} key="value" />],
+          ]}
+        />
+      )}
+      {isComparing && location && previousOffset !== null && (
+        <CompareDialog
+          before={{ ...location, offset: previousOffset }}
+          after={location}
+          onClose={() => setComparing(false)}
+        />
+      )}
+    </section>
+  )
+}
+
+function describeComparison(neighbourCount: number, differenceCount: number): string {
+  if (neighbourCount === 0) return 'No decoding error. The partition has no other record to compare with.'
+  return `No decoding error. The record ${differenceCount > 0 ? 'differs from' : 'looks like'} its ${plural(neighbourCount, 'neighbour')}.`
+}

@@ -1,0 +1,179 @@
+import type { ReactNode } from 'react'
+import { buildStatisticsSql, RECORD_COLUMN_PATTERN, TopicStatistics } from '#contract/logic/topic-statistics'
+import type { TopicDetail } from '#contract/topics'
+import { Bytes, Count } from '../../../domain/values/values.tsx'
+import { formatInteger, formatPercent } from '../../../lib/format-number.ts'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { PageScroll, Stat } from '../../../ui/page.tsx'
+import { RatioBar } from '../../../ui/progress.tsx'
+import { TopicQuery, type TopicQueryResult } from './topic-query.tsx'
+
+const MAX_LISTED_PARTITIONS = 24
+
+export function StatisticsTab({ detail }: { readonly detail: TopicDetail }) {
+  return (
+    <TopicQuery detail={detail} text={buildStatisticsSql(detail.name)} what="The statistics">
+      {(result) => <Statistics result={result} partitionCount={detail.partitions.length} />}
+    </TopicQuery>
+  )
+}
+
+function Statistics({
+  result,
+  partitionCount,
+}: {
+  readonly result: TopicQueryResult
+  readonly partitionCount: number
+}) {
+  const { totals, partitions, hotKeys, schemas, types, valueCounts } = TopicStatistics.parse(
+    JSON.parse(result.rows[0]?.[0] ?? 'null'),
+  )
+  const { recordCount, tombstoneCount } = totals
+  if (recordCount === 0)
+    return <EmptyState title="No records">The statistics appear when the topic contains records.</EmptyState>
+  const valueCount = recordCount - tombstoneCount
+  const largestPartitions = partitions.toSorted((left, right) => right.count - left.count)
+  const skew = ((largestPartitions[0]?.count ?? 0) * partitionCount) / recordCount
+  const countRows = (rows: readonly { name: ReactNode; count: number; bytes: number }[], total: number) =>
+    rows.map(({ name, count, bytes }) => [
+      name,
+      formatInteger(count),
+      <Bytes key="bytes" value={bytes} />,
+      <Share key="share" ratio={count / total} />,
+    ])
+  const sizeRow = (name: string, sizes: readonly (number | null)[]) => [
+    name,
+    ...sizes.map((size, index) => <Bytes key={index} value={size} />),
+  ]
+  const fields = Object.entries(types).filter(([name]) => !RECORD_COLUMN_PATTERN.test(name))
+  return (
+    <PageScroll>
+      <div className="statistics-totals">
+        <Stat label="records">
+          <Count value={recordCount} />
+        </Stat>
+        <Stat label="distinct keys">
+          <Count value={totals.keyCount} />
+        </Stat>
+        <Stat label="without a key">
+          <Count value={totals.nullKeyCount} />
+        </Stat>
+        <Stat label="tombstones">
+          <Count value={tombstoneCount} />
+        </Stat>
+      </div>
+      <div className="statistics">
+        <Section
+          title="Sizes"
+          note="Before compression"
+          headers={['', 'Min', 'Median', 'Average', 'p99', 'Max']}
+          rows={[sizeRow('Key', totals.keySizes), sizeRow('Value', totals.valueSizes)]}
+        />
+        <Section
+          title="Schemas of the values"
+          headers={['Schema id', 'Records', 'Size', 'Share']}
+          rows={countRows(
+            schemas.map((row) => ({
+              ...row,
+              name: row.name ?? <span className="payload-word">no schema</span>,
+            })),
+            valueCount,
+          )}
+        />
+        <Section
+          title="Hot keys"
+          headers={['Key', 'Records', 'Size', 'Share']}
+          note="Keys with several records"
+          rows={countRows(
+            hotKeys.filter(({ count }) => count > 1),
+            recordCount,
+          )}
+        />
+        <Section
+          title="Largest partitions"
+          note={
+            result.scope === 'all'
+              ? `The largest has ${skew.toFixed(2)} times the average${partitions.length < partitionCount ? `; ${partitionCount - partitions.length} of ${partitionCount} are empty` : ''}`
+              : 'Read all records to see the skew'
+          }
+          headers={['Partition', 'Records', 'Size', 'Share']}
+          rows={
+            result.scope === 'all'
+              ? countRows(largestPartitions.slice(0, MAX_LISTED_PARTITIONS), recordCount)
+              : []
+          }
+        />
+        <Section
+          title="Fields"
+          note="Tombstones are not counted"
+          headers={['Field', 'Type', 'Null or missing']}
+          rows={
+            valueCount === 0
+              ? []
+              : fields.map(([name, type]) => [
+                  name,
+                  <span key="type" title={type ?? ''}>
+                    {type}
+                  </span>,
+                  <Share key="share" ratio={1 - (valueCounts[name] ?? 0) / valueCount} />,
+                ])
+          }
+        />
+      </div>
+    </PageScroll>
+  )
+}
+
+function Share({ ratio }: { readonly ratio: number }) {
+  return (
+    <span className="statistics-share">
+      <RatioBar ratio={ratio} />
+      {formatPercent(ratio)}
+    </span>
+  )
+}
+
+interface SectionProps {
+  readonly title: string
+  readonly note?: string
+  readonly headers: readonly string[]
+  readonly rows: readonly (readonly ReactNode[])[]
+}
+
+function Section({ title, note, headers, rows }: SectionProps) {
+  return (
+    <section aria-label={title}>
+      <h2>
+        {title} <span className="muted">{note}</span>
+      </h2>
+      {rows.length === 0 ? (
+        <p className="muted">None</p>
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              {headers.map((header) =>
+                header === '' ? (
+                  <td key={header} />
+                ) : (
+                  <th key={header} scope="col">
+                    {header}
+                  </th>
+                ),
+              )}
+            </tr>
+          </thead>
+          <tbody className="mono">
+            {rows.map((cells, rowIndex) => (
+              <tr key={rowIndex}>
+                {cells.map((cell, index) => (
+                  <td key={index}>{cell}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </section>
+  )
+}
