@@ -123,6 +123,8 @@ export const LocalClusterStatus = z.object({
   bootstrapServers: z.string(),
   /** The URL of the schema registry; null while it is not running. */
   schemaRegistry: z.string().nullable(),
+  /** The URL of Kafka Connect's REST API; null while the cluster is not running. */
+  connect: z.string().nullable(),
   /** The addresses to use in a container; null if containers have no access. */
   containers: z.object({ bootstrap: z.string(), schemaRegistry: z.string().nullable() }).nullable(),
   /** The folder with `client.properties`, `kcat.conf` and `ca.pem`; null for a cluster without security. */

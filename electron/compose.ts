@@ -9,6 +9,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
+import { toConnectOptions } from './connect-flags.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { resolveClusterDirectory } from './platform/data-directory.ts'
 import { createLocalAddressWriter } from './platform/local-address.ts'
@@ -189,7 +190,8 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     containerBindHost: settings.value.containerBindHost,
     onContainerAccessChange: (containerBindHost) => void settings.update({ containerBindHost }),
     isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
-    serviceNames: ['schemaRegistry'],
+    serviceNames: ['schemaRegistry', 'connect'],
+    connect: toConnectOptions({}, platform.dataDirectory),
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
         bootstrap: bootstrapServers.join(','),

@@ -24,6 +24,7 @@ export function toConnectOptions(
   const [plugins] = pluginFolder === undefined ? ownFolder('plugins') : [path.resolve(pluginFolder)]
   return {
     allowedFolders: [...folders.map((folder) => path.resolve(folder)), ...ownFolder('files')],
+    ownFolders: [...ownFolder('files'), ...ownFolder('plugins')],
     environment: Object.fromEntries(
       variables.flatMap((name) => (process.env[name] === undefined ? [] : [[name, process.env[name]]])),
     ),

@@ -1,4 +1,5 @@
 /** Starts Kafka Connect in this thread: its worker and its REST API. */
+import fs from 'node:fs'
 import { MIB } from '../../base/units.ts'
 import { KafkaClient } from '../../client/index.ts'
 import { HttpError } from '../../http/http-error.ts'
@@ -26,6 +27,7 @@ export async function openConnect(
   { options, launch }: { readonly options: WorkerOptions; readonly launch: LaunchJob },
 ): Promise<OpenService> {
   const { clock } = runtime
+  for (const folder of options.ownFolders ?? []) fs.mkdirSync(folder, { recursive: true })
   const client = new KafkaClient({ bootstrapServers, clientId: 'connect-worker', runtime })
   const worker = new ConnectWorker(
     {

@@ -8,6 +8,8 @@ export interface ConnectOptions {
   readonly allowedFolders?: readonly string[]
   /** The folder whose `.js` and `.mjs` files are plugins. */
   readonly pluginFolder?: string
+  /** Those of the folders above that the worker creates when it is first used. */
+  readonly ownFolders?: readonly string[]
   /** The values that `${env:NAME}` may use. */
   readonly environment?: Config
   /**

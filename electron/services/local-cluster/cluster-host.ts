@@ -7,6 +7,7 @@ import path from 'node:path'
 import {
   type ClientAccess,
   type ClusterServices,
+  type ConnectOptions,
   type ContainerOptions,
   containerAddressesOf,
   DataDirectoryError,
@@ -53,6 +54,7 @@ export interface ClusterHostOptions {
   readonly startDemo: (access: InternalAccess) => RunningDemo
   /** The services that run beside the brokers. Default: none. */
   readonly serviceNames?: readonly ServiceName[]
+  readonly connect?: ConnectOptions
   readonly isDemoEnabled: boolean
   /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
   readonly isSecured?: boolean
@@ -147,6 +149,11 @@ export class ClusterHost {
     return this.#services?.schemaRegistry?.endpoint ?? null
   }
 
+  /** The endpoint of Kafka Connect, with the same credentials. Null while the cluster is not running. */
+  get connectEndpoint(): HttpEndpoint | null {
+    return this.#services?.connect?.endpoint ?? null
+  }
+
   /** The folder that contains the client config files; undefined if the cluster is not secured. */
   get securityFolder(): string | undefined {
     const file = this.#cluster?.options.client?.propertiesFile
@@ -186,6 +193,7 @@ export class ClusterHost {
       readyMs: this.#startDurationMs,
       demo,
       schemaRegistry,
+      connect: this.#services?.urls.connect ?? null,
       containers: containers ? { ...containers, schemaRegistry: containers.schemaRegistry ?? null } : null,
       error: this.#error ?? this.#containerProblem,
     }
@@ -396,10 +404,10 @@ export class ClusterHost {
 
   /** Logs a failure instead of throwing, because the cluster is useful without its services. */
   async #startServices(cluster: LocalCluster): Promise<void> {
-    const { serviceNames: names = [], logger } = this.#options
+    const { serviceNames: names = [], connect, logger } = this.#options
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
     try {
-      this.#services ??= await startServices(cluster, { names, port: null, onError })
+      this.#services ??= await startServices(cluster, { names, connect, port: null, onError })
     } catch (error) {
       onError(describeError(error))
     }

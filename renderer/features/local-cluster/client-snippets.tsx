@@ -13,6 +13,7 @@ import { SNIPPETS, type SnippetLanguage } from './snippets.ts'
 export function ClientSnippets({
   bootstrapServers,
   schemaRegistry,
+  connect,
   securityFolder,
   containers,
   opensOnCompose,
@@ -21,6 +22,8 @@ export function ClientSnippets({
   readonly bootstrapServers: string
   /** The URL of the schema registry, or null if the cluster has none. */
   readonly schemaRegistry: string | null
+  /** The URL of Kafka Connect, or null. */
+  readonly connect: string | null
   /** The folder with the certificates and client configs of a secured cluster. Null if security is off. */
   readonly securityFolder: string | null
   readonly containers: LocalClusterStatus['containers']
@@ -51,13 +54,19 @@ export function ClientSnippets({
         <span className="mono truncate bootstrap">{bootstrapServers}</span>
         <CopyButton isSmall text={bootstrapServers} what="bootstrap servers" />
       </p>
-      {schemaRegistry !== null && (
-        <p className="row">
-          <span className="muted">Schema registry</span>
-          <span className="mono">{schemaRegistry}</span>
-          <CopyButton isSmall text={schemaRegistry} what="URL of the schema registry" />
-          {securityFolder !== null && <span className="muted">Same user, password and CA</span>}
-        </p>
+      {[
+        { label: 'Schema registry', url: schemaRegistry, what: 'URL of the schema registry' },
+        { label: 'Kafka Connect', url: connect, what: 'URL of Kafka Connect' },
+      ].map(
+        ({ label, url, what }) =>
+          url !== null && (
+            <p className="row" key={label}>
+              <span className="muted">{label}</span>
+              <span className="mono">{url}</span>
+              <CopyButton isSmall text={url} what={what} />
+              {securityFolder !== null && <span className="muted">Same user, password and CA</span>}
+            </p>
+          ),
       )}
       {securityFolder !== null && (
         <p className="row">
