@@ -3,6 +3,8 @@ import { extractNewRecordState } from './connectors/debezium/extract-new-record-
 import { outboxRouter } from './connectors/debezium/outbox-router.ts'
 import { fileSink } from './connectors/file/file-sink.ts'
 import { fileSource } from './connectors/file/file-source.ts'
+import { JDBC_SINKS } from './connectors/jdbc/jdbc-sink.ts'
+import { JDBC_SOURCES } from './connectors/jdbc/jdbc-source.ts'
 import { postgresConnector } from './connectors/postgres/postgres-connector.ts'
 import { jsonConverter } from './converters/json-converter.ts'
 import { SIMPLE_CONVERTERS } from './converters/simple-converters.ts'
@@ -16,6 +18,8 @@ export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   fileSource,
   fileSink,
   postgresConnector,
+  ...JDBC_SOURCES,
+  ...JDBC_SINKS,
   jsonConverter,
   ...SIMPLE_CONVERTERS,
   ...FIELD_TRANSFORMS,

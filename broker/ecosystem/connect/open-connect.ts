@@ -34,7 +34,7 @@ export async function openConnect(
       client,
       clock,
       launch,
-      options,
+      options: { ...options, secrets: { ...options.secrets } }, // the REST API adds to the secrets
       topics: new WorkerTopics(client, options),
       plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),
       workerId: () => `127.0.0.1:${server.port}`,

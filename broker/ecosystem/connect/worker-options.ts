@@ -12,6 +12,8 @@ export interface ConnectOptions {
   readonly ownFolders?: readonly string[]
   /** The values that `${env:NAME}` may use. */
   readonly environment?: Config
+  /** The values that `${loupe:NAME}` may use. `PUT /loupe/secrets` adds more, which last until the worker stops. */
+  readonly secrets?: Config
   /**
    * Worker properties as in Java: `group.id`, the three `*.storage.topic`, `exactly.once.source.support`, the default
    * converters, and client settings with the prefix `producer.` or `consumer.`.

@@ -22,6 +22,8 @@ const PREVIEW_RECORDS = 20
 /** Each preview has a thread or process of its own. */
 const MAX_RUNNING_PREVIEWS = 4
 
+const MAX_SECRETS = 1_000
+
 const ALL_TYPES = ['source', 'sink', 'transformation', 'predicate', 'converter'] as const
 
 /** Returns the routes. */
@@ -85,6 +87,17 @@ export function pluginRoutes(worker: ConnectWorker): HttpRoute[] {
       pluginFolder: options.pluginFolder ?? null,
       pluginProblems: (await plugins.load()).problems,
     })),
+    {
+      method: 'PUT',
+      path: '/loupe/secrets',
+      handle: async (request) => {
+        const values = withoutNulls(readSettingValues(await readBody(request)))
+        if (Object.keys({ ...options.secrets, ...values }).length > MAX_SECRETS)
+          throw new HttpError(400, `A worker keeps at most ${MAX_SECRETS} secrets.`)
+        Object.assign(options.secrets ?? {}, values)
+        return jsonReply({})
+      },
+    },
     get('/loupe/tasks', async () =>
       [...worker.running].flatMap(([connector, { tasks }]) =>
         [...tasks].map(([id, { counts, recordsPerSec, restartCount, failure, log }]) => ({
@@ -191,7 +204,7 @@ async function preview({ parts }: ConnectWorker, body: JsonNode, signal: AbortSi
   const list = getJsonProperty(body, 'samples')
   const samples = list?.kind === 'array' ? list.items.slice(0, PREVIEW_RECORDS).map(readSample) : null
   const pluginFiles = (await parts.plugins.load()).filesOf(resolved.config)
-  const options = { ...parts.options, environment: {} }
+  const options = { ...parts.options, environment: {}, secrets: {} }
   const job = superviseJob(
     { type: 'preview', ...resolved, options, pluginFiles, samples, limit: PREVIEW_RECORDS },
     parts,

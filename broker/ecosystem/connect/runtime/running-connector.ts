@@ -175,7 +175,7 @@ export class RunningConnector {
       transactionalId,
       config: { ...config, ...this.taskConfigs[taskId] },
       secrets,
-      options: { ...options, environment: {} },
+      options: { ...options, environment: {}, secrets: {} },
       pluginFiles: pluginSet.filesOf(config),
       offsets: isSource ? await topics.readOffsets(this.#name) : [],
     }

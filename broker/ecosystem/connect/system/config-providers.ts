@@ -1,4 +1,4 @@
-/** Resolves `${file:PATH:KEY}`, `${directory:PATH:FILE}` and `${env:NAME}`, and keeps their values out of messages. */
+/** Resolves `${file:PATH:KEY}`, `${directory:PATH:FILE}`, `${env:NAME}` and `${loupe:NAME}`, and hides their values. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { ConfigError } from '../errors.ts'
@@ -7,7 +7,7 @@ import type { ConnectOptions } from '../worker-options.ts'
 import { allowPath } from './allowed-paths.ts'
 
 /** Other placeholders, such as `${topic}`, belong to plugins. */
-const REFERENCE = /\$\{(file|directory|env):(?:([^}]*):)?([^}:]*)\}/g
+const REFERENCE = /\$\{(file|directory|env|loupe):(?:([^}]*):)?([^}:]*)\}/g
 const SECRET_NAME = /password|secret|token|credential|user\.info|jaas/i
 /** Hiding a shorter value would garble the message, and would not protect the value. */
 const MIN_HIDDEN_CHARACTERS = 3
@@ -27,8 +27,8 @@ export function resolveReferences(config: Config, options: ConnectOptions): Reso
       REFERENCE,
       (reference, provider: string, location: string | undefined, key: string) => {
         const secret =
-          provider === 'env'
-            ? readVariable(key, options)
+          provider === 'env' || provider === 'loupe'
+            ? readEntry(provider === 'env' ? options.environment : options.secrets, key)
             : readFromFile({ setting, provider, location, key }, options)
         if (secret === undefined) {
           const hint = provider === 'env' ? ' Only allowed environment variables can be used.' : ''
@@ -79,8 +79,8 @@ export function parseProperties(text: string): Config {
   )
 }
 
-function readVariable(name: string, { environment = {} }: ConnectOptions): string | undefined {
-  return Object.hasOwn(environment, name) ? environment[name] : undefined
+function readEntry(values: Config | undefined, name: string): string | undefined {
+  return values !== undefined && Object.hasOwn(values, name) ? values[name] : undefined
 }
 
 function readFromFile(

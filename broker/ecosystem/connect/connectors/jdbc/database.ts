@@ -1,0 +1,55 @@
+/** What the JDBC connectors need from a database. Values travel as text or bytes, so no driver can round them. */
+import type { PrimitiveType } from '../../data/schema.ts'
+
+/** A parameter, or a value of a result. Times are in UTC, as `YYYY-MM-DD HH:MM:SS.ffffff`. */
+export type SqlValue = string | Buffer | null
+
+/** The types of columns, as far as they differ in Connect. */
+export type ColumnKind = PrimitiveType | 'decimal' | 'date' | 'time' | 'timestamp'
+
+/** A column of a table or of a result. */
+export interface Column {
+  readonly name: string
+  readonly kind: ColumnKind
+  /** Only for a decimal that declares them. */
+  readonly size?: { readonly precision: number; readonly scale: number } | undefined
+  /** Only for the columns of a table. */
+  readonly isRequired?: boolean
+  readonly isArray?: boolean
+}
+
+/** The parts of the name of a table, such as its schema and its own name. */
+export type TableName = readonly string[]
+
+/** Some rows of a result. */
+export interface RowBatch {
+  readonly columns: readonly Column[]
+  readonly rows: readonly (readonly SqlValue[])[]
+}
+
+/** An open connection. Its methods throw ConnectError, RetriableError, or DataError if the database refuses a value. */
+export interface Database {
+  readonly dialect: 'postgres' | 'mysql' | 'sqlite'
+  quote(name: string): string
+  /** `position` starts at 1. */
+  placeholder(position: number): string
+  /** Returns the SQL type for a new column. */
+  typeName(column: Column, isKey: boolean): string
+  /** Returns an expression for a timestamp that can be compared with another such expression. */
+  comparableTime(expression: string): string
+  run(sql: string, parameters?: readonly SqlValue[]): Promise<void>
+  /** Reads a result of any size. Nothing else can run on the connection until it has ended. */
+  read(sql: string, parameters: readonly SqlValue[], batchSize: number): AsyncIterable<RowBatch>
+  /** Returns the current time of the server. */
+  now(): Promise<string>
+  /** The names have the parts that Java has in its offsets. */
+  listTables(withViews: boolean): Promise<TableName[]>
+  /** Returns no columns if the table does not exist. */
+  describeTable(table: TableName): Promise<Column[]>
+  close(): Promise<void>
+}
+
+/** Returns the name of a table for SQL. */
+export function quoteTable(database: Database, table: TableName): string {
+  return table.map((part) => database.quote(part)).join('.')
+}

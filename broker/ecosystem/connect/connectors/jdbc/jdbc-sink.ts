@@ -1,0 +1,195 @@
+/** The three classes that are called JdbcSinkConnector. They differ in the names of their settings. */
+import { ConfigError } from '../../errors.ts'
+import type { SinkPlugin } from '../../plugin.ts'
+import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
+import type { SinkOptions } from './sink-rows.ts'
+import { TableWriter } from './table-writer.ts'
+
+const KEY_MODES = ['none', 'kafka', 'record_key', 'record_value']
+
+function rowSettings(keyPrefix: string): SettingDefinition[] {
+  const shared = { group: 'Rows', importance: 'HIGH' } as const
+  return [
+    {
+      name: 'insert.mode',
+      ...shared,
+      default: 'insert',
+      choices: ['insert', 'upsert', 'update', 'multi'],
+      doc: 'With upsert, a record that arrives twice does no harm.',
+    },
+    {
+      name: `${keyPrefix}.mode`,
+      ...shared,
+      default: 'none',
+      choices: KEY_MODES,
+      doc: 'Where the primary key comes from.',
+    },
+    {
+      name: `${keyPrefix}.fields`,
+      ...shared,
+      type: 'LIST',
+      doc: 'The fields of the primary key. Default: all fields of the key.',
+    },
+    {
+      name: 'delete.enabled',
+      ...shared,
+      type: 'BOOLEAN',
+      default: 'false',
+      doc: 'Whether a tombstone deletes the row with its key.',
+    },
+    {
+      name: 'table.name.format',
+      ...shared,
+      default: '${topic}',
+      doc: 'The name of the table. A dot separates its schema.',
+    },
+  ]
+}
+
+const CONFLUENT_SETTINGS: readonly SettingDefinition[] = [
+  ...connectionSettings('connection.user'),
+  ...rowSettings('pk'),
+  {
+    name: 'auto.create',
+    type: 'BOOLEAN',
+    default: 'false',
+    importance: 'HIGH',
+    doc: 'Whether a missing table is created.',
+  },
+  {
+    name: 'auto.evolve',
+    type: 'BOOLEAN',
+    default: 'false',
+    importance: 'MEDIUM',
+    doc: 'Whether missing columns are added.',
+  },
+  { name: 'fields.whitelist', type: 'LIST', doc: 'The fields to write. Default: all.' },
+  {
+    name: 'quote.sql.identifiers',
+    default: 'always',
+    choices: ['always', 'never'],
+    doc: 'With never, PostgreSQL gets names in lower case.',
+  },
+  {
+    name: 'table.name.normalize',
+    type: 'BOOLEAN',
+    default: 'false',
+    doc: 'Whether all but letters and digits in a topic become underscores.',
+  },
+  ...withoutEffect(
+    'batch.size max.retries retry.backoff.ms dialect.name table.types connection.attempts connection.backoff.ms',
+  ),
+  ...refused(
+    'db.timezone=UTC date.timezone=DB_TIMEZONE topics.to.tables.mapping trim.sensitive.log=false timestamp.fields.list',
+  ),
+]
+
+const DEBEZIUM_SETTINGS: readonly SettingDefinition[] = [
+  ...connectionSettings('connection.username'),
+  ...rowSettings('primary.key'),
+  {
+    name: 'schema.evolution',
+    default: 'none',
+    choices: ['none', 'basic'],
+    importance: 'HIGH',
+    doc: 'With basic, missing tables and columns are created.',
+  },
+  {
+    name: 'collection.name.format',
+    doc: 'The newer name of table.name.format. Dots in the topic become underscores.',
+  },
+  {
+    name: 'truncate.enabled',
+    type: 'BOOLEAN',
+    default: 'false',
+    doc: 'Whether a truncate event empties the table.',
+  },
+  {
+    name: 'field.include.list',
+    type: 'LIST',
+    doc: 'The fields to write, as FIELD or TOPIC:FIELD. Default: all.',
+  },
+  { name: 'field.exclude.list', type: 'LIST', doc: 'The fields to leave out.' },
+  {
+    name: 'quote.identifiers',
+    type: 'BOOLEAN',
+    default: 'false',
+    doc: 'Without it, PostgreSQL gets names in lower case.',
+  },
+  ...withoutEffect(`batch.size use.reduction.buffer flush.max.retries flush.retry.delay.ms connection.provider connection.pool.min_size
+    connection.pool.max_size connection.pool.acquire_increment connection.pool.timeout connection.restart.on.errors`),
+  ...refused(
+    'use.time.zone=UTC database.time_zone=UTC collection.naming.strategy table.naming.strategy column.naming.strategy',
+  ),
+]
+
+function readOptions(settings: Settings, isDebezium: boolean): SinkOptions {
+  const keyPrefix = isDebezium ? 'primary.key' : 'pk'
+  const [mode, keyMode] = [
+    settings.text('insert.mode').replace('multi', 'insert'),
+    settings.text(`${keyPrefix}.mode`),
+  ]
+  const deletesRows = settings.flag('delete.enabled')
+  if (deletesRows ? keyMode !== 'record_key' : mode !== 'insert' && keyMode === 'none')
+    throw new ConfigError(
+      `${keyPrefix}.mode`,
+      deletesRows
+        ? `delete.enabled needs ${keyPrefix}.mode=record_key.`
+        : `insert.mode=${mode} needs a primary key.`,
+    )
+  const format = (isDebezium && settings.text('collection.name.format')) || settings.text('table.name.format')
+  if (/\$\{(?!topic\})/.test(format))
+    throw new ConfigError('table.name.format', 'In Loupe, the name of a table can only use ${topic}.')
+  const replaced = isDebezium ? /\./g : settings.flag('table.name.normalize') ? /\W/g : null
+  const included = settings.list(isDebezium ? 'field.include.list' : 'fields.whitelist')
+  const excluded = isDebezium ? settings.list('field.exclude.list') : []
+  const isListed = (list: readonly string[], name: string, topic: string) =>
+    list.some((entry) => entry === name || entry === `${topic}:${name}`)
+  const evolves = settings.text('schema.evolution') === 'basic'
+  return {
+    mode,
+    keyMode,
+    keyFields: settings.list(`${keyPrefix}.fields`),
+    includesField: (name, topic) =>
+      (included.length === 0 || isListed(included, name, topic)) && !isListed(excluded, name, topic),
+    tableOf: (topic) =>
+      format.replaceAll('${topic}', () => (replaced === null ? topic : topic.replace(replaced, '_'))),
+    deletesRows,
+    truncatesTables: isDebezium && settings.flag('truncate.enabled'),
+    createsTables: isDebezium ? evolves : settings.flag('auto.create'),
+    addsColumns: isDebezium ? evolves : settings.flag('auto.evolve'),
+    readsEnvelopes: isDebezium,
+    keepsLetterCase: isDebezium
+      ? settings.flag('quote.identifiers')
+      : settings.text('quote.sql.identifiers') === 'always',
+  }
+}
+
+/** The plugins. */
+export const JDBC_SINKS: readonly SinkPlugin[] = [
+  'io.confluent.connect',
+  'io.aiven.connect',
+  'io.debezium.connector',
+].map((namespace) => {
+  const isDebezium = namespace.includes('debezium')
+  return {
+    type: 'sink',
+    name: `${namespace}.jdbc.JdbcSinkConnector`,
+    config: isDebezium ? DEBEZIUM_SETTINGS : CONFLUENT_SETTINGS,
+    validate: (settings, context) => {
+      readOptions(settings, isDebezium)
+      return checkDatabase(settings, context, 'write')
+    },
+    async open(settings, context) {
+      // A stop must not cut the transaction of the last batch.
+      const database = await openDatabase(
+        settings,
+        { ...context, signal: new AbortController().signal },
+        'write',
+      )
+      const writer = new TableWriter(database, readOptions(settings, isDebezium), context)
+      return { put: (records) => writer.write(records), close: () => database.close() }
+    },
+  }
+})

@@ -1,0 +1,150 @@
+/** JdbcSourceConnector: polls tables or a query for new and changed rows. */
+import { delay } from '../../../../base/clock.ts'
+import { ConfigError } from '../../errors.ts'
+import type { SourcePlugin } from '../../plugin.ts'
+import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import type { Database, TableName } from './database.ts'
+import { checkDatabase, connectionSettings, openDatabase } from './open-database.ts'
+import { TablePoller } from './table-poller.ts'
+
+const ROWS = { group: 'Rows', importance: 'HIGH' } as const
+
+const SETTINGS: readonly SettingDefinition[] = [
+  ...connectionSettings('connection.user'),
+  {
+    name: 'mode',
+    ...ROWS,
+    required: true,
+    choices: ['bulk', 'incrementing', 'timestamp', 'timestamp+incrementing'],
+    doc: 'How new rows are found. bulk reads all rows at each poll.',
+  },
+  { name: 'incrementing.column.name', ...ROWS, doc: 'An integer column that grows with each new row.' },
+  {
+    name: 'timestamp.column.name',
+    ...ROWS,
+    type: 'LIST',
+    doc: 'The time of the last change. Of several columns, the first one that is not null counts.',
+  },
+  { name: 'table.whitelist', ...ROWS, type: 'LIST', doc: 'The tables to read. Default: all.' },
+  { name: 'table.blacklist', type: 'LIST', doc: 'The tables to leave out.' },
+  { name: 'table.include.list', type: 'LIST', doc: 'Patterns for the full names of the tables to read.' },
+  {
+    name: 'table.exclude.list',
+    type: 'LIST',
+    doc: 'Patterns for the full names of the tables to leave out.',
+  },
+  {
+    name: 'table.types',
+    type: 'LIST',
+    default: 'TABLE',
+    choices: ['TABLE', 'VIEW'],
+    doc: 'With VIEW, views are read too.',
+  },
+  { name: 'schema.pattern', doc: 'The only schema to read.' },
+  {
+    name: 'query',
+    importance: 'MEDIUM',
+    doc: 'A SELECT to read instead of tables. It may have its own WHERE.',
+  },
+  {
+    name: 'topic.prefix',
+    ...ROWS,
+    doc: 'The start of each topic, before the name of the table. For a query, the whole topic.',
+  },
+  {
+    name: 'poll.interval.ms',
+    type: 'INT',
+    default: '5000',
+    min: 1,
+    importance: 'MEDIUM',
+    doc: 'The time between two polls.',
+  },
+  { name: 'batch.max.rows', type: 'INT', default: '1000', min: 1, doc: 'The rows that are read at once.' },
+  {
+    name: 'numeric.mapping',
+    default: 'none',
+    choices: ['none', 'precision_only', 'best_fit', 'best_fit_eager_double'],
+    doc: 'Which decimals become integers or doubles.',
+  },
+  {
+    name: 'timestamp.delay.interval.ms',
+    type: 'LONG',
+    default: '0',
+    min: 0,
+    doc: 'How old a row must be, so that slower transactions with earlier times are not missed.',
+  },
+  {
+    name: 'timestamp.initial',
+    type: 'LONG',
+    default: '0',
+    doc: 'The time to start after, in epoch milliseconds. -1 is now.',
+  },
+  {
+    name: 'validate.non.null',
+    type: 'BOOLEAN',
+    default: 'true',
+    doc: 'Whether the columns of the mode must be NOT NULL. Rows with null there are never read.',
+  },
+  ...withoutEffect(
+    'dialect.name table.poll.interval.ms connection.attempts connection.backoff.ms query.retry.attempts quote.sql.identifiers catalog.pattern table.monitoring.startup.polling.limit.ms',
+  ),
+  ...refused(`db.timezone=UTC query.suffix timestamp.granularity=connect_logical transaction.isolation.mode=DEFAULT
+    numeric.precision.mapping=false incrementing.initial=-1 timestamp.columns.mapping incrementing.column.mapping`),
+]
+
+function checkSettings(settings: Settings): void {
+  for (const part of settings.text('mode').split('+'))
+    if (part !== 'bulk' && settings.text(`${part}.column.name`) === '')
+      throw new ConfigError(`${part}.column.name`, `This mode needs the setting ${part}.column.name.`)
+  if (settings.text('query') !== '' && settings.text('topic.prefix') === '')
+    throw new ConfigError('topic.prefix', 'A query needs its topic in topic.prefix.')
+}
+
+/** @throws ConfigError if a listed table does not exist, which is more often a typo than a table to come. */
+async function listTables(database: Database, settings: Settings): Promise<TableName[]> {
+  const tables = await database.listTables(settings.list('table.types').some((type) => /view/i.test(type)))
+  const isNamed = (table: TableName, name: string) =>
+    table.some((_, index) => table.slice(index).join('.') === name)
+  const isListed = (table: TableName, list: string, patterns: string) =>
+    settings.list(list).some((name) => isNamed(table, name)) ||
+    settings.list(patterns).some((source) => settings.pattern(patterns, source).test(table.join('.')))
+  const missing = settings
+    .list('table.whitelist')
+    .find((name) => !tables.some((table) => isNamed(table, name)))
+  if (missing !== undefined) throw new ConfigError('table.whitelist', `The database has no table ${missing}.`)
+  const includesAll = settings.text('table.whitelist') + settings.text('table.include.list') === ''
+  return tables.filter(
+    (table) =>
+      (includesAll || isListed(table, 'table.whitelist', 'table.include.list')) &&
+      !isListed(table, 'table.blacklist', 'table.exclude.list') &&
+      ['', table.at(-2)].includes(settings.text('schema.pattern')),
+  )
+}
+
+/** The plugins. */
+export const JDBC_SOURCES: readonly SourcePlugin[] = ['confluent', 'aiven'].map((vendor) => ({
+  type: 'source',
+  name: `io.${vendor}.connect.jdbc.JdbcSourceConnector`,
+  config: SETTINGS,
+  validate: (settings, context) => {
+    checkSettings(settings)
+    return checkDatabase(settings, context, 'read')
+  },
+  async *read(settings, context) {
+    const database = await openDatabase(settings, context, 'read')
+    const pollers = new Map<string, TablePoller>()
+    try {
+      while (!context.signal.aborted) {
+        for (const table of settings.text('query') === '' ? await listTables(database, settings) : [null]) {
+          const poller = pollers.get(String(table)) ?? new TablePoller({ database, settings, context }, table)
+          pollers.set(String(table), poller)
+          yield* poller.poll()
+        }
+        if (context.isPreview) return
+        await delay(context.clock, settings.number('poll.interval.ms'), context.signal)
+      }
+    } finally {
+      await database.close()
+    }
+  },
+}))

@@ -1,0 +1,112 @@
+/** MySQL and MariaDB for the JDBC connectors. */
+import type { FieldPacket } from 'mysql2'
+import { connectToMysql, type MysqlAddress, type MysqlValue, quoteMysqlName } from '../mysql/mysql-client.ts'
+import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
+
+/** By the type numbers of the protocol: the kinds of a signed and of an unsigned column. */
+const KINDS: Readonly<Record<number, readonly ColumnKind[]>> = {
+  1: ['int8', 'int16'],
+  2: ['int16', 'int32'],
+  3: ['int32', 'int64'],
+  4: ['float32'],
+  5: ['float64'],
+  7: ['timestamp'],
+  8: ['int64', 'decimal'],
+  9: ['int32'],
+  10: ['date'],
+  11: ['time'],
+  12: ['timestamp'],
+  13: ['int32'],
+  245: ['string'],
+  246: ['decimal'],
+}
+
+const TYPE_NAMES: Readonly<Record<ColumnKind, string>> = {
+  boolean: 'TINYINT',
+  int8: 'TINYINT',
+  int16: 'SMALLINT',
+  int32: 'INT',
+  int64: 'BIGINT',
+  float32: 'FLOAT',
+  float64: 'DOUBLE',
+  decimal: 'DECIMAL',
+  date: 'DATE',
+  time: 'TIME(6)',
+  timestamp: 'DATETIME(6)',
+  string: 'LONGTEXT',
+  bytes: 'LONGBLOB',
+}
+
+const FLAGS = { notNull: 1, unsigned: 32 }
+const BINARY_CHARACTER_SET = 63
+const MAX_SCALE = 30
+const NO_SUCH_TABLE = 1146
+
+/** Opens a connection in strict mode, because the server would otherwise cut values that do not fit. */
+export async function openMysqlDatabase(address: MysqlAddress, signal: AbortSignal): Promise<Database> {
+  const session = await connectToMysql(address, signal)
+  await session.query(`SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES')`)
+  return {
+    dialect: 'mysql',
+    quote: quoteMysqlName,
+    placeholder: () => '?',
+    typeName: ({ kind, size }, isKey) => {
+      if (kind === 'decimal')
+        return `DECIMAL(65, ${Math.min(Math.max(size?.scale ?? MAX_SCALE, 0), MAX_SCALE)})`
+      // With the default collation, keys that differ in letter case would be one row.
+      if (isKey && kind === 'string') return 'VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin'
+      if (kind === 'string') return `${TYPE_NAMES.string} CHARACTER SET utf8mb4`
+      return isKey && kind === 'bytes' ? 'VARBINARY(1024)' : TYPE_NAMES[kind]
+    },
+    comparableTime: (expression) => expression,
+    run: async (sql, parameters) => void (await session.query(sql, parameters)),
+    async *read(sql, parameters, batchSize) {
+      for await (const { fields, rows } of session.read(sql, parameters, batchSize))
+        yield { columns: fields.map(toColumn), rows: rows.map((row) => row.map(toValue)) }
+    },
+    now: async () => String((await session.query('SELECT NOW(6)'))[0]?.[0]),
+    listTables: async (withViews) => {
+      const rows = await session.query(
+        `SELECT table_schema, table_name FROM information_schema.tables
+          WHERE table_schema = DATABASE() AND table_type IN ('BASE TABLE', ?) ORDER BY 2`,
+        [withViews ? 'VIEW' : 'BASE TABLE'],
+      )
+      return rows.map((row) => row.map(String))
+    },
+    describeTable: async (table) => {
+      const columns: Column[] = []
+      try {
+        for await (const { fields } of session.read(
+          `SELECT * FROM ${table.map(quoteMysqlName).join('.')} LIMIT 0`,
+          [],
+          1,
+        ))
+          columns.push(
+            ...fields.map((field) => ({ ...toColumn(field), isRequired: hasFlag(field, FLAGS.notNull) })),
+          )
+      } catch (error) {
+        if (Object(error).cause?.errno !== NO_SUCH_TABLE) throw error
+      }
+      return columns
+    },
+    close: () => session.close(),
+  }
+}
+
+function hasFlag({ flags }: FieldPacket, flag: number): boolean {
+  return (Number(flags) & flag) !== 0
+}
+
+function toColumn(field: FieldPacket): Column {
+  const { name, columnType = 0, columnLength = 0, decimals: scale, characterSet } = field
+  const isUnsigned = hasFlag(field, FLAGS.unsigned)
+  const kind =
+    KINDS[columnType]?.at(isUnsigned ? -1 : 0) ?? (characterSet === BINARY_CHARACTER_SET ? 'bytes' : 'string')
+  // The length counts the sign and the point.
+  const precision = columnLength - Number(!isUnsigned) - Number(scale > 0)
+  return { name, kind, size: kind === 'decimal' ? { precision, scale } : undefined }
+}
+
+function toValue(value: MysqlValue): SqlValue {
+  return typeof value === 'number' ? String(value) : value
+}

@@ -1,0 +1,134 @@
+/** Turns the records of a JDBC sink into the changes of rows. */
+import {
+  type Data,
+  type Field,
+  findField,
+  type Schema,
+  STRING_SCHEMA,
+  Struct,
+  type Value,
+} from '../../data/schema.ts'
+import { DataError } from '../../errors.ts'
+import type { SinkRecord } from '../../plugin.ts'
+import { UNAVAILABLE_VALUE } from '../debezium/capture-settings.ts'
+
+const UNAVAILABLE_BYTES = Buffer.from(UNAVAILABLE_VALUE)
+const COORDINATE_NAMES = ['__connect_topic', '__connect_partition', '__connect_offset']
+const COORDINATE_SCHEMAS: readonly Schema[] = [STRING_SCHEMA, { type: 'int32' }, { type: 'int64' }]
+
+/** The settings that the three classes have under different names. */
+export interface SinkOptions {
+  readonly mode: string
+  readonly keyMode: string
+  readonly keyFields: readonly string[]
+  readonly includesField: (name: string, topic: string) => boolean
+  readonly tableOf: (topic: string) => string
+  readonly deletesRows: boolean
+  readonly truncatesTables: boolean
+  readonly createsTables: boolean
+  readonly addsColumns: boolean
+  /** True if a value can be one of Debezium's change events. */
+  readonly readsEnvelopes: boolean
+  /** False if PostgreSQL should see names in lower case, as it does without quotes. */
+  readonly keepsLetterCase: boolean
+}
+
+/** One field with its value. */
+export interface Cell extends Field {
+  readonly value: Value
+}
+
+/** What one record does to its table. */
+export interface RowChange {
+  readonly record: SinkRecord
+  readonly action: 'write' | 'delete' | 'truncate'
+  readonly keys: readonly Cell[]
+  /** The other fields. Without those that the database did not send, because they did not change. */
+  readonly cells: readonly Cell[]
+  readonly isPartial: boolean
+}
+
+/** Returns null for a record that changes nothing. @throws DataError. */
+export function toRowChange(record: SinkRecord, options: SinkOptions): RowChange | null {
+  const { action, row } = readValue(record.value, options)
+  if (action === 'truncate')
+    return options.truncatesTables ? { record, action, keys: [], cells: [], isPartial: false } : null
+  if (action === 'delete' && !options.deletesRows) {
+    if (options.readsEnvelopes) return null
+    throw new DataError(
+      'The record is a tombstone. To delete its row, set delete.enabled=true and pk.mode=record_key.',
+    )
+  }
+  const keys = readKeys(record, row, options)
+  if (action === 'delete' || row === null) return { record, action, keys, cells: [], isPartial: false }
+  const allCells = toCells(row).filter(
+    ({ name }) => options.includesField(name, record.topic) && !keys.some((key) => key.name === name),
+  )
+  const cells = allCells.filter(({ value }) => !isUnavailable(value))
+  return { record, action, keys, cells, isPartial: cells.length < allCells.length }
+}
+
+function readValue(
+  { schema, value }: Data,
+  options: SinkOptions,
+): { action: RowChange['action']; row: Struct | null } {
+  if (value === null) return { action: 'delete', row: null }
+  if (!(value instanceof Struct))
+    throw new DataError(
+      `The JDBC sink needs values with the schema of a struct, but this one ${schema === null ? 'has no schema' : `is of type ${schema.type}`}. Use Avro, or JSON with schemas.enable=true.`,
+    )
+  const isEnvelope = ['op', 'after', 'source'].every((name) => findField(value.schema, name) >= 0)
+  if (!isEnvelope) return { action: 'write', row: value }
+  if (!options.readsEnvelopes)
+    throw new DataError(
+      'The value is a change event of Debezium. Add the transform io.debezium.transforms.ExtractNewRecordState, or use io.debezium.connector.jdbc.JdbcSinkConnector.',
+    )
+  const [operation, row] = [value.get('op'), value.get('after') ?? value.get('before')]
+  const action = operation === 't' ? 'truncate' : operation === 'd' ? 'delete' : 'write'
+  return { action, row: row instanceof Struct ? row : null }
+}
+
+function readKeys(record: SinkRecord, row: Struct | null, { keyMode, keyFields }: SinkOptions): Cell[] {
+  if (keyMode === 'none') return []
+  if (keyMode === 'kafka') {
+    const { topic, partition, offset } = record.origin
+    return [topic, partition, offset].map((value, index) => ({
+      name: keyFields[index] ?? COORDINATE_NAMES[index] ?? '',
+      schema: COORDINATE_SCHEMAS[index] ?? STRING_SCHEMA,
+      value,
+    }))
+  }
+  const { schema, value } =
+    keyMode === 'record_key' ? record.key : { schema: row?.schema ?? null, value: row }
+  if (schema === null || value === null)
+    throw new DataError(
+      `The primary key comes from the ${keyMode.replace('_', ' ')}, which is null or has no schema.`,
+    )
+  if (!(value instanceof Struct)) {
+    const [name, otherName] = keyFields
+    if (name !== undefined && otherName === undefined) return [{ name, schema, value }]
+    throw new DataError(
+      'The key is a single value, so the fields of the primary key must name exactly one column.',
+    )
+  }
+  const cells = toCells(value)
+  if (keyFields.length === 0) return cells
+  return keyFields.map((name) => {
+    const cell = cells[findField(value.schema, name)]
+    if (cell === undefined) throw new DataError(`The ${keyMode.replace('_', ' ')} has no field ${name}.`)
+    return cell
+  })
+}
+
+function toCells({ schema, values }: Struct): Cell[] {
+  return schema.fields.map((field, index) => ({
+    name: field.name,
+    schema: field.schema,
+    value: values[index] ?? null,
+  }))
+}
+
+function isUnavailable(value: Value): boolean {
+  if (Array.isArray(value)) return value.length === 1 && isUnavailable(value[0])
+  return value === UNAVAILABLE_VALUE || (Buffer.isBuffer(value) && value.equals(UNAVAILABLE_BYTES))
+}

@@ -1,0 +1,119 @@
+/** SQLite for the JDBC connectors, through Node's own module, which takes the same file locks as other programs. */
+import fs from 'node:fs'
+import type { SQLOutputValue } from 'node:sqlite'
+import { describeError } from '../../../../base/logger.ts'
+import { ConnectError, DataError, RetriableError } from '../../errors.ts'
+import { quoteIdentifier } from '../postgres/postgres-client.ts'
+import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
+
+const BUSY_TIMEOUT_MS = 5_000
+
+/** The first match in the declared type wins. SQLite's integers always have 64 bits. */
+const KINDS: readonly (readonly [RegExp, ColumnKind])[] = [
+  [/BOOL/i, 'boolean'],
+  [/INT/i, 'int64'],
+  [/TIMESTAMP|DATETIME/i, 'timestamp'],
+  [/DATE/i, 'date'],
+  [/TIME/i, 'time'],
+  [/BLOB/i, 'bytes'],
+  [/REAL|FLOA|DOUB|NUMERIC|DECIMAL/i, 'float64'],
+]
+
+/** A decimal is text, because SQLite would round a number to 15 digits. */
+const TYPE_NAMES: Partial<Record<ColumnKind, string>> = {
+  boolean: 'BOOLEAN',
+  float32: 'REAL',
+  float64: 'REAL',
+  decimal: 'TEXT',
+  date: 'DATE',
+  time: 'TIME',
+  timestamp: 'TIMESTAMP',
+  string: 'TEXT',
+  bytes: 'BLOB',
+}
+
+/** Busy, locked, an I/O error, and a full disk. */
+const TEMPORARY_CODES = [5, 6, 10, 13]
+/** Too large, a broken constraint, and a wrong type. */
+const DATA_CODES = [18, 19, 20]
+
+/** @throws ConnectError on a Node without SQLite. */
+export function openSqliteDatabase(file: string, access: 'read' | 'write'): Database {
+  const sqlite = process.getBuiltinModule?.('node:sqlite')
+  if (sqlite?.StatementSync.prototype.setReturnArrays === undefined)
+    throw new ConnectError(
+      `SQLite needs Node 22.16 or newer, or the desktop app. This is Node ${process.version}.`,
+    )
+  if (access === 'read' && !fs.existsSync(file)) throw new RetriableError(`${file} does not exist.`)
+  const attempt = <Result>(work: () => Result): Result => {
+    try {
+      return work()
+    } catch (cause) {
+      const code = Number(Reflect.get(Object(cause), 'errcode')) & 0xff
+      const Type = DATA_CODES.includes(code)
+        ? DataError
+        : TEMPORARY_CODES.includes(code)
+          ? RetriableError
+          : ConnectError
+      throw new Type(`SQLite in ${file}: ${describeError(cause)}.`, { cause })
+    }
+  }
+  const connection = attempt(() => new sqlite.DatabaseSync(file, { readOnly: access === 'read' }))
+  connection.exec(`PRAGMA busy_timeout = ${BUSY_TIMEOUT_MS}`)
+  const selectAll = (sql: string, ...parameters: string[]) =>
+    attempt(() => connection.prepare(sql).all(...parameters))
+  return {
+    dialect: 'sqlite',
+    quote: quoteIdentifier,
+    placeholder: (position) => `?${position}`,
+    typeName: ({ kind }) => TYPE_NAMES[kind] ?? 'INTEGER',
+    // Programs store times as text in several forms, and Java stores them as milliseconds.
+    comparableTime: (time) =>
+      `strftime('%Y-%m-%d %H:%M:%f', iif(typeof(${time}) = 'integer', datetime(${time} / 1000.0, 'unixepoch', 'subsec'), ${time}))`,
+    run: async (sql, parameters = []) => void attempt(() => connection.prepare(sql).run(...parameters)),
+    async *read(sql, parameters, batchSize) {
+      const statement = attempt(() => connection.prepare(sql))
+      statement.setReadBigInts(true)
+      statement.setReturnArrays(true)
+      const columns = statement.columns().map(({ name, type }) => toColumn(name, type ?? ''))
+      const iterator = attempt(() => statement.iterate(...parameters))
+      try {
+        for (let isLast = false; !isLast; ) {
+          const rows: SqlValue[][] = []
+          while (!isLast && rows.length < batchSize) {
+            const { done, value } = attempt(() => iterator.next())
+            if (done === true) isLast = true
+            else rows.push(Object.values(value).map((item, index) => toValue(item, columns[index])))
+          }
+          yield { columns, rows }
+        }
+      } finally {
+        iterator.return?.()
+      }
+    },
+    now: async () => String(selectAll(`SELECT datetime('now', 'subsec') AS now`)[0]?.['now']),
+    listTables: async (withViews) =>
+      selectAll(
+        `SELECT name FROM sqlite_schema WHERE type IN ('table', ?) AND name NOT GLOB 'sqlite_*' ORDER BY name`,
+        withViews ? 'view' : 'table',
+      ).map(({ name }) => [String(name)]),
+    describeTable: async (table) =>
+      selectAll('SELECT * FROM pragma_table_info(?)', table.join('.')).map(({ name, type, notnull, pk }) => ({
+        ...toColumn(String(name), String(type)),
+        isRequired: notnull === 1 || (pk === 1 && /^INTEGER$/i.test(String(type))),
+      })),
+    close: async () => connection.close(),
+  }
+}
+
+function toColumn(name: string, type: string): Column {
+  return { name, kind: KINDS.find(([pattern]) => pattern.test(type))?.[1] ?? 'string' }
+}
+
+function toValue(value: SQLOutputValue, column: Column | undefined): SqlValue {
+  if (value === null) return null
+  if (value instanceof Uint8Array) return Buffer.from(value)
+  const isTime = column?.kind === 'timestamp' || column?.kind === 'date'
+  const time = isTime && typeof value === 'bigint' ? new Date(Number(value)).toJSON() : null
+  return time?.slice(0, column?.kind === 'date' ? 10 : -1) ?? String(value)
+}
