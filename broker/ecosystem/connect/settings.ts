@@ -16,7 +16,7 @@ export interface SettingDefinition {
   readonly importance?: 'HIGH' | 'MEDIUM' | 'LOW'
   readonly group?: string
   /** The supported values. Letter case is ignored. */
-  readonly choices?: readonly string[]
+  readonly choices?: readonly string[] | undefined
   readonly min?: number
   /** `no-effect` is accepted with a warning. `refused` is an error unless the value is the default. */
   readonly support?: 'no-effect' | 'refused'
