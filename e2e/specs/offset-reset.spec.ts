@@ -273,7 +273,7 @@ test('disables Apply for an invalid offset, and rejects Undo if the group has co
   await expect(page.getByText(/^Applied at/)).toBeVisible()
   await commitOffsets(kafkaClient, 'careful', 5)
   await page.getByRole('button', { name: 'Undo' }).click()
-  await expect(page.getByText(/committed offset 5 of .* after the reset/)).toBeVisible()
+  await expect(page.getByText(/committed offset 5 of .* in the meantime/)).toBeVisible()
   expect(await readCommittedOffsets(kafkaClient, 'careful')).toContain('5 checkpoint 0')
 })
 
