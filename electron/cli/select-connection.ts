@@ -7,11 +7,13 @@ import {
   type AttachInput,
   BootstrapServers,
   type ConnectionProfile,
+  GuardMode,
   NO_CONNECTION_SECURITY,
   RegistryUrl,
   SecurityProtocol,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { listServers } from '#contract/logic/list-servers'
 import { findNearestName } from '#contract/logic/nearest-name'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { UsageError } from '../options.ts'
@@ -33,13 +35,14 @@ export async function selectConnection(
   if (flags.connection !== undefined && (flags.bootstrap ?? flags['command-config']) !== undefined)
     throw new UsageError('Use either --connection, or --bootstrap and --command-config.')
   const address = await readAddress(call)
-  const localServers = backend.localAddress?.bootstrapServers.split(',') ?? []
-  const isLocal =
-    (flags['command-config'] ?? flags['schema-registry']) === undefined &&
-    address?.bootstrapServers
-      .split(',')
-      .every((server) => localServers.includes(server.replace(/^localhost:/, '127.0.0.1:')))
-  if (address !== null && !isLocal) return backend.client.connections.attach(address)
+  if (address !== null) {
+    const localServers = listServers(backend.localAddress?.bootstrapServers ?? '')
+    const isLocal =
+      (flags['command-config'] ?? flags['schema-registry']) === undefined &&
+      listServers(address.bootstrapServers).every((server) => localServers.includes(server)) &&
+      !(await isProtectedElsewhere(backend, address.bootstrapServers))
+    if (!isLocal) return backend.client.connections.attach(address)
+  }
   const connection = await findConnection(backend, flags.connection ?? LOCAL_CONNECTION_ID)
   if (backend.needsKeychain(connection.id))
     terminal.note(
@@ -52,10 +55,26 @@ export async function selectConnection(
 export async function findConnection(backend: Backend, name: string): Promise<ConnectionProfile> {
   const profile = await findSavedConnection(backend, name)
   if (profile.id !== LOCAL_CONNECTION_ID || backend.isApp) return profile
+  // The default address is a guess. It can be the forwarded port of a saved connection to production.
+  const isLocal =
+    backend.localAddress !== null || !(await isProtectedElsewhere(backend, DEFAULT_ADDRESS.bootstrapServers))
   return backend.client.connections.attach({
     ...toLocalSettings(backend.localAddress ?? DEFAULT_ADDRESS),
-    isLocal: true,
+    isLocal,
   })
+}
+
+/** True if a saved connection has one of the servers, and at least the write protection of the local cluster. */
+async function isProtectedElsewhere({ client }: Backend, bootstrapServers: string): Promise<boolean> {
+  const servers = listServers(bootstrapServers)
+  const profiles = await client.connections.list({})
+  const localGuard = profiles.find(({ id }) => id === LOCAL_CONNECTION_ID)?.guard ?? 'open'
+  return profiles.some(
+    (profile) =>
+      profile.id !== LOCAL_CONNECTION_ID &&
+      GuardMode.options.indexOf(profile.guard) >= GuardMode.options.indexOf(localGuard) &&
+      listServers(profile.bootstrapServers).some((server) => servers.includes(server)),
+  )
 }
 
 /** @throws AppError with code `not-found`. */
@@ -72,7 +91,9 @@ export async function findSavedConnection({ client }: Backend, name: string): Pr
 
 /** Returns null if the flags contain no address. @throws UsageError; AppError for a file that cannot be read. */
 export async function readAddress(call: Call<typeof ADDRESS_FLAGS>): Promise<Address | null> {
-  const { bootstrap, 'command-config': file, 'schema-registry': registry } = call.flags
+  const { 'command-config': file, 'schema-registry': registry } = call.flags
+  // Kafka's tools accept a listener as an address. Any other protocol needs --command-config.
+  const bootstrap = call.flags.bootstrap?.replace(/\bPLAINTEXT:\/\//gi, '')
   if (
     registry !== undefined &&
     ((bootstrap ?? file) === undefined || !RegistryUrl.safeParse(registry).success)

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto'
 import type { AttachInput, ConnectionProfile, ConnectionSecrets } from '#contract/connections'
 import { GuardMode } from '#contract/connections'
+import { listServers } from '#contract/logic/list-servers'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { separateSecrets } from './separate-secrets.ts'
 
@@ -64,13 +65,4 @@ export class TemporaryConnections {
     if (this.#connections.size > MAX_CONNECTIONS) this.#connections.delete(oldestId)
     return { profile, haveSecretsChanged }
   }
-}
-
-function listServers(bootstrapServers: string): string[] {
-  return bootstrapServers.split(',').map((server) =>
-    server
-      .trim()
-      .toLowerCase()
-      .replace(/^localhost:/, '127.0.0.1:'),
-  )
 }
