@@ -215,7 +215,7 @@ export const producing = {
     errors: [...sendErrors],
   }),
   checkBatch: query({
-    doc: 'Encodes records without producing them, and returns the first problem.',
+    doc: 'Encodes records and checks their partitions without producing them, and returns the first problem.',
     input: BatchInput,
     output: BatchProblem.nullable(),
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],

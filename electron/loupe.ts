@@ -7,7 +7,9 @@ import path from 'node:path'
 module.enableCompileCache?.()
 
 const args = process.argv.slice(2)
-const [name = 'app', ...flags] = args
+// The app and the cluster print their own help.
+const isLaunchedHelp = args[0] === 'help' && (args[1] === 'app' || args[1] === 'cluster')
+const [name = 'app', ...flags] = isLaunchedHelp ? [...args.slice(1, 2), '--help'] : args
 
 if (name === 'app') {
   const { launchApp } = await import('./launcher/launch-app.ts')

@@ -38,6 +38,12 @@ describe('an invalid command line', () => {
     return 'valid'
   }
 
+  it('suggests the nearest flag', () => {
+    expect(usageErrorMessage('--prot', '1')).toBe(
+      "Unknown option '--prot'. Did you mean --port? --help shows the flags.",
+    )
+  })
+
   it.each([
     ['an unknown flag', ['--ports', '1'], '--ports'],
     ['a flag without its value', ['--port'], '--port'],
@@ -46,7 +52,7 @@ describe('an invalid command line', () => {
   ])(
     'is reported in one line that gives the reason and suggests --help: %s',
     (_what, argv, invalidArgument) => {
-      expect(usageErrorMessage(...argv)).toMatch(/^.+[.] --help shows the flags[.]$/)
+      expect(usageErrorMessage(...argv)).toMatch(/^.+[.?] --help shows the flags[.]$/)
       expect(usageErrorMessage(...argv)).toContain(invalidArgument)
     },
   )

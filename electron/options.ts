@@ -1,6 +1,7 @@
 /** Parses command-line options with Node's `parseArgs` and validates their values. */
 import path from 'node:path'
 import { type ParseArgsConfig, parseArgs } from 'node:util'
+import { findNearestName } from '#contract/logic/nearest-name'
 import { asSentence } from './services/shared/runtime/sentence.ts'
 
 /** Exit code for an invalid command line. */
@@ -28,7 +29,10 @@ export function parseOptions<T extends NonNullable<ParseArgsConfig['options']>>(
   try {
     return parseArgs({ args: [...argv], options, strict: true, allowPositionals: false }).values
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error))
+    const message = error instanceof Error ? error.message : String(error)
+    const [, unknownName] = /^Unknown option '--([^']+)'$/.exec(message) ?? []
+    const nearestName = unknownName === undefined ? null : findNearestName(unknownName, Object.keys(options))
+    throw new UsageError(nearestName === null ? message : `${message}. Did you mean --${nearestName}?`)
   }
 }
 

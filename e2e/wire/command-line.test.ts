@@ -35,7 +35,7 @@ describe('bad input', () => {
     ['topics list --connection local', 2, 'either --connection'],
     ['topics list --command-config missing.properties', 1, 'no such file'],
     ['consume numbrs', 1, 'Did you mean numbers?'],
-    ['consume numbers --from soon', 1, 'not a time'],
+    ['consume numbers --from soon', 2, 'not a time'],
     ['topics create numbers --yes', 1, 'already exists'],
     ['topics alter numbers --config retention.ms=1 --partitions 2 --yes', 1, 'Nothing was changed'],
     ['groups reset g --to earliest --topic numbers:7 --yes', 1, 'numbers:7 does not exist'],

@@ -96,6 +96,40 @@ describe('without the app', () => {
     })
   })
 
+  it('finds a missing partition in a dry run', async () => {
+    expect(await run('produce orders -p 2 --dry-run', '{"id":1}')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('Line 1: Topic orders has no partition 2'),
+    })
+  })
+
+  it.each([
+    [
+      'consume orders --filter id:2',
+      0,
+      'No record matches (2 records read). "id:2" was searched for as text',
+    ],
+    ['consume orders --from 1h --to 2h', 2, '--from 1h is after --to 2h.'],
+    ['consume orders --from 2026-02-30', 2, 'is not a time'],
+    ['consume orders --max-messages 1', 2, 'Use --limit.'],
+  ])('explains why "%s" prints nothing', async (line, status, text) => {
+    expect(await run(line)).toEqual({ status, stdout: '', stderr: expect.stringContaining(text) })
+  })
+
+  it('allows everything without an authorizer, and names ACLs that would match nothing', async () => {
+    expect(await runJson('acls check --principal User:a --operation Read --topic orders')).toMatchObject({
+      isAllowed: true,
+      decidedBy: 'no-authorizer',
+    })
+    const { stderr } = await run('acls add --principal user:a --operation Read,Write --topic a* --host web')
+    expect(stderr.match(/matches no \w+|No authorizer/g)).toEqual([
+      'matches no user',
+      'matches no client',
+      'matches no topic',
+      'No authorizer',
+    ])
+  })
+
   it('applies the write protection of a saved connection, also to its address', async () => {
     await runJson('connections add Production --environment production')
     expect(await run('topics alter orders --config retention.ms=1000000 --yes')).toMatchObject({
@@ -136,6 +170,17 @@ describe('with the app', () => {
     expect(value.entries).toMatchObject([
       { objectName: 'scratch', undo: { type: 'deleteTopic', onlyIfEmpty: true } },
     ])
+  })
+
+  it('applies the protection of a saved connection that has the address of the local cluster', async () => {
+    const address = readLocalAddress(loupe.dataDirectory)?.bootstrapServers ?? expect.fail('no address')
+    await loupe.run(['connections', 'add', 'Frozen', '-b', address, '--writes', 'read-only'])
+    expect(await loupe.run(['topics', 'create', 'a', '--yes', '-b', `PLAINTEXT://${address}`])).toMatchObject(
+      {
+        status: 3,
+        stderr: expect.stringContaining('Frozen is read-only'),
+      },
+    )
   })
 
   it('needs the token, and withholds secrets and protections from programs that have it', async () => {

@@ -64,7 +64,8 @@ export async function applyChanges(call: ChangeCall, changes: readonly ClusterCh
   const { client, connectionId, terminal } = call
   const previews = await client.changes.preview({ connectionId, changes: [...changes] }, call.options)
   const problems = previews.flatMap(({ problem }) => problem ?? [])
-  if (problems.length > 0) throw new AppError('invalid-input', `${problems.join(' ')} Nothing was changed.`)
+  if (problems.length > 0)
+    throw new AppError('invalid-input', `${[...new Set(problems)].join(' ')} Nothing was changed.`)
   const rows = previews.map(({ action, objectName, property, before, after }) => ({
     action,
     object: objectName,

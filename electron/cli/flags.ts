@@ -1,4 +1,5 @@
 /** Typed flags. A command lists its flags once; the help, the parser and the completion are derived from the list. */
+import { AppError } from '#contract/errors'
 import { parseIntegerOption, UsageError } from '../options.ts'
 
 export interface Flag<Value> {
@@ -82,6 +83,15 @@ export function parseChoice<Choice extends string>(
   if (choice === undefined)
     throw new UsageError(`${name} must be one of ${choices.join(', ')}, not "${text}".`)
   return choice
+}
+
+/** Runs a parser that the commands share with the tools for assistants. @throws UsageError for an invalid value. */
+export function parseAsUsage<Value>(parse: () => Value): Value {
+  try {
+    return parse()
+  } catch (error) {
+    throw error instanceof AppError && error.code === 'invalid-input' ? new UsageError(error.message) : error
+  }
 }
 
 export const FORMAT_FLAGS = {

@@ -126,8 +126,19 @@ function reportError(error: unknown, terminal: Terminal): number {
   return code === 'read-only' || code === 'confirmation-required' ? EXIT_CODES.refused : EXIT_CODES.failed
 }
 
+/** What replaces the flags of Kafka's own tools. */
+const KAFKA_FLAG_HINTS = new Map([
+  ['--from-beginning', 'loupe consume starts at the beginning without it.'],
+  ['--topic', 'Write the name of the topic without a flag.'],
+  ['--max-messages', 'Use --limit.'],
+  ['--execute', 'Use --yes.'],
+  ['--to-earliest', 'Use --to earliest.'],
+  ['--to-latest', 'Use --to latest.'],
+])
+
 function formatParserError(message: string): string {
   const [problem = '', suggestion] = message.replace(/^error: /, '').split('\n')
   const sentence = `${problem.charAt(0).toUpperCase()}${problem.slice(1).replace(/\.$/, '')}.`
-  return `${sentence} ${suggestion?.slice(1, -1) ?? '--help shows the usage.'}`
+  const hint = KAFKA_FLAG_HINTS.get(/^unknown option '([^'=]+)/.exec(problem)?.[1] ?? '')
+  return `${sentence} ${hint ?? suggestion?.slice(1, -1) ?? '--help shows the usage.'}`
 }

@@ -1,5 +1,6 @@
 /** The facts about topics, groups and schemas that both the commands and the tools for assistants report. */
 import type { AppClient } from '#contract'
+import type { AccessCheckRequest } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
@@ -216,7 +217,7 @@ export async function listAcls(
   if (listing.state === 'no-authorizer')
     throw new AppError(
       'unsupported',
-      'The cluster has no authorizer, so it has no ACLs and allows everything.',
+      'The cluster has no authorizer, so it has no ACLs and allows everything. The local cluster has one with --security.',
     )
   if (listing.state === 'denied')
     throw new AppError('broker-error', 'Listing ACLs needs the Describe permission on the cluster.')
@@ -225,6 +226,20 @@ export async function listAcls(
     acls: acls.filter((acl) => principal === undefined || acl.principal === principal),
     warnings:
       unknownCount === 0 ? [] : [`${unknownCount} ACLs are missing, because Loupe does not know their type.`],
+  }
+}
+
+/** A cluster without an authorizer allows everything. That is an answer, whereas the service reports an error. */
+export async function checkAccess(
+  { client, connectionId, options }: ClusterContext,
+  question: AccessCheckRequest,
+) {
+  try {
+    return await client.acls.checkAccess({ connectionId, question }, options)
+  } catch (error) {
+    if (!(error instanceof AppError) || error.code !== 'unsupported') throw error
+    if ((await client.acls.list({ connectionId }, options)).state !== 'no-authorizer') throw error
+    return { isAllowed: true, decidedBy: 'no-authorizer', denying: null, allowing: null } as const
   }
 }
 

@@ -1,11 +1,12 @@
 /** `loupe acls` */
+import { isIP } from 'node:net'
 import { Acl, AclOperation, aclText, CLUSTER_RESOURCE_NAME } from '#contract/acls'
 import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
 import { type FlagValues, listFlag, parseChoice, switchFlag, textFlag } from '../flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
-import { listAcls } from '../read-cluster.ts'
+import { checkAccess, listAcls } from '../read-cluster.ts'
 
 const ACCESS_FLAGS = {
   principal: textFlag('NAME', 'the principal, such as User:billing'),
@@ -37,7 +38,10 @@ const check = readCommand({
   usage: 'check',
   summary: 'say whether a principal may do something, and why; the exit code is 1 if it may not',
   examples: ['acls check --principal User:billing --operation Read --topic orders'],
-  flags: ACCESS_FLAGS,
+  flags: {
+    ...ACCESS_FLAGS,
+    operation: { ...ACCESS_FLAGS.operation, description: 'Read, Write, Describe or another operation' },
+  },
   run: async (call) => {
     const [access, otherAccess] = parseAccess(call.flags)
     if (access === undefined || otherAccess !== undefined)
@@ -46,10 +50,7 @@ const check = readCommand({
       ...access,
       operation: parseChoice(access.operation, AclOperation.options, '--operation'),
     }
-    const result = await call.client.acls.checkAccess(
-      { connectionId: call.connectionId, question },
-      call.options,
-    )
+    const result = await checkAccess(call, question)
     const { isAllowed, decidedBy } = result
     const acl = result.denying ?? result.allowing
     await printObject(
@@ -76,9 +77,11 @@ function changeAcls(name: 'add' | 'remove', type: 'createAcl' | 'deleteAcl') {
     },
     run: (call) => {
       const permission = call.flags.deny ? 'DENY' : 'ALLOW'
+      const accesses = parseAccess(call.flags)
+      if (type === 'createAcl') for (const note of describeMistakes(call.flags)) call.terminal.note(note)
       return applyChanges(
         call,
-        parseAccess(call.flags).map((access) => {
+        accesses.map((access) => {
           const pattern = call.flags.prefixed && access.resourceType !== 'CLUSTER' ? 'PREFIXED' : 'LITERAL'
           return { type, acl: { ...access, permission, pattern } }
         }),
@@ -91,6 +94,26 @@ export const acls: CommandGroup = {
   usage: 'acls',
   summary: 'list, check, add and remove ACLs',
   commands: [list, check, changeAcls('add', 'createAcl'), changeAcls('remove', 'deleteAcl')],
+}
+
+/** Kafka stores these ACLs, but they match no request. */
+function describeMistakes({
+  principal = '',
+  host = '*',
+  topic = '',
+}: FlagValues<typeof ACCESS_FLAGS>): string[] {
+  const notes = []
+  if (/^user:/i.test(principal) && !principal.startsWith('User:'))
+    notes.push(
+      `${principal} matches no user, because letter case counts. Write User:${principal.slice('User:'.length)}.`,
+    )
+  if (host !== '*' && isIP(host.replace(/\/\d+$/, '')) === 0)
+    notes.push(`${host} matches no client, because brokers compare IP addresses.`)
+  if (topic !== '*' && topic.includes('*'))
+    notes.push(
+      `${topic} matches no topic, because * works only alone. For a prefix, omit it and pass --prefixed.`,
+    )
+  return notes
 }
 
 /** Returns each combination of operation and resource. @throws UsageError. */

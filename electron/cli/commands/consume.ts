@@ -1,12 +1,21 @@
 /** `loupe consume` */
 
+import { parseExpression } from '#contract/logic/filter/parse-expression'
 import { CSV_HEADER, recordAsCsv, recordAsJson } from '#contract/logic/record-text'
 import { FormatName, MAX_SCAN_RECORDS, type ScanInput, type WholeRecord } from '#contract/messages'
 import { MAX_DATE_MS } from '#contract/values'
 import { parseIntegerOption, UsageError } from '../../options.ts'
 import type { ClusterCall } from '../call.ts'
 import { clusterCommand } from '../command.ts'
-import { choiceFlag, FORMAT_FLAGS, integerFlag, listFlag, switchFlag, textFlag } from '../flags.ts'
+import {
+  choiceFlag,
+  FORMAT_FLAGS,
+  integerFlag,
+  listFlag,
+  parseAsUsage,
+  switchFlag,
+  textFlag,
+} from '../flags.ts'
 import { countText, createLineFormatter, reportWarnings } from '../output.ts'
 import {
   chooseFormats,
@@ -78,18 +87,26 @@ type RangeFlags = Omit<typeof CONSUME_FLAGS, 'follow' | 'format' | 'spreadsheet'
 
 export async function toScanInput(call: ClusterCall<RangeFlags>, topic: string): Promise<ScanInput> {
   const { flags, connectionId } = call
+  const from = parseAsUsage(() => parseStart(flags.from))
+  const to = parseAsUsage(() => parseEnd(flags.to))
+  const isReversed =
+    (from.type === 'offset' && to.type === 'offset' && from.offset > to.offset) ||
+    (from.type === 'timestamp' &&
+      to.type === 'timestamp' &&
+      Number(from.timestampMs) > Number(to.timestampMs))
+  if (isReversed) throw new UsageError(`--from ${flags.from} is after --to ${flags.to}.`)
   return {
     connectionId,
     topic,
-    from: parseStart(flags.from),
-    to: parseEnd(flags.to),
+    from,
+    to,
     order: flags.last === undefined ? 'oldest' : 'newest',
     partitions: flags.partition
       .flatMap((text) => text.split(','))
       .map((text) => parseIntegerOption(text, { name: 'partition', min: 0, max: 2_147_483_647 })),
     limit: flags.last ?? flags.limit ?? Number.MAX_SAFE_INTEGER,
     readLimit: null,
-    filters: parseFilters(flags.filter, flags['case-sensitive']),
+    filters: parseAsUsage(() => parseFilters(flags.filter, flags['case-sensitive'])),
     predicate: flags.where ?? '',
     isolation: flags['read-uncommitted'] ? 'readUncommitted' : 'readCommitted',
     formats: await chooseFormats(
@@ -122,6 +139,7 @@ async function printRecords(call: ConsumeCall, input: ScanInput): Promise<number
   terminal.progress('')
   if (progress === null) return 0
   for (const note of describeUndecoded(progress)) terminal.note(note)
+  if (progress.matchedRecords === 0 && !flags.follow) terminal.note(describeEmptyResult(flags, progress))
   const exitCode = reportWarnings(call, describeGaps(progress))
   if (!flags.follow || remainingCount === 0) return exitCode
   // The tail starts at the offsets where the scan has ended, so that no record is missed or repeated.
@@ -140,6 +158,18 @@ async function printRecords(call: ConsumeCall, input: ScanInput): Promise<number
     reportedNotes = notes
   }
   return exitCode
+}
+
+/** A mistyped condition is a valid text search, so its empty result would look like an answer. */
+function describeEmptyResult(
+  { filter, where }: ConsumeCall['flags'],
+  { scannedRecords }: ReadProgress,
+): string {
+  if (filter.length === 0 && where === undefined) return 'There are no records in this range.'
+  const notes = filter
+    .filter((text) => /[<>=:~]/.test(text) && parseExpression(text) === null)
+    .map((text) => ` "${text}" was searched for as text; a condition has the form "field = value".`)
+  return `No record matches (${countText(scannedRecords, 'record')} read).${notes.join('')}`
 }
 
 /** Returns a function that formats the next records. The header comes before the first records. */

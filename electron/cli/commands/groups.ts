@@ -4,7 +4,7 @@ import type { ResetStrategy } from '#contract/offsets'
 import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { confirmPlan } from '../confirm-plan.ts'
-import { listFlag, textFlag } from '../flags.ts'
+import { listFlag, parseAsUsage, textFlag } from '../flags.ts'
 import { countText, printObject, printRows, reportWarnings } from '../output.ts'
 import { planReset } from '../plan-changes.ts'
 import { describeGroup, listGroups, parseResetTarget } from '../read-cluster.ts'
@@ -105,7 +105,7 @@ export const groups: CommandGroup = {
 }
 
 function parseStrategy(position: string | undefined, shift: string | undefined): ResetStrategy {
-  if (position !== undefined && shift === undefined) return parseResetTarget(position)
+  if (position !== undefined && shift === undefined) return parseAsUsage(() => parseResetTarget(position))
   if (position !== undefined || shift === undefined) throw new UsageError('Pass either --to or --shift-by.')
   if (!/^[+-]?\d{1,15}$/.test(shift))
     throw new UsageError(`--shift-by expects a whole number, not "${shift}".`)

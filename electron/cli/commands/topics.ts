@@ -3,7 +3,7 @@ import { TopicName } from '#contract/values'
 import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
 import { applyChanges } from '../confirm-plan.ts'
-import { integerFlag, listFlag, pairsFlag, switchFlag } from '../flags.ts'
+import { integerFlag, listFlag, pairsFlag, parseAsUsage, switchFlag } from '../flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
 import { planTopicChanges } from '../plan-changes.ts'
 import { describeTopic, listTopics } from '../read-cluster.ts'
@@ -95,7 +95,10 @@ const alter = changeCommand({
       ...flags['delete-config'].map((name) => [name, null]),
       ...flags.config,
     ])
-    return applyChanges(call, planTopicChanges(args[0] ?? '', { configs, partitionCount: flags.partitions }))
+    const changes = parseAsUsage(() =>
+      planTopicChanges(args[0] ?? '', { configs, partitionCount: flags.partitions }),
+    )
+    return applyChanges(call, changes)
   },
 })
 

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import { TopicName } from '#contract/values'
+import { asSentence } from '../../services/shared/runtime/sentence.ts'
 import { findTopicEncoding, toPayloadInput } from '../encode-records.ts'
 import { planReset, planTopicChanges } from '../plan-changes.ts'
 import { parseResetTarget } from '../read-cluster.ts'
@@ -137,7 +138,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
       if (problem === null) return { writtenCount, valueEncoding: encoding.value.description }
       throw new AppError(
         'invalid-input',
-        `records[${problem.index}]: ${problem.message} Records written: ${writtenCount}.`,
+        `records[${problem.index}]: ${asSentence(problem.message)} Records written: ${writtenCount}.`,
       )
     },
   }),

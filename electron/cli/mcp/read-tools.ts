@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { AccessCheckRequest } from '#contract/acls'
 import { SchemaReference, SchemaType } from '#contract/schemas'
 import {
+  checkAccess,
   checkSchema,
   describeTopic,
   getSchema,
@@ -160,7 +161,6 @@ export const READ_TOOLS: readonly Tool[] = [
       'Says whether a principal may perform an operation on a resource, and which ACL decides. Use it for an authorization error.',
     effect: 'read',
     input: { ...AccessCheckRequest.shape, host: AccessCheckRequest.shape.host.default('*') },
-    run: (question, { client, connectionId, options }) =>
-      client.acls.checkAccess({ connectionId, question }, options),
+    run: (question, target) => checkAccess(target, question),
   }),
 ]

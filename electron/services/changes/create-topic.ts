@@ -17,13 +17,17 @@ export const createTopic: ChangeHandler<Extract<ClusterChange, { type: 'createTo
         signal,
       )
       const configs = Object.entries(change.configs).map(([name, value]) => `, ${name}=${value}`)
+      const replicationText =
+        change.replicationFactor === null
+          ? 'the default replication factor'
+          : `replication factor ${change.replicationFactor}`
       descriptions.push({
         action: 'Create topic',
         objectName: change.topic,
         property: 'partitions',
         before: null,
         after: String(change.partitionCount ?? 'default'),
-        consequence: `Creates the topic with replication factor ${change.replicationFactor ?? 'default'}${configs.join('')}.`,
+        consequence: `Creates the topic with ${replicationText}${configs.join('')}.`,
         isPermanent: false,
         command: formatKafkaCommand(address, createTopicCommand(topic)),
         undo: { type: 'deleteTopic', topic: change.topic, onlyIfEmpty: true } as const,

@@ -77,8 +77,18 @@ export class ProducingService implements ProduceService {
       )
     })
 
-  readonly checkBatch: ProduceService['checkBatch'] = async (input) =>
-    (await encodeBatch(input, this.#schemaDecodersFor(input.connectionId))).problem
+  readonly checkBatch: ProduceService['checkBatch'] = async (input, { signal }) => {
+    const { connectionId, topic } = input
+    const { encodedRecords, problem } = await encodeBatch(input, this.#schemaDecodersFor(connectionId))
+    if (encodedRecords.every(({ partition }) => partition === null)) return problem
+    const { partitions } = await withAppErrors(`Reading the partitions of ${topic}`, () =>
+      readTopicMetadata({ client: this.#access.client(connectionId), topic, signal, isFresh: true }),
+    )
+    const index = encodedRecords.findIndex(({ partition }) => (partition ?? 0) >= partitions.length)
+    if (index < 0) return problem
+    const message = `Topic ${topic} has no partition ${encodedRecords[index]?.partition}; the last partition is ${partitions.length - 1}.`
+    return { index, message }
+  }
 
   readonly sendBatch: ProduceService['sendBatch'] = (input) =>
     this.#feeds.send(
