@@ -217,6 +217,36 @@ describe('a copy between topics', () => {
     expect(same.counts).toEqual({ read: 9, written: 4, filtered: 0, skipped: 5 })
   })
 
+  it('skips the records that only the broker refuses, and writes each other record once', async () => {
+    // The records are small while they are compressed, but the target stores them uncompressed.
+    const isLarge = (n: number) => n % 70 === 30
+    const records = numbered(200).map((record, n) => ({
+      ...record,
+      partition: n % 2,
+      value: isLarge(n) ? Buffer.alloc(5_000, 'x') : record.value,
+    }))
+    await createTopic(shop, 'refused', { partitionCount: 2 })
+    const producer = shop.producer({ compression: 'gzip' })
+    await producer.sendBatch('refused', records)
+    await producer.close()
+    const configs = { 'compression.type': 'uncompressed', 'max.message.bytes': '4000' }
+    await createTopic(laptop, 'refused', { partitionCount: 2, configs })
+    const result = await fixture.run({ source: wholeTopic(shopId, 'refused'), target: toLaptop('refused') })
+    expect(result.counts).toEqual({ read: 200, written: 197, filtered: 0, skipped: 3 })
+    expect(result.skipped).toEqual(
+      [15, 50, 85].map((offset) => ({
+        partition: 0,
+        offset,
+        reason: expect.stringContaining('broker refused'),
+      })),
+    )
+    expect(await readPartitions(laptop, 'refused')).toEqual(
+      (await readPartitions(shop, 'refused')).map((kept) =>
+        kept.filter(({ value }) => value?.length !== 5_000),
+      ),
+    )
+  })
+
   it('copies a topic into itself once', async () => {
     const spec = {
       source: await fill('own', numbered(50)),
@@ -460,6 +490,21 @@ describe('files', () => {
       skipped: 1,
     })
     expect(await valuesOf('broken')).toEqual(['{"n":1}', '{"n":3}'])
+  })
+
+  it('stops at a record that the broker refuses, and tells it from others in its line', async () => {
+    const configs = { 'segment.bytes': '1048576', 'max.message.bytes': '3000000' }
+    await createTopic(laptop, 'segment', { configs })
+    const source = writeFile('one-line.json', json([{ n: 1 }, { n: 'x'.repeat(1_100_000) }, { n: 3 }]))
+    const { id, message } = await fixture.run({ source, target: toLaptop('segment'), maxSkipped: 0 })
+    expect(message).toMatch(/^Stopped at line 1\. The broker refused.*1 read: 1 written/)
+    await fixture.services.copy.adjust({ id, maxSkipped: 1 }, CALL_CONTEXT)
+    await fixture.services.copy.control({ id, action: 'resume' }, CALL_CONTEXT)
+    expect((await fixture.waitForEnd(id)).progress.counts).toMatchObject({ written: 2, skipped: 1 })
+    expect(await valuesOf('segment')).toEqual(['{"n":1}', '{"n":3}'])
+
+    const target = { ...toLaptop('segment'), usesTransactions: false }
+    expect((await fixture.run({ source, target })).message).toMatch(/1 skipped.*can have arrived twice/)
   })
 
   it('leaves a valid file after a cancel, never overwrites one, and masks it while masking is on', async () => {

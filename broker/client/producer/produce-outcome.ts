@@ -2,7 +2,7 @@ import { assertNever } from '../../base/assert.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import { UnreachableError } from '../failures.ts'
-import { RejectedRecordsError } from './produce-response.ts'
+import { RefusedRecordError, RejectedRecordsError } from './produce-response.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 
 /** The next step after a failed attempt to send a batch. */
@@ -43,6 +43,14 @@ const OUTCOME_UNKNOWN_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'NETWORK_EXCEPTION',
   'REQUEST_TIMED_OUT',
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+])
+
+/** Errors that the content of a batch causes. */
+const CONTENT_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
+  'MESSAGE_TOO_LARGE',
+  'RECORD_LIST_TOO_LARGE',
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
 ])
 
 /** Errors that mean that the broker has lost the state of this producer. */
@@ -119,10 +127,14 @@ function errorsForRecords(
   batch: ProducerBatch,
   error: Error,
 ): { readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> } {
-  if (!(error instanceof RejectedRecordsError)) return { error: withFormatHint(batch, error) }
+  if (!(error instanceof RejectedRecordsError)) {
+    if (batch.records.length === 1 && error instanceof KafkaError && CONTENT_ERRORS.has(error.errorName))
+      return { error: new RefusedRecordError(error.errorName, error.message, { cause: error }) }
+    return { error: withFormatHint(batch, error) }
+  }
   const errorByIndex = new Map<number, Error>()
   for (const [index, message] of error.messageByIndex)
-    errorByIndex.set(index, new KafkaError('INVALID_RECORD', message))
+    errorByIndex.set(index, new RefusedRecordError('INVALID_RECORD', message))
   if (errorByIndex.size === batch.records.length) return { error, errorByIndex }
   return {
     error: new KafkaError('INVALID_RECORD', 'The broker rejected another record of the same batch'),

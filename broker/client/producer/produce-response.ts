@@ -23,6 +23,9 @@ export class RejectedRecordsError extends KafkaError {
   }
 }
 
+/** The broker has rejected this very record. Records that only failed together with it get other errors. */
+export class RefusedRecordError extends KafkaError {}
+
 /** Returns the offset or the error that a Produce response reports for each batch. */
 export function outcomesByBatch(
   response: ProduceResponse,

@@ -14,6 +14,9 @@ import type { Writer } from './writer.ts'
 
 const { clock } = systemRuntime
 
+const REPEATED_NOTE =
+  'The broker refused a record, and the copy has no transactions, so records near it can have arrived twice.'
+
 /** A bad record exceeds the number of records that the copy may skip. */
 export class SkipLimitError extends Error {}
 
@@ -23,6 +26,8 @@ interface LedgerParts<Output> {
   readonly pipeline: Pipeline<Output>
   readonly writer: Writer<Output>
   readonly store: CheckpointStore
+  /** The reasons of the records that the target has refused in this run, by their ids. */
+  readonly refusals: ReadonlyMap<string, string>
 }
 
 export class Ledger<Output> {
@@ -33,6 +38,8 @@ export class Ledger<Output> {
   readonly #skipped: SkippedRecord[]
   #committed: Checkpoint
   #outputs: Output[] = []
+  /** Two numbers for each output, which form its id. */
+  #places: number[] = []
 
   constructor(parts: LedgerParts<Output>) {
     this.#parts = parts
@@ -51,9 +58,18 @@ export class Ledger<Output> {
     return toEvent(this.#committed)
   }
 
-  /** @throws SkipLimitError, without counting the record. */
-  add(record: SourceRecord, outcome: Output | null | BadRecordError): void {
-    const { reader, call } = this.#parts
+  /**
+   * Returns true if a commit should follow, so that the next refusal does not abort the same records again.
+   * @throws SkipLimitError, without counting the record.
+   */
+  add(record: SourceRecord, converted: Output | null | BadRecordError): boolean {
+    const { reader, call, refusals } = this.#parts
+    // One line of a file can contain several records.
+    const isFile = call.spec.source.type === 'file'
+    const partition = isFile ? 0 : (record.partition ?? 0)
+    const position = isFile ? this.#counts.read : record.offset
+    const refusal = refusals.size === 0 ? undefined : refusals.get(`${partition},${position}`)
+    const outcome = refusal === undefined ? converted : new BadRecordError(refusal)
     if (outcome === null) this.#counts.filtered += 1
     else if (outcome instanceof BadRecordError) {
       const skipped = toSkippedRecord(record, outcome, call)
@@ -65,21 +81,25 @@ export class Ledger<Output> {
       this.#counts.skipped = this.#skipped.push(skipped)
     } else {
       this.#outputs.push(outcome)
+      this.#places.push(partition, position)
       this.#counts.written += 1
     }
     this.#counts.read += 1
     reader.advance(record)
+    return refusal !== undefined && this.#counts.written > this.#committed.progress.counts.written
   }
 
   write(): Promise<void> {
     const outputs = this.#outputs
+    const places = this.#places
     this.#outputs = []
-    return this.#parts.writer.write(outputs)
+    this.#places = []
+    return this.#parts.writer.write(outputs, (index) => places.slice(2 * index, 2 * index + 2).join())
   }
 
   async commit(isComplete: boolean): Promise<RunEvent> {
     await this.write()
-    const { reader, writer } = this.#parts
+    const { reader, writer, refusals, call } = this.#parts
     const previous = this.#committed
     const { partitions, rowCount } = reader.position()
     const { undecodedReason } = this.pipeline
@@ -89,6 +109,7 @@ export class Ledger<Output> {
         : [
             `Some records could not be decoded. The filter saw only their bytes, so matches may be missing. ${undecodedReason}`,
           ]
+    const refusalNotes = refusals.size === 0 || call.decisions.hasTransactions ? [] : [REPEATED_NOTE]
     const schemas = [...writer.mappings(), ...previous.progress.schemas]
     const progress = {
       counts: { ...this.#counts },
@@ -97,7 +118,7 @@ export class Ledger<Output> {
       schemas: [
         ...new Map(schemas.map((schema) => [`${schema.sourceId} ${schema.targetSubject}`, schema])).values(),
       ],
-      notes: [...new Set([...previous.progress.notes, ...reader.notes, ...undecodedNotes])],
+      notes: [...new Set([...previous.progress.notes, ...reader.notes, ...undecodedNotes, ...refusalNotes])],
     }
     const checkpoint = { ...previous, sequence: previous.sequence + 1, progress, rowCount, isComplete }
     this.#committed = await writer.commit(checkpoint, () => this.#save(checkpoint))

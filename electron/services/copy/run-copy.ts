@@ -18,7 +18,7 @@ import { Pipeline } from './pipeline.ts'
 import { prepareTopicTarget } from './prepare-target.ts'
 import { BadRecordError, type SourceRecord } from './source-record.ts'
 import type { RunCall, RunEvent } from './worker-contract.ts'
-import type { Writer } from './writer.ts'
+import { RefusalError, type Writer } from './writer.ts'
 
 const { clock } = systemRuntime
 
@@ -33,6 +33,8 @@ export class CopyRun {
   readonly #wakeUp = new ChangeNotifier()
   /** Ends the reading. The run then commits what it has written. */
   readonly #stopper = new AbortController()
+  /** Each entry counts as a skipped record when the run reaches it, so `maxSkipped` limits the repetitions. */
+  readonly #refusals = new Map<string, string>()
 
   constructor(call: RunCall) {
     this.#call = call
@@ -92,10 +94,7 @@ export class CopyRun {
       return opened
     }
     try {
-      if (target.type === 'topic') {
-        const { writer, ...opened } = await prepareTopicTarget(call, { clients, store, open, signal })
-        return yield* this.#pump({ ...opened, writer, store })
-      }
+      if (target.type === 'topic') return yield* this.#pumpToTopic({ clients, store, open, signal })
       const { reader, payloads } = await open(committed)
       const masker = call.screenMasking === undefined ? null : new Masker(call.screenMasking)
       const writer = await openFileWriter(target, {
@@ -105,6 +104,18 @@ export class CopyRun {
       yield* this.#pump({ reader, payloads, writer, store })
     } finally {
       await clients.close()
+    }
+  }
+
+  /** A refused record aborts its transaction, so the run starts again at the last commit. */
+  async *#pumpToTopic(options: Parameters<typeof prepareTopicTarget>[1]): AsyncGenerator<RunEvent> {
+    for (;;) {
+      try {
+        return yield* this.#pump({ ...(await prepareTopicTarget(this.#call, options)), store: options.store })
+      } catch (error) {
+        if (!(error instanceof RefusalError)) throw error
+        for (const [id, reason] of error.reasonById) this.#refusals.set(id, reason)
+      }
     }
   }
 
@@ -118,7 +129,7 @@ export class CopyRun {
     const stopSignal = this.#stopper.signal
     try {
       const pipeline = new Pipeline(this.#call.spec, { ...this.#call, payloads, convert: writer.convert })
-      const ledger = new Ledger({ ...parts, pipeline, call: this.#call })
+      const ledger = new Ledger({ ...parts, pipeline, call: this.#call, refusals: this.#refusals })
       yield ledger.saveStart()
       let isComplete = writer.start.isComplete
       try {
@@ -150,18 +161,19 @@ export class CopyRun {
       this.#stopper.signal.throwIfAborted()
       const nowMs = clock.monotonicMs()
       let waitMs = 0
-      for (; index < records.length; index += 1) {
+      let needsCommit = false
+      for (; index < records.length && !needsCommit; index += 1) {
         const record = records[index] as SourceRecord // the index is in range
         const outcome = outcomes[index] ?? null
         if (this.#pacer.isLimited && outcome !== null && !(outcome instanceof BadRecordError))
           waitMs = this.#pacer.take(Number(record.timestampMs), nowMs)
         if (waitMs > 0) break
-        ledger.add(record, outcome)
+        needsCommit = ledger.add(record, outcome)
       }
       await ledger.write()
       const intervalMs = this.#pacer.isLimited ? PACED_COMMIT_INTERVAL_MS : COMMIT_INTERVAL_MS
-      if (ledger.hasChanges && clock.monotonicMs() + waitMs >= ledger.committedAtMs + intervalMs)
-        yield await ledger.commit(false)
+      const isDue = clock.monotonicMs() + waitMs >= ledger.committedAtMs + intervalMs
+      if (needsCommit || (ledger.hasChanges && isDue)) yield await ledger.commit(false)
       if (waitMs > 0)
         await this.#wakeUp.wait(clock, Math.min(COMMIT_INTERVAL_MS, Math.max(MIN_PACING_WAIT_MS, waitMs)))
       else await setImmediate() // lets the thread send its requests, and receive a stop

@@ -1,11 +1,19 @@
 /** Writes records to a topic, in transactions if the cluster has them. */
 import { setTimeout } from 'node:timers/promises'
-import type { BatchRecord, KafkaClient, Producer, TransactionalProducer } from '#broker'
+import {
+  type BatchRecord,
+  BatchSendError,
+  type KafkaClient,
+  type Producer,
+  type TransactionalProducer,
+} from '#broker'
+import { RefusedRecordError } from '#broker/client/producer/produce-response'
 import type { CompressionName } from '#broker/wire/compression/codec'
 import { AppError } from '#contract/errors'
+import { asSentence } from '../shared/runtime/sentence.ts'
 import type { Checkpoint } from './checkpoint.ts'
 import { COPY_ID_PREFIX, type TopicConfigs } from './target-topic.ts'
-import type { Writer } from './writer.ts'
+import { RefusalError, type Writer } from './writer.ts'
 
 const BATCH_BYTES = 512 * 1024
 const MAX_BUFFERED_BYTES = 128 * 1024 * 1024
@@ -47,19 +55,35 @@ export async function openTopicWriter(
   const callOptions = { signal, timeoutMs: DELIVERY_TIMEOUT_MS }
   await transaction?.init(callOptions)
   const openWrites: Promise<unknown>[] = []
+  const refusals = new Map<string, string>()
+  const awaitWrites = async (count: number) => {
+    try {
+      await Promise.all(openWrites.slice(0, count))
+      void openWrites.splice(0, count)
+    } catch (error) {
+      // A refused record fails the whole transaction, so the cause can be in a later write.
+      await Promise.allSettled(openWrites)
+      throw refusals.size > 0 ? new RefusalError(refusals) : error
+    }
+  }
   let isInTransaction = false
   return {
     start: await findLastCommit(options, groupId),
-    async write(records) {
+    async write(records, idOf) {
       if (records.length === 0) return
       if (!isInTransaction) await transaction?.begin(callOptions)
       isInTransaction = true
       const sent = producer.sendBatch(topic, records, { timeoutMs: DELIVERY_TIMEOUT_MS })
-      sent.catch(() => {}) // a later call awaits the promise
-      if (openWrites.push(sent) > MAX_OPEN_WRITES) await openWrites.shift()
+      // A later call awaits the promise, and reports any other error.
+      sent.catch((error: unknown) => {
+        for (const [index, cause] of error instanceof BatchSendError ? error.errorByIndex : [])
+          if (cause instanceof RefusedRecordError)
+            refusals.set(idOf(index), `The broker refused the record. ${asSentence(cause.message)}`)
+      })
+      if (openWrites.push(sent) > MAX_OPEN_WRITES) await awaitWrites(1)
     },
     async commit(checkpoint, savePending) {
-      await Promise.all(openWrites.splice(0))
+      await awaitWrites(openWrites.length)
       if (transaction !== null && isInTransaction) {
         savePending()
         const marker = { topic, partition: 0, offset: 0, metadata: String(checkpoint.sequence) }

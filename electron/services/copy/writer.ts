@@ -2,14 +2,24 @@ import type { SchemaMapping } from '#contract/copy'
 import type { Checkpoint } from './checkpoint.ts'
 import type { SourceRecord } from './source-record.ts'
 
+/** The target has refused records that passed the checks. The run must continue from its last commit without them. */
+export class RefusalError extends Error {
+  readonly reasonById: ReadonlyMap<string, string>
+
+  constructor(reasonById: ReadonlyMap<string, string>) {
+    super('The target refused some records')
+    this.reasonById = reasonById
+  }
+}
+
 /** The target of a running copy. What it has written since the last commit does not count after a crash. */
 export interface Writer<Output> {
   /** The checkpoint from which the copy continues. */
   readonly start: Checkpoint
   /** @throws BadRecordError; LoadNeeded. */
   readonly convert: (record: SourceRecord) => Output
-  /** Resolves when the writer can take more. */
-  write(outputs: readonly Output[]): Promise<void>
+  /** Resolves when the writer can take more. `idOf` names an output in a RefusalError, which `commit` can throw too. */
+  write(outputs: readonly Output[], idOf: (index: number) => string): Promise<void>
   /**
    * Makes the written records permanent, and returns the checkpoint to save. If a crash could leave the result open, it
    * calls `savePending` first.
