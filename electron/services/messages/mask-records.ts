@@ -12,7 +12,7 @@ export function maskRow(row: RecordPreview, masker: Masker): RecordPreview | Exp
   if (!isExportRow(row)) return maskedRow
   const headers = row.headers.map(({ key, value }) => ({
     key,
-    value: masker.hidesField(key) ? HIDDEN_PAYLOAD : maskPreview(value, masker),
+    value: masker.hidesHeader(key) ? HIDDEN_PAYLOAD : maskPreview(value, masker),
   }))
   return { ...maskedRow, headers }
 }
@@ -24,7 +24,7 @@ export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
     value: maskPayload(record.value, masker),
     headers: record.headers.map(({ key, value }) => ({
       key,
-      value: masker.hidesField(key)
+      value: masker.hidesHeader(key)
         ? withBytesFromText({ ...value, ...HIDDEN_PAYLOAD })
         : maskPayload(value, masker),
     })),

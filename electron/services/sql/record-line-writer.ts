@@ -180,7 +180,7 @@ function headersJson(record: RecordView, masker: Masker | null): string {
       repeatCounts.set(key, count)
       values.set(`${key}#${count}`, earlierValue)
     }
-    values.set(key, masker?.hidesField(key) ? MASK : toTextOrHex(value, masker))
+    values.set(key, masker?.hidesHeader(key) ? MASK : toTextOrHex(value, masker))
   }
   return JSON.stringify(Object.fromEntries(values))
 }

@@ -92,7 +92,7 @@ export function toTextRecord(
     value: readPart('value'),
     headers: record.headers().map(({ key, value }) => ({
       key,
-      value: masker?.hidesField(key) ? HIDDEN : mask(toTextPayload(value, false)),
+      value: masker?.hidesHeader(key) ? HIDDEN : mask(toTextPayload(value, false)),
     })),
   }
 }

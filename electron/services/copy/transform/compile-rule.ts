@@ -131,7 +131,7 @@ function compileMasking(masker: Masker): RuleStep {
       const text = readText(value)
       return {
         key,
-        value: typeof text === 'string' && !masker.hidesField(key) ? Buffer.from(masker.mask(text)) : hidden,
+        value: typeof text === 'string' && !masker.hidesHeader(key) ? Buffer.from(masker.mask(text)) : hidden,
       }
     })
     return 'applied'

@@ -35,3 +35,11 @@ it.each([
 it('reports which pattern is invalid', () => {
   expect(() => new Masker({ fields: [], patterns: ['(a'] })).toThrow('The pattern (a is invalid')
 })
+
+it('shows the exception class of a dead letter of Connect, unless a rule other than *name hides it', () => {
+  const header = '__connect.errors.exception.class.name'
+  const hides = (name: string, fields: string[]) => new Masker({ fields, patterns: [] }).hidesHeader(name)
+  expect(hides(header, ['*name'])).toBe(false)
+  expect(hides('user.name', ['*name'])).toBe(true)
+  expect(hides(header, ['*name', '__connect.*'])).toBe(true)
+})

@@ -13,13 +13,18 @@ export const MASK = '••••'
 /** Maximum number of field names for which the result of `hidesField` is cached. */
 const MAX_CACHED_NAMES = 10_000
 
+/** The default rule `*name` is for people. These headers of a dead letter name Java classes and a connector. */
+const CONNECT_NAME_HEADERS = /^__connect\.errors\.(exception\.class|class|connector)\.name$/
+
 export class Masker {
+  readonly #fields: readonly string[]
   readonly #fieldNamePatterns: readonly RE2JS[]
   readonly #valuePatterns: readonly RE2JS[]
   readonly #isHiddenByName = new Map<string, boolean>()
 
   /** @throws AppError with code `invalid-input` for an invalid pattern. */
   constructor({ fields, patterns }: MaskingRules) {
+    this.#fields = fields
     this.#fieldNamePatterns = fields.map((field) =>
       compilePattern(
         `(?is)${field
@@ -31,12 +36,23 @@ export class Masker {
     this.#valuePatterns = patterns.map(compilePattern)
   }
 
-  /** Returns true if the whole value of a field or header with this name is hidden. */
+  /** Returns true if the whole value of a field with this name is hidden. */
   hidesField(name: string): boolean {
     const isHidden =
       this.#isHiddenByName.get(name) ?? this.#fieldNamePatterns.some((field) => field.matches(name))
     if (this.#isHiddenByName.size < MAX_CACHED_NAMES) this.#isHiddenByName.set(name, isHidden)
     return isHidden
+  }
+
+  /** Returns true if the whole value of a header with this name is hidden. */
+  hidesHeader(name: string): boolean {
+    if (!this.hidesField(name)) return false
+    return (
+      !CONNECT_NAME_HEADERS.test(name) ||
+      this.#fieldNamePatterns.some(
+        (pattern, index) => this.#fields[index] !== '*name' && pattern.matches(name),
+      )
+    )
   }
 
   /** Masks JSON or other text. Field rules also apply to JSON that is embedded in a string or in a log line. */
