@@ -45,8 +45,13 @@ it('imports, copies and exports, and resumes after a bad line and after a kill',
   await client.close()
 
   expect(
-    await run('export-records people.copy out.json --filter key=7 --mask name --set header:by=me'),
-  ).toMatchObject({ status: 0 })
+    await run(
+      'export-records people.copy out.json --filter key=7 --mask name --mask mial --set header:by=me',
+    ),
+  ).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('No record in the sample has the field mial'),
+  })
   expect(JSON.parse(fs.readFileSync(fileOf('out.json'), 'utf8'))).toMatchObject([
     { key: 7, value: { id: 7, name: '••••' }, headers: [{ key: 'by', value: 'me' }] },
   ])

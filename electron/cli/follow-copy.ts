@@ -23,7 +23,7 @@ export async function followCopy(call: ClusterCall, id: string): Promise<number>
     [{ state, ...progress.counts, id }],
   )
   if (message !== null) terminal.note(message)
-  if (state === 'paused' || state === 'failed')
+  if (state === 'paused' || (state === 'failed' && !message?.includes('Start a new copy.')))
     terminal.note(
       `To continue where it stopped, repeat the command with --resume ${id}${message?.startsWith('Stopped at') ? ' and a higher --max-skipped' : ''}`,
     )

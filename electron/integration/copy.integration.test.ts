@@ -247,6 +247,21 @@ describe('a copy between topics', () => {
     )
   })
 
+  it('warns of an empty range, and of masked keys that compaction would merge', async () => {
+    const source = await fill('merged', numbered(3))
+    await createTopic(laptop, 'merged', { configs: { 'cleanup.policy': 'compact' } })
+    const warningsOf = async (action: 'mask' | 'hash', range = {}) => {
+      const rules = [{ action, target: { type: 'key' as const } }]
+      return (await fixture.plan({ source: { ...source, ...range }, rules, target: toLaptop('merged') }))
+        .warnings
+    }
+    expect(await warningsOf('mask')).toEqual([expect.stringContaining('keeps only the last')])
+    expect(await warningsOf('hash')).toEqual([])
+    expect(await warningsOf('hash', { from: { type: 'offset', offset: 3 } })).toEqual([
+      expect.stringContaining('contains no records'),
+    ])
+  })
+
   it('copies a topic into itself once', async () => {
     const spec = {
       source: await fill('own', numbered(50)),
@@ -419,7 +434,7 @@ describe('schemas', () => {
     })
     expect(await decodeAll('table')).toEqual(['{"id":7,"card":"4111"}'])
     expect(result.skipped).toMatchObject([
-      { offset: 3, reason: expect.stringContaining('does not match the schema of table-value at 1.5') },
+      { offset: 3, reason: expect.stringContaining('does not match the schema of table-value near “1.5”') },
     ])
   })
 })
@@ -505,6 +520,14 @@ describe('files', () => {
 
     const target = { ...toLaptop('segment'), usesTransactions: false }
     expect((await fixture.run({ source, target })).message).toMatch(/1 skipped.*can have arrived twice/)
+  })
+
+  it('previews a new topic with the limits of its broker', async () => {
+    const source = writeFile('large.ndjson', `{"n":1}\n${json({ n: 'x'.repeat(1_100_000) }).toString()}\n`)
+    expect(await fixture.plan({ source, target: toLaptop('not-yet') })).toMatchObject({
+      recordCount: 1,
+      skipped: [{ offset: 2, reason: expect.stringContaining('max.message.bytes') }],
+    })
   })
 
   it('leaves a valid file after a cancel, never overwrites one, and masks it while masking is on', async () => {

@@ -172,7 +172,12 @@ export const exportRecords = clusterCommand({
       target,
       resumes: flags.resume,
     }
-    const { id } = await withTopicSuggestion({ ...call, ...options, topic }, () => client.copy.export(input))
+    const { id } = await withTopicSuggestion({ ...call, ...options, topic }, async () => {
+      // An export shows no plan, but a misspelled rule must not leave a field unmasked without a word.
+      if (flags.resume === undefined)
+        for (const warning of (await client.copy.plan(input, options)).warnings) call.terminal.note(warning)
+      return client.copy.export(input)
+    })
     return followCopy(call, id)
   },
 })

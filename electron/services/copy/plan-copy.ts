@@ -110,6 +110,11 @@ export async function planCopy(call: PlanCall, context: PlanContext) {
     schemas,
     warnings: [
       ...reader.notes,
+      isExact &&
+        sample.length === 0 &&
+        (spec.source.type === 'file'
+          ? 'The file contains no records.'
+          : 'The range contains no records. Check its start and its end.'),
       ...(topicPlan?.warnings ?? []),
       ...spec.rules.flatMap((rule, index) =>
         written.length === 0 || pipeline.appliedRules.has(index) ? [] : describeUnusedRule(rule),

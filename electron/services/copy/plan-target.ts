@@ -6,6 +6,7 @@ import {
   describeTopic,
   findTransactionObstacle,
   MAX_NEW_PARTITIONS,
+  readDefaultLimits,
   type TopicConfigs,
   type TopicFacts,
 } from './target-topic.ts'
@@ -53,6 +54,7 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
       Math.min(MAX_NEW_PARTITIONS, Math.max(1, neededCount)),
     configs: chooseConfigs(sourceTopic, ageMs),
   }
+  const configs = existing?.configs ?? { ...(await readDefaultLimits(client, signal)), ...topic.configs }
   const fits = neededCount <= topic.partitionCount
   const { source } = spec
   const namesPartitions =
@@ -71,11 +73,14 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
       (typeof existing?.topicId === 'string' && existing.topicId === sourceTopic?.topicId))
   const retentionMs =
     topic.configs['cleanup.policy'] === 'compact' ? -1 : Number(topic.configs['retention.ms'])
-  const usesAppendTime = topic.configs['message.timestamp.type'] === 'LogAppendTime'
+  const usesAppendTime = configs['message.timestamp.type'] === 'LogAppendTime'
   const warnings = [
     obstacle !== null && `${obstacle}. After a crash or an outage, some records can arrive twice.`,
     isOwnSource &&
       `${name} is also the source. The copy ends at the records that exist at its start, so it cannot loop.`,
+    configs['cleanup.policy']?.includes('compact') === true &&
+      spec.rules.some(mergesKeys) &&
+      `A rule makes different keys equal, and ${name} is compacted, so it keeps only the last of their records. Hash the key instead.`,
     !fits &&
       target.partitioning !== 'key' &&
       `The source has ${neededCount} partitions, but ${name} has ${topic.partitionCount}. ${partitioning === 'key' ? 'The records are partitioned by key.' : 'The records of the other partitions are skipped.'}`,
@@ -93,7 +98,11 @@ export async function planTopicTarget(target: TopicTarget, context: TargetContex
       `Some records are older than the retention of ${name}, so the broker can delete them at any time. Use the current time to keep them.`,
   ].filter((warning) => warning !== false)
   const newTopic = existing === null ? { ...topic, isCountOpen } : null
-  return { topic, warnings, decisions: { partitioning, hasTransactions: obstacle === null, newTopic } }
+  return {
+    topic: { ...topic, configs },
+    warnings,
+    decisions: { partitioning, hasTransactions: obstacle === null, newTopic },
+  }
 }
 
 /** Returns 0 for a file without partitions. */
@@ -110,6 +119,11 @@ function chooseConfigs(sourceTopic: TopicFacts | null, ageMs: number): TopicConf
   const configs = Object.entries(sourceTopic?.configs ?? {}).filter(([name]) => COPIED_CONFIGS.includes(name))
   const retentionMs = Number(sourceTopic?.configs['retention.ms'] ?? DEFAULT_RETENTION_MS)
   return { ...Object.fromEntries(configs), ...(ageMs > retentionMs ? { 'retention.ms': '-1' } : {}) }
+}
+
+function mergesKeys(rule: CopyRule): boolean {
+  if (rule.action === 'set') return rule.target.type === 'key'
+  return rule.action === 'mask' && changesKey(rule)
 }
 
 function changesKey(rule: CopyRule): boolean {

@@ -165,7 +165,7 @@ export class RecordConverter {
       const { start, end, message } = result
       const excerpt = text.slice(start, end)
       if (!excerpt.startsWith('"') || firstProblem === undefined)
-        firstProblem = `at ${excerpt.slice(0, 40)}. ${message}`
+        firstProblem = `near “${excerpt.slice(0, 40)}”. ${message}`
       if (!JSON_NUMBER_PATTERN.test(excerpt)) break
       text = `${text.slice(0, start)}"${excerpt}"${text.slice(end)}`
     }

@@ -9,6 +9,13 @@ export const MAX_NEW_PARTITIONS = 1_000
 const MAX_REPLICATION_FACTOR = 3
 const COORDINATOR_NOT_AVAILABLE = 15
 const FIRST_VERSION_FOR_SEVERAL_KEYS = 4
+/** The broker config that is the default of each limit of a topic. */
+const BROKER_LIMITS = {
+  'max.message.bytes': 'message.max.bytes',
+  'message.timestamp.type': 'log.message.timestamp.type',
+  'message.timestamp.before.max.ms': 'log.message.timestamp.before.max.ms',
+  'message.timestamp.after.max.ms': 'log.message.timestamp.after.max.ms',
+}
 
 /** The prefix of the transactional id of a copy, and of the group that stores which transaction was the last. */
 export const COPY_ID_PREFIX = 'loupe-copy-'
@@ -33,6 +40,18 @@ export async function describeTopic(
   if (topic.error !== null) throw topic.error
   const configs = await readConfigs(client, { type: 'topic', name }, signal)
   return { topicId: topic.topicId, partitionCount: topic.partitions.length, configs }
+}
+
+/** Returns the limits that a new topic gets from the broker, as far as the user may read them. @throws KafkaError. */
+export async function readDefaultLimits(client: KafkaClient, signal: AbortSignal): Promise<TopicConfigs> {
+  const { brokers } = await client.metadata({ topics: [], signal })
+  const configs = await readConfigs(client, { type: 'broker', name: String(brokers[0]?.brokerId) }, signal)
+  return Object.fromEntries(
+    Object.entries(BROKER_LIMITS).flatMap(([name, brokerName]) => {
+      const value = configs[brokerName]
+      return value === undefined ? [] : [[name, value]]
+    }),
+  )
 }
 
 /** Does nothing if an earlier attempt has created the topic. @throws KafkaError. */
