@@ -1,6 +1,6 @@
 /** The filter and the rules of a copy. Both suggest the fields of the preview. */
 import { X } from 'lucide-react'
-import { useMemo } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { pathText } from '#contract/logic/filter/condition'
 import type { RuleDraft } from '../../domain/copy/copy-draft.ts'
 import { sampleFields } from '../../domain/record-filter/field-samples.ts'
@@ -25,7 +25,10 @@ const SEARCH_TEXTS = { newest: null, wholeRange: 'The whole source', wholeRangeC
 
 export function FilterAndRules({ draft, plan, onChange }: SectionProps) {
   const { rules } = draft
-  const rows = plan?.rows
+  // A rule without a part has no preview, and that is when the suggestions are needed.
+  const [rows, setRows] = useState(plan?.rows)
+  if (plan !== undefined && plan.rows !== rows && plan.rows.length > 0) setRows(plan.rows)
+  const [addedIndex, setAddedIndex] = useState<number | null>(null)
   const samples = useMemo(
     () =>
       sampleFields(
@@ -67,7 +70,10 @@ export function FilterAndRules({ draft, plan, onChange }: SectionProps) {
             isSmall
             variant="quiet"
             className="copy-add"
-            onClick={() => onChange({ rules: [...rules, { action: 'mask', part: '', text: '' }] })}
+            onClick={() => {
+              setAddedIndex(rules.length)
+              onChange({ rules: [...rules, { action: 'mask', part: '', text: '' }] })
+            }}
           >
             Add a rule
           </Button>
@@ -81,6 +87,7 @@ export function FilterAndRules({ draft, plan, onChange }: SectionProps) {
             rule={rule}
             number={index + 1}
             parts={parts}
+            isAdded={index === addedIndex}
             onChange={(next) =>
               onChange({ rules: next === null ? rules.toSpliced(index, 1) : rules.with(index, next) })
             }
@@ -95,15 +102,21 @@ interface RuleRowProps {
   readonly rule: RuleDraft
   readonly number: number
   readonly parts: readonly string[]
+  /** True for the rule that the user has just added. It takes the focus. */
+  readonly isAdded: boolean
   /** Null removes the rule. */
   readonly onChange: (rule: RuleDraft | null) => void
 }
 
-function RuleRow({ rule, number, parts, onChange }: RuleRowProps) {
+function RuleRow({ rule, number, parts, isAdded, onChange }: RuleRowProps) {
+  const row = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (isAdded) row.current?.querySelector('input')?.focus()
+  }, [isAdded])
   const { action } = rule
   const setText = (text: string) => onChange({ ...rule, text })
   return (
-    <div className="copy-rule">
+    <div ref={row} className="copy-rule">
       {action === 'script' || action === 'maskingRules' ? (
         <span className="secondary">The whole record</span>
       ) : (

@@ -76,7 +76,7 @@ function DeadLetters({ topic }: { readonly topic: string }) {
             }
             onClick={() => setRequest({ letters: lettersToSend })}
           >
-            Send back {formatInteger(lettersToSend.length)}
+            Send back{lettersToSend.length > 0 && ` ${formatInteger(lettersToSend.length)}`}
             {selected.size > 0 && ' selected'}…
           </Button>
         </>

@@ -104,15 +104,16 @@ function toTable({ rows, columns }: TopicQueryResult) {
       isFlexible: name === '_value',
       cell: (row) => {
         const text = cellOf(row, name)?.slice(0, MAX_CELL_CHARACTERS)
+        if (text === '') return <span className="payload-word">empty</span>
         if (text !== undefined)
           return (
             <span className="mono truncate" title={text}>
               {text}
             </span>
           )
-        return (
-          <span className="payload-word">{cellOf(row, '_value_size') === null ? 'deleted' : 'null'}</span>
-        )
+        if (cellOf(row, '_value_size') === null) return <span className="payload-word">deleted</span>
+        // The value is in the columns of its fields. The word null would suggest a tombstone.
+        return name === '_value' ? null : <span className="payload-word">null</span>
       },
       sortBy: (row) => (isNumeric ? Number(cellOf(row, name)) : cellOf(row, name)),
     }

@@ -49,16 +49,16 @@ function Statistics({
   return (
     <PageScroll>
       <div className="statistics-totals">
-        <Stat label="records">
+        <Stat label={recordCount === 1 ? 'record' : 'records'}>
           <Count value={recordCount} />
         </Stat>
-        <Stat label="distinct keys">
+        <Stat label={totals.keyCount === 1 ? 'distinct key' : 'distinct keys'}>
           <Count value={totals.keyCount} />
         </Stat>
         <Stat label="without a key">
           <Count value={totals.nullKeyCount} />
         </Stat>
-        <Stat label="tombstones">
+        <Stat label={tombstoneCount === 1 ? 'tombstone' : 'tombstones'}>
           <Count value={tombstoneCount} />
         </Stat>
       </div>
