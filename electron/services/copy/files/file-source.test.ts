@@ -173,6 +173,18 @@ describe('an export without original bytes', () => {
   })
 })
 
+it('names the columns that it leaves out of a table that looks like an export', async () => {
+  const table = 'partition,offset,value,unit\n7,5,3,mm\n'
+  expect(await read('disks.csv', table)).toMatchObject({
+    values: ['3'],
+    notes: expect.stringContaining('Left out: unit.'),
+  })
+  expect(await read('disks.csv', table, { columns: { value: null } })).toMatchObject({
+    values: [expect.stringContaining('"unit":"mm"')],
+    notes: '',
+  })
+})
+
 it('reads plain lines, and names the cause for files that it cannot read', async () => {
   expect(await read('app.log', '[INFO] a, b\r\n\r\n c \r\n')).toMatchObject({
     format: 'lines',

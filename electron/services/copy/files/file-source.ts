@@ -13,13 +13,14 @@ import type { FileRow, FileRows } from './file-rows.ts'
 import { readJsonDocuments, readLines } from './json-rows.ts'
 import { readParquet } from './parquet.ts'
 import { reverseRows } from './reverse-rows.ts'
-import { detectColumns, findCell, toSourceRecord } from './row-record.ts'
+import { detectColumns, findCell, findDroppedColumns, toSourceRecord } from './row-record.ts'
 import { TextReader } from './text-reader.ts'
 
 /** The encoding, the format and the types of CSV columns are detected from this many bytes. */
 const HEAD_BYTES = 1024 * 1024
 /** The columns and the order are detected from this many rows. */
 const DETECTION_ROWS = 1_000
+const MAX_NAMED_COLUMNS = 20
 const MAX_COLUMNS = 1_000
 
 interface FileReaderOptions {
@@ -48,6 +49,11 @@ export async function openFileReader(source: FileSource, options: FileReaderOpti
   const columnNames = [...new Set(sample.flatMap(({ cells }) => [...cells.keys()]))].slice(0, MAX_COLUMNS)
   const columns = chooseColumns(source, columnNames)
   const notes = new Set(rowsInFile.notes)
+  const droppedNames = source.columns?.value === undefined ? findDroppedColumns(columnNames, columns) : []
+  if (droppedNames.length > 0)
+    notes.add(
+      `The file looks like an export, so only the column ${columns.value} is the value. Left out: ${droppedNames.slice(0, MAX_NAMED_COLUMNS).join(', ')}. To keep all columns, choose the whole row as the value.`,
+    )
   const isReversed = isNewestFirst(sample, columns)
   if (isReversed) notes.add('The file lists the newest records first, so Loupe reads it from its end.')
   const { temporaryPath, signal } = options
@@ -165,7 +171,8 @@ function chooseColumns(source: FileSource, names: readonly string[]): ColumnMapp
     if (wanted === null || names.includes(wanted)) return wanted
     const name = names.find((candidate) => normalizeColumnName(candidate) === normalizeColumnName(wanted))
     if (name !== undefined) return name
-    const known = names.length === 0 ? 'It has no columns.' : `It has ${names.slice(0, 20).join(', ')}.`
+    const known =
+      names.length === 0 ? 'It has no columns.' : `It has ${names.slice(0, MAX_NAMED_COLUMNS).join(', ')}.`
     throw new AppError('invalid-input', `${path.basename(source.path)} has no column “${wanted}”. ${known}`)
   }
   return {

@@ -46,6 +46,16 @@ export function detectColumns(names: readonly string[]): ColumnMapping {
   }
 }
 
+/** Returns the columns whose content does not arrive, because another column is the value. */
+export function findDroppedColumns(names: readonly string[], columns: ColumnMapping): string[] {
+  if (columns.value === null) return []
+  const mappedNames = Object.values(columns)
+  return names.filter(
+    (name) =>
+      !mappedNames.includes(name) && !SQL_COLUMN.test(name) && !RECORD_COLUMN.test(normalizeColumnName(name)),
+  )
+}
+
 export function toSourceRecord(row: FileRow, columns: ColumnMapping, schemas: FileSchemas): SourceRecord {
   try {
     if ('problem' in row) throw new BadRecordError(row.problem)
