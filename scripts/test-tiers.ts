@@ -21,11 +21,13 @@ export const FILE_GROUPS = {
     defaultTier: 'fast',
     exceptions: [
       'copy-commands',
+      'databases',
       'development-security',
       'large-json-schemas',
       'local-cluster-service',
       'offset-failover',
       'postgres',
+      'web-and-files',
     ],
   },
   /** The fast tier has one file for each third-party client, and the checks of the released versions. */

@@ -48,7 +48,7 @@ interface OutgoingRequest {
   /** Relative to the URL of the endpoint. By default, the request goes to the endpoint URL itself. */
   readonly path?: string
   readonly headers?: Readonly<Record<string, string>>
-  readonly body?: string | undefined
+  readonly body?: string | Uint8Array | undefined
   /** Default: 64 MiB. */
   readonly maxResponseBytes?: number
   /** Default: true. */

@@ -3,6 +3,7 @@ import { parentPort } from 'node:worker_threads'
 import { runJob, toFailure } from '../ecosystem/connect/tasks/run-job.ts'
 import type { Job, JobMessage } from '../ecosystem/connect/tasks/task-messages.ts'
 import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
+import { tcpNetwork } from './node-network.ts'
 
 const stop = new AbortController()
 const send = (message: JobMessage) =>
@@ -17,6 +18,7 @@ function handleMessage(message: 'stop' | { readonly job: Job; readonly access: I
   void runJob(job, {
     bootstrapServers: access.bootstrapServers,
     runtime: createClientRuntime(access.credentials),
+    network: tcpNetwork,
     signal: stop.signal,
     send,
   })

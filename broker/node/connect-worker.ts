@@ -5,10 +5,15 @@ import { CLUSTER_WORKERS } from '../cluster/worker-entries.ts'
 import { openConnect } from '../ecosystem/connect/open-connect.ts'
 import type { LaunchJob } from '../ecosystem/connect/tasks/task-messages.ts'
 import type { InternalAccess } from '../internal-access.ts'
+import { tcpNetwork } from './node-network.ts'
 import { runService } from './run-service.ts'
 
 await runService('Connect', (context, { bootstrapServers, credentials, connect = {} }) =>
-  openConnect(context, { options: connect, launch: createLauncher({ bootstrapServers, credentials }) }),
+  openConnect(context, {
+    options: connect,
+    network: tcpNetwork,
+    launch: createLauncher({ bootstrapServers, credentials }),
+  }),
 )
 
 function createLauncher(access: InternalAccess): LaunchJob {

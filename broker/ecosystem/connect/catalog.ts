@@ -1,12 +1,20 @@
 /** All built-in plugins. A plugin imports its driver only when it runs, so this list is cheap to load. */
+
+import { datagenSource } from './connectors/datagen/datagen-source.ts'
 import { extractNewRecordState } from './connectors/debezium/extract-new-record-state.ts'
 import { outboxRouter } from './connectors/debezium/outbox-router.ts'
 import { fileSink } from './connectors/file/file-sink.ts'
 import { fileSource } from './connectors/file/file-source.ts'
+import { httpSink } from './connectors/http/http-sink.ts'
+import { httpSource } from './connectors/http/http-source.ts'
+import { SEARCH_SINKS } from './connectors/http/search-sink.ts'
 import { JDBC_SINKS } from './connectors/jdbc/jdbc-sink.ts'
 import { JDBC_SOURCES } from './connectors/jdbc/jdbc-source.ts'
+import { MYSQL_CONNECTORS } from './connectors/mysql/mysql-connector.ts'
 import { postgresConnector } from './connectors/postgres/postgres-connector.ts'
+import { STORAGE_SINKS } from './connectors/storage/storage-sink.ts'
 import { jsonConverter } from './converters/json-converter.ts'
+import { REGISTRY_CONVERTERS } from './converters/registry/registry-converters.ts'
 import { SIMPLE_CONVERTERS } from './converters/simple-converters.ts'
 import type { Plugin } from './plugin.ts'
 import { FIELD_TRANSFORMS } from './transforms/field-transforms.ts'
@@ -18,9 +26,16 @@ export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   fileSource,
   fileSink,
   postgresConnector,
+  ...MYSQL_CONNECTORS,
   ...JDBC_SOURCES,
   ...JDBC_SINKS,
+  ...STORAGE_SINKS,
+  ...SEARCH_SINKS,
+  httpSource,
+  httpSink,
+  datagenSource,
   jsonConverter,
+  ...REGISTRY_CONVERTERS,
   ...SIMPLE_CONVERTERS,
   ...FIELD_TRANSFORMS,
   ...VALUE_TRANSFORMS,

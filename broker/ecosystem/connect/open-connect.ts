@@ -1,5 +1,4 @@
 /** Starts Kafka Connect in this thread: its worker and its REST API. */
-import fs from 'node:fs'
 import { MIB } from '../../base/units.ts'
 import { KafkaClient } from '../../client/index.ts'
 import { HttpError } from '../../http/http-error.ts'
@@ -13,27 +12,29 @@ import { connectorRoutes } from './rest/connector-routes.ts'
 import { offsetRoutes } from './rest/offset-routes.ts'
 import { pluginRoutes } from './rest/plugin-routes.ts'
 import { PluginRegistry } from './runtime/plugin-registry.ts'
+import type { WorkerParts } from './runtime/running-connector.ts'
 import { ConnectWorker } from './runtime/worker.ts'
 import { WorkerTopics } from './runtime/worker-topics.ts'
+import { createFolders } from './system/allowed-paths.ts'
 import { hasRunConnectors } from './system/marker-file.ts'
-import type { LaunchJob } from './tasks/task-messages.ts'
-import { readWorkerNames, type WorkerOptions } from './worker-options.ts'
+import { readWorkerNames } from './worker-options.ts'
 
 const MAX_BODY_BYTES = 4 * MIB
 
 /** Resolves when the REST API accepts requests. Rejects with `EADDRINUSE` if the port is in use. */
 export async function openConnect(
   { port, logger, security, containerHost, bootstrapServers, runtime }: ServiceContext,
-  { options, launch }: { readonly options: WorkerOptions; readonly launch: LaunchJob },
+  { options, launch, network }: Pick<WorkerParts, 'options' | 'launch' | 'network'>,
 ): Promise<OpenService> {
   const { clock } = runtime
-  for (const folder of options.ownFolders ?? []) fs.mkdirSync(folder, { recursive: true })
+  createFolders(options.ownFolders ?? [])
   const client = new KafkaClient({ bootstrapServers, clientId: 'connect-worker', runtime })
   const worker = new ConnectWorker(
     {
       client,
       clock,
       launch,
+      network,
       options: { ...options, secrets: { ...options.secrets } }, // the REST API adds to the secrets
       topics: new WorkerTopics(client, options),
       plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),

@@ -1,6 +1,7 @@
 /** The interface of connectors, converters, transforms and predicates. Built-in plugins and those of users share it. */
 import type { Clock } from '../../base/clock.ts'
 import type { Int64 } from '../../base/int64.ts'
+import type { Network } from '../../base/network.ts'
 import type { HttpEndpoint } from '../../http/http-client.ts'
 import type { Data } from './data/schema.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
@@ -50,6 +51,8 @@ export interface SourceBatch {
 export interface PluginContext {
   readonly connectorName: string
   readonly clock: Clock
+  /** Without the login of the Kafka cluster. */
+  readonly network: Network
   /** Aborted when the task must stop. */
   readonly signal: AbortSignal
   /** The registry of the cluster, for converters that name no other. */

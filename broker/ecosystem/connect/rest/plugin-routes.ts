@@ -183,7 +183,7 @@ async function callConnector<Result>(
   const connector = findConnector((await parts.plugins.load()).plugins, config)
   const context = createPluginContext(
     { config, options: parts.options },
-    { clock: parts.clock, signal: request.signal },
+    { clock: parts.clock, network: parts.network, signal: request.signal },
   )
   try {
     // Settings that Loupe cannot run with do not matter for a look at the server.

@@ -1,4 +1,5 @@
 /** One connector with one config and target state. A change of either replaces this object. */
+import type { Network } from '../../../base/network.ts'
 import type { KafkaClient } from '../../../client/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { ConnectError } from '../errors.ts'
@@ -20,6 +21,8 @@ const MAX_TASKS_PER_CONNECTOR = 8
 /** The parts of the worker that its connectors use. */
 export interface WorkerParts extends JobRunner {
   readonly client: KafkaClient
+  /** For plugins. */
+  readonly network: Network
   readonly topics: WorkerTopics
   readonly plugins: PluginRegistry
   readonly options: WorkerOptions

@@ -1,6 +1,7 @@
 /** Checks the config of a connector, and describes its settings in the shape of Connect's REST API. */
 import type { Clock } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
+import type { Network } from '../../../base/network.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { ConfigError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
@@ -26,6 +27,7 @@ interface ValidationContext {
   readonly plugins: readonly Plugin[]
   readonly options: WorkerOptions
   readonly clock: Clock
+  readonly network: Network
 }
 
 /** Adds the worker's default converters, and resolves the references. @throws ConfigError. */
@@ -105,10 +107,13 @@ function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): s
     : [`Loupe does not know the setting ${name}, so it has no effect.`]
 }
 
-async function checkAsWhole(config: Config, { plugins, options, clock }: ValidationContext): Promise<void> {
+async function checkAsWhole(
+  config: Config,
+  { plugins, options, clock, network }: ValidationContext,
+): Promise<void> {
   const context = createPluginContext(
     { config, options },
-    { clock, signal: AbortSignal.timeout(VALIDATE_TIMEOUT_MS) },
+    { clock, network, signal: AbortSignal.timeout(VALIDATE_TIMEOUT_MS) },
   )
   const { connector, settings } = new Pipeline(plugins, config, context)
   if (/\p{Cc}/u.test(settings.text('name')))

@@ -15,6 +15,11 @@ export function allowPath(folders: readonly string[], setting: string, file: str
   throw new ConfigError(setting, `${file} is outside the folders that Connect may use. ${allowed}`)
 }
 
+/** Creates the folders that do not exist. */
+export function createFolders(folders: readonly string[]): void {
+  for (const folder of folders) fs.mkdirSync(folder, { recursive: true })
+}
+
 /** Also resolves a file that does not exist yet. Returns null for a link without a target, which could lead anywhere. */
 function resolveLinks(file: string): string | null {
   try {

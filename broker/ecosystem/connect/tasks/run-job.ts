@@ -24,7 +24,9 @@ import type {
 const ALIVE_INTERVAL_MS = 1_000
 
 /** What the thread or process provides. */
-export interface JobHost extends Pick<KafkaClientOptions, 'runtime' | 'bootstrapServers'> {
+export interface JobHost
+  extends Pick<KafkaClientOptions, 'runtime' | 'bootstrapServers'>,
+    Pick<PluginContext, 'network'> {
   readonly signal: AbortSignal
   readonly send: (message: JobMessage) => void
 }
@@ -59,11 +61,12 @@ export function toFailure(error: unknown, secrets: readonly string[]): JobFailur
 /** Creates the context of the plugins of a connector. */
 export function createPluginContext(
   { config, options }: Pick<ConnectorJob, 'config' | 'options'>,
-  { clock, signal }: Pick<PluginContext, 'clock' | 'signal'>,
+  { clock, network, signal }: Pick<PluginContext, 'clock' | 'network' | 'signal'>,
 ): PluginContext {
   return {
     connectorName: config['name'] ?? '',
     clock,
+    network,
     signal,
     schemaRegistry: options.schemaRegistry ?? null,
     allowPath: (setting, path) => allowPath(options.allowedFolders ?? [], setting, path),
@@ -89,7 +92,7 @@ async function runConnector(
 ): Promise<unknown> {
   const { runtime, bootstrapServers, signal } = host
   const plugins = [...BUILT_IN_PLUGINS, ...(await Promise.all(job.pluginFiles.map(loadUserPlugin)))]
-  const plugin = createPluginContext(job, { clock: runtime.clock, signal })
+  const plugin = createPluginContext(job, { clock: runtime.clock, network: host.network, signal })
   const pipeline = new Pipeline(plugins, job.config, plugin)
   const { connector } = pipeline
   const clientId = `connector-${plugin.connectorName}-${job.type === 'task' ? job.taskId : job.type}`

@@ -18,7 +18,7 @@ export async function runPipeline(
   const config = { name: 'test', 'connector.class': 'FileStreamSink', file: 'unused', ...settings }
   const context = createPluginContext(
     { config, options: {} },
-    { clock: systemRuntime.clock, signal: new AbortController().signal },
+    { ...systemRuntime, signal: new AbortController().signal },
   )
   const pipeline = new Pipeline(BUILT_IN_PLUGINS, config, context)
   const toBytes = (text: string | null = null) => (text === null ? null : Buffer.from(text))

@@ -1,5 +1,5 @@
 /** Connects to MySQL or MariaDB, with options that keep numbers, times and JSON as the server sends them. */
-import type { Connection, ConnectionOptions, FieldPacket, QueryOptions } from 'mysql2'
+import type { ConnectionOptions, FieldPacket, QueryOptions } from 'mysql2'
 import { describeError } from '../../../../base/logger.ts'
 import { ConnectError, DataError, RetriableError } from '../../errors.ts'
 import type { PostgresAddress } from '../postgres/postgres-client.ts'
@@ -21,7 +21,7 @@ export type MysqlValue = string | number | Buffer | null
 
 /** An open connection. Its methods throw the errors of `toMysqlError`. */
 export interface MysqlSession {
-  readonly connection: Connection
+  readonly isEncrypted: boolean
   /** With parameters, the statement is prepared, so that no value becomes part of its text. */
   query(sql: string, parameters?: readonly MysqlValue[]): Promise<MysqlValue[][]>
   /** Reads a result of any size. It has at least one batch. */
@@ -96,7 +96,7 @@ export async function connectToMysql(address: MysqlAddress, signal: AbortSignal)
       return connectToMysql({ ...address, sslMode: 'disable' }, signal)
     throw error
   }
-  return { connection, query, read, close }
+  return { isEncrypted: address.sslMode !== 'disable', query, read, close }
 }
 
 /** Wraps an error of the driver: DataError for a refused value, and RetriableError if the cause can end by itself. */
@@ -116,7 +116,13 @@ export function quoteMysqlName(name: string): string {
   return `\`${name.replaceAll('`', '``')}\``
 }
 
-function toDriverOptions({ sslMode, certificates, database, ...address }: MysqlAddress): ConnectionOptions {
+/** Returns the options of the driver. */
+export function toDriverOptions({
+  sslMode,
+  certificates,
+  database,
+  ...address
+}: MysqlAddress): ConnectionOptions {
   const ssl = {
     ...certificates,
     rejectUnauthorized: sslMode.startsWith('verify-'),

@@ -1,0 +1,107 @@
+/** The records of the data generator. The sets share their ids, so that they can be joined. */
+import { Decimal } from '../../data/decimal.ts'
+import {
+  LOGICAL_NAMES,
+  type Schema,
+  STRING_SCHEMA,
+  type StructSchema,
+  type Value,
+} from '../../data/schema.ts'
+
+interface Draw {
+  /** Counts from 1. */
+  readonly number: number
+  readonly nowMs: number
+  /** Returns a random integer from 0 to `limit` - 1. */
+  readonly below: (limit: number) => number
+}
+
+/** A schema, and the function that returns the values of one record. */
+export interface DataSet {
+  readonly schema: StructSchema
+  readonly create: (draw: Draw) => Value[]
+}
+
+type Column = readonly [Schema, (draw: Draw) => Value]
+
+const USER_COUNT = 100
+const PRODUCT_COUNT = 50
+const MONEY: Schema = {
+  type: 'bytes',
+  name: LOGICAL_NAMES.decimal,
+  version: 1,
+  parameters: { scale: '2', 'connect.decimal.precision': '10' },
+}
+
+const sequence: Column = [{ type: 'int64' }, ({ number }) => number]
+const now: Column = [{ type: 'int64', name: LOGICAL_NAMES.timestamp, version: 1 }, ({ nowMs }) => nowMs]
+const id = (prefix: string, count: number): Column => [
+  STRING_SCHEMA,
+  ({ below }) => `${prefix}-${below(count) + 1}`,
+]
+const upTo = (max: number): Column => [{ type: 'int32' }, ({ below }) => below(max) + 1]
+const price = (maxCents: number): Column => [
+  MONEY,
+  ({ below }) => new Decimal(BigInt(below(maxCents) + 1), 2),
+]
+const oneOf = (...texts: string[]): Column => [STRING_SCHEMA, ({ below }) => texts[below(texts.length)] ?? '']
+const [userId, productId] = [id('user', USER_COUNT), id('product', PRODUCT_COUNT)]
+const country = oneOf('BR', 'DE', 'FR', 'IN', 'JP', 'NG', 'US')
+
+function define(name: string, columns: Readonly<Record<string, Column>>): DataSet {
+  const entries = Object.entries(columns)
+  return {
+    schema: {
+      type: 'struct',
+      name: `loupe.datagen.${name}`,
+      fields: entries.map(([field, [schema]]) => ({ name: field, schema })),
+    },
+    create: (draw) => entries.map(([, [, create]]) => create(draw)),
+  }
+}
+
+/** By the value of `quickstart`. */
+export const DATA_SETS: Readonly<Record<string, DataSet>> = {
+  orders: define('Order', {
+    order_id: sequence,
+    user_id: userId,
+    product_id: productId,
+    quantity: upTo(5),
+    total: price(50_000),
+    country,
+    ordered_at: now,
+  }),
+  users: define('User', {
+    user_id: userId,
+    plan: oneOf('free', 'team', 'business'),
+    country,
+    updated_at: now,
+  }),
+  product: define('Product', {
+    product_id: productId,
+    category: oneOf('books', 'garden', 'music', 'tools'),
+    price: price(10_000),
+    stock: upTo(500),
+  }),
+  pageviews: define('PageView', {
+    user_id: userId,
+    page: oneOf('/', '/search', '/product', '/cart', '/checkout'),
+    duration_ms: upTo(30_000),
+    viewed_at: now,
+  }),
+  ratings: define('Rating', {
+    rating_id: sequence,
+    user_id: userId,
+    product_id: productId,
+    stars: upTo(5),
+    rated_at: now,
+  }),
+  stock_trades: define('Trade', {
+    symbol: oneOf('ALPH', 'BRAV', 'CHAR', 'DELT'),
+    side: oneOf('buy', 'sell'),
+    quantity: upTo(1_000),
+    price: price(90_000),
+    user_id: userId,
+    traded_at: now,
+  }),
+}

@@ -1,0 +1,155 @@
+/** Writes records to Elasticsearch or OpenSearch, as documents. */
+import { MIB } from '../../../../base/units.ts'
+import { formatJavaText } from '../../data/java-text.ts'
+import { isMap, Struct } from '../../data/schema.ts'
+import { writeReadableJson } from '../../data/write-json.ts'
+import { ConnectError, DataError, RetriableError } from '../../errors.ts'
+import type { PluginContext, SinkContext, SinkPlugin, SinkRecord } from '../../plugin.ts'
+import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
+import { HttpService, isTemporaryStatus, toEndpoint } from '../../system/http-service.ts'
+
+const MAX_REQUEST_CHARACTERS = 5 * MIB
+
+const SETTINGS: readonly SettingDefinition[] = [
+  { name: 'connection.url', required: true, doc: 'The URL of the server. Of a list, Loupe uses the first.' },
+  { name: 'connection.username', importance: 'MEDIUM', doc: 'The user.' },
+  { name: 'connection.password', type: 'PASSWORD', importance: 'MEDIUM', doc: 'The password.' },
+  {
+    name: 'key.ignore',
+    type: 'BOOLEAN',
+    default: 'false',
+    importance: 'HIGH',
+    doc: 'With true, the id of a document is TOPIC+PARTITION+OFFSET instead of the key.',
+  },
+  { name: 'topic.key.ignore', type: 'LIST', doc: 'The topics for which key.ignore is true.' },
+  {
+    name: 'write.method',
+    default: 'insert',
+    choices: ['insert', 'upsert'],
+    doc: 'insert replaces a document, and upsert merges its fields.',
+  },
+  {
+    name: 'behavior.on.null.values',
+    default: 'fail',
+    choices: ['fail', 'ignore', 'delete'],
+    importance: 'MEDIUM',
+    doc: 'What a tombstone does.',
+  },
+  {
+    name: 'behavior.on.malformed.documents',
+    default: 'fail',
+    choices: ['fail'],
+    doc: 'To skip refused documents, use errors.tolerance=all, which counts them and can keep them.',
+  },
+  { name: 'batch.size', type: 'INT', default: '2000', min: 1, doc: 'The most documents in one request.' },
+  ...withoutEffect(`schema.ignore topic.schema.ignore type.name max.in.flight.requests max.buffered.records linger.ms flush.timeout.ms
+    flush.synchronously max.retries retry.backoff.ms connection.timeout.ms read.timeout.ms connection.compression bulk.size.bytes
+    max.connection.idle.time.ms elastic.security.protocol`),
+  ...refused(`compact.map.entries=true drop.invalid.message=false data.stream.type=none data.stream.dataset data.stream.enabled=false
+    kerberos.user.principal proxy.host external.version.header elastic.https.ssl.truststore.location
+    elastic.https.ssl.keystore.location key.ignore.id.strategy=topic.partition.offset index.write.method=insert`),
+]
+
+interface Action {
+  readonly record: SinkRecord
+  readonly lines: string
+}
+
+/** The plugins. */
+export const SEARCH_SINKS: readonly SinkPlugin[] = [
+  'io.confluent.connect.elasticsearch.ElasticsearchSinkConnector',
+  'io.aiven.kafka.connect.opensearch.OpensearchSinkConnector',
+].map((name) => ({
+  type: 'sink',
+  name,
+  config: SETTINGS,
+  validate: (settings, context) => void openServer(settings, context),
+  open: (settings, context) => {
+    const server = openServer(settings, context)
+    return {
+      put: async (records) => {
+        let actions: Action[] = []
+        let size = 0
+        for (const record of records) {
+          try {
+            const lines = toLines(record, settings)
+            if (lines !== '') actions.push({ record, lines })
+            size += lines.length
+          } catch (error) {
+            context.reject(record, error)
+          }
+          if (actions.length < settings.number('batch.size') && size < MAX_REQUEST_CHARACTERS) continue
+          await sendBulk(server, actions, context)
+          ;[actions, size] = [[], 0]
+        }
+        await sendBulk(server, actions, context)
+      },
+    }
+  },
+}))
+
+function openServer(settings: Settings, context: PluginContext): HttpService {
+  const [url = ''] = settings.list('connection.url')
+  const endpoint = toEndpoint(
+    'connection.url',
+    url,
+    settings.text('connection.username'),
+    settings.text('connection.password'),
+  )
+  return new HttpService('The search server', endpoint, context)
+}
+
+/** The offset is the version of a document, so a record that arrives again cannot replace a newer one. */
+function toLines({ topic, key, value, origin }: SinkRecord, settings: Settings): string {
+  const ignoresKey = settings.flag('key.ignore') || settings.list('topic.key.ignore').includes(topic)
+  const onNull = settings.text('behavior.on.null.values')
+  if (value.value === null && onNull === 'fail')
+    throw new DataError('The record is a tombstone. Set behavior.on.null.values to delete or ignore.')
+  if (value.value === null && (onNull === 'ignore' || ignoresKey)) return ''
+  if (!ignoresKey && typeof key.value === 'object')
+    throw new DataError(
+      'The id of a document must be a string or a number. Use ExtractField on the key, or set key.ignore=true.',
+    )
+  const target = {
+    _index: topic.toLowerCase().replace(/^[-_+]+/, ''),
+    _id: ignoresKey
+      ? `${origin.topic}+${origin.partition}+${origin.offset}`
+      : formatJavaText(key.schema, key.value),
+  }
+  const isUpsert = settings.text('write.method') === 'upsert'
+  const version = isUpsert ? {} : { version: origin.offset, version_type: 'external' }
+  if (value.value === null) return `${JSON.stringify({ delete: { ...target, ...version } })}\n`
+  if (!(value.value instanceof Struct) && !isMap(value.value))
+    throw new DataError('A document must be a JSON object. Check the value converter, or use HoistField.')
+  const document = writeReadableJson(value.schema, value.value)
+  const action = JSON.stringify({ [isUpsert ? 'update' : 'index']: { ...target, ...version } })
+  return `${action}\n${isUpsert ? `{"doc":${document},"doc_as_upsert":true}` : document}\n`
+}
+
+async function sendBulk(
+  server: HttpService,
+  actions: readonly Action[],
+  context: SinkContext,
+): Promise<void> {
+  if (actions.length === 0) return
+  const body = actions.map(({ lines }) => lines).join('')
+  const response = await server.send({
+    method: 'POST',
+    path: '_bulk',
+    headers: { 'content-type': 'application/x-ndjson' },
+    body,
+  })
+  const items: Record<string, { status: number; error?: { type?: string; reason?: string } }>[] | undefined =
+    response.text.startsWith('{') ? JSON.parse(response.text).items : undefined
+  if (items?.length !== actions.length)
+    throw new ConnectError(`The answer has no result for each document. ${server.describe(response)}`)
+  for (const [index, { record }] of actions.entries()) {
+    const [[verb, { status, error }] = ['', { status: 500 }]] = Object.entries(items[index] ?? {})
+    // An old version means that the server has this record, or a newer one.
+    if (error === undefined || (status === 409 && verb !== 'update')) continue
+    const message = server.describe({ status, text: `${error.type}: ${error.reason}` })
+    if (isTemporaryStatus(status) || status === 409) throw new RetriableError(message)
+    if (status !== 400) throw new ConnectError(message)
+    context.reject(record, new DataError(message))
+  }
+}

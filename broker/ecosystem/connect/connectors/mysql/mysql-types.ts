@@ -1,0 +1,129 @@
+/** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
+import { parseTime } from '../../../../serde/avro/logical-time.ts'
+import { parseInteger } from '../../data/read-json.ts'
+import type { PrimitiveType, Schema, Value } from '../../data/schema.ts'
+import { DataError } from '../../errors.ts'
+import type { Settings } from '../../settings.ts'
+import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
+
+/** The schema of a column, and the function that reads a value other than null. */
+export interface MysqlType {
+  readonly schema: Schema
+  readonly read: (value: unknown) => Value
+}
+
+/** The types of a signed and of an unsigned column. */
+const INTEGERS: Readonly<Record<string, readonly PrimitiveType[]>> = {
+  tinyint: ['int16'],
+  smallint: ['int16', 'int32'],
+  mediumint: ['int32'],
+  int: ['int32', 'int64'],
+  bigint: ['int64'],
+}
+
+/** `definition` is like `decimal(10,2) unsigned`. Returns null for a type that Loupe cannot read. */
+export function toMysqlType(definition: string, settings: Settings): MysqlType | null {
+  const [, name = '', list = ''] = /^(\w+)(?:\((.*)\))?/s.exec(definition) ?? []
+  const [size = 0, scale = 0] = list.split(',').map(Number)
+  const isUnsigned = /^\w+(\(\d+\))? unsigned/.test(definition)
+  const fromText = ({ schema, parse }: ColumnType): MysqlType => ({
+    schema,
+    read: (value) => parse(String(value)),
+  })
+  if (name === 'bigint' && isUnsigned && settings.text('bigint.unsigned.handling.mode') === 'precise')
+    return fromText(decimalType(settings, { scale: 0, precision: null }))
+  const integerType = INTEGERS[name]?.at(isUnsigned ? -1 : 0)
+  if (integerType !== undefined)
+    return { schema: { type: integerType }, read: (value) => readInteger(value, integerType) }
+  if (/^(var)?char$|text$/.test(name)) return { schema: { type: 'string' }, read: String }
+  if (/binary$|blob$/.test(name)) {
+    const { schema, parse } = binaryType(settings, (text) => Buffer.from(text, 'latin1'))
+    return { schema, read: (value) => parse(Buffer.from(Object(value)).toString('latin1')) }
+  }
+  switch (name) {
+    case 'float':
+      return { schema: { type: 'float32' }, read: (value) => Math.fround(Number(value)) }
+    case 'double':
+      return { schema: { type: 'float64' }, read: Number }
+    case 'decimal':
+      return fromText(decimalType(settings, { precision: size, scale }))
+    case 'bit':
+      if (size === 1) return { schema: { type: 'boolean' }, read: (value) => Object(value)[0] === 1 }
+      return {
+        schema: semanticSchema('bytes', 'data.Bits', { length: list }),
+        read: (value) => Buffer.from(Object(value)).reverse(),
+      }
+    case 'json':
+      return { schema: semanticSchema('string', 'data.Json'), read: String }
+    case 'uuid':
+      return {
+        schema: semanticSchema('string', 'data.Uuid'),
+        read: (value) =>
+          Buffer.isBuffer(value)
+            ? value.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+            : String(value),
+      }
+    case 'enum':
+    case 'set': {
+      const allowed = [...list.matchAll(/'((?:[^']|'')*)'/g)]
+        .map(([, text = '']) => text.replaceAll("''", "'"))
+        .join(',')
+      return {
+        schema: semanticSchema('string', name === 'set' ? 'data.EnumSet' : 'data.Enum', { allowed }),
+        read: String,
+      }
+    }
+    default:
+      return toTimeType(name, size)
+  }
+}
+
+/** A date with a zero in it, such as 0000-00-00, becomes null. */
+function toTimeType(name: string, fractionDigits: number): MysqlType | null {
+  switch (name) {
+    case 'year':
+      return { schema: semanticSchema('int32', 'time.Year'), read: Number }
+    case 'date':
+      return {
+        schema: semanticSchema('int32', 'time.Date'),
+        read: (value) => parseTime(String(value), { kind: 'date', fractionDigits: 0 }),
+      }
+    case 'time':
+      return {
+        schema: semanticSchema('int64', 'time.MicroTime'),
+        read: (value) => readDurationMicros(String(value)),
+      }
+    case 'datetime': {
+      const type = { kind: 'local', fractionDigits: fractionDigits > 3 ? 6 : 3 } as const
+      return {
+        schema: semanticSchema('int64', fractionDigits > 3 ? 'time.MicroTimestamp' : 'time.Timestamp'),
+        read: (value) => parseTime(String(value), type),
+      }
+    }
+    case 'timestamp':
+      return {
+        schema: semanticSchema('string', 'time.ZonedTimestamp'),
+        read: (value) => {
+          const [date = '', time, fraction = ''] = String(value).split(/[ .]/)
+          return date.startsWith('0000')
+            ? null
+            : `${date}T${time}${fractionDigits === 0 ? '' : `.${fraction.padEnd(fractionDigits, '0')}`}Z`
+        },
+      }
+    default:
+      return null
+  }
+}
+
+function readDurationMicros(text: string): number {
+  const [hours = 0, minutes = 0, seconds = 0] = text.replace('-', '').split(':').map(Number)
+  return (text.startsWith('-') ? -1 : 1) * Math.round(((hours * 60 + minutes) * 60 + seconds) * 1_000_000)
+}
+
+function readInteger(value: unknown, type: PrimitiveType): Value {
+  const integer = typeof value === 'number' ? value : parseInteger(String(value), type)
+  if (integer !== undefined) return integer
+  throw new DataError(
+    `${String(value)} does not fit into a signed 64-bit integer. Set bigint.unsigned.handling.mode=precise.`,
+  )
+}

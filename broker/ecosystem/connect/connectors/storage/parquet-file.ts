@@ -1,0 +1,111 @@
+/** Writes structs as a Parquet file, with DuckDB. Rows wait as JSON lines, in which every exact value is text. */
+import fs from 'node:fs/promises'
+import os from 'node:os'
+import path from 'node:path'
+import { describeError } from '../../../../base/logger.ts'
+import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../serde/connect/connect-types.ts'
+import {
+  isArray,
+  isMap,
+  LOGICAL_NAMES,
+  type Schema,
+  Struct,
+  type StructSchema,
+  type Value,
+} from '../../data/schema.ts'
+import { ConnectError } from '../../errors.ts'
+import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
+import { quoteIdentifier } from '../postgres/postgres-client.ts'
+
+const MAX_DECIMAL_DIGITS = 38
+const MAX_LINE_BYTES = 256_000_000
+
+const TYPE_NAMES = {
+  int8: 'TINYINT',
+  int16: 'SMALLINT',
+  int32: 'INTEGER',
+  int64: 'BIGINT',
+  float32: 'FLOAT',
+  float64: 'DOUBLE',
+  boolean: 'BOOLEAN',
+  string: 'VARCHAR',
+}
+
+/** Returns the line of one row. @throws DataError. */
+export function toParquetLine(row: Struct): string {
+  return `${JSON.stringify(toJson(row.schema, row))}\n`
+}
+
+/** Returns the file for the lines of `toParquetLine`. */
+export async function createParquet(schema: StructSchema, lines: Buffer, codec: string): Promise<Buffer> {
+  const { DuckDBInstance } = await import('@duckdb/node-api').catch((cause: unknown) =>
+    Promise.reject(
+      new ConnectError(`Parquet needs DuckDB, which cannot be loaded: ${describeError(cause)}`, { cause }),
+    ),
+  )
+  const literal = (text: string) => `'${text.replaceAll("'", "''")}'`
+  const columns = schema.fields.map(
+    (field) => `${literal(field.name)}: ${literal(toType(field.schema, 'VARCHAR'))}`,
+  )
+  // read_json would take the escapes of bytes literally, and a cast does not.
+  const casts = schema.fields.map(
+    ({ name, schema: part }) =>
+      `${quoteIdentifier(name)}::${toType(part, 'BLOB')} AS ${quoteIdentifier(name)}`,
+  )
+  const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'loupe-parquet-'))
+  const [input, output] = [path.join(folder, 'rows.json'), path.join(folder, 'rows.parquet')]
+  const options = { threads: '1', autoinstall_known_extensions: 'false', autoload_known_extensions: 'false' }
+  const instance = await DuckDBInstance.create(':memory:', options)
+  const connection = await instance.connect()
+  try {
+    await fs.writeFile(input, lines)
+    const maxLineBytes = Math.min(lines.length + 1_000, MAX_LINE_BYTES)
+    await connection.run(`COPY (SELECT ${casts.join(', ')} FROM read_json(${literal(input)}, format = 'newline_delimited', hive_partitioning = false,
+      maximum_object_size = ${maxLineBytes}, columns = {${columns.join(', ')}}))
+      TO ${literal(output)} (FORMAT parquet, COMPRESSION ${literal(codec === 'none' ? 'uncompressed' : codec)})`)
+    return await fs.readFile(output)
+  } finally {
+    connection.closeSync()
+    instance.closeSync()
+    await fs.rm(folder, { recursive: true, force: true })
+  }
+}
+
+/** A decimal that DuckDB cannot hold is text. */
+function toType(schema: Schema, bytesType: string): string {
+  const time = CONNECT_TIME_TYPES.get(schema.name)
+  if (time?.kind === 'date' || time?.kind === 'time') return time.kind.toUpperCase()
+  if (time !== undefined) return time.fractionDigits > 6 ? 'TIMESTAMP_NS' : 'TIMESTAMP'
+  if (toColumn('', schema).kind === 'decimal') {
+    const { scale = -1, precision = null } =
+      (schema.name === LOGICAL_NAMES.decimal && readDecimalParameters(schema.parameters)) || {}
+    const digits = precision ?? MAX_DECIMAL_DIGITS
+    return scale >= 0 && scale <= digits && digits <= MAX_DECIMAL_DIGITS
+      ? `DECIMAL(${digits}, ${scale})`
+      : 'VARCHAR'
+  }
+  if (schema.type === 'array') return `${toType(schema.items, bytesType)}[]`
+  if (schema.type === 'map') return `MAP(VARCHAR, ${toType(schema.values, bytesType)})`
+  if (schema.type !== 'struct') return schema.type === 'bytes' ? bytesType : TYPE_NAMES[schema.type]
+  return `STRUCT(${schema.fields.map((field) => `${quoteIdentifier(field.name)} ${toType(field.schema, bytesType)}`).join(', ')})`
+}
+
+function toJson(schema: Schema, value: Value): unknown {
+  if (Buffer.isBuffer(value)) return value.toString('hex').replace(/../g, '\\x$&')
+  if (schema.type === 'array' && isArray(value)) return value.map((item) => toJson(schema.items, item))
+  if (schema.type === 'map' && isMap(value))
+    return Object.fromEntries(
+      [...value].map(([key, item]) => [
+        toSqlValue(schema.keys, key, 'string', 'postgres'),
+        toJson(schema.values, item),
+      ]),
+    )
+  if (value instanceof Struct && toColumn('', schema).kind !== 'decimal')
+    return Object.fromEntries(
+      value.schema.fields.map((field, index) => [
+        field.name,
+        toJson(field.schema, value.values[index] ?? null),
+      ]),
+    )
+  return toSqlValue(schema, value, 'string', 'postgres')
+}

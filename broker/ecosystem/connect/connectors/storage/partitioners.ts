@@ -1,0 +1,114 @@
+/** Chooses the folder of a record within its topic. */
+import { compileDatePattern } from '../../data/date-pattern.ts'
+import { formatJavaText, toTimeMs } from '../../data/java-text.ts'
+import { type Data, findField, isMap, Struct } from '../../data/schema.ts'
+import { ConfigError, DataError } from '../../errors.ts'
+import type { PluginContext, SinkRecord } from '../../plugin.ts'
+import type { SettingDefinition, Settings } from '../../settings.ts'
+
+const PACKAGE = 'io.confluent.connect.storage.partitioner'
+const DAY_FORMAT = "'year'=yyyy/'month'=MM/'day'=dd"
+const HOUR_MS = 3_600_000
+
+/** The definitions. */
+export const PARTITIONER_SETTINGS: readonly SettingDefinition[] = [
+  {
+    name: 'partitioner.class',
+    default: `${PACKAGE}.DefaultPartitioner`,
+    choices: ['Default', 'Field', 'TimeBased', 'Daily', 'Hourly'].map(
+      (name) => `${PACKAGE}.${name}Partitioner`,
+    ),
+    importance: 'MEDIUM',
+    doc: 'How records are sorted into folders.',
+  },
+  { name: 'partition.field.name', type: 'LIST', doc: 'The fields of the FieldPartitioner.' },
+  { name: 'path.format', doc: `The folders of the TimeBasedPartitioner, such as ${DAY_FORMAT}.` },
+  {
+    name: 'partition.duration.ms',
+    type: 'LONG',
+    doc: 'The time that one folder of the TimeBasedPartitioner covers.',
+  },
+  {
+    name: 'timestamp.extractor',
+    default: 'Wallclock',
+    choices: ['Wallclock', 'Record', 'RecordField'],
+    doc: 'Where the time of a record comes from.',
+  },
+  { name: 'timestamp.field', default: 'timestamp', doc: 'The field for RecordField.' },
+  {
+    name: 'timezone',
+    default: 'UTC',
+    choices: ['UTC', 'Etc/UTC', 'GMT'],
+    doc: 'The time zone of the folders.',
+  },
+]
+
+/** The functions throw DataError. @throws ConfigError. */
+export function createPartitioner(settings: Settings, { clock }: PluginContext) {
+  const kind = settings.text('partitioner.class').slice(PACKAGE.length + 1, -'Partitioner'.length)
+  const timeOf = (record: SinkRecord): number => {
+    const source = settings.text('timestamp.extractor')
+    if (source === 'Wallclock') return clock.nowMs()
+    const { schema, value } =
+      source === 'Record'
+        ? { schema: null, value: record.timestampMs }
+        : readField(record.value, settings.text('timestamp.field'))
+    const timeMs = toTimeMs(schema, value) ?? (typeof value === 'string' ? Date.parse(value) : value)
+    if (typeof timeMs === 'number' && !Number.isNaN(new Date(timeMs).getTime())) return timeMs
+    throw new DataError('The time of the record is neither epoch milliseconds nor ISO 8601.')
+  }
+  if (kind === 'Default')
+    return { timeOf, folderOf: ({ origin }: SinkRecord) => `partition=${origin.partition}` }
+  if (kind === 'Field') {
+    const names = settings.list('partition.field.name')
+    if (names.length === 0)
+      throw new ConfigError('partition.field.name', 'The FieldPartitioner needs partition.field.name.')
+    const toPart = (name: string, { schema, value }: Data) =>
+      `${escapePart(name)}=${escapePart(formatJavaText(schema, value))}`
+    return {
+      timeOf,
+      folderOf: ({ value }: SinkRecord) =>
+        names.map((name) => toPart(name, readField(value, name))).join('/'),
+    }
+  }
+  const isCustom = kind === 'TimeBased'
+  const format = isCustom
+    ? settings.text('path.format')
+    : kind === 'Daily'
+      ? DAY_FORMAT
+      : `${DAY_FORMAT}/'hour'=HH`
+  const durationMs = isCustom ? settings.number('partition.duration.ms') : HOUR_MS
+  if (format === '' || !(durationMs > 0))
+    throw new ConfigError(
+      'path.format',
+      'The TimeBasedPartitioner needs path.format and partition.duration.ms.',
+    )
+  // These patterns are Joda's, in which Y is the year of the calendar.
+  const pattern = compileDatePattern(
+    'path.format',
+    format.replace(/'[^']*'|Y/g, (token) => (token === 'Y' ? 'y' : token)),
+  )
+  return {
+    timeOf,
+    folderOf: (record: SinkRecord) =>
+      pattern.format(Math.floor(timeOf(record) / durationMs) * durationMs).replace(/^\/+|\/+$/g, ''),
+  }
+}
+
+/** A value must stay one part of the path, on every system. Hive's readers undo these escapes. */
+function escapePart(text: string): string {
+  return text.replace(
+    /[\p{Cc}"%*/:<=>?\\|]|[. ]$/gu,
+    (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+  )
+}
+
+function readField(data: Data, path: string): Data {
+  return path.split('.').reduce(({ value }: Data, name): Data => {
+    if (isMap(value) && value.has(name)) return { schema: null, value: value.get(name) ?? null }
+    const field = value instanceof Struct ? value.schema.fields[findField(value.schema, name)] : undefined
+    if (field === undefined || !(value instanceof Struct))
+      throw new DataError(`The record has no field ${path}.`)
+    return { schema: field.schema, value: value.get(name) }
+  }, data)
+}

@@ -1,0 +1,193 @@
+import { once } from 'node:events'
+import fs from 'node:fs'
+import http from 'node:http'
+import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import { DuckDBInstance } from '@duckdb/node-api'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import {
+  type ConnectFixture,
+  openConnectFixture,
+  SOON,
+  STRING_CONVERTERS,
+} from '../testing/connect-fixture.ts'
+
+const PLAIN_JSON = { 'key.converter': 'StringConverter', 'value.converter.schemas.enable': 'false' }
+const PARQUET = {
+  'connector.class': 'FolderSink',
+  'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat',
+}
+
+async function serve(
+  answer: (request: http.IncomingMessage, body: string) => [number, string],
+): Promise<string> {
+  const server = http.createServer(async (request, response) => {
+    const [status, body] = answer(request, await text(request))
+    response.writeHead(status).end(body)
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => server.close().closeAllConnections())
+  return `http://127.0.0.1:${Object(server.address()).port}`
+}
+
+describe('the connectors for files and HTTP', () => {
+  let connect: ConnectFixture
+  const listFiles = (folder: string) =>
+    fs
+      .globSync('**/*+*', { cwd: path.join(connect.folder, folder) })
+      .map((file) => file.replaceAll(path.sep, '/'))
+      .sort()
+  const queryParquet = async (columns: string, folder: string) => {
+    const connection = await (await DuckDBInstance.create()).connect()
+    return (
+      await connection.runAndReadAll(`SELECT ${columns} FROM '${connect.folder}/${folder}/**/*.parquet'`)
+    ).getRowsJson()
+  }
+  beforeAll(async () => {
+    connect = await openConnectFixture()
+  })
+  afterAll(() => connect.close())
+
+  it('writes generated Avro records as Parquet, and the last file when it stops', async () => {
+    const shared = {
+      'key.converter': 'StringConverter',
+      'value.converter': 'io.confluent.connect.avro.AvroConverter',
+    }
+    const partitions = { 'topic.creation.default.partitions': '1' }
+    await connect.put('orders', {
+      'connector.class': 'Datagen',
+      ...shared,
+      ...partitions,
+      'kafka.topic': 'orders',
+      quickstart: 'orders',
+      iterations: '250',
+      'max.interval': '0',
+    })
+    await connect.put('lake', {
+      ...PARQUET,
+      ...shared,
+      topics: 'orders',
+      folder: 'lake',
+      'flush.size': '100',
+    })
+    await expect
+      .poll(async () => (await connect.call('GET /connectors/lake/offsets')).text, SOON)
+      .toContain('"kafka_offset":200')
+    await connect.call('PUT /connectors/lake/stop')
+    await expect
+      .poll(() => listFiles('lake'), SOON)
+      .toEqual(
+        [0, 1, 2].map((index) => `topics/orders/partition=0/orders+0+0000000${index}00.snappy.parquet`),
+      )
+    expect(
+      await queryParquet('count(DISTINCT order_id), typeof(min(total)), typeof(min(ordered_at))', 'lake'),
+    ).toEqual([['250', 'DECIMAL(10,2)', 'TIMESTAMP']])
+  })
+
+  it('keeps exact values in Parquet', async () => {
+    const decimal = '"type":"bytes","name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"4"}'
+    const fields = `{"field":"id","type":"int64"},{"field":"it's",${decimal}},{"field":"b","type":"bytes"},{"field":"ok","type":"boolean"},
+      {"field":"m","type":"map","keys":{"type":"string"},"values":{"type":"array","items":{"type":"double"}}}`
+    const payload = `"id":9007199254740993,"it's":12345678901234567890.1234,"b":"AP9c","ok":true,"m":{"k":["NaN",0.1]}`
+    await connect.produce('exact', [
+      { value: `{"schema":{"type":"struct","fields":[${fields}]},"payload":{${payload}}}` },
+    ])
+    await connect.put('exact', {
+      ...PARQUET,
+      topics: 'exact',
+      folder: 'exact',
+      'flush.size': '9',
+      'rotate.schedule.interval.ms': '1',
+    })
+    await expect
+      .poll(() => queryParquet(`id, "it's", hex(b), ok, m::text`, 'exact'), SOON)
+      .toEqual([['9007199254740993', '12345678901234567890.1234', '00FF5C', true, '{k=[nan, 0.1]}']])
+  })
+
+  it('keeps the value of a field inside one folder name, and sorts by time', async () => {
+    await connect.produce(
+      'places',
+      ['../../x', 'Köln'].map((city) => ({
+        value: JSON.stringify({ city, timestamp: '2024-12-30T05:00:00Z' }),
+      })),
+    )
+    const sink = {
+      'connector.class': 'FolderSink',
+      ...PLAIN_JSON,
+      topics: 'places',
+      'flush.size': '2',
+      'topics.dir': '',
+    }
+    const partitioner = (name: string) => ({
+      'partitioner.class': `io.confluent.connect.storage.partitioner.${name}Partitioner`,
+      folder: name,
+    })
+    await connect.put('by-city', { ...sink, ...partitioner('Field'), 'partition.field.name': 'city' })
+    await connect.put('by-time', {
+      ...sink,
+      ...partitioner('TimeBased'),
+      'path.format': "'y'=YYYY/MM/dd/HH",
+      'partition.duration.ms': '3600000',
+      'timestamp.extractor': 'RecordField',
+    })
+    await expect
+      .poll(() => listFiles('Field'), SOON)
+      .toEqual([
+        'places/city=..%2F..%2Fx/places+0+0000000000.json',
+        'places/city=Köln/places+0+0000000001.json',
+      ])
+    await expect
+      .poll(() => listFiles('TimeBased'), SOON)
+      .toEqual(['places/y=2024/12/30/05/places+0+0000000000.json'])
+  })
+
+  it('follows the cursor of an HTTP API, also after a restart', async () => {
+    const items = [1, 2, 3].map((id) => `{"id":${id},"n":9007199254740993}`)
+    const url = await serve(({ url: query = '', headers }) => {
+      const after = Number(/after=(\d+)/.exec(query)?.[1] ?? 0)
+      return headers.authorization === 'Bearer t0ken'
+        ? [200, `{"data":[${items.slice(after, after + 2).join(',')}]}`]
+        : [401, '']
+    })
+    const paths = { 'items.path': 'data', 'key.path': 'id', 'cursor.path': 'id', 'cursor.parameter': 'after' }
+    await connect.put('api', {
+      'connector.class': 'HttpSource',
+      ...PLAIN_JSON,
+      ...paths,
+      'http.url': url,
+      'http.token': 't0ken',
+      topic: 'api',
+      'poll.interval.ms': '100',
+      'topic.creation.default.partitions': '1',
+    })
+    await expect.poll(() => connect.read('api'), SOON).toHaveLength(3)
+    await connect.call('POST /connectors/api/tasks/0/restart')
+    items.push('{"id":4}')
+    await expect.poll(async () => (await connect.read('api')).map(({ value }) => value), SOON).toEqual(items)
+  })
+
+  it('waits for an HTTP server that is down, and keeps what it refuses', async () => {
+    const bodies: string[] = []
+    let failureCount = 2
+    const url = await serve((_, body) => {
+      if (failureCount-- > 0) return [503, 'later']
+      if (body === 'bad') return [422, 'no thanks']
+      bodies.push(body)
+      return [204, '']
+    })
+    await connect.produce(
+      'hooks',
+      ['a', 'bad', 'c'].map((value) => ({ value })),
+    )
+    const errors = { 'errors.tolerance': 'all', 'errors.deadletterqueue.topic.name': 'hooks-dead' }
+    await connect.put('hooks', {
+      'connector.class': 'HttpSink',
+      ...STRING_CONVERTERS,
+      ...errors,
+      topics: 'hooks',
+      'http.url': url,
+    })
+    await expect.poll(() => connect.read('hooks-dead'), SOON).toMatchObject([{ value: 'bad' }])
+    expect(bodies).toEqual(['a', 'c'])
+  })
+})

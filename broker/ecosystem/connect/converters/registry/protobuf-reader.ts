@@ -1,0 +1,153 @@
+/** Reads Protobuf messages as Connect's structs. */
+import protobuf from 'protobufjs'
+import { toInt64 } from '../../../../base/int64.ts'
+import { readMessageType } from '../../../../serde/protobuf/message-indexes.ts'
+import { parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
+import type { SchemaText } from '../../../../serde/schema-codec.ts'
+import { Decimal } from '../../data/decimal.ts'
+import {
+  type Data,
+  LOGICAL_NAMES,
+  type Schema,
+  Struct,
+  type StructSchema,
+  type Value,
+} from '../../data/schema.ts'
+import { DataError } from '../../errors.ts'
+
+const DAY_MS = 86_400_000
+
+/** `read` gets what protobufjs has decoded. */
+interface Reader {
+  readonly schema: Schema
+  readonly read: (value: unknown) => Value
+}
+
+/** @throws InvalidSchemaError. The returned function throws DataError for a recursive message. */
+export function createProtobufReader({ text, references }: SchemaText): (payload: Buffer) => Data {
+  const file = parseProtoFile(text, references)
+  const readers = new Map<protobuf.Type, Reader | null>()
+  return (payload) => {
+    const { type, end } = readMessageType(file, payload)
+    const { schema, read } = compileMessage(type, readers)
+    return { schema, value: read(type.decode(payload.subarray(end))) }
+  }
+}
+
+/** `readers` has null for a message whose fields are being read. */
+function compileMessage(type: protobuf.Type, readers: Map<protobuf.Type, Reader | null>): Reader {
+  const known = readers.get(type)
+  if (known === null)
+    throw new DataError(`The message ${type.name} contains itself, which Loupe's Connect does not support.`)
+  if (known !== undefined) return known
+  readers.set(type, null)
+  const fields = type.fieldsArray.map((field) => ({ name: field.name, ...compileField(field, readers) }))
+  const schema: StructSchema = {
+    type: 'struct',
+    name: type.fullName.slice(1),
+    fields: fields.map((field) => ({ name: field.name, schema: field.schema })),
+  }
+  const read = (message: unknown) =>
+    new Struct(
+      schema,
+      fields.map((field) =>
+        field.schema.optional === true && !Object.hasOwn(Object(message), field.name)
+          ? null
+          : field.read(Reflect.get(Object(message), field.name)),
+      ),
+    )
+  readers.set(type, { schema, read })
+  return { schema, read }
+}
+
+function compileField(field: protobuf.Field, readers: Map<protobuf.Type, Reader | null>): Reader {
+  const { schema, read } = compileItem(field, readers)
+  if (field instanceof protobuf.MapField) {
+    // protobufjs keeps a 64-bit key as its eight bytes.
+    const toKey = (key: string) => {
+      if (!field.keyType.endsWith('64')) return key
+      const bytes = Buffer.from(key, 'latin1')
+      return String(/^(u|f)/.test(field.keyType) ? bytes.readBigUInt64LE() : bytes.readBigInt64LE())
+    }
+    return {
+      schema: { type: 'map', keys: { type: 'string' }, values: schema },
+      read: (map) => new Map(Object.entries(Object(map)).map(([key, item]) => [toKey(key), read(item)])),
+    }
+  }
+  if (field.repeated)
+    return { schema: { type: 'array', items: schema }, read: (items) => Array.from(Object(items), read) }
+  const optional = field.resolvedType instanceof protobuf.Type || (field.hasPresence && !field.required)
+  return { schema: { ...schema, optional: Boolean(optional) }, read }
+}
+
+function compileItem(field: protobuf.Field, readers: Map<protobuf.Type, Reader | null>): Reader {
+  const { type, resolvedType } = field
+  if (resolvedType instanceof protobuf.Enum)
+    return {
+      schema: { type: 'string' },
+      read: (number) => resolvedType.valuesById[Number(number)] ?? String(number),
+    }
+  if (resolvedType instanceof protobuf.Type)
+    return compileKnownMessage(field, resolvedType, readers) ?? compileMessage(resolvedType, readers)
+  if (type === 'string') return { schema: { type }, read: String }
+  if (type === 'bytes') return { schema: { type }, read: (bytes) => Buffer.from(Object(bytes)) }
+  if (type === 'bool') return { schema: { type: 'boolean' }, read: Boolean }
+  if (type === 'float' || type === 'double')
+    return { schema: { type: type === 'float' ? 'float32' : 'float64' }, read: Number }
+  // As in Java, an unsigned 64-bit number keeps its bits.
+  if (type.endsWith('64'))
+    return { schema: { type: 'int64' }, read: (long) => toInt64(BigInt.asIntN(64, BigInt(String(long)))) }
+  return { schema: { type: /^(u|f)/.test(type) ? 'int64' : 'int32' }, read: Number }
+}
+
+/** Returns null for a message that is no logical type or wrapper. */
+function compileKnownMessage(
+  field: protobuf.Field,
+  type: protobuf.Type,
+  readers: Map<protobuf.Type, Reader | null>,
+): Reader | null {
+  const get = (message: unknown, name: string): unknown => Reflect.get(Object(message), name)
+  const timeReader = (
+    kind: 'date' | 'time' | 'timestamp',
+    read: (part: (name: string) => number) => number,
+  ): Reader => ({
+    schema: { type: kind === 'timestamp' ? 'int64' : 'int32', name: LOGICAL_NAMES[kind], version: 1 },
+    read: (message) => read((name) => Number(String(get(message, name)))),
+  })
+  const toMs = (seconds: number, nanos: number) => seconds * 1_000 + Math.floor(nanos / 1_000_000)
+  switch (type.fullName.slice(1)) {
+    case 'google.protobuf.Timestamp':
+      return timeReader('timestamp', (part) => toMs(part('seconds'), part('nanos')))
+    case 'google.type.TimeOfDay':
+      return timeReader('time', (part) =>
+        toMs((part('hours') * 60 + part('minutes')) * 60 + part('seconds'), part('nanos')),
+      )
+    case 'google.type.Date':
+      return timeReader(
+        'date',
+        (part) => new Date(0).setUTCFullYear(part('year'), part('month') - 1, part('day')) / DAY_MS,
+      )
+    case 'confluent.type.Decimal': {
+      const read = (message: unknown) =>
+        Decimal.fromBytes(Buffer.from(Object(get(message, 'value'))), Number(get(message, 'scale')))
+      const [, before, after] =
+        /"value":"(-?\d+)","key":"scale"|"key":"scale","value":"(-?\d+)"/.exec(
+          JSON.stringify(field.parsedOptions ?? null),
+        ) ?? []
+      const scale = before ?? after
+      // Without a declared scale, only a string holds every value.
+      if (scale === undefined)
+        return { schema: { type: 'string' }, read: (message) => read(message).toString() }
+      return {
+        schema: { type: 'bytes', name: LOGICAL_NAMES.decimal, version: 1, parameters: { scale } },
+        read: (message) => read(message).withScale(Number(scale)),
+      }
+    }
+    default: {
+      const wrapped = /^\.google\.protobuf\.\w+Value$/.test(type.fullName) ? type.fields['value'] : undefined
+      if (wrapped === undefined) return null
+      const { schema, read } = compileItem(wrapped, readers)
+      return { schema, read: (message) => read(get(message, 'value')) }
+    }
+  }
+}
