@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { Acl } from './acls.ts'
+import { ConnectorConfig, ConnectorName, ConnectorOffset, ConnectUrlChoice } from './connect.ts'
 import { mutation, query, stream } from './define.ts'
 import { MAX_RESET_PARTITIONS } from './offsets.ts'
 import { formatQuotaEntity, QuotaEntity, QuotaName } from './quotas.ts'
@@ -16,6 +17,9 @@ export const MAX_CHANGES = 500
 
 /** Maximum number of schema versions in one `restoreSchema` change. */
 export const MAX_RESTORED_VERSIONS = 1_000
+
+const OfConnector = { connector: ConnectorName, connectUrl: ConnectUrlChoice }
+const TargetState = z.enum(['RUNNING', 'PAUSED', 'STOPPED'])
 
 /** A change to one object of a cluster, such as a topic, a subject or an ACL. */
 export const ClusterChange = z.discriminatedUnion('type', [
@@ -116,6 +120,33 @@ export const ClusterChange = z.discriminatedUnion('type', [
   }),
   /** Deletes the user's SCRAM credentials for all mechanisms. */
   z.object({ type: z.literal('deleteUser'), user: UserName }),
+  /** Creates a connector, or replaces its config. The plan and the activity log hold references instead of passwords. */
+  z.object({
+    type: z.literal('saveConnector'),
+    ...OfConnector,
+    config: ConnectorConfig,
+    /** If set, the connector must not exist, and starts in this state. */
+    createAs: TargetState.optional(),
+  }),
+  z.object({ type: z.literal('connectorState'), ...OfConnector, state: TargetState }),
+  z.object({
+    type: z.literal('restartConnector'),
+    ...OfConnector,
+    /** A number is the id of one task. */
+    tasks: z.union([z.enum(['all', 'failed']), z.number().int().min(0)]),
+  }),
+  z.object({
+    type: z.literal('deleteConnector'),
+    ...OfConnector,
+    /** True to also drop the replication slot, which cannot be undone. */
+    dropsSlot: z.boolean().optional(),
+  }),
+  /** Sets offsets of a stopped connector. Null removes all of them. */
+  z.object({
+    type: z.literal('connectorOffsets'),
+    ...OfConnector,
+    offsets: z.array(ConnectorOffset).min(1).max(MAX_RESET_PARTITIONS).nullable(),
+  }),
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
@@ -217,6 +248,7 @@ export function getChangedObjectName(change: ClusterChange): string | null {
   if ('acl' in change) return change.acl.principal
   if ('entity' in change) return formatQuotaEntity(change.entity)
   if ('user' in change) return change.user
+  if ('connector' in change) return change.connector
   if ('groupId' in change) return change.groupId
   return 'topic' in change ? change.topic : change.subject
 }
@@ -229,6 +261,7 @@ export function isPermanentDeletion(change: ClusterChange): boolean {
   return (
     change.type === 'deleteTopic' ||
     change.type === 'deleteUser' ||
+    (change.type === 'deleteConnector' && change.dropsSlot === true) ||
     (change.type === 'deleteSchema' && change.isPermanent)
   )
 }

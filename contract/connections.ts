@@ -164,8 +164,27 @@ export const ConnectionSecurity = z.object({
     .refine((addresses) => Object.keys(addresses).length <= MAX_ADDRESS_OVERRIDES, 'Too many addresses.'),
   /** The user name for the schema registry. Without a user name, the registry password is sent as a bearer token. */
   registryUsername: z.string().max(1_000),
+  /** The URLs of Kafka Connect clusters, separated by commas. They share the credentials, and the TLS settings of the brokers. */
+  connectUrls: z
+    .string()
+    .max(8_192)
+    .refine(
+      (text) =>
+        splitConnectUrls(text).every(
+          (url) => /^https?:\/\/[^\s/@]+(\/\S*)?$/i.test(url) && URL.canParse(url),
+        ),
+      'Enter URLs that start with http:// or https://, without a user name or password, separated by commas.',
+    )
+    .optional(),
+  /** The user name for Kafka Connect. Without a user name, the Connect password is sent as a bearer token. */
+  connectUsername: z.string().max(1_000).optional(),
 })
 export type ConnectionSecurity = z.infer<typeof ConnectionSecurity>
+
+/** Returns the URLs in `ConnectionSecurity.connectUrls`. */
+export function splitConnectUrls(text = ''): string[] {
+  return text.split(/[\s,]+/).filter(Boolean)
+}
 
 /** The security settings of a connection that uses neither TLS nor SASL. */
 export const NO_CONNECTION_SECURITY: ConnectionSecurity = {
@@ -202,6 +221,7 @@ export const ConnectionSecrets = z.object({
   clientKey: Secret,
   proxyPassword: Secret,
   registryPassword: Secret,
+  connectPassword: Secret,
 })
 export type ConnectionSecrets = z.infer<typeof ConnectionSecrets>
 
@@ -303,6 +323,7 @@ export const TestStep = z.object({
     'permissions',
     'clock',
     'registry',
+    'connectCluster',
   ]),
   /** The tested address, for example `broker.example.org:9092`. */
   target: z.string(),

@@ -5,6 +5,7 @@ import { activity } from './activity.ts'
 
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
+import { connect } from './connect.ts'
 import { connections } from './connections.ts'
 import { copy } from './copy.ts'
 import type { Client, Implements } from './define.ts'
@@ -43,6 +44,7 @@ export const contract = {
   metrics,
   transactions,
   schemas,
+  connect,
   sql,
   acls,
   users,

@@ -20,6 +20,7 @@ import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
+import { createConnectService } from './services/connect/connect-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
@@ -191,7 +192,13 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     onContainerAccessChange: (containerBindHost) => void settings.update({ containerBindHost }),
     isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry', 'connect'],
-    connect: toConnectOptions({}, platform.dataDirectory),
+    connect: {
+      ...toConnectOptions({}, platform.dataDirectory),
+      // Read at each start of the runtime.
+      get secrets() {
+        return Object.fromEntries(secrets.connectorSecrets(LOCAL_CONNECTION_ID))
+      },
+    },
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
         bootstrap: bootstrapServers.join(','),
@@ -223,6 +230,7 @@ function createConnections(
     },
     localSchemaRegistry: (): RegistryEndpoint | null =>
       clusterHost.registryEndpoint && { ...clusterHost.registryEndpoint, isBuiltIn: true },
+    localConnect: () => clusterHost.connectEndpoint,
     localSecurityFolder: () => clusterHost.securityFolder,
     recordActivity: (entry) => activity.record(entry),
   })
@@ -354,6 +362,7 @@ function createServices(
     quotas: createQuotasService(connections),
     users: createUsersService(connections),
     schemas: createSchemasService(connections, schemaThread),
+    connect: createConnectService(connections),
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
       clock,

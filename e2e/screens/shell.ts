@@ -9,6 +9,7 @@ export const NAVIGATION_LABELS = [
   'Consumer groups',
   'Brokers',
   'Schemas',
+  'Connect',
   'SQL',
   'Local cluster',
   'Settings',

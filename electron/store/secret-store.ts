@@ -18,6 +18,8 @@ type EncryptedSecrets = z.infer<typeof EncryptedSecrets>
 /** A reserved id under which the passwords of the local cluster are stored. */
 const CLUSTER_PASSWORDS_ID = ConnectionId.parse('local-cluster-passwords')
 
+const toConnectorPrefix = (id: ConnectionId) => `connector/${id}/`
+
 export class SecretStore {
   readonly #store: JsonStore<EncryptedSecrets>
   readonly #cipher: SecretCipher
@@ -52,7 +54,7 @@ export class SecretStore {
     }
   }
 
-  get(id: ConnectionId): ConnectionSecrets {
+  get(id: string): ConnectionSecrets {
     return this.#secrets.get(id) ?? {}
   }
 
@@ -79,8 +81,22 @@ export class SecretStore {
     }
   }
 
+  /** Returns the passwords that the connectors of a connection refer to, by name. */
+  connectorSecrets(id: ConnectionId): ReadonlyMap<string, string> {
+    const prefix = toConnectorPrefix(id)
+    return new Map(
+      [...this.#secrets].flatMap(([key, { password }]) =>
+        key.startsWith(prefix) && password !== undefined ? [[key.slice(prefix.length), password]] : [],
+      ),
+    )
+  }
+
+  putConnectorSecret(id: ConnectionId, name: string, password: string): Promise<void> {
+    return this.put(toConnectorPrefix(id) + name, { password })
+  }
+
   /** Replaces the given secrets. An empty string removes a secret. */
-  async put(id: ConnectionId, changes: ConnectionSecrets): Promise<void> {
+  async put(id: string, changes: ConnectionSecrets): Promise<void> {
     if (Object.keys(changes).length === 0) return
     const secrets = mergeSecrets(this.get(id), changes)
     const entries = Object.entries(secrets).map(async ([name, secret]) => [
@@ -93,8 +109,14 @@ export class SecretStore {
   }
 
   remove(id: ConnectionId): void {
-    if (!this.#secrets.delete(id)) return
-    this.#store.save(Object.fromEntries(Object.entries(this.#store.value).filter(([key]) => key !== id)))
+    const keys = [...this.#secrets.keys()].filter(
+      (key) => key === id || key.startsWith(toConnectorPrefix(id)),
+    )
+    if (keys.length === 0) return
+    for (const key of keys) this.#secrets.delete(key)
+    this.#store.save(
+      Object.fromEntries(Object.entries(this.#store.value).filter(([key]) => !keys.includes(key))),
+    )
   }
 
   async #decrypt(encryptedText: string): Promise<string | null> {

@@ -3,6 +3,7 @@
 import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
+import { connectFeature } from '../features/connect/index.tsx'
 import { copyFeature } from '../features/copy/index.tsx'
 import { deadLettersFeature } from '../features/dead-letters/index.tsx'
 import { groupsFeature } from '../features/groups/index.tsx'
@@ -24,6 +25,7 @@ export const features: readonly Feature[] = [
   groupsFeature,
   brokersFeature,
   schemasFeature,
+  connectFeature,
   sqlFeature,
   aclsFeature,
   localClusterFeature,

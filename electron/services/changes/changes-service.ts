@@ -16,9 +16,17 @@ import type { ConnectionId } from '#contract/values'
 import type { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
 import { type ClusterAccess, toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
 import { watchValue } from '../shared/runtime/watch.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'
+import {
+  connectorOffsets,
+  connectorState,
+  deleteConnector,
+  restartConnector,
+  saveConnector,
+} from './connector-changes.ts'
 import { createTopic } from './create-topic.ts'
 import { deleteSchema } from './delete-schema.ts'
 import { deleteTopic } from './delete-topic.ts'
@@ -52,6 +60,11 @@ const HANDLERS: Handlers = {
   quota,
   setPassword,
   deleteUser,
+  saveConnector,
+  connectorState,
+  restartConnector,
+  deleteConnector,
+  connectorOffsets,
 }
 
 /**
@@ -73,7 +86,7 @@ export interface ChangesOptions {
 }
 
 export function createChangesService(
-  access: ClusterAccess,
+  access: ClusterAndConnectAccess,
   { plans, clock }: ChangesOptions,
 ): ChangesService {
   const passwords = new StagedPasswords()
@@ -84,6 +97,7 @@ export function createChangesService(
   ): ChangeContext => ({
     client: access.client(connectionId),
     address: access.address(connectionId),
+    connect: access.connect(connectionId),
     changes: changes.map((change) => passwords.withStoredPassword(connectionId, change)),
     clock,
     signal,
@@ -101,7 +115,8 @@ export function createChangesService(
         (listener) => plans.onChange(listener),
         signal,
       ),
-    stage: async ({ connectionId, changes }) => {
+    stage: async ({ connectionId, changes: typedChanges }) => {
+      const changes = await storeSecrets(access.connect(connectionId), typedChanges)
       const changesByTarget = new Map(plans.get(connectionId).map((change) => [targetOf(change), change]))
       for (const change of changes) changesByTarget.set(targetOf(change), change)
       if (changesByTarget.size > MAX_CHANGES)
@@ -127,7 +142,10 @@ export function createChangesService(
     apply: (input, { signal }) =>
       withAppErrors('Applying the changes', async () => {
         const { connectionId } = input
-        const changes = input.changes.map(({ change }) => change)
+        const changes = await storeSecrets(
+          access.connect(connectionId),
+          input.changes.map(({ change }) => change),
+        )
         const results = await applyChanges(access, input, createContext(connectionId, changes, signal))
         unstage(
           connectionId,
@@ -190,11 +208,8 @@ async function applyChanges(
       results.set(index, { target, state: 'skipped', error, undo: null })
       continue
     }
-    const error = await applyChange(
-      { ...requestedChange, change: context.changes[index] ?? requestedChange.change },
-      description,
-      context,
-    )
+    const change = context.changes[index] ?? requestedChange.change
+    const error = await applyChange({ ...requestedChange, change }, description, context)
     if (!isPermanentDeletionAt(index) && error !== null) haveNonDeletionsSucceeded = false
     const undo = error === null ? await findUndoChange(requestedChange.change, description, context) : null
     access.recordActivity({
@@ -206,7 +221,7 @@ async function applyChanges(
       error,
       command: description.command,
       undo,
-      ...(error === null ? { change: withoutPassword(requestedChange.change) } : {}),
+      ...(error === null ? { change: withoutPassword(change) } : {}),
     })
     results.set(index, {
       target,
@@ -247,5 +262,22 @@ async function findUndoChange(
   const { findUndo } = getHandler(change)
   // The change has already succeeded, so ignore a failure of `findUndo`. The only effect is that the change cannot be
   // undone.
-  return findUndo === undefined ? undo : findUndo(change, context).catch(() => null)
+  if (findUndo !== undefined) return findUndo(change, context).catch(() => null)
+  const [storedUndo = null] = undo === null ? [] : await storeSecrets(context.connect, [undo]).catch(() => [])
+  return storedUndo
+}
+
+/** Replaces the passwords in the configs of connectors with references, because changes are saved on disk. */
+async function storeSecrets(
+  connect: ChangeContext['connect'],
+  changes: readonly ClusterChange[],
+): Promise<ClusterChange[]> {
+  const results: ClusterChange[] = []
+  for (const change of changes)
+    results.push(
+      change.type === 'saveConnector'
+        ? { ...change, config: await connect.storeSecrets({ ...change.config, name: change.connector }) }
+        : change,
+    )
+  return results
 }

@@ -8,7 +8,12 @@ import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import type { AwsCredentialSource } from '#broker/net/aws-credentials'
 import type { AwsCredentials } from '#broker/net/aws-token'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
-import { type ConnectionSecrets, type ConnectionSecurity, LOGIN_LABELS } from '#contract/connections'
+import {
+  type ConnectionSecrets,
+  type ConnectionSecurity,
+  LOGIN_LABELS,
+  splitConnectUrls,
+} from '#contract/connections'
 import { AppError } from '#contract/errors'
 
 const MAX_STORE_BYTES = 16 * MIB
@@ -58,6 +63,20 @@ export function buildRegistryEndpoint(
   return hasRegistryTls(url, security, secrets)
     ? { ...endpoint, tls: loadTlsOptions(security, secrets) }
     : endpoint
+}
+
+/** Returns the Kafka Connect URLs. They work like the registry's, with their own credentials. */
+export function buildConnectEndpoints(
+  security: ConnectionSecurity,
+  secrets: ConnectionSecrets,
+): HttpEndpoint[] {
+  return splitConnectUrls(security.connectUrls).map((url) =>
+    buildRegistryEndpoint(
+      url,
+      { ...security, registryUsername: security.connectUsername ?? '' },
+      { ...secrets, registryPassword: secrets.connectPassword },
+    ),
+  )
 }
 
 /** The value of the `Authorization` header for the schema registry; null without authentication. */

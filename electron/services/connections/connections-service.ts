@@ -31,8 +31,9 @@ import { ConnectionId, fromAssistantId, LOCAL_CONNECTION_ID } from '#contract/va
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
+import { ConnectAccess } from '../shared/connect/connect-access.ts'
 import { watchEvents } from '../shared/runtime/watch.ts'
-import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
+import { buildClientAccess, buildConnectEndpoints, buildRegistryEndpoint } from './client-access.ts'
 import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
@@ -63,6 +64,7 @@ interface OpenClient {
   readonly access: ClientAccess | null
   /** The schema registry endpoint. It is cached, because building it reads key store files. */
   registry?: HttpEndpoint
+  connect?: readonly HttpEndpoint[]
   /** The brokers that the last successful health check found. */
   brokers: readonly BrokerAddress[]
   lastUsedAtMs: number
@@ -84,6 +86,8 @@ export interface ConnectionsOptions {
   readonly localBootstrapServers: () => string
   /** The schema registry of the local cluster; null while it is not running. */
   readonly localSchemaRegistry: () => HttpEndpoint | null
+  /** Kafka Connect of the local cluster; null while the cluster is not running. */
+  readonly localConnect: () => HttpEndpoint | null
   /**
    * The folder that contains the client config files for the local cluster; undefined if the cluster is not secured.
    */
@@ -207,6 +211,22 @@ export class Connections implements ClusterAccess {
       securityFolder: getClientConfigFolder(profile),
       masking: this.maskingFor(id),
     }
+  }
+
+  connect(id: ConnectionId): ConnectAccess {
+    const connectionId = fromAssistantId(id) ?? id
+    return new ConnectAccess(connectionId, this.#options.secrets, () => {
+      if (connectionId === LOCAL_CONNECTION_ID) {
+        const endpoint = this.#options.localConnect()
+        return endpoint === null ? [] : [{ ...endpoint, isBuiltIn: true }]
+      }
+      const cache: Pick<OpenClient, 'connect'> = this.#openClients.get(connectionId) ?? {}
+      cache.connect ??= buildConnectEndpoints(
+        this.profileOf(connectionId).security,
+        this.#secretsOf(connectionId),
+      )
+      return cache.connect
+    })
   }
 
   /** Returns the masking rules that apply to a connection id, or to the user if there is none. */

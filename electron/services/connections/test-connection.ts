@@ -1,6 +1,6 @@
 /**
  * Tests a connection step by step, so that the user can see which step fails. The steps check DNS, TCP, TLS, SASL, the
- * Kafka protocol, each advertised broker, permissions, the clock, and the schema registry.
+ * Kafka protocol, each advertised broker, permissions, the clock, the schema registry and Kafka Connect.
  */
 
 import { z } from 'zod'
@@ -16,9 +16,10 @@ import {
   type SaslMechanism,
   type TestStep,
 } from '#contract/connections'
+import { ConnectClient } from '../shared/connect/connect-client.ts'
 import { RegistryClient } from '../shared/payloads/registry-client.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { buildClientAccess, buildRegistryEndpoint } from './client-access.ts'
+import { buildClientAccess, buildConnectEndpoints, buildRegistryEndpoint } from './client-access.ts'
 import {
   openAndClose,
   resolveHost,
@@ -63,6 +64,13 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
   const reachableServers = yield* testServers(context)
   if (reachableServers.length > 0 && !signal.aborted) yield* testCluster(context, reachableServers)
   if (settings.schemaRegistry !== null && !signal.aborted) yield await testRegistry(context)
+  for (const endpoint of buildConnectEndpoints(settings.security, settings.secrets))
+    yield await runStep(context, { step: 'connectCluster', target: endpoint.url }, async () => {
+      const rest = new ConnectClient(endpoint, signal)
+      const { version } = await rest.describeWorker()
+      const names = await rest.request(z.array(z.string()), { path: 'connectors' })
+      return `Version ${version}, ${formatCount(names.length, 'connector')}`
+    })
 }
 
 /** Tests DNS, TCP, TLS and SASL for each bootstrap server. Returns the servers for which no step failed. */

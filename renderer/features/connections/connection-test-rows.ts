@@ -12,6 +12,8 @@ export type TestRow =
 export interface TestPlan {
   readonly protocol: ConnectionSecurity['protocol']
   readonly hasRegistry: boolean
+  /** The row for Kafka Connect exists only if this is true. */
+  readonly hasConnect?: boolean
   readonly isRunning: boolean
 }
 
@@ -27,6 +29,7 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
   ['permissions', 'Permissions'],
   ['clock', 'Clock'],
   ['registry', 'Registry'],
+  ['connectCluster', 'Connect'],
 ])
 
 /**
@@ -35,7 +38,7 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
  * each failure or warning. A step can have several results if there are several bootstrap servers.
  */
 export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
-  const stepNames = [...STEP_LABELS.keys()]
+  const stepNames = [...STEP_LABELS.keys()].filter((name) => name !== 'connectCluster' || plan.hasConnect)
   const lastFinishedIndex = Math.max(-1, ...steps.map(({ step }) => stepNames.indexOf(step)))
   const runningStep = stepNames.find(
     (name, index) => index > lastFinishedIndex && skipReason(name, plan) === null,
@@ -44,7 +47,13 @@ export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): reado
     const results = steps.filter(({ step }) => step === name)
     const firstSuccess = results.find(({ outcome }) => outcome === 'ok')
     if (results.length > 0)
-      return results.filter((step) => name === 'advertised' || step.outcome !== 'ok' || step === firstSuccess)
+      return results.filter(
+        (step) =>
+          name === 'advertised' ||
+          name === 'connectCluster' ||
+          step.outcome !== 'ok' ||
+          step === firstSuccess,
+      )
     const reason = skipReason(name, plan)
     if (reason !== null || !plan.isRunning || index < lastFinishedIndex)
       return [{ step: name, outcome: 'skipped', detail: reason ?? 'Not tested' }]

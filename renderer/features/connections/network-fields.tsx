@@ -4,7 +4,7 @@ import { TextField } from '../../ui/text-field.tsx'
 import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
 /**
- * The fields for the schema registry, the proxy and address overrides. Rarely used fields are hidden until the user
+ * The fields for the schema registry, Kafka Connect, the proxy and address overrides. Rarely used fields are hidden until the user
  * clicks a button.
  */
 export function NetworkFields(props: SecurityFieldsProps) {
@@ -32,6 +32,26 @@ export function NetworkFields(props: SecurityFieldsProps) {
             isData
           />
           <SecretField {...props} name="registryPassword" label="Registry password or token" />
+        </div>
+      )}
+      <TextField
+        label="Kafka Connect (optional)"
+        value={security.connectUrls ?? ''}
+        onChange={(connectUrls) => onChange({ security: { ...security, connectUrls } })}
+        placeholder="http://connect.example.org:8083"
+        error={problems.connectUrls}
+        isData
+      />
+      {Boolean(security.connectUrls) && (
+        <div className="form-columns">
+          <TextField
+            label="Connect user name"
+            value={security.connectUsername ?? ''}
+            onChange={(connectUsername) => onChange({ security: { ...security, connectUsername } })}
+            placeholder="None"
+            isData
+          />
+          <SecretField {...props} name="connectPassword" label="Connect password or token" />
         </div>
       )}
       {isExpanded || hasProxyOrOverrides ? (

@@ -2,11 +2,13 @@
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { ClusterChange } from '#contract/changes'
+import type { ConnectAccess } from '../connect/connect-access.ts'
 import type { ClusterAddress } from './cluster-access.ts'
 
 export interface ChangeContext {
   readonly client: KafkaClient
   readonly address: ClusterAddress
+  readonly connect: ConnectAccess
   /** All changes that are previewed or applied together, in the order in which they are applied. */
   readonly changes: readonly ClusterChange[]
   readonly clock: Clock

@@ -1,0 +1,207 @@
+/** Kafka Connect: the built-in runtime of the local cluster, or the Connect URLs of a connection. Changes are in `changes.ts`. */
+import { z } from 'zod'
+import { mutation, query } from './define.ts'
+import { ConnectionId, TimestampMs } from './values.ts'
+
+const MAX_CONFIG_CHARACTERS = 1_000_000
+
+/** The name of a connector. A URL cannot address `.` and `..`. */
+export const ConnectorName = z
+  .string()
+  .min(1, 'A connector needs a name.')
+  .max(1_000)
+  .refine((name) => !/^\.\.?$/.test(name), 'A connector cannot have this name.')
+
+/** The settings of a connector. In results, passwords are masked; a mask in an input keeps the current password. */
+export const ConnectorConfig = z.record(z.string().max(1_000), z.string().max(MAX_CONFIG_CHARACTERS))
+export type ConnectorConfig = z.infer<typeof ConnectorConfig>
+
+/** One of the Connect URLs of the connection. Default: the first. */
+export const ConnectUrlChoice = z.string().max(2_048).optional()
+
+/** A position of a connector. Both parts are JSON text, so that 64-bit numbers stay exact. Null means no offset. */
+export const ConnectorOffset = z.object({
+  partition: z.string().max(100_000),
+  offset: z.string().max(100_000).nullable(),
+})
+export type ConnectorOffset = z.infer<typeof ConnectorOffset>
+
+/** Settings that can remove the cause of a failure. */
+export const ConfigFix = z.object({ label: z.string(), settings: ConnectorConfig })
+export type ConfigFix = z.infer<typeof ConfigFix>
+
+/** Why a connector or a task has failed. */
+export const ConnectorFailure = z.object({
+  /** One sentence. */
+  cause: z.string(),
+  advice: z.string(),
+  fixes: z.array(ConfigFix),
+  /** The record that a sink failed on. Java workers do not report it. */
+  record: z.object({ topic: z.string(), partition: z.number(), offset: z.number() }).nullable(),
+  trace: z.string(),
+})
+export type ConnectorFailure = z.infer<typeof ConnectorFailure>
+
+/** A task. Only Loupe's runtime reports counts and a log. */
+export const ConnectorTask = z.object({
+  id: z.number().int(),
+  state: z.string(),
+  worker: z.string().nullable(),
+  failure: ConnectorFailure.nullable(),
+  writtenCount: z.number().nullable(),
+  skippedCount: z.number().nullable(),
+  unflushedCount: z.number().nullable(),
+  restartCount: z.number().nullable(),
+  /** Starts, failures and restarts, oldest first. Empty in a list of connectors. */
+  log: z.array(z.object({ timeMs: TimestampMs, text: z.string() })),
+})
+export type ConnectorTask = z.infer<typeof ConnectorTask>
+
+/** A connector with its tasks. */
+export const Connector = z.object({
+  name: z.string(),
+  /** `source`, `sink` or `unknown`. */
+  type: z.string(),
+  /** The state that Connect reports, which stays `RUNNING` when a task fails. */
+  connectorState: z.string(),
+  /** The worst state of the connector and its tasks. */
+  state: z.string(),
+  config: ConnectorConfig,
+  tasks: z.array(ConnectorTask),
+  /** The failure of the connector, or of its first failed task. */
+  failure: ConnectorFailure.nullable(),
+  /** Null if the worker does not report it. */
+  recordsPerSec: z.number().nullable(),
+  /** The consumer group of a sink, and its lag. */
+  groupId: z.string().nullable(),
+  lagRecords: z.number().nullable(),
+})
+export type Connector = z.infer<typeof Connector>
+
+/** The Connect cluster that answered. */
+export const ConnectWorker = z.object({
+  url: z.string(),
+  version: z.string(),
+  /** True for Loupe's runtime, which can also check databases and drop replication slots. */
+  isLoupe: z.boolean(),
+})
+export type ConnectWorker = z.infer<typeof ConnectWorker>
+
+/** A setting of a plugin, and what the worker says about its value. */
+export const ConnectorSetting = z.object({
+  name: z.string(),
+  type: z.string(),
+  isRequired: z.boolean(),
+  isImportant: z.boolean(),
+  isVisible: z.boolean(),
+  defaultValue: z.string().nullable(),
+  doc: z.string(),
+  group: z.string().nullable(),
+  choices: z.array(z.string()),
+  errors: z.array(z.string()),
+  warnings: z.array(z.string()),
+})
+export type ConnectorSetting = z.infer<typeof ConnectorSetting>
+
+/** One fact about the server of a connector. */
+export const ServerFinding = z.object({
+  level: z.enum(['ok', 'warning', 'error']),
+  text: z.string(),
+  fix: z.string().optional(),
+})
+export type ServerFinding = z.infer<typeof ServerFinding>
+
+/** A record after one step of a connector. Keys and values are text, so that no number is rounded. */
+export const PreviewStep = z.object({
+  label: z.string(),
+  outcome: z.enum(['passed', 'dropped', 'failed', 'not-simulated']),
+  error: z.string().optional(),
+  topic: z.string().optional(),
+  key: z.string().nullable().optional(),
+  value: z.string().nullable().optional(),
+  headers: z.array(z.tuple([z.string(), z.string().nullable()])).optional(),
+})
+export type PreviewStep = z.infer<typeof PreviewStep>
+
+/** Real records on their way through a connector. */
+export const ConnectorPreview = z.object({
+  records: z.array(z.array(PreviewStep)),
+  /** Why the preview is empty or incomplete, or what it assumes. */
+  note: z.string().nullable(),
+  /** The converters that fit the bytes in the topics of a sink, if the config has others. */
+  suggestion: ConfigFix.nullable(),
+})
+export type ConnectorPreview = z.infer<typeof ConnectorPreview>
+
+const Cluster = z.object({ connectionId: ConnectionId, connectUrl: ConnectUrlChoice })
+const OneConnector = Cluster.extend({ connector: ConnectorName })
+const Draft = Cluster.extend({ config: ConnectorConfig })
+
+/** `unsupported` means that the connection has no Connect URL. */
+const ERRORS = [
+  'unsupported',
+  'not-found',
+  'not-connected',
+  'timeout',
+  'broker-error',
+  'invalid-input',
+] as const
+
+/** The `connect` service. A call to the local cluster starts the thread of its runtime. */
+export const connect = {
+  list: query({
+    doc: 'All connectors, by name.',
+    input: Cluster,
+    output: z.object({ worker: ConnectWorker, connectors: z.array(Connector) }),
+    errors: ERRORS,
+  }),
+  describe: query({
+    doc: 'One connector, with the logs of its tasks and the topics that it has used.',
+    input: OneConnector,
+    output: Connector.extend({ worker: ConnectWorker, topics: z.array(z.string()) }),
+    errors: ERRORS,
+  }),
+  offsets: query({
+    doc: 'The committed offsets of a connector. Needs Kafka Connect 3.5.',
+    input: OneConnector,
+    output: z.array(ConnectorOffset),
+    errors: ERRORS,
+  }),
+  plugins: query({
+    doc: 'The installed connectors, converters, transforms and predicates, by class.',
+    input: Cluster,
+    output: z.array(z.object({ className: z.string(), type: z.string(), version: z.string() })),
+    errors: ERRORS,
+  }),
+  validate: query({
+    doc: 'The settings of the plugin and of its transforms, with the errors that the worker finds. `problem` says why the worker could not check the config.',
+    input: Draft,
+    output: z.object({ settings: z.array(ConnectorSetting), problem: z.string().nullable() }),
+    errors: ERRORS,
+  }),
+  inspect: query({
+    doc: 'Checks the database of a config, and the log that its replication slot retains. Empty for a Java worker.',
+    input: Draft,
+    output: z.array(ServerFinding),
+    errors: ERRORS,
+  }),
+  preview: query({
+    doc: 'Passes up to 20 real records through the converters and each transform. Writes nothing.',
+    input: Draft,
+    output: ConnectorPreview,
+    errors: ERRORS,
+  }),
+  readConfig: query({
+    doc: 'Reads a config from JSON, Java properties or a curl command.',
+    input: z.object({ text: z.string().max(MAX_CONFIG_CHARACTERS) }),
+    output: ConnectorConfig,
+    errors: ['invalid-input'],
+  }),
+  storeSecrets: mutation({
+    doc: 'Moves the passwords of a config to the secret store, and returns the config with references to them.',
+    effect: 'local-setting',
+    input: z.object({ connectionId: ConnectionId, config: ConnectorConfig }),
+    output: ConnectorConfig,
+    errors: ['invalid-input'],
+  }),
+} as const

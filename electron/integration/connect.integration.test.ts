@@ -1,0 +1,167 @@
+/** The `connect` service and its changes, against the built-in runtime. A saved connection reaches it as a remote worker. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { ClusterChange } from '#contract/changes'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
+import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { App } from '../compose.ts'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+
+const POLL = { timeout: WAIT_TIMEOUT_MS }
+const fixture = createCommandFixture()
+const context = { signal: new AbortController().signal }
+const local = { connectionId: LOCAL_CONNECTION_ID }
+const inFolder = (name: string) => path.join(fixture.dataDirectory, 'connect', 'files', name)
+const source = {
+  'connector.class': 'FileStreamSource',
+  file: inFolder('in.txt'),
+  topic: 'lines',
+  'value.converter': 'StringConverter',
+}
+const sink = { 'connector.class': 'FileStreamSink', file: inFolder('out.txt'), topics: 'lines' }
+
+let app: App
+let url: string
+
+async function apply(change: ClusterChange | null | undefined, connectionId = LOCAL_CONNECTION_ID) {
+  const changes = [{ change: ClusterChange.parse(change) }]
+  const [result] = await app.services.changes.apply({ connectionId, changes }, context)
+  return { error: result?.error, undo: ClusterChange.nullable().parse(result?.undo) }
+}
+
+const describeConnector = (connector: string) =>
+  app.services.connect.describe({ ...local, connector }, context)
+const readWorkerConfig = async (name: string) => (await fetch(`${url}/connectors/${name}/config`)).json()
+
+async function saveRemote(name: string, guard = 'open') {
+  const [{ bootstrapServers } = {}] = await app.services.connections.list({}, context)
+  const security = { ...NO_CONNECTION_SECURITY, connectUrls: url }
+  const input = ConnectionInput.parse({
+    name,
+    bootstrapServers,
+    color: 1,
+    environment: 'staging',
+    guard,
+    security,
+  })
+  return { input, id: ConnectionId.parse((await app.services.connections.save(input, context)).id) }
+}
+
+beforeAll(async () => {
+  app = await fixture.startApp()
+  await app.startLocalCluster()
+  url = (await app.services.connect.list(local, context)).worker.url
+  fs.writeFileSync(source.file, '{"id":9007199254740993,"note":"a"}\n{"id":2,"note":"b"}\n')
+  expect(await apply({ type: 'saveConnector', connector: 'in', config: source })).toMatchObject({
+    error: null,
+  })
+  await vi.waitUntil(async () => (await describeConnector('in')).tasks[0]?.writtenCount === 2, POLL)
+})
+afterAll(async () => {
+  await app.dispose()
+  fixture.remove()
+})
+
+it('suggests the converter, and previews each transform with exact numbers', async () => {
+  const config = {
+    ...sink,
+    transforms: 'trim',
+    'transforms.trim.type': 'ReplaceField$Value',
+    'transforms.trim.exclude': 'note',
+  }
+  const first = await app.services.connect.preview({ ...local, config }, context)
+  expect(first.records[0]?.at(-1)?.outcome).toBe('failed')
+  expect(first.suggestion?.label).toBe('The values are plain JSON.')
+  const second = await app.services.connect.preview(
+    { ...local, config: { ...config, ...first.suggestion?.settings } },
+    context,
+  )
+  expect(second.suggestion).toBeNull()
+  expect(second.records.map((steps) => steps.at(-1)?.value)).toContain('{"id":9007199254740993}')
+})
+
+it('explains a failed task, and its fix lets the task continue', async () => {
+  await apply({ type: 'saveConnector', connector: 'out', config: sink })
+  await expect.poll(async () => (await describeConnector('out')).state, POLL).toBe('FAILED')
+  const { failure, connectorState } = await describeConnector('out')
+  expect(connectorState).toBe('RUNNING')
+  expect(failure).toMatchObject({
+    cause: expect.stringContaining('plain JSON'),
+    record: { topic: 'lines', offset: 0 },
+  })
+  await apply({
+    type: 'saveConnector',
+    connector: 'out',
+    config: { ...sink, ...failure?.fixes[0]?.settings },
+  })
+  await expect.poll(async () => (await describeConnector('out')).tasks[0]?.writtenCount, POLL).toBe(2)
+  await apply({ type: 'connectorState', connector: 'out', state: 'STOPPED' })
+  expect(await describeConnector('out')).toMatchObject({ state: 'STOPPED', lagRecords: 0 })
+})
+
+it('changes the offsets of a stopped connector exactly, and undoes a change and a deletion', async () => {
+  const readOffsets = () => app.services.connect.offsets({ ...local, connector: 'in' }, context)
+  const reset = { type: 'connectorOffsets', connector: 'in', offsets: null } as const
+  expect((await apply(reset)).error).toMatch(/^Stop in before/)
+  await apply({ type: 'connectorState', connector: 'in', state: 'STOPPED' })
+  const before = await readOffsets()
+  const offsets = before.map(({ partition }) => ({
+    partition,
+    offset: '{"position":0,"lsn":9007199254740993}',
+  }))
+  expect((await apply({ ...reset, offsets: [{ partition: '{}', offset: '1},{' }] })).error).toMatch(
+    /not valid JSON/,
+  )
+  const { undo } = await apply({ ...reset, offsets })
+  expect(await readOffsets()).toEqual(offsets)
+  await apply(undo)
+  await apply((await apply(reset)).undo)
+  await apply((await apply({ type: 'deleteConnector', connector: 'in' })).undo)
+  expect(await readOffsets()).toEqual(before)
+  expect(before).toHaveLength(1)
+  expect((await describeConnector('in')).state).toBe('STOPPED')
+})
+
+it('keeps passwords out of results and files, and never saves a mask', async () => {
+  const { id } = await saveRemote('remote')
+  const save = (connector: string, password: string) =>
+    ({
+      type: 'saveConnector',
+      connector,
+      config: { ...source, topic: 'other', 'api.password': password },
+    }) as const
+  await apply(save('own', 'first-secret'))
+  expect(await readWorkerConfig('own')).toMatchObject({
+    'api.password': expect.stringMatching(/^\$\{loupe:own\./),
+  })
+  await app.services.changes.stage({ connectionId: id, changes: [save('far', 'second-secret')] }, context)
+  await apply(save('far', 'second-secret'), id)
+  expect((await describeConnector('far')).config['api.password']).toBe(CONNECTOR_MASK)
+  expect((await apply(save('far', CONNECTOR_MASK), id)).error).toBeNull()
+  expect((await apply(save('third', CONNECTOR_MASK), id)).error).toMatch(/Enter it again/)
+  await app.services.changes.stage({ connectionId: id, changes: [save('far', 'third-secret')] }, context)
+  const plan = fs.readFileSync(path.join(fixture.dataDirectory, 'staged-changes.json'), 'utf8')
+  await apply((await apply(save('far', 'third-secret'), id)).undo, id)
+  expect(await readWorkerConfig('far')).toMatchObject({ 'api.password': 'second-secret' })
+  const { stdout } = await fixture.run(['activity', '--format', 'json'])
+  for (const text of [plan, stdout]) {
+    expect(text).toContain('api.password')
+    expect(text).not.toContain('-secret')
+  }
+})
+
+it('tests the URL of a connection, and obeys its write protection', async () => {
+  const { id, input } = await saveRemote('protected', 'readOnly')
+  const steps = []
+  for await (const step of app.services.connections.test(input, context)) steps.push(step)
+  expect(steps.at(-1)).toMatchObject({ step: 'connectCluster', outcome: 'ok' })
+  await expect(apply({ type: 'deleteConnector', connector: 'in' }, id)).rejects.toMatchObject({
+    code: 'read-only',
+  })
+  await expect(
+    app.services.connect.list({ connectionId: id, connectUrl: `${url}/other` }, context),
+  ).rejects.toMatchObject({ code: 'not-found' })
+})

@@ -1,0 +1,284 @@
+/** Creates, changes, pauses, restarts and deletes connectors, and changes their offsets. */
+import { delay } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import { parseJsonNode } from '#broker/serde/json-node'
+import type { ClusterChange } from '#contract/changes'
+import type { ConnectorConfig, ConnectorOffset } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
+import { formatShellCommand } from '#contract/logic/shell-command'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from '../shared/cluster/change-handler.ts'
+import { type ConnectClient, connectorPath } from '../shared/connect/connect-client.ts'
+import { resultOrErrorMessage } from './result-or-error-message.ts'
+
+type ConnectorChange = Extract<ClusterChange, { connector: string }>
+type ChangeOf<Type> = Extract<ConnectorChange, { type: Type }>
+type Request = Parameters<ConnectClient['send']>[0]
+
+/** A Java worker accepts a change first and makes it later. Loupe waits this long, so that the next change can rely on it. */
+const MAX_STATE_POLLS = 40
+const STATE_POLL_MS = 250
+
+const STATES = {
+  RUNNING: {
+    action: 'Resume connector',
+    path: '/resume',
+    consequence: 'The tasks continue at their offsets.',
+  },
+  PAUSED: { action: 'Pause connector', path: '/pause', consequence: 'The tasks move no records.' },
+  STOPPED: { action: 'Stop connector', path: '/stop', consequence: 'The tasks end. The offsets stay.' },
+} as const
+
+interface Definition<Change> {
+  /** What is known without the worker. */
+  readonly outline: (
+    change: Change,
+  ) => Pick<ChangeDescription, 'action' | 'property' | 'after' | 'consequence'>
+  readonly request: (change: Change) => Request
+  /** `config` is null only for a connector that does not exist. @throws AppError with the problem. */
+  readonly read: (change: Change, worker: Worker) => Promise<Partial<ChangeDescription>>
+  /** Default: sends `request`. */
+  readonly apply?: (change: Change, worker: Worker) => Promise<unknown>
+}
+
+interface Worker extends ChangeContext {
+  readonly rest: ConnectClient
+  readonly config: ConnectorConfig | null
+}
+
+export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
+  outline: () => ({ action: 'Save connector', property: 'config', after: 'new config', consequence: '' }),
+  request: (change) => toSaveRequest(change, maskSecrets(change.config)),
+  read: async ({ type, connector, connectUrl, ...change }, { connect, config: current }) => {
+    if (current !== null && change.createAs !== undefined)
+      throw new AppError('already-exists', `The connector ${connector} already exists.`)
+    const config = connect.unmask({ ...change.config, name: connector }, current)
+    const names = listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config))
+    const format = (values: ConnectorConfig) =>
+      names.map((name) => `${name}=${maskSecrets(values)[name] ?? '(not set)'}`).join(', ') || 'unchanged'
+    if (current === null)
+      return {
+        action: 'Create connector',
+        after: format(config),
+        consequence: 'The connector starts at the offsets that its name has, if any.',
+        undo: { type: 'deleteConnector', connector, connectUrl },
+      }
+    return {
+      action: 'Change connector',
+      before: format(current),
+      after: format(config),
+      consequence: 'The tasks restart with the new config.',
+      undo: { type, connector, connectUrl, config: current },
+    }
+  },
+  apply: async (change, worker) => {
+    const { connect, rest } = worker
+    const config = await connect.prepare(rest, connect.unmask(change.config, worker.config))
+    await rest.send(toSaveRequest(change, config)).catch((error: unknown) => {
+      throw new AppError('invalid-input', connect.hide(describeError(error), config))
+    })
+    await waitForState(change, worker, (state) => state !== undefined)
+  },
+})
+
+export const connectorState = toHandler<ChangeOf<'connectorState'>>({
+  outline: ({ state }) => {
+    const { action, consequence } = STATES[state]
+    return { action, consequence, property: 'state', after: state }
+  },
+  request: toStateRequest,
+  read: async (change, worker) => {
+    const before = await readTargetState(change, worker)
+    return { before, undo: before === change.state ? null : { ...change, state: before } }
+  },
+  apply: async (change, worker) => {
+    await worker.rest.send(toStateRequest(change))
+    await waitForState(change, worker, (state) => state === change.state || state === 'FAILED')
+  },
+})
+
+export const restartConnector = toHandler<ChangeOf<'restartConnector'>>({
+  outline: ({ tasks }) => ({
+    action: 'Restart connector',
+    property: 'restart',
+    after: typeof tasks === 'number' ? `task ${tasks}` : `${tasks} tasks`,
+    consequence: 'The tasks continue at their committed offsets.',
+  }),
+  request: ({ connector, tasks }) => ({
+    method: 'POST',
+    path: connectorPath(
+      connector,
+      typeof tasks === 'number'
+        ? `/tasks/${tasks}/restart`
+        : `/restart?includeTasks=true&onlyFailed=${tasks === 'failed'}`,
+    ),
+  }),
+  read: async () => ({}),
+})
+
+export const deleteConnector = toHandler<ChangeOf<'deleteConnector'>>({
+  outline: ({ dropsSlot }) => ({
+    action: dropsSlot ? 'Delete connector and slot' : 'Delete connector',
+    property: 'connector',
+    after: null,
+    consequence: dropsSlot
+      ? 'The database discards the changes that the connector has not read.'
+      : 'Its topics and offsets stay.',
+  }),
+  request: toDeleteRequest,
+  read: async (change, worker) => {
+    const { connector, connectUrl, dropsSlot = false } = change
+    const config = worker.config ?? {}
+    if (dropsSlot && !(await worker.rest.describeWorker()).isLoupe)
+      throw new AppError('unsupported', 'A Java worker cannot drop the slot. Use pg_drop_replication_slot.')
+    const createAs = await readTargetState(change, worker)
+    return {
+      before: config['connector.class'] ?? connector,
+      isPermanent: dropsSlot,
+      undo: dropsSlot ? null : { type: 'saveConnector', connector, connectUrl, config, createAs },
+    }
+  },
+  apply: async (change, { rest, config }) => {
+    await rest.send(toDeleteRequest(change))
+    if (!change.dropsSlot) return
+    await rest.send({ method: 'POST', path: 'loupe/release', body: { config } }).catch((cause: unknown) => {
+      const message = `The connector is deleted, but its slot is not. ${describeError(cause)}`
+      throw new AppError('broker-error', message, { cause })
+    })
+  },
+})
+
+export const connectorOffsets = toHandler<ChangeOf<'connectorOffsets'>>({
+  outline: ({ offsets }) => ({
+    action: offsets === null ? 'Reset connector offsets' : 'Change connector offsets',
+    property: 'offsets',
+    after: offsets === null ? 'none' : formatOffsets(offsets),
+    consequence: 'After you resume it, the connector repeats or skips records.',
+  }),
+  request: ({ connector, offsets }) => {
+    const path = connectorPath(connector, '/offsets')
+    const items = offsets?.map(({ partition, offset }) => `{"partition":${partition},"offset":${offset}}`)
+    return items === undefined
+      ? { method: 'DELETE', path }
+      : { method: 'PATCH', path, body: `{"offsets":[${items.join(',')}]}` }
+  },
+  read: async (change, worker) => {
+    for (const { offset } of change.offsets ?? []) if (offset !== null) toObjectId(offset)
+    if ((await readTargetState(change, worker)) !== 'STOPPED')
+      throw new AppError('invalid-input', `Stop ${change.connector} before you change its offsets.`)
+    const current = await worker.rest.readOffsets(change.connector)
+    const byPartition = new Map(current.map(({ partition, offset }) => [toObjectId(partition), offset]))
+    const offsets =
+      change.offsets?.map(({ partition }) => ({
+        partition,
+        offset: byPartition.get(toObjectId(partition)) ?? null,
+      })) ?? current
+    return { before: formatOffsets(offsets), undo: offsets.length === 0 ? null : { ...change, offsets } }
+  },
+})
+
+function toHandler<Change extends ConnectorChange>(definition: Definition<Change>): ChangeHandler<Change> {
+  const openWorker = async (change: Change, context: ChangeContext): Promise<Worker> => {
+    const rest = context.connect.open(change.connectUrl, context.signal)
+    const config = await rest.readConfig(change.connector)
+    if (config === null && change.type !== 'saveConnector')
+      throw new AppError('not-found', `The connector ${change.connector} does not exist.`)
+    return { ...context, rest, config }
+  }
+  const read = async (change: Change, context: ChangeContext) => {
+    const worker = await openWorker(change, context)
+    const command = formatCurlCommand(worker.rest, definition.request(change))
+    return { command, ...(await definition.read(change, worker)) }
+  }
+  const describe = async (change: Change, context: ChangeContext): Promise<ChangeDescription> => {
+    const values = await resultOrErrorMessage('Reading the connector', read(change, context), context.signal)
+    return {
+      ...definition.outline(change),
+      objectName: change.connector,
+      before: null,
+      isPermanent: false,
+      command: '',
+      undo: null,
+      problem: null,
+      ...(typeof values === 'string' ? { problem: values } : values),
+    }
+  }
+  return {
+    targetOf: ({ type, connectUrl = '', connector }) => `${type}/${connectUrl}/${connector}`,
+    describe: (changes, context) => Promise.all(changes.map((change) => describe(change, context))),
+    apply: async (change, context) => {
+      const worker = await openWorker(change, context)
+      await (definition.apply?.(change, worker) ?? worker.rest.send(definition.request(change)))
+    },
+  }
+}
+
+function toSaveRequest(
+  { connector: name, createAs }: ChangeOf<'saveConnector'>,
+  values: ConnectorConfig,
+): Request {
+  const config = { ...values, name }
+  if (createAs === undefined) return { method: 'PUT', path: connectorPath(name, '/config'), body: config }
+  // Workers before Kafka 3.7 refuse `initial_state`.
+  const state = createAs === 'RUNNING' ? {} : { initial_state: createAs }
+  return { method: 'POST', path: 'connectors', body: { name, config, ...state } }
+}
+
+function toStateRequest({ connector, state }: ChangeOf<'connectorState'>): Request {
+  return { method: 'PUT', path: connectorPath(connector, STATES[state].path) }
+}
+
+function toDeleteRequest({ connector }: ConnectorChange): Request {
+  return { method: 'DELETE', path: connectorPath(connector) }
+}
+
+async function readTargetState({ connector }: ConnectorChange, { rest }: Worker) {
+  const state = (await rest.readStatus(connector))?.connector.state
+  return state === 'PAUSED' || state === 'STOPPED' ? state : 'RUNNING'
+}
+
+/** Gives up without an error, because the worker has accepted the change. */
+async function waitForState(
+  { connector }: ConnectorChange,
+  { rest, clock, signal }: Worker,
+  isReached: (state: string | undefined) => boolean,
+): Promise<void> {
+  for (let pollCount = 0; pollCount < MAX_STATE_POLLS; pollCount += 1) {
+    const state = await rest.readStatus(connector).then(
+      (status) => status?.connector.state,
+      () => null,
+    )
+    if (state === null || isReached(state)) return
+    await delay(clock, STATE_POLL_MS, signal)
+  }
+}
+
+function formatOffsets(offsets: readonly ConnectorOffset[]): string {
+  return offsets.map(({ partition, offset }) => `${partition}: ${offset ?? 'none'}`).join(', ') || 'none'
+}
+
+/** Returns the same text for the same fields in any order. @throws AppError if the text is not a JSON object. */
+function toObjectId(text: string): string {
+  let node: ReturnType<typeof parseJsonNode>
+  try {
+    node = parseJsonNode(text)
+  } catch (cause) {
+    throw new AppError('invalid-input', `${text} is not valid JSON. ${describeError(cause)}`, { cause })
+  }
+  if (node.kind !== 'object') throw new AppError('invalid-input', `${text} is not a JSON object.`)
+  const fields = node.entries.map(({ key, value }) =>
+    JSON.stringify([key, value.kind === 'string' ? value.value : text.slice(value.start, value.end)]),
+  )
+  return fields.sort().join()
+}
+
+function formatCurlCommand({ endpoint }: ConnectClient, { method = 'GET', path, body }: Request): string {
+  const data = typeof body === 'object' ? JSON.stringify(body) : body
+  return formatShellCommand([
+    'curl',
+    '-X',
+    method,
+    `${endpoint.url.replace(/\/$/, '')}/${path}`,
+    ...(data === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', data]),
+  ])
+}

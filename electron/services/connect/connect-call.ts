@@ -1,0 +1,27 @@
+import type { KafkaClient } from '#broker'
+import type { ConnectorConfig } from '#contract/connect'
+import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import type { ConnectAccess } from '../shared/connect/connect-access.ts'
+import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import type { Masker } from '../shared/payloads/masker.ts'
+
+/** What one call of the `connect` service works with. */
+export interface ConnectCall {
+  readonly connect: ConnectAccess
+  readonly rest: ConnectClient
+  readonly client: KafkaClient
+  readonly address: ClusterAddress
+  /** Null while masking is off. */
+  readonly masker: Masker | null
+  readonly signal: AbortSignal
+}
+
+/** Returns the config of an editor in the form that the worker needs. */
+export async function prepareDraft({ connect, rest }: ConnectCall, config: ConnectorConfig) {
+  const hasSecrets = Object.values(config).some(
+    (value) => value.includes(CONNECTOR_MASK) || value.includes('${loupe:'),
+  )
+  const current = hasSecrets && config['name'] ? await rest.readConfig(config['name']) : null
+  return connect.prepare(rest, connect.unmask(config, current))
+}

@@ -1,0 +1,79 @@
+/** The `connect` service. It only reads; the `changes` service changes connectors. It holds no state and no timer. */
+import { z } from 'zod'
+import type { AppServices } from '#contract'
+import { ServerFinding } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { connectorPath } from '../shared/connect/connect-client.ts'
+import { Masker } from '../shared/payloads/masker.ts'
+import { type ConnectCall, prepareDraft } from './connect-call.ts'
+import { previewConnector } from './preview-connector.ts'
+import { readConnectorConfig } from './read-config.ts'
+import { readConnectors } from './read-connectors.ts'
+import { listPlugins, validateConfig } from './read-plugins.ts'
+
+const ActiveTopics = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
+
+export function createConnectService(access: ClusterAndConnectAccess): AppServices['connect'] {
+  const open = (
+    { connectionId, connectUrl }: { connectionId: ConnectionId; connectUrl?: string | undefined },
+    { signal }: { readonly signal: AbortSignal },
+  ): ConnectCall => {
+    const address = access.address(connectionId)
+    const connect = access.connect(connectionId)
+    const masker = address.masking === undefined ? null : new Masker(address.masking)
+    return {
+      connect,
+      rest: connect.open(connectUrl, signal),
+      client: access.client(connectionId),
+      address,
+      masker,
+      signal,
+    }
+  }
+  const openBuiltIn = (signal: AbortSignal) => {
+    try {
+      return access.connect(LOCAL_CONNECTION_ID).open(undefined, signal)
+    } catch (cause) {
+      const message = 'Open the app and start its local cluster, which simulates the steps of a Java worker.'
+      throw new AppError('unsupported', message, { cause })
+    }
+  }
+  return {
+    list: async (input, context) => readConnectors(open(input, context), null),
+    describe: async (input, context) => {
+      const call = open(input, context)
+      const [{ worker, connectors }, topics] = await Promise.all([
+        readConnectors(call, input.connector),
+        // A worker can have topic tracking turned off.
+        call.rest
+          .request(ActiveTopics, { path: connectorPath(input.connector, '/topics') })
+          .catch(() => null),
+      ])
+      const [connector] = connectors
+      if (connector === undefined) throw new AppError('not-found', `${input.connector} does not exist.`)
+      return { ...connector, worker, topics: topics?.[input.connector]?.topics.sort() ?? [] }
+    },
+    offsets: async (input, context) => open(input, context).rest.readOffsets(input.connector),
+    plugins: async (input, context) => listPlugins(open(input, context).rest),
+    validate: async (input, context) => validateConfig(open(input, context), input.config),
+    inspect: async (input, context) => {
+      const call = open(input, context)
+      if (!(await call.rest.describeWorker()).isLoupe) return []
+      const body = { config: await prepareDraft(call, input.config) }
+      const Reply = z.object({ findings: z.array(ServerFinding) })
+      return (await call.rest.request(Reply, { method: 'POST', path: 'loupe/inspect', body })).findings
+    },
+    preview: (input, context) =>
+      withAppErrors('The preview', () =>
+        previewConnector(open(input, context), {
+          config: input.config,
+          openBuiltIn: () => openBuiltIn(context.signal),
+        }),
+      ),
+    readConfig: async ({ text }) => readConnectorConfig(text),
+    storeSecrets: async ({ connectionId, config }) => access.connect(connectionId).storeSecrets(config),
+  }
+}

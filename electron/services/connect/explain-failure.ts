@@ -1,0 +1,171 @@
+/** Explains the stack trace of a failed connector or task. A trace starts with a generic wrapper; its cause is at the end. */
+import type { ConfigFix, ConnectorConfig, ConnectorFailure } from '#contract/connect'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import { CONVERTERS } from './suggest-converters.ts'
+
+const MAX_CAUSE_CHARACTERS = 400
+
+type Explanation = Pick<ConnectorFailure, 'cause' | 'advice' | 'fixes'>
+
+interface Facts {
+  readonly config: ConnectorConfig
+  readonly isSink: boolean
+  /** The setting of the converter that failed. */
+  readonly converter: 'key.converter' | 'value.converter'
+  readonly messages: string
+}
+
+/** The first pattern that matches a message of the trace wins. Without a `cause`, the innermost message is the cause. */
+const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>])[] = [
+  [
+    /requires "schema" and "payload"|not an envelope of "schema"/,
+    ({ converter }) => ({
+      cause: 'The record is plain JSON, but the converter expects an envelope with "schema" and "payload".',
+      advice: 'Read the records without a schema. A sink that needs a schema cannot use them.',
+      fixes: [
+        {
+          label: 'Read plain JSON',
+          settings: { [converter]: CONVERTERS.json, [`${converter}.schemas.enable`]: 'false' },
+        },
+      ],
+    }),
+  ],
+  [
+    /unknown magic byte/i,
+    () => ({
+      cause: 'The record was not written with a schema registry, but the converter expects a schema id.',
+      advice: 'Choose the converter that fits the topic. The preview under Configuration suggests one.',
+    }),
+  ],
+  [
+    /JsonParseException|Converting byte\[\] to Kafka Connect data failed|not (valid )?JSON/,
+    ({ converter }) => ({
+      cause: 'The record is not JSON, but the converter expects JSON.',
+      advice: 'Choose the converter that fits the topic. The preview under Configuration suggests one.',
+      fixes: [{ label: 'Read text', settings: { [converter]: CONVERTERS.text } }],
+    }),
+  ],
+  [
+    /dead letter queue.*InvalidReplicationFactor/s,
+    () => ({
+      cause: 'The dead letter topic needs more replicas than the cluster has brokers.',
+      advice: 'Lower its replication factor, or create the topic yourself.',
+      fixes: [
+        { label: 'Use one replica', settings: { 'errors.deadletterqueue.topic.replication.factor': '1' } },
+      ],
+    }),
+  ],
+  [
+    /RecordTooLarge|MESSAGE_TOO_LARGE|max\.request\.size/,
+    ({ messages }) => {
+      const sizeBytes = Number(/(\d{4,10}) bytes/.exec(messages)?.[1] ?? 0)
+      const limit = String(2 ** Math.ceil(Math.log2(sizeBytes + 1)))
+      return {
+        advice:
+          'Leave out the large field, or raise the limit of the producer and max.message.bytes of the topic.',
+        fixes:
+          sizeBytes === 0
+            ? []
+            : [
+                {
+                  label: 'Raise the limit of the producer',
+                  settings: { 'producer.override.max.request.size': limit },
+                },
+              ],
+      }
+    },
+  ],
+  [
+    /password authentication failed|Access denied for user|Login failed for user/i,
+    () => ({ advice: 'Correct the user name or the password under Configuration.' }),
+  ],
+  [/wal_level/, () => ({ advice: 'Run ALTER SYSTEM SET wal_level = logical, and restart PostgreSQL.' })],
+  [
+    /replication slot .* is active/i,
+    () => ({ advice: 'Another connector uses this slot. Give each connector its own slot.name.' }),
+  ],
+  [
+    /Connection refused|ECONNREFUSED|UnknownHost|ENOTFOUND|connect timed out|Communications link failure/i,
+    () => ({
+      advice: 'Check that the server runs, and that the worker can reach its host and port. Then restart.',
+    }),
+  ],
+  [
+    /(Topic|Group|Cluster|TransactionalId)Authorization|AUTHORIZATION_FAILED/,
+    () => ({ advice: 'Add an ACL for the user of the worker. Then restart.' }),
+  ],
+  [
+    /ClassNotFound|Failed to find any class|No suitable driver|has no plugin/,
+    () => ({ advice: 'Correct the class name, or install the plugin or driver on every worker.' }),
+  ],
+  [
+    /auto-creation is disabled|auto\.create=true/,
+    () => ({
+      advice: 'Create the table, or let the sink create it.',
+      fixes: [{ label: 'Create missing tables', settings: { 'auto.create': 'true' } }],
+    }),
+  ],
+  [
+    /auto-evolution is disabled|auto\.evolve=true/,
+    () => ({
+      advice: 'Add the columns, or let the sink add them.',
+      fixes: [{ label: 'Add missing columns', settings: { 'auto.evolve': 'true' } }],
+    }),
+  ],
+  [/OutOfMemory|heap limit/i, () => ({ advice: 'Use smaller batches, or give the worker more memory.' })],
+]
+
+export function explainFailure(
+  trace: string,
+  { config, type }: { readonly config: ConnectorConfig; readonly type: string },
+): Explanation {
+  const causes = trace
+    .replace(/^\s+(at |\.\.\. \d+ ).*\n?/gm, '')
+    .split(/^Caused by: /m)
+    .map((text) => text.trim())
+  const messages = causes.join('\n')
+  const isKey = /\bconvertKey\b|\bkey converter|key\.converter/i.test(trace)
+  const facts: Facts = {
+    config,
+    messages,
+    isSink: type === 'sink',
+    converter: isKey ? 'key.converter' : 'value.converter',
+  }
+  const known = RULES.find(([pattern]) => pattern.test(messages))?.[1](facts) ?? {}
+  const isRecordError =
+    /Tolerance exceeded|DataException/.test(messages) && config['errors.tolerance'] !== 'all'
+  const fixes = [...(known.fixes ?? []), ...(isRecordError ? [toSkipFix(facts)] : [])]
+  return {
+    cause: known.cause ?? readInnermostMessage(causes),
+    advice: known.advice ?? 'Remove the cause, then restart. The task continues at its committed offsets.',
+    fixes: fixes.filter(({ settings }) =>
+      Object.entries(settings).some(([name, value]) => config[name] !== value),
+    ),
+  }
+}
+
+function toSkipFix({ config, isSink }: Facts): ConfigFix {
+  if (!isSink)
+    return {
+      label: 'Skip records that fail; they never reach Kafka',
+      settings: { 'errors.tolerance': 'all' },
+    }
+  const topic = `${config['name'] ?? 'connector'}.dlq`.replaceAll(/[^\w.-]/g, '_')
+  return {
+    label: 'Send records that fail to a dead letter topic',
+    settings: {
+      'errors.tolerance': 'all',
+      'errors.deadletterqueue.topic.name': config['errors.deadletterqueue.topic.name'] || topic,
+      'errors.deadletterqueue.context.headers.enable': 'true',
+    },
+  }
+}
+
+/** An exception without a message, such as a NullPointerException, gives its class name. */
+function readInnermostMessage(causes: readonly string[]): string {
+  const [line = ''] = (causes.findLast(Boolean) ?? 'The worker reports no cause').split('\n')
+  const message = line.replace(/^([\w.$]*(Exception|Error): )+/, '').replace(/^([a-z]+\.)+(?=[A-Z]\w+$)/, '')
+  return asSentence(
+    message.length > MAX_CAUSE_CHARACTERS ? `${message.slice(0, MAX_CAUSE_CHARACTERS)}…` : message,
+  )
+}

@@ -1,0 +1,232 @@
+/**
+ * Previews a config. A Java worker has no preview, so the built-in runtime simulates the converters and transforms of
+ * its sinks, on records from the real topics.
+ */
+import { RE2JS } from 're2js'
+import { z } from 'zod'
+import { describeError } from '#broker/base/logger'
+import { type ConfigFix, type ConnectorConfig, type ConnectorPreview, PreviewStep } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { readStartAndEndOffsets } from '../shared/cluster/read-offsets.ts'
+import type { ConnectClient } from '../shared/connect/connect-client.ts'
+import { MASK, type Masker } from '../shared/payloads/masker.ts'
+import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { type ConnectCall, prepareDraft } from './connect-call.ts'
+import { listPlugins } from './read-plugins.ts'
+import { type ConverterChoice, suggestConverter } from './suggest-converters.ts'
+
+const SAMPLE_RECORDS = 20
+const MAX_SAMPLE_PARTITIONS = 200
+const MAX_SAMPLE_BYTES = 512 * 1_024
+const MAX_POLLS = 10
+const POLL_WAIT_MS = 500
+
+/** The sink of a preview is never opened, so any sink can stand in for one whose settings are not complete. */
+const STAND_IN = { 'connector.class': 'FileStreamSink', file: 'preview' }
+const PIPELINE_SETTING = /^(transforms|predicates|topics|(key|value|header)\.converter)(\.|$)/
+
+type Sample = Awaited<ReturnType<typeof readSamples>>[number]
+
+/** `openBuiltIn` throws if the local cluster is not running. */
+export async function previewConnector(
+  call: ConnectCall,
+  { config, openBuiltIn }: { readonly config: ConnectorConfig; readonly openBuiltIn: () => ConnectClient },
+): Promise<ConnectorPreview> {
+  const { isLoupe } = await call.rest.describeWorker()
+  const isSink = Boolean(config['topics'] || config['topics.regex'])
+  if (!isSink && /sink/i.test(config['connector.class'] ?? ''))
+    return { records: [], suggestion: null, note: 'Enter the topics to see their records.' }
+  if (!isSink && !isLoupe)
+    return { records: [], suggestion: null, note: 'Not simulated: only the Java worker can run this source.' }
+  const samples = isSink ? await readSamples(call, config) : []
+  const choices = await suggestConverters(call, samples)
+  const suggestion = toSuggestion(config, choices)
+  if (isSink && samples.length === 0)
+    return { records: [], suggestion, note: 'The topics have no records to preview.' }
+  const pipeline = Object.fromEntries(Object.entries(config).filter(([name]) => PIPELINE_SETTING.test(name)))
+  const draft = isSink ? { ...pipeline, ...STAND_IN, name: config['name'] || 'preview' } : config
+  try {
+    const { records, note } = isLoupe
+      ? { records: await runPreview(call.rest, { config: await prepareDraft(call, draft) }), note: null }
+      : await simulate(call, { config: draft, samples, choices, builtIn: openBuiltIn() })
+    return {
+      records: records.map((steps) => steps.map((step) => maskStep(step, call.masker))),
+      note,
+      suggestion,
+    }
+  } catch (error) {
+    if (!(error instanceof AppError) || call.signal.aborted) throw error
+    return { records: [], suggestion, note: call.connect.hide(error.message, config) }
+  }
+}
+
+async function runPreview(rest: ConnectClient, body: object): Promise<PreviewStep[][]> {
+  const Reply = z.object({ records: z.array(z.array(PreviewStep)) })
+  return (await rest.request(Reply, { method: 'POST', path: 'loupe/preview', body })).records
+}
+
+async function simulate(
+  { address: { schemaRegistry } }: ConnectCall,
+  input: { config: ConnectorConfig; samples: Sample[]; choices: ConverterChoices; builtIn: ConnectClient },
+) {
+  const { samples, choices, builtIn } = input
+  const classNames = (await listPlugins(builtIn)).map(({ className }) => className)
+  // A reference belongs to the Java worker. The built-in runtime must not resolve it to a secret of this machine.
+  const config = Object.fromEntries(
+    Object.entries(input.config).filter(([, value]) => !/\$\{\w+:/.test(value)),
+  )
+  const isKnown = (name = '') => classNames.some((each) => each === name || each.endsWith(`.${name}`))
+  const aliases = splitList(config['transforms'])
+  const predicateType = (alias: string) => config[`predicates.${alias}.type`]
+  const firstUnknown = aliases.findIndex((alias) => {
+    const predicate = config[`transforms.${alias}.predicate`]
+    return !isKnown(config[`transforms.${alias}.type`]) || (predicate && !isKnown(predicateType(predicate)))
+  })
+  const skippedAliases = firstUnknown < 0 ? [] : aliases.splice(firstUnknown)
+  const assumed = choices.filter(({ setting }) => config[setting] === undefined)
+  const [scheme, credentials = ''] = schemaRegistry?.authorization?.split(' ') ?? []
+  const registrySettings = ['key', 'value'].flatMap((part) => [
+    ...(schemaRegistry === null ? [] : [[`${part}.converter.schema.registry.url`, schemaRegistry.url]]),
+    ...(scheme === 'Basic'
+      ? [
+          [`${part}.converter.basic.auth.credentials.source`, 'USER_INFO'],
+          [`${part}.converter.basic.auth.user.info`, Buffer.from(credentials, 'base64').toString()],
+        ]
+      : []),
+  ])
+  const records = await runPreview(builtIn, {
+    config: {
+      ...Object.fromEntries(assumed.flatMap(({ settings }) => Object.entries(settings))),
+      ...config,
+      ...Object.fromEntries(registrySettings),
+      transforms: aliases.join(),
+      predicates: splitList(config['predicates'])
+        .filter((alias) => isKnown(predicateType(alias)))
+        .join(),
+    },
+    samples: samples.map(({ topic, partition, offset, key, value }) => ({
+      topic,
+      partition,
+      offset,
+      key: key?.toString('base64') ?? null,
+      value: value?.toString('base64') ?? null,
+    })),
+  })
+  const skippedSteps = skippedAliases.map(
+    (alias) => ({ label: `the transform ${alias}`, outcome: 'not-simulated' }) as const,
+  )
+  return {
+    records: records.map((steps) =>
+      steps.at(-1)?.outcome === 'passed' ? [...steps, ...skippedSteps] : steps,
+    ),
+    note: `Simulated by Loupe, without record headers.${assumed.length > 0 ? ' The default converters of the worker are unknown, so Loupe chose ones that fit.' : ''}`,
+  }
+}
+
+/** Reads the newest records of the topics of a sink. */
+async function readSamples({ client, signal }: ConnectCall, config: ConnectorConfig) {
+  const isSelected = createTopicMatcher(config)
+  const partitions = [...(await client.metadata({ fresh: true, signal })).topics.values()]
+    .filter(({ name, isInternal }) => !isInternal && isSelected(name))
+    .flatMap(({ name, partitions: list }) => list.map(({ partition }) => ({ topic: name, partition })))
+    .slice(0, MAX_SAMPLE_PARTITIONS)
+  const ranges = (await readStartAndEndOffsets(client, partitions, signal))
+    .flatMap(({ start, end }) =>
+      start?.error === null && end?.error === null && start.offset < end.offset
+        ? {
+            topic: end.topic,
+            partition: end.partition,
+            offset: Math.max(start.offset, end.offset - SAMPLE_RECORDS),
+          }
+        : [],
+    )
+    .slice(0, SAMPLE_RECORDS)
+  if (ranges.length === 0) return []
+  const consumer = client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
+  try {
+    consumer.assign(ranges)
+    for (let pollCount = 0; pollCount < MAX_POLLS && !signal.aborted; pollCount += 1) {
+      const records = (await consumer.poll({ maxWaitMs: POLL_WAIT_MS })).slice(-SAMPLE_RECORDS)
+      let sizeBytes = 0
+      if (records.length > 0)
+        return records.filter(
+          ({ value }, index) => (sizeBytes += value?.length ?? 0) <= MAX_SAMPLE_BYTES || index === 0,
+        )
+    }
+    return []
+  } finally {
+    await consumer.close()
+  }
+}
+
+function createTopicMatcher(config: ConnectorConfig): (topic: string) => boolean {
+  if (!config['topics.regex']) return (topic) => splitList(config['topics']).includes(topic)
+  try {
+    const pattern = RE2JS.compile(config['topics.regex'])
+    return (topic) => pattern.matches(topic)
+  } catch (cause) {
+    throw new AppError('invalid-input', `topics.regex cannot be used. ${describeError(cause)}`, { cause })
+  }
+}
+
+type ConverterChoices = readonly (ConverterChoice & { readonly part: string; readonly setting: string })[]
+
+async function suggestConverters({ address, signal }: ConnectCall, samples: readonly Sample[]) {
+  const registry = address.schemaRegistry && new RegistryClient(address.schemaRegistry)
+  const Reply = z.object({ schemaType: z.enum(['AVRO', 'JSON', 'PROTOBUF']).default('AVRO') })
+  const types = new Map<number, Promise<z.output<typeof Reply> | null> | undefined>()
+  const findSchemaType = async (id: number) => {
+    // An id that the registry does not know is part of other binary data.
+    if (!types.has(id))
+      types.set(
+        id,
+        registry?.request(Reply, { path: `schemas/ids/${id}`, signal }).catch(() => null),
+      )
+    return (await types.get(id))?.schemaType ?? null
+  }
+  const choices = (['key', 'value'] as const).map(async (part) => {
+    const setting = `${part}.converter`
+    const choice = await suggestConverter(
+      setting,
+      samples.map((sample) => sample[part]),
+      findSchemaType,
+    )
+    return choice === null ? [] : [{ ...choice, part, setting }]
+  })
+  return (await Promise.all(choices)).flat()
+}
+
+function toSuggestion(config: ConnectorConfig, choices: ConverterChoices): ConfigFix | null {
+  const shortName = (text = '') => text.replace(/^.*\.|Converter$/g, '').toLowerCase()
+  const missing = choices.filter(({ settings }) =>
+    Object.entries(settings).some(
+      ([name, value]) =>
+        shortName(config[name] ?? (name.endsWith('.enable') ? 'true' : '')) !== shortName(value),
+    ),
+  )
+  if (missing.length === 0) return null
+  return {
+    label: `The ${missing.map(({ part, label }) => `${part}s are ${label}`).join(' and the ')}.`,
+    settings: Object.fromEntries(missing.flatMap(({ settings }) => Object.entries(settings))),
+  }
+}
+
+function maskStep(step: PreviewStep, masker: Masker | null): PreviewStep {
+  if (masker === null || step.outcome === 'not-simulated') return step
+  // Rules cannot find a field in binary data.
+  const mask = (text: string | null = null) => text && (text.startsWith('0x') ? MASK : masker.mask(text))
+  return {
+    ...step,
+    error: step.error && masker.mask(step.error),
+    key: mask(step.key),
+    value: mask(step.value),
+    headers: step.headers?.map(([name, text]) => [name, masker.hidesField(name) ? MASK : mask(text)]),
+  }
+}
+
+function splitList(text = ''): string[] {
+  return text
+    .split(',')
+    .map((item) => item.trim())
+    .filter(Boolean)
+}

@@ -1,0 +1,54 @@
+/** Reads the config of a connector as tutorials print it: JSON, Java properties or a curl command. */
+import { unescape } from 'node:querystring'
+import { describeError } from '#broker/base/logger'
+import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/rest/rest-body'
+import { parseProperties } from '#broker/ecosystem/connect/system/config-providers'
+import { getJsonProperty, parseJsonNode } from '#broker/serde/json-node'
+import type { ConnectorConfig } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { UNRESOLVED } from '#contract/logic/client-config/config-entries'
+import { splitShellWords } from '#contract/logic/client-config/read-shell'
+
+/** @throws AppError with code `invalid-input`. */
+export function readConnectorConfig(source: string): ConnectorConfig {
+  const text = source
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/^[ \t]*```.*$/gm, '')
+    .trim()
+  let config: ConnectorConfig
+  try {
+    if (/^[[{]/.test(text)) config = readJson(text)
+    else config = /(^|\|)[ \t$]*curl(\.exe)?\s/m.test(text) ? readCurlCommand(text) : parseProperties(text)
+  } catch (cause) {
+    throw new AppError('invalid-input', `The config cannot be read. ${describeError(cause)}`, { cause })
+  }
+  if (config['connector.class']) return config
+  throw new AppError(
+    'invalid-input',
+    'The text has no connector.class. Use the config of one connector, as JSON, properties or a curl command.',
+  )
+}
+
+function readJson(text: string): ConnectorConfig {
+  const root = parseJsonNode(text, { allowsDuplicateKeys: true })
+  const name = getJsonProperty(root, 'name')
+  return {
+    ...(name?.kind === 'string' ? { name: name.value } : {}),
+    ...withoutNulls(readSettingValues(getJsonProperty(root, 'config') ?? root)),
+  }
+}
+
+function readCurlCommand(command: string): ConnectorConfig {
+  const hereDocument = /<<-?\s*['"]?(\w+)['"]?.*\n([^]*?)\n\s*\1\s*$/.exec(command)?.[2]
+  const body =
+    hereDocument ??
+    splitShellWords(command)
+      .map((word) => word.replace(/^(-d|--[\w-]+=)/, '').trim())
+      .find((word) => word.startsWith('{'))
+  if (body === undefined)
+    throw new AppError('invalid-input', 'The command contains no JSON. If it names a file, use that file.')
+  if (body.includes(UNRESOLVED))
+    throw new AppError('invalid-input', 'The command uses a shell variable. Replace it with its value.')
+  const name = /\/connectors\/([^/\s]+)\/config/.exec(command)?.[1]
+  return { ...(name === undefined ? {} : { name: unescape(name) }), ...readJson(body) }
+}

@@ -1,0 +1,137 @@
+/** Reads connectors with their states, failures, rates and lags. */
+import { z } from 'zod'
+import type { KafkaClient } from '#broker'
+import type { Connector, ConnectorFailure, ConnectWorker } from '#contract/connect'
+import { maskSecrets } from '#contract/logic/connector-secrets'
+import { computeLag, readOffsetsOfGroups, sumLags } from '../shared/cluster/group-offsets.ts'
+import { partitionKey, readEndOffsets, STATS_TIMEOUT_MS } from '../shared/cluster/read-offsets.ts'
+import { ConfigReply, connectorPath, StatusReply } from '../shared/connect/connect-client.ts'
+import type { ConnectCall } from './connect-call.ts'
+import { explainFailure } from './explain-failure.ts'
+
+const Info = z.object({ config: ConfigReply, type: z.string().nullish() })
+const Expanded = z.record(z.string(), z.object({ info: Info.optional(), status: StatusReply.optional() }))
+
+const LoupeTasks = z.array(
+  z.object({
+    connector: z.string(),
+    id: z.number(),
+    writtenCount: z.number().optional(),
+    skippedCount: z.number().optional(),
+    unflushedCount: z.number().optional(),
+    recordsPerSec: z.number(),
+    restartCount: z.number(),
+    failure: z
+      .object({
+        record: z.object({ topic: z.string(), partition: z.number(), offset: z.number() }).nullable(),
+      })
+      .nullable(),
+    log: z.array(z.object({ timeMs: z.number(), text: z.string() })),
+  }),
+)
+
+/** Reads all connectors, or the one with this name together with its logs. */
+export async function readConnectors(
+  call: ConnectCall,
+  name: string | null,
+): Promise<{ worker: ConnectWorker; connectors: Connector[] }> {
+  const { rest } = call
+  const readOne = async (connector: string) => ({
+    [connector]: {
+      info: await rest.request(Info, { path: connectorPath(connector) }),
+      status: (await rest.readStatus(connector)) ?? undefined,
+    },
+  })
+  const [worker, entries] = await Promise.all([
+    rest.describeWorker(),
+    name === null ? rest.request(Expanded, { path: 'connectors?expand=info&expand=status' }) : readOne(name),
+  ])
+  const extras = worker.isLoupe ? await rest.request(LoupeTasks, { path: 'loupe/tasks' }) : null
+  const connectors = Object.entries(entries)
+    .map(([each, entry]) =>
+      toConnector(call, {
+        ...entry,
+        name: each,
+        extras:
+          extras
+            ?.filter(({ connector }) => connector === each)
+            .map((task) => (name === null ? { ...task, log: [] } : task)) ?? null,
+      }),
+    )
+    .sort((a, b) => a.name.localeCompare(b.name))
+  // The states matter most when the brokers have a problem, so the lag is then unknown.
+  const lags = await readLags(call.client, connectors, call.signal).catch(() => null)
+  return {
+    worker,
+    connectors: connectors.map((each) => ({ ...each, lagRecords: lags?.get(each.groupId ?? '') ?? null })),
+  }
+}
+
+function toConnector(
+  { connect, masker }: ConnectCall,
+  entry: z.output<typeof Expanded>[string] & { name: string; extras: z.output<typeof LoupeTasks> | null },
+): Connector {
+  const { name, info, status, extras } = entry
+  const config = info?.config ?? {}
+  const type = info?.type ?? 'unknown'
+  const hide = (text: string) => {
+    const result = connect.hide(text, config)
+    return masker?.mask(result) ?? result
+  }
+  const toFailure = (source: string | null | undefined, record: ConnectorFailure['record']) => {
+    const trace = hide(source ?? '')
+    return trace === '' ? null : { ...explainFailure(trace, { config, type }), trace, record }
+  }
+  const tasks = (status?.tasks ?? []).map(({ id, state, worker_id, trace }) => {
+    const extra = extras?.find((task) => task.id === id)
+    return {
+      id,
+      state,
+      worker: worker_id ?? null,
+      failure: toFailure(trace, extra?.failure?.record ?? null),
+      writtenCount: extra?.writtenCount ?? null,
+      skippedCount: extra?.skippedCount ?? null,
+      unflushedCount: extra?.unflushedCount ?? null,
+      restartCount: extra?.restartCount ?? null,
+      log: (extra?.log ?? []).map(({ timeMs, text }) => ({ timeMs, text: hide(text) })),
+    }
+  })
+  const connectorState = status?.connector.state ?? 'UNASSIGNED'
+  const states = [connectorState, ...tasks.map(({ state }) => state)]
+  const runningTasks = extras?.filter(({ id }) =>
+    tasks.some((task) => task.id === id && task.state === 'RUNNING'),
+  )
+  return {
+    name,
+    type,
+    connectorState,
+    state: ['FAILED', 'RESTARTING', 'UNASSIGNED'].find((state) => states.includes(state)) ?? connectorState,
+    config: maskSecrets(config),
+    tasks,
+    failure:
+      toFailure(status?.connector.trace, null) ?? tasks.find(({ failure }) => failure)?.failure ?? null,
+    recordsPerSec: runningTasks?.reduce((sum, task) => sum + task.recordsPerSec, 0) ?? null,
+    groupId: type === 'sink' ? (config['consumer.override.group.id'] ?? `connect-${name}`) : null,
+    lagRecords: null,
+  }
+}
+
+async function readLags(client: KafkaClient, connectors: readonly Connector[], callSignal: AbortSignal) {
+  const consumerGroups = [...new Set(connectors.flatMap(({ groupId }) => groupId ?? []))]
+  if (consumerGroups.length === 0) return null
+  const signal = AbortSignal.any([callSignal, AbortSignal.timeout(STATS_TIMEOUT_MS)])
+  const groups = await readOffsetsOfGroups(client, { consumerGroups, shareGroups: [] }, { signal })
+  const ends = await readEndOffsets(
+    client,
+    [...groups.values()].flatMap(({ offsets }) => offsets),
+    signal,
+  )
+  return new Map(
+    [...groups].map(([groupId, { offsets }]) => {
+      const lags = offsets.map((row) =>
+        computeLag({ kind: 'consumer' }, row, ends.get(partitionKey(row)) ?? null),
+      )
+      return [groupId, sumLags(lags).lagRecords]
+    }),
+  )
+}

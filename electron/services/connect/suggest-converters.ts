@@ -1,0 +1,54 @@
+/** Finds the converter that can read the keys or the values of a topic. */
+import { isUtf8 } from 'node:buffer'
+import type { ConnectorConfig } from '#contract/connect'
+
+export const CONVERTERS = {
+  json: 'org.apache.kafka.connect.json.JsonConverter',
+  text: 'org.apache.kafka.connect.storage.StringConverter',
+  bytes: 'org.apache.kafka.connect.converters.ByteArrayConverter',
+  AVRO: 'io.confluent.connect.avro.AvroConverter',
+  PROTOBUF: 'io.confluent.connect.protobuf.ProtobufConverter',
+  JSON: 'io.confluent.connect.json.JsonSchemaConverter',
+} as const
+
+const SCHEMA_LABELS = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const
+const FRAME_BYTES = 5
+
+export interface ConverterChoice {
+  readonly label: string
+  readonly settings: ConnectorConfig
+}
+
+/** Returns the format of most payloads, or null if there are none. `findSchemaType` returns null for an unknown id. */
+export async function suggestConverter(
+  setting: string,
+  payloads: readonly (Buffer | null)[],
+  findSchemaType: (id: number) => Promise<keyof typeof SCHEMA_LABELS | null>,
+): Promise<ConverterChoice | null> {
+  const classify = async (bytes: Buffer): Promise<ConverterChoice> => {
+    const type =
+      bytes[0] === 0 && bytes.length >= FRAME_BYTES ? await findSchemaType(bytes.readInt32BE(1)) : null
+    if (type !== null) return { label: SCHEMA_LABELS[type], settings: { [setting]: CONVERTERS[type] } }
+    if (bytes.includes(0) || !isUtf8(bytes))
+      return { label: 'binary', settings: { [setting]: CONVERTERS.bytes } }
+    const keys = readJsonKeys(bytes.toString())
+    if (keys === null) return { label: 'text', settings: { [setting]: CONVERTERS.text } }
+    const hasEnvelope = keys.sort().join() === 'payload,schema'
+    return {
+      label: hasEnvelope ? 'JSON with a schema' : 'plain JSON',
+      settings: { [setting]: CONVERTERS.json, [`${setting}.schemas.enable`]: String(hasEnvelope) },
+    }
+  }
+  const choices = await Promise.all(payloads.filter((bytes) => bytes !== null).map(classify))
+  const groups = [...Map.groupBy(choices, ({ label }) => label).values()]
+  return groups.sort((a, b) => b.length - a.length)[0]?.[0] ?? null
+}
+
+/** Returns null unless the text is a JSON object or array. */
+function readJsonKeys(text: string): string[] | null {
+  try {
+    return /^\s*[[{]/.test(text) ? Object.keys(JSON.parse(text)) : null
+  } catch {
+    return null // it is other text
+  }
+}

@@ -1,0 +1,40 @@
+/** The Connect cluster that a page shows, and the links between its pages. */
+import { z } from 'zod'
+import { splitConnectUrls } from '#contract/connections'
+import type { ConnectionId } from '#contract/values'
+import { useConnection } from '../../domain/connection/connection-context.tsx'
+import { useSearchState } from '../../navigation/navigation.tsx'
+import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
+
+export const POLL_INTERVAL_MS = 2_000
+
+export const connectRoutes = {
+  list: { name: 'connect', path: '/c/$connectionId/connect' },
+  connector: { name: 'connector', path: '/c/$connectionId/connect/$connector' },
+  create: { name: 'newConnector', path: '/c/$connectionId/new-connector' },
+} as const satisfies Record<string, PageRoute>
+
+export interface ConnectCluster {
+  readonly connectionId: ConnectionId
+  /** Undefined for the built-in runtime, whose port can change. */
+  readonly connectUrl: string | undefined
+}
+
+const SearchParams = z.object({ url: z.string().optional().catch(undefined) })
+
+export function useConnectCluster(): ConnectCluster {
+  const { id, profile } = useConnection()
+  const [{ url }] = useSearchState(SearchParams)
+  return { connectionId: id, connectUrl: url ?? splitConnectUrls(profile?.security.connectUrls)[0] }
+}
+
+/** Without a connector, links to the list or to the page that creates one. */
+export function linkToConnect(
+  { connectionId, connectUrl }: ConnectCluster,
+  page: 'list' | 'create' | { readonly connector: string; readonly tab?: string },
+): Target {
+  const search = connectUrl === undefined ? {} : { url: connectUrl }
+  if (typeof page === 'string') return linkTo(connectRoutes[page], { connectionId }, search)
+  const { connector, ...tab } = page
+  return linkTo(connectRoutes.connector, { connectionId, connector }, { ...search, ...tab })
+}

@@ -1,0 +1,212 @@
+import { useQuery } from '@tanstack/react-query'
+import { useMemo, useRef } from 'react'
+import type { Connector } from '#contract/connect'
+import { splitConnectUrls } from '#contract/connections'
+import { useClient } from '../../bridge/client-context.tsx'
+import { contractQuery } from '../../bridge/contract-requests.ts'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import { useConnection } from '../../domain/connection/connection-context.tsx'
+import { Count, LagBadge, MissingValue, Rate } from '../../domain/values/values.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
+import { useFilterText } from '../../navigation/use-filter-text.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import type { Column } from '../../ui/data-table/columns.ts'
+import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { FilterBox } from '../../ui/filter-box.tsx'
+import { Page } from '../../ui/page.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
+import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from './connect-cluster.ts'
+import { ConnectFailure, LastKnownState } from './connect-failure.tsx'
+import { ConnectorState, capitalize, shortClassName } from './connector-state.tsx'
+import { useConnectorActions } from './use-connector-actions.tsx'
+
+const detailsOf = ({ failure, config }: Connector) =>
+  failure?.cause ??
+  config['topics'] ??
+  config['topics.regex'] ??
+  config['topic'] ??
+  config['topic.prefix'] ??
+  config['kafka.topic'] ??
+  ''
+
+const COLUMNS: readonly Column<Connector>[] = [
+  {
+    id: 'name',
+    header: 'Connector',
+    width: 220,
+    isAlwaysVisible: true,
+    cell: ({ name }) => <ConnectorLink name={name} />,
+    sortBy: ({ name }) => name,
+  },
+  {
+    id: 'state',
+    header: 'State',
+    width: 160,
+    cell: (row) => <ConnectorState {...row} />,
+    sortBy: ({ state }) => state,
+  },
+  { id: 'type', header: 'Type', width: 76, cell: ({ type }) => capitalize(type), sortBy: ({ type }) => type },
+  {
+    id: 'plugin',
+    header: 'Plugin',
+    width: 200,
+    cell: ({ config }) => <span className="truncate">{shortClassName(config['connector.class'])}</span>,
+    sortBy: ({ config }) => shortClassName(config['connector.class']),
+  },
+  {
+    id: 'tasks',
+    header: 'Tasks',
+    width: 64,
+    isNumeric: true,
+    cell: ({ tasks }) => <Count value={tasks.length} />,
+    sortBy: ({ tasks }) => tasks.length,
+  },
+  {
+    id: 'rate',
+    header: 'Rate',
+    hint: 'Records written per second',
+    width: 110,
+    isNumeric: true,
+    cell: ({ recordsPerSec }) =>
+      recordsPerSec === null ? <MissingValue reason="not reported yet" /> : <Rate value={recordsPerSec} />,
+    sortBy: ({ recordsPerSec }) => recordsPerSec,
+  },
+  {
+    id: 'lag',
+    header: 'Lag',
+    hint: 'Records whose offsets a sink has not committed',
+    width: 90,
+    isNumeric: true,
+    cell: ({ groupId, lagRecords }) => groupId !== null && <LagBadge value={lagRecords} />,
+    sortBy: ({ lagRecords }) => lagRecords,
+  },
+  {
+    id: 'details',
+    header: 'Topics or failure',
+    width: 200,
+    isFlexible: true,
+    cell: (row) => (
+      <span className={row.failure === null ? 'mono truncate' : 'truncate'} title={detailsOf(row)}>
+        {detailsOf(row)}
+      </span>
+    ),
+  },
+]
+
+export function ConnectorsPage() {
+  const cluster = useConnectCluster()
+  const urls = splitConnectUrls(useConnection().profile?.security.connectUrls)
+  const query = useQuery({
+    ...contractQuery(useClient(), 'connect.list', cluster),
+    refetchInterval: POLL_INTERVAL_MS,
+  })
+  const { connectors, worker } = query.data ?? {}
+  const [filterText, setFilterText] = useFilterText()
+  const table = useRef<DataTableHandle>(null)
+  const openPage = useOpenPage()
+  const actions = useConnectorActions(worker)
+  const { readOnlyReason } = useGuardedAction()
+  const rows = useMemo(
+    () =>
+      (connectors ?? []).filter((row) =>
+        [row.name, row.state, row.type, row.config['connector.class'], detailsOf(row)]
+          .join(' ')
+          .toLowerCase()
+          .includes(filterText.trim().toLowerCase()),
+      ),
+    [connectors, filterText],
+  )
+  const failedCount = connectors?.filter(({ state }) => state === 'FAILED').length ?? 0
+  return (
+    <Page
+      title="Connect"
+      readAtMs={query.dataUpdatedAt}
+      summary={
+        connectors !== undefined && (
+          <>
+            <span className="secondary">{plural(connectors.length, 'connector')}</span>
+            {failedCount > 0 && <StateDot tone="bad" label={`${failedCount} failed`} />}
+          </>
+        )
+      }
+      actions={
+        worker !== undefined && (
+          <Button
+            variant="primary"
+            disabledReason={readOnlyReason}
+            onClick={() => openPage(linkToConnect(cluster, 'create'))}
+          >
+            New connector
+          </Button>
+        )
+      }
+      toolbar={
+        <>
+          <FilterBox
+            label="Filter connectors"
+            value={filterText}
+            onChange={setFilterText}
+            onFocusRows={() => table.current?.focus()}
+          />
+          {urls.length > 1 && (
+            <SelectField
+              ariaLabel="Connect cluster"
+              width={320}
+              value={cluster.connectUrl ?? ''}
+              options={urls.map((url) => ({ value: url, label: url }))}
+              onChange={(connectUrl) => openPage(linkToConnect({ ...cluster, connectUrl }, 'list'))}
+            />
+          )}
+        </>
+      }
+    >
+      {worker !== undefined && <LastKnownState query={query} />}
+      {worker === undefined && query.isError ? (
+        <ConnectFailure what="Connectors" query={query} />
+      ) : (
+        <DataTable
+          ref={table}
+          label="Connectors"
+          storageKey="connectors"
+          rows={rows}
+          rowKey={({ name }) => name}
+          columns={COLUMNS}
+          isLoading={query.isPending}
+          onOpen={({ name }) => openPage(linkToConnect(cluster, { connector: name }))}
+          rowMenu={actions.menu}
+          rowTone={({ state }) => (state === 'FAILED' ? 'bad' : undefined)}
+          empty={
+            connectors?.length === 0 ? (
+              <EmptyState title="No connectors">
+                A connector copies records between Kafka and a database, a file or another system. Choose New
+                connector, then paste a config or pick a plugin.
+              </EmptyState>
+            ) : (
+              <EmptyState
+                title="No connector matches this filter"
+                action={<Button onClick={() => setFilterText('')}>Clear filter</Button>}
+              />
+            )
+          }
+        />
+      )}
+      {worker !== undefined && <StatusBarText>{`Connect ${worker.version} at ${worker.url}`}</StatusBarText>}
+      {actions.dialog}
+    </Page>
+  )
+}
+
+function ConnectorLink({ name }: { readonly name: string }) {
+  return (
+    <PageLink
+      className="object-link mono truncate"
+      to={linkToConnect(useConnectCluster(), { connector: name })}
+    >
+      {name}
+    </PageLink>
+  )
+}

@@ -1,0 +1,56 @@
+/** Converts between a config and the JSON text in the editor. */
+import { parseJsonNode } from '#broker/serde/json-node'
+import type { ConnectorConfig } from '#contract/connect'
+import { STORED_SECRET } from '#contract/logic/connector-secrets'
+import { formatShellCommand } from '#contract/logic/shell-command'
+
+export function formatConfig(config: ConnectorConfig): string {
+  return `${JSON.stringify(config, null, 2)}\n`
+}
+
+/** Numbers keep their digits. Returns a message if the text is not a flat JSON object. */
+export function parseConfig(text: string): ConnectorConfig | string {
+  try {
+    const root = parseJsonNode(text)
+    if (root.kind !== 'object') return 'The config must be a JSON object.'
+    const nested = root.entries.find(({ value }) => value.kind === 'object' || value.kind === 'array')
+    if (nested !== undefined) return `The value of ${nested.key} must be a string.`
+    return Object.fromEntries(
+      root.entries.flatMap(({ key, value }) =>
+        value.kind === 'null'
+          ? []
+          : [[key, value.kind === 'string' ? value.value : text.slice(value.start, value.end)]],
+      ),
+    )
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error)
+  }
+}
+
+/** Returns the range of the name of a setting in the text, or null. */
+export function findSetting(text: string, name: string): { start: number; end: number } | null {
+  const key = JSON.stringify(name)
+  const start = text.indexOf(`${key}:`)
+  return start < 0 ? null : { start, end: start + key.length }
+}
+
+/** Only this app has its secret store, so an export refers to environment variables instead. */
+export function exportConfig(config: ConnectorConfig, format: 'json' | 'curl'): string {
+  const text = JSON.stringify({ name: config['name'] ?? '', config }, null, 2).replace(
+    STORED_SECRET,
+    (_, name: string) =>
+      `\${env:${name
+        .replace(/\.[\da-f]{6}$/, '')
+        .replaceAll(/\W/g, '_')
+        .toUpperCase()}}`,
+  )
+  if (format === 'json') return text
+  return formatShellCommand([
+    'curl',
+    'http://localhost:8083/connectors',
+    '-H',
+    'Content-Type: application/json',
+    '-d',
+    text,
+  ])
+}

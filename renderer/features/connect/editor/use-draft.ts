@@ -1,0 +1,53 @@
+/** The config that the user edits. The form and the JSON text are one document. It survives a restart. */
+import { useState } from 'react'
+import { ConnectorConfig } from '#contract/connect'
+import { maskSecrets } from '#contract/logic/connector-secrets'
+import { readStored, writeStored } from '../../../lib/local-store.ts'
+import { useConnectCluster } from '../connect-cluster.ts'
+import { formatConfig, parseConfig } from './config-text.ts'
+
+const NO_CONFIG: ConnectorConfig = {}
+
+export type Draft = ReturnType<typeof useDraft>
+
+/** `connector` is empty for a new one. Until the first edit, the draft follows `current`. */
+export function useDraft(connector: string, current: ConnectorConfig | undefined) {
+  const { connectionId, connectUrl = '' } = useConnectCluster()
+  const key = `connector-draft.${connectionId}/${connectUrl}/${connector}`
+  const [edit, setEdit] = useState(() => {
+    const config = readStored(key, (value) => ConnectorConfig.safeParse(value).data ?? null)
+    return config && { config, text: formatConfig(config), problem: null as string | null } // the cast only widens the type
+  })
+  const config = edit?.config ?? current ?? NO_CONFIG
+  const update = (next: ConnectorConfig, text = formatConfig(next)) => {
+    setEdit({ config: next, text, problem: null })
+    writeStored(key, maskSecrets(next))
+  }
+  return {
+    /** The last valid state of the text. */
+    config,
+    text: edit?.text ?? formatConfig(config),
+    /** Why the text is not a config. */
+    problem: edit?.problem ?? null,
+    isEdited: edit !== null,
+    setConfig: (next: ConnectorConfig) => update(next),
+    /** An empty value removes a setting, except the name. */
+    setSettings: (settings: ConnectorConfig) =>
+      update(
+        Object.fromEntries(
+          Object.entries({ ...config, ...settings }).filter(
+            ([name]) => settings[name] !== '' || name === 'name',
+          ),
+        ),
+      ),
+    setText: (text: string) => {
+      const result = parseConfig(text)
+      if (typeof result === 'string') setEdit({ config, text, problem: result })
+      else update(result, text)
+    },
+    discard: () => {
+      setEdit(null)
+      writeStored(key, undefined)
+    },
+  }
+}

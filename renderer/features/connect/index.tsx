@@ -1,0 +1,43 @@
+import { Plug } from 'lucide-react'
+import type { Feature } from '../../navigation/feature.ts'
+import { linkTo } from '../../navigation/routes.ts'
+import { connectRoutes } from './connect-cluster.ts'
+import { ConnectorPage } from './connector-page.tsx'
+import { ConnectorsPage } from './connectors-page.tsx'
+import { NewConnectorPage } from './new-connector-page.tsx'
+import './connect.css'
+
+/** Kafka Connect. It has no badge and no palette targets, because any request would start the built-in runtime. */
+export const connectFeature: Feature = {
+  pages: [
+    { route: connectRoutes.list, component: ConnectorsPage, title: () => 'Connect', icon: <Plug /> },
+    {
+      route: connectRoutes.create,
+      component: NewConnectorPage,
+      title: () => 'New connector',
+      icon: <Plug />,
+    },
+    {
+      route: connectRoutes.connector,
+      component: ConnectorPage,
+      title: ({ connector }) => connector ?? '',
+      icon: <Plug />,
+      isDetailPage: true,
+    },
+  ],
+  navItem: {
+    label: 'Connect',
+    icon: <Plug />,
+    order: 51,
+    section: 'processing',
+    target: (connectionId) => linkTo(connectRoutes.list, { connectionId }),
+  },
+  useCommands: ({ connectionId, openPage }) => [
+    {
+      id: 'connector.create',
+      title: 'Create connector',
+      keywords: 'debezium source sink jdbc',
+      run: () => openPage(linkTo(connectRoutes.create, { connectionId })),
+    },
+  ],
+}

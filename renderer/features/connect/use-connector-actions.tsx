@@ -1,0 +1,102 @@
+/** Pauses, resumes, stops, restarts and deletes connectors. Each action can be applied or staged. */
+import { useState } from 'react'
+import type { ClusterChange } from '#contract/changes'
+import type { Connector, ConnectWorker } from '#contract/connect'
+import { ChangeDialog } from '../../domain/changes/change-dialog.tsx'
+import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
+import type { MenuAction } from '../../ui/menu.tsx'
+import { Checkbox } from '../../ui/text-field.tsx'
+import { useConnectCluster } from './connect-cluster.ts'
+
+const ACTIONS = {
+  resume: ['Resume', 'continues at its offsets.', { type: 'connectorState', state: 'RUNNING' }],
+  pause: ['Pause', 'moves no records until you resume it.', { type: 'connectorState', state: 'PAUSED' }],
+  stop: [
+    'Stop',
+    'ends its tasks. You can then edit its offsets.',
+    { type: 'connectorState', state: 'STOPPED' },
+  ],
+  restartFailed: [
+    'Restart failed tasks',
+    'continues at its committed offsets.',
+    { type: 'restartConnector', tasks: 'failed' },
+  ],
+  restart: [
+    'Restart all tasks',
+    'continues at its committed offsets.',
+    { type: 'restartConnector', tasks: 'all' },
+  ],
+  delete: ['Delete', 'is removed. Its topics and offsets stay.', { type: 'deleteConnector' }],
+} as const
+
+type ActionName = keyof typeof ACTIONS
+
+export type ConnectorActions = ReturnType<typeof useConnectorActions>
+
+export function useConnectorActions(worker: ConnectWorker | undefined, onDeleted?: () => void) {
+  const { connectUrl } = useConnectCluster()
+  const { readOnlyReason } = useGuardedAction()
+  const [pending, setPending] = useState<{ name: ActionName; connector: Connector } | null>(null)
+  const [dropsSlot, setDropsSlot] = useState(false)
+  const action = (name: ActionName, connector: Connector): MenuAction => ({
+    id: name,
+    label: ACTIONS[name][0],
+    isDanger: name === 'delete',
+    disabledReason: readOnlyReason,
+    onSelect: () => {
+      setDropsSlot(false)
+      setPending({ name, connector })
+    },
+  })
+  const menu = (connector: Connector): MenuAction[] => {
+    const { connectorState: state, failure } = connector
+    const names: (ActionName | false)[] = [
+      (state === 'PAUSED' || state === 'STOPPED') && 'resume',
+      state !== 'PAUSED' && 'pause',
+      failure !== null && 'restartFailed',
+      state !== 'STOPPED' && 'restart',
+      state !== 'STOPPED' && 'stop',
+      'delete',
+    ]
+    return names.flatMap((name) => (name === false ? [] : action(name, connector)))
+  }
+  if (pending === null) return { action, menu, dialog: null }
+  const { name, config } = pending.connector
+  const [label, consequence, fields] = ACTIONS[pending.name]
+  const change: ClusterChange = {
+    ...fields,
+    connector: name,
+    connectUrl,
+    ...(dropsSlot ? { dropsSlot } : {}),
+  }
+  const hasSlot = pending.name === 'delete' && (config['connector.class'] ?? '').includes('PostgresConnector')
+  const slot = config['slot.name'] ?? 'debezium'
+  const dialog = (
+    <ChangeDialog
+      title={label.includes(' ') ? label : `${label} connector`}
+      confirmLabel={label.split(' ')[0] ?? label}
+      changes={[change]}
+      onClose={() => setPending(null)}
+      onDone={(result) => result === 'applied' && pending.name === 'delete' && onDeleted?.()}
+    >
+      <p className="secondary">
+        <span className="mono">{name}</span> {consequence}
+      </p>
+      {hasSlot && worker?.isLoupe === true && (
+        <Checkbox
+          label={`Also drop the replication slot ${slot}`}
+          help="A slot that stays makes PostgreSQL keep its WAL until the disk is full. Dropping it cannot be undone."
+          isChecked={dropsSlot}
+          onChange={setDropsSlot}
+        />
+      )}
+      {hasSlot && worker?.isLoupe === false && (
+        <p className="secondary">
+          PostgreSQL keeps its WAL for the slot until you run{' '}
+          <span className="mono">{`SELECT pg_drop_replication_slot('${slot.replaceAll("'", "''")}')`}</span>.
+        </p>
+      )}
+    </ChangeDialog>
+  )
+  return { action, menu, dialog }
+}
