@@ -9,8 +9,10 @@ import type { OpenService, ServiceContext } from '../service.ts'
 import { ServiceGuard } from '../service-guard.ts'
 import { ConnectError } from './errors.ts'
 import { connectorRoutes } from './rest/connector-routes.ts'
+import { loggerRoutes } from './rest/logger-routes.ts'
 import { offsetRoutes } from './rest/offset-routes.ts'
 import { pluginRoutes } from './rest/plugin-routes.ts'
+import { LogLevels } from './runtime/log-levels.ts'
 import { PluginRegistry } from './runtime/plugin-registry.ts'
 import type { WorkerParts } from './runtime/running-connector.ts'
 import { ConnectWorker } from './runtime/worker.ts'
@@ -38,29 +40,32 @@ export async function openConnect(
       options: { ...options, secrets: { ...options.secrets } }, // the REST API adds to the secrets
       topics: new WorkerTopics(client, options),
       plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),
+      logLevels: new LogLevels(),
       workerId: () => `127.0.0.1:${server.port}`,
     },
     (message) => logger.error(message),
   )
   const guard = security && new ServiceGuard(security, { readAcls: () => client.admin.describeAcls(), clock })
   const topic = readWorkerNames(options).configTopic
-  const routes = [...pluginRoutes(worker), ...connectorRoutes(worker), ...offsetRoutes(worker)].map(
-    (route): HttpRoute => ({
-      ...route,
-      handle: async (request) => {
-        try {
-          await guard?.check(request, { operation: route.method === 'GET' ? 'READ' : 'WRITE', topic })
-          if (route.path.startsWith('/connectors')) await worker.refresh()
-          return await route.handle(request)
-        } catch (error) {
-          if (error instanceof ConnectError) throw new HttpError(400, error.message)
-          if (error instanceof KafkaError)
-            throw new HttpError(500, `The request to the Kafka cluster failed: ${error.message}`)
-          throw error
-        }
-      },
-    }),
-  )
+  const routes = [pluginRoutes, connectorRoutes, offsetRoutes, loggerRoutes]
+    .flatMap((list) => list(worker))
+    .map(
+      (route): HttpRoute => ({
+        ...route,
+        handle: async (request) => {
+          try {
+            await guard?.check(request, { operation: route.method === 'GET' ? 'READ' : 'WRITE', topic })
+            if (route.path.startsWith('/connectors')) await worker.refresh()
+            return await route.handle(request)
+          } catch (error) {
+            if (error instanceof ConnectError) throw new HttpError(400, error.message)
+            if (error instanceof KafkaError)
+              throw new HttpError(500, `The request to the Kafka cluster failed: ${error.message}`)
+            throw error
+          }
+        },
+      }),
+    )
   const server = await openHttpServer({
     port,
     // Tutorials write `/connectors/`, which Java accepts.

@@ -75,7 +75,8 @@ export function connectorRoutes(worker: ConnectWorker): HttpRoute[] {
       jsonReply(
         [...statusesOf(worker, name).tasks.keys()].map((task) => ({
           id: { connector: name, task },
-          config: worker.configOf(name),
+          // Tools read `task.class`. Loupe's tasks have no class apart from their connector.
+          config: { ...worker.configOf(name), 'task.class': worker.configOf(name)['connector.class'] },
         })),
       ),
     ),

@@ -9,6 +9,7 @@ import { findConnector } from '../tasks/pipeline.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
 import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
+import type { LogLevels } from './log-levels.ts'
 import type { PluginRegistry, PluginSet } from './plugin-registry.ts'
 import type { JobRunner } from './supervise-job.ts'
 import { TaskRunner } from './task-runner.ts'
@@ -26,6 +27,7 @@ export interface WorkerParts extends JobRunner {
   readonly topics: WorkerTopics
   readonly plugins: PluginRegistry
   readonly options: WorkerOptions
+  readonly logLevels: LogLevels
   /** `host:port` of the REST API. */
   readonly workerId: () => string
 }
@@ -40,6 +42,7 @@ export class RunningConnector {
   readonly failure: JobFailure | null = null
   readonly #parts: WorkerParts
   readonly #name: string
+  readonly #className: string = ''
   readonly #version: string = CONNECT_VERSION
   readonly #settings: Settings | null = null
   readonly #isExactlyOnce: boolean = false
@@ -70,6 +73,7 @@ export class RunningConnector {
         connector.taskConfigs?.(settings, maxTasks) ??
         Array.from({ length: connector.type === 'sink' ? maxTasks : 1 }, () => ({}))
       this.#settings = settings
+      this.#className = connector.name
       this.#version = connector.version ?? CONNECT_VERSION
       this.#isExactlyOnce = isExactlyOnce(connector, resolved.config, parts.options)
     } catch (error) {
@@ -139,6 +143,7 @@ export class RunningConnector {
         void (transactionalId === null || (await client.admin.fenceProducers([transactionalId]))),
       retryTimeoutMs: this.#settings?.number('errors.retry.timeout') ?? 0,
       maxDelayMs: this.#settings?.number('errors.retry.delay.max.ms') ?? 0,
+      isLogged: (level) => this.#parts.logLevels.isEnabled(this.#className, level),
       onStateChange: () => void this.publishStatus(),
       onTopic: (name) => {
         const topic = { name, connector: this.#name, task: taskId, discoverTimestamp: clock.nowMs() }

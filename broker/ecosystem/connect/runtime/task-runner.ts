@@ -22,6 +22,7 @@ interface TaskRunnerOptions extends JobRunner {
   readonly cleanUp: () => Promise<void>
   readonly retryTimeoutMs: number
   readonly maxDelayMs: number
+  readonly isLogged: (level: 'ERROR' | 'INFO') => boolean
   readonly onStateChange: () => void
   readonly onTopic: (topic: string) => void
 }
@@ -64,7 +65,7 @@ export class TaskRunner {
       const failure = await this.#runOnce().catch((error: unknown) => toFailure(error, []))
       this.recordsPerSec = 0
       if (failure === null) return
-      this.#addLogEntry(failure.message)
+      this.#addLogEntry('ERROR', failure.message)
       await this.#options.cleanUp().catch(() => null) // the next start, or the transaction's timeout, does it too
       if (signal.aborted) return
       const nowMs = clock.monotonicMs()
@@ -95,7 +96,7 @@ export class TaskRunner {
 
   #handleMessage(message: JobMessage): void {
     if (message.type === 'topic') this.#options.onTopic(message.topic)
-    if (message.type === 'log') this.#addLogEntry(message.text)
+    if (message.type === 'log') this.#addLogEntry('INFO', message.text)
     if (message.type !== 'alive') return
     const nowMs = this.#options.clock.monotonicMs()
     if (this.counts !== null) {
@@ -116,7 +117,8 @@ export class TaskRunner {
     this.#options.onStateChange()
   }
 
-  #addLogEntry(text: string): void {
+  #addLogEntry(level: 'ERROR' | 'INFO', text: string): void {
+    if (!this.#options.isLogged(level)) return
     this.log.push({ timeMs: this.#options.clock.nowMs(), text })
     if (this.log.length > MAX_LOG_ENTRIES) this.log.shift()
   }

@@ -6,9 +6,9 @@ import { commonSettingsFor } from '../common-settings.ts'
 import { ConfigError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
 import type { ConnectorPlugin, Plugin } from '../plugin.ts'
-import { type Config, checkSetting, type SettingDefinition, type Settings, withPrefix } from '../settings.ts'
+import { type Config, checkSetting, type SettingDefinition, Settings, withPrefix } from '../settings.ts'
 import { hideSecrets, type ResolvedConfig, resolveReferences } from '../system/config-providers.ts'
-import { findConnector, listPluginUses, Pipeline } from '../tasks/pipeline.ts'
+import { findConnector, listPluginUses, Pipeline, type PluginUse } from '../tasks/pipeline.ts'
 import { createPluginContext } from '../tasks/run-job.ts'
 import { readClientOptions } from '../tasks/task-context.ts'
 import type { WorkerOptions } from '../worker-options.ts'
@@ -77,6 +77,8 @@ export async function validateConfig(
       : checkSetting(definition, config[definition.name])
     if (problem !== null) errors.push([definition.name, problem])
   }
+  for (const error of listPluginUses(config).flatMap((use) => checkTransform(use, config, context.plugins)))
+    if (errors.every(([name]) => name !== error[0])) errors.push(error)
   if (errors.length === 0) await attempt(() => checkAsWhole(config, context))
   const knownNames = new Set(definitions.map(({ name }) => name))
   const otherNames = [...new Set([...Object.keys(rawConfig), ...errors.map(([name]) => name)])].filter(
@@ -99,6 +101,31 @@ const TRANSFORM_SETTINGS: readonly SettingDefinition[] = [
   { name: 'predicate', doc: 'The alias of a predicate that a record must match.' },
   { name: 'negate', type: 'BOOLEAN', default: 'false', doc: 'Whether the record must not match it instead.' },
 ]
+
+/** Finds a wrong value of a transform or predicate, such as a pattern, also while other settings are still missing. */
+function checkTransform(
+  { type, setting, prefix }: PluginUse,
+  config: Config,
+  plugins: readonly Plugin[],
+): [setting: string, message: string][] {
+  if (type === 'converter') return []
+  const ownConfig = withPrefix(config, prefix)
+  try {
+    const plugin = findPlugin(plugins, { types: [type], name: config[setting]?.trim() ?? '', setting })
+    plugin.create(
+      new Settings(
+        plugin.config.map((definition) => ({ ...definition, required: false })),
+        ownConfig,
+      ),
+    )
+    return []
+  } catch (error) {
+    // The check of the whole config reports all other errors.
+    return error instanceof ConfigError && Object.hasOwn(ownConfig, error.setting)
+      ? [[prefix + error.setting, error.message]]
+      : []
+  }
+}
 
 function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): string[] {
   if (support === 'no-effect') return [`The setting ${name} has no effect in Loupe.`]
