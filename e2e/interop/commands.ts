@@ -17,6 +17,7 @@ export interface Command {
 
 /** A command that runs in the background. */
 export interface StartedCommand {
+  readonly pid: number | undefined
   readonly stdout: () => string
   readonly stderr: () => string
   /**
@@ -102,6 +103,7 @@ export class CommandRunner {
         check()
       })
     return {
+      pid: child.pid,
       stdout,
       stderr,
       waitForOutput,

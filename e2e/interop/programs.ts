@@ -2,6 +2,7 @@
 
 import { apacheKafkaProgram } from './apache-kafka.ts'
 import type { Command } from './commands.ts'
+import { takeoverProgram } from './connect/takeover.ts'
 import { javaPrograms } from './java-programs.ts'
 import { clusterTools } from './kafka-tools/cluster.ts'
 import { recordTools } from './kafka-tools/records.ts'
@@ -144,6 +145,7 @@ export const programs: readonly Program[] = [
   ...recordTools,
   ...clusterTools,
   ...javaPrograms,
+  takeoverProgram,
   ...mixedGroupPrograms,
   apacheKafkaProgram,
   killedCopyProgram,

@@ -8,7 +8,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Command, CommandRunner } from './commands.ts'
 
-export type ToolchainName = 'java' | 'old-kafka' | 'go' | 'python' | 'rust'
+export type ToolchainName = 'java' | 'old-kafka' | 'debezium' | 'go' | 'python' | 'rust'
 
 export interface Toolchain {
   /** The required commands, each with the argument that prints its version. */
@@ -32,6 +32,9 @@ export const CACHE_FOLDER = path.join(ROOT, '.loupe', 'interop')
 const cachePath = (...parts: string[]) => path.join(CACHE_FOLDER, ...parts)
 const sourcePath = (...parts: string[]) => path.join(SOURCE_FOLDER, ...parts)
 
+/** The folder with Debezium's jars, for the `plugin.path` of a Connect worker. */
+export const DEBEZIUM_PLUGIN_PATH = cachePath('debezium')
+
 const MAVEN_COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
 const JAVA_CLASS_PATH = [
   cachePath('java', 'classes'),
@@ -54,6 +57,7 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   },
   // Its jars need their own class path.
   'old-kafka': { ...mavenPackages('old-kafka'), build: () => Promise.resolve() },
+  debezium: { ...mavenPackages('debezium'), build: () => Promise.resolve() },
   go: {
     requiredCommands: [['go', 'version']],
     manifest: sourcePath('go', 'go.mod'),
