@@ -9,6 +9,7 @@ const SUPPORTED_LETTERS = /^[yMdHhmsSaEZXz]/
 
 /** A compiled pattern. */
 export interface DatePattern {
+  /** @throws DataError. */
   format(timeMs: number): string
   /** @throws DataError. */
   parse(text: string): number
@@ -37,8 +38,11 @@ export function compileDatePattern(setting: string, pattern: string): DatePatter
   })
   const parser = new RegExp(`^${sources.join('')}`, 'i')
   return {
-    format: (timeMs) =>
-      tokens.map(({ letter, text }) => (letter === '' ? text : formatField(new Date(timeMs), text))).join(''),
+    format: (timeMs) => {
+      checkTimeRange(timeMs)
+      const date = new Date(timeMs)
+      return tokens.map(({ letter, text }) => (letter === '' ? text : formatField(date, text))).join('')
+    },
     parse: (text) => {
       const match = parser.exec(text)
       const timeMs =
@@ -50,6 +54,12 @@ export function compileDatePattern(setting: string, pattern: string): DatePatter
       return timeMs
     },
   }
+}
+
+/** @throws DataError if a time has no calendar date, which usually means that its unit is wrong. */
+export function checkTimeRange(timeMs: number): void {
+  if (Number.isNaN(new Date(timeMs).getTime()))
+    throw new DataError(`The time ${timeMs} is too far from 1970. Check its unit.`)
 }
 
 function formatField(date: Date, token: string): string {

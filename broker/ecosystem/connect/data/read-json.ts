@@ -3,6 +3,7 @@ import { toInt64 } from '../../../base/int64.ts'
 import { getJsonProperty, type JsonNode } from '../../../serde/json-node.ts'
 import { DataError } from '../errors.ts'
 import { Decimal } from './decimal.ts'
+import { formatJavaFloat } from './java-text.ts'
 import { findField, LOGICAL_NAMES, type PrimitiveType, type Schema, Struct, type Value } from './schema.ts'
 
 const INTEGER_BITS: Readonly<Record<string, number>> = { int8: 8, int16: 16, int32: 32, int64: 64 }
@@ -25,7 +26,7 @@ export function readSchemalessJson(node: JsonNode): Value {
       return new Map(node.entries.map(({ key, value }) => [key, readSchemalessJson(value)]))
     case 'number': {
       const value = Number(node.text)
-      if (!/^-?\d+$/.test(node.text)) return String(value) === node.text ? value : Decimal.parse(node.text)
+      if (!/^-?\d+$/.test(node.text)) return readFloat(node.text, value)
       if (Number.isSafeInteger(value)) return value
       const integer = BigInt(node.text)
       return BigInt.asIntN(64, integer) === integer ? integer : new Decimal(integer, 0)
@@ -33,6 +34,14 @@ export function readSchemalessJson(node: JsonNode): Value {
     default:
       return node.value
   }
+}
+
+/** The result is never written as an integer, because the next reader would infer another type. */
+function readFloat(text: string, value: number): number | Decimal {
+  if (!Number.isSafeInteger(value) && (String(value) === text || formatJavaFloat(value) === text))
+    return value
+  const decimal = Decimal.parse(text)
+  return decimal.withScale(Math.max(1, decimal.scale))
 }
 
 /** Java turns a value of the wrong type into 0 or null. Loupe refuses it, because data would be lost. @throws DataError. */

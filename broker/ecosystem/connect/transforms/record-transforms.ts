@@ -29,13 +29,20 @@ function predicate(
   return { type: 'predicate', name: `${TRANSFORMS_PACKAGE}.predicates.${name}`, config, create }
 }
 
-/** Replaces Java's `$1`, `${name}` and `\$` with the groups of a match. */
+/** Replaces Java's `$1`, `${name}` and `\$` with the groups of a match. @throws DataError. */
 export function expandReplacement(replacement: string, match: RegExpExecArray): string {
-  return replacement.replace(
-    /\\(.)|\$(\d)|\$\{(\w+)\}/g,
-    (_, escaped?: string, index?: string, name = '') =>
-      escaped ?? (index === undefined ? match.groups?.[name] : match[Number(index)]) ?? '',
-  )
+  return replacement.replace(/\\.|\$\d\d?|\$\{\w+\}/g, (text) => {
+    if (text.startsWith('\\')) return text.slice(1)
+    const name = text.replace(/[${}]/g, '')
+    const groups: Readonly<Record<string, string | undefined>> = {
+      ...Object.fromEntries(match.entries()),
+      ...match.groups,
+    }
+    if (Object.hasOwn(groups, name)) return groups[name] ?? ''
+    // Without a group 12, `$12` is the group 1 and the digit 2.
+    if (/^\d\d$/.test(name)) return expandReplacement(text.slice(0, 2), match) + text.slice(2)
+    throw new DataError(`The pattern has no group ${text}.`)
+  })
 }
 
 function headerFrom(part: 'key' | 'value'): TransformPlugin {
@@ -62,8 +69,7 @@ function headerFrom(part: 'key' | 'value'): TransformPlugin {
       if (names.length !== headerNames.length)
         throw new ConfigError('headers', 'The settings fields and headers must have the same length.')
       const replacesNull = settings.flag(REPLACE_NULL.name)
-      const isMoved = (name: unknown) =>
-        settings.text('operation') === 'move' && names.some((moved) => moved === name)
+      const isMoved = (name: unknown) => names.some((moved) => moved === name)
       const derive = cacheBySchema((schema: StructSchema) =>
         deriveSchema(
           schema,
@@ -79,6 +85,7 @@ function headerFrom(part: 'key' | 'value'): TransformPlugin {
             ...requireField(value, name, replacesNull),
           })),
         ]
+        if (settings.text('operation') === 'copy') return { ...record, headers }
         const data =
           value instanceof Struct
             ? structData(
@@ -131,9 +138,15 @@ export const RECORD_TRANSFORMS: readonly Plugin[] = [
     (settings) => {
       const pattern = settings.pattern('regex')
       const replacement = settings.text('replacement')
+      // Java checks the whole name, but then replaces the first match, which can be shorter.
+      const unanchoredPattern = new RegExp(pattern.source.slice(1, -1), pattern.flags)
       return (record) => {
-        const match = pattern.exec(record.topic)
-        return match === null ? record : { ...record, topic: expandReplacement(replacement, match) }
+        const match = pattern.test(record.topic) ? unanchoredPattern.exec(record.topic) : null
+        if (match === null) return record
+        return {
+          ...record,
+          topic: expandReplacement(replacement, match) + record.topic.slice(match[0].length),
+        }
       }
     },
   ),

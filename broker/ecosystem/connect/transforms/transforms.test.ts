@@ -44,11 +44,20 @@ describe('without a schema', () => {
       { headers: [['u', '{"name":"Ann","age":41}']], value: expect.not.stringContaining('Ann') },
     ],
     ['RegexRouter', 'regex=(.*)s;replacement=one-$1', { topic: 'one-order' }],
+    ['RegexRouter', 'regex=(o)|(o.*);replacement=$10', { topic: 'o0rders' }],
+    ['Cast$Value', 'spec=x:int8', { value: expect.stringContaining('"x":null') }],
+    ['MaskField$Value', 'fields=total', { value: expect.stringContaining('"total":0.0,') }],
     ['TimestampRouter', "timestamp.format=yyyy.MMM'T'hha", { topic: 'orders-2024.FebT01PM' }],
   ])('%s applies %s', async (type, settings, expected) => {
     expect(await runPipeline({ ...PLAIN_JSON, ...configOf(type, settings) }, { value: ORDER })).toMatchObject(
       expected,
     )
+  })
+})
+
+it('never turns a float into an integer', async () => {
+  expect(await runPipeline(PLAIN_JSON, { value: '[1.0E21,1.5E7,2.0]' })).toMatchObject({
+    value: '[1.0E21,15000000.0,2.0]',
   })
 })
 
@@ -86,6 +95,8 @@ it.each([
   ],
   ['Cast$Value', 'spec=at:date', 'Cast has no type date'],
   ['RegexRouter', 'regex=(;replacement=x', 'not a valid regular expression'],
+  ['RegexRouter', 'regex=(.*);replacement=$2', 'no group $2'],
+  ['TimestampConverter$Value', 'field=id;target.type=string;format=yyyy', 'too far from 1970'],
   ['TimestampRouter', 'timestamp.format=ww', 'the letter w'],
 ])('%s explains why %s fails', async (type, settings, message) => {
   await expect(runPipeline({ ...PLAIN_JSON, ...configOf(type, settings) }, { value: ORDER })).rejects.toThrow(

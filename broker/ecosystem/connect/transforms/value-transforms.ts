@@ -1,8 +1,8 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { compileDatePattern } from '../data/date-pattern.ts'
+import { checkTimeRange, compileDatePattern } from '../data/date-pattern.ts'
 import { Decimal } from '../data/decimal.ts'
-import { formatJavaText, toTimeMs } from '../data/java-text.ts'
+import { formatJavaFloat, formatJavaText, toTimeMs } from '../data/java-text.ts'
 import { parseInteger } from '../data/read-json.ts'
 import {
   cacheBySchema,
@@ -35,6 +35,8 @@ const CAST_TYPES = ['int8', 'int16', 'int32', 'int64', 'float32', 'float64', 'bo
 interface Conversion {
   schema(schema: Schema): Schema
   value(schema: Schema | null, value: Value): Value
+  /** Java's TimestampConverter drops the default, and also changes the schema of null data. The others do neither. */
+  readonly replacesSchema?: true
 }
 
 /** Applies conversions by field name. The name of the whole key or value is the empty text. */
@@ -46,6 +48,7 @@ function convertFields(
     conversion === undefined || value === null ? value : conversion.value(schema, value)
   const convertSchema = (conversion: Conversion, schema: Schema): Schema => {
     const newSchema = conversion.schema(schema)
+    if (conversion.replacesSchema) return { ...newSchema, optional: schema.optional }
     if (newSchema === schema) return schema
     return {
       ...newSchema,
@@ -53,10 +56,14 @@ function convertFields(
       defaultValue: convert(conversion, schema, schema.defaultValue ?? null),
     }
   }
+  const keepsNull = [...conversions.values()].every(({ replacesSchema }) => !replacesSchema)
   const whole = conversions.get('')
   if (whole !== undefined) {
     const derive = cacheBySchema((schema: Schema) => convertSchema(whole, schema))
-    return ({ schema, value }) => ({ schema: schema && derive(schema), value: convert(whole, schema, value) })
+    return ({ schema, value }) =>
+      value === null && keepsNull
+        ? { schema, value }
+        : { schema: schema && derive(schema), value: convert(whole, schema, value) }
   }
   const derive = cacheBySchema((schema: StructSchema): StructSchema => {
     const fields = schema.fields.map((field) => {
@@ -66,13 +73,18 @@ function convertFields(
     return { ...deriveSchema(schema, fields), optional: schema.optional }
   })
   return (data) => {
-    if (data.value === null) return data
+    if (data.value === null)
+      return keepsNull || data.schema?.type !== 'struct' ? data : { schema: derive(data.schema), value: null }
     const value = requireFields(data)
     if (!(value instanceof Struct))
       return {
         ...data,
         value: new Map(
-          [...value].map(([name, item]) => [
+          // As in Java, a missing field becomes null.
+          [
+            ...value,
+            ...[...conversions.keys()].flatMap((name) => (value.has(name) ? [] : [[name, null] as const])),
+          ].map(([name, item]) => [
             name,
             convert(typeof name === 'string' ? conversions.get(name) : undefined, null, item),
           ]),
@@ -109,12 +121,22 @@ const cast = forKeyAndValue(
         throw new ConfigError('spec', `Cast has no type ${typeName}. Use one of: ${CAST_TYPES.join(', ')}.`)
       return [
         name,
-        { schema: () => ({ type }), value: (schema, value) => castValue({ schema, value }, type) },
+        {
+          schema: () => ({ type }),
+          value: (schema, value) => keepFloat(schema, castValue({ schema, value }, type), type),
+        },
       ]
     })
     return convertFields(new Map(conversions), settings.flag(REPLACE_NULL.name))
   },
 )
+
+/** Without a schema, only the value can say that it is a float, and which digits belong to it. */
+function keepFloat(schema: Schema | null, value: Value, type: PrimitiveType): Value {
+  if (schema !== null || typeof value !== 'number' || !type.startsWith('float')) return value
+  const number = Number(formatJavaFloat(value, type === 'float32'))
+  return Number.isSafeInteger(number) ? new Decimal(BigInt(number) * 10n, 1) : number
+}
 
 /** Numbers are narrowed as in Java: a float saturates, and an integer keeps its lowest bits. */
 function castValue({ schema, value }: Data, type: PrimitiveType): Value {
@@ -125,6 +147,9 @@ function castValue({ schema, value }: Data, type: PrimitiveType): Value {
   if (value instanceof Struct || isMap(value) || isArray(value) || value === null) throw reject()
   if (type === 'string') return formatJavaText(schema, value)
   if (Buffer.isBuffer(value)) throw reject()
+  // Without a schema, Java has read the number as a double.
+  if (schema === null && value instanceof Decimal && value.scale > 0)
+    return castValue({ schema: { type: 'float64' }, value: Number(value.toString()) }, type)
   if (type === 'float32' || type === 'float64') {
     const number = Number(value instanceof Decimal ? value.toString() : value)
     if (typeof value === 'string' && (value.trim() === '' || (Number.isNaN(number) && value !== 'NaN')))
@@ -161,7 +186,12 @@ const maskField = forKeyAndValue(
     const replacement = settings.text('replacement')
     const mask: Conversion['value'] = (schema, value) => {
       if (typeof value === 'string') return replacement
-      if (value instanceof Decimal) return Decimal.parse(replacement || '0')
+      if (value instanceof Decimal && schema !== null) return Decimal.parse(replacement || '0')
+      if (
+        schema === null &&
+        (value instanceof Decimal || (typeof value === 'number' && !Number.isSafeInteger(value)))
+      )
+        return keepFloat(null, castValue({ schema, value: replacement || '0' }, 'float64'), 'float64')
       if (typeof value === 'number' || typeof value === 'bigint')
         return castValue(
           { schema: null, value: replacement || '0' },
@@ -224,7 +254,7 @@ const timestampConverter = forKeyAndValue(
       if (typeof value === 'string' && pattern !== null) return pattern.parse(value)
       const isUnix =
         (schema?.type ?? 'int64') === 'int64' &&
-        (typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value)))
+        (typeof value === 'bigint' || (typeof value === 'number' && Number.isSafeInteger(value)))
       const timeMs = toTimeMs(schema, value) ?? (isUnix ? toInt64((BigInt(value) * unit) / 1_000_000n) : null)
       if (timeMs === null)
         throw new DataError(
@@ -234,14 +264,17 @@ const timestampConverter = forKeyAndValue(
     }
     const write = (timeMs: Int64): Value => {
       if (target === 'unix') return toInt64((BigInt(timeMs) * 1_000_000n) / unit)
+      if (target === 'Timestamp') return timeMs
+      checkTimeRange(Number(timeMs))
       const days = Math.floor(Number(timeMs) / DAY_MS)
       if (target === 'Date' || target === 'Time')
         return target === 'Date' ? days : Number(timeMs) - days * DAY_MS
-      return target === 'string' && pattern !== null ? pattern.format(Number(timeMs)) : timeMs
+      return pattern?.format(Number(timeMs)) ?? null
     }
     const conversion: Conversion = {
       schema: (schema) => TIME_SCHEMAS[target] ?? schema,
       value: (schema, value) => write(read(schema, value)),
+      replacesSchema: true,
     }
     return convertFields(new Map([[settings.text('field'), conversion]]), settings.flag(REPLACE_NULL.name))
   },
