@@ -2,6 +2,8 @@
 
 import { apacheKafkaProgram } from './apache-kafka.ts'
 import type { Command } from './commands.ts'
+import { transformsProgram } from './connect/compare-transforms.ts'
+import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
 import { takeoverProgram } from './connect/takeover.ts'
 import { javaPrograms } from './java-programs.ts'
 import { clusterTools } from './kafka-tools/cluster.ts'
@@ -145,7 +147,9 @@ export const programs: readonly Program[] = [
   ...recordTools,
   ...clusterTools,
   ...javaPrograms,
+  manageJavaWorkerProgram,
   takeoverProgram,
+  transformsProgram,
   ...mixedGroupPrograms,
   apacheKafkaProgram,
   killedCopyProgram,
