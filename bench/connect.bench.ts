@@ -1,0 +1,179 @@
+/**
+ * Compares `loupe connect` with a Java worker and Debezium in the same run: change capture from one PostgreSQL into one
+ * Loupe broker, as JSON with schemas. Reads `/proc`, so it needs Linux.
+ */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import {
+  POSTGRES_BIN,
+  type PostgresServer,
+  startPostgres,
+} from '../broker/ecosystem/connect/testing/postgres-server.ts'
+import { CommandRunner } from '../e2e/interop/commands.ts'
+import {
+  type StartedWorker,
+  startJavaWorker,
+  startLoupeWorker,
+} from '../e2e/interop/connect/connect-workers.ts'
+import { CACHE_FOLDER, fetchAndBuild, findUnavailableReason } from '../e2e/interop/toolchains.ts'
+import { type Metric, readResidentMemoryMb } from './metric.ts'
+
+const ROW_COUNT = 100_000
+const ROWS_PER_TRANSACTION = 1_000
+const TIMEOUT_MS = 600_000
+/** The heap and the collector that `connect-distributed.sh` selects. */
+const JVM_OPTIONS = ['-Xms256M', '-Xmx2G', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20']
+const LOUPE_SCRIPT = path.resolve(import.meta.dirname, '../dist/main/loupe.js')
+
+interface Bench {
+  readonly postgres: PostgresServer
+  readonly folder: string
+  readonly commands: CommandRunner
+}
+
+/** Returns null if PostgreSQL, Java or Maven is not installed. */
+export async function run(): Promise<readonly Metric[] | null> {
+  if (process.platform !== 'linux' || POSTGRES_BIN === null || findUnavailableReason('java') !== null)
+    return null
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  const commands = new CommandRunner(path.join(folder, 'commands.txt'))
+  const postgres = await startPostgres()
+  const timer = setTimeout(() => void commands.killAll('the benchmark timed out'), TIMEOUT_MS)
+  try {
+    for (const name of ['java', 'debezium'] as const) {
+      fs.mkdirSync(path.join(CACHE_FOLDER, name), { recursive: true })
+      await fetchAndBuild(name, commands, () => {})
+    }
+    const bench = { postgres, folder, commands }
+    const java = await measure(bench, { name: 'java', snapshotRows: ROW_COUNT, streamRows: ROW_COUNT })
+    const loupe = await measure(bench, { name: 'loupe', snapshotRows: ROW_COUNT, streamRows: ROW_COUNT })
+    const large = await measure(bench, { name: 'large', snapshotRows: 10 * ROW_COUNT, streamRows: 0 })
+    const compare = (
+      metric: string,
+      key: keyof typeof java,
+      { unit, budget }: Pick<Metric, 'unit' | 'budget'>,
+    ): Metric[] => [
+      { metric: `${metric}, Loupe`, unit, value: loupe[key] },
+      { metric: `${metric}, Java`, unit, value: java[key] },
+      {
+        metric: `${metric}, Loupe relative to Java`,
+        unit: '×',
+        value: loupe[key] / java[key],
+        ...(budget === undefined ? {} : { budget }),
+      },
+    ]
+    return [
+      ...compare('time to the first record', 'firstRecordMs', { unit: 'ms', budget: 1 / 4 }),
+      ...compare('snapshot', 'snapshotRate', { unit: 'records/s', budget: 1 }),
+      ...compare('streaming', 'streamRate', { unit: 'records/s', budget: 1 }),
+      ...compare('peak resident memory', 'peakMb', { unit: 'MB', budget: 1 / 3 }),
+      { metric: 'peak resident memory of the snapshot, Loupe', unit: 'MB', value: loupe.snapshotPeakMb },
+      { metric: 'the same with ten times the rows', unit: 'MB', value: large.snapshotPeakMb },
+      { metric: 'growth', unit: '×', value: large.snapshotPeakMb / loupe.snapshotPeakMb, budget: 1 },
+    ]
+  } finally {
+    clearTimeout(timer)
+    await commands.killAll('the benchmark has ended')
+    await commands.close()
+    await postgres.stop()
+    fs.rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** Each measurement has its own cluster, database and worker. */
+async function measure(
+  { postgres, folder, commands }: Bench,
+  {
+    name,
+    snapshotRows,
+    streamRows,
+  }: { name: 'java' | 'loupe' | 'large'; snapshotRows: number; streamRows: number },
+) {
+  await postgres.query(`CREATE DATABASE ${name}`)
+  await postgres.query(
+    'CREATE TABLE orders (id bigint PRIMARY KEY, customer text NOT NULL, quantity int, total numeric(12, 2), is_paid boolean, created timestamptz, note text)',
+    name,
+  )
+  await postgres.query(insertRows(1, snapshotRows), name)
+  const cluster = await startCluster({ brokers: 1 })
+  const client = new KafkaClient({
+    bootstrapServers: [cluster.bootstrap],
+    clientId: 'bench',
+    runtime: systemRuntime,
+  })
+  try {
+    const topic = `${name}.public.orders`
+    await client.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
+    const workerRun = { bootstrap: cluster.bootstrap, brokerCount: 1, folder, commands }
+    const startedAtMs = performance.now()
+    const worker = await (name === 'java'
+      ? startJavaWorker(workerRun, {}, JVM_OPTIONS)
+      : startLoupeWorker(workerRun, {}, LOUPE_SCRIPT))
+    const watcher = watchTopic(worker, { client, topic })
+    await worker.waitUntilHealthy()
+    await worker.call(`PUT /connectors/${name}/config`, {
+      ...postgres.captureConfig(name),
+      'topic.prefix': name,
+      'slot.name': name,
+    })
+    const first = await watcher.waitFor(1)
+    const snapshotRate = rateBetween(first, await watcher.waitFor(snapshotRows))
+    const snapshotPeakMb = watcher.peakMb()
+    // The changes are written while the connector is stopped, so that the writer neither limits nor disturbs it.
+    await worker.call(`PUT /connectors/${name}/stop`)
+    await worker.waitUntil(async () =>
+      (await worker.call(`GET /connectors/${name}/status`)).includes('"tasks":[]'),
+    )
+    for (let count = 0; count < streamRows; count += ROWS_PER_TRANSACTION)
+      await postgres.query(insertRows(snapshotRows + count + 1, ROWS_PER_TRANSACTION), name)
+    await worker.call(`PUT /connectors/${name}/resume`)
+    const streamRate = rateBetween(
+      await watcher.waitFor(snapshotRows + Math.min(1, streamRows)),
+      await watcher.waitFor(snapshotRows + streamRows),
+    )
+    await worker.stop('SIGKILL')
+    return {
+      firstRecordMs: first.timeMs - startedAtMs,
+      snapshotRate,
+      streamRate,
+      snapshotPeakMb,
+      peakMb: watcher.peakMb(),
+    }
+  } finally {
+    await client.close()
+    await cluster.stop()
+  }
+}
+
+function insertRows(firstId: number, count: number): string {
+  return `INSERT INTO orders SELECT id, 'customer ' || id % 1000, id % 10, id / 100.0, id % 2 = 0, now(), md5(id::text) FROM generate_series(${firstId}, ${firstId + count - 1}) id`
+}
+
+interface Progress {
+  readonly timeMs: number
+  readonly recordCount: number
+}
+
+/** Samples the memory of the worker while it waits for the end offset of the topic. */
+function watchTopic(worker: StartedWorker, { client, topic }: { client: KafkaClient; topic: string }) {
+  let peakMb = 0
+  return {
+    peakMb: () => peakMb,
+    waitFor: async (minimumCount: number): Promise<Progress> => {
+      let recordCount = 0
+      await worker.waitUntil(async () => {
+        peakMb = Math.max(peakMb, readResidentMemoryMb(worker.pid) ?? Number.NaN)
+        const [end] = await client.admin.listOffsets([{ topic, partition: 0, timestampMs: -1 }])
+        recordCount = end?.offset ?? 0
+        return recordCount >= minimumCount
+      })
+      return { timeMs: performance.now(), recordCount }
+    },
+  }
+}
+
+function rateBetween(start: Progress, end: Progress): number {
+  return ((end.recordCount - start.recordCount) * 1_000) / (end.timeMs - start.timeMs)
+}
