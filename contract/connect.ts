@@ -16,6 +16,9 @@ export const ConnectorName = z
 export const ConnectorConfig = z.record(z.string().max(1_000), z.string().max(MAX_CONFIG_CHARACTERS))
 export type ConnectorConfig = z.infer<typeof ConnectorConfig>
 
+/** The `after` of a change that saves the config that the connector already has. */
+export const UNCHANGED_CONFIG = 'unchanged'
+
 /** One of the Connect URLs of the connection. Default: the first. */
 export const ConnectUrlChoice = z.string().max(2_048).optional()
 
@@ -156,7 +159,7 @@ export const connect = {
     errors: ERRORS,
   }),
   describe: query({
-    doc: 'One connector, with the logs of its tasks and the topics that it has used.',
+    doc: 'One connector, with the logs of its tasks and the topics that it reads or has written.',
     input: OneConnector,
     output: Connector.extend({ worker: ConnectWorker, topics: z.array(z.string()) }),
     errors: ERRORS,

@@ -90,6 +90,7 @@ async function main(): Promise<void> {
   writeAddress?.({
     bootstrapServers: cluster.bootstrapServers,
     schemaRegistry: services.urls.schemaRegistry ?? null,
+    connect: services.urls.connect,
     propertiesFile: cluster.options.client?.propertiesFile,
   })
   process.stdout.write(`${JSON.stringify(describeCluster(cluster, services, controlServer))}\n`)

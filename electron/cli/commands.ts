@@ -5,6 +5,7 @@ import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
 import { connect } from './commands/connect.ts'
 import { connections } from './commands/connections.ts'
+import { connectors } from './commands/connectors.ts'
 import { consume } from './commands/consume.ts'
 import { copy, exportRecords, importRecords } from './commands/copy.ts'
 import { groups } from './commands/groups.ts'
@@ -37,6 +38,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   exportRecords,
   groups,
   schemas,
+  connectors,
   acls,
   sql,
   connections,

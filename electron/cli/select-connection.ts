@@ -25,7 +25,11 @@ import { readUserFile } from './read-input.ts'
 type Address = Omit<z.infer<typeof AttachInput>, 'isLocal' | 'isScratch'>
 
 /** The default addresses of `loupe cluster`. A cluster with `--ephemeral` writes no address file. */
-const DEFAULT_ADDRESS = { bootstrapServers: '127.0.0.1:9092', schemaRegistry: 'http://127.0.0.1:8081' }
+const DEFAULT_ADDRESS = {
+  bootstrapServers: '127.0.0.1:9092',
+  schemaRegistry: 'http://127.0.0.1:8081',
+  connect: 'http://127.0.0.1:8083',
+}
 
 /** @throws UsageError; AppError with code `not-found`. */
 export async function selectConnection(
@@ -37,6 +41,9 @@ export async function selectConnection(
   const address = await readAddress(call)
   if (address !== null) {
     const localServers = listServers(backend.localAddress?.bootstrapServers ?? '')
+    const connectUrls: unknown = Reflect.get(flags, 'connect-url') // only `loupe connectors` has this flag
+    if (address !== null && typeof connectUrls === 'string')
+      return backend.client.connections.attach({ ...address, security: { ...address.security, connectUrls } })
     const isLocal =
       (flags['command-config'] ?? flags['schema-registry']) === undefined &&
       listServers(address.bootstrapServers).every((server) => localServers.includes(server)) &&
@@ -134,9 +141,14 @@ async function readCommandConfig(file: string, { terminal }: Pick<Call<never>, '
 }
 
 /** Reads the admin credentials from the files that a secured local cluster writes (`docs/internals/security.md`). */
-function toLocalSettings({ bootstrapServers, schemaRegistry, propertiesFile }: LocalAddress): Address {
-  if (propertiesFile === undefined)
-    return { bootstrapServers, schemaRegistry, security: NO_CONNECTION_SECURITY, secrets: {} }
+function toLocalSettings({
+  bootstrapServers,
+  schemaRegistry,
+  connect,
+  propertiesFile,
+}: LocalAddress): Address {
+  const security = { ...NO_CONNECTION_SECURITY, connectUrls: connect }
+  if (propertiesFile === undefined) return { bootstrapServers, schemaRegistry, security, secrets: {} }
   const siblingFilePath = (name: string) => path.join(path.dirname(propertiesFile), name)
   const protocol = SecurityProtocol.parse(
     /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
@@ -146,13 +158,14 @@ function toLocalSettings({ bootstrapServers, schemaRegistry, propertiesFile }: L
     bootstrapServers,
     schemaRegistry,
     security: {
-      ...NO_CONNECTION_SECURITY,
+      ...security,
       protocol,
       username: 'admin',
       registryUsername: 'admin',
+      connectUsername: 'admin',
       trustStore: siblingFilePath('ca.pem'),
       keyStore: siblingFilePath('admin.pem'),
     },
-    secrets: { password, registryPassword: password },
+    secrets: { password, registryPassword: password, connectPassword: password },
   }
 }

@@ -1,7 +1,9 @@
 /** The `connect` service and its changes, against the built-in runtime. A saved connection reaches it as a remote worker. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
@@ -9,6 +11,7 @@ import { CONNECTOR_MASK } from '#contract/logic/connector-secrets'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { App } from '../compose.ts'
 import { createCommandFixture } from '../testing/command-fixture.ts'
+import { commandScript } from '../testing/command-script.ts'
 
 const POLL = { timeout: WAIT_TIMEOUT_MS }
 const fixture = createCommandFixture()
@@ -151,6 +154,39 @@ it('keeps passwords out of results and files, and never saves a mask', async () 
     expect(text).toContain('api.password')
     expect(text).not.toContain('-secret')
   }
+})
+
+it('applies a file once with the command, and refuses an invalid config', async () => {
+  const run = (...args: string[]) =>
+    fixture.run(['connectors', ...args, '--format', 'json'], JSON.stringify(source))
+  const applyArgs = ['apply', '-', '--name', 'cli', '--yes']
+  expect(await run(...applyArgs, '--set', 'tasks.max=many')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('tasks.max'),
+  })
+  expect(await run(...applyArgs)).toMatchObject({ status: 0 })
+  expect((await run(...applyArgs)).stderr).toContain('Nothing to do')
+  expect(JSON.parse((await run('list')).stdout)).toContainEqual(
+    expect.objectContaining({ connector: 'cli', type: 'source' }),
+  )
+})
+
+it('lets an assistant preview and stage, but not reach a password', async () => {
+  const { id } = await saveRemote('shared')
+  await app.services.settings.update({ assistantAccess: { [id]: 'change' } }, context)
+  const assistant = new Client({ name: 'test', version: '1' })
+  const args = [commandScript('loupe'), 'mcp', '--data-dir', fixture.dataDirectory]
+  await assistant.connect(new StdioClientTransport({ command: process.execPath, args }))
+  onTestFinished(() => assistant.close())
+  const call = async (name: string, input: object) =>
+    JSON.stringify(await assistant.callTool({ name, arguments: { connection: 'shared', ...input } }))
+  expect(await call('explain_connector', { connector: 'far' })).toContain(CONNECTOR_MASK)
+  expect(await call('preview_connector', { settings: { topics: 'lines' } })).toContain('plain JSON')
+  expect(
+    await call('preview_connector', { settings: { 'transforms.a.static.value': '${loupe:x}' } }),
+  ).toContain('without references')
+  expect(await call('change_connector', { connector: 'far', action: 'pause' })).toContain('staged')
+  expect((await describeConnector('far')).connectorState).toBe('RUNNING')
 })
 
 it('tests the URL of a connection, and obeys its write protection', async () => {

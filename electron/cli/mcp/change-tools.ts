@@ -13,8 +13,8 @@ import { clusterTool, type Target, type Tool } from './tool.ts'
 
 const MAX_PRODUCED_RECORDS = 1_000
 
-const STAGING_TEXT = 'On a remote cluster, this only stages the change for the user.'
-const dryRun = z.boolean().default(false).describe('Only return the plan')
+export const STAGING_TEXT = 'On a remote cluster, this only stages the change for the user.'
+export const dryRun = z.boolean().default(false).describe('Only return the plan')
 const PartitionCount = z.int().min(1).max(10_000).optional()
 
 export const CHANGE_TOOLS: readonly Tool[] = [
@@ -145,7 +145,7 @@ export const CHANGE_TOOLS: readonly Tool[] = [
 ]
 
 /** Applies or stages changes. A change with a temporary problem can be staged, because the user applies it later. */
-async function submitChanges(
+export async function submitChanges(
   { client, options, access, name, writableId: connectionId }: Target,
   changes: ClusterChange[],
   {

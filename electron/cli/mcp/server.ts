@@ -9,6 +9,7 @@ import { readVersion } from '../../platform/version.ts'
 import { openBackend } from '../backend.ts'
 import type { Terminal } from '../terminal.ts'
 import { CHANGE_TOOLS } from './change-tools.ts'
+import { CONNECTOR_TOOLS } from './connector-tools.ts'
 import { LAB_TOOLS } from './lab-tools.ts'
 import { formatResult } from './limit-result.ts'
 import { READ_TOOLS } from './read-tools.ts'
@@ -16,7 +17,13 @@ import { RECORD_TOOLS } from './record-tools.ts'
 import { ScratchClusters } from './scratch-clusters.ts'
 import type { Tool } from './tool.ts'
 
-const TOOLS: readonly Tool[] = [...READ_TOOLS, ...RECORD_TOOLS, ...CHANGE_TOOLS, ...LAB_TOOLS]
+const TOOLS: readonly Tool[] = [
+  ...READ_TOOLS,
+  ...RECORD_TOOLS,
+  ...CHANGE_TOOLS,
+  ...CONNECTOR_TOOLS,
+  ...LAB_TOOLS,
+]
 
 const INSTRUCTIONS = `Loupe inspects Apache Kafka clusters, and can start throw-away clusters on this computer.
 Call list_connections first. The user decides in Loupe's Settings which connections you see and may change.

@@ -3,7 +3,7 @@ import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { parseJsonNode } from '#broker/serde/json-node'
 import type { ClusterChange } from '#contract/changes'
-import type { ConnectorConfig, ConnectorOffset } from '#contract/connect'
+import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { listChangedSettings, maskSecrets } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'
@@ -55,7 +55,8 @@ export const saveConnector = toHandler<ChangeOf<'saveConnector'>>({
     const config = connect.unmask({ ...change.config, name: connector }, current)
     const names = listChangedSettings(connect.resolve(current ?? {}), connect.resolve(config))
     const format = (values: ConnectorConfig) =>
-      names.map((name) => `${name}=${maskSecrets(values)[name] ?? '(not set)'}`).join(', ') || 'unchanged'
+      names.map((name) => `${name}=${maskSecrets(values)[name] ?? '(not set)'}`).join(', ') ||
+      UNCHANGED_CONFIG
     if (current === null)
       return {
         action: 'Create connector',

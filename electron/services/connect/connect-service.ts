@@ -54,7 +54,9 @@ export function createConnectService(access: ClusterAndConnectAccess): AppServic
       ])
       const [connector] = connectors
       if (connector === undefined) throw new AppError('not-found', `${input.connector} does not exist.`)
-      return { ...connector, worker, topics: topics?.[input.connector]?.topics.sort() ?? [] }
+      const configuredTopics = connector.config['topics']?.match(/[^\s,]+/g) ?? []
+      const names = new Set([...configuredTopics, ...(topics?.[input.connector]?.topics ?? [])])
+      return { ...connector, worker, topics: [...names].sort() }
     },
     offsets: async (input, context) => open(input, context).rest.readOffsets(input.connector),
     plugins: async (input, context) => listPlugins(open(input, context).rest),

@@ -37,7 +37,7 @@ const COLUMNS: readonly Column<Connector>[] = [
   {
     id: 'name',
     header: 'Connector',
-    width: 220,
+    width: 190,
     isAlwaysVisible: true,
     cell: ({ name }) => <ConnectorLink name={name} />,
     sortBy: ({ name }) => name,
@@ -45,7 +45,7 @@ const COLUMNS: readonly Column<Connector>[] = [
   {
     id: 'state',
     header: 'State',
-    width: 160,
+    width: 150,
     cell: (row) => <ConnectorState {...row} />,
     sortBy: ({ state }) => state,
   },
@@ -53,7 +53,7 @@ const COLUMNS: readonly Column<Connector>[] = [
   {
     id: 'plugin',
     header: 'Plugin',
-    width: 200,
+    width: 180,
     cell: ({ config }) => <span className="truncate">{shortClassName(config['connector.class'])}</span>,
     sortBy: ({ config }) => shortClassName(config['connector.class']),
   },
@@ -69,7 +69,7 @@ const COLUMNS: readonly Column<Connector>[] = [
     id: 'rate',
     header: 'Rate',
     hint: 'Records written per second',
-    width: 110,
+    width: 96,
     isNumeric: true,
     cell: ({ recordsPerSec }) =>
       recordsPerSec === null ? <MissingValue reason="not reported yet" /> : <Rate value={recordsPerSec} />,
@@ -79,7 +79,7 @@ const COLUMNS: readonly Column<Connector>[] = [
     id: 'lag',
     header: 'Lag',
     hint: 'Records whose offsets a sink has not committed',
-    width: 90,
+    width: 76,
     isNumeric: true,
     cell: ({ groupId, lagRecords }) => groupId !== null && <LagBadge value={lagRecords} />,
     sortBy: ({ lagRecords }) => lagRecords,

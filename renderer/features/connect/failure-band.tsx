@@ -46,7 +46,7 @@ export function FailureBand({
           </h2>
           {record !== null && (
             <PageLink
-              className="object-link nowrap"
+              className="connector-link"
               to={routes.topic(connectionId, record.topic, {
                 since: `offset ${record.offset}`,
                 parts: String(record.partition),

@@ -81,7 +81,7 @@ export function OverviewTab({
           </p>
         )}
         {deadLetterTopic && (
-          <PageLink className="object-link" to={routes.deadLetters(connectionId, deadLetterTopic)}>
+          <PageLink className="connector-link" to={routes.deadLetters(connectionId, deadLetterTopic)}>
             Show the dead letters in {deadLetterTopic}
           </PageLink>
         )}

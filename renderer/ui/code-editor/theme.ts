@@ -34,7 +34,7 @@ export function defineLoupeTheme(editor: typeof monaco.editor): void {
       'editor.background': resolveColor('--surface-input'),
       'editor.foreground': resolveColor('--text'),
       'editor.placeholder.foreground': resolveColor('--text-muted'),
-      'editorLineNumber.foreground': resolveColor('--text-disabled'),
+      'editorLineNumber.foreground': resolveColor('--text-muted'),
       'editorLineNumber.activeForeground': resolveColor('--text-secondary'),
       'editor.lineHighlightBackground': resolveColor('--surface-hover'),
       'editor.lineHighlightBorder': '#00000000',

@@ -42,7 +42,10 @@ export class ConnectAccess {
   open(url: string | undefined, signal: AbortSignal): ConnectClient {
     const endpoints = this.#endpoints()
     if (endpoints.length === 0)
-      throw new AppError('unsupported', 'The connection has no Kafka Connect URL. Add one in its settings.')
+      throw new AppError(
+        'unsupported',
+        'The connection has no Kafka Connect URL. Add one in its settings, or pass --connect-url with --bootstrap.',
+      )
     const withoutSlash = (text: string) => text.replace(/\/$/, '')
     const endpoint = endpoints.find(
       (each) => url === undefined || withoutSlash(each.url) === withoutSlash(url),

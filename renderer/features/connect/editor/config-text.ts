@@ -5,7 +5,7 @@ import { STORED_SECRET } from '#contract/logic/connector-secrets'
 import { formatShellCommand } from '#contract/logic/shell-command'
 
 export function formatConfig(config: ConnectorConfig): string {
-  return `${JSON.stringify(config, null, 2)}\n`
+  return JSON.stringify(config, null, 2)
 }
 
 /** Numbers keep their digits. Returns a message if the text is not a flat JSON object. */

@@ -49,6 +49,7 @@ export function SettingsForm({ draft, settings, filterText, isNew, onFocus }: Se
         summary={members.flatMap(({ name }) => (name in config ? name : [])).join(', ')}
         mustBeOpen={
           group === MAIN_GROUP ||
+          (group === 'Transforms' && 'transforms' in config) ||
           wanted !== '' ||
           members.some(({ errors, warnings }) => errors.length + warnings.length > 0)
         }

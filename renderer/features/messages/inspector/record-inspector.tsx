@@ -20,6 +20,7 @@ import { copyAsEntries, TOO_MANY_HEADERS_REASON, useCopyAs } from '../use-copy-a
 import { PayloadView, savePayload } from './payload-view.tsx'
 import { type HistoryChoice, RecordProperties } from './record-properties.tsx'
 import { partialRecordQuery, type RecordAddress, recordQuery } from './record-query.ts'
+import { RowChange } from './row-change.tsx'
 import './inspector.css'
 
 export interface RecordInspectorProps {
@@ -123,6 +124,7 @@ function LoadedRecord({
               </Button>
             </p>
           )}
+          <RowChange payload={record.value} />
           <PayloadView
             payload={record.value}
             partLabel="value"

@@ -1,0 +1,137 @@
+/** Creates connectors on the built-in runtime, repairs a failed one, and rewinds its offsets. */
+import fs from 'node:fs'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { saveScreenshotVariants } from '../screens/screenshot.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+
+test.describe.configure({ mode: 'serial' })
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const confirm = (page: Page, name: string) =>
+  page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
+const inFolder = (dataDirectory: string, name: string) => path.join(dataDirectory, 'connect', 'files', name)
+
+test('creates a source from a curl command', async ({ loupe: { page, dataDirectory } }) => {
+  await waitForLocalCluster(page)
+  await goTo(page, 'Connect')
+  await expect(page.getByText('No connectors')).toBeVisible()
+  await saveScreenshotVariants(page, 'connect-empty')
+  const file = inFolder(dataDirectory, 'payments.jsonl')
+  fs.writeFileSync(file, '{"orderId":9007199254740993,"card":"4111"}\n{"orderId":2,"card":"5500"}\n')
+  const config = {
+    'connector.class': 'FileStreamSource',
+    file,
+    topic: 'payments',
+    'value.converter': 'StringConverter',
+  }
+  await click(page, 'New connector')
+  await page
+    .getByLabel('Paste a config')
+    .fill(`curl -X PUT localhost:8083/connectors/payments-in/config -d '${JSON.stringify(config)}'`)
+  await saveScreenshotVariants(page, 'connect-start')
+  await click(page, 'Use this config')
+  await expect(page.getByRole('region', { name: 'Preview' })).toContainText('9007199254740993')
+  await click(page, 'Create connector')
+  await confirm(page, 'Create')
+  await expect(page.getByRole('link', { name: 'payments', exact: true })).toBeVisible()
+})
+
+test('keeps the draft of a sink over a restart, and previews its transform', async ({ loupe }) => {
+  await goToRoute(loupe.page, '/c/local/new-connector')
+  await loupe.page.getByRole('button', { name: /FileStreamSink/ }).click()
+  await loupe.page.getByLabel('name', { exact: true }).fill('payments-out')
+  await loupe.page.getByLabel('file', { exact: true }).fill(inFolder(loupe.dataDirectory, 'out.txt'))
+  await loupe.page.getByLabel('topics', { exact: true }).fill('payments')
+  await expect(loupe.page.getByText('2 would fail')).toBeVisible()
+  const { page } = await loupe.restart()
+  await waitForLocalCluster(page)
+  await goToRoute(page, '/c/local/new-connector')
+  await click(page, 'Use matching converters')
+  await page.getByLabel('Add transform').first().click()
+  await page.getByRole('option', { name: 'ReplaceField$Value' }).click()
+  await page.getByLabel('transforms.replaceField.exclude', { exact: true }).fill('card')
+  await expect(page.locator('[data-change="removed"]')).toContainText('card')
+  await saveScreenshotVariants(page, 'connect-editor')
+  await expectAccessible(page)
+  await page.getByLabel('Find a setting').fill('value.converter.schemas')
+  await page.getByLabel('value.converter.schemas.enable', { exact: true }).first().fill('true')
+  await page.keyboard.press('Control+Enter')
+  await confirm(page, 'Create')
+})
+
+test('explains the failed task, and applies the fix', async ({ loupe: { page, dataDirectory } }) => {
+  const failure = page.getByRole('region', { name: 'Failure' })
+  await expect(failure).toContainText('Task 0 failed: The record is plain JSON')
+  await expectAccessible(page)
+  await saveScreenshotVariants(page, 'connect-failed')
+  await goTo(page, 'Connect')
+  const row = page.getByRole('row', { name: /payments-out/ })
+  await expect(row).toContainText('1 of 1 task failed')
+  await saveScreenshotVariants(page, 'connect-list')
+  await row.getByRole('link').click()
+  await click(page, 'Read plain JSON…')
+  await expect(page.getByRole('list', { name: 'Differences' })).toContainText(
+    '+ value.converter.schemas.enable = false',
+  )
+  await confirm(page, 'Save and restart')
+  await expect(failure).toBeHidden()
+  await expect
+    .poll(() => fs.readFileSync(inFolder(dataDirectory, 'out.txt'), 'utf8'))
+    .toContain('9007199254740993')
+})
+
+test('rewinds the offsets, and undoes that in the activity log', async ({ loupe: { page } }) => {
+  await page.getByRole('tab', { name: 'Offsets' }).click()
+  await click(page, 'Stop to edit')
+  await confirm(page, 'Stop')
+  const offset = page.getByLabel(/kafka_partition/)
+  await offset.fill('{"kafka_offset":0}')
+  await click(page, 'Review changes')
+  await saveScreenshotVariants(page, 'connect-offsets')
+  await confirm(page, 'Change')
+  await expect(page.getByRole('dialog')).toBeHidden()
+  await click(page, 'Activity')
+  const entry = page.getByRole('row', { name: /Change connector offsets/ }).last()
+  await entry.click()
+  await entry.getByRole('button', { name: 'Undo' }).click()
+  await expect(entry).toContainText('Undone at')
+  await goToRoute(page, '/c/local/connect/payments-out?tab=offsets')
+  await expect(offset).toHaveValue('{"kafka_offset":2}')
+})
+
+test('shows a change event as a row difference, with a readable decimal', async ({
+  loupe: { page, dataDirectory },
+}) => {
+  const price = {
+    field: 'price',
+    type: 'bytes',
+    name: 'org.apache.kafka.connect.data.Decimal',
+    parameters: { scale: '2' },
+  }
+  const text = (field: string) => ({ field, type: 'string' })
+  const struct = (field: string, fields: object[]) => ({ field, type: 'struct', fields })
+  const rows = ['before', 'after'].map((field) => struct(field, [price, text('body')]))
+  const event = {
+    schema: { type: 'struct', fields: [...rows, struct('source', [text('table')]), text('op')] },
+    payload: {
+      before: { price: 'AJY=', body: 'long' },
+      after: { price: 'AeJA', body: '__debezium_unavailable_value' },
+      source: { table: 'products' },
+      op: 'u',
+    },
+  }
+  fs.appendFileSync(inFolder(dataDirectory, 'payments.jsonl'), `${JSON.stringify(event)}\n`)
+  await goToRoute(page, '/c/local/topics/payments')
+  const row = page.getByRole('row', { name: /before/ })
+  await expect(async () => {
+    await page.reload()
+    await expect(row).toBeVisible({ timeout: 5_000 })
+  }).toPass()
+  await row.click()
+  await expect(page.getByRole('table', { name: 'Row change' }).locator('ins')).toContainText('1234.56')
+  await expect(page.getByText('Unchanged TOAST value')).toBeVisible()
+  await saveScreenshotVariants(page, 'connect-event')
+})

@@ -1,0 +1,250 @@
+/** `loupe connectors` */
+import type { ClusterChange } from '#contract/changes'
+import { type ConnectorConfig, type ConnectorOffset, UNCHANGED_CONFIG } from '#contract/connect'
+import { AppError } from '#contract/errors'
+import { UsageError } from '../../options.ts'
+import type { ChangeCall, ClusterCall } from '../call.ts'
+import { type CommandGroup, changeCommand, readCommand } from '../command.ts'
+import { applyChanges } from '../confirm-plan.ts'
+import { integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
+import { printObject, printRows, reportWarnings } from '../output.ts'
+import { explainConnector, listConnectors } from '../read-connectors.ts'
+import { readUserFile } from '../read-input.ts'
+
+const URL_FLAGS = {
+  'connect-url': textFlag(
+    'URL',
+    'the Connect cluster: required with --bootstrap, or one of the URLs of the connection',
+  ),
+}
+const CONFIG_FLAGS = {
+  ...URL_FLAGS,
+  name: textFlag('NAME', 'the name of the connector (default: the name in the file)'),
+  set: pairsFlag('a setting that replaces the one in the file'),
+}
+
+type ConnectCall = ClusterCall<typeof URL_FLAGS>
+
+const clusterOf = ({ connectionId, flags }: ConnectCall) => ({
+  connectionId,
+  connectUrl: flags['connect-url'],
+})
+const connectorOf = ({ args, flags }: ConnectCall) => ({
+  connector: args[0] ?? '',
+  connectUrl: flags['connect-url'],
+})
+
+const list = readCommand({
+  usage: 'list',
+  summary: 'list the connectors with their state, rate and lag',
+  examples: [
+    'connectors list',
+    'connectors list --bootstrap localhost:9092 --connect-url http://localhost:8083',
+  ],
+  flags: URL_FLAGS,
+  run: async (call) =>
+    printRows(
+      call,
+      ['connector', 'type', 'state', 'tasks', 'recordsPerSec', 'lag', 'class', 'cause'],
+      await listConnectors(call, call.flags['connect-url']),
+    ),
+})
+
+const describe = readCommand({
+  usage: 'describe <connector>',
+  summary: 'show the tasks and the config of a connector, and explain its failure',
+  examples: ['connectors describe shop-db', 'connectors describe shop-db --trace'],
+  flags: { ...URL_FLAGS, trace: switchFlag('also print the stack trace of the failure, to stderr') },
+  run: async (call) => {
+    const { facts, trace, config, ...lists } = await explainConnector(call, connectorOf(call))
+    const settings = Object.entries(config).map(([setting, value]) => ({ setting, value }))
+    await printObject(call, facts, { ...lists, config: settings })
+    if (call.flags.trace && trace !== null) call.terminal.note(trace)
+  },
+})
+
+const plugins = readCommand({
+  usage: 'plugins',
+  summary: 'list the installed connectors, converters, transforms and predicates',
+  examples: ['connectors plugins'],
+  flags: URL_FLAGS,
+  run: async (call) => {
+    const rows = await call.client.connect.plugins(clusterOf(call), call.options)
+    return printRows(
+      call,
+      ['type', 'version', 'class'],
+      rows.map((row) => ({ ...row, class: row.className })),
+    )
+  },
+})
+
+const preview = readCommand({
+  usage: 'preview <file>',
+  summary: 'show real records after the converters and each transform; the exit code is 1 if one would fail',
+  examples: ['connectors preview sink.json'],
+  flags: CONFIG_FLAGS,
+  run: async (call) => {
+    const input = { ...clusterOf(call), config: await readConfig(call) }
+    const { records, note, suggestion } = await call.client.connect.preview(input, call.options)
+    const rows = records.flatMap((steps, index) =>
+      steps.map(({ label: step, outcome, topic = null, key = null, value = null, error = null }) => ({
+        record: index + 1,
+        step,
+        outcome,
+        topic,
+        key,
+        value,
+        error,
+      })),
+    )
+    await printRows(call, ['record', 'step', 'outcome', 'topic', 'key', 'value', 'error'], rows)
+    if (note !== null) call.terminal.note(note)
+    if (suggestion !== null) {
+      const settings = Object.entries(suggestion.settings).map((pair) => pair.join('='))
+      call.terminal.note(`${suggestion.label} Use ${settings.join(', ')}.`)
+    }
+    const [error] = rows.flatMap((row) => row.error ?? [])
+    return reportWarnings(
+      call,
+      rows.length === 0 ? ['No record was previewed.'] : error === undefined ? [] : [error],
+    )
+  },
+})
+
+const saveCommand = (name: 'create' | 'apply', summary: string) =>
+  changeCommand({
+    usage: `${name} <file>`,
+    summary,
+    examples: [`connectors ${name} shop-db.json`, `connectors ${name} sink.properties --set tasks.max=3`],
+    flags: CONFIG_FLAGS,
+    run: async (call) => {
+      const { client, options, terminal } = call
+      const config = await readConfig(call)
+      const connector = config['name']
+      if (!connector) throw new UsageError('The config has no name. Add --name.')
+      const { connectionId, connectUrl } = clusterOf(call)
+      const creation = name === 'create' ? ({ createAs: 'RUNNING' } as const) : {}
+      const change: ClusterChange = { type: 'saveConnector', connector, connectUrl, config, ...creation }
+      const [plan] = await client.changes.preview({ connectionId, changes: [change] }, options)
+      if (plan?.problem === null && plan.after === UNCHANGED_CONFIG)
+        return terminal.note(`Nothing to do: ${connector} has this config.`)
+      const { settings, problem } = await client.connect.validate(
+        { connectionId, connectUrl, config },
+        options,
+      )
+      const errors = [
+        problem ?? [],
+        settings.flatMap((each) => each.errors.map((text) => `${each.name}: ${text}`)),
+      ].flat()
+      if (errors.length > 0) throw new AppError('invalid-input', `${errors.join('\n')}\nNothing was changed.`)
+      return applyChanges(call, [change])
+    },
+  })
+
+const stateCommand = (name: string, state: 'RUNNING' | 'PAUSED' | 'STOPPED', summary: string) =>
+  changeCommand({
+    usage: `${name} <connector>`,
+    summary,
+    examples: [`connectors ${name} shop-db`],
+    flags: URL_FLAGS,
+    run: (call) => applyChanges(call, [{ type: 'connectorState', ...connectorOf(call), state }]),
+  })
+
+const restart = changeCommand({
+  usage: 'restart <connector>',
+  summary: 'restart a connector and its tasks',
+  examples: ['connectors restart shop-db --failed'],
+  flags: {
+    ...URL_FLAGS,
+    failed: switchFlag('restart only what has failed'),
+    task: integerFlag('restart only this task', { min: 0, max: 2_147_483_647 }),
+  },
+  run: (call) => {
+    const tasks = call.flags.task ?? (call.flags.failed ? 'failed' : 'all')
+    return applyChanges(call, [{ type: 'restartConnector', ...connectorOf(call), tasks }])
+  },
+})
+
+const remove = changeCommand({
+  usage: 'delete <connector>',
+  summary: 'delete a connector; its topics and offsets stay',
+  examples: ['connectors delete shop-db --drop-slot'],
+  flags: { ...URL_FLAGS, 'drop-slot': switchFlag('also drop its replication slot, which cannot be undone') },
+  run: (call) =>
+    applyChanges(call, [
+      { type: 'deleteConnector', ...connectorOf(call), dropsSlot: call.flags['drop-slot'] },
+    ]),
+})
+
+const offsets = readCommand({
+  usage: 'offsets <connector>',
+  summary: 'print the offsets of a connector, as JSON text',
+  examples: ['connectors offsets shop-db'],
+  flags: URL_FLAGS,
+  run: async (call) =>
+    printRows(
+      call,
+      ['partition', 'offset'],
+      await call.client.connect.offsets({ ...clusterOf(call), ...connectorOf(call) }, call.options),
+    ),
+})
+
+const setOffset = changeCommand({
+  usage: 'set-offset <connector> <partition> <offset>',
+  summary: 'set one offset of a stopped connector; both are JSON, and the offset null removes it',
+  examples: [
+    `connectors set-offset archive '{"kafka_topic":"orders","kafka_partition":0}' '{"kafka_offset":100}'`,
+  ],
+  flags: URL_FLAGS,
+  run: (call) => {
+    const [, partition = '', offset = ''] = call.args
+    return changeOffsets(call, [{ partition, offset: offset === 'null' ? null : offset }])
+  },
+})
+
+const resetOffsets = changeCommand({
+  usage: 'reset-offsets <connector>',
+  summary: 'remove all offsets of a stopped connector, so that it starts from the beginning',
+  examples: ['connectors reset-offsets shop-db'],
+  flags: URL_FLAGS,
+  run: (call) => changeOffsets(call, null),
+})
+
+export const connectors: CommandGroup = {
+  usage: 'connectors',
+  summary: 'list, explain, preview and change the connectors of Kafka Connect',
+  commands: [
+    list,
+    describe,
+    plugins,
+    preview,
+    saveCommand('create', 'create a connector from JSON, properties or a curl command'),
+    saveCommand('apply', 'create a connector, or replace its config if it differs'),
+    stateCommand('pause', 'PAUSED', 'pause a connector'),
+    stateCommand('resume', 'RUNNING', 'resume a paused or stopped connector'),
+    stateCommand('stop', 'STOPPED', 'end the tasks of a connector, so that its offsets can be changed'),
+    restart,
+    remove,
+    offsets,
+    setOffset,
+    resetOffsets,
+  ],
+}
+
+function changeOffsets(call: ChangeCall<typeof URL_FLAGS>, newOffsets: ConnectorOffset[] | null) {
+  return applyChanges(call, [{ type: 'connectorOffsets', ...connectorOf(call), offsets: newOffsets }])
+}
+
+async function readConfig({
+  client,
+  args,
+  flags,
+  terminal,
+}: ClusterCall<typeof CONFIG_FLAGS>): Promise<ConnectorConfig> {
+  const config = await client.connect.readConfig({ text: await readUserFile(args[0] ?? '', terminal) })
+  return {
+    ...config,
+    ...Object.fromEntries(flags.set),
+    ...(flags.name === undefined ? {} : { name: flags.name }),
+  }
+}

@@ -1,0 +1,60 @@
+/** Reads connectors in the form that commands and assistants get. The field names are released names. */
+import { describeError } from '#broker/base/logger'
+import type { Connector } from '#contract/connect'
+import type { ClusterContext } from './read-cluster.ts'
+
+export async function listConnectors(
+  { client, connectionId, options }: ClusterContext,
+  connectUrl: string | undefined,
+) {
+  return (await client.connect.list({ connectionId, connectUrl }, options)).connectors.map((connector) => ({
+    ...toFacts(connector),
+    tasks: connector.tasks.length,
+  }))
+}
+
+export async function explainConnector(
+  { client, connectionId, options }: ClusterContext,
+  { connector: name, connectUrl }: { readonly connector: string; readonly connectUrl?: string | undefined },
+) {
+  const connector = await client.connect.describe({ connectionId, connectUrl, connector: name }, options)
+  const { failure, config } = connector
+  const { topic, partition, offset } = failure?.record ?? {}
+  const findings = await client.connect
+    .inspect({ connectionId, connectUrl, config }, options)
+    .catch((error: unknown) => [{ level: 'error', text: describeError(error), fix: undefined }])
+  return {
+    facts: {
+      ...toFacts(connector),
+      advice: failure?.advice ?? null,
+      failedRecord: topic === undefined ? null : `${topic}-${partition}@${offset}`,
+      topics: connector.topics,
+    },
+    tasks: connector.tasks.map((task) => ({
+      task: task.id,
+      state: task.state,
+      worker: task.worker,
+      written: task.writtenCount,
+      restarts: task.restartCount,
+      cause: task.failure?.cause ?? null,
+    })),
+    fixes: (failure?.fixes ?? []).flatMap(({ label, settings }) =>
+      Object.entries(settings).map(([setting, value]) => ({ fix: label, setting, value })),
+    ),
+    checks: findings.map(({ level, text, fix }) => ({ level, check: text, fix: fix ?? null })),
+    config,
+    trace: failure?.trace ?? null,
+  }
+}
+
+function toFacts({ name, type, state, config, recordsPerSec, lagRecords, failure }: Connector) {
+  return {
+    connector: name,
+    type,
+    state,
+    class: config['connector.class'] ?? null,
+    recordsPerSec: recordsPerSec === null ? null : Math.round(recordsPerSec),
+    lag: lagRecords,
+    cause: failure?.cause ?? null,
+  }
+}

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { explainFailure } from './explain-failure.ts'
+
+const toTrace = (...causes: string[]) =>
+  causes
+    .map(
+      (cause) =>
+        `${cause}\n\tat org.apache.kafka.connect.runtime.WorkerTask.run(WorkerTask.java:298)\n\t... 14 more\n`,
+    )
+    .join('Caused by: ')
+const WRAPPER = 'org.apache.kafka.connect.errors.ConnectException: Tolerance exceeded in error handler'
+const NO_ENVELOPE =
+  'org.apache.kafka.connect.errors.DataException: JsonConverter with schemas.enable requires "schema" and "payload" fields'
+const sink = { type: 'sink', config: { name: 'my sink' } }
+
+it('names the converter that failed, and offers a dead letter topic', () => {
+  const { cause, fixes } = explainFailure(toTrace(WRAPPER, NO_ENVELOPE), sink)
+  expect(cause).toMatch(/^The record is plain JSON/)
+  expect(fixes.map(({ settings }) => settings)).toMatchObject([
+    { 'value.converter.schemas.enable': 'false' },
+    { 'errors.deadletterqueue.topic.name': 'my_sink.dlq' },
+  ])
+  const keyTrace = toTrace(WRAPPER, `${NO_ENVELOPE}\n\tat WorkerSinkTask.convertKey(WorkerSinkTask.java:1)`)
+  expect(explainFailure(keyTrace, sink).fixes[0]?.settings).toMatchObject({
+    'key.converter.schemas.enable': 'false',
+  })
+})
+
+it('offers a limit that fits a large record, unless the config has it', () => {
+  const trace = toTrace(
+    'org.apache.kafka.common.errors.RecordTooLargeException: The message is 1400000 bytes when serialized',
+  )
+  const config = { 'producer.override.max.request.size': '2097152' }
+  expect(explainFailure(trace, sink).fixes[0]?.settings).toEqual(config)
+  expect(explainFailure(trace, { type: 'source', config }).fixes).toEqual([])
+})
+
+it.each([
+  ['java.util.concurrent.ExecutionException: java.io.IOException: No space left', 'No space left.'],
+  ['java.lang.NullPointerException', 'NullPointerException.'],
+])('gives the innermost message of an unknown cause: %s', (innermost, cause) => {
+  expect(explainFailure(toTrace('ConnectException: Exiting', innermost), sink)).toMatchObject({
+    cause,
+    fixes: [],
+  })
+})

@@ -1,0 +1,79 @@
+/** Reads a Debezium change event as the columns of a row. Values stay JSON text, so that no number is rounded. */
+import { findJsonRoot, findJsonValue, listJsonChildren, readJsonScalar } from '#contract/logic/json-outline'
+
+/** A larger value is not analysed, and further columns are not listed. */
+const MAX_TEXT_CHARACTERS = 1_000_000
+const MAX_COLUMNS = 500
+
+const OPERATIONS = new Map([
+  ['c', 'Insert'],
+  ['u', 'Update'],
+  ['d', 'Delete'],
+  ['r', 'Snapshot'],
+  ['t', 'Truncate'],
+])
+
+/** Debezium writes this instead of a large value that PostgreSQL did not send: as text, or as bytes in base64 or hex. */
+const UNAVAILABLE_VALUE =
+  /^\[?"(__debezium_unavailable_value|X19kZWJleml1bV91bmF2YWlsYWJsZV92YWx1ZQ==|(0x)?5f5f646562657a69756d5f756e617661696c61626c655f76616c7565)"\]?$/
+
+export interface ChangedColumn {
+  readonly name: string
+  /** Null if the event does not have this side of the row. */
+  readonly before: string | null
+  readonly after: string | null
+  readonly isChanged: boolean
+  /** True for an unchanged TOAST value, which the event does not contain. */
+  readonly isUnavailable: boolean
+}
+
+export interface ChangeEvent {
+  readonly operation: string
+  readonly table: string
+  readonly hasBefore: boolean
+  readonly hasAfter: boolean
+  readonly columns: readonly ChangedColumn[]
+  readonly omittedColumnCount: number
+}
+
+/** `source` must be valid JSON. Returns null if it is no change event. */
+export function readChangeEvent(source: string): ChangeEvent | null {
+  if (source.length > MAX_TEXT_CHARACTERS || findJsonRoot(source).type !== 'object') return null
+  // JsonConverter puts the event into an envelope with its schema.
+  const payload = findJsonValue(source, ['payload'])
+  const text = payload?.type === 'object' ? source.slice(payload.start, payload.end) : source
+  const readText = (...path: string[]) => {
+    const span = findJsonValue(text, path)
+    return span?.type === 'string' ? readJsonScalar(text, span) : null
+  }
+  const readRow = (side: string) => {
+    const span = findJsonValue(text, [side])
+    if (span?.type !== 'object') return null
+    const { children } = listJsonChildren(text, span, Number.POSITIVE_INFINITY)
+    return new Map(children.map(({ name, start, end }) => [name, text.slice(start, end)]))
+  }
+  const operation = OPERATIONS.get(readText('op') ?? '')
+  const table = readText('source', 'table')
+  if (operation === undefined || table === null) return null
+  const [oldRow, newRow] = [readRow('before'), readRow('after')]
+  const names = [...new Set([...(newRow?.keys() ?? []), ...(oldRow?.keys() ?? [])])]
+  const columns = names.slice(0, MAX_COLUMNS).map((name) => {
+    const [before, after] = [oldRow?.get(name) ?? null, newRow?.get(name) ?? null]
+    const isUnavailable = UNAVAILABLE_VALUE.test(after ?? '')
+    return {
+      name,
+      before,
+      after,
+      isUnavailable,
+      isChanged: oldRow !== null && newRow !== null && before !== after && !isUnavailable,
+    }
+  })
+  return {
+    operation,
+    table: [readText('source', 'schema') ?? readText('source', 'db'), table].filter(Boolean).join('.'),
+    hasBefore: oldRow !== null,
+    hasAfter: newRow !== null,
+    columns,
+    omittedColumnCount: names.length - columns.length,
+  }
+}
