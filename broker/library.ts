@@ -4,6 +4,14 @@
  */
 export * from './client/index.ts'
 export * from './deprecated-exports.ts'
+export type {
+  ConnectRecord,
+  ConverterPlugin,
+  PredicatePlugin,
+  SinkPlugin,
+  SourcePlugin,
+  TransformPlugin,
+} from './ecosystem/connect/plugin.ts'
 export {
   type AdditionalListener,
   type BatchHeader,

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { generateConfigs } from './generate-configs.ts'
+import { generateConnectSettings } from './generate-connect-settings.ts'
 import { findStaleFiles, writeFiles } from './generate-files.ts'
 import { generateProtocol } from './generate-protocol.ts'
 import { generateProtocolReference } from './generate-protocol-reference.ts'
@@ -9,7 +10,7 @@ import { generateProtocolReference } from './generate-protocol-reference.ts'
  * out of date, and exits with code 1 if there are any.
  */
 
-const generators = [generateProtocol, generateConfigs, generateProtocolReference]
+const generators = [generateProtocol, generateConfigs, generateConnectSettings, generateProtocolReference]
 
 const root = join(import.meta.dirname, '..')
 const isCheck = process.argv.includes('--check')

@@ -158,6 +158,28 @@ describe('plugins of the user', () => {
     )
   })
 
+  it('of the guide work together', async () => {
+    fs.cpSync(path.resolve(import.meta.dirname, '../../../docs/examples/connect-plugins'), file('plugins'), {
+      recursive: true,
+    })
+    const transform = { transforms: 'upper', 'transforms.upper.type': 'UpperCase' }
+    await connect.put('count', {
+      'connector.class': 'CounterSource',
+      ...STRING_CONVERTERS,
+      ...transform,
+      topic: 'count',
+      'interval.ms': '50',
+    })
+    await connect.put('lines', {
+      'connector.class': 'ShortLinesSink',
+      ...STRING_CONVERTERS,
+      topics: 'count',
+      file: 'lines.txt',
+    })
+    await expect.poll(() => fs.readFileSync(file('lines.txt'), 'utf8'), SOON).toMatch(/^NUMBER 1\nNUMBER 2\n/)
+    for (const name of ['count', 'lines']) await connect.call(`DELETE /connectors/${name}`)
+  })
+
   it('fail only their own task if they crash, and a broken file is reported', async () => {
     writePlugin('Crash', `type: 'transformation', create: () => () => process.exit(7)`)
     writePlugin('Broken', `type: 'sink'`)

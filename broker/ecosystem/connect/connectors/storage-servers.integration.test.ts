@@ -1,0 +1,159 @@
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { AwsClient } from 'aws4fetch'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { openPortRelay } from '../../../http/port-relay.ts'
+import { skipUnless } from '../../../testing/requirements.ts'
+import { type ConnectFixture, callConnect, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
+
+/** A conda environment with `minio-server` and `opensearch`. */
+const SERVERS = process.env['LOUPE_STORAGE_SERVERS']
+const PLAIN_JSON = { 'key.converter': 'StringConverter', 'value.converter.schemas.enable': 'false' }
+const SERVER_START = { timeout: 180_000, interval: 500 }
+
+async function freePort(): Promise<number> {
+  const relay = await openPortRelay(0, async () => null)
+  await relay.stop()
+  return relay.port
+}
+
+/** OpenSearch refuses to run as root. */
+function startServer(
+  program: string,
+  prepare: (folder: string) => { args: string[]; env: Record<string, string> },
+): void {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), `loupe-${program}-`))
+  const { args, env } = prepare(folder)
+  const owner = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null
+  if (owner !== null) spawnSync('chown', ['-R', `${owner.uid}`, folder])
+  const child = spawn(path.join(SERVERS ?? '', 'bin', program), args, {
+    ...owner,
+    cwd: folder,
+    env: { PATH: process.env['PATH'], HOME: folder, ...env },
+    stdio: 'ignore',
+  })
+  onTestFinished(async () => {
+    if (child.kill('SIGKILL')) await once(child, 'exit')
+    fs.rmSync(folder, { recursive: true, force: true })
+  })
+}
+
+describe(
+  'the sinks for real servers',
+  skipUnless(SERVERS !== undefined, 'LOUPE_STORAGE_SERVERS is not set'),
+  () => {
+    let connect: ConnectFixture
+    beforeAll(async () => {
+      connect = await openConnectFixture()
+    })
+    afterAll(() => connect.close())
+
+    it('writes to S3, also with odd names, and reports a wrong secret', async () => {
+      const url = `http://127.0.0.1:${await freePort()}`
+      const login = { accessKeyId: 'loupe', secretAccessKey: 's3-secret-1' }
+      startServer('minio', (folder) => ({
+        args: ['server', folder, `--address=${new URL(url).host}`],
+        env: {
+          MINIO_ROOT_USER: login.accessKeyId,
+          MINIO_ROOT_PASSWORD: login.secretAccessKey,
+          MINIO_BROWSER: 'off',
+          MINIO_UPDATE: 'off',
+        },
+      }))
+      const s3 = new AwsClient({ ...login, service: 's3', retries: 0 })
+      await expect
+        .poll(async () => (await s3.fetch(`${url}/lake`, { method: 'PUT' })).status, SERVER_START)
+        .toBe(200)
+      const value = `{"city":"São Paulo (it's) 5%","id":9007199254740993}`
+      await connect.produce('cities', [{ value }, { value }])
+      const config = {
+        'connector.class': 'io.confluent.connect.s3.S3SinkConnector',
+        ...PLAIN_JSON,
+        topics: 'cities',
+        'store.url': url,
+        's3.bucket.name': 'lake',
+        's3.region': 'us-east-1',
+        'aws.access.key.id': login.accessKeyId,
+        's3.compression.type': 'gzip',
+        'flush.size': '2',
+        'partitioner.class': 'io.confluent.connect.storage.partitioner.FieldPartitioner',
+        'partition.field.name': 'city',
+      }
+      await connect.put('s3', { ...config, 'aws.secret.access.key': 'wrong-secret' })
+      await expect
+        .poll(async () => (await connect.task('s3'))?.trace, SOON)
+        .toContain('SignatureDoesNotMatch')
+      await connect.put('s3', { ...config, 'aws.secret.access.key': login.secretAccessKey })
+      const key = ['topics', 'cities', "city=São Paulo (it's) 5%25", 'cities+0+0000000000.json.gz']
+        .map(encodeURIComponent)
+        .join('/')
+      await expect
+        .poll(
+          async () => String(gunzipSync(await (await s3.fetch(`${url}/lake/${key}`)).arrayBuffer())),
+          SOON,
+        )
+        .toBe(`${value}\n${value}\n`)
+    })
+
+    it('keeps the newest document of each key in OpenSearch, also if records arrive again', {
+      timeout: 300_000,
+    }, async () => {
+      const [port, transportPort] = [await freePort(), await freePort()]
+      const url = `http://127.0.0.1:${port}`
+      await connect.produce('People', [
+        { key: 'a', value: '{"age":1}' },
+        { key: 'b', value: '{"age":2}' },
+        { key: 'c', value: '{"age":"old"}' },
+        { key: 'a', value: '{"age":9007199254740993}' },
+        { key: 'b', value: null },
+      ])
+      const config = {
+        'connector.class': 'io.confluent.connect.elasticsearch.ElasticsearchSinkConnector',
+        ...PLAIN_JSON,
+        topics: 'People',
+        'connection.url': url,
+        'behavior.on.null.values': 'delete',
+        'errors.tolerance': 'all',
+        'errors.retry.delay.max.ms': '2000',
+        'errors.deadletterqueue.topic.name': 'people-dead',
+      }
+      await connect.put('search', config) // before the server is up, so the task has to wait
+      startServer('opensearch', (folder) => {
+        fs.mkdirSync(path.join(SERVERS ?? '', 'libexec/opensearch/plugins'), { recursive: true })
+        fs.cpSync(path.join(SERVERS ?? '', 'libexec/opensearch/config'), path.join(folder, 'config'), {
+          recursive: true,
+        })
+        fs.writeFileSync(
+          path.join(folder, 'config/jvm.options'),
+          '-Xmx384m\n-XX:TieredStopAtLevel=1\n-XX:+UseSerialGC\n' +
+            (
+              fs
+                .readFileSync(path.join(folder, 'config/jvm.options'), 'utf8')
+                .match(/^.*(javaagent|add-opens|add-modules).*$/gm) ?? []
+            ).join('\n'),
+        )
+        const settings = `discovery.type=single-node network.host=127.0.0.1 http.port=${port} transport.port=${transportPort} cluster.routing.allocation.disk.threshold_enabled=false`
+        return {
+          args: [...settings.split(' '), `path.data=${folder}/data`, `path.logs=${folder}/logs`].map(
+            (setting) => `-E${setting}`,
+          ),
+          env: {
+            OPENSEARCH_PATH_CONF: path.join(folder, 'config'),
+            OPENSEARCH_JAVA_HOME: path.join(SERVERS ?? '', 'lib/jvm'),
+          },
+        }
+      })
+      await expect.poll(() => connect.read('people-dead'), SERVER_START).toMatchObject([{ key: 'c' }])
+      await connect.put('again', config)
+      await expect.poll(() => connect.read('people-dead'), SOON).toHaveLength(2)
+      await callConnect(url, 'POST /people/_refresh')
+      const { text, body } = await callConnect(url, 'GET /people/_search')
+      expect(body.hits.hits).toMatchObject([{ _id: 'a' }])
+      expect(text).toContain('{"age":9007199254740993}')
+    })
+  },
+)
