@@ -9,7 +9,7 @@ export async function readRegistryUrl(page: Page): Promise<string> {
   await goTo(page, 'Local cluster')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
   const dialog = page.getByRole('dialog')
-  const url = dialog.getByText(/^http:\/\/127\.0\.0\.1:\d+$/)
+  const url = dialog.locator('p', { hasText: 'Schema registry' }).getByText(/^http:\/\/127\.0\.0\.1:\d+$/)
   await expect(url).toBeVisible()
   const text = await url.textContent()
   await page.keyboard.press('Escape')

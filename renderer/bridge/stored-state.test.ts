@@ -5,7 +5,7 @@ import { asNumber, readStored, writeStored } from '../lib/local-store.ts'
 import { syncStoredState } from './stored-state.ts'
 
 /** Returns a client that has only the `workspace` service. */
-function createWorkspaceClient(workspace: AppClient['workspace']): AppClient {
+function createWorkspaceClient(workspace: Pick<AppClient['workspace'], 'watch' | 'write'>): AppClient {
   return { workspace } as unknown as AppClient
 }
 

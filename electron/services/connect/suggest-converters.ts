@@ -40,8 +40,8 @@ export async function suggestConverter(
     }
   }
   const choices = await Promise.all(payloads.filter((bytes) => bytes !== null).map(classify))
-  const groups = [...Map.groupBy(choices, ({ label }) => label).values()]
-  return groups.sort((a, b) => b.length - a.length)[0]?.[0] ?? null
+  const countOf = (label: string) => choices.filter((choice) => choice.label === label).length
+  return choices.toSorted((a, b) => countOf(b.label) - countOf(a.label))[0] ?? null
 }
 
 /** Returns null unless the text is a JSON object or array. */

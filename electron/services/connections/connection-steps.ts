@@ -61,6 +61,7 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   permissions: '',
   clock: '',
   registry: '',
+  connectCluster: '',
 }
 
 /** Resolves the host of a `host:port` in DNS, after applying the connection's address overrides. */

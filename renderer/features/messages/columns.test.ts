@@ -9,9 +9,15 @@ const NOW_MS = Date.UTC(2026, 10, 21, 12)
 describe('record table columns', () => {
   it('are wide enough for dates if a record is from another day', () => {
     const timestampColumnWidth = (hasDates: boolean) =>
-      recordColumns({ zone: 'UTC', hasDates, fields: [], highlight: NO_HIGHLIGHT, justSent: null }).find(
-        ({ id }) => id === 'timestamp',
-      )?.minWidth ?? 0
+      recordColumns({
+        zone: 'UTC',
+        hasDates,
+        fields: [],
+        numericFlags: [],
+        keyWidth: 100,
+        highlight: NO_HIGHLIGHT,
+        justSent: null,
+      }).find(({ id }) => id === 'timestamp')?.minWidth ?? 0
     expect(timestampColumnWidth(true)).toBeGreaterThan(180)
     expect(timestampColumnWidth(false)).toBeLessThan(timestampColumnWidth(true))
     expect(hasRecordsFromOtherDays([recordAt(NOW_MS), recordAt(1_700_000_000_000)], 'utc', NOW_MS)).toBe(true)

@@ -13,14 +13,14 @@ it('drops what was written after the last commit, and continues from there', asy
   const target = { type: 'file', path: path.join(folder, 'a.json'), format: 'json', csvForm: 'raw' } as const
   const first = createFirstCheckpoint([])
   const crashed = await openFileWriter(target, { start: first, convert: String })
-  await crashed.write(['1'])
+  await crashed.write(['1'], String)
   const counts = { ...first.progress.counts, written: 1 }
   const start = await crashed.commit({ ...first, progress: { ...first.progress, counts } }, () => {})
-  await crashed.write(['"lost"'])
+  await crashed.write(['"lost"'], String)
   await crashed.close()
   expect(fs.existsSync(target.path)).toBe(false)
   const resumed = await openFileWriter(target, { start, convert: String })
-  await resumed.write(['2'])
+  await resumed.write(['2'], String)
   await resumed.finish()
   expect(JSON.parse(fs.readFileSync(target.path, 'utf8'))).toEqual([1, 2])
   await expect(openFileWriter(target, { start, convert: String })).rejects.toThrow('was removed or shortened')

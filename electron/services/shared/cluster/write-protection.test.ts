@@ -52,6 +52,7 @@ async function callOn(guard: 'readOnly' | 'typed', { area, method }: { area: str
     confirmation: 'yes',
     name: 'orders',
     topic: 'orders',
+    target: { topic: 'orders' },
     partition: 1,
     groupId: 'billing',
     changes: [{ change: { type: 'deleteTopic', topic: 'orders' } }],
@@ -75,6 +76,7 @@ it('asks for the name of the changed object', async () => {
   expect(names).toMatchObject({
     'brokers.electPreferred': 'preferred leaders',
     'changes.apply': 'orders',
+    'copy.start': 'orders',
     'groups.delete': 'billing',
     'offsets.restore': 'billing',
     'producing.send': 'orders',

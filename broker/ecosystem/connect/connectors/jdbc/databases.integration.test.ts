@@ -145,7 +145,7 @@ describe(
     it.each(NAMES)('polls %s for new and changed rows, and continues after a restart', async (name) => {
       const { config, query } = databases[name]()
       await query(
-        `CREATE TABLE polled (id int PRIMARY KEY, changed ${name === 'postgres' ? 'timestamp' : 'datetime'}(6) NOT NULL, total decimal(10,2))`,
+        `CREATE TABLE polled (id int NOT NULL PRIMARY KEY, changed ${name === 'postgres' ? 'timestamp' : 'datetime'}(6) NOT NULL, total decimal(10,2))`,
       )
       await query(
         `INSERT INTO polled VALUES (1, '2024-01-01 10:00:00.000123', 1.5), (2, '2024-01-01 10:00:00.000123', null)`,
