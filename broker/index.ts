@@ -37,6 +37,7 @@ export {
 export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './start-options.ts'
 export {
   type ClusterServices,
+  hasUsedConnect,
   printServiceError,
   type ServiceName,
   startConnect,

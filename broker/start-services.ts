@@ -52,7 +52,7 @@ export async function startServices(
   try {
     for (const name of names) {
       const schemaRegistry = services.get('schemaRegistry')?.endpoint ?? null
-      const markerFile = path.join(cluster.directory.path, 'connect.json')
+      const markerFile = connectMarkerFileOf(cluster)
       const settings = { ...serviceAccessOf(cluster), connect: { ...connect, schemaRegistry, markerFile } }
       services.set(name, await hostService<ServiceAccess>(SERVICES[name], settings, options))
     }
@@ -62,6 +62,15 @@ export async function startServices(
   }
   const urls = Object.fromEntries([...services].map(([name, { url }]) => [name, url]))
   return { ...Object.fromEntries(services), urls, stop }
+}
+
+/** True once the Connect worker of this cluster has had a connector. */
+export function hasUsedConnect(cluster: LocalCluster): boolean {
+  return hasRunConnectors(connectMarkerFileOf(cluster))
+}
+
+function connectMarkerFileOf(cluster: LocalCluster): string {
+  return path.join(cluster.directory.path, 'connect.json')
 }
 
 /** Returns the settings for the services of a running cluster. The services of a secured cluster are also secured. */

@@ -204,6 +204,7 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
         bootstrap: bootstrapServers.join(','),
         runtime: createClientRuntime(credentials),
         schemaRegistry: clusterHost.registryEndpoint,
+        findUnusedConnectWorker: () => clusterHost.unusedConnectWorker,
         onError: (message) => logger.warn('demo', { message }),
       }),
   })

@@ -9,6 +9,7 @@ import { SeededRandom } from '#broker/base/random'
 import { HOUR_MS, MIB } from '#broker/base/units'
 import type { HttpEndpoint } from '#broker/http/http-client'
 import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
+import { addDemoConnectors, type UnusedWorker } from './connectors.ts'
 import { runConsumers } from './consumers.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
@@ -85,6 +86,8 @@ export function startDemo(options: {
   readonly runtime?: KafkaClientOptions['runtime']
   /** If null, all record values are plain JSON. */
   readonly schemaRegistry: HttpEndpoint | null
+  /** Asked each second. The demo does not start Connect, but adds its connectors when something else has. */
+  readonly findUnusedConnectWorker?: () => UnusedWorker | null
   readonly onError: (message: string) => void
 }): Demo {
   const stopController = new AbortController()
@@ -97,7 +100,13 @@ export function startDemo(options: {
     sentAtMsByRecord: new Map<ShopRecord, number>(),
   }
   const { clock } = systemRuntime
+  let addingConnectors: Promise<void> | null = null
   const stopRateTimer = clock.every(1_000, () => {
+    const worker = addingConnectors === null ? options.findUnusedConnectWorker?.() : null
+    if (worker)
+      addingConnectors = addDemoConnectors(worker, stopController.signal).catch((error: unknown) =>
+        options.onError(describeError(error)),
+      )
     status.recordsPerSec = status.ackedThisSecond
     status.ackedThisSecond = 0
   })
@@ -128,7 +137,7 @@ export function startDemo(options: {
     stop: async () => {
       stopRateTimer()
       stopController.abort()
-      await runPromise
+      await Promise.all([runPromise, addingConnectors])
     },
   }
 }

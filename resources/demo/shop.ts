@@ -44,7 +44,7 @@ const LAST_NAMES = [
 ]
 const CITIES = ['Lisboa', 'Zürich', 'Kraków', 'Malmö', 'Gent', 'Porto', 'Wien', 'Tallinn', 'Bergen', 'Graz']
 const PAGES = ['/', '/search', '/cart', '/checkout', '/account', '/offers', '/help']
-const PRODUCTS = [
+export const PRODUCTS = [
   ['espresso-maker', 12_900],
   ['wool-blanket', 8_450],
   ['desk-lamp', 5_990],

@@ -13,6 +13,7 @@ import {
   DataDirectoryError,
   defaultContainerPort,
   findPortRange,
+  hasUsedConnect,
   internalAccessOf,
   KafkaError,
   type LocalCluster,
@@ -152,6 +153,14 @@ export class ClusterHost {
   /** The endpoint of Kafka Connect, with the same credentials. Null while the cluster is not running. */
   get connectEndpoint(): HttpEndpoint | null {
     return this.#services?.connect?.endpoint ?? null
+  }
+
+  /** Kafka Connect, if its thread runs and it has never had a connector. */
+  get unusedConnectWorker(): { readonly endpoint: HttpEndpoint; readonly folder: string } | null {
+    const connect = this.#services?.connect
+    const folder = this.#options.connect?.allowedFolders?.[0]
+    if (connect?.isThreadRunning !== true || folder === undefined || this.#cluster === null) return null
+    return hasUsedConnect(this.#cluster) ? null : { endpoint: connect.endpoint, folder }
   }
 
   /** The folder that contains the client config files; undefined if the cluster is not secured. */
