@@ -65,6 +65,13 @@ describe('the data directory', () => {
     expect(fs.readdirSync(directory).filter((name) => name.startsWith('node-'))).toEqual([])
   })
 
+  it('forgets that Connect was used when the data is cleared', () => {
+    const dataDirectory = lockDataDirectory()
+    fs.writeFileSync(path.join(directory, 'connect.json'), '{"version":1}')
+    dataDirectory.clear()
+    expect(fs.readdirSync(directory)).not.toContain('connect.json')
+  })
+
   it('creates the directory with its parents and keeps the cluster id when the directory is reopened', () => {
     lockDataDirectory().release({ remove: false })
     const reopenedDirectory = DataDirectory.lock(directory, () => 'another')

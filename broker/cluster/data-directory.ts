@@ -28,6 +28,9 @@ export const SECURITY_FOLDER = 'security'
 /** Files and subdirectories that belong to the cluster, except the lock file and the node directories. */
 const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_FILE, SECURITY_FOLDER]
 
+/** What the services beside the brokers store (`start-services.ts`). It has no meaning without the topics. */
+const SERVICE_FILES: readonly string[] = ['connect.json']
+
 /** The subdirectory in which a combined node stores the metadata log. */
 const METADATA_FOLDER = 'metadata'
 const MAX_PORT = 65_535
@@ -196,8 +199,7 @@ export class DataDirectory {
   /** Deletes the data of all nodes and keeps the lock. */
   clear(): void {
     for (const name of fs.readdirSync(this.path)) {
-      if (!NODE_DIRECTORY_PATTERN.test(name) && !ADDITIONAL_LOG_DIRECTORY_PATTERN.test(name)) continue
-      fs.rmSync(path.join(this.path, name), { recursive: true, force: true })
+      if (isDataFile(name)) fs.rmSync(path.join(this.path, name), { recursive: true, force: true })
     }
   }
 
@@ -225,10 +227,14 @@ export class DataDirectory {
 }
 
 function isClusterFile(name: string): boolean {
+  return isDataFile(name) || CLUSTER_FILES.includes(name)
+}
+
+function isDataFile(name: string): boolean {
   return (
     NODE_DIRECTORY_PATTERN.test(name) ||
     ADDITIONAL_LOG_DIRECTORY_PATTERN.test(name) ||
-    CLUSTER_FILES.includes(name)
+    SERVICE_FILES.includes(name)
   )
 }
 
