@@ -39,14 +39,25 @@ function forbid(
   }
 }
 
-/** Forbids imports between sibling subfolders. The first capture group of `folder` must match the subfolder name. */
-function forbidSiblingImports(name: string, comment: string, folder: RegExp): ImportRule {
+/**
+ * Forbids imports between sibling subfolders. The first capture group of `folder` must match the subfolder name.
+ * `except` names one subfolder that may import one other.
+ */
+function forbidSiblingImports(
+  name: string,
+  comment: string,
+  {
+    folder,
+    except,
+  }: { readonly folder: RegExp; readonly except?: { readonly from: string; readonly to: string } },
+): ImportRule {
   return {
     name,
     comment,
     isViolatedBy: ({ from, to }) => {
       const sourceFolder = folder.exec(from)?.[1]
       const targetFolder = folder.exec(to)?.[1]
+      if (sourceFolder === except?.from && targetFolder === except?.to) return false
       return sourceFolder !== undefined && targetFolder !== undefined && sourceFolder !== targetFolder
     },
   }
@@ -108,12 +119,12 @@ export const importRules: readonly ImportRule[] = [
   forbidSiblingImports(
     'features-are-independent',
     'Features do not import each other. They share code through domain/ and link to each other through navigation/routes.ts.',
-    /^renderer\/features\/([^/]+)\//,
+    { folder: /^renderer\/features\/([^/]+)\// },
   ),
   forbidSiblingImports(
     'services-are-independent',
     'Services do not import each other. They receive other services as arguments, and share code through shared/.',
-    /^electron\/services\/(?!shared\/)([^/]+)\//,
+    { folder: /^electron\/services\/(?!shared\/)([^/]+)\// },
   ),
   forbid(
     'shared-imports-no-service',
@@ -136,8 +147,8 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbidSiblingImports(
     'ecosystem-parts-are-independent',
-    'The parts of ecosystem/ do not import each other.',
-    /^broker\/ecosystem\/([^/]+)\//,
+    'The parts of ecosystem/ do not import each other, except that ksql/ compiles to streams/.',
+    { folder: /^broker\/ecosystem\/([^/]+)\//, except: { from: 'ksql', to: 'streams' } },
   ),
   forbid('client-is-independent-of-broker', 'The Kafka client does not depend on the broker.', {
     from: /^broker\/client\//,
