@@ -1,0 +1,11 @@
+/** The stream processing library. Other folders import only this file. */
+export type * from './dsl/dsl-types.ts'
+export type * from './dsl/options.ts'
+export type * from './dsl/processor-types.ts'
+export type * from './records.ts'
+export type * from './runner/run-options.ts'
+export type * from './runner/runner-types.ts'
+export type * from './serdes/serde.ts'
+export * from './signatures.ts'
+export { StreamsError, type StreamsErrorCode } from './streams-error.ts'
+export type * from './topology-description.ts'

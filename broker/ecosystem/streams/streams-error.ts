@@ -1,0 +1,27 @@
+/** The causes of a `StreamsError`. */
+export type StreamsErrorCode =
+  | 'invalid-topology'
+  | 'invalid-option'
+  | 'invalid-value'
+  | 'missing-topic'
+  | 'not-co-partitioned'
+  | 'record-failed'
+  | 'state-too-large'
+  | 'state-unavailable'
+  | 'cluster-failed'
+
+/** An error that the user of the library can correct. */
+export class StreamsError extends Error {
+  readonly code: StreamsErrorCode
+
+  constructor(code: StreamsErrorCode, message: string, options?: { readonly cause?: unknown }) {
+    super(message, options)
+    this.name = 'StreamsError'
+    this.code = code
+  }
+}
+
+/** Returns the message of anything that was thrown. */
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
