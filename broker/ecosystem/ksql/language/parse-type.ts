@@ -1,4 +1,5 @@
 /** Reads types, literals and durations. */
+import { int64FromJson } from '../../../base/int64.ts'
 import type { Literal, PrimitiveTypeName, TimeUnit, TypeNode } from './ast.ts'
 import { isName, type TokenReader } from './token-reader.ts'
 
@@ -128,9 +129,14 @@ function readNumber(reader: TokenReader): Literal {
     return { kind: 'double', value: Number(text), span }
   }
   if (text.includes('.')) return { kind: 'decimal', text: normalizeDecimal(text), span }
-  const value = BigInt(text)
-  if (BigInt.asIntN(32, value) === value) return { kind: 'integer', value: Number(value), span }
-  if (BigInt.asIntN(64, value) === value) return { kind: 'bigint', text: String(value), span }
+  const value = int64FromJson(text)
+  // The conversion wraps at 64 bits, which changes the digits.
+  if (String(value) === normalizeDecimal(text)) {
+    const isInteger = value >= -(2 ** 31) && value < 2 ** 31
+    return isInteger
+      ? { kind: 'integer', value: Number(value), span }
+      : { kind: 'bigint', text: String(value), span }
+  }
   throw reader.error(
     `The number ${text} does not fit into a BIGINT. Add a decimal point to make it a DECIMAL.`,
     span,
