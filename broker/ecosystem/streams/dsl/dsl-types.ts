@@ -1,7 +1,7 @@
 /**
  * The operators, with the names and results of Java's Kafka Streams. As in Java, a key or value is null at run time if
  * the record has none; a null value in a table deletes the row. Functions must be synchronous, and must not change
- * their arguments, except that an aggregator may change and return the aggregate.
+ * their arguments, except that an `Aggregator` may change and return the aggregate.
  */
 import type { RecordContext, Windowed } from '../records.ts'
 import type {
@@ -153,7 +153,7 @@ export interface GlobalKTable<K, V> {
   readonly rowType?: readonly [K, V]
 }
 
-/** A stream that is ready to be aggregated. Records with a null key or value are dropped. */
+/** A stream that is ready to be aggregated. Null keys are dropped. Null values count only in time windows and sessions. */
 export interface GroupedStream<K, V> {
   count(options?: TableOptions<K, number>): KTable<K, number>
   reduce(reducer: (aggregate: V, value: V) => V, options?: TableOptions<K, V>): KTable<K, V>

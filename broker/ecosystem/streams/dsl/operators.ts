@@ -1,0 +1,458 @@
+/**
+ * Implements `KStream`, `KTable` and their groupings. They return each other, so they share a file. The classes know no
+ * types of keys and values: the interfaces in dsl-types.ts check those, and `StreamsBuilder` connects the two.
+ */
+import type { ValuePair } from '../operators/aggregate.ts'
+import { createProcessor } from '../operators/processor.ts'
+import { serdes } from '../serdes/serdes.ts'
+import { tupleSerde } from '../serdes/tuple-serde.ts'
+import { type StoreSpec, toId } from '../state/state-store.ts'
+import type { Receiver, Step, StepLabel } from '../task/step.ts'
+import { type AnyAggregator, type Grouping, planAggregation, type Windows } from './aggregations.ts'
+import type * as Dsl from './dsl-types.ts'
+import { planForeignKeyJoin } from './foreign-key-join.ts'
+import { internalSerde, invalidTopology, requireInteger } from './graph.ts'
+import type * as Options from './options.ts'
+import type { ProcessOptions, ProcessorFactory } from './processor-types.ts'
+import { joinWithTable, partitionByKey, planStreamJoin, repartition, type StreamPlan } from './stream-plan.ts'
+import { planSuppress } from './suppress.ts'
+import { lookUpInStore, planSourceTable, type TablePlan } from './table-plan.ts'
+import { type JoinType, planTableFilter, planTableJoin, planTableMap } from './table-steps.ts'
+
+type Mapper<R = unknown> = Dsl.Mapper<unknown, unknown, R>
+type ValueMapper<R = unknown> = Dsl.ValueMapper<unknown, unknown, R>
+type Joiner = Dsl.Joiner<unknown, unknown, unknown, unknown>
+type Pair = readonly [unknown, unknown]
+type StepOptions = Options.StepOptions
+type StateOptions = Options.RepartitionOptions<unknown, unknown>
+type TableOptions = Options.WindowedOptions<unknown, unknown>
+type StreamJoinOptions = Options.StreamJoinOptions<unknown, unknown, unknown>
+type GlobalJoinOptions = Options.GlobalJoinOptions<unknown, unknown, unknown>
+type ForeignKeyOptions = Options.ForeignKeyJoinOptions<unknown, unknown, unknown, unknown>
+/** Makes the compiler check that a class has every method of an interface. */
+type MethodsOf<T> = Record<keyof T, unknown>
+
+const NEW_KEY = { key: null, isKeyChanged: true }
+const NEW_VALUE = { value: null }
+const FILTERED = { type: 'filtered' } as const
+
+/** Implements `GlobalKTable`. */
+export interface GlobalTable {
+  readonly storeName: string
+  readonly store: StoreSpec
+}
+
+/** Implements `KStream`. */
+export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
+  readonly #plan: StreamPlan
+
+  constructor(plan: StreamPlan) {
+    this.#plan = plan
+  }
+
+  filter(predicate: Mapper<boolean>, options?: StepOptions): Stream {
+    return this.#then(this.#label('filter', options), (step) => (key, value, timestampMs) => {
+      if (predicate(key, value, step.at(timestampMs))) step.forward(key, value, timestampMs, null)
+      else step.drop(FILTERED, { key, value, timestampMs })
+    })
+  }
+
+  map(mapper: Mapper<Pair>, options?: StepOptions): Stream {
+    const create =
+      (step: Step): Receiver =>
+      (key, value, timestampMs) => {
+        const pair = mapper(key, value, step.at(timestampMs))
+        step.forward(pair[0], pair[1], timestampMs, null)
+      }
+    return this.#then(this.#label('map', options), create, { ...NEW_KEY, ...NEW_VALUE })
+  }
+
+  mapValues(mapper: ValueMapper, options?: StepOptions): Stream {
+    const create =
+      (step: Step): Receiver =>
+      (key, value, timestampMs) =>
+        step.forward(key, mapper(value, key, step.at(timestampMs)), timestampMs, null)
+    return this.#then(this.#label('map-values', options), create, NEW_VALUE)
+  }
+
+  flatMap(mapper: Mapper<Iterable<Pair>>, options?: StepOptions): Stream {
+    const create =
+      (step: Step): Receiver =>
+      (key, value, timestampMs) => {
+        for (const pair of mapper(key, value, step.at(timestampMs)))
+          step.forward(pair[0], pair[1], timestampMs, null)
+      }
+    return this.#then(this.#label('flat-map', options), create, { ...NEW_KEY, ...NEW_VALUE })
+  }
+
+  flatMapValues(mapper: ValueMapper<Iterable<unknown>>, options?: StepOptions): Stream {
+    const create =
+      (step: Step): Receiver =>
+      (key, value, timestampMs) => {
+        for (const item of mapper(value, key, step.at(timestampMs)))
+          step.forward(key, item, timestampMs, null)
+      }
+    return this.#then(this.#label('flat-map-values', options), create, NEW_VALUE)
+  }
+
+  selectKey(mapper: Mapper, options?: StepOptions): Stream {
+    return this.#then(this.#label('select-key', options), mapKey(mapper), NEW_KEY)
+  }
+
+  mapKeyInPlace(mapper: Mapper, options: StateOptions = {}): Stream {
+    return this.#then(this.#label('map-key', options), mapKey(mapper), { key: options.key ?? null })
+  }
+
+  peek(action: Mapper<void>, options?: StepOptions): Stream {
+    return this.#then(this.#label('peek', options), observe(action))
+  }
+
+  foreach(action: Mapper<void>, options?: StepOptions): void {
+    this.#then(this.#label('foreach', options), observe(action))
+  }
+
+  branch(
+    predicates: Readonly<Record<string, Mapper<boolean>>>,
+    options?: StepOptions,
+  ): Record<string, Stream> {
+    const label = this.#label('branch', options)
+    const tests = Object.values(predicates)
+    const fork = this.#then(label, (step) => (key, value, timestampMs) => {
+      const selectedIndex = tests.findIndex((predicate) => predicate(key, value, step.at(timestampMs)))
+      if (selectedIndex < 0) return step.drop(FILTERED, { key, value, timestampMs })
+      step.counts.outCount += 1
+      step.trace({ type: 'out' }, { key, value, timestampMs })
+      step.children[selectedIndex]?.(key, value, timestampMs, null)
+    })
+    const open = (name: string) =>
+      fork.#then(
+        this.#plan.graph.sublabel(label, 'branch', name.replace(/[^\w.-]/g, '_')),
+        (step) => step.forward,
+      )
+    return Object.fromEntries(Object.keys(predicates).map((name) => [name, open(name)]))
+  }
+
+  merge(other: Stream, options?: StepOptions): Stream {
+    const [first, second] = [this.#plan, other.#plan]
+    const node = first.graph.add(this.#label('merge', options), {
+      inputs: [first.node, second.node],
+      create: (step) => step.forward,
+    })
+    const isKeyChanged = first.isKeyChanged || second.isKeyChanged
+    return new Stream({
+      ...first,
+      node,
+      key: first.key ?? second.key,
+      value: first.value === second.value ? first.value : null,
+      isKeyChanged,
+    })
+  }
+
+  repartition(options: StateOptions = {}): Stream {
+    return new Stream(repartition(this.#plan, this.#label('repartition', options), options))
+  }
+
+  to(topic: string, options: Options.SinkOptions<unknown, unknown> = {}): void {
+    const { graph, node, key, value } = this.#plan
+    graph.addSink(this.#label('sink', options), node, {
+      ...options,
+      topic: graph.topic(topic),
+      key: options.key ?? key ?? serdes.string,
+      value: options.value ?? value ?? serdes.json(),
+    })
+  }
+
+  toTable(options: TableOptions = {}): Table {
+    const label = this.#label('table', options)
+    const { graph, node, key, value } = partitionByKey(this.#plan, label, options)
+    return new Table(
+      planSourceTable(graph, label, {
+        input: node,
+        key,
+        value,
+        store: options.store,
+        storeValue: options.value,
+      }),
+    )
+  }
+
+  groupByKey(options: StateOptions = {}): Grouped {
+    return this.#group(this.#label('group', options), options)
+  }
+
+  groupBy(selector: Mapper, options: StateOptions = {}): Grouped {
+    const label = this.#label('group', options)
+    const create =
+      (step: Step): Receiver =>
+      (key, value, timestampMs) => {
+        const groupKey = selector(key, value, step.at(timestampMs)) ?? null
+        if (groupKey === null) step.drop({ type: 'null-key' }, { key, value, timestampMs })
+        else step.forward(groupKey, value, timestampMs, null)
+      }
+    return this.#then(label, create, NEW_KEY).#group(label, options)
+  }
+
+  join(other: Stream, joiner: Joiner, options: StreamJoinOptions): Stream {
+    return new Stream(planStreamJoin([this.#plan, other.#plan], { type: 'inner', joiner }, options))
+  }
+
+  leftJoin(other: Stream, joiner: Joiner, options: StreamJoinOptions): Stream {
+    return new Stream(planStreamJoin([this.#plan, other.#plan], { type: 'left', joiner }, options))
+  }
+
+  outerJoin(other: Stream, joiner: Joiner, options: StreamJoinOptions): Stream {
+    return new Stream(planStreamJoin([this.#plan, other.#plan], { type: 'outer', joiner }, options))
+  }
+
+  joinTable(table: Table, joiner: Joiner, options: StateOptions = {}): Stream {
+    return this.#joinTable(table.plan, { joiner, isLeftJoin: false }, options)
+  }
+
+  leftJoinTable(table: Table, joiner: Joiner, options: StateOptions = {}): Stream {
+    return this.#joinTable(table.plan, { joiner, isLeftJoin: true }, options)
+  }
+
+  joinGlobal(table: GlobalTable, joiner: Joiner, options: GlobalJoinOptions): Stream {
+    return this.#joinGlobal(table, { joiner, isLeftJoin: false }, options)
+  }
+
+  leftJoinGlobal(table: GlobalTable, joiner: Joiner, options: GlobalJoinOptions): Stream {
+    return this.#joinGlobal(table, { joiner, isLeftJoin: true }, options)
+  }
+
+  process(
+    factory: ProcessorFactory<unknown, unknown, unknown, unknown>,
+    options: ProcessOptions = {},
+  ): Stream {
+    const { graph } = this.#plan
+    const specs = new Map<object, StoreSpec>()
+    for (const definition of options.stores ?? []) {
+      const { name, key, value, windows } = definition
+      const shape = windows && {
+        kind: 'window' as const,
+        windowSizeMs: requireInteger(windows.sizeMs, 'sizeMs', 1),
+        retentionMs: requireInteger(windows.retentionMs, 'retentionMs', windows.sizeMs),
+      }
+      const spec = graph.processorStores.get(definition) ?? graph.store({ name, key, value, ...shape })
+      graph.processorStores.set(definition, spec)
+      specs.set(definition, spec)
+    }
+    const node = graph.add(this.#label('process', options), {
+      inputs: [this.#plan.node],
+      stores: [...specs.values()],
+      create: (step) => createProcessor(step, factory, specs),
+    })
+    return new Stream({ ...this.#plan, node, ...NEW_VALUE, ...(!options.keepsKey && NEW_KEY) })
+  }
+
+  #group(label: StepLabel, options: StateOptions): Grouped {
+    const { graph, node, key, value } = partitionByKey(this.#plan, label, options)
+    return new Grouped({ graph, node, key: key ?? serdes.string, value, over: { type: 'stream' } })
+  }
+
+  #joinTable(
+    table: TablePlan,
+    join: { readonly joiner: Joiner; readonly isLeftJoin: boolean },
+    options: StateOptions,
+  ): Stream {
+    const label = this.#label('table-lookup', options)
+    const stream = partitionByKey({ ...this.#plan, key: this.#plan.key ?? table.key }, label, options)
+    const createLookup = table.prepareLookup()
+    const node = stream.graph.add(label, {
+      inputs: [stream.node],
+      reads: [table.node],
+      isJoin: true,
+      create: (step) => joinWithTable(step, createLookup(step), { ...join, lookupKey: (key) => key }),
+    })
+    return new Stream({ ...stream, node, ...NEW_VALUE })
+  }
+
+  #joinGlobal(
+    { store }: GlobalTable,
+    join: { readonly joiner: Joiner; readonly isLeftJoin: boolean },
+    options: GlobalJoinOptions,
+  ): Stream {
+    if (!this.#plan.graph.nodes.some(({ stores }) => stores.includes(store)))
+      throw invalidTopology('The global table belongs to another builder')
+    const create = (step: Step) =>
+      joinWithTable(step, lookUpInStore(store)(step), { ...join, lookupKey: options.lookupKey })
+    return this.#then(this.#label('global-lookup', options), create, NEW_VALUE)
+  }
+
+  #label(kind: string, options: StepOptions | undefined): StepLabel {
+    return this.#plan.graph.label(kind, options)
+  }
+
+  #then(label: StepLabel, create: (step: Step) => Receiver, changes: Partial<StreamPlan> = {}): Stream {
+    const node = this.#plan.graph.add(label, { inputs: [this.#plan.node], create })
+    return new Stream({ ...this.#plan, ...changes, node })
+  }
+}
+
+/** Implements `KTable`. */
+export class Table implements MethodsOf<Dsl.KTable<unknown, unknown>> {
+  readonly plan: TablePlan
+
+  constructor(plan: TablePlan) {
+    this.plan = plan
+  }
+
+  filter(predicate: Mapper<boolean>, options: TableOptions = {}): Table {
+    return new Table(planTableFilter(this.plan, predicate, options))
+  }
+
+  mapValues(mapper: ValueMapper, options?: TableOptions): Table {
+    return this.transformValues(
+      (value, key, record) => (value === null ? null : mapper(value, key, record)),
+      options,
+    )
+  }
+
+  transformValues(mapper: ValueMapper, options: TableOptions = {}): Table {
+    return new Table(planTableMap(this.plan, mapper, options))
+  }
+
+  toStream(options?: StepOptions): Stream {
+    const { graph, key, value } = this.plan
+    const node = graph.add(graph.label('to-stream', options), {
+      inputs: [this.plan.node],
+      create: (step) => step.forward,
+    })
+    return new Stream({ graph, node, key, value, isKeyChanged: false })
+  }
+
+  toChanges(options?: StepOptions): Stream {
+    const { graph } = this.plan
+    this.plan.sendOldValues(true)
+    const node = graph.add(graph.label('to-stream', options), {
+      inputs: [this.plan.node],
+      create: (step) => (key, value, timestampMs, oldValue) =>
+        step.forward(key, { value, oldValue }, timestampMs, null),
+    })
+    return new Stream({ graph, node, key: this.plan.key, value: null, isKeyChanged: false })
+  }
+
+  groupBy(selector: Mapper<Pair>, options: StateOptions = {}): Grouped {
+    const { graph } = this.plan
+    const label = graph.label('group', options)
+    const key = options.key ?? serdes.string
+    const value = internalSerde(options.value)
+    this.plan.sendOldValues(true)
+    const select = graph.add(label, {
+      inputs: [this.plan.node],
+      create: (step) => regroup(step, selector, key),
+    })
+    const { partitionCount } = options
+    const node = graph.addRepartition(label, [select], {
+      key,
+      value: tupleSerde([value, value]),
+      partitionCount,
+    })
+    return new Grouped({ graph, node, key, value: options.value ?? null, over: { type: 'table' } })
+  }
+
+  suppress(options: Options.SuppressOptions): Table {
+    return new Table(planSuppress(this.plan, options))
+  }
+
+  join(other: Table, joiner: Joiner, options: TableOptions = {}): Table {
+    return this.#join(other, { type: 'inner', joiner }, options)
+  }
+
+  leftJoin(other: Table, joiner: Joiner, options: TableOptions = {}): Table {
+    return this.#join(other, { type: 'left', joiner }, options)
+  }
+
+  outerJoin(other: Table, joiner: Joiner, options: TableOptions = {}): Table {
+    return this.#join(other, { type: 'outer', joiner }, options)
+  }
+
+  joinOnForeignKey(other: Table, joiner: Joiner, options: ForeignKeyOptions): Table {
+    return new Table(
+      planForeignKeyJoin({ left: this.plan, right: other.plan, isLeftJoin: false, joiner, options }),
+    )
+  }
+
+  leftJoinOnForeignKey(other: Table, joiner: Joiner, options: ForeignKeyOptions): Table {
+    return new Table(
+      planForeignKeyJoin({ left: this.plan, right: other.plan, isLeftJoin: true, joiner, options }),
+    )
+  }
+
+  #join(
+    other: Table,
+    join: { readonly type: JoinType; readonly joiner: Joiner },
+    options: TableOptions,
+  ): Table {
+    return new Table(planTableJoin([this.plan, other.plan], join, options))
+  }
+}
+
+/** Implements `GroupedStream`, `WindowedStream`, `SessionStream` and `GroupedTable`. */
+class Grouped implements MethodsOf<Dsl.GroupedStream<unknown, unknown>> {
+  readonly #grouping: Grouping
+
+  constructor(grouping: Grouping) {
+    this.#grouping = grouping
+  }
+
+  windowedBy(windows: Windows): Grouped {
+    return new Grouped({ ...this.#grouping, over: windows })
+  }
+
+  count(options: TableOptions = {}): Table {
+    const counter: AnyAggregator = {
+      initial: () => 0,
+      add: (count) => Number(count) + 1,
+      subtract: (count) => Number(count) - 1,
+      merge: (left, right) => Number(left) + Number(right),
+    }
+    return this.aggregate(counter, { value: serdes.long, ...options })
+  }
+
+  reduce(reducer: Joiner | Pick<AnyAggregator, 'add' | 'subtract'>, options: TableOptions = {}): Table {
+    const { add, subtract } = typeof reducer === 'function' ? { add: reducer, subtract: reducer } : reducer
+    const combine: Joiner = (aggregate, value, key) =>
+      aggregate === null ? value : add(aggregate, value, key)
+    const value = internalSerde(options.value, this.#grouping.value)
+    return this.aggregate(
+      { initial: () => null, add: combine, merge: combine, subtract },
+      { ...options, value },
+    )
+  }
+
+  aggregate(aggregator: AnyAggregator, options: TableOptions = {}): Table {
+    return new Table(planAggregation(this.#grouping, aggregator, options))
+  }
+}
+
+function mapKey(mapper: Mapper): (step: Step) => Receiver {
+  return (step) => (key, value, timestampMs) =>
+    step.forward(mapper(key, value, step.at(timestampMs)), value, timestampMs, null)
+}
+
+function observe(action: Mapper<void>): (step: Step) => Receiver {
+  return (step) => (key, value, timestampMs) => {
+    action(key, value, step.at(timestampMs))
+    step.forward(key, value, timestampMs, null)
+  }
+}
+
+/** A row that stays in its group is sent as one record, so that the aggregate has no intermediate value (KIP-904). */
+function regroup(step: Step, selector: Mapper<Pair>, keySerde: Grouping['key']): Receiver {
+  return (key, value, timestampMs, oldValue) => {
+    const select = (row: unknown) => {
+      const [groupKey, groupValue = null] = row === null ? [] : selector(key, row, step.at(timestampMs))
+      const id = groupValue === null ? null : toId(keySerde, groupKey)
+      return id === null ? null : { id, groupKey, groupValue }
+    }
+    const send = (groupKey: unknown, pair: ValuePair) => step.forward(groupKey, pair, timestampMs, null)
+    const added = select(value)
+    const removed = select(oldValue)
+    if (added === null && removed === null)
+      return step.drop({ type: value === null ? 'null-value' : 'null-key' }, { key, value, timestampMs })
+    if (removed !== null && removed.id !== added?.id) send(removed.groupKey, [null, removed.groupValue])
+    if (added !== null)
+      send(added.groupKey, [added.groupValue, removed?.id === added.id ? removed.groupValue : null])
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * A table while the topology is built. As in Kafka Streams, a table has a store only if something needs one, and computes
+ * old values only if a later step asks for them. Both decide which deletions a filter passes on.
+ */
+import { TableWriter } from '../operators/table-writer.ts'
+import type { Serde } from '../serdes/serde.ts'
+import { serdes } from '../serdes/serdes.ts'
+import { type StoreSpec, toId } from '../state/state-store.ts'
+import type { Receiver, Step, StepLabel } from '../task/step.ts'
+import type { StepNode } from '../task/step-node.ts'
+import { type Graph, internalSerde } from './graph.ts'
+import type { TableOptions } from './options.ts'
+
+/** Returns the current row of a key, or null. */
+export type Lookup = (key: unknown) => { readonly value: unknown; readonly timestampMs: number } | null
+
+/** A table in a graph. */
+export interface TablePlan {
+  readonly graph: Graph
+  readonly node: StepNode
+  readonly key: Serde<unknown>
+  /** Null if unknown. */
+  readonly value: Serde<unknown> | null
+  /** For windowed results: how long after its end a window can change. */
+  readonly closeDelayMs: number | null
+  /** Returns false if old values need a store that does not exist, and `mayAddStore` is false. */
+  sendOldValues(mayAddStore: boolean): boolean
+  /** Adds the stores that lookups need. Returns the function that creates the lookup in a task. */
+  prepareLookup(): (step: Step) => Lookup
+}
+
+/** Returns the lookup in a key-value store. */
+export function lookUpInStore(spec: StoreSpec): (step: Step) => Lookup {
+  return (step) => {
+    const store = step.store(spec)
+    return (key) => {
+      const id = toId(spec.key, key)
+      const entry = id === null ? null : store.find(id)
+      return entry === null ? null : { value: store.read(entry), timestampMs: entry.timestampMs }
+    }
+  }
+}
+
+/** Returns the receiver that writes a table's updates to its key-value store and emits them. */
+export function writeToStore(step: Step, writer: TableWriter): Receiver {
+  const { store } = writer
+  return (key, value, timestampMs) => {
+    const id = toId(store.spec.key, key)
+    if (id === null) step.drop({ type: 'null-key' }, { key, value, timestampMs })
+    else writer.put(store.locate(id), { key, value, timestampMs })
+  }
+}
+
+/** Reads the records of a step as the updates of a table. */
+export function planSourceTable(
+  graph: Graph,
+  label: StepLabel,
+  options: {
+    readonly input: StepNode
+    readonly key: Serde<unknown> | null
+    readonly value: Serde<unknown> | null
+    readonly store: string | undefined
+    readonly storeValue: Serde<unknown> | undefined
+  },
+): TablePlan {
+  const key = options.key ?? serdes.string
+  let sendsOldValues = false
+  const node = graph.add(label, {
+    inputs: [options.input],
+    create(step) {
+      const [store] = node.stores
+      if (store !== undefined) return writeToStore(step, new TableWriter(step, { store, sendsOldValues }))
+      return (rowKey, value, timestampMs) => {
+        if (rowKey === null) step.drop({ type: 'null-key' }, { key: rowKey, value, timestampMs })
+        else step.forward(rowKey, value, timestampMs, null)
+      }
+    },
+  })
+  const requireStore = () => {
+    node.stores[0] ??= graph.store({
+      name: options.store ?? label.name,
+      key,
+      value: internalSerde(options.storeValue, options.value),
+    })
+    return node.stores[0]
+  }
+  if (options.store !== undefined) requireStore()
+  return {
+    graph,
+    node,
+    key,
+    value: options.storeValue ?? options.value,
+    closeDelayMs: null,
+    sendOldValues(mayAddStore) {
+      if (!mayAddStore && node.stores.length === 0) return false
+      requireStore()
+      sendsOldValues = true
+      return true
+    },
+    prepareLookup: () => lookUpInStore(requireStore()),
+  }
+}
+
+/** What the receivers of a derived table use. */
+export interface DerivedOutput {
+  readonly step: Step
+  readonly emit: Receiver
+  /** True if `emit` needs the old value. A table with a store reads it from there. */
+  readonly needsOldValue: boolean
+  /** Returns true if the result is known to have no row for the key. */
+  readonly isKnownAbsent: (key: unknown, oldValue: unknown) => boolean
+}
+
+/** Plans a table that is computed from other tables, and that has a store only if the user names one. */
+export function planDerivedTable(
+  label: StepLabel,
+  parents: readonly [TablePlan, ...TablePlan[]],
+  derivation: {
+    readonly options: TableOptions<unknown, unknown>
+    readonly keepsValue?: boolean
+    /** Starts with old values if the parent has them anyway. */
+    readonly prefersOldValues?: boolean
+    readonly create: (output: DerivedOutput) => Receiver | readonly Receiver[]
+    readonly prepareLookup: TablePlan['prepareLookup']
+  },
+): TablePlan {
+  const [parent] = parents
+  const { graph } = parent
+  const { options } = derivation
+  const isJoin = parents.length > 1
+  const key = options.key ?? parent.key
+  const value = options.value ?? (derivation.keepsValue ? parent.value : null)
+  const store =
+    options.store === undefined
+      ? null
+      : graph.store({ name: options.store, key, value: internalSerde(options.value, value) })
+  let sendsOldValues = derivation.prefersOldValues === true && parent.sendOldValues(false)
+  const node = graph.add(label, {
+    inputs: parents.map((table) => table.node),
+    stores: store === null ? [] : [store],
+    isJoin,
+    create(step) {
+      const lookUp = store === null ? null : lookUpInStore(store)(step)
+      return derivation.create({
+        step,
+        emit:
+          store === null
+            ? step.forward
+            : writeToStore(step, new TableWriter(step, { store, sendsOldValues })),
+        needsOldValue: sendsOldValues && store === null,
+        isKnownAbsent: (rowKey, oldValue) =>
+          sendsOldValues && (lookUp === null ? oldValue : lookUp(rowKey)) === null,
+      })
+    },
+  })
+  return {
+    graph,
+    node,
+    key,
+    value,
+    closeDelayMs: parent.closeDelayMs,
+    sendOldValues(mayAddStore) {
+      if (store !== null && !isJoin) sendsOldValues = true
+      else if (parents.every((table) => table.sendOldValues(mayAddStore || isJoin))) sendsOldValues = true
+      return sendsOldValues
+    },
+    prepareLookup: store === null ? derivation.prepareLookup : () => lookUpInStore(store),
+  }
+}

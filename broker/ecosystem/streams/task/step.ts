@@ -1,0 +1,145 @@
+import { AssertionError } from '../../../base/assert.ts'
+import type { DropReason, RecordContext, RecordError, RecordOrigin, Span } from '../records.ts'
+import type { StateStore, StoreSpec } from '../state/state-store.ts'
+import { messageOf, StreamsError } from '../streams-error.ts'
+import type { StepCounts, TaskContext } from './task-context.ts'
+
+/** Receives a record. `oldValue` is the row's previous value if a table was asked to send it, and otherwise null. */
+export type Receiver = (key: unknown, value: unknown, timestampMs: number, oldValue: unknown) => void
+
+/** The name and the span of a step. */
+export interface StepLabel {
+  readonly name: string
+  readonly kind: string
+  readonly span: Span | null
+}
+
+/** A record inside a step. */
+export interface StepRecord {
+  readonly key: unknown
+  readonly value: unknown
+  readonly timestampMs: number
+}
+
+const DROP_TYPES = { deserialize: 'undecodable', process: 'failed', serialize: 'unencodable' } as const
+
+/** One step in one task. It passes records on, and does the counting, tracing and error handling for the operator. */
+export class Step {
+  readonly node: StepLabel
+  readonly context: TaskContext
+  readonly counts: StepCounts
+  /** The receivers of the next steps, in the order of their creation. */
+  readonly children: Receiver[] = []
+  readonly isTraced: boolean
+  /** Set by an operator with a cache. Emits what the cache holds. */
+  flush: (() => void) | null = null
+
+  constructor(node: StepLabel, context: TaskContext) {
+    this.node = node
+    this.context = context
+    this.counts = context.host.counts(node.name)
+    this.isTraced = context.host.trace !== undefined
+  }
+
+  /** Passes a record to all next steps. */
+  readonly forward: Receiver = (key, value, timestampMs, oldValue) => {
+    this.counts.outCount += 1
+    if (this.isTraced) this.trace({ type: 'out' }, { key, value, timestampMs })
+    for (const child of this.children) child(key ?? null, value ?? null, timestampMs, oldValue ?? null)
+  }
+
+  /** Wraps the operator's receiver. */
+  guard(receive: Receiver): Receiver {
+    const { counts, isTraced } = this
+    return (key, value, timestampMs, oldValue) => {
+      counts.inCount += 1
+      if (isTraced) this.trace({ type: 'in' }, { key, value, timestampMs })
+      try {
+        receive(key, value, timestampMs, oldValue)
+      } catch (error) {
+        this.fail({ stage: 'process', error, part: null }, { key, value, timestampMs })
+      }
+    }
+  }
+
+  /** Returns the context for a call of a user's function. */
+  at(timestampMs: number): RecordContext {
+    const { context } = this
+    context.timestampMs = timestampMs
+    context.step = this
+    return context
+  }
+
+  store(spec: StoreSpec): StateStore {
+    return this.context.host.store(spec)
+  }
+
+  drop(reason: DropReason, record: StepRecord): void {
+    const { dropCounts } = this.counts
+    dropCounts[reason.type] = (dropCounts[reason.type] ?? 0) + 1
+    if (this.isTraced) this.trace({ type: 'drop', reason }, record)
+  }
+
+  /** Drops the record if the error handler agrees. @throws StreamsError `record-failed` otherwise. */
+  fail(
+    failure: Pick<RecordError, 'error' | 'part'> & { readonly stage: keyof typeof DROP_TYPES },
+    record: StepRecord,
+  ): void {
+    const { error, stage, part } = failure
+    // A later step has already asked the handler.
+    if (error instanceof AssertionError || (error instanceof StreamsError && error.code === 'record-failed'))
+      throw error
+    if (this.#askHandler(failure) === 'continue') {
+      this.drop({ type: DROP_TYPES[stage], message: messageOf(error) }, record)
+      return
+    }
+    const { topic, partition, offset } = this.context
+    const subject = topic === '' ? 'a timer' : `the record at offset ${offset} of ${topic}-${partition}`
+    throw new StreamsError(
+      'record-failed',
+      `Step ${this.node.name} could not ${stage} ${part === null ? '' : `the ${part} of `}${subject}: ${messageOf(error)}`,
+      { cause: error },
+    )
+  }
+
+  report(error: unknown): void {
+    this.#askHandler({ stage: 'reported', error, part: null })
+    const record = { key: null, value: null, timestampMs: this.context.timestampMs }
+    this.trace({ type: 'error', message: messageOf(error) }, record)
+  }
+
+  trace(
+    event:
+      | { readonly type: 'in' | 'out' }
+      | { readonly type: 'drop'; readonly reason: DropReason }
+      | { readonly type: 'error'; readonly message: string }
+      | { readonly type: 'state'; readonly store: string; readonly oldValue: unknown },
+    { key, value, timestampMs }: StepRecord,
+  ): void {
+    const { name, span } = this.node
+    const { host, streamTimeMs } = this.context
+    host.trace?.({
+      ...event,
+      step: name,
+      span,
+      origin: this.#origin(),
+      key,
+      value,
+      timestampMs,
+      streamTimeMs,
+    })
+  }
+
+  #askHandler(failure: Pick<RecordError, 'stage' | 'error' | 'part'>): 'continue' | 'fail' {
+    const { host, input } = this.context
+    const { name, span } = this.node
+    this.counts.errorCount += 1
+    const details = { step: name, span, origin: this.#origin(), keyBytes: input.key, valueBytes: input.value }
+    return host.onRecordError?.({ ...failure, ...details }) ?? 'fail'
+  }
+
+  #origin(): RecordOrigin {
+    const { topic, partition, offset } = this.context.input
+    return { topic, partition, offset }
+  }
+}

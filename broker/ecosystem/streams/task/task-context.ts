@@ -1,0 +1,92 @@
+import type { DropReason, Header, RecordContext, RecordErrorHandler, TraceHook } from '../records.ts'
+import type { StateStore, StoreSpec } from '../state/state-store.ts'
+import { type InputRecord, NO_HEADERS, NO_INPUT } from './input-record.ts'
+
+/** A topic. The name of an internal topic lacks the application's prefix. */
+export interface TopicRef {
+  readonly name: string
+  readonly isInternal: boolean
+  /** The partition count that the user chose for an internal topic. */
+  readonly partitionCount?: number | undefined
+}
+
+/** The counters of a step, shared by its tasks. */
+export class StepCounts {
+  inCount = 0
+  outCount = 0
+  errorCount = 0
+  readonly dropCounts: Partial<Record<DropReason['type'], number>> = {}
+}
+
+/** A record that a task writes. A null partition leaves the choice to the producer. */
+export interface WrittenRecord {
+  readonly key: Buffer | null
+  readonly value: Buffer | null
+  readonly timestampMs: number
+  readonly headers: readonly Header[]
+  readonly partition: number | null
+}
+
+/** Collects the records for one topic. */
+export interface TopicOutput {
+  readonly partitionCount: number
+  write(record: WrittenRecord): void
+}
+
+/** What a task needs from the runner or the test driver. */
+export interface TaskHost {
+  readonly partition: number
+  readonly isCacheEnabled: boolean
+  readonly trace: TraceHook | undefined
+  readonly onRecordError: RecordErrorHandler | undefined
+  nowMs(): number
+  store(spec: StoreSpec): StateStore
+  output(topic: TopicRef): TopicOutput
+  counts(stepName: string): StepCounts
+}
+
+/** A timer of a processor. */
+export interface Timer {
+  readonly time: 'stream' | 'wall-clock'
+  readonly intervalMs: number
+  readonly run: (timestampMs: number) => void
+  dueMs: number
+}
+
+/** The state that the steps of one task share. Users' functions see it as `RecordContext`. */
+export class TaskContext implements RecordContext {
+  readonly host: TaskHost
+  readonly timers = new Set<Timer>()
+  input: InputRecord = NO_INPUT
+  headers: readonly Header[] = NO_HEADERS
+  timestampMs = -1
+  streamTimeMs = -1
+  /** The step that last handed this context to a function. */
+  step: Pick<RecordContext, 'report'> | null = null
+
+  constructor(host: TaskHost) {
+    this.host = host
+  }
+
+  get topic(): string {
+    return this.input.topic
+  }
+
+  get partition(): number {
+    return this.input.partition
+  }
+
+  get offset(): number {
+    return this.input.offset
+  }
+
+  report(error: unknown): void {
+    this.step?.report(error)
+  }
+
+  /** Makes `input` the current record. */
+  enter(input: InputRecord): void {
+    this.input = input
+    this.headers = input.headers
+  }
+}

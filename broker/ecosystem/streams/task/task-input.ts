@@ -1,0 +1,113 @@
+import { assert } from '../../../base/assert.ts'
+import type { Deserializer } from '../serdes/serde.ts'
+import type { InputRecord } from './input-record.ts'
+import type { Step } from './step.ts'
+import type { SourceSpec } from './step-node.ts'
+import type { TaskContext, TopicRef } from './task-context.ts'
+
+/** A source step, and what it has read from the first record of the queue. */
+interface Source {
+  readonly step: Step
+  readonly spec: SourceSpec
+  key: unknown
+  value: unknown
+  /** -1 if the source has dropped the record. */
+  timestampMs: number
+}
+
+/** The queue of one input partition. It decodes its first record early, because the task orders its inputs by time. */
+export class TaskInput {
+  readonly topic: TopicRef
+  /** The highest timestamp that was processed, or -1. */
+  timeMs = -1
+  readonly #context: TaskContext
+  readonly #sources: Source[] = []
+  #records: InputRecord[] = []
+  #headIndex = 0
+  #headTimestampMs: number | null = null
+
+  constructor(topic: TopicRef, context: TaskContext) {
+    this.topic = topic
+    this.#context = context
+  }
+
+  get size(): number {
+    return this.#records.length - this.#headIndex
+  }
+
+  get head(): InputRecord | undefined {
+    return this.#records[this.#headIndex]
+  }
+
+  get sources(): readonly SourceSpec[] {
+    return this.#sources.map(({ spec }) => spec)
+  }
+
+  addSource(step: Step, spec: SourceSpec): void {
+    this.#sources.push({ step, spec, key: null, value: null, timestampMs: -1 })
+  }
+
+  /** Appends records. The queue can keep the array. */
+  add(records: InputRecord[]): void {
+    this.#records = this.size === 0 ? records : this.#records.slice(this.#headIndex).concat(records)
+    this.#headIndex = 0
+  }
+
+  /** Returns the time of the first record, or -1 if the sources drop it. */
+  headTimestampMs(): number {
+    if (this.#headTimestampMs !== null) return this.#headTimestampMs
+    const record = this.head
+    assert(record !== undefined, 'the queue has a record')
+    this.#context.enter(record)
+    let timestampMs = -1
+    for (const source of this.#sources) {
+      decode(source, record)
+      if (timestampMs < 0) timestampMs = source.timestampMs
+    }
+    this.#headTimestampMs = timestampMs
+    return timestampMs
+  }
+
+  processHead(): void {
+    const timestampMs = this.headTimestampMs()
+    const record = this.head
+    assert(record !== undefined, 'the queue has a record')
+    const context = this.#context
+    if (timestampMs > this.timeMs) this.timeMs = timestampMs
+    if (timestampMs > context.streamTimeMs) context.streamTimeMs = timestampMs
+    this.#headTimestampMs = null
+    this.#headIndex += 1
+    if (this.size === 0) this.add([])
+    context.enter(record)
+    for (const source of this.#sources)
+      if (source.timestampMs >= 0) source.step.forward(source.key, source.value, source.timestampMs, null)
+  }
+}
+
+function decode(source: Source, record: InputRecord): void {
+  const { step, spec } = source
+  let part: 'key' | 'value' | null = 'key'
+  step.counts.inCount += 1
+  source.key = null
+  source.value = null
+  source.timestampMs = -1
+  try {
+    source.key = deserialize(spec.key, record.key)
+    part = 'value'
+    source.value = deserialize(spec.value, record.value)
+    part = null
+    const timestampMs =
+      spec.timestamp === undefined
+        ? record.timestampMs
+        : spec.timestamp(source.key, source.value, step.at(record.timestampMs))
+    if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) source.timestampMs = timestampMs
+    else step.drop({ type: 'invalid-timestamp' }, { ...source, timestampMs })
+  } catch (error) {
+    const stage = part === null ? 'process' : 'deserialize'
+    step.fail({ stage, error, part }, { ...source, timestampMs: record.timestampMs })
+  }
+}
+
+function deserialize(deserializer: Deserializer<unknown>, bytes: Buffer | null): unknown {
+  return bytes === null ? null : (deserializer.deserialize(bytes) ?? null)
+}
