@@ -1,15 +1,6 @@
 /** The errors of connectors, converters and transforms. Their names follow those of Kafka Connect's exceptions. */
 import { describeError } from '../../base/logger.ts'
-
-/** A task cannot go on until its user changes something. */
-export class ConnectError extends Error {
-  override name = 'ConnectException'
-}
-
-/** One record cannot be converted or transformed. `errors.tolerance=all` skips it. */
-export class DataError extends ConnectError {
-  override name = 'DataException'
-}
+import { ConnectError } from '../../serde/connect/data-error.ts'
 
 /** The cause can end by itself, like a server that is down. The task starts again at its committed offsets. */
 export class RetriableError extends ConnectError {

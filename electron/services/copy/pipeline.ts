@@ -1,10 +1,10 @@
 /** Filters and transforms records, and converts them for a target. A plan and a run use the same pipeline. */
 import { KafkaError } from '#broker'
+import { TimeLimitError, TimeLimiter } from '#broker/base/time-limit'
 import type { CopySpec } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { TimeLimitError, TimeLimiter } from '../shared/runtime/time-limit.ts'
 import type { PayloadReader } from './payload-reader.ts'
 import { BadRecordError, LoadNeeded, PARTS, type SourceRecord } from './source-record.ts'
 import { compileRule, type RuleSettings, type RuleStep } from './transform/compile-rule.ts'

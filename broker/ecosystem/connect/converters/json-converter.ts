@@ -1,11 +1,11 @@
 /** Kafka's JsonConverter, with and without the envelope of `schema` and `payload`. */
 import { isUtf8 } from 'node:buffer'
 import { describeError } from '../../../base/logger.ts'
+import { DataError } from '../../../serde/connect/data-error.ts'
+import { readJsonSchema, readJsonValue, readSchemalessJson } from '../../../serde/connect/read-json.ts'
+import { cacheBySchema, type Data, NULL_DATA, type Schema } from '../../../serde/connect/schema.ts'
+import { createJsonWriter, writeJsonSchema } from '../../../serde/connect/write-json.ts'
 import { getJsonProperty, type JsonNode, parseJsonNode } from '../../../serde/json-node.ts'
-import { readJsonSchema, readJsonValue, readSchemalessJson } from '../data/read-json.ts'
-import { cacheBySchema, type Data, NULL_DATA, type Schema } from '../data/schema.ts'
-import { createJsonWriter, writeJsonSchema } from '../data/write-json.ts'
-import { DataError } from '../errors.ts'
 import type { ConverterPlugin } from '../plugin.ts'
 import { refused, withoutEffect } from '../settings.ts'
 

@@ -1,7 +1,8 @@
 /** The converters for strings, bytes, numbers and headers. */
 import { isUtf8 } from 'node:buffer'
 import { readInt64, writeInt64 } from '../../../base/int64.ts'
-import { formatJavaText } from '../data/java-text.ts'
+import { DataError } from '../../../serde/connect/data-error.ts'
+import { formatJavaText } from '../../../serde/connect/java-text.ts'
 import {
   isArray,
   isMap,
@@ -12,9 +13,8 @@ import {
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../data/schema.ts'
-import { writeReadableJson } from '../data/write-json.ts'
-import { DataError } from '../errors.ts'
+} from '../../../serde/connect/schema.ts'
+import { writeReadableJson } from '../../../serde/connect/write-json.ts'
 import type { Converter, ConverterPlugin } from '../plugin.ts'
 
 const OPTIONAL_BYTES_SCHEMA: Schema = { type: 'bytes', optional: true }

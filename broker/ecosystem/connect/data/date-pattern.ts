@@ -1,5 +1,6 @@
 /** Formats and parses times with the patterns of Java's SimpleDateFormat, in UTC and in English. */
-import { ConfigError, DataError } from '../errors.ts'
+import { DataError } from '../../../serde/connect/data-error.ts'
+import { ConfigError } from '../errors.ts'
 
 const MONTHS = 'January February March April May June July August September October November December'.split(
   ' ',

@@ -1,8 +1,8 @@
 /** One connector with one config and target state. A change of either replaces this object. */
 import type { Network } from '../../../base/network.ts'
 import type { KafkaClient } from '../../../client/index.ts'
+import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { commonSettingsFor } from '../common-settings.ts'
-import { ConnectError } from '../errors.ts'
 import { CONNECT_VERSION } from '../find-plugin.ts'
 import { type Config, Settings } from '../settings.ts'
 import { findConnector } from '../tasks/pipeline.ts'

@@ -6,7 +6,8 @@ import {
   type HttpEndpoint,
   type HttpResponse,
 } from '../../../http/http-client.ts'
-import { ConfigError, ConnectError, RetriableError } from '../errors.ts'
+import { ConnectError } from '../../../serde/connect/data-error.ts'
+import { ConfigError, RetriableError } from '../errors.ts'
 import type { PluginContext } from '../plugin.ts'
 
 const REQUEST_TIMEOUT_MS = 60_000

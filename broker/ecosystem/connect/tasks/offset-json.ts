@@ -1,8 +1,8 @@
 /** Source partitions and offsets as the JSON of the offsets topic. */
 import { toInt64 } from '../../../base/int64.ts'
+import { DataError } from '../../../serde/connect/data-error.ts'
+import { writeReadableJson } from '../../../serde/connect/write-json.ts'
 import type { JsonNode } from '../../../serde/json-node.ts'
-import { writeReadableJson } from '../data/write-json.ts'
-import { DataError } from '../errors.ts'
 import type { OffsetFields } from '../plugin.ts'
 
 /** Keeps the order of the fields. */

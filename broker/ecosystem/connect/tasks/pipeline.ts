@@ -1,8 +1,9 @@
 /** The converters and transforms of a connector. */
 import type { BatchRecord } from '../../../client/index.ts'
+import { ConnectError } from '../../../serde/connect/data-error.ts'
+import { type Data, NULL_DATA } from '../../../serde/connect/schema.ts'
 import { commonSettingsFor } from '../common-settings.ts'
-import { type Data, NULL_DATA } from '../data/schema.ts'
-import { ConfigError, ConnectError } from '../errors.ts'
+import { ConfigError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
 import type {
   ConnectorPlugin,

@@ -1,8 +1,9 @@
 /** What the loops of source and sink tasks share. */
 import { describeError } from '../../../base/logger.ts'
 import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
+import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
-import { ConnectError, RetriableError } from '../errors.ts'
+import { RetriableError } from '../errors.ts'
 import type { PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'
 import { type Pipeline, RecordError } from './pipeline.ts'

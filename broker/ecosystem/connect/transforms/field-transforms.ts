@@ -1,4 +1,6 @@
 /** The transforms that add, remove, rename and move fields. */
+
+import { DataError } from '../../../serde/connect/data-error.ts'
 import {
   cacheBySchema,
   type Data,
@@ -10,8 +12,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../data/schema.ts'
-import { ConfigError, DataError } from '../errors.ts'
+} from '../../../serde/connect/schema.ts'
+import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, TransformPlugin } from '../plugin.ts'
 import type { Settings } from '../settings.ts'
 import {

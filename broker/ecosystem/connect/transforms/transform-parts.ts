@@ -1,4 +1,6 @@
 /** What the transforms share. They follow the classes in `org.apache.kafka.connect.transforms`. */
+
+import { DataError } from '../../../serde/connect/data-error.ts'
 import {
   type Data,
   type Field,
@@ -8,8 +10,8 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../data/schema.ts'
-import { ConfigError, DataError } from '../errors.ts'
+} from '../../../serde/connect/schema.ts'
+import { ConfigError } from '../errors.ts'
 import type { ConnectRecord, TransformPlugin } from '../plugin.ts'
 import type { SettingDefinition, Settings } from '../settings.ts'
 

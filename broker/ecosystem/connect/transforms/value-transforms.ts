@@ -1,9 +1,9 @@
 /** The transforms that change the values of fields: Cast, MaskField and TimestampConverter. */
 import { type Int64, toInt64 } from '../../../base/int64.ts'
-import { checkTimeRange, compileDatePattern } from '../data/date-pattern.ts'
-import { Decimal } from '../data/decimal.ts'
-import { formatJavaFloat, formatJavaText, toTimeMs } from '../data/java-text.ts'
-import { parseInteger } from '../data/read-json.ts'
+import { DataError } from '../../../serde/connect/data-error.ts'
+import { Decimal } from '../../../serde/connect/decimal.ts'
+import { formatJavaFloat, formatJavaText, toTimeMs } from '../../../serde/connect/java-text.ts'
+import { parseInteger } from '../../../serde/connect/read-json.ts'
 import {
   cacheBySchema,
   type Data,
@@ -15,8 +15,9 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../data/schema.ts'
-import { ConfigError, DataError } from '../errors.ts'
+} from '../../../serde/connect/schema.ts'
+import { checkTimeRange, compileDatePattern } from '../data/date-pattern.ts'
+import { ConfigError } from '../errors.ts'
 import type { TransformPlugin } from '../plugin.ts'
 import {
   deriveSchema,

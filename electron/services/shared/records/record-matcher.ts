@@ -3,9 +3,9 @@
  * slowest.
  */
 import type { RecordView } from '#broker'
+import { TimeLimitError, TimeLimiter } from '#broker/base/time-limit'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
-import { TimeLimitError, TimeLimiter } from '../runtime/time-limit.ts'
 import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
 

@@ -1,4 +1,6 @@
 /** Debezium's ExtractNewRecordState: replaces a change event with its row. */
+
+import { DataError } from '../../../../serde/connect/data-error.ts'
 import {
   cacheBySchema,
   type Data,
@@ -6,8 +8,7 @@ import {
   OPTIONAL_STRING_SCHEMA,
   Struct,
   type StructSchema,
-} from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
+} from '../../../../serde/connect/schema.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, type Settings } from '../../settings.ts'
 import {

@@ -1,9 +1,16 @@
 /** Debezium's outbox EventRouter: turns each inserted row of an outbox table into the message that it describes. */
 import { CONNECT_TIME_TYPES } from '../../../../serde/connect/connect-types.ts'
+import { DataError } from '../../../../serde/connect/data-error.ts'
+import { readSchemalessJson } from '../../../../serde/connect/read-json.ts'
+import {
+  cacheBySchema,
+  type Data,
+  NULL_DATA,
+  Struct,
+  type StructSchema,
+} from '../../../../serde/connect/schema.ts'
 import { parseJsonNode } from '../../../../serde/json-node.ts'
-import { readSchemalessJson } from '../../data/read-json.ts'
-import { cacheBySchema, type Data, NULL_DATA, Struct, type StructSchema } from '../../data/schema.ts'
-import { ConfigError, DataError } from '../../errors.ts'
+import { ConfigError } from '../../errors.ts'
 import type { TransformPlugin } from '../../plugin.ts'
 import { refused, withoutEffect } from '../../settings.ts'
 import { expandReplacement } from '../../transforms/record-transforms.ts'

@@ -1,4 +1,6 @@
 /** Turns the records of a JDBC sink into the changes of rows. */
+
+import { DataError } from '../../../../serde/connect/data-error.ts'
 import {
   type Data,
   type Field,
@@ -7,8 +9,7 @@ import {
   STRING_SCHEMA,
   Struct,
   type Value,
-} from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
+} from '../../../../serde/connect/schema.ts'
 import type { SinkRecord } from '../../plugin.ts'
 import { UNAVAILABLE_VALUE } from '../debezium/capture-settings.ts'
 

@@ -5,12 +5,12 @@ import {
   readDecimalParameters,
   VARIABLE_DECIMAL_NAME,
 } from '../../../../serde/connect/connect-types.ts'
+import { DataError } from '../../../../serde/connect/data-error.ts'
+import { Decimal } from '../../../../serde/connect/decimal.ts'
+import { parseInteger } from '../../../../serde/connect/read-json.ts'
+import { isArray, LOGICAL_NAMES, type Schema, Struct, type Value } from '../../../../serde/connect/schema.ts'
+import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
 import { shortestFloat } from '../../../../serde/shortest-float.ts'
-import { Decimal } from '../../data/decimal.ts'
-import { parseInteger } from '../../data/read-json.ts'
-import { isArray, LOGICAL_NAMES, type Schema, Struct, type Value } from '../../data/schema.ts'
-import { writeReadableJson } from '../../data/write-json.ts'
-import { DataError } from '../../errors.ts'
 import type { Column, ColumnKind, Database, SqlValue } from './database.ts'
 
 /** Debezium writes an infinite timestamp as a number near the limits of int64. */

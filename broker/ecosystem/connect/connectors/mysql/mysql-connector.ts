@@ -1,5 +1,6 @@
 /** Change capture from MySQL and MariaDB, with the settings and events of Debezium. */
-import { ConfigError, ConnectError } from '../../errors.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConfigError } from '../../errors.ts'
 import type { Finding, PluginContext, SourcePlugin } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { captureSettings, checkCaptureSettings, createNameFilter } from '../debezium/capture-settings.ts'

@@ -1,8 +1,8 @@
 /** Maps the column types of MySQL and MariaDB to Debezium's. Values come from a query or from the binary log. */
 import { parseTime } from '../../../../serde/avro/logical-time.ts'
-import { parseInteger } from '../../data/read-json.ts'
-import type { PrimitiveType, Schema, Value } from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
+import { DataError } from '../../../../serde/connect/data-error.ts'
+import { parseInteger } from '../../../../serde/connect/read-json.ts'
+import type { PrimitiveType, Schema, Value } from '../../../../serde/connect/schema.ts'
 import type { Settings } from '../../settings.ts'
 import { binaryType, type ColumnType, decimalType, semanticSchema } from '../debezium/column-types.ts'
 

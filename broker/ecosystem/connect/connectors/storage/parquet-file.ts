@@ -4,6 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
 import { CONNECT_TIME_TYPES, readDecimalParameters } from '../../../../serde/connect/connect-types.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
 import {
   isArray,
   isMap,
@@ -12,8 +13,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../data/schema.ts'
-import { ConnectError } from '../../errors.ts'
+} from '../../../../serde/connect/schema.ts'
 import { toColumn, toSqlValue } from '../jdbc/sql-values.ts'
 import { quoteIdentifier } from '../postgres/postgres-client.ts'
 

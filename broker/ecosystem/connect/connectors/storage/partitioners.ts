@@ -1,8 +1,10 @@
 /** Chooses the folder of a record within its topic. */
+
+import { DataError } from '../../../../serde/connect/data-error.ts'
+import { formatJavaText, toTimeMs } from '../../../../serde/connect/java-text.ts'
+import { type Data, findField, isMap, Struct } from '../../../../serde/connect/schema.ts'
 import { compileDatePattern } from '../../data/date-pattern.ts'
-import { formatJavaText, toTimeMs } from '../../data/java-text.ts'
-import { type Data, findField, isMap, Struct } from '../../data/schema.ts'
-import { ConfigError, DataError } from '../../errors.ts'
+import { ConfigError } from '../../errors.ts'
 import type { PluginContext, SinkRecord } from '../../plugin.ts'
 import type { SettingDefinition, Settings } from '../../settings.ts'
 

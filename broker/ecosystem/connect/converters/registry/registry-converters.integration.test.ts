@@ -1,11 +1,17 @@
 import avro from 'avsc'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { systemRuntime } from '../../../../index.ts'
+import { Decimal } from '../../../../serde/connect/decimal.ts'
+import {
+  LOGICAL_NAMES,
+  type Schema,
+  Struct,
+  type StructSchema,
+  type Value,
+} from '../../../../serde/connect/schema.ts'
+import { writeReadableJson } from '../../../../serde/connect/write-json.ts'
 import { openSchemaCodec } from '../../../../serde/open-schema-codec.ts'
 import { withSchemaFrame } from '../../../../serde/schema-frame.ts'
-import { Decimal } from '../../data/decimal.ts'
-import { LOGICAL_NAMES, type Schema, Struct, type StructSchema, type Value } from '../../data/schema.ts'
-import { writeReadableJson } from '../../data/write-json.ts'
 import { Settings } from '../../settings.ts'
 import { createPluginContext } from '../../tasks/run-job.ts'
 import { type ConnectFixture, callConnect, openConnectFixture } from '../../testing/connect-fixture.ts'

@@ -1,15 +1,16 @@
 /** The converters for Avro, Protobuf and JSON Schema, which keep their schemas in a registry. */
 import { describeError } from '../../../../base/logger.ts'
 import type { HttpEndpoint } from '../../../../http/http-client.ts'
+import { ConnectError, DataError } from '../../../../serde/connect/data-error.ts'
+import { type Data, NULL_DATA, type Schema, type Value } from '../../../../serde/connect/schema.ts'
+import type { SchemaFormat } from '../../../../serde/connect/schema-format.ts'
 import type { SchemaText } from '../../../../serde/schema-codec.ts'
 import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../../serde/schema-frame.ts'
 import type { ReferencedSchema, SchemaType } from '../../../../serde/schema-source.ts'
-import { type Data, NULL_DATA, type Schema, type Value } from '../../data/schema.ts'
-import { ConfigError, ConnectError, DataError } from '../../errors.ts'
+import { ConfigError } from '../../errors.ts'
 import type { Converter, ConverterPlugin, PluginContext } from '../../plugin.ts'
 import { refused, type SettingDefinition, type Settings, withoutEffect } from '../../settings.ts'
 import { HttpService, toEndpoint } from '../../system/http-service.ts'
-import type { SchemaFormat } from './schema-format.ts'
 
 /** Each cache is emptied when it has this many entries. */
 const MAX_CACHED_SCHEMAS = 1_000
@@ -53,16 +54,20 @@ const SETTINGS: readonly SettingDefinition[] = [
 
 /** The formats are loaded at first use, because their libraries are large. */
 const FORMATS: readonly (readonly [string, SchemaType, () => Promise<SchemaFormat>])[] = [
-  ['avro.AvroConverter', 'AVRO', async () => (await import('./avro-format.ts')).avroFormat],
+  [
+    'avro.AvroConverter',
+    'AVRO',
+    async () => (await import('../../../../serde/connect/avro-format.ts')).avroFormat,
+  ],
   [
     'protobuf.ProtobufConverter',
     'PROTOBUF',
-    async () => (await import('./protobuf-format.ts')).protobufFormat,
+    async () => (await import('../../../../serde/connect/protobuf-format.ts')).protobufFormat,
   ],
   [
     'json.JsonSchemaConverter',
     'JSON',
-    async () => (await import('./json-schema-format.ts')).jsonSchemaFormat,
+    async () => (await import('../../../../serde/connect/json-schema-format.ts')).jsonSchemaFormat,
   ],
 ]
 

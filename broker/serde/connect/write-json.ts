@@ -1,5 +1,5 @@
 /** Writes values and schemas as the JSON text of Kafka's JsonConverter, character for character. */
-import { DataError } from '../errors.ts'
+import { DataError } from './data-error.ts'
 import { Decimal } from './decimal.ts'
 import { formatJavaFloat } from './java-text.ts'
 import {

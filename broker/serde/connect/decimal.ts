@@ -1,4 +1,4 @@
-import { DataError } from '../errors.ts'
+import { DataError } from './data-error.ts'
 
 /** Limits the zeros that an exponent adds. PostgreSQL's largest number has 131,072 digits before the point. */
 const MAX_SCALE = 200_000

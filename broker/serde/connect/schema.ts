@@ -1,6 +1,6 @@
 /** Connect's data model. Schemas are immutable, so converters and transforms cache their work by identity. */
-import { DECIMAL_NAME } from '../../../serde/connect/connect-types.ts'
-import { DataError } from '../errors.ts'
+import { DECIMAL_NAME } from './connect-types.ts'
+import { DataError } from './data-error.ts'
 import type { Decimal } from './decimal.ts'
 
 /** The types without parts. */

@@ -1,8 +1,10 @@
 /** Writes Connect's structs as Protobuf messages. Fields are numbered in their order. */
 import protobuf from 'protobufjs'
-import { encodeMessageIndexes } from '../../../../serde/protobuf/message-indexes.ts'
-import { parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
-import { Decimal } from '../../data/decimal.ts'
+import { encodeMessageIndexes } from '../protobuf/message-indexes.ts'
+import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
+import { DataError } from './data-error.ts'
+import { Decimal } from './decimal.ts'
+import { createProtobufReader } from './protobuf-reader.ts'
 import {
   isArray,
   isMap,
@@ -11,9 +13,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
-import { createProtobufReader } from './protobuf-reader.ts'
+} from './schema.ts'
 import { checkFieldName, refuseValue, type SchemaFormat, toTypeName } from './schema-format.ts'
 
 const DAY_MS = 86_400_000

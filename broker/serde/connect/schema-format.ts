@@ -1,6 +1,6 @@
-import type { SchemaText } from '../../../../serde/schema-codec.ts'
-import type { Data, Schema, Value } from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
+import type { SchemaText } from '../schema-codec.ts'
+import { DataError } from './data-error.ts'
+import type { Data, Schema, Value } from './schema.ts'
 
 /** Maps Connect's data to one of the registry's schema types, and back. All functions throw DataError. */
 export interface SchemaFormat {

@@ -1,8 +1,9 @@
 /** Reads Avro as Connect's data. It walks the JSON of the schema, because the parsed model has no `connect.*` properties. */
-import { parseAvroSchema, toAvroJson } from '../../../../serde/avro/avro-codec.ts'
-import { AvroCursor } from '../../../../serde/avro/avro-cursor.ts'
-import type { SchemaText } from '../../../../serde/schema-codec.ts'
-import { Decimal } from '../../data/decimal.ts'
+import { parseAvroSchema, toAvroJson } from '../avro/avro-codec.ts'
+import { AvroCursor } from '../avro/avro-cursor.ts'
+import type { SchemaText } from '../schema-codec.ts'
+import { DataError } from './data-error.ts'
+import { Decimal } from './decimal.ts'
 import {
   type Data,
   LOGICAL_NAMES,
@@ -11,8 +12,7 @@ import {
   Struct,
   type StructSchema,
   type Value,
-} from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
+} from './schema.ts'
 
 /** A map whose keys are not strings is an array of these records. */
 export const MAP_ENTRY_NAME = 'io.confluent.connect.avro.MapEntry'

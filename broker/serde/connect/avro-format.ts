@@ -1,11 +1,11 @@
 /** Writes Connect's data as Avro. The properties `connect.*` keep what Avro's types cannot say. */
-import { AvroWriter } from '../../../../serde/avro/avro-writer.ts'
-import { Decimal } from '../../data/decimal.ts'
-import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from '../../data/schema.ts'
-import { writeJsonSchema } from '../../data/write-json.ts'
-import { DataError } from '../../errors.ts'
+import { AvroWriter } from '../avro/avro-writer.ts'
 import { createAvroReader, MAP_ENTRY_NAME } from './avro-reader.ts'
+import { DataError } from './data-error.ts'
+import { Decimal } from './decimal.ts'
+import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from './schema.ts'
 import { checkFieldName, refuseValue, type SchemaFormat, toTypeName } from './schema-format.ts'
+import { writeJsonSchema } from './write-json.ts'
 
 const DEFAULT_NAME = 'io.confluent.connect.avro.ConnectDefault'
 /** Avro requires a precision, and Connect's decimals need not have one. */

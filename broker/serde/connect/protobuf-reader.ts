@@ -1,19 +1,12 @@
 /** Reads Protobuf messages as Connect's structs. */
 import protobuf from 'protobufjs'
-import { toInt64 } from '../../../../base/int64.ts'
-import { readMessageType } from '../../../../serde/protobuf/message-indexes.ts'
-import { parseProtoFile } from '../../../../serde/protobuf/parse-protobuf.ts'
-import type { SchemaText } from '../../../../serde/schema-codec.ts'
-import { Decimal } from '../../data/decimal.ts'
-import {
-  type Data,
-  LOGICAL_NAMES,
-  type Schema,
-  Struct,
-  type StructSchema,
-  type Value,
-} from '../../data/schema.ts'
-import { DataError } from '../../errors.ts'
+import { toInt64 } from '../../base/int64.ts'
+import { readMessageType } from '../protobuf/message-indexes.ts'
+import { parseProtoFile } from '../protobuf/parse-protobuf.ts'
+import type { SchemaText } from '../schema-codec.ts'
+import { DataError } from './data-error.ts'
+import { Decimal } from './decimal.ts'
+import { type Data, LOGICAL_NAMES, type Schema, Struct, type StructSchema, type Value } from './schema.ts'
 
 const DAY_MS = 86_400_000
 

@@ -1,10 +1,10 @@
 /** Connect's data as JSON with a JSON Schema. The properties `connect.*` keep what JSON's types cannot say. */
-import { parseJsonNode } from '../../../../serde/json-node.ts'
-import { readJsonValue, readSchemalessJson } from '../../data/read-json.ts'
-import { type Field, LOGICAL_NAMES, type PrimitiveType, type Schema } from '../../data/schema.ts'
-import { writeReadableJson } from '../../data/write-json.ts'
-import { DataError } from '../../errors.ts'
+import { parseJsonNode } from '../json-node.ts'
+import { DataError } from './data-error.ts'
+import { readJsonValue, readSchemalessJson } from './read-json.ts'
+import { type Field, LOGICAL_NAMES, type PrimitiveType, type Schema } from './schema.ts'
 import type { SchemaFormat } from './schema-format.ts'
+import { writeReadableJson } from './write-json.ts'
 
 /** Also ends a schema that contains itself. */
 const MAX_DEPTH = 32

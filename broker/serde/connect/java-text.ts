@@ -1,5 +1,5 @@
 /** Formats values as Java's `toString` does. StringConverter, the file sink and several transforms produce this text. */
-import { shortestFloat } from '../../../serde/shortest-float.ts'
+import { shortestFloat } from '../shortest-float.ts'
 import { isArray, isMap, LOGICAL_NAMES, type Schema, Struct, type Value } from './schema.ts'
 
 const DAY_MS = 86_400_000
