@@ -188,7 +188,12 @@ function compileType(schema: Schema): Write {
   }
 }
 
-function writeBlock<Item>(writer: AvroWriter, items: readonly Item[], write: (item: Item) => void): void {
+/** Writes the items of an array or map. */
+export function writeBlock<Item>(
+  writer: AvroWriter,
+  items: readonly Item[],
+  write: (item: Item) => void,
+): void {
   if (items.length > 0) writer.writeLong(items.length)
   for (const item of items) write(item)
   writer.writeLong(0)

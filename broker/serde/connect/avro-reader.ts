@@ -78,11 +78,16 @@ const PRIMITIVES = new Map<string, readonly [PrimitiveType, Reader['read']]>([
 ])
 
 /** @throws InvalidSchemaError, or DataError for a recursive schema. */
-export function createAvroReader(text: SchemaText): (payload: Buffer) => Data {
+export function compileAvroSchema(text: SchemaText): Reader {
   parseAvroSchema(text) // also limits the depth
   const scope: Scope = { namespace: '', types: new Map() }
   for (const reference of text.references) compile(JSON.parse(toAvroJson(reference.text)), scope)
-  const { schema, read } = compile(JSON.parse(toAvroJson(text.text)), scope)
+  return compile(JSON.parse(toAvroJson(text.text)), scope)
+}
+
+/** Returns the reader of whole payloads. Throws like `compileAvroSchema`. */
+export function createAvroReader(text: SchemaText): (payload: Buffer) => Data {
+  const { schema, read } = compileAvroSchema(text)
   // As in Confluent's serializer, bytes at the top have no length.
   if (schema.type === 'bytes' && schema.name === undefined && /^\s*"bytes"\s*$/.test(text.text))
     return (payload) => ({ schema, value: Buffer.from(payload) })

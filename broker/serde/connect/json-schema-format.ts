@@ -51,13 +51,18 @@ export const jsonSchemaFormat: SchemaFormat = {
     write: (value) => Buffer.from(writeReadableJson(schema, value)),
   }),
   createReader: ({ text }) => {
-    const root = JSON.parse(text)
-    const schema = toSchema(root, { root, depth: 0, budget: { parts: MAX_PARTS } })
+    const schema = parseJsonSchema(text)
     return (payload) => {
       const node = parseJsonNode(payload.toString(), { allowsDuplicateKeys: true })
       return { schema, value: schema === null ? readSchemalessJson(node) : readJsonValue(schema, node) }
     }
   },
+}
+
+/** Returns null if Connect has no schema for this JSON Schema. */
+export function parseJsonSchema(text: string): Schema | null {
+  const root = JSON.parse(text)
+  return toSchema(root, { root, depth: 0, budget: { parts: MAX_PARTS } })
 }
 
 function toJsonSchema(schema: Schema): JsonSchema {

@@ -100,7 +100,7 @@ function toMessage(name: string, { fields }: StructSchema, imports: Set<string>)
 }
 
 /** Returns what protobufjs accepts in `fromObject`. */
-function toObject(schema: Schema, value: Value): unknown {
+export function toObject(schema: Schema, value: Value): unknown {
   if (value === null)
     throw new DataError('Protobuf cannot hold a null in an array or map, or in a required field.')
   if (schema.type === 'array')

@@ -28,7 +28,7 @@ export function createProtobufReader({ text, references }: SchemaText): (payload
 }
 
 /** `readers` has null for a message whose fields are being read. */
-function compileMessage(type: protobuf.Type, readers: Map<protobuf.Type, Reader | null>): Reader {
+export function compileMessage(type: protobuf.Type, readers: Map<protobuf.Type, Reader | null>): Reader {
   const known = readers.get(type)
   if (known === null)
     throw new DataError(`The message ${type.name} contains itself, which Loupe's Connect does not support.`)
@@ -123,16 +123,24 @@ function compileKnownMessage(
     case 'confluent.type.Decimal': {
       const read = (message: unknown) =>
         Decimal.fromBytes(Buffer.from(Object(get(message, 'value'))), Number(get(message, 'scale')))
-      const [, before, after] =
-        /"value":"(-?\d+)","key":"scale"|"key":"scale","value":"(-?\d+)"/.exec(
-          JSON.stringify(field.parsedOptions ?? null),
-        ) ?? []
-      const scale = before ?? after
+      const [scale, precision] = ['scale', 'precision'].map((key) => {
+        const pattern = new RegExp(`"value":"(-?\\d+)","key":"${key}"|"key":"${key}","value":"(-?\\d+)"`)
+        const [, before, after] = pattern.exec(JSON.stringify(field.parsedOptions ?? null)) ?? []
+        return before ?? after
+      })
       // Without a declared scale, only a string holds every value.
       if (scale === undefined)
         return { schema: { type: 'string' }, read: (message) => read(message).toString() }
       return {
-        schema: { type: 'bytes', name: LOGICAL_NAMES.decimal, version: 1, parameters: { scale } },
+        schema: {
+          type: 'bytes',
+          name: LOGICAL_NAMES.decimal,
+          version: 1,
+          parameters: {
+            scale,
+            ...(precision === undefined ? {} : { 'connect.decimal.precision': precision }),
+          },
+        },
         read: (message) => read(message).withScale(Number(scale)),
       }
     }

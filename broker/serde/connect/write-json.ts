@@ -155,12 +155,13 @@ function writeMap(
   return write.isObject ? `{${entries.join(',')}}` : `[${entries.join(',')}]`
 }
 
-function writeFloat(value: number, isFloat32: boolean): string {
+/** Writes a number as Java does. NaN and the infinities are strings. */
+export function writeFloat(value: number, isFloat32: boolean): string {
   return Number.isFinite(value) ? formatJavaFloat(value, isFloat32) : `"${value}"`
 }
 
 /** Jackson escapes surrogates, and writes hex digits in capitals. Keys are compared as bytes, so this must match. */
-function quote(text: string): string {
+export function quote(text: string): string {
   if (!NEEDS_ESCAPE.test(text)) return `"${text}"`
   return JSON.stringify(text).replace(/\\\\|\\u([\da-f]{4})|[\ud800-\udfff]/g, (match, digits?: string) =>
     match === '\\\\' ? match : `\\u${(digits ?? match.charCodeAt(0).toString(16)).toUpperCase()}`,

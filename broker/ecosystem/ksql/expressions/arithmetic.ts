@@ -1,0 +1,149 @@
+/** The operators + - * / %. Integers wrap on overflow, and decimals are never rounded. */
+import { addInt64, type Int64, subtractInt64, toInt64 } from '../../../base/int64.ts'
+import type { ExpressionOf } from '../language/ast.ts'
+import { widenNumbers } from '../types/cast.ts'
+import { type Digits, digitsOf, powerOfTen } from '../types/decimal.ts'
+import { KsqlError, type Span } from '../types/ksql-error.ts'
+import { decimalOf, formatType, isNumeric, type SqlType, type SqlValue, STRING } from '../types/sql-type.ts'
+import { untyped } from '../types/value-parts.ts'
+import { convertTerm, NULL_OPERAND, type Term } from './term.ts'
+
+type Operator = ExpressionOf<'arithmetic'>['operator']
+type Operations<Value> = Readonly<Record<Operator, (left: Value, right: Value) => Value>>
+
+const INTEGER_OPERATIONS: Operations<number> = {
+  '+': (left, right) => (left + right) | 0,
+  '-': (left, right) => (left - right) | 0,
+  '*': Math.imul,
+  '/': (left, right) => (left / right) | 0,
+  '%': (left, right) => (left % right) | 0,
+}
+
+// Adding 0 turns -0 into 0.
+const BIGINT_OPERATIONS: Operations<Int64> = {
+  '+': addInt64,
+  '-': subtractInt64,
+  '*': (left, right) =>
+    typeof left === 'number' && typeof right === 'number' && Number.isSafeInteger(left * right)
+      ? left * right + 0
+      : toInt64(BigInt(left) * BigInt(right)),
+  '/': (left, right) =>
+    typeof left === 'number' && typeof right === 'number'
+      ? (left - (left % right)) / right + 0
+      : toInt64(BigInt(left) / BigInt(right)),
+  '%': (left, right) =>
+    typeof left === 'number' && typeof right === 'number'
+      ? (left % right) + 0
+      : toInt64(BigInt(left) % BigInt(right)),
+}
+
+const DOUBLE_OPERATIONS: Operations<number> = {
+  '+': (left, right) => left + right,
+  '-': (left, right) => left - right,
+  '*': (left, right) => left * right,
+  '/': (left, right) => left / right,
+  '%': (left, right) => left % right,
+}
+
+/** @throws KsqlError. */
+export function compileArithmetic(
+  { operator, span }: Pick<ExpressionOf<'arithmetic'>, 'operator' | 'span'>,
+  left: Term,
+  right: Term,
+): Term {
+  if (operator === '+' && left.type.kind === 'STRING' && right.type.kind === 'STRING') {
+    const join = untyped((first: string | null, second: string | null) => `${first}${second}`)
+    return { type: STRING, span, evaluate: (row) => join(left.evaluate(row), right.evaluate(row)) }
+  }
+  if (!isNumeric(left.type) || !isNumeric(right.type))
+    throw new KsqlError(
+      `The operator ${operator} cannot combine ${formatType(left.type)} and ${formatType(right.type)}.`,
+      span,
+    )
+  const common = widenNumbers(left.type, right.type)
+  const [type, typedOperation] =
+    common.kind === 'DECIMAL'
+      ? findDecimalOperation(operator, [digitsOf(left.type), digitsOf(right.type)], span)
+      : [
+          common,
+          (common.kind === 'DOUBLE'
+            ? DOUBLE_OPERATIONS
+            : common.kind === 'BIGINT'
+              ? BIGINT_OPERATIONS
+              : INTEGER_OPERATIONS)[operator],
+        ]
+  const operate = untyped<SqlValue>(typedOperation)
+  const prepare = (term: Term) => (common.kind === 'DOUBLE' ? convertTerm(term, common) : term).evaluate
+  const [evaluateLeft, evaluateRight] = [prepare(left), prepare(right)]
+  const refusesZero = (operator === '/' || operator === '%') && common.kind !== 'DOUBLE'
+  return {
+    type,
+    span,
+    evaluate: (row) => {
+      const first = evaluateLeft(row)
+      const second = evaluateRight(row)
+      if (first === null || second === null) throw NULL_OPERAND
+      if (refusesZero && (second === 0 || second === 0n)) throw new KsqlError('Division by zero.', span)
+      return operate(first, second)
+    },
+  }
+}
+
+/** @throws KsqlError. */
+export function compileSign({ operator, span }: ExpressionOf<'sign'>, operand: Term): Term {
+  const { type, evaluate } = operand
+  if (!isNumeric(type))
+    throw new KsqlError(`The sign ${operator} needs a number, not ${formatType(type)}.`, span)
+  if (operator === '+') return operand
+  const negate = untyped((value: Int64) => {
+    if (type.kind === 'BIGINT') return subtractInt64(0, value)
+    return type.kind === 'INTEGER' ? -Number(value) | 0 : -value
+  })
+  return {
+    type,
+    span,
+    evaluate: (row) => {
+      const value = evaluate(row)
+      if (value === null) throw NULL_OPERAND
+      return negate(value)
+    },
+  }
+}
+
+function findDecimalOperation(
+  operator: Operator,
+  [left, right]: readonly [Digits, Digits],
+  span: Span,
+): readonly [SqlType, (left: Int64, right: Int64) => bigint] {
+  const [leftWhole, rightWhole] = [left.precision - left.scale, right.precision - right.scale]
+  if (operator === '*')
+    return [
+      decimalOf(left.precision + right.precision + 1, left.scale + right.scale),
+      (first, second) => BigInt(first) * BigInt(second),
+    ]
+  if (operator === '/') {
+    const scale = Math.max(6, left.scale + right.precision + 1)
+    const factor = powerOfTen(scale - left.scale + right.scale)
+    const divide = (first: Int64, second: Int64) => {
+      const dividend = BigInt(first) * factor
+      if (dividend % BigInt(second) === 0n) return dividend / BigInt(second)
+      throw new KsqlError(
+        `The quotient has more than ${scale} digits after the point. Cast an operand to DOUBLE.`,
+        span,
+      )
+    }
+    return [decimalOf(leftWhole + right.scale + scale, scale), divide]
+  }
+  const scale = Math.max(left.scale, right.scale)
+  const [leftFactor, rightFactor] = [powerOfTen(scale - left.scale), powerOfTen(scale - right.scale)]
+  if (operator === '%')
+    return [
+      decimalOf(Math.min(leftWhole, rightWhole) + scale, scale),
+      (first, second) => (BigInt(first) * leftFactor) % (BigInt(second) * rightFactor),
+    ]
+  const signedFactor = operator === '-' ? -rightFactor : rightFactor
+  return [
+    decimalOf(Math.max(leftWhole, rightWhole) + scale + 1, scale),
+    (first, second) => BigInt(first) * leftFactor + BigInt(second) * signedFactor,
+  ]
+}

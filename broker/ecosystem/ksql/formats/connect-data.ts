@@ -1,0 +1,183 @@
+/** Maps between SQL and Connect's data model, in which `broker/serde` reads the registry's formats. */
+import { Decimal } from '../../../serde/connect/decimal.ts'
+import { formatJavaText } from '../../../serde/connect/java-text.ts'
+import {
+  isArray,
+  isMap,
+  LOGICAL_NAMES,
+  type Schema,
+  Struct,
+  type Value,
+} from '../../../serde/connect/schema.ts'
+import { findCast } from '../types/cast.ts'
+import { fitDecimal } from '../types/decimal.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import {
+  arrayOf,
+  decimalOf,
+  formatType,
+  mapOf,
+  type PrimitiveKind,
+  type SqlType,
+  type SqlValue,
+  structOf,
+} from '../types/sql-type.ts'
+import { isTimeKind } from '../types/time-text.ts'
+import { type Entries, type List, unlessNull, untyped } from '../types/value-parts.ts'
+
+const DEFAULT_PRECISION = 64
+const KINDS = {
+  int8: 'INTEGER',
+  int16: 'INTEGER',
+  int32: 'INTEGER',
+  int64: 'BIGINT',
+  float32: 'DOUBLE',
+  float64: 'DOUBLE',
+  boolean: 'BOOLEAN',
+  string: 'STRING',
+  bytes: 'BYTES',
+} as const
+const TIME_KINDS: Readonly<Record<string, PrimitiveKind>> = {
+  [LOGICAL_NAMES.date]: 'DATE',
+  [LOGICAL_NAMES.time]: 'TIME',
+  [LOGICAL_NAMES.timestamp]: 'TIMESTAMP',
+}
+const SCHEMAS: Readonly<Record<PrimitiveKind | 'NULL', Schema>> = {
+  NULL: { type: 'string' },
+  STRING: { type: 'string' },
+  BOOLEAN: { type: 'boolean' },
+  INTEGER: { type: 'int32' },
+  BIGINT: { type: 'int64' },
+  DOUBLE: { type: 'float64' },
+  BYTES: { type: 'bytes' },
+  DATE: { type: 'int32', name: LOGICAL_NAMES.date, version: 1 },
+  TIME: { type: 'int32', name: LOGICAL_NAMES.time, version: 1 },
+  TIMESTAMP: { type: 'int64', name: LOGICAL_NAMES.timestamp, version: 1 },
+}
+
+/** Returns the SQL type of a schema. */
+export function toSqlType(schema: Schema, keepsCase: boolean): SqlType {
+  if (schema.type === 'array') return arrayOf(toSqlType(schema.items, keepsCase))
+  if (schema.type === 'map')
+    return mapOf(toSqlType(schema.keys, keepsCase), toSqlType(schema.values, keepsCase))
+  if (schema.type === 'struct')
+    return structOf(
+      schema.fields.map((field) => ({
+        name: keepsCase ? field.name : field.name.toUpperCase(),
+        type: toSqlType(field.schema, keepsCase),
+      })),
+    )
+  if (schema.name !== LOGICAL_NAMES.decimal)
+    return { kind: TIME_KINDS[schema.name ?? ''] ?? KINDS[schema.type] }
+  return decimalOf(
+    Number(schema.parameters?.['connect.decimal.precision']) || DEFAULT_PRECISION,
+    Number(schema.parameters?.['scale'] ?? 0),
+  )
+}
+
+/** Returns the optional schema of a type. If there is a name, each struct is named after its path. */
+export function toConnectSchema(type: SqlType, name?: string): Schema {
+  const part = (partType: SqlType, suffix: string) => toConnectSchema(partType, name && `${name}${suffix}`)
+  switch (type.kind) {
+    case 'ARRAY':
+      return { type: 'array', optional: true, items: part(type.item, '') }
+    case 'MAP':
+      return { type: 'map', optional: true, keys: { type: 'string' }, values: part(type.value, '_MapValue') }
+    case 'STRUCT':
+      return {
+        type: 'struct',
+        optional: true,
+        name,
+        fields: type.fields.map((field) => ({
+          name: field.name,
+          schema: part(field.type, `_${field.name}`),
+        })),
+      }
+    case 'DECIMAL':
+      return {
+        type: 'bytes',
+        optional: true,
+        name: LOGICAL_NAMES.decimal,
+        version: 1,
+        parameters: { scale: String(type.scale), 'connect.decimal.precision': String(type.precision) },
+      }
+    default:
+      return { ...SCHEMAS[type.kind], optional: true }
+  }
+}
+
+/** Returns the position of a name: exactly, or else in any case. */
+export function findName(fields: readonly { readonly name: string }[], name: string): number {
+  const index = fields.findIndex((field) => field.name === name)
+  return index >= 0 ? index : fields.findIndex((field) => field.name.toUpperCase() === name.toUpperCase())
+}
+
+/** Returns a function that converts the values of a schema. It throws KsqlError for a value that does not fit the type. */
+export function createValueReader(schema: Schema, type: SqlType): (value: Value) => SqlValue {
+  const read = untyped(compile(schema, type))
+  return (value) => (value === null ? null : read(value))
+}
+
+/** Returns a function that converts an SQL value for a schema. Fields that the type lacks are null. */
+export function createValueWriter(type: SqlType, schema: Schema): (value: SqlValue | undefined) => Value {
+  if (type.kind === 'ARRAY' && schema.type === 'array') {
+    const write = createValueWriter(type.item, schema.items)
+    return unlessNull((items: List) => items.map(write))
+  }
+  if (type.kind === 'MAP' && schema.type === 'map') {
+    const write = createValueWriter(type.value, schema.values)
+    return unlessNull((map: Entries) => new Map([...map].map(([key, value]) => [key, write(value)])))
+  }
+  if (type.kind !== 'STRUCT' || schema.type !== 'struct')
+    return unlessNull((value: bigint) => (type.kind === 'DECIMAL' ? new Decimal(value, type.scale) : value))
+  const fields = schema.fields.map((field) => {
+    const index = findName(type.fields, field.name)
+    return { index, write: createValueWriter(type.fields[index]?.type ?? { kind: 'NULL' }, field.schema) }
+  })
+  return unlessNull(
+    (values: List) =>
+      new Struct(
+        schema,
+        fields.map(({ index, write }) => write(values[index])),
+      ),
+  )
+}
+
+function compile(schema: Schema, type: SqlType): (value: never) => SqlValue {
+  if (type.kind === 'ARRAY' && schema.type === 'array') {
+    const read = createValueReader(schema.items, type.item)
+    return (items: Value) => (isArray(items) ? items.map(read) : null)
+  }
+  if (type.kind === 'MAP' && schema.type === 'map') {
+    const [readKey, readValue] = [
+      createValueReader(schema.keys, type.key),
+      createValueReader(schema.values, type.value),
+    ]
+    return (map: Value) =>
+      isMap(map) ? new Map([...map].map(([key, value]) => [readKey(key), readValue(value)])) : null
+  }
+  if (type.kind === 'STRUCT' && schema.type === 'struct') {
+    const fields = type.fields.map((field) => {
+      const index = findName(schema.fields, field.name)
+      return { index, read: createValueReader(schema.fields[index]?.schema ?? SCHEMAS.NULL, field.type) }
+    })
+    return ({ values }: Struct) => fields.map(({ index, read }) => read(values[index] ?? null))
+  }
+  const from = toSqlType(schema, true)
+  if (type.kind === 'STRING' && from.kind !== 'STRING') return (value: Value) => formatJavaText(schema, value)
+  if (type.kind === 'DECIMAL' && from.kind === 'DECIMAL')
+    return (value: Decimal) => fitDecimal(value, type, 'exact')
+  const isWhole = (kind: string) => isTimeKind(kind) || kind === 'BIGINT' || kind === 'INTEGER'
+  if (
+    from.kind === type.kind ||
+    (isWhole(from.kind) && isWhole(type.kind) && (type.kind !== 'INTEGER' || schema.type !== 'int64'))
+  )
+    return (value: SqlValue) => value
+  const cast = type.kind === 'DOUBLE' && isWhole(from.kind) ? findCast(from, type) : undefined
+  return (
+    cast ??
+    (() => {
+      throw new KsqlError(`The record has ${formatType(from)} where the column needs ${formatType(type)}.`)
+    })
+  )
+}

@@ -1,0 +1,235 @@
+/** The entry points of all formats. Every function, and every reader and writer, throws only KsqlError. */
+import { describeError } from '../../../base/logger.ts'
+import { parseAvroSchema } from '../../../serde/avro/avro-codec.ts'
+import { AvroWriter } from '../../../serde/avro/avro-writer.ts'
+import { avroFormat } from '../../../serde/connect/avro-format.ts'
+import { compileAvroSchema, createAvroReader } from '../../../serde/connect/avro-reader.ts'
+import { jsonSchemaFormat, parseJsonSchema } from '../../../serde/connect/json-schema-format.ts'
+import { createProtobufReader } from '../../../serde/connect/protobuf-reader.ts'
+import { cacheBySchema, type Data, type Schema } from '../../../serde/connect/schema.ts'
+import { encodeMessageIndexes } from '../../../serde/protobuf/message-indexes.ts'
+import type { SchemaText } from '../../../serde/schema-codec.ts'
+import { readSchemaFrame, type SchemaIdOrGuid, withSchemaFrame } from '../../../serde/schema-frame.ts'
+import type { SchemaType } from '../../../serde/schema-source.ts'
+import { isOrdered } from '../types/compare-values.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import {
+  containsType,
+  formatType,
+  type Row,
+  type SqlField,
+  type SqlType,
+  type SqlValue,
+  structOf,
+} from '../types/sql-type.ts'
+import { type List, unlessNull } from '../types/value-parts.ts'
+import { compileAvroWriter } from './avro-writer.ts'
+import { createValueReader, toConnectSchema, toSqlType } from './connect-data.ts'
+import { createDelimitedReader, createDelimitedWriter, findDelimiter } from './delimited.ts'
+import type {
+  FormatName,
+  FormatSpec,
+  ReaderOptions,
+  RegisteredSchema,
+  RowReader,
+  RowWriter,
+} from './format.ts'
+import { createJsonReader } from './json-reader.ts'
+import { createJsonWriter } from './json-writer.ts'
+import { KAFKA_CODECS } from './kafka-format.ts'
+import { createMessageWriter, createProtoText, findMessage } from './protobuf.ts'
+
+const MAX_CACHED_READERS = 1_000
+const DEFAULT_AVRO_NAME = 'io.confluent.ksql.avro_schemas.KsqlDataSourceSchema'
+
+/** What each format can do. `schemaType` is null for a format without a registry. */
+export const FORMATS: Readonly<
+  Record<
+    FormatName,
+    { readonly schemaType: SchemaType | null; readonly canWrap: boolean; readonly canUnwrap: boolean }
+  >
+> = {
+  KAFKA: { schemaType: null, canWrap: false, canUnwrap: true },
+  DELIMITED: { schemaType: null, canWrap: false, canUnwrap: true },
+  NONE: { schemaType: null, canWrap: false, canUnwrap: false },
+  JSON: { schemaType: null, canWrap: true, canUnwrap: true },
+  JSON_SR: { schemaType: 'JSON', canWrap: true, canUnwrap: true },
+  AVRO: { schemaType: 'AVRO', canWrap: true, canUnwrap: true },
+  PROTOBUF: { schemaType: 'PROTOBUF', canWrap: true, canUnwrap: false },
+  PROTOBUF_NOSR: { schemaType: null, canWrap: true, canUnwrap: false },
+}
+
+/** Refuses columns and options that the format cannot hold. */
+export function checkFormat(spec: FormatSpec): void {
+  const { format, columns, isKey, schemaFullName } = spec
+  if (format === 'DELIMITED') findDelimiter(spec)
+  if (schemaFullName?.trim() === '') throw new KsqlError('The full name of the schema is empty.')
+  if (format === 'KAFKA' && columns.length > 1)
+    throw new KsqlError(
+      `The format KAFKA holds only one column, not ${columns.length}. Use JSON, for example.`,
+    )
+  for (const { name, type } of columns) {
+    if (isKey && containsType(type, ({ kind }) => kind === 'MAP'))
+      throw new KsqlError(
+        `The key column ${name} contains a MAP. Equal maps can have different bytes, so they cannot be keys.`,
+      )
+    if (
+      format === 'NONE' ||
+      (format === 'KAFKA' && !KAFKA_CODECS[type.kind]) ||
+      (format === 'DELIMITED' && !isOrdered(type))
+    )
+      throw new KsqlError(
+        `The format ${format} cannot hold the column ${name} of the type ${formatType(type)}.`,
+      )
+    if (containsType(type, (part) => part.kind === 'MAP' && part.key.kind !== 'STRING'))
+      throw new KsqlError(`In the format ${format}, the keys of the maps in ${name} must be strings.`)
+  }
+  if (format === 'AVRO' || format.startsWith('PROTOBUF')) createSchema(spec)
+}
+
+/** Returns the schema to register for the columns. */
+export function createSchema(spec: FormatSpec): SchemaText {
+  return withKsqlErrors((): SchemaText => {
+    if (spec.format.startsWith('PROTOBUF'))
+      return { type: 'PROTOBUF', text: createProtoText(spec), references: [] }
+    const { type } = topOf(spec)
+    if (spec.format !== 'AVRO')
+      return { type: 'JSON', text: jsonSchemaFormat.createWriter(toConnectSchema(type)).text, references: [] }
+    return {
+      type: 'AVRO',
+      text: avroFormat.createWriter(toConnectSchema(type, spec.schemaFullName ?? DEFAULT_AVRO_NAME)).text,
+      references: [],
+    }
+  })(undefined)
+}
+
+/** Returns the columns of a schema, with names in upper case unless `keepsCase`. An unwrapped column is ROWKEY or ROWVAL. */
+export function inferColumns(
+  text: SchemaText,
+  spec: Omit<FormatSpec, 'columns'> & { readonly keepsCase?: boolean; readonly columns?: unknown },
+): readonly SqlField[] {
+  const schema = withKsqlErrors(() => {
+    if (text.type === 'JSON') return parseJsonSchema(text.text)
+    return (text.type === 'AVRO' ? compileAvroSchema(text) : findMessage(text, spec.schemaFullName)).schema
+  })(undefined)
+  if (schema === null)
+    throw new KsqlError('The JSON Schema has no SQL type. List the columns in the statement.')
+  const type = toSqlType(schema, spec.keepsCase === true)
+  if (spec.isUnwrapped && text.type !== 'PROTOBUF') return [{ name: spec.isKey ? 'ROWKEY' : 'ROWVAL', type }]
+  if (type.kind === 'STRUCT') return type.fields
+  throw new KsqlError(
+    `The schema describes a single ${formatType(type)}, not a record. Set WRAP_SINGLE_VALUE=false.`,
+  )
+}
+
+/** Returns the reader of a key or value that is not null. */
+export function createRowReader(spec: FormatSpec, options: ReaderOptions = {}): RowReader {
+  const [first] = spec.columns
+  if (first === undefined) return () => []
+  if (spec.format === 'JSON') return createJsonReader(spec, options.neededColumns)
+  if (spec.format === 'DELIMITED') return createDelimitedReader(spec)
+  if (spec.format === 'KAFKA') {
+    const codec = KAFKA_CODECS[first.type.kind]
+    return (bytes) => [codec?.read(bytes) ?? null]
+  }
+  if (spec.format !== 'PROTOBUF_NOSR') return withKsqlErrors(createFramedReader(spec, options))
+  const { message, schema, read } = findMessage(createSchema(spec), spec.schemaFullName)
+  const toRow = createDataReader(spec)
+  return withKsqlErrors((bytes) => toRow({ schema, value: read(message.decode(bytes)) }))
+}
+
+/** Returns the writer. A format with a registry writes by the given schema. */
+export function createRowWriter(spec: FormatSpec, registered?: RegisteredSchema): RowWriter {
+  const [first] = spec.columns
+  if (first === undefined) return () => null
+  if (spec.format === 'DELIMITED') return createDelimitedWriter(spec)
+  if (spec.format === 'KAFKA') {
+    const write = unlessNull(KAFKA_CODECS[first.type.kind]?.write ?? (() => null))
+    return (row) => write(row[0])
+  }
+  const { type, isUnwrapped } = topOf(spec)
+  const encode = withKsqlErrors(() => createEncoder(spec, type, registered?.schema))(undefined)
+  const needsId = FORMATS[spec.format].schemaType !== null
+  return withKsqlErrors((row) => {
+    const value = isUnwrapped ? (row[0] ?? null) : row
+    if (value === null) return null
+    if (!needsId) return encode(value)
+    if (registered === undefined) throw new KsqlError(`The format ${spec.format} needs a registered schema.`)
+    return withSchemaFrame(registered.id, encode(value))
+  })
+}
+
+function createEncoder(
+  spec: FormatSpec,
+  type: SqlType,
+  text: SchemaText | undefined,
+): (value: SqlValue) => Buffer {
+  if (spec.format === 'JSON' || spec.format === 'JSON_SR') {
+    const write = createJsonWriter(type)
+    return (value) => Buffer.from(write(value))
+  }
+  if (spec.format === 'AVRO') {
+    const avro = parseAvroSchema(text ?? createSchema(spec))
+    const write = compileAvroWriter(type, avro)
+    return (value) => {
+      if (avro.kind === 'bytes' && Buffer.isBuffer(value)) return value // Confluent's serializer writes no length here
+      const writer = new AvroWriter()
+      write(writer, value)
+      return writer.writtenBytes
+    }
+  }
+  const { file, message, schema } = findMessage(text ?? createSchema(spec), spec.schemaFullName)
+  const write = unlessNull(createMessageWriter(spec.columns, message, schema))
+  const indexes = spec.format === 'PROTOBUF' ? encodeMessageIndexes(file, message) : Buffer.alloc(0)
+  return (row) => Buffer.concat([indexes, write(row) ?? Buffer.alloc(0)])
+}
+
+function createFramedReader(spec: FormatSpec, { findSchema, neededColumns }: ReaderOptions): RowReader {
+  const readJson = spec.format === 'JSON_SR' ? createJsonReader(spec, neededColumns) : undefined
+  const toRow = createDataReader(spec)
+  const readers = new Map<SchemaIdOrGuid, (payload: Buffer) => Data>()
+  return (bytes) => {
+    const frame = readSchemaFrame(bytes)
+    if (frame === null)
+      throw new KsqlError(`The record does not start with a schema id, so its format is not ${spec.format}.`)
+    const payload = bytes.subarray(frame.sizeBytes)
+    if (readJson !== undefined) return readJson(payload)
+    let read = readers.get(frame.key)
+    if (read === undefined) {
+      const text = findSchema?.(frame.key)
+      if (text?.type !== spec.format)
+        throw new KsqlError(`The registry has no ${spec.format} schema with the id ${frame.key}.`)
+      read = text.type === 'AVRO' ? createAvroReader(text) : createProtobufReader(text)
+      if (readers.size >= MAX_CACHED_READERS) readers.clear()
+      readers.set(frame.key, read)
+    }
+    return toRow(read(payload))
+  }
+}
+
+function createDataReader(spec: FormatSpec): (data: Data) => Row | null {
+  const { type, isUnwrapped } = topOf(spec)
+  const readerOf = cacheBySchema((schema: Schema) => createValueReader(schema, type))
+  const toRow = unlessNull((value: List): Row => (isUnwrapped ? [value] : value))
+  return ({ schema, value }) => (schema === null ? null : toRow(readerOf(schema)(value)))
+}
+
+/** Returns the type of the whole key or value. */
+function topOf({ format, columns, isUnwrapped }: FormatSpec): {
+  readonly type: SqlType
+  readonly isUnwrapped: boolean
+} {
+  const only = isUnwrapped && FORMATS[format].canUnwrap ? columns[0] : undefined
+  return { type: only?.type ?? structOf(columns), isUnwrapped: only !== undefined }
+}
+
+/** The parsers and decoders have errors of their own. */
+function withKsqlErrors<Input, Result>(work: (input: Input) => Result): (input: Input) => Result {
+  return (input) => {
+    try {
+      return work(input)
+    } catch (cause) {
+      throw cause instanceof KsqlError ? cause : new KsqlError(describeError(cause), undefined, { cause })
+    }
+  }
+}

@@ -1,0 +1,104 @@
+/** Conversions between types. */
+import { type Int64, toInt64 } from '../../../base/int64.ts'
+import {
+  checkPrecision,
+  decimalToDouble,
+  digitsOf,
+  fitDecimal,
+  parseDecimal,
+  shiftDecimal,
+  widenDigits,
+} from './decimal.ts'
+import { BIGINT, DOUBLE, isNumeric, isSameType, type SqlType, type SqlValue } from './sql-type.ts'
+import { isTimeKind, parseTimeText, toTimeOfDay } from './time-text.ts'
+import { DAY_MS } from './time-zone.ts'
+import { type Entries, type List, unlessNull } from './value-parts.ts'
+import { createTextWriter, parseBoolean, parseDouble, parseInteger } from './value-text.ts'
+
+/** Converts a value. Null stays null. @throws KsqlError. */
+export type Cast = (value: SqlValue) => SqlValue
+type TypedCast = (value: never) => SqlValue
+
+/** The cast that changes nothing. */
+export const keepValue: Cast = (value) => value
+
+/** Returns the conversion of CAST, or undefined if there is none. */
+export function findCast(from: SqlType, to: SqlType): Cast | undefined {
+  if (
+    from.kind === 'NULL' ||
+    isSameType(from, to) ||
+    (from.kind === 'INTEGER' && (to.kind === 'BIGINT' || to.kind === 'DOUBLE'))
+  )
+    return keepValue
+  const cast = findTypedCast(from, to)
+  return cast && unlessNull(cast)
+}
+
+/** Returns the type that holds the values of two numeric types. */
+export function widenNumbers(left: SqlType, right: SqlType): SqlType {
+  const has = (kind: SqlType['kind']) => left.kind === kind || right.kind === kind
+  if (has('DOUBLE')) return DOUBLE
+  if (has('DECIMAL')) return widenDigits(digitsOf(left), digitsOf(right))
+  return has('BIGINT') ? BIGINT : left
+}
+
+function findTypedCast(from: SqlType, to: SqlType): TypedCast | undefined {
+  if (to.kind === 'STRING') return from.kind === 'BYTES' ? undefined : createTextWriter(from)
+  if (from.kind === 'STRING') return findParser(to)
+  if (isNumeric(from) && isNumeric(to)) return findNumberCast(from, to)
+  if (from.kind === 'TIMESTAMP' && to.kind === 'TIME') return toTimeOfDay
+  if (from.kind === 'TIMESTAMP' && to.kind === 'DATE') return (timeMs: number) => Math.floor(timeMs / DAY_MS)
+  if (from.kind === 'DATE' && to.kind === 'TIMESTAMP') return (days: number) => days * DAY_MS
+  if (from.kind === 'ARRAY' && to.kind === 'ARRAY') {
+    const castItem = findCast(from.item, to.item)
+    return castItem && ((items: List) => items.map(castItem))
+  }
+  if (from.kind === 'MAP' && to.kind === 'MAP') {
+    const [castKey, castValue] = [findCast(from.key, to.key), findCast(from.value, to.value)]
+    return (
+      castKey &&
+      castValue &&
+      ((map: Entries) => new Map([...map].map(([key, value]) => [castKey(key), castValue(value)])))
+    )
+  }
+  if (from.kind !== 'STRUCT' || to.kind !== 'STRUCT') return undefined
+  const fields = to.fields.map(({ name, type }) => {
+    const index = from.fields.findIndex((field) => field.name === name)
+    return { index, cast: findCast(from.fields[index]?.type ?? type, type) }
+  })
+  if (fields.some(({ cast }) => cast === undefined)) return undefined
+  return (values: List) => fields.map(({ index, cast = keepValue }) => cast(values[index] ?? null))
+}
+
+function findParser(to: SqlType): ((text: string) => SqlValue) | undefined {
+  const { kind } = to
+  if (kind === 'BOOLEAN') return (text) => parseBoolean(text) ?? false
+  if (kind === 'INTEGER' || kind === 'BIGINT') return (text) => parseInteger(text, kind)
+  if (kind === 'DOUBLE') return parseDouble
+  if (kind === 'DECIMAL') return (text) => fitDecimal(parseDecimal(text), to, 'half-up')
+  return isTimeKind(kind) ? (text) => parseTimeText(kind, text) : undefined
+}
+
+function findNumberCast(from: SqlType, to: SqlType): TypedCast {
+  if (from.kind === 'DOUBLE') {
+    if (to.kind === 'DECIMAL')
+      return (value: number) => fitDecimal(parseDecimal(String(value)), to, 'half-up')
+    return to.kind === 'INTEGER'
+      ? (value: number) => Math.max(-(2 ** 31), Math.min(2 ** 31 - 1, value)) | 0
+      : doubleToBigint
+  }
+  const { scale } = digitsOf(from)
+  if (to.kind === 'DECIMAL')
+    return (value: Int64) => checkPrecision(shiftDecimal(BigInt(value), to.scale - scale, 'half-up'), to)
+  if (to.kind === 'DOUBLE') return scale === 0 ? Number : (value: bigint) => decimalToDouble(value, scale)
+  if (to.kind === 'BIGINT') return (value: bigint) => toInt64(shiftDecimal(value, -scale, 'down'))
+  return (value: Int64) =>
+    typeof value === 'number' ? value | 0 : Number(BigInt.asIntN(32, shiftDecimal(value, -scale, 'down')))
+}
+
+/** Cuts off the fraction. As in Java, a number out of range becomes the nearest BIGINT, and NaN becomes 0. */
+export function doubleToBigint(value: number): Int64 {
+  const whole = Math.trunc(value) || 0
+  if (Number.isSafeInteger(whole)) return whole
+  return whole >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(Math.max(whole, -(2 ** 63)))
+}

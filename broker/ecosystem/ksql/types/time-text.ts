@@ -1,0 +1,62 @@
+/** Dates, times and timestamps as ISO 8601 text. */
+import { KsqlError } from './ksql-error.ts'
+import { DAY_MS, findTimeZone, toInstantMs } from './time-zone.ts'
+
+/** The kinds of the types for time. */
+export type TimeKind = 'DATE' | 'TIME' | 'TIMESTAMP'
+
+const DATE_SOURCE = String.raw`(\d{4})(?:-(\d\d)(?:-(\d\d))?)?`
+const TIME_SOURCE = String.raw`(?:([01]\d|2[0-3])(?::([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,9}))?)?)?)?`
+const PATTERNS = {
+  DATE: new RegExp(`^${DATE_SOURCE}$`),
+  TIME: new RegExp(String.raw`^()()()(?=\d\d:)${TIME_SOURCE}$`),
+  TIMESTAMP: new RegExp(String.raw`^${DATE_SOURCE}(?:T${TIME_SOURCE}(Z|[+-][\d:]+)?)?$`),
+}
+const EXAMPLES = { DATE: '2024-12-31', TIME: '23:59:59', TIMESTAMP: '2024-12-31T23:59:59.999' }
+
+/** True for DATE, TIME and TIMESTAMP. */
+export function isTimeKind(kind: string): kind is TimeKind {
+  return kind === 'DATE' || kind === 'TIME' || kind === 'TIMESTAMP'
+}
+
+/** Returns the days since 1970, or NaN if the date does not exist. */
+export function toEpochDay(year: number, month: number, day: number): number {
+  const date = new Date(0)
+  const timeMs = date.setUTCFullYear(year, month - 1, day)
+  return date.getUTCMonth() === month - 1 ? timeMs / DAY_MS : Number.NaN
+}
+
+/** Returns the milliseconds since midnight. */
+export function toTimeOfDay(timeMs: number): number {
+  return ((timeMs % DAY_MS) + DAY_MS) % DAY_MS
+}
+
+/** Parses a value. Its end may be missing, as in `2024-12`. Without an offset, a timestamp is in UTC. @throws KsqlError. */
+export function parseTimeText(kind: TimeKind, text: string): number {
+  const [match, year, month, day, hours = 0, minutes = 0, seconds = 0, fraction = '', zone] =
+    PATTERNS[kind].exec(text) ?? []
+  const epochDay = toEpochDay(Number(year || 1970), Number(month || 1), Number(day || 1))
+  if (match === undefined || Number.isNaN(epochDay))
+    throw new KsqlError(`"${text.slice(0, 60)}" is not a ${kind}. Write it like ${EXAMPLES[kind]}.`)
+  if (kind === 'DATE') return epochDay
+  const localMs =
+    epochDay * DAY_MS +
+    ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000 +
+    Number(fraction.padEnd(3, '0').slice(0, 3))
+  return zone === undefined ? localMs : toInstantMs(localMs, findTimeZone(zone))
+}
+
+/** Formats a value in UTC. A TIME has no fraction. @throws KsqlError. */
+export function formatTimeText(kind: TimeKind, value: number): string {
+  const text = toDate(kind === 'DATE' ? value * DAY_MS : value).toISOString()
+  if (kind === 'TIME') return text.slice(-13, -5)
+  return text.slice(0, kind === 'DATE' ? -14 : -1)
+}
+
+/** @throws KsqlError if the time has no calendar date. */
+export function toDate(timeMs: number): Date {
+  const date = new Date(timeMs)
+  if (Number.isNaN(date.getTime()))
+    throw new KsqlError(`The time ${timeMs} is too far from 1970. Check its unit.`)
+  return date
+}
