@@ -1,7 +1,9 @@
-/** The options and reports of a running topology. */
 import type { Logger } from '../../../base/logger.ts'
 import type { Runtime } from '../../../base/runtime.ts'
 import type { KafkaClient } from '../../../client/index.ts'
+import type { StateStore, StoreSpec } from '../state/state-store.ts'
+import type { StepCounts } from '../task/task-context.ts'
+import type { TopologyLayout } from '../topology.ts'
 import type { RunOptions } from './run-options.ts'
 
 /** The options of `StreamsRunner`. */
@@ -10,4 +12,21 @@ export interface RunnerOptions extends RunOptions {
   readonly client: KafkaClient
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>
   readonly logger?: Logger
+}
+
+/** What the parts of one runner share. It outlives their sessions with the cluster. */
+export interface RunContext {
+  readonly options: RunnerOptions
+  readonly layout: TopologyLayout
+  readonly logger: Logger
+  /** Aborted when the runner has to stop. */
+  readonly signal: AbortSignal
+  readonly totals: { commitCount: number; restoredCount: number }
+  readonly globalStores: ReadonlyMap<StoreSpec, StateStore>
+  readonly counts: (stepName: string) => StepCounts
+  readonly isPaused: () => boolean
+  /** Reports whether the tasks of this process are assigned and restored. */
+  readonly setReady: (isReady: boolean) => void
+  /** @throws StreamsError `state-too-large`. */
+  readonly checkStateSize: () => void
 }

@@ -172,12 +172,17 @@ export class StateStore {
   }
 
   /** Returns the changelog records for the changes since the last commit. */
-  changelog(): ChangelogRecord[] {
-    const records: ChangelogRecord[] = []
+  changelog(partition: number): (ChangelogRecord & { readonly partition: number })[] {
+    const records = []
     for (const change of this.#changes) {
       const { entry, buffer } = change
       if (entry.change === change)
-        records.push({ key: this.changelogKey(entry), value: buffer, timestampMs: entry.timestampMs })
+        records.push({
+          key: this.changelogKey(entry),
+          value: buffer,
+          timestampMs: entry.timestampMs,
+          partition,
+        })
     }
     return records
   }

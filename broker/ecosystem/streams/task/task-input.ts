@@ -53,6 +53,11 @@ export class TaskInput {
     this.#headIndex = 0
   }
 
+  push(record: InputRecord): void {
+    if (this.#headIndex > this.size) this.add([])
+    this.#records.push(record)
+  }
+
   /** Returns the time of the first record, or -1 if the sources drop it. */
   headTimestampMs(): number {
     if (this.#headTimestampMs !== null) return this.#headTimestampMs

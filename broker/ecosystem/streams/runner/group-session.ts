@@ -1,0 +1,293 @@
+/**
+ * Runs the tasks that the application's group assigns to this process. Output, changelogs and input offsets are
+ * committed together. Every transaction includes the offsets, so the group coordinator fences a process that has lost its
+ * partitions (KIP-447).
+ */
+import { delay } from '../../../base/clock.ts'
+import { readClampedInt64, writeInt64 } from '../../../base/int64.ts'
+import {
+  type Consumer,
+  createTaskAssignor,
+  type RebalanceListener,
+  type TopicPartition,
+  type TransactionalGroup,
+} from '../../../client/index.ts'
+import { KafkaError } from '../../../wire/kafka-error.ts'
+import type { Subtopology } from '../topology.ts'
+import { RecordWriter } from './record-writer.ts'
+import type { RunContext } from './runner-types.ts'
+import {
+  CommitSchedule,
+  closeQuietly,
+  type Session,
+  type SessionStart,
+  SOURCE_CONSUMER_OPTIONS,
+  watchTopics,
+} from './session.ts'
+import type { KeptStore } from './store-keeper.ts'
+import { TaskSet } from './task-set.ts'
+
+const DEFAULT_SESSION_TIMEOUT_MS = 45_000
+const MAX_HEARTBEAT_INTERVAL_MS = 1_000
+/** The others wait this long for a member that is restoring state. As Java's `max.poll.interval.ms`. */
+const REBALANCE_TIMEOUT_MS = 300_000
+/** A commit waits this long for a join. A join that takes longer is waiting for another member, so the generation is still valid. */
+const MAX_JOIN_WAIT_MS = 2_000
+const PURGE_INTERVAL_MS = 30_000
+/** The first byte of the offset metadata, as in Kafka Streams. */
+const METADATA_VERSION = 2
+
+type Assigned = Parameters<NonNullable<RebalanceListener['onAssigned']>>[0]
+
+/** A member of the application's group. */
+export class GroupSession implements Session {
+  readonly taskSet: TaskSet
+  readonly #run: RunContext
+  readonly #start: SessionStart
+  readonly #consumer: Consumer
+  readonly #writer: RecordWriter
+  readonly #schedule: CommitSchedule
+  #member: TransactionalGroup['member'] = null
+  #isAssigned = false
+  #isClosing = false
+  #purgedAtMs: number
+
+  constructor(run: RunContext, start: SessionStart, transactionalId: string | null) {
+    const {
+      client,
+      applicationId,
+      instanceId,
+      sessionTimeoutMs = DEFAULT_SESSION_TIMEOUT_MS,
+      runtime,
+    } = run.options
+    const { plan, keeper } = start
+    this.#run = run
+    this.#start = start
+    const partitionsWithState = () =>
+      run.layout.subtopologies.flatMap(({ sourceTopics, stores }) =>
+        sourceTopics
+          .flatMap((topic) => plan.partitionsOf(topic))
+          .filter(({ partition }) => stores.some((store) => keeper.hasState(store, partition))),
+      )
+    const coPartitionedTopics = run.layout.subtopologies.map((subtopology) => this.#topicsOf(subtopology))
+    this.#consumer = client.consumer({
+      ...SOURCE_CONSUMER_OPTIONS,
+      groupId: applicationId,
+      ...(instanceId !== undefined && { groupInstanceId: instanceId }),
+      sessionTimeoutMs,
+      heartbeatIntervalMs: Math.min(MAX_HEARTBEAT_INTERVAL_MS, Math.floor(sessionTimeoutMs / 3)),
+      rebalanceTimeoutMs: REBALANCE_TIMEOUT_MS,
+      assignors: [createTaskAssignor({ coPartitionedTopics, partitionsWithState })],
+    })
+    this.#writer = new RecordWriter(run, transactionalId)
+    this.#schedule = new CommitSchedule(run)
+    this.#purgedAtMs = runtime.clock.monotonicMs()
+    this.taskSet = new TaskSet(run, {
+      plan,
+      consumer: this.#consumer,
+      output: (topic) => this.#writer.output(plan.get(topic)),
+    })
+  }
+
+  async run(): Promise<'ended' | 'topics-changed'> {
+    const run = this.#run
+    const watcher = watchTopics(run, this.#start.plan.all)
+    try {
+      await this.#writer.init(run.signal)
+      await this.#consumer.subscribe(
+        run.layout.subtopologies.flatMap((subtopology) => this.#topicsOf(subtopology)),
+        {
+          onAssigned: (partitions) => this.#addTasks(partitions),
+          onRevoked: (partitions) => this.#removeTasks(partitions),
+          onLost: () => {
+            throw new KafkaError(
+              'UNKNOWN_MEMBER_ID',
+              'The group gave the partitions of this process to another one',
+            )
+          },
+        },
+      )
+      while (!run.signal.aborted && !watcher.hasChanged()) await this.#runSlice()
+      if (!run.signal.aborted) return 'topics-changed'
+      await this.#commit()
+      await this.#start.keeper.checkpoint(this.taskSet.stores, 'always')
+      return 'ended'
+    } finally {
+      this.#isClosing = true
+      watcher.stop()
+      run.setReady(false)
+      for (const { store } of this.#start.keeper.all) store.rollBack()
+      await closeQuietly(run, this.#writer.close())
+      await closeQuietly(run, this.#consumer.close())
+    }
+  }
+
+  async #runSlice(): Promise<void> {
+    const run = this.#run
+    const { taskSet } = this
+    // Nothing is processed during a rebalance, because its transaction might time out before it could commit.
+    const isHeld = () => run.isPaused() || !this.#isAssigned || this.#consumer.isRebalancing()
+    const batches = await taskSet.poll(this.#schedule.maxWaitMs, isHeld()).catch((error: unknown) => {
+      if (error === run.signal.reason) return []
+      throw error
+    })
+    if (this.#consumer.isRebalancing()) this.#isAssigned = false
+    run.setReady(this.#isAssigned)
+    if (!isHeld()) {
+      await taskSet.process(batches)
+      await this.#writer.sendCollected()
+      run.checkStateSize()
+    }
+    if (!this.#schedule.isDue(taskSet) && this.#isAssigned) return
+    await this.#commit()
+    await this.#start.keeper.checkpoint(taskSet.stores, 'if-far-behind')
+    this.#purgeRepartitionTopics()
+  }
+
+  async #addTasks(partitions: Assigned): Promise<void> {
+    const run = this.#run
+    const { plan, keeper, latestOffsets } = this.#start
+    this.#member = this.#consumer.member()
+    run.setReady(false)
+    await this.#commit()
+    const additions = run.layout.subtopologies.flatMap((subtopology) => {
+      const topics = this.#topicsOf(subtopology)
+      const numbers = new Set(
+        partitions.filter(({ topic }) => topics.includes(topic)).map(({ partition }) => partition),
+      )
+      return [...numbers].map((partition) => ({
+        subtopology,
+        partition,
+        stores: subtopology.stores.map((spec) => keeper.open(plan, spec, partition)),
+      }))
+    })
+    const addedStores = additions.flatMap(({ stores }) => stores)
+    keeper.retain([...this.taskSet.stores, ...addedStores])
+    await keeper.restore(addedStores)
+    for (const addition of additions) {
+      const { task, inputs } = this.taskSet.add(addition)
+      for (const input of inputs) {
+        const { topic, partition } = input
+        const committed =
+          partitions.find((assigned) => assigned.topic === topic && assigned.partition === partition)
+            ?.committed ?? null
+        if (committed === null)
+          this.#consumer.seek(topic, partition, latestOffsets.get(topic)?.[partition] ?? 'earliest')
+        input.committedOffset = committed?.offset ?? null
+        input.queue.timeMs = decodeTime(committed?.metadata ?? '')
+        task.context.streamTimeMs = Math.max(task.context.streamTimeMs, input.queue.timeMs)
+      }
+    }
+    this.#isAssigned = true
+  }
+
+  async #removeTasks(partitions: readonly TopicPartition[]): Promise<void> {
+    if (this.#isClosing) return
+    const { taskSet } = this
+    this.#member = this.#consumer.member() ?? this.#member
+    this.#run.setReady(false)
+    await this.#commit()
+    const revokedInputs = new Set(partitions.map((partition) => taskSet.findInput(partition)))
+    const revokedTasks = taskSet.tasks.filter(({ inputs }) =>
+      inputs.some((input) => revokedInputs.has(input)),
+    )
+    taskSet.setTasks(taskSet.tasks.filter((task) => !revokedTasks.includes(task)))
+    await this.#start.keeper.checkpoint(
+      revokedTasks.flatMap(({ stores }) => stores),
+      'always',
+    )
+    this.#start.keeper.retain(taskSet.stores)
+  }
+
+  async #commit(): Promise<void> {
+    const { taskSet } = this
+    const { stores } = taskSet
+    taskSet.flush()
+    const positions = taskSet.inputs.flatMap((input) => {
+      const offset = taskSet.nextOffset(input)
+      return offset === null ? [] : [{ input, offset }]
+    })
+    const hasMoved = positions.some(({ input, offset }) => offset !== input.committedOffset)
+    const hasChanges = this.#writer.hasOutput || stores.some(({ store }) => store.changes.length > 0)
+    if (hasChanges || (hasMoved && !this.#consumer.isRebalancing())) {
+      const changelogOffsets = await this.#sendChangelogs(stores)
+      const offsets = positions.map(({ input: { topic, partition, queue }, offset }) => ({
+        topic,
+        partition,
+        offset,
+        metadata: encodeTime(queue.timeMs),
+      }))
+      await this.#writer.commit(async (transactions) =>
+        transactions === null
+          ? this.#consumer.commit(offsets)
+          : transactions.sendOffsets(offsets, await this.#currentGroup()),
+      )
+      for (const kept of stores) {
+        kept.store.commit()
+        kept.offset = Math.max(kept.offset, changelogOffsets.get(kept) ?? 0)
+      }
+      for (const { input, offset } of positions) input.committedOffset = offset
+      this.#run.totals.commitCount += 1
+    }
+    this.#schedule.restart()
+  }
+
+  /** The result fills as the brokers acknowledge the records. */
+  async #sendChangelogs(stores: readonly KeptStore[]): Promise<ReadonlyMap<KeptStore, number>> {
+    const endOffsets = new Map<KeptStore, number>()
+    for (const kept of stores) {
+      const records = kept.store.changelog(kept.partition)
+      if (records.length > 0)
+        await this.#writer.send(kept.topic, records, ({ offsets }) =>
+          endOffsets.set(kept, (offsets.at(-1) ?? -1) + 1),
+        )
+    }
+    return endOffsets
+  }
+
+  async #currentGroup(): Promise<TransactionalGroup> {
+    const { runtime, applicationId } = this.#run.options
+    if (this.#consumer.isRebalancing()) {
+      const controller = new AbortController()
+      const { signal } = controller
+      // If the wait fails, the coordinator decides about the last known generation.
+      await Promise.race([
+        this.#consumer.groupMetadata({ signal }),
+        delay(runtime.clock, MAX_JOIN_WAIT_MS, signal),
+      ]).catch(() => {})
+      controller.abort()
+    }
+    // A member that the group has removed must not commit under the generation in which it has joined again.
+    const member = this.#consumer.member()
+    if (member !== null && member.memberId === this.#member?.memberId) this.#member = member
+    if (this.#member === null) throw new KafkaError('REBALANCE_IN_PROGRESS')
+    return { groupId: applicationId, member: this.#member }
+  }
+
+  #purgeRepartitionTopics(): void {
+    const { client, runtime } = this.#run.options
+    if (runtime.clock.monotonicMs() - this.#purgedAtMs < PURGE_INTERVAL_MS) return
+    this.#purgedAtMs = runtime.clock.monotonicMs()
+    // The next purge deletes what this one misses.
+    for (const { topic, partition, queue, committedOffset: offset } of this.taskSet.inputs)
+      if (queue.topic.isInternal && offset !== null)
+        void client.admin
+          .deleteRecords(topic, [{ partition, offset }], { signal: this.#run.signal })
+          .catch(() => {})
+  }
+
+  #topicsOf({ sourceTopics }: Subtopology): string[] {
+    return sourceTopics.map((topic) => this.#start.plan.get(topic).name)
+  }
+}
+
+function encodeTime(timeMs: number): string {
+  const bytes = Buffer.alloc(9, METADATA_VERSION)
+  writeInt64(bytes, 1, timeMs)
+  return bytes.toString('base64')
+}
+
+function decodeTime(metadata: string): number {
+  const bytes = Buffer.from(metadata, 'base64')
+  return bytes.length >= 9 && bytes[0] === METADATA_VERSION ? readClampedInt64(bytes, 1) : -1
+}

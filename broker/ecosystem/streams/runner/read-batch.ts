@@ -1,0 +1,45 @@
+import { clampInt64 } from '../../../base/int64.ts'
+import type { ConsumerBatch } from '../../../client/index.ts'
+import { messageOf, StreamsError } from '../streams-error.ts'
+import { type InputRecord, NO_HEADERS } from '../task/input-record.ts'
+import type { TaskInput } from '../task/task-input.ts'
+
+/** Few enough that the record objects die young. */
+export const MAX_RECORDS_PER_READ = 500
+
+/** Moves records before `endOffset` from a fetched batch to a task's queue, after the serdes have prepared for them. */
+export async function readBatch(
+  batch: ConsumerBatch,
+  input: TaskInput,
+  endOffset = Number.POSITIVE_INFINITY,
+): Promise<void> {
+  const { topic, partition } = batch
+  const records: InputRecord[] = []
+  batch.read((view) => {
+    if (view.offset >= endOffset) return false
+    records.push({
+      topic,
+      partition,
+      offset: view.offset,
+      key: view.key(),
+      value: view.value(),
+      timestampMs: clampInt64(view.timestampMs),
+      headers: view.headerCount === 0 ? NO_HEADERS : view.headers(),
+    })
+    return records.length < MAX_RECORDS_PER_READ
+  })
+  for (const source of input.sources)
+    for (const part of ['key', 'value'] as const) {
+      if (source[part].prepare === undefined) continue
+      try {
+        await source[part].prepare(records.map((record) => record[part]).filter((bytes) => bytes !== null))
+      } catch (error) {
+        throw new StreamsError(
+          'record-failed',
+          `Could not prepare to read the ${part}s of ${topic}: ${messageOf(error)}`,
+          { cause: error },
+        )
+      }
+    }
+  input.add(records)
+}

@@ -1,0 +1,114 @@
+import { KIB } from '../../../base/units.ts'
+import type {
+  BatchRecord,
+  BulkProducer,
+  Producer,
+  SentBatch,
+  TransactionalProducer,
+} from '../../../client/index.ts'
+import type { TopicOutput } from '../task/task-context.ts'
+import type { RunContext } from './runner-types.ts'
+import type { PlannedTopic } from './topic-plan.ts'
+
+/** As in Kafka Streams. Until then, the open transaction of a dead process blocks its successor and the readers. */
+const TRANSACTION_TIMEOUT_MS = 10_000
+const PRODUCER_OPTIONS = { batchBytes: 256 * KIB, lingerMs: 50, allowAutoTopicCreation: false }
+
+/** Collects the output of all tasks, and sends it in bulk. With a transactional id, the first send begins a transaction. */
+export class RecordWriter {
+  readonly #producer: BulkProducer & Pick<Producer, 'close'>
+  readonly #transactions: TransactionalProducer | null
+  readonly #flush: () => Promise<void>
+  readonly #buffers = new Map<string, { records: BatchRecord[] }>()
+  #sends: Promise<void>[] = []
+  #failure: { readonly error: unknown } | null = null
+  #isInTransaction = false
+
+  constructor({ options }: RunContext, transactionalId: string | null) {
+    if (transactionalId === null) {
+      const producer = options.client.producer(PRODUCER_OPTIONS)
+      this.#producer = producer
+      this.#transactions = null
+      this.#flush = () => producer.flush()
+    } else {
+      this.#transactions = options.client.transactionalProducer({
+        ...PRODUCER_OPTIONS,
+        transactionalId,
+        transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
+      })
+      this.#producer = this.#transactions
+      this.#flush = () => Promise.resolve()
+    }
+  }
+
+  /** True if records were written since the last commit. */
+  get hasOutput(): boolean {
+    return this.#sends.length > 0 || [...this.#buffers.values()].some(({ records }) => records.length > 0)
+  }
+
+  /** Ends the transaction that an earlier producer with this id left open. */
+  async init(signal: AbortSignal): Promise<void> {
+    await this.#transactions?.init({ signal })
+  }
+
+  output({ name, partitionCount }: PlannedTopic): TopicOutput {
+    const buffer = this.#buffers.get(name) ?? { records: [] }
+    this.#buffers.set(name, buffer)
+    return { partitionCount, write: (record) => void buffer.records.push(record) }
+  }
+
+  /** Hands the collected records to the producer, and waits while its buffer is full. */
+  async sendCollected(): Promise<void> {
+    for (const [topic, buffer] of this.#buffers) {
+      const { records } = buffer
+      buffer.records = []
+      if (records.length > 0) await this.send(topic, records)
+    }
+  }
+
+  async send(
+    topic: string,
+    records: readonly BatchRecord[],
+    onSent?: (sent: SentBatch) => void,
+  ): Promise<void> {
+    if (this.#failure !== null) throw this.#failure.error
+    await this.#begin()
+    if (!this.#producer.hasBufferSpace()) await this.#producer.waitForBufferSpace()
+    this.#sends.push(
+      this.#producer.sendBatch(topic, records).then(onSent, (error: unknown) => {
+        this.#failure ??= { error }
+      }),
+    )
+  }
+
+  /** Resolves when all records are written. `saveOffsets` runs inside the transaction, or else after the records. */
+  async commit(saveOffsets: (transactions: TransactionalProducer | null) => Promise<void>): Promise<void> {
+    await this.sendCollected()
+    try {
+      if (this.#transactions !== null) {
+        await this.#begin()
+        await saveOffsets(this.#transactions)
+        await this.#transactions.commit()
+        this.#isInTransaction = false
+      }
+      await this.#flush()
+      await Promise.all(this.#sends.splice(0))
+    } catch (error) {
+      // The error of a record explains more than the error of the commit.
+      this.#failure ??= { error }
+    }
+    if (this.#failure !== null) throw this.#failure.error
+    if (this.#transactions === null) await saveOffsets(null)
+  }
+
+  /** Aborts an open transaction. */
+  close(): Promise<void> {
+    return this.#producer.close()
+  }
+
+  async #begin(): Promise<void> {
+    if (this.#transactions === null || this.#isInTransaction) return
+    await this.#transactions.begin()
+    this.#isInTransaction = true
+  }
+}

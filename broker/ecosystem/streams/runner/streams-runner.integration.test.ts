@@ -1,0 +1,304 @@
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { deferred } from '../../../base/deferred.ts'
+import { KafkaClient } from '../../../client/index.ts'
+import { createClientRuntime, type RunningCluster, startCluster, systemRuntime } from '../../../index.ts'
+import { createNodeDisk } from '../../../node/node-disk.ts'
+import { WAIT_TIMEOUT_MS } from '../../../testing/time-limits.ts'
+import { type RunOptions, StreamsBuilder, StreamsRunner, serdes } from '../index.ts'
+
+const TEXT = { key: serdes.string, value: serdes.string }
+const WAIT = { timeout: WAIT_TIMEOUT_MS }
+let cluster: RunningCluster
+let client: KafkaClient
+let folder: string
+let runners: StreamsRunner[] = []
+
+beforeAll(async () => {
+  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-streams-'))
+  cluster = await startCluster({
+    brokers: 1,
+    port: 0,
+    configs: { 'group.initial.rebalance.delay.ms': '0', 'auto.create.topics.enable': 'false' },
+  })
+  client = new KafkaClient({
+    bootstrapServers: cluster.bootstrap.split(','),
+    clientId: 'test',
+    runtime: createClientRuntime(null),
+  })
+})
+
+afterEach(async () => {
+  await Promise.all(runners.map((runner) => runner.stop()))
+  runners = []
+})
+
+afterAll(async () => {
+  await client.close()
+  await cluster.stop()
+  fs.rmSync(folder, { recursive: true })
+})
+
+async function createTopics(partitionCounts: Record<string, number>): Promise<void> {
+  await client.admin.createTopics(
+    Object.entries(partitionCounts).map(([name, partitionCount]) => ({
+      name,
+      partitionCount,
+      replicationFactor: 1,
+    })),
+  )
+}
+
+/** Sends records of the form `key value time`. */
+async function send(topic: string, records: readonly string[]): Promise<void> {
+  const producer = client.producer()
+  await producer.sendBatch(
+    topic,
+    records.map((record) => {
+      const [key = '', value = '', time = '0'] = record.split(' ')
+      return { key: Buffer.from(key), value: Buffer.from(value), timestampMs: Number(time) }
+    }),
+  )
+  await producer.close()
+}
+
+function createRunner(define: (builder: StreamsBuilder) => unknown, options: RunOptions): StreamsRunner {
+  const builder = new StreamsBuilder()
+  define(builder)
+  const runner = new StreamsRunner(builder.build(), {
+    client,
+    runtime: { ...systemRuntime, disk: createNodeDisk() },
+    ...options,
+  })
+  runners.push(runner)
+  return runner
+}
+
+async function start(...args: Parameters<typeof createRunner>): Promise<StreamsRunner> {
+  const runner = createRunner(...args)
+  await runner.start()
+  return runner
+}
+
+/** Returns the committed records of a topic as sorted `key=value`. */
+async function readTopic(topic: string): Promise<string[]> {
+  const records: string[] = []
+  const define = (builder: StreamsBuilder) =>
+    builder.stream(topic, TEXT).foreach((key, value) => void records.push(`${key}=${value}`))
+  await (await start(define, { applicationId: 'reader', transient: { stopsAtEnd: true } })).done
+  return records.sort()
+}
+
+const rowsOf = (...sources: readonly StreamsRunner[]) =>
+  sources
+    .flatMap((runner) =>
+      [...runner.store<string, number>('n').rows()].map(({ key, value }) => `${key}=${value}`),
+    )
+    .sort()
+
+const countValues = (topic: string) => (builder: StreamsBuilder) =>
+  builder
+    .stream(topic, TEXT)
+    .groupBy((_, value) => value)
+    .count({ name: 'n' })
+
+it('restores state from a checkpoint, and from the changelog if the checkpoint is damaged', async () => {
+  await createTopics({ words: 2 })
+  const options = { applicationId: 'restart', stateDirectory: folder }
+  const runOnce = async (count: number) => {
+    await send('words', ['a x', 'b x', 'c y'])
+    const runner = await start(countValues('words'), options)
+    await expect.poll(() => rowsOf(runner), WAIT).toEqual([`x=${2 * count}`, `y=${count}`])
+    await runner.stop()
+    return runner
+  }
+  expect((await runOnce(1)).metrics()).toMatchObject({ consumedCount: 3, restoredCount: 0 })
+  expect((await runOnce(2)).metrics()).toMatchObject({ consumedCount: 3, restoredCount: 0 })
+  for (const file of fs.globSync(path.join(folder, 'restart', '*')))
+    fs.truncateSync(file, fs.statSync(file).size - 9)
+  const runner = await runOnce(3)
+  expect(runner.metrics().restoredCount).toBeGreaterThan(0)
+  await runner.cleanUp()
+  expect(fs.existsSync(path.join(folder, 'restart'))).toBe(false)
+  await expect
+    .poll(
+      async () =>
+        [...(await client.metadata({ fresh: true })).topics.keys()].filter((name) =>
+          name.startsWith('restart-'),
+        ),
+      WAIT,
+    )
+    .toEqual([])
+})
+
+it.each(['exactly-once', 'at-least-once'] as const)(
+  'shares the partitions among processes (%s)',
+  async (guarantee) => {
+    await createTopics({ [guarantee]: 4 })
+    const keys = 'abcdefgh'.split('')
+    const sendRound = () =>
+      send(
+        guarantee,
+        keys.map((key) => `${key} ${key}`),
+      )
+    const first = await start(countValues(guarantee), { applicationId: guarantee, guarantee })
+    await sendRound()
+    await expect.poll(() => rowsOf(first), WAIT).toEqual(keys.map((key) => `${key}=1`))
+    const second = await start(countValues(guarantee), { applicationId: guarantee, guarantee })
+    await expect.poll(() => second.metrics().partitions.length, WAIT).toBe(4)
+    await sendRound()
+    await expect.poll(() => rowsOf(first, second), WAIT).toEqual(keys.map((key) => `${key}=2`))
+    await first.stop()
+    await sendRound()
+    await expect.poll(() => rowsOf(second), WAIT).toEqual(keys.map((key) => `${key}=3`))
+  },
+)
+
+it('discards uncommitted work when it is fenced, and emits each update once', async () => {
+  await createTopics({ fenced: 1, 'fenced-out': 1 })
+  const define = (builder: StreamsBuilder) =>
+    builder
+      .stream('fenced', TEXT)
+      .groupByKey()
+      .count({ name: 'n' })
+      .mapValues(String)
+      .toStream()
+      .to('fenced-out', TEXT)
+  const runner = await start(define, { applicationId: 'fenced', instanceId: 'one', isCacheEnabled: false })
+  await send('fenced', ['a x'])
+  await expect.poll(() => rowsOf(runner), WAIT).toEqual(['a=1'])
+  const rival = client.transactionalProducer({ transactionalId: 'fenced-one' })
+  await rival.init()
+  await rival.close()
+  await send('fenced', ['a x', 'a x'])
+  await expect.poll(() => readTopic('fenced-out'), WAIT).toEqual(['a=1', 'a=2', 'a=3'])
+  expect(runner.metrics().consumedCount).toBeGreaterThan(3)
+})
+
+it('keeps closed windows closed after a restart', async () => {
+  await createTopics({ clicks: 1, 'clicks-out': 1 })
+  const define = (builder: StreamsBuilder) =>
+    builder
+      .stream('clicks', TEXT)
+      .groupByKey()
+      .windowedBy({ type: 'time', sizeMs: 10 })
+      .count({ emit: 'final' })
+      .toStream()
+      .map(({ key, startMs }, count) => [`${key}@${startMs}`, String(count)])
+      .to('clicks-out', TEXT)
+  const first = await start(define, { applicationId: 'clicks' })
+  await send('clicks', ['a x 1', 'a x 12'])
+  await expect.poll(() => readTopic('clicks-out'), WAIT).toEqual(['a@0=1'])
+  await first.stop()
+  await send('clicks', ['a x 2', 'a x 13', 'a x 25'])
+  await start(define, { applicationId: 'clicks' })
+  await expect.poll(() => readTopic('clicks-out'), WAIT).toEqual(['a@0=1', 'a@10=2'])
+})
+
+it.each([{}, { transient: {} }])('joins in the order of time, across partition counts (%o)', async (mode) => {
+  const id = 'transient' in mode ? 'memory' : 'group'
+  const [orders, customers, countries] = [`orders-${id}`, `customers-${id}`, `countries-${id}`] as const
+  await createTopics({ [orders]: 3, [customers]: 2, [countries]: 2 })
+  await send(orders, ['o1 ann 5', 'o2 bob 5'])
+  await send(customers, ['ann se 1', 'bob fi 1'])
+  await send(countries, ['se Sweden', 'fi Finland'])
+  const results = new Map<string, string | null>()
+  const define = (builder: StreamsBuilder) => {
+    const table = builder.table(customers, TEXT)
+    builder
+      .stream(orders, TEXT)
+      .selectKey((_, customer) => customer)
+      .joinTable(table, (_, country) => country)
+      .joinGlobal(builder.globalTable(countries, TEXT), (_, name) => name, {
+        lookupKey: (_, country) => country,
+      })
+      .foreach((key, value) => void results.set(key, value))
+    builder
+      .table(orders, TEXT)
+      .joinOnForeignKey(table, (_, country) => country, { foreignKey: (customer) => customer })
+      .toStream()
+      .foreach((key, value) => void results.set(key, value))
+  }
+  await start(define, { applicationId: `join-${id}`, ...mode })
+  await expect
+    .poll(() => Object.fromEntries(results), WAIT)
+    .toEqual({ ann: 'Sweden', bob: 'Finland', o1: 'se', o2: 'fi' })
+})
+
+it('starts at the latest offsets, pauses and resumes', async () => {
+  await createTopics({ paused: 1 })
+  await send('paused', ['a old'])
+  const runner = await start(countValues('paused'), {
+    applicationId: 'paused',
+    startAt: 'latest',
+    isPaused: true,
+  })
+  await send('paused', ['a new'])
+  await expect.poll(() => rowsOf(runner), WAIT).toEqual([])
+  await expect.poll(() => runner.metrics().lagRecords, WAIT).toBe(1)
+  expect(runner.state).toBe('paused')
+  runner.resume()
+  await expect.poll(() => rowsOf(runner), WAIT).toEqual(['new=1'])
+})
+
+it('holds a transient run back for its reader, and can still stop', async () => {
+  await createTopics({ slow: 1 })
+  await send('slow', ['a x'])
+  const waiting = deferred<void>()
+  const waitForReader = () => {
+    waiting.resolve()
+    return new Promise<void>(() => {})
+  }
+  const runner = await start(countValues('slow'), { applicationId: 'slow', transient: { waitForReader } })
+  await waiting.promise
+  await runner.stop()
+  expect(runner.state).toBe('stopped')
+  expect(
+    [...(await client.metadata({ fresh: true })).topics.keys()].filter((name) => name.startsWith('slow-')),
+  ).toEqual([])
+})
+
+it('names a missing topic, and topics that are not co-partitioned', async () => {
+  await createTopics({ two: 2, three: 3 })
+  await expect(start(countValues('nowhere'), { applicationId: 'missing' })).rejects.toThrow(
+    'The topic nowhere does not exist',
+  )
+  await expect(
+    start((builder) => builder.table('two').join(builder.table('three'), () => 1), {
+      applicationId: 'uneven',
+    }),
+  ).rejects.toThrow('two has 2, three has 3')
+})
+
+it('stops only the application whose state is too large', async () => {
+  await createTopics({ many: 1 })
+  await send(
+    'many',
+    Array.from({ length: 2_000 }, (_, index) => `k ${index}`),
+  )
+  const small = await start(countValues('many'), { applicationId: 'small', maxStateBytes: 100_000 })
+  const large = await start(countValues('many'), { applicationId: 'large' })
+  await small.done
+  expect(small.error).toMatchObject({
+    code: 'state-too-large',
+    message: expect.stringContaining('The largest store is n'),
+  })
+  await expect.poll(() => rowsOf(large).length, WAIT).toBe(2_000)
+})
+
+it('fails when a source topic is deleted', async () => {
+  await createTopics({ doomed: 1 })
+  const both = [
+    await start(countValues('doomed'), { applicationId: 'doomed' }),
+    await start(countValues('doomed'), { applicationId: 'push', transient: {} }),
+  ]
+  await expect.poll(() => both.map(({ state }) => state), WAIT).toEqual(['running', 'running'])
+  await client.admin.deleteTopics(['doomed'])
+  for (const runner of both) await runner.done
+  expect(both.map(({ error }) => error?.message)).toEqual([
+    'The topic doomed was deleted',
+    'The topic doomed was deleted',
+  ])
+})
