@@ -1,6 +1,6 @@
 /** Filters and transforms records, and converts them for a target. A plan and a run use the same pipeline. */
 import { KafkaError } from '#broker'
-import { TimeLimitError, TimeLimiter } from '#broker/serde/time-limit'
+import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import type { CopySpec } from '#contract/copy'
 import { AppError } from '#contract/errors'
 import { RecordMatcher } from '../shared/records/record-matcher.ts'

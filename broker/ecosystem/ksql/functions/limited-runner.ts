@@ -1,4 +1,4 @@
-import { TimeLimitError, TimeLimiter } from '../../../serde/time-limit.ts'
+import { TimeLimitError, TimeLimiter } from '../../time-limit.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 
 /** How long one call of a pattern or user function may take. */

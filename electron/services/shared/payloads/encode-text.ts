@@ -1,10 +1,10 @@
 /** Encodes the text that a user has entered as a key or value. */
 
+import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
-import { TimeLimitError, TimeLimiter } from '#broker/serde/time-limit'
 import type { FormatName } from '#contract/messages'
 import { encodeAs } from './payload-format.ts'
 

@@ -3,7 +3,7 @@
  * slowest.
  */
 import type { RecordView } from '#broker'
-import { TimeLimitError, TimeLimiter } from '#broker/serde/time-limit'
+import { TimeLimitError, TimeLimiter } from '#broker/ecosystem/time-limit'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
 import { compilePredicate } from './predicate.ts'
