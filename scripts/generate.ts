@@ -4,13 +4,20 @@ import { generateConnectSettings } from './generate-connect-settings.ts'
 import { findStaleFiles, writeFiles } from './generate-files.ts'
 import { generateProtocol } from './generate-protocol.ts'
 import { generateProtocolReference } from './generate-protocol-reference.ts'
+import { generateStreamingFunctions } from './generate-streaming-functions.ts'
 
 /**
  * Runs every generator. `node scripts/generate.ts` writes the files. With `--check`, it only lists the files that are
  * out of date, and exits with code 1 if there are any.
  */
 
-const generators = [generateProtocol, generateConfigs, generateConnectSettings, generateProtocolReference]
+const generators = [
+  generateProtocol,
+  generateConfigs,
+  generateConnectSettings,
+  generateProtocolReference,
+  generateStreamingFunctions,
+]
 
 const root = join(import.meta.dirname, '..')
 const isCheck = process.argv.includes('--check')

@@ -188,7 +188,7 @@ export const importRules: readonly ImportRule[] = [
     'engine-uses-runtime',
     'Access the clock, random numbers, network and disk through the Runtime interface, which node/ implements.',
     {
-      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|start-cluster[.]ts|ecosystem\/connect\/(connectors|system)\/)/,
+      from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|start-cluster[.]ts|ecosystem\/connect\/(connectors|system)\/|ecosystem\/ksql\/functions\/function-folder[.]ts)/,
       to: /^node:(net|tls|fs|dgram|http|https|timers|worker_threads|child_process|perf_hooks)(\/|$)/,
       allowedSources: TEST_FILE,
     },

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest'
+import { compileSql, evaluateSql } from './testing/evaluate-sql.ts'
+
+describe('expressions', () => {
+  it.each([
+    ['2147483647 + 1', '-2147483648 INTEGER'],
+    ['9007199254740993 * 3', '27021597764222979 BIGINT'],
+    ['-7 / 2', '-3 INTEGER'],
+    ['1.25 * 0.2', '0.250 DECIMAL(6, 3)'],
+    ['1.0 / 8.0', '0.125000 DECIMAL(8, 6)'],
+    ['CAST(-2.345 AS DECIMAL(3, 2))', '-2.35 DECIMAL(3, 2)'],
+    ['CAST(1e30 AS BIGINT)', '9223372036854775807 BIGINT'],
+    ["CAST('2024-02-29T01:00+01:00' AS TIMESTAMP)", '2024-02-29T00:00:00.000 TIMESTAMP'],
+    ['CAST(NULL AS INT) + 1', 'null INTEGER'],
+    ['CAST(NULL AS INT) != 1', 'false BOOLEAN'],
+    ["2 IN (7.5, '2')", 'true BOOLEAN'],
+    ["'50% off' LIKE '__!%%f' ESCAPE '!'", 'true BOOLEAN'],
+    ["CASE 2 WHEN 1 THEN 'a' WHEN 2 THEN 'b' END", 'b STRING'],
+    ['ARRAY[1, 2.5][-2]', '1.0 DECIMAL(11, 1)'],
+    ["MAP('k' := STRUCT(a := 4))['k']->a", '4 INTEGER'],
+    ['IFNULL(1 / 0, 9)', '9 INTEGER'],
+    ['REDUCE(TRANSFORM(ARRAY[1, 2], x => x * 10), 1, (s, x) => s + x)', '31 INTEGER'],
+  ])('computes %s', (sql, expected) => expect(evaluateSql(sql)).toBe(expected))
+
+  it.each([
+    ['1 % 0', 'Division by zero'],
+    ['1.0 / 3.0', 'more than 6 digits'],
+    ["CAST('x' AS INT)", 'not a whole number'],
+    ['CAST(100 AS DECIMAL(3, 1))', 'too large'],
+  ])('fails for the row in %s', (sql, message) => {
+    const { evaluate } = compileSql(sql)
+    expect(() => evaluate([])).toThrow(message)
+  })
+
+  it.each([
+    ["1 + (2 < 'a')", "2 < 'a'", 'cannot be compared'],
+    ["1 + UCAZE('a')", "UCAZE('a')", 'Did you mean UCASE?'],
+    ['LEN(1)', 'LEN(1)', 'does not accept (INTEGER)'],
+    ['ARRAY[1, TRUE]', 'TRUE', 'does not go together'],
+    ["FILTER(ARRAY[1], x => 'no')", "'no'", 'must return BOOLEAN'],
+  ])('refuses %s at the right place', (sql, place, message) => {
+    const start = sql.indexOf(place)
+    expect(() => compileSql(sql)).toThrow(
+      expect.objectContaining({
+        message: expect.stringContaining(message),
+        span: { start, end: start + place.length },
+      }),
+    )
+  })
+})
