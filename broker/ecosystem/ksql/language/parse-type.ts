@@ -24,6 +24,11 @@ const UNIT_MS: Readonly<Record<TimeUnit, number>> = {
 
 const TIME_UNITS: readonly TimeUnit[] = ['MILLISECONDS', 'SECONDS', 'MINUTES', 'HOURS', 'DAYS']
 
+/** Returns true for a name that CREATE TYPE cannot use. */
+export function isBuiltInType(name: string): boolean {
+  return PRIMITIVE_TYPES.has(name) || ['DECIMAL', 'ARRAY', 'MAP', 'STRUCT'].includes(name)
+}
+
 /** Returns the unit of time that an upper-case word names, in the singular or the plural. */
 export function timeUnitOf(word: string): TimeUnit | undefined {
   return TIME_UNITS.find((unit) => unit === word || unit === `${word}S`)

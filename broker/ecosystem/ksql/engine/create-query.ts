@@ -1,0 +1,241 @@
+/** CREATE … AS SELECT and INSERT INTO … SELECT, which start a persistent query. */
+import { assert } from '../../../base/assert.ts'
+import { createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
+import type { CreateAsSelect, InsertSelect, Query } from '../language/ast.ts'
+import { parseStatement } from '../language/parse-statement.ts'
+import { quoteName } from '../language/suggest-name.ts'
+import {
+  columnsOf,
+  type DataSource,
+  formatSpecOf,
+  type Part,
+  type SourceFormat,
+} from '../plan/data-source.ts'
+import type { PlanContext } from '../plan/plan-context.ts'
+import {
+  formatColumns,
+  type PersistentPlan,
+  planSink,
+  planSourceTable,
+  sinkColumnsOf,
+} from '../plan/plan-persistent-query.ts'
+import { planQueryBody, type QueryBody } from '../plan/plan-query.ts'
+import { fetchSchemaById } from '../plan/row-serdes.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { isSameType } from '../types/sql-type.ts'
+import type { PersistentQuery } from './catalog.ts'
+import { checkReplacement, skipExisting } from './check-existing.ts'
+import type { QueryDefinition } from './command.ts'
+import { completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
+import { resolveTopic } from './source-topic.ts'
+import type { StatementContext, StatementEffect } from './statement-effect.ts'
+import { SINK_PROPERTIES, WithClause } from './with-clause.ts'
+
+/** The effect of a statement that starts a query. `preview` is absent if IF NOT EXISTS skips the statement. */
+export type QueryEffect = StatementEffect & {
+  readonly preview?: {
+    readonly query: QueryDefinition
+    readonly sink: DataSource
+    readonly plan: PersistentPlan
+  }
+}
+
+/** Plans a stored query. Its sink must be in the catalog. @throws KsqlError */
+export function planStoredQuery({ sql }: QueryDefinition, context: PlanContext): PersistentPlan {
+  const { statement } = parseStatement(sql)
+  if (statement.kind === 'createSource')
+    return planSourceTable(context.getSource(statement.name), context, statement.span)
+  assert(
+    statement.kind === 'createAsSelect' || statement.kind === 'insertSelect',
+    'a stored query has a SELECT',
+  )
+  const sink = context.getSource(statement.kind === 'insertSelect' ? statement.target : statement.name)
+  return planSink(planBody(statement.query, context), sink, {
+    usesTimestampColumn: statement.kind === 'createAsSelect',
+  })
+}
+
+/** @throws KsqlError */
+export async function createAsSelect(
+  statement: CreateAsSelect,
+  context: StatementContext,
+): Promise<QueryEffect> {
+  const { catalog, environment, properties, sql } = context
+  const {
+    sourceKind: kind,
+    name: { text: name },
+  } = statement
+  const existing = catalog.sources.get(name)
+  const skipped = skipExisting(statement, existing)
+  if (skipped !== null) return skipped
+  const clause = new WithClause(statement.properties, SINK_PROPERTIES)
+  const body = planBody(statement.query, context)
+  const resultKind = body.flow.records.kind
+  if (resultKind !== kind)
+    throw new KsqlError(
+      `This query returns a ${resultKind.toLowerCase()}. Use CREATE ${resultKind} … AS SELECT.`,
+      statement.name.span,
+    )
+  const [{ source: from }] = body.analyzed.names.sources
+  const columns = sinkColumnsOf(body)
+  const prefix = properties['ksql.output.topic.name.prefix']
+  const draft = {
+    name,
+    kind,
+    topic:
+      clause.text('KAFKA_TOPIC') ?? existing?.topic ?? (typeof prefix === 'string' ? prefix + name : name),
+    columns,
+    key: readFormat(clause, 'key', { fallback: inheritedKeyFormat(body, clause), sourceName: name }),
+    value: readFormat(clause, 'value', { fallback: from.value, sourceName: name }),
+    window: body.flow.window,
+    timestamp: clause.timestamp(),
+    isReadOnly: false,
+    isDerived: true,
+    sql,
+  }
+  const fromTopic = await environment.describeTopic(from.topic)
+  if (fromTopic === null)
+    throw new KsqlError(
+      `The topic ${from.topic} of ${quoteName(from.name)} does not exist any more.`,
+      statement.query.from.span,
+    )
+  const defaults = { ...fromTopic, retentionMs: statement.query.window?.retentionMs ?? null }
+  const { partitionCount, newTopic } = await resolveTopic(draft, clause, { environment, defaults })
+  const sink = completeFormats({ ...draft, partitionCount }, clause, properties)
+  const plan = planSink(body, sink, { usesTimestampColumn: true })
+  checkNoCycle(body, sink)
+  const previous = catalog.creatorOf(name)
+  if (existing !== undefined) checkReplacement(existing, sink)
+  if (previous !== undefined) checkSameState(previous, plan)
+  const id =
+    previous?.id ?? `${kind === 'STREAM' ? 'CSAS' : 'CTAS'}_${name.toUpperCase()}_${context.commandCount}`
+  const query: QueryDefinition = {
+    id,
+    kind: 'CREATE_AS',
+    sql,
+    sink: name,
+    sources: sourceNamesOf(body),
+    properties,
+  }
+  return {
+    message: `Created query with ID ${id}`,
+    changes: [
+      { type: 'putSource', source: sink },
+      { type: 'putQuery', query },
+    ],
+    newTopic,
+    newSchemas: [
+      ...(await sinkSchemaOf(sink, 'key', context)),
+      ...(await sinkSchemaOf(sink, 'value', context)),
+    ],
+    preview: { query, sink, plan },
+  }
+}
+
+/** @throws KsqlError */
+export function insertSelect(statement: InsertSelect, context: StatementContext): QueryEffect {
+  const { catalog, properties, sql } = context
+  const sink = catalog.getSource(statement.target)
+  const refuse = (problem: string) =>
+    new KsqlError(`${quoteName(sink.name)} ${problem}`, statement.target.span)
+  if (sink.kind === 'TABLE') throw refuse('is a table, and INSERT INTO … SELECT can fill only a stream.')
+  if (sink.isReadOnly) throw refuse('was created as a SOURCE STREAM, so it is read-only.')
+  if (sink.columns.some(({ role }) => role === 'headers'))
+    throw refuse('has header columns, which a query cannot write.')
+  const clause = new WithClause(statement.properties, ['QUERY_ID'])
+  const id = clause.text('QUERY_ID')?.toUpperCase() ?? `INSERTQUERY_${context.commandCount}`
+  if (
+    clause.text('QUERY_ID') !== undefined &&
+    (!/^[\w-]{1,100}$/.test(id) || /^(INSERTQUERY|CSAS|CTAS|CST)_/.test(id))
+  ) {
+    throw clause.error(
+      'QUERY_ID',
+      'may contain only letters, digits, _ and -, and must not start like the ids that are generated.',
+    )
+  }
+  if (catalog.queries.has(id)) throw clause.error('QUERY_ID', `${id} is in use.`)
+  const body = planBody(statement.query, context)
+  if (body.flow.records.kind === 'TABLE') throw refuse('is a stream, but this query returns a table.')
+  const plan = planSink(body, sink, { usesTimestampColumn: false })
+  checkNoCycle(body, sink)
+  const query: QueryDefinition = {
+    id,
+    kind: 'INSERT',
+    sql,
+    sink: sink.name,
+    sources: sourceNamesOf(body),
+    properties,
+  }
+  return {
+    message: `Created query with ID ${id}`,
+    changes: [{ type: 'putQuery', query }],
+    preview: { query, sink, plan },
+  }
+}
+
+function planBody(query: Query, context: PlanContext): QueryBody {
+  if (query.limit !== null)
+    throw new KsqlError(
+      'A persistent query runs until it is terminated, so it cannot have a LIMIT.',
+      query.span,
+    )
+  return planQueryBody(query, context, { isPersistent: true })
+}
+
+function sourceNamesOf({ analyzed }: QueryBody): string[] {
+  return analyzed.names.sources.map(({ source }) => source.name)
+}
+
+function checkNoCycle({ analyzed }: QueryBody, sink: DataSource): void {
+  const looping = analyzed.names.sources.find(({ source }) => source.topic === sink.topic)
+  if (looping !== undefined)
+    throw new KsqlError(
+      `The query would read its own results from the topic ${sink.topic}, without end.`,
+      looping.span,
+    )
+}
+
+function inheritedKeyFormat({ analyzed, flow, planning }: QueryBody, clause: WithClause): SourceFormat {
+  const [{ source }] = analyzed.names.sources
+  if (analyzed.partitionBy?.length === 0) {
+    if ((clause.format('KEY_FORMAT') ?? 'NONE') !== 'NONE')
+      throw new KsqlError(
+        'PARTITION BY NULL removes the key, so the stream cannot have a key format.',
+        clause.spanOf('KEY_FORMAT'),
+      )
+    return { format: 'NONE' }
+  }
+  const gainsKey = source.key.format === 'NONE' && flow.keyColumns.length > 0
+  return gainsKey ? { format: defaultFormatOf('key', planning.context.properties) ?? 'KAFKA' } : source.key
+}
+
+function checkSameState(previous: PersistentQuery, plan: PersistentPlan): void {
+  // A query without a plan has not run since the restart, and replacing it is the way to repair it.
+  const [before, after] = [previous.plan?.stateSignature ?? plan.stateSignature, plan.stateSignature]
+  const changed = after.find((step, index) => step !== before[index]) ?? before[after.length]
+  if (changed === undefined) return
+  throw new KsqlError(
+    `The query ${previous.id} cannot be replaced, because its ${changed.split(' ')[0]} would change, and its state would not fit. ` +
+      'A replacement can change WHERE and HAVING, and add columns that need no new state.',
+  )
+}
+
+/** Returns the schema to register for a part. A schema that was given by its id must start with the query's columns. */
+async function sinkSchemaOf(sink: DataSource, part: Part, { registry }: StatementContext) {
+  const spec = formatSpecOf(sink, part)
+  const { schemaId } = sink[part]
+  const subject = `${sink.topic}-${part}`
+  if (FORMATS[spec.format].schemaType === null || spec.columns.length === 0) return []
+  if (schemaId === undefined) return [{ subject, schema: createSchema(spec) }]
+  const { schema } = await fetchSchemaById(schemaId, spec, registry)
+  const fields = inferColumns(schema, { ...spec, keepsCase: true })
+  const misfits = columnsOf(sink, part).filter(({ name, type }, index) => {
+    const field = fields[index]
+    return field === undefined || !isSameType(type, field.type) || (!spec.isUnwrapped && name !== field.name)
+  })
+  if (misfits.length > 0)
+    throw new KsqlError(
+      `The schema ${schemaId} has the fields (${formatColumns(fields)}). These ${part} columns do not match them in name, type or position: ${formatColumns(misfits)}.`,
+    )
+  return [{ subject, schema }]
+}

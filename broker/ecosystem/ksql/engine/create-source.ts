@@ -1,0 +1,258 @@
+/** CREATE STREAM and CREATE TABLE on a topic, and ALTER. */
+import { resolveType } from '../expressions/resolve-type.ts'
+import { createSchema, FORMATS, inferColumns } from '../formats/formats.ts'
+import type { ColumnDefinition, CreateSource, SourceKind, StatementOf } from '../language/ast.ts'
+import { quoteName } from '../language/suggest-name.ts'
+import {
+  columnsOf,
+  type DataSource,
+  formatSpecOf,
+  isSystemColumn,
+  type Part,
+  type SourceColumn,
+} from '../plan/data-source.ts'
+import { readFlag } from '../plan/plan-context.ts'
+import { fetchSchemaById } from '../plan/row-serdes.ts'
+import { compileTimestampColumn } from '../plan/timestamp-column.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { arrayOf, BYTES, formatType, isSameType, STRING, structOf } from '../types/sql-type.ts'
+import { checkReplacement, skipExisting } from './check-existing.ts'
+import type { CatalogChange } from './command.ts'
+import { checkFormats, completeFormats, defaultFormatOf, readFormat } from './source-formats.ts'
+import { resolveTopic } from './source-topic.ts'
+import type { StatementContext, StatementEffect } from './statement-effect.ts'
+import { SOURCE_PROPERTIES, WithClause } from './with-clause.ts'
+
+const ALL_HEADERS = arrayOf(
+  structOf([
+    { name: 'KEY', type: STRING },
+    { name: 'VALUE', type: BYTES },
+  ]),
+)
+
+/** @throws KsqlError */
+export async function createSource(
+  statement: CreateSource,
+  context: StatementContext,
+): Promise<StatementEffect> {
+  const { catalog, environment, properties, sql } = context
+  const {
+    sourceKind: kind,
+    isReadOnly,
+    name: { text: name },
+  } = statement
+  const existing = catalog.sources.get(name)
+  const skipped = skipExisting(statement, existing)
+  if (skipped !== null) return skipped
+  const clause = new WithClause(statement.properties, SOURCE_PROPERTIES)
+  const topic = clause.text('KAFKA_TOPIC')
+  if (topic === undefined)
+    throw new KsqlError(
+      "The statement needs its topic, such as WITH (KAFKA_TOPIC = 'orders').",
+      statement.name.span,
+    )
+  const formatOf = (part: Part) => {
+    const format = defaultFormatOf(part, properties)
+    return readFormat(clause, part, { fallback: format && { format }, sourceName: name })
+  }
+  const declared = {
+    name,
+    kind,
+    topic,
+    key: formatOf('key'),
+    value: formatOf('value'),
+    window: clause.window(),
+    timestamp: clause.timestamp(),
+    columns: resolveColumns(statement.columns, kind, context),
+    isReadOnly,
+    isDerived: false,
+    sql,
+  }
+  const { partitionCount, newTopic } = await resolveTopic(declared, clause, { environment })
+  const draft = { ...declared, partitionCount }
+  const columns = [
+    ...(await inferPart(draft, 'key', { clause, context })),
+    ...draft.columns,
+    ...(await inferPart(draft, 'value', { clause, context })),
+  ]
+  checkColumns(columns, statement)
+  const source = completeFormats({ ...draft, columns }, clause, properties)
+  compileTimestampColumn(source, context)
+  if (existing !== undefined) {
+    checkReplacement(existing, source)
+    if (catalog.creatorOf(name) !== undefined)
+      throw new KsqlError(
+        `A query fills ${quoteName(name)}. Replace it with CREATE OR REPLACE … AS SELECT.`,
+        statement.name.span,
+      )
+  }
+  const changes: CatalogChange[] = [{ type: 'putSource', source }]
+  if (isReadOnly && kind === 'TABLE') {
+    const id = `CST_${name.toUpperCase()}_${context.commandCount}`
+    changes.push({
+      type: 'putQuery',
+      query: { id, kind: 'SOURCE_TABLE', sql, sink: name, sources: [name], properties },
+    })
+  }
+  return {
+    message: `${kind === 'STREAM' ? 'Stream' : 'Table'} created`,
+    changes,
+    newTopic,
+    newSchemas: await findMissingSchemas(source, context),
+  }
+}
+
+/** @throws KsqlError */
+export function alterSource(
+  statement: StatementOf<'alterSource'>,
+  context: StatementContext,
+): StatementEffect {
+  const existing = context.catalog.getSource(statement.name)
+  const name = quoteName(existing.name)
+  const refuse = (message: string) => new KsqlError(message, statement.name.span)
+  if (existing.kind !== statement.sourceKind)
+    throw refuse(`${name} is a ${existing.kind.toLowerCase()}. Use ALTER ${existing.kind}.`)
+  if (existing.isReadOnly)
+    throw refuse(`${name} was created as a SOURCE ${existing.kind}, so it cannot be altered.`)
+  if (existing.isDerived)
+    throw refuse(`A query defines the columns of ${name}. Use CREATE OR REPLACE … AS SELECT.`)
+  if (existing.value.isWrapped === false)
+    throw refuse(
+      `The values of ${name} are a single column without an object around it, so no column can be added.`,
+    )
+  const special = statement.columns.find(({ role }) => role !== 'value')
+  if (special !== undefined) throw new KsqlError('ALTER can add only value columns.', special.span)
+  const columns = [...existing.columns, ...resolveColumns(statement.columns, existing.kind, context)]
+  checkColumns(columns, statement)
+  const source = { ...existing, columns, value: { ...existing.value, schemaId: undefined } }
+  checkFormats(source)
+  return {
+    message: `${existing.kind === 'STREAM' ? 'Stream' : 'Table'} ${name} altered`,
+    changes: [{ type: 'putSource', source }],
+  }
+}
+
+/** Returns declared columns with their types. @throws KsqlError */
+export function resolveColumns(
+  definitions: readonly ColumnDefinition[],
+  kind: SourceKind,
+  { findCustomType }: Pick<StatementContext, 'findCustomType'>,
+): SourceColumn[] {
+  return definitions.map(({ name, role, headerKey, span, type: node }) => {
+    const type = resolveType(node, findCustomType)
+    if (role === (kind === 'STREAM' ? 'primaryKey' : 'key')) {
+      throw new KsqlError(
+        kind === 'STREAM'
+          ? 'The key of a stream is not unique. Write KEY instead of PRIMARY KEY.'
+          : 'The key of a table is unique. Write PRIMARY KEY instead of KEY.',
+        span,
+      )
+    }
+    if (role === 'headers') {
+      const expected = headerKey === null ? ALL_HEADERS : BYTES
+      if (!isSameType(type, expected))
+        throw new KsqlError(`This header column must have the type ${formatType(expected)}.`, node.span)
+      const overlaps = definitions.some(
+        (other) =>
+          other.span !== span &&
+          other.role === 'headers' &&
+          (headerKey === null || other.headerKey === headerKey),
+      )
+      if (overlaps) throw new KsqlError('Another column contains this header already.', span)
+    }
+    return { name, type, role: role === 'primaryKey' ? 'key' : role, headerKey }
+  })
+}
+
+function checkColumns(
+  columns: readonly SourceColumn[],
+  statement: CreateSource | StatementOf<'alterSource'>,
+): void {
+  const spanOf = (name: string) => statement.columns.findLast((column) => column.name === name)?.span
+  const seenNames = new Set<string>()
+  for (const { name } of columns) {
+    if (isSystemColumn(name))
+      throw new KsqlError(`${name} is the name of a system column. Choose another name.`, spanOf(name))
+    if (seenNames.has(name))
+      throw new KsqlError(`There are two columns named ${quoteName(name)}.`, spanOf(name))
+    seenNames.add(name)
+  }
+  if (columns.length === 0)
+    throw new KsqlError(
+      'The statement needs a list of columns, because its formats have no schema in the registry.',
+      statement.name.span,
+    )
+  if (statement.sourceKind === 'TABLE' && !columns.some(({ role }) => role === 'key')) {
+    throw new KsqlError(
+      `A table needs a key column, such as (ID STRING PRIMARY KEY). With a schema in the registry, the other columns can be left out.`,
+      statement.name.span,
+    )
+  }
+}
+
+/** Returns the columns of a part's schema, if the statement declares none and the format uses the registry. */
+async function inferPart(
+  source: DataSource,
+  part: Part,
+  { clause, context }: { clause: WithClause; context: StatementContext },
+): Promise<SourceColumn[]> {
+  const { format, schemaId } = source[part]
+  const { schemaType, canUnwrap } = FORMATS[format]
+  const prefix = part.toUpperCase()
+  if (columnsOf(source, part).length > 0) {
+    if (schemaId !== undefined)
+      throw clause.error(
+        `${prefix}_SCHEMA_ID`,
+        `defines the ${part} columns, so the statement cannot list them too.`,
+      )
+    return []
+  }
+  if (schemaType === null) return []
+  const subject = `${source.topic}-${part}`
+  const registered =
+    schemaId === undefined
+      ? await context.registry.findLatest(subject)
+      : await fetchSchemaById(schemaId, source[part], context.registry)
+  if (registered === null) {
+    const alternative = part === 'key' ? ", or set KEY_FORMAT = 'NONE' to ignore the keys" : ''
+    throw new KsqlError(
+      `The schema registry has no subject ${subject} from which to infer the columns. List the ${part} columns${alternative}.`,
+      clause.spanOf('KAFKA_TOPIC'),
+    )
+  }
+  if (registered.schema.type !== schemaType)
+    throw new KsqlError(
+      `The subject ${subject} has a schema of the type ${registered.schema.type}, which the format ${format} cannot use.`,
+      clause.spanOf(`${prefix}_FORMAT`),
+    )
+  const isWrapped =
+    part === 'value' &&
+    (clause.flag('WRAP_SINGLE_VALUE') ??
+      readFlag(context.properties, 'ksql.persistence.wrap.single.values') ??
+      true)
+  // With a schema id, the names keep their letter case, because records are written with exactly this schema.
+  const fields = inferColumns(registered.schema, {
+    ...formatSpecOf(source, part),
+    isUnwrapped: canUnwrap && !isWrapped,
+    keepsCase: schemaId !== undefined,
+  })
+  return fields.map(({ name, type }) => ({ name, type, role: part, headerKey: null }))
+}
+
+/** Declared columns become the topic's schema only if it has none. */
+async function findMissingSchemas(source: DataSource, { registry }: StatementContext) {
+  const schemas = []
+  for (const part of ['key', 'value'] as const) {
+    const spec = formatSpecOf(source, part)
+    const subject = `${source.topic}-${part}`
+    if (
+      FORMATS[spec.format].schemaType === null ||
+      spec.columns.length === 0 ||
+      source.isReadOnly ||
+      source[part].schemaId !== undefined
+    )
+      continue
+    if ((await registry.findLatest(subject)) === null) schemas.push({ subject, schema: createSchema(spec) })
+  }
+  return schemas
+}

@@ -1,0 +1,51 @@
+/** All that the engine needs from the outside. A rejection makes the statement fail with that error. */
+import type { FunctionRegistry } from '../functions/function-types.ts'
+import type { SchemaRegistryAccess } from '../plan/schema-access.ts'
+import type { PersistentQuery } from './catalog.ts'
+import type { Command } from './command.ts'
+
+/** What the engine needs to know about a topic. */
+export interface TopicFacts {
+  readonly partitionCount: number
+  readonly replicationFactor: number
+}
+
+/** A topic to create. */
+export interface NewTopic {
+  readonly name: string
+  readonly partitionCount: number
+  /** Null for the cluster's default. */
+  readonly replicationFactor: number | null
+  readonly configs: Readonly<Record<string, string>>
+}
+
+/** A record of INSERT VALUES. */
+export interface InsertedRecord {
+  readonly topic: string
+  readonly key: Buffer | null
+  readonly value: Buffer | null
+  readonly timestampMs: number
+}
+
+/** The cluster, the registry and the runner of queries. */
+export interface EngineEnvironment {
+  /** Returns null if the topic does not exist. */
+  describeTopic(name: string): Promise<TopicFacts | null>
+  createTopic(topic: NewTopic): Promise<void>
+  /** Deletes the topic and these subjects. What does not exist is no error. */
+  deleteTopic(name: string, subjects: readonly string[]): Promise<void>
+  /** Resolves when the record is written. */
+  produce(record: InsertedRecord): Promise<void>
+  readonly registry: SchemaRegistryAccess
+  /** Stores a command for `KsqlEngine.replay`. The catalog changes only after it resolves. */
+  storeCommand(command: Command): Promise<void>
+  /** Runs `query.plan.topology`, paused if `query.isPaused`. A failure belongs in the query's state, and should not reject. */
+  startQuery(query: PersistentQuery): Promise<void>
+  /** After `replaced`, a query with the same id starts and needs the offsets and the state. After `terminated`, they can be deleted. */
+  stopQuery(id: string, reason: 'terminated' | 'replaced'): Promise<void>
+  pauseQuery(id: string): void
+  resumeQuery(id: string): void
+  nowMs(): number
+  /** Default: the built-in functions. */
+  readonly functions?: FunctionRegistry
+}

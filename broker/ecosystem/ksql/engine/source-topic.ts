@@ -1,0 +1,85 @@
+/** Checks the topic of a new stream or table against the WITH clause. */
+import type { DataSource } from '../plan/data-source.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import type { EngineEnvironment, NewTopic } from './engine-environment.ts'
+import type { WithClause } from './with-clause.ts'
+
+/** The partitions of a source's topic, and how to create the topic if it does not exist. */
+export interface SourceTopic {
+  readonly partitionCount: number
+  readonly newTopic: NewTopic | null
+}
+
+/** `defaults` apply to the sink of a query. Without them, a missing topic needs PARTITIONS. @throws KsqlError */
+export async function resolveTopic(
+  { topic, kind, window }: Pick<DataSource, 'topic' | 'kind' | 'window'>,
+  clause: WithClause,
+  {
+    environment,
+    defaults,
+  }: {
+    readonly environment: EngineEnvironment
+    readonly defaults?: {
+      readonly partitionCount: number
+      readonly replicationFactor: number | null
+      readonly retentionMs: number | null
+    }
+  },
+): Promise<SourceTopic> {
+  if (!/^[\w.-]{1,249}$/.test(topic))
+    throw new KsqlError(
+      `'${topic}' is no topic name: it may contain only letters, digits, '.', '_' and '-'.`,
+      clause.spanOf('KAFKA_TOPIC'),
+    )
+  const partitionCount = clause.wholeNumber('PARTITIONS', 1)
+  const replicationFactor = clause.wholeNumber('REPLICAS', -1)
+  const ownRetentionMs = clause.wholeNumber('RETENTION_MS', -1)
+  if (ownRetentionMs !== undefined && kind === 'TABLE' && window === null)
+    throw clause.error(
+      'RETENTION_MS',
+      'applies only to streams and windowed tables, because a table keeps each row until it is deleted.',
+    )
+  const facts = await environment.describeTopic(topic)
+  if (facts !== null) {
+    if (partitionCount !== undefined && partitionCount !== facts.partitionCount)
+      throw clause.error(
+        'PARTITIONS',
+        `is ${partitionCount}, but the topic ${topic} exists with ${facts.partitionCount}.`,
+      )
+    if (
+      replicationFactor !== undefined &&
+      replicationFactor > 0 &&
+      replicationFactor !== facts.replicationFactor
+    ) {
+      throw clause.error(
+        'REPLICAS',
+        `is ${replicationFactor}, but the topic ${topic} exists with ${facts.replicationFactor}.`,
+      )
+    }
+    return { partitionCount: facts.partitionCount, newTopic: null }
+  }
+  const count = partitionCount ?? defaults?.partitionCount
+  if (count === undefined)
+    throw new KsqlError(
+      `The topic ${topic} does not exist. Check its letter case, or add PARTITIONS to create it.`,
+      clause.spanOf('KAFKA_TOPIC'),
+    )
+  const retentionMs = ownRetentionMs ?? defaults?.retentionMs ?? null
+  const cleanupPolicy =
+    clause.text('CLEANUP_POLICY') ??
+    (kind === 'STREAM' ? 'delete' : window === null ? 'compact' : 'compact,delete')
+  const configs = {
+    'cleanup.policy': cleanupPolicy,
+    ...(retentionMs !== null && { 'retention.ms': String(retentionMs) }),
+  }
+  const replicas = replicationFactor ?? defaults?.replicationFactor ?? 0
+  return {
+    partitionCount: count,
+    newTopic: {
+      name: topic,
+      partitionCount: count,
+      replicationFactor: replicas > 0 ? replicas : null,
+      configs,
+    },
+  }
+}

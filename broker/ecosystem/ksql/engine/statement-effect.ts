@@ -1,0 +1,25 @@
+/** What the check of a statement needs, and what it decides. A check changes nothing. */
+import type { SchemaText } from '../../../serde/schema-codec.ts'
+import type { PlanContext } from '../plan/plan-context.ts'
+import type { CatalogReader } from './catalog.ts'
+import type { CatalogChange } from './command.ts'
+import type { EngineEnvironment, NewTopic } from './engine-environment.ts'
+
+/** The engine at the time of a statement. */
+export interface StatementContext extends PlanContext {
+  readonly catalog: CatalogReader
+  readonly environment: EngineEnvironment
+  /** The statement's text. */
+  readonly sql: string
+  /** The number of commands so far, which makes the id of a query unique. */
+  readonly commandCount: number
+}
+
+/** What a statement does. Without changes, it does nothing. */
+export interface StatementEffect {
+  readonly message: string
+  readonly changes: readonly CatalogChange[]
+  readonly newTopic?: NewTopic | null
+  readonly newSchemas?: readonly { readonly subject: string; readonly schema: SchemaText }[]
+  readonly deletedTopic?: { readonly name: string; readonly subjects: readonly string[] }
+}

@@ -1,0 +1,217 @@
+/** Plans GROUP BY and WINDOW. The store keeps one array for each group, with the state of each aggregate function. */
+import { assert } from '../../../base/assert.ts'
+import type {
+  GroupedStream,
+  KTable,
+  RecordContext,
+  SessionAggregator,
+  TableOptions,
+} from '../../streams/index.ts'
+import { compileAggregate } from '../expressions/compile-row-function.ts'
+import type { CompiledAggregate } from '../expressions/scope.ts'
+import type { Expression, Span, WindowClause } from '../language/ast.ts'
+import { fingerprintOf } from '../language/expression-tree.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
+import type { AnalyzedQuery } from './analyze-query.ts'
+import { checkKeyType } from './check-key-type.ts'
+import { type KeyWindow, WINDOW_COLUMNS } from './data-source.ts'
+import type { Flow, TableView } from './flow.ts'
+import {
+  columnReference,
+  compileEvaluator,
+  evaluateAll,
+  isLiteral,
+  type PlanContext,
+  scopeOf,
+} from './plan-context.ts'
+import { DEFAULT_WINDOW_AGE_MS } from './plan-joins.ts'
+import { isKeyedBy } from './plan-row-steps.ts'
+import { createStateKeySerde, createStateRowSerde, type Key, rowOfKey, windowOfKey } from './row-serdes.ts'
+
+const STORE = 'aggregate'
+
+/** The most hopping windows that one record can belong to. */
+const MAX_WINDOWS_PER_RECORD = 100_000
+
+/** Returns a table whose rows contain the group's key, the result of each aggregate function, and the window's bounds. */
+export function planAggregation(
+  flow: Flow,
+  analyzed: AnalyzedQuery & { groupBy: readonly Expression[] },
+  context: PlanContext,
+): Flow {
+  const { query, groupBy, aggregates: calls } = analyzed
+  const span = query.groupBy?.span ?? query.span
+  const scope = scopeOf(flow.layout, context)
+  const keys = groupBy.map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
+  for (const { type, expression } of keys) checkKeyType(type, expression.span)
+  // The arguments are computed first: a repartition topic carries only them, and one that fails is null for its function alone.
+  const inputs = calls
+    .flatMap((call) => call.arguments.filter((node) => !isLiteral(node)))
+    .map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
+  const aggregates = calls.map((call) => ({ call, ...compileAggregate(call, scopeOf(inputs, context)) }))
+  checkAggregates(aggregates, { flow, analyzed })
+
+  const key = createStateKeySerde(keys.map(({ type }) => ({ name: 'KEY', type })))
+  const grouping = { name: 'group-by', span, key, value: createStateRowSerde(inputs.length) }
+  const state = { name: STORE, span, store: STORE, key, value: createStateRowSerde(aggregates.length) }
+  const aggregator = createAggregator(aggregates)
+  const regroup = (_key: Key, row: Row, record: RecordContext): [Row | null, Row] => {
+    const values = evaluateAll(keys, row, record)
+    return [values.includes(null) ? null : values, evaluateAll(inputs, row, record)]
+  }
+  let states: KTable<Key, Row>
+  if (flow.records.kind === 'TABLE')
+    states = flow.records.table.groupBy<Key, Row>(regroup, grouping).aggregate(aggregator, state)
+  else {
+    const options = { name: 'aggregate-inputs', span }
+    const keepsKey =
+      flow.window === null && isKeyedBy(flow, groupBy) && query.joins.every(({ type }) => type !== 'RIGHT')
+    const { stream } = flow.records
+    const arguments_ = keepsKey
+      ? stream.mapValues((row, _key, record) => row && evaluateAll(inputs, row, record), options)
+      : stream.map<Key, Row | null>(
+          (oldKey, row, record) => (row === null ? [null, null] : regroup(oldKey, row, record)),
+          options,
+        )
+    // A grouped stream drops the records without a value.
+    const grouped = arguments_.groupByKey(grouping) as GroupedStream<Key, Row>
+    states =
+      query.window === null
+        ? grouped.aggregate(aggregator, state)
+        : aggregateWindows(grouped, {
+            aggregator,
+            state,
+            window: query.window,
+            isFinal: query.emit === 'FINAL',
+          })
+  }
+
+  const toRow = (
+    groupKey: Row | null,
+    stateRow: Row,
+    window: { startMs: number; endMs: number } | null,
+  ): Row => {
+    const row: SqlValue[] = [...(groupKey ?? [])]
+    for (const [index, { result }] of aggregates.entries()) row.push(result(stateRow[index] ?? null))
+    if (window !== null) row.push(window.startMs, window.endMs)
+    return row
+  }
+  const table = states.mapValues(
+    (stateRow, groupKey) => toRow(rowOfKey(groupKey), stateRow, windowOfKey(groupKey)),
+    { name: 'aggregate-results', span },
+  )
+  const view: TableView = {
+    store: STORE,
+    hasWindows: query.window !== null,
+    read: (stored) => toRow(rowOfKey(stored.key), stored.value, stored.window),
+  }
+  const bounds =
+    query.window === null
+      ? []
+      : WINDOW_COLUMNS.map(({ name, type }) => ({ expression: columnReference(null, name, span), type }))
+  const { type, sizeMs, advanceMs } = query.window ?? {}
+  const description = [
+    groupBy.map(fingerprintOf),
+    aggregates.map(({ call, stateType }) => fingerprintOf(call) + formatType(stateType)),
+    type,
+    sizeMs,
+    advanceMs,
+    query.emit === 'FINAL',
+  ]
+  return {
+    records: { kind: 'TABLE', table, view },
+    layout: [
+      ...keys,
+      ...aggregates.map((aggregate) => ({ expression: aggregate.call, type: aggregate.type })),
+      ...bounds,
+    ],
+    keyColumns: keys.map((column) => ({ type: column.type, expressions: [column.expression] })),
+    window: query.window && keyWindowOf(query.window),
+    stateSignature: [...flow.stateSignature, `aggregation ${JSON.stringify(description)}`],
+  }
+}
+
+function checkAggregates(
+  aggregates: readonly (CompiledAggregate & { call: { name: string; span: Span } })[],
+  { flow, analyzed }: { flow: Flow; analyzed: AnalyzedQuery },
+): void {
+  const isDelimited = analyzed.names.sources[0].source.value.format === 'DELIMITED'
+  for (const { call, subtract, stateType } of aggregates) {
+    if (flow.records.kind === 'TABLE' && subtract === undefined) {
+      throw new KsqlError(
+        `${call.name} cannot aggregate a table, because it cannot take back a row that changes. Use it on a stream.`,
+        call.span,
+      )
+    }
+    // ksqlDB keeps the state in the source's format. Loupe does not, but refuses the same queries, so that they move to ksqlDB unchanged.
+    if (isDelimited && ['ARRAY', 'MAP', 'STRUCT'].includes(stateType.kind)) {
+      throw new KsqlError(
+        `${call.name} cannot aggregate a source in the format DELIMITED. Copy the source into a stream with another format first.`,
+        call.span,
+      )
+    }
+  }
+}
+
+function createAggregator(aggregates: readonly CompiledAggregate[]) {
+  return {
+    initial: (): Row => aggregates.map(({ initial }) => initial),
+    add: (states: Row, row: Row): Row => aggregates.map(({ add }, index) => add(states[index] ?? null, row)),
+    merge: (left: Row, right: Row): Row =>
+      aggregates.map(({ merge }, index) => merge(left[index] ?? null, right[index] ?? null)),
+    subtract: (states: Row, row: Row): Row =>
+      aggregates.map(({ subtract }, index) => {
+        assert(subtract !== undefined, 'the functions of a table can subtract')
+        return subtract(states[index] ?? null, row)
+      }),
+  }
+}
+
+function aggregateWindows(
+  grouped: GroupedStream<Key, Row>,
+  {
+    aggregator,
+    state,
+    window,
+    isFinal,
+  }: {
+    aggregator: SessionAggregator<Key, Row, Row>
+    state: TableOptions<Key, Row>
+    window: WindowClause
+    isFinal: boolean
+  },
+): KTable<Key, Row> {
+  const { type, sizeMs, advanceMs, retentionMs, span } = window
+  if (sizeMs === 0 || advanceMs === 0)
+    throw new KsqlError('The durations of a window must be longer than 0.', span)
+  if (advanceMs > sizeMs) throw new KsqlError('ADVANCE BY must not be longer than SIZE.', span)
+  if (sizeMs / advanceMs > MAX_WINDOWS_PER_RECORD)
+    throw new KsqlError(
+      `Each record would belong to more than ${MAX_WINDOWS_PER_RECORD} windows. Choose a longer ADVANCE BY.`,
+      span,
+    )
+  const graceMs =
+    window.graceMs ??
+    (isFinal ? 0 : Math.max(0, Math.min(DEFAULT_WINDOW_AGE_MS, retentionMs ?? Infinity) - sizeMs))
+  if (retentionMs !== null && retentionMs < sizeMs + graceMs)
+    throw new KsqlError(
+      'RETENTION must be at least as long as the window and its GRACE PERIOD together.',
+      span,
+    )
+  const options = {
+    ...state,
+    emit: isFinal ? 'final' : 'changes',
+    ...(retentionMs !== null && { retentionMs }),
+  } as const
+  const table =
+    type === 'SESSION'
+      ? grouped.windowedBy({ type: 'session', gapMs: sizeMs, graceMs }).aggregate(aggregator, options)
+      : grouped.windowedBy({ type: 'time', sizeMs, advanceMs, graceMs }).aggregate(aggregator, options)
+  // The key of a group never has a window of its own, so the result's key is a windowed row.
+  return table as KTable<Key, Row>
+}
+
+function keyWindowOf({ type, sizeMs }: WindowClause): KeyWindow {
+  return type === 'SESSION' ? { type, sizeMs: null } : { type, sizeMs }
+}

@@ -1,0 +1,274 @@
+/** Joins the sources of a query, from left to right. */
+import { assert } from '../../../base/assert.ts'
+import type { JoinWindow, KStream, KTable, Serde } from '../../streams/index.ts'
+import type { FormatSpec } from '../formats/format.ts'
+import { FORMATS } from '../formats/formats.ts'
+import type { Expression, JoinWindow as WithinClause } from '../language/ast.ts'
+import { fingerprintOf } from '../language/expression-tree.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { formatType, isSameType, type Row, type SqlType } from '../types/sql-type.ts'
+import { isColumn, type JoinStep } from './analyze-joins.ts'
+import type { AnalyzedQuery } from './analyze-query.ts'
+import { checkKeyType } from './check-key-type.ts'
+import { type DataSource, formatSpecOf } from './data-source.ts'
+import type { Flow, Records } from './flow.ts'
+import { compileEvaluator, type Evaluator, scopeOf } from './plan-context.ts'
+import { type Planning, planSource } from './plan-source.ts'
+import {
+  createPlainSerde,
+  createStateKeySerde,
+  createStateRowSerde,
+  type Key,
+  rowOfKey,
+  withWindow,
+} from './row-serdes.ts'
+
+/** Without GRACE PERIOD, a window accepts late records until it is this old. */
+export const DEFAULT_WINDOW_AGE_MS = 86_400_000
+
+/** The key bytes that decide a record's partition. Null stands for Loupe's own encoding. */
+type Partitioning = FormatSpec | null
+
+/** Returns the rows of the first source, joined with all others. */
+export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
+  const { names, joins, joinKey } = analyzed
+  const [first] = names.sources
+  const [firstJoin] = joins
+  // Bytes with a schema id differ between topics even for equal keys, so such sources are always partitioned again.
+  let partitioning = partitioningOf(first.source)
+  const needsOwnKeys =
+    firstJoin !== undefined &&
+    partitioning === null &&
+    joins.some(({ isLeftKeyed }, index) => isLeftKeyed && (index === 0 || firstJoin.isForeignKey))
+  let flow = planSource(first, planning, needsOwnKeys ? keySerdeOf(null, first.source) : undefined)
+  for (const step of joins) {
+    const { source } = step.right
+    if (!step.isLeftKeyed && !step.isForeignKey)
+      partitioning = step.isRightKeyed ? partitioningOf(source) : null
+    const isCoPartitioned = step.isForeignKey || isSamePartitioning(partitioning, partitioningOf(source))
+    if (
+      partitioning !== null &&
+      source.window !== null &&
+      !(isCoPartitioned && JSON.stringify(source.window) === JSON.stringify(flow.window))
+    ) {
+      throw new KsqlError(
+        'Windowed sources can be joined only if their key formats and windows are equal.',
+        step.clause.span,
+      )
+    }
+    const right = planSource(
+      step.right,
+      planning,
+      step.isRightKeyed && !isCoPartitioned ? keySerdeOf(partitioning, source) : undefined,
+    )
+    flow = planJoin(step, {
+      left: flow,
+      right,
+      partitioning,
+      planning,
+      addedKey: step === joins.at(-1) ? joinKey : null,
+    })
+  }
+  return flow
+}
+
+function partitioningOf(source: DataSource): Partitioning {
+  return FORMATS[source.key.format].schemaType === null ? formatSpecOf(source, 'key') : null
+}
+
+function isSamePartitioning(left: Partitioning, right: Partitioning): boolean {
+  return (
+    left !== null &&
+    right !== null &&
+    left.format === right.format &&
+    left.delimiter === right.delimiter &&
+    left.nullableRepresentation === right.nullableRepresentation
+  )
+}
+
+function keySerdeOf(partitioning: Partitioning, source: DataSource): Serde<Key> {
+  return withWindow(
+    partitioning === null
+      ? createStateKeySerde(formatSpecOf(source, 'key').columns)
+      : createPlainSerde(partitioning),
+    source.window,
+  )
+}
+
+interface JoinInputs {
+  readonly left: Flow
+  readonly right: Flow
+  readonly partitioning: Partitioning
+  readonly planning: Planning
+  readonly addedKey: Expression | null
+}
+
+function planJoin(step: JoinStep, inputs: JoinInputs): Flow {
+  const { left, right, planning, addedKey } = inputs
+  const leftKey = compileEvaluator(step.leftKey, scopeOf(left.layout, planning.context))
+  const rightKey = compileEvaluator(step.rightKey, scopeOf(right.layout, planning.context))
+  const { type } = leftKey
+  if (!isSameType(type, rightKey.type)) {
+    throw new KsqlError(
+      `The sides of the join have the types ${formatType(type)} and ${formatType(rightKey.type)}. CAST one of them.`,
+      step.clause.on.span,
+    )
+  }
+  checkKeyType(type, step.clause.on.span)
+  const layout = [
+    ...left.layout,
+    ...right.layout,
+    ...(addedKey === null ? [] : [{ expression: addedKey, type }]),
+  ]
+  const noLeft = left.layout.map(() => null)
+  const noRight = right.layout.map(() => null)
+  const join = (leftRow: Row | null, rightRow: Row | null, key: Key): Row => {
+    const row = [...(leftRow ?? noLeft), ...(rightRow ?? noRight)]
+    if (addedKey !== null) row.push(rowOfKey(key)?.[0] ?? null)
+    return row
+  }
+  const records =
+    left.records.kind === 'TABLE'
+      ? joinTables(step, { ...inputs, join, leftKey })
+      : joinStream(step, { ...inputs, join, leftKey, rightKey, type })
+  const storedColumns = [...left.layout, ...right.layout].map(
+    (slot) => `${fingerprintOf(slot.expression)} ${formatType(slot.type)}`,
+  )
+  const { type: joinType, within } = step.clause
+  const description = [
+    joinType,
+    within?.beforeMs,
+    within?.afterMs,
+    fingerprintOf(step.leftKey),
+    fingerprintOf(step.rightKey),
+    storedColumns,
+  ]
+  return {
+    records,
+    layout,
+    keyColumns: step.isForeignKey
+      ? left.keyColumns
+      : [{ type, expressions: addedKey === null ? step.keyExpressions.filter(isColumn) : [addedKey] }],
+    window: left.window,
+    stateSignature: [...left.stateSignature, ...right.stateSignature, `join ${JSON.stringify(description)}`],
+  }
+}
+
+type Joiner = (left: Row | null, right: Row | null, key: Key) => Row
+
+function joinStream(
+  step: JoinStep,
+  inputs: JoinInputs & { join: Joiner; leftKey: Evaluator; rightKey: Evaluator; type: SqlType },
+): Records {
+  const { left, right, partitioning, join, type } = inputs
+  const { span, within } = step.clause
+  const name = `join-${step.right.source.name}`
+  const key = withWindow(
+    partitioning === null ? createStateKeySerde([{ name: 'KEY', type }]) : createPlainSerde(partitioning),
+    left.window,
+  )
+  const keyed = (flow: Flow, side: 'left' | 'right'): KStream<Key, Row | null> => {
+    assert(flow.records.kind === 'STREAM', 'only a stream gets another key')
+    if (side === 'left' ? step.isLeftKeyed : step.isRightKeyed) return flow.records.stream
+    const { evaluate } = side === 'left' ? inputs.leftKey : inputs.rightKey
+    return flow.records.stream
+      .selectKey(
+        (_key, row, record): Key => {
+          const value = row === null ? null : evaluate(row, record)
+          return value === null ? null : [value]
+        },
+        { name: `${name}-${side}-key`, span },
+      )
+      .repartition({ name: `${name}-${side}`, span, key, value: createStateRowSerde(flow.layout.length) })
+  }
+  const stream = keyed(left, 'left')
+  const [value, otherValue] = [
+    createStateRowSerde(left.layout.length),
+    createStateRowSerde(right.layout.length),
+  ]
+  if (right.records.kind === 'TABLE') {
+    const method = step.clause.type === 'LEFT' ? 'leftJoinTable' : 'joinTable'
+    return {
+      kind: 'STREAM',
+      stream: stream[method]<Row, Row | null>(right.records.table, join, { name, span, key, value }),
+    }
+  }
+  assert(within !== null, 'a join of two streams has a window')
+  const other = keyed(right, 'right')
+  const window = joinWindowOf(within)
+  if (step.clause.type === 'RIGHT') {
+    const mirrored = { ...window, beforeMs: window.afterMs, afterMs: window.beforeMs }
+    const options = { name, span, key, value: otherValue, otherValue: value, window: mirrored }
+    return {
+      kind: 'STREAM',
+      stream: other.leftJoin<Row | null, Row | null>(
+        stream,
+        (rightRow, leftRow, rowKey) => join(leftRow, rightRow, rowKey),
+        options,
+      ),
+    }
+  }
+  const method = ({ INNER: 'join', LEFT: 'leftJoin', OUTER: 'outerJoin' } as const)[step.clause.type]
+  return {
+    kind: 'STREAM',
+    stream: stream[method]<Row | null, Row | null>(other, join, {
+      name,
+      span,
+      key,
+      value,
+      otherValue,
+      window,
+    }),
+  }
+}
+
+function joinWindowOf({ beforeMs, afterMs, graceMs }: WithinClause): JoinWindow {
+  if (graceMs !== null) return { beforeMs, afterMs, graceMs }
+  return {
+    beforeMs,
+    afterMs,
+    graceMs: Math.max(0, DEFAULT_WINDOW_AGE_MS - beforeMs - afterMs),
+    emitUnmatched: 'at-once',
+  }
+}
+
+function joinTables(
+  step: JoinStep,
+  { left, right, join, leftKey }: JoinInputs & { join: Joiner; leftKey: Evaluator },
+): Records {
+  assert(left.records.kind === 'TABLE', 'the left side is a table')
+  assert(right.records.kind === 'TABLE', 'a table is joined only with a table')
+  const [leftTable, rightTable] = [left.records.table, right.records.table]
+  const { type, span } = step.clause
+  const options = {
+    name: `join-${step.right.source.name}`,
+    span,
+    key: withWindow(
+      createStateKeySerde(left.keyColumns.map((column) => ({ name: 'KEY', type: column.type }))),
+      left.window,
+    ),
+    value: createStateRowSerde(left.layout.length + right.layout.length),
+  }
+  let table: KTable<Key, Row>
+  if (step.isForeignKey) {
+    // A key that cannot be computed matches no row. The join calls this function several times for a row, and without its record.
+    const errors = { report: () => undefined }
+    const foreignKey = (row: Row): Key => {
+      const value = leftKey.evaluate(row, errors)
+      return value === null ? null : [value]
+    }
+    table = leftTable[type === 'LEFT' ? 'leftJoinOnForeignKey' : 'joinOnForeignKey']<Key, Row, Row>(
+      rightTable,
+      join,
+      { ...options, foreignKey },
+    )
+  } else if (type === 'RIGHT')
+    table = rightTable.leftJoin(leftTable, (rightRow, leftRow, key) => join(leftRow, rightRow, key), options)
+  else
+    table = leftTable[({ INNER: 'join', LEFT: 'leftJoin', OUTER: 'outerJoin' } as const)[type]]<Row, Row>(
+      rightTable,
+      join,
+      options,
+    )
+  return { kind: 'TABLE', table, view: null }
+}

@@ -1,0 +1,113 @@
+/**
+ * Compiles a SELECT into steps of the streams library, in this order: sources and joins, WHERE, PARTITION BY, table functions,
+ * aggregation, HAVING. Steps are named after their clause and source, never after their position, so that stores and internal topics
+ * keep their names when a query is replaced.
+ */
+import { StreamsBuilder } from '../../streams/index.ts'
+import type { Query } from '../language/ast.ts'
+import { findNodes } from '../language/expression-tree.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { containsType } from '../types/sql-type.ts'
+import { includesExpression, isColumn } from './analyze-joins.ts'
+import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
+import type { Flow } from './flow.ts'
+import { planAggregation } from './plan-aggregation.ts'
+import { compileEvaluator, type Evaluator, type Layout, type PlanContext, scopeOf } from './plan-context.ts'
+import { planJoins } from './plan-joins.ts'
+import { planFilter, planPartitionBy, planTableFunctions } from './plan-row-steps.ts'
+import type { Planning } from './plan-source.ts'
+import { checkUniqueNames, type SelectedColumn } from './select-list.ts'
+
+/** A column of the result, ready to be computed from a row of the flow. */
+export interface OutputColumn extends SelectedColumn, Evaluator {
+  /** The key column that it selects, or -1. */
+  readonly keyIndex: number
+}
+
+/** A query up to its SELECT list. The caller adds the last steps. */
+export interface QueryBody {
+  readonly analyzed: AnalyzedQuery
+  readonly planning: Planning
+  readonly flow: Flow
+  readonly outputs: readonly OutputColumn[]
+}
+
+/** @throws KsqlError */
+export function planQueryBody(
+  query: Query,
+  context: PlanContext,
+  options: { readonly isPersistent: boolean },
+): QueryBody {
+  const analyzed = analyzeQuery(query, context, options)
+  const { where, partitionBy, tableFunctions, groupBy, having, select } = analyzed
+  const planning: Planning = {
+    builder: new StreamsBuilder(),
+    context,
+    usesColumn: findUsedColumns(analyzed),
+    readers: [],
+  }
+  let flow = planJoins(analyzed, planning)
+  if (where !== null) flow = planFilter(flow, { name: 'where', condition: where }, context)
+  if (partitionBy !== null)
+    flow = planPartitionBy(
+      flow,
+      { expressions: partitionBy, span: query.partitionBy?.span ?? query.span },
+      context,
+    )
+  if (tableFunctions.length > 0) flow = planTableFunctions(flow, tableFunctions, context)
+  if (groupBy !== null) flow = planAggregation(flow, { ...analyzed, groupBy }, context)
+  if (having !== null) flow = planFilter(flow, { name: 'having', condition: having }, context)
+
+  const selected = select.map(({ expression }) => expression)
+  const keys = flow.keyColumns.map(({ expressions }) =>
+    expressions.filter((expression) => includesExpression(selected, expression)).slice(0, 1),
+  )
+  const outputs = compileSelectList(select, flow.layout, context).map((column) => ({
+    ...column,
+    keyIndex: keys.findIndex((key) => includesExpression(key, column.expression)),
+  }))
+  return { analyzed, planning, flow, outputs }
+}
+
+/** Compiles the columns of a result. @throws KsqlError */
+export function compileSelectList(
+  select: readonly SelectedColumn[],
+  layout: Layout,
+  context: PlanContext,
+): (SelectedColumn & Evaluator)[] {
+  checkUniqueNames(select)
+  const scope = scopeOf(layout, context)
+  return select.map((column) => {
+    const evaluator = compileEvaluator(column.expression, scope)
+    if (containsType(evaluator.type, ({ kind }) => kind === 'NULL')) {
+      throw new KsqlError(
+        'A column needs a type, and NULL has none. Write CAST(NULL AS …).',
+        column.expression.span,
+      )
+    }
+    return { ...column, ...evaluator }
+  })
+}
+
+function findUsedColumns({
+  select,
+  joins,
+  where,
+  partitionBy,
+  groupBy,
+  having,
+}: AnalyzedQuery): Planning['usesColumn'] {
+  const expressions = [
+    ...select.map(({ expression }) => expression),
+    ...joins.flatMap(({ leftKey, rightKey }) => [leftKey, rightKey]),
+    ...(partitionBy ?? []),
+    ...(groupBy ?? []),
+    where,
+    having,
+  ]
+  const columns = expressions.flatMap((expression) =>
+    expression === null ? [] : findNodes(expression, isColumn),
+  )
+  const used = new Set(columns.map(({ source, name }) => JSON.stringify([source, name])))
+  return (alias, name) => used.has(JSON.stringify([alias, name]))
+}

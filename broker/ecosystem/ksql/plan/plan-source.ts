@@ -1,0 +1,110 @@
+/** Reads a source's topic into rows. */
+import type { KStream, KTable, RecordContext, Serde, StreamsBuilder } from '../../streams/index.ts'
+import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
+import { keyReferencesOf } from './analyze-joins.ts'
+import { columnsOf, type DataSource, readableColumnsOf } from './data-source.ts'
+import type { Flow } from './flow.ts'
+import { columnReference, type PlanContext } from './plan-context.ts'
+import type { QuerySource } from './resolve-names.ts'
+import {
+  createSourceSerde,
+  createStateKeySerde,
+  createStateRowSerde,
+  type Key,
+  rowOfKey,
+  windowOfKey,
+  withWindow,
+} from './row-serdes.ts'
+import { compileTimestampColumn } from './timestamp-column.ts'
+
+/** The topology that is being built. */
+export interface Planning {
+  readonly builder: StreamsBuilder
+  readonly context: PlanContext
+  /** Returns true if the query reads this column of the source with this alias. */
+  readonly usesColumn: (alias: string, name: string) => boolean
+  /** Collects the serdes that read topics. */
+  readonly readers: { readonly topic: string; readonly key: Serde<Key>; readonly value: Serde<Row | null> }[]
+}
+
+type ColumnReader = (key: Key, values: Row, record: RecordContext) => SqlValue
+
+/** Returns the rows of a source. `repartition` is the key serde with which they must be partitioned again first. */
+export function planSource(from: QuerySource, planning: Planning, repartition?: Serde<Key>): Flow {
+  const { alias, source, span } = from
+  const { builder, context } = planning
+  // A table keeps all columns, so that a replacement of the query finds those that it adds.
+  const isUsed = (name: string) => source.kind === 'TABLE' || planning.usesColumn(alias, name)
+  const columns = readableColumnsOf(source).filter(({ name }) => isUsed(name))
+  const neededColumns = columnsOf(source, 'value').map(
+    ({ name }) => isUsed(name) || name === source.timestamp?.column,
+  )
+  const serdes = {
+    key: withWindow(createSourceSerde(source, 'key', context), source.window),
+    value: createSourceSerde(source, 'value', { registry: context.registry, neededColumns }),
+  }
+  planning.readers.push({ topic: source.topic, ...serdes })
+  const timestamp = compileTimestampColumn(source, context)
+  const readers = columns.map(({ name }) => createColumnReader(source, name))
+  let stream: KStream<Key, Row | null> = builder
+    .stream(source.topic, { name: `source-${source.name}`, span, ...serdes, ...(timestamp && { timestamp }) })
+    .mapValues(
+      (values, key, record) => {
+        if (values === null) return null
+        const row: SqlValue[] = []
+        for (const read of readers) row.push(read(key, values, record))
+        return row
+      },
+      { name: `columns-${source.name}`, span },
+    )
+  const value = createStateRowSerde(columns.length)
+  if (repartition !== undefined)
+    stream = stream.repartition({ name: `rekey-${source.name}`, span, key: repartition, value })
+  const keyColumns = columnsOf(source, 'key')
+  const keyReferences = keyReferencesOf(from)
+  const flow = {
+    layout: columns.map(({ name, type }) => ({ expression: columnReference(alias, name, span), type })),
+    keyColumns: keyColumns.map(({ type }, index) => ({
+      type,
+      expressions: keyReferences.slice(index, index + 1),
+    })),
+    window: source.window,
+    stateSignature: [describeSource(source)],
+  }
+  if (source.kind === 'STREAM') return { ...flow, records: { kind: 'STREAM', stream } }
+  const store = `table-${source.name}`
+  const key = withWindow(createStateKeySerde(keyColumns), source.window)
+  // A null value deletes a row, so the rows of a table are never null.
+  const table = stream.toTable({ name: store, span, store, key, value }) as KTable<Key, Row>
+  return { ...flow, records: { kind: 'TABLE', table, view: null } }
+}
+
+/** Returns a function that takes a column from the parts of a record. */
+export function createColumnReader(source: DataSource, name: string): ColumnReader {
+  const column = source.columns.find((other) => other.name === name)
+  if (column?.role === 'headers') {
+    const { headerKey } = column
+    // The bytes belong to the buffer of a whole batch.
+    const copy = (bytes: Buffer | null | undefined) => (bytes ? Buffer.from(bytes) : null)
+    if (headerKey === null)
+      return (_key, _values, { headers }) => headers.map((header) => [header.key, copy(header.value)])
+    return (_key, _values, { headers }) => copy(headers.findLast((header) => header.key === headerKey)?.value)
+  }
+  if (column !== undefined) {
+    const index = columnsOf(source, column.role).indexOf(column)
+    return column.role === 'key'
+      ? (key) => rowOfKey(key)?.[index] ?? null
+      : (_key, values) => values[index] ?? null
+  }
+  if (name === 'WINDOWSTART') return (key) => windowOfKey(key)?.startMs ?? null
+  if (name === 'WINDOWEND') return (key) => windowOfKey(key)?.endMs ?? null
+  if (name === 'ROWTIME') return (_key, _values, record) => record.timestampMs
+  return name === 'ROWOFFSET'
+    ? (_key, _values, record) => record.offset
+    : (_key, _values, record) => record.partition
+}
+
+function describeSource(source: DataSource): string {
+  const keyTypes = columnsOf(source, 'key').map(({ type }) => formatType(type))
+  return `source ${JSON.stringify([source.name, source.kind, source.topic, keyTypes, source.window, source.timestamp])}`
+}
