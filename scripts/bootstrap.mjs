@@ -26,6 +26,7 @@ const COMMANDS = {
   e2e: { script: 'scripts/e2e.ts', needsBuild: true },
   chaos: { script: 'scripts/chaos.ts' },
   interop: { script: 'scripts/interop.ts' },
+  'ksql-cases': { script: 'scripts/ksql-cases.ts' },
   bench: { script: 'scripts/bench.ts', needsBuild: true },
   package: { script: 'scripts/package.ts', needsBuild: true },
 }
