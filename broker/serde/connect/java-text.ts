@@ -11,7 +11,9 @@ export function formatJavaFloat(value: number, isFloat32 = false): string {
   const shortest = isFloat32 ? Number(shortestFloat(Math.fround(value))) : value
   const withFraction = (digits = '') => (digits.includes('.') ? digits : `${digits}.0`)
   if (Math.abs(shortest) >= 1e-3 && Math.abs(shortest) < 1e7) return withFraction(String(shortest))
-  const [digits, exponent] = shortest.toExponential().split('e')
+  const [digits, exponent] = shortest
+    .toExponential(Math.abs(value) === Number.MIN_VALUE ? 1 : undefined)
+    .split('e')
   return `${withFraction(digits)}E${Number(exponent)}`
 }
 

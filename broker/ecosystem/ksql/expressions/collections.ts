@@ -1,8 +1,8 @@
 /** Builds arrays, maps and structs, and reads their parts. */
 import type { ExpressionOf } from '../language/ast.ts'
+import { suggestName } from '../language/suggest-name.ts'
 import { areEqual } from '../types/compare-values.ts'
 import { KsqlError, type Span } from '../types/ksql-error.ts'
-import { suggestName } from '../types/nearest-name.ts'
 import { arrayOf, formatType, mapOf, NULL_TYPE, type SqlValue, structOf } from '../types/sql-type.ts'
 import { type Entries, type List, unlessNull, untyped } from '../types/value-parts.ts'
 import { findCommonType, unify } from './common-type.ts'

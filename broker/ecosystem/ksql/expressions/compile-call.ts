@@ -11,8 +11,8 @@ import {
   spreadParameters,
 } from '../functions/signature.ts'
 import type { Expression, FunctionCall, Lambda } from '../language/ast.ts'
+import { suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
-import { suggestName } from '../types/nearest-name.ts'
 import {
   BIGINT,
   containsType,

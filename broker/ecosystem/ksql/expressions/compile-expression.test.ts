@@ -22,6 +22,11 @@ describe('expressions', () => {
     ['REDUCE(TRANSFORM(ARRAY[1, 2], x => x * 10), 1, (s, x) => s + x)', '31 INTEGER'],
   ])('computes %s', (sql, expected) => expect(evaluateSql(sql)).toBe(expected))
 
+  it('computes the operand of nested BETWEEN and CASE only once', () => {
+    const sql = `${'CASE '.repeat(40)}1${' BETWEEN 0 AND 2 WHEN TRUE THEN 1 END'.repeat(40)}`
+    expect(evaluateSql(sql)).toBe('1 INTEGER')
+  })
+
   it.each([
     ['1 % 0', 'Division by zero'],
     ['1.0 / 3.0', 'more than 6 digits'],

@@ -31,6 +31,7 @@ import {
   NULL_OPERAND,
   type Term,
   toCondition,
+  type Variable,
 } from './term.ts'
 
 /** @throws KsqlError with the span of the mistake. */
@@ -130,27 +131,18 @@ function compileNode(node: Expression, context: Context): Term {
       const { evaluate } = compile(node.operand, context)
       return { type: BOOLEAN, span, evaluate: (row) => (evaluate(row) === null) !== node.isNegated }
     }
-    case 'between': {
-      const low = compileComparison(
-        { operator: '>=', left: node.operand, right: node.low, span },
-        context,
-      ).evaluate
-      const high = compileComparison(
-        { operator: '<=', left: node.operand, right: node.high, span },
-        context,
-      ).evaluate
-      return {
-        type: BOOLEAN,
-        span,
-        evaluate: (row) => (low(row) === true && high(row) === true) !== node.isNegated,
-      }
-    }
+    case 'between':
+      return withOperand(node.operand, context, (operand, inner) =>
+        compileBetween({ ...node, operand }, inner),
+      )
     case 'in':
       return compileIn(node, context)
     case 'like':
       return compileLike(node, context)
     case 'case':
-      return compileCase(node, context)
+      return node.operand === null
+        ? compileCase(node, context)
+        : withOperand(node.operand, context, (operand, inner) => compileCase({ ...node, operand }, inner))
     case 'cast':
       return compileCast(node, context)
     case 'array':
@@ -163,6 +155,42 @@ function compileNode(node: Expression, context: Context): Term {
       return compileSubscript(compile(node.base, context), compile(node.index, context), span)
     case 'field':
       return compileField(compile(node.base, context), node)
+  }
+}
+
+/** Computes an operand once that is used several times. Otherwise each level of nesting would double the work. */
+function withOperand(
+  operand: Expression,
+  context: Context,
+  build: (operand: Expression, context: Context) => Term,
+): Term {
+  if (operand.kind === 'column' || operand.kind === 'string') return build(operand, context)
+  const { type, evaluate } = compile(operand, context)
+  const variable: Variable = { type, value: null }
+  const name = `operand ${context.variables.size}`
+  const term = build(
+    { kind: 'lambdaVariable', name, span: operand.span },
+    { ...context, variables: new Map(context.variables).set(name, variable) },
+  )
+  return {
+    ...term,
+    evaluate: (row) => {
+      variable.value = evaluate(row)
+      return term.evaluate(row)
+    },
+  }
+}
+
+function compileBetween(
+  { operand: left, low, high, isNegated, span }: ExpressionOf<'between'>,
+  context: Context,
+): Term {
+  const isAbove = compileComparison({ operator: '>=', left, right: low, span }, context).evaluate
+  const isBelow = compileComparison({ operator: '<=', left, right: high, span }, context).evaluate
+  return {
+    type: BOOLEAN,
+    span,
+    evaluate: (row) => (isAbove(row) === true && isBelow(row) === true) !== isNegated,
   }
 }
 

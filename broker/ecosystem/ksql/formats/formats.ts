@@ -95,9 +95,12 @@ export function createSchema(spec: FormatSpec): SchemaText {
     const { type } = topOf(spec)
     if (spec.format !== 'AVRO')
       return { type: 'JSON', text: jsonSchemaFormat.createWriter(toConnectSchema(type)).text, references: [] }
+    const { text } = avroFormat.createWriter(toConnectSchema(type, spec.schemaFullName ?? DEFAULT_AVRO_NAME))
+    // All records share one namespace, which Java writes only for the outermost.
+    let recordCount = 0
     return {
       type: 'AVRO',
-      text: avroFormat.createWriter(toConnectSchema(type, spec.schemaFullName ?? DEFAULT_AVRO_NAME)).text,
+      text: text.replace(/,"namespace":"[^"]*"/g, (namespace) => (recordCount++ === 0 ? namespace : '')),
       references: [],
     }
   })(undefined)
@@ -110,7 +113,10 @@ export function inferColumns(
 ): readonly SqlField[] {
   const schema = withKsqlErrors(() => {
     if (text.type === 'JSON') return parseJsonSchema(text.text)
-    return (text.type === 'AVRO' ? compileAvroSchema(text) : findMessage(text, spec.schemaFullName)).schema
+    if (text.type === 'AVRO') return compileAvroSchema(text).schema
+    const { message, schema: messageSchema } = findMessage(text, spec.schemaFullName)
+    if (`.${spec.schemaFullName ?? message.name}`.endsWith(`.${message.name}`)) return messageSchema
+    throw new KsqlError(`The Protobuf schema has no message ${spec.schemaFullName}.`)
   })(undefined)
   if (schema === null)
     throw new KsqlError('The JSON Schema has no SQL type. List the columns in the statement.')

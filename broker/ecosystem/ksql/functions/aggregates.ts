@@ -239,7 +239,8 @@ function correlation(): Aggregation {
 
 /** The method of Youngs and Cramer, which does not lose digits to a large mean. */
 function variance(finish: (variance: number) => number): Aggregation {
-  const spread = (x: number, total: number, n: number) => (n > 0 ? (x * n - total) ** 2 / (n * (n + 1)) : 0)
+  const spread = (x: number, total: number, n: number) =>
+    n > 0 ? (x * (n + 1) - (total + x)) ** 2 / (n * (n + 1)) : 0
   return {
     stateType: doubles('SUM', 'COUNT', 'M2'),
     initial: [0, 0, 0],

@@ -78,7 +78,7 @@ export const NUMBER_FUNCTIONS = defineScalars('Numbers', {
     'The base to the power of the exponent.',
     strict('base DOUBLE, exponent DOUBLE', 'DOUBLE', Math.pow),
   ],
-  RADIANS: ['Converts degrees to radians.', real((value) => value * (Math.PI / 180))],
+  RADIANS: ['Converts degrees to radians.', real(toRadians)],
   RANDOM: ['A random number from 0 to below 1.', strict('', 'DOUBLE', Math.random)],
   ROUND: [
     'Rounds to a number of places after the point. A tie goes up.',
@@ -140,13 +140,18 @@ function extreme(sign: number): ScalarVariant {
 
 function geoDistance(...values: (number | string | null)[]): number | null {
   if (values.slice(0, 4).includes(null)) return null
-  const [lat1 = 0, lon1 = 0, lat2 = 0, lon2 = 0] = values.map((degrees) => (Number(degrees) / 180) * Math.PI)
-  if (Math.max(Math.abs(lat1) * 2, Math.abs(lat2) * 2, Math.abs(lon1), Math.abs(lon2)) > Math.PI)
+  const [lat1 = 0, lon1 = 0, lat2 = 0, lon2 = 0] = values.map(Number)
+  if (Math.max(Math.abs(lat1) * 2, Math.abs(lat2) * 2, Math.abs(lon1), Math.abs(lon2)) > 180)
     throw new KsqlError('A latitude is from -90 to 90, and a longitude from -180 to 180.')
   const unit = String(values[4] ?? 'KM')
   if (!/^(mi|miles?|km|kilomet(er|re)s?)$/i.test(unit))
     throw new KsqlError(`The unit must be KM or MI, not ${unit}.`)
-  const haversine =
-    Math.sin((lat2 - lat1) / 2) ** 2 + Math.cos(lat1) * Math.cos(lat2) * Math.sin((lon2 - lon1) / 2) ** 2
-  return 2 * Math.asin(Math.sqrt(haversine)) * (/^m/i.test(unit) ? 3_959 : 6_371)
+  const haversine = (degrees: number) => Math.sin(toRadians(degrees) / 2) ** 2
+  const angle =
+    haversine(lat2 - lat1) + haversine(lon2 - lon1) * Math.cos(toRadians(lat1)) * Math.cos(toRadians(lat2))
+  return 2 * Math.asin(Math.sqrt(angle)) * (/^m/i.test(unit) ? 3_959 : 6_371)
+}
+
+function toRadians(degrees: number): number {
+  return degrees * (Math.PI / 180)
 }
