@@ -42,6 +42,7 @@ describe('scalar functions', () => {
     ["TIMEADD(HOURS, 2, PARSE_TIME('11:30 pm', 'hh:mm a'))", '01:30:00'],
     ["ARRAY_SORT(ARRAY_UNION(ARRAY[1, NULL], ARRAY[3, 1]), 'DESC')", '[3, 1, null]'],
     ["ENTRIES(MAP('b' := 1, 'a' := 2), TRUE)", '[Struct{K=a,V=2}, Struct{K=b,V=1}]'],
+    ["FORMAT_DATE(FROM_DAYS(20088), 'QQQ W YYYY-ww')", 'Q4 5 2025-01'],
     ['GENERATE_SERIES(9, 2, -3)', '[9, 6, 3]'],
   ])('computes %s', (sql, expected) => {
     const { type, evaluate } = compileSql(sql)

@@ -9,6 +9,7 @@ const MONTHS = 'January February March April May June July August September Octo
 const DAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ')
 const NAMES: Readonly<Record<string, readonly string[]>> = {
   M: ['', ...MONTHS],
+  Q: ['', 'Q1', 'Q2', 'Q3', 'Q4'],
   E: DAYS,
   a: ['AM', 'PM'],
   G: ['BC', 'AD'],
@@ -25,6 +26,8 @@ const FIELDS: Readonly<Record<string, (date: Date) => number>> = {
   M: (date) => date.getUTCMonth() + 1,
   d: (date) => date.getUTCDate(),
   D: dayOfYear,
+  W: (date) => Math.ceil((date.getUTCDate() + 6 - date.getUTCDay()) / 7),
+  F: (date) => Math.ceil(date.getUTCDate() / 7),
   E: (date) => date.getUTCDay(),
   e: (date) => date.getUTCDay() + 1,
   a: (date) => Number(date.getUTCHours() >= 12),
@@ -72,7 +75,7 @@ export function compileTimePattern(pattern: string): TimePattern {
   const fields = tokens.filter(({ letter }) => letter !== '')
   const letters = fields.map(({ letter }) => letter).join('')
   return {
-    hasDate: /[GyYwQMdDEe]/.test(letters),
+    hasDate: /[GyYwWFQMdDEe]/.test(letters),
     hasTime: /[aHkKhmsSnA]/.test(letters),
     format: (timeMs, zone) => {
       const date = toDate(timeMs + zone.offsetMsAt(timeMs))
@@ -110,7 +113,7 @@ function toToken(part: string, pattern: string): Token {
     throw new KsqlError(
       `The pattern ${pattern} has the unknown letter ${part.charAt(0)}. Put text into single quotes.`,
     )
-  const names = (letter === 'M' && width < 3 ? undefined : NAMES[letter])?.map((name) =>
+  const names = ('MQ'.includes(letter) && width < 3 ? undefined : NAMES[letter])?.map((name) =>
     name.slice(0, width === 4 ? undefined : width === 5 ? 1 : 3),
   )
   if (names !== undefined)

@@ -79,7 +79,11 @@ export function toInstantMs(localMs: number, zone: TimeZone): number {
 }
 
 function fixedZone(id: string, offsetMs: number): TimeZone {
-  return { id, offsetMsAt: () => offsetMs, nameAt: () => id }
+  return {
+    id,
+    offsetMsAt: () => offsetMs,
+    nameAt: (_, style) => (id === 'UTC' && style === 'long' ? 'Coordinated Universal Time' : id),
+  }
 }
 
 function namedZone(id: string): TimeZone {
@@ -117,7 +121,7 @@ function namedZone(id: string): TimeZone {
     },
     nameAt: (timeMs, style) => {
       // Each locale abbreviates only the zones of its own region.
-      for (const locale of ['en-US', 'en-GB', 'en-AU', 'en-IN']) {
+      for (const locale of ['en-US', 'en-GB', 'en-AU', 'en-IN', 'ja-JP']) {
         const text = name(timeMs, style, locale)
         if (!/^GMT./.test(text)) return text
       }
