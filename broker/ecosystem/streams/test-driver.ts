@@ -43,6 +43,8 @@ export interface TestDriverOptions {
   readonly trace?: TraceHook
   /** The start of the driver's wall clock. Default: 0. */
   readonly wallClockMs?: number
+  /** Starts with the rows that this driver has in stores of the same name, as an upgraded application does. */
+  readonly stateFrom?: TestDriver | undefined
 }
 
 /**
@@ -64,6 +66,7 @@ export class TestDriver {
     this.#wallClockMs = options.wallClockMs ?? 0
     for (const spec of layout.nodes.flatMap(({ stores }) => stores))
       this.#stores.set(spec.name, new StateStore(spec))
+    if (options.stateFrom !== undefined) this.#restoreFrom(options.stateFrom)
     const host: TaskHost = {
       partition: 0,
       isCacheEnabled: false,
@@ -150,6 +153,17 @@ export class TestDriver {
   store<K, V>(name: string): StoreReader<K, V> {
     const store = this.#store(name)
     return createStoreReader(() => [store], 'current')
+  }
+
+  #restoreFrom(other: TestDriver): void {
+    for (const [name, source] of other.#stores) {
+      const store = this.#stores.get(name)
+      for (const entry of source.entries()) {
+        const value = Buffer.from(entry.bytes ?? '', 'latin1')
+        store?.restore({ key: source.changelogKey(entry), value, timestampMs: entry.timestampMs })
+      }
+      store?.commit()
+    }
   }
 
   #store(name: string): StateStore {

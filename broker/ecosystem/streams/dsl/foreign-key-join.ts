@@ -47,6 +47,7 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
     create: (step) => subscribe(step, join, leftValue),
   })
   const subscriptions = graph.addRepartition(subscribeLabel, [subscriber], {
+    suffix: 'topic',
     key: right.key,
     value: tupleSerde([null, left.key, null, null]),
   })
@@ -63,6 +64,7 @@ export function planForeignKeyJoin(join: ForeignKeyJoin): TablePlan {
     create: (step) => answer(step, join, { spec: store, lookUp: createRightLookup(step) }),
   })
   const answers = graph.addRepartition(answerLabel, [answerer], {
+    suffix: 'topic',
     key: left.key,
     value: tupleSerde([internalSerde(null, right.value), null, null]),
     // Only `answer` writes to this topic.

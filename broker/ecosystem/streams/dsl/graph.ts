@@ -78,11 +78,13 @@ export class Graph {
       readonly key: Serde<unknown>
       readonly value: Serde<unknown>
       readonly partitionCount?: number | undefined
+      /** As in Java, the topics of a foreign-key join end in `-topic`, because they carry messages and not the table's rows. */
+      readonly suffix?: 'topic'
     },
   ): StepNode {
-    const { key, value, partition, partitionCount } = options
+    const { key, value, partition, partitionCount, suffix = 'repartition' } = options
     if (partitionCount !== undefined) requireInteger(partitionCount, 'partitionCount', 1)
-    const topic = { name: `${label.name}-repartition`, isInternal: true, partitionCount }
+    const topic = { name: `${label.name}-${suffix}`, isInternal: true, partitionCount }
     const sink = { topic, key, value, partition }
     this.add(this.sublabel(label, 'sink', 'repartition-sink'), {
       inputs,
