@@ -123,5 +123,15 @@ async function checkTopic(
 }
 
 function normalizeSchema(text: string | undefined): unknown {
-  return text !== undefined && /^\s*[{["]/.test(text) ? JSON.parse(text) : text?.replace(/\s+/g, ' ').trim()
+  if (text !== undefined && /^\s*[{["]/.test(text)) return withNamespaces(JSON.parse(text), undefined)
+  return text?.replace(/\s+/g, ' ').trim()
+}
+
+/** An Avro record without a namespace has that of the record around it. */
+function withNamespaces(value: unknown, outer: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item) => withNamespaces(item, outer))
+  if (typeof value !== 'object' || value === null) return value
+  const namespace = 'namespace' in value ? value.namespace : outer
+  const entries = Object.entries(value).map(([name, item]) => [name, withNamespaces(item, namespace)])
+  return { ...Object.fromEntries(entries), ...('fields' in value && { namespace }) }
 }

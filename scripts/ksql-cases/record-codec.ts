@@ -153,6 +153,7 @@ function toAvroText(node: JsonNode, type: AvroType): string {
   if (type.kind === 'string') return JSON.stringify(text)
   if ((type.kind === 'bytes' || type.kind === 'fixed') && type.logical?.name !== 'decimal')
     return JSON.stringify(Buffer.from(text, 'base64').toString('latin1'))
+  if (type.kind === 'bytes' || type.kind === 'fixed') return Decimal.parse(text).toString()
   if (type.kind === 'int' || type.kind === 'long') return text.replace(/\.\d*$/, '')
   return type.kind === 'boolean' ? text : toJsonText(node)
 }

@@ -94,8 +94,12 @@ export async function createSource(
       query: { id, kind: 'SOURCE_TABLE', sql, sink: name, sources: [name], properties },
     })
   }
+  const isCountIgnored = (clause.wholeNumber('PARTITIONS', 1) ?? partitionCount) !== partitionCount
+  const notice = isCountIgnored
+    ? `. The topic ${topic} exists already, and keeps its ${partitionCount} partitions.`
+    : ''
   return {
-    message: `${kind === 'STREAM' ? 'Stream' : 'Table'} created`,
+    message: `${kind === 'STREAM' ? 'Stream' : 'Table'} created${notice}`,
     changes,
     newTopic,
     newSchemas: await findMissingSchemas(source, context),

@@ -138,7 +138,7 @@ export class MemoryCluster implements EngineEnvironment {
       this.recordErrors.push(error)
       return 'continue' as const
     }
-    const driver = new TestDriver(topology, { onRecordError })
+    const driver = new TestDriver(topology, { onRecordError, stateFrom: previous?.driver })
     this.#queries.set(query.id, {
       query,
       driver,

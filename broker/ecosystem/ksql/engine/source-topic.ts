@@ -41,6 +41,8 @@ export async function resolveTopic(
     )
   const facts = await environment.describeTopic(topic)
   if (facts !== null) {
+    // A source only reads its topic, so PARTITIONS and REPLICAS matter only if it has to create it.
+    if (defaults === undefined) return { partitionCount: facts.partitionCount, newTopic: null }
     if (partitionCount !== undefined && partitionCount !== facts.partitionCount)
       throw clause.error(
         'PARTITIONS',

@@ -1,11 +1,13 @@
 /** Resolves the names of a query and checks how its clauses fit together. Types are checked when the steps are planned. */
+
+import { findFunction } from '../expressions/compile-call.ts'
 import type { Expression, FunctionCall, KeyClause, Query } from '../language/ast.ts'
 import { childrenOf, findNodes, fingerprintOf, rewrite } from '../language/expression-tree.ts'
 import { quoteName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { analyzeJoins, includesExpression, isColumn, type JoinStep } from './analyze-joins.ts'
 import { WINDOW_COLUMNS } from './data-source.ts'
-import { columnReference, type PlanContext } from './plan-context.ts'
+import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
 import { QueryNames } from './resolve-names.ts'
 import { expandSelectList, type SelectedColumn } from './select-list.ts'
 
@@ -96,6 +98,11 @@ export function analyzeQuery(
     aggregates,
     tableFunctions,
   }
+  // A misspelled aggregate function would otherwise be reported as a missing one.
+  const isUnknownCall = (node: Expression): node is FunctionCall =>
+    node.kind === 'call' && !context.functions.has(node.name)
+  for (const call of selected.flatMap((expression) => findNodes(expression, isUnknownCall)))
+    findFunction(call, scopeOf([], context))
   checkClauses(analyzed)
   return analyzed
 }

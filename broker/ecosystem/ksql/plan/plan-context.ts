@@ -21,6 +21,7 @@ export interface PlanContext {
   readonly findCustomType: (name: string) => SqlType | undefined
   readonly functions: FunctionRegistry
   readonly registry: SchemaRegistryAccess
+  /** The time for records that have none. */
   readonly nowMs: () => number
   readonly properties: Properties
 }
@@ -62,7 +63,7 @@ export function scopeOf(layout: Layout, context: PlanContext): Scope {
       computedKinds.has(node.kind) && !isLiteral(node) ? slots.get(fingerprintOf(node)) : undefined,
     findCustomType: context.findCustomType,
     functions: context.functions,
-    nowMs: context.nowMs,
+
     properties: context.properties,
   }
 }

@@ -93,17 +93,16 @@ export function planPartitionBy(
   )
   const oldKeys = keyLayout.map(({ expression }) => expression)
   const fromOldKey = expressions.map((expression) => {
-    const columns = findNodes(expression, isColumn)
-    const needsOnlyKey = columns.length > 0 && columns.every((column) => includesExpression(oldKeys, column))
+    const needsOnlyKey = findNodes(expression, isColumn).every((column) =>
+      includesExpression(oldKeys, column),
+    )
     return needsOnlyKey ? compileEvaluator(expression, scopeOf(keyLayout, context)) : null
   })
   const stream = flow.records.stream.selectKey(
     (key, row, record): Key => {
       if (row !== null) return evaluateAll(evaluators, row, record)
-      const oldKey = rowOfKey(key)
-      return fromOldKey.map((evaluator) =>
-        oldKey === null ? null : (evaluator?.evaluate(oldKey, record) ?? null),
-      )
+      const oldKey = rowOfKey(key) ?? keyLayout.map(() => null)
+      return fromOldKey.map((evaluator) => evaluator?.evaluate(oldKey, record) ?? null)
     },
     { name: 'partition-by', span },
   )

@@ -27,7 +27,11 @@ export interface Planning {
   readonly readers: { readonly topic: string; readonly key: Serde<Key>; readonly value: Serde<Row | null> }[]
 }
 
-type ColumnReader = (key: Key, values: Row, record: RecordContext) => SqlValue
+type ColumnReader = (
+  key: Key,
+  values: Row,
+  record: Omit<RecordContext, 'streamTimeMs' | 'report'>,
+) => SqlValue
 
 /** Returns the rows of a source. `repartition` is the key serde with which they must be partitioned again first. */
 export function planSource(from: QuerySource, planning: Planning, repartition?: Serde<Key>): Flow {

@@ -1,0 +1,129 @@
+/** Runs scripts with ASSERT in memory. A comment `--@test: NAME` starts a test, which gets an empty catalog. */
+import { positionAt } from '../../../serde/json-node.ts'
+import type { FunctionRegistry } from '../functions/function-types.ts'
+import type { Span, Statement } from '../language/ast.ts'
+import { parseStatement } from '../language/parse-statement.ts'
+import { SqlSyntaxError } from '../language/token-reader.ts'
+import { splitStatements, tokenize } from '../language/tokens.ts'
+import { type Variables, withVariable } from '../language/variables.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { AssertionFailure, Assertions } from './assertions.ts'
+import { isCatalogStatement, KsqlEngine } from './ksql-engine.ts'
+import { MemoryCluster } from './memory-cluster.ts'
+import { SOURCE_PROPERTIES, WithClause } from './with-clause.ts'
+
+/** The result of one test. */
+export interface TestResult {
+  /** Empty for the statements before the first `--@test`. */
+  readonly name: string
+  /** Why it failed, starting with the line and column. Null if it passed. */
+  readonly failure: string | null
+  readonly span: Span
+}
+
+/** The options of `runTestScript`. */
+export interface TestScriptOptions {
+  readonly variables?: Variables
+  readonly functions?: FunctionRegistry
+}
+
+/** Returns true if a script has a test directive, or an ASSERT that only `runTestScript` can execute. */
+export function isTestScript(script: string): boolean {
+  const isAssertion = (span: Span) =>
+    /^ASSERT (VALUES|NULL|STREAM|TABLE)$/.test(
+      tokenize(script, span)
+        .slice(0, 2)
+        .map(({ text }) => text)
+        .join(' '),
+    )
+  return findDirectives(script, 'test').length > 0 || splitStatements(script).some(isAssertion)
+}
+
+/** Returns the result of each test. A test ends at its first error. */
+export async function runTestScript(script: string, options: TestScriptOptions = {}): Promise<TestResult[]> {
+  const statements = splitStatements(script)
+  const starts = [{ value: '', start: 0 }, ...findDirectives(script, 'test')]
+  const [errors, messages] = [
+    findDirectives(script, 'expected.error'),
+    findDirectives(script, 'expected.message'),
+  ]
+  const results: TestResult[] = []
+  for (const [index, { value: name, start }] of starts.entries()) {
+    const span = { start, end: starts[index + 1]?.start ?? script.length }
+    const isInside = (part: { start: number }) => part.start >= span.start && part.start < span.end
+    const own = statements.filter(isInside)
+    if (index === 0 && own.length === 0) continue
+    const error = await runStatements(script, own, options)
+    const expectedMessage = messages.find(isInside)?.value
+    const expectedError = errors.find(isInside)?.value
+    const problem = judge(error, { expectedError, expectedMessage })
+    const { line, column } = positionAt(script, error?.span?.start ?? start)
+    const place =
+      error instanceof SqlSyntaxError && problem === error.message ? '' : `Line ${line}, column ${column}: `
+    results.push({ name, failure: problem === null ? null : place + problem, span: error?.span ?? span })
+  }
+  return results
+}
+
+/** The class in `--@expected.error` is Java's, so it only tells a failed ASSERT from a refused statement. */
+function judge(
+  error: KsqlError | null,
+  {
+    expectedError,
+    expectedMessage,
+  }: { expectedError: string | undefined; expectedMessage: string | undefined },
+): string | null {
+  if (expectedError === undefined && expectedMessage === undefined) return error?.message ?? null
+  if (error === null) return 'The test expects an error, but all statements succeeded.'
+  if (expectedMessage !== undefined)
+    return error.message.includes(expectedMessage)
+      ? null
+      : `The error does not contain "${expectedMessage}": ${error.message}`
+  return error instanceof AssertionFailure && expectedError?.includes('Assertion') !== true
+    ? error.message
+    : null
+}
+
+function findDirectives(script: string, name: string): { value: string; start: number }[] {
+  const pattern = new RegExp(`^[\\uFEFF \\t]*--\\s?@${name.replace('.', '\\.')}:(.*)$`, 'gim')
+  return [...script.matchAll(pattern)].map((match) => ({ value: match[1]?.trim() ?? '', start: match.index }))
+}
+
+async function runStatements(
+  script: string,
+  spans: readonly Span[],
+  options: TestScriptOptions,
+): Promise<KsqlError | null> {
+  const cluster = new MemoryCluster(options.functions)
+  const engine = new KsqlEngine(cluster)
+  const assertions = new Assertions(engine, cluster)
+  let { variables = {} } = options
+  let properties: Readonly<Record<string, string | undefined>> = {}
+  for (const span of spans) {
+    try {
+      const { statement, text } = parseStatement(script, { span, variables })
+      assumeTopic(statement, cluster)
+      if (statement.kind === 'defineVariable')
+        variables = withVariable(variables, statement.name, statement.value)
+      else if (statement.kind === 'setProperty')
+        properties = { ...properties, [statement.name]: statement.value ?? undefined }
+      else if (statement.kind === 'insertValues') await engine.insertValues(statement, properties)
+      else if (isCatalogStatement(statement)) await engine.execute({ statement, text }, properties)
+      else await assertions.check(statement)
+      await cluster.settle()
+    } catch (error) {
+      if (!(error instanceof KsqlError)) throw error
+      return error.span === undefined ? new KsqlError(error.message, span) : error
+    }
+  }
+  return null
+}
+
+/** In a test, the topic of each CREATE exists. */
+function assumeTopic(statement: Statement, { topics }: MemoryCluster): void {
+  if (statement.kind !== 'createSource') return
+  const clause = new WithClause(statement.properties, SOURCE_PROPERTIES)
+  const topic = clause.text('KAFKA_TOPIC')
+  if (topic !== undefined && !topics.has(topic))
+    topics.set(topic, { partitionCount: clause.wholeNumber('PARTITIONS', 1) ?? 1, replicationFactor: 1 })
+}
