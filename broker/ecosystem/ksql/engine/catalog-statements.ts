@@ -9,6 +9,9 @@ import { formatType } from '../types/sql-type.ts'
 import type { CatalogChange } from './command.ts'
 import type { StatementContext, StatementEffect } from './statement-effect.ts'
 
+/** Limits a type that is written out, because types that contain each other can double in size with each statement. */
+const MAX_TYPE_LENGTH = 20_000
+
 /** Also terminates the query that was created with the source. @throws KsqlError */
 export function dropSource(
   { name, sourceKind, ifExists, deletesTopic }: StatementOf<'dropSource'>,
@@ -68,6 +71,8 @@ export function createType(
   if (catalog.types.has(name.text) || isBuiltInType(name.text))
     throw new KsqlError(`The type ${label} exists already.`, name.span)
   const sqlType = resolveType(type, findCustomType)
+  if (formatType(sqlType).length > MAX_TYPE_LENGTH)
+    throw new KsqlError(`Written out, the type has more than ${MAX_TYPE_LENGTH} characters.`, type.span)
   return {
     message: `Created the type ${label} as ${formatType(sqlType)}.`,
     changes: [{ type: 'putType', name: name.text, sqlType }],

@@ -1,4 +1,6 @@
 /** Evaluates the values of INSERT and ASSERT, and turns a row into a record. */
+
+import type { Serde } from '../../streams/index.ts'
 import { compileAssignment } from '../expressions/compile-expression.ts'
 import type { AssertValues, InsertValues, Name } from '../language/ast.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
@@ -6,8 +8,11 @@ import { columnsOf, type DataSource } from '../plan/data-source.ts'
 import { type PlanContext, scopeOf } from '../plan/plan-context.ts'
 import { createSourceSerde } from '../plan/row-serdes.ts'
 import { KsqlError } from '../types/ksql-error.ts'
-import { BIGINT, type SqlField, type SqlValue } from '../types/sql-type.ts'
+import { BIGINT, type Row, type SqlField, type SqlValue } from '../types/sql-type.ts'
 import type { InsertedRecord } from './engine-environment.ts'
+
+/** A source asks the registry only for its first row. A change of the catalog makes a new source. */
+const writers = new WeakMap<DataSource, Record<'key' | 'value', Serde<Row | null>>>()
 
 /** Values by the name of their column. */
 export type RowValues = ReadonlyMap<string, SqlValue>
@@ -90,10 +95,14 @@ export async function createRecord(
   const timestampMs = values.get('ROWTIME') ?? context.nowMs()
   if (typeof timestampMs !== 'number' || timestampMs < 0)
     throw new KsqlError('ROWTIME must be a time in milliseconds since 1970.')
+  const serdes = writers.get(source) ?? {
+    key: createSourceSerde(source, 'key', context),
+    value: createSourceSerde(source, 'value', context),
+  }
+  writers.set(source, serdes)
   const encode = async (part: 'key' | 'value') => {
-    const serde = createSourceSerde(source, part, context)
-    await serde.open?.({ topic: source.topic, isKey: part === 'key', isWritten: true })
-    return serde.serialize(rowOf(part))
+    await serdes[part].open?.({ topic: source.topic, isKey: part === 'key', isWritten: true })
+    return serdes[part].serialize(rowOf(part))
   }
   return { topic: source.topic, key: await encode('key'), value: await encode('value'), timestampMs }
 }

@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { isTestScript, runTestScript } from './run-test-script.ts'
 
@@ -125,6 +126,15 @@ describe('a test script', () => {
   ])('judges expected error %#', async (script, passes) => {
     const [result] = await runTestScript(`--@test: a\n${script}`)
     expect(result?.failure === null).toBe(passes)
+  })
+
+  it('passes as it stands in the reference', async () => {
+    const page = fs.readFileSync(
+      new URL('../../../../docs/reference/streaming-sql.md', import.meta.url),
+      'utf8',
+    )
+    const [, script = ''] = /```sql([^`]+)```/.exec(page) ?? []
+    expect(await runTestScript(script)).toMatchObject([{ failure: null }, { failure: null }])
   })
 
   it('is recognized by its directives or assertions', () => {

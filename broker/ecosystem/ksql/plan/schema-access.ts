@@ -20,6 +20,8 @@ const MAX_CACHED_SCHEMAS = 1000
 export class SchemaCache {
   readonly #registry: SchemaRegistryAccess
   readonly #schemas = new Map<SchemaIdOrGuid, SchemaText>()
+  /** Records in another format can look like they start with an id. Without this, each batch would ask for them again. */
+  readonly #unknownIds = new Set<SchemaIdOrGuid>()
 
   constructor(registry: SchemaRegistryAccess) {
     this.#registry = registry
@@ -30,10 +32,11 @@ export class SchemaCache {
   /** Fetches the schemas that these payloads name. Returns undefined if all are known. */
   load(payloads: readonly Buffer[]): Promise<void> | undefined {
     if (this.#schemas.size > MAX_CACHED_SCHEMAS) this.#schemas.clear()
+    if (this.#unknownIds.size > MAX_CACHED_SCHEMAS) this.#unknownIds.clear()
     const missingIds = new Set<SchemaIdOrGuid>()
     for (const payload of payloads) {
       const id = readSchemaFrame(payload)?.key
-      if (id !== undefined && !this.#schemas.has(id)) missingIds.add(id)
+      if (id !== undefined && !this.#schemas.has(id) && !this.#unknownIds.has(id)) missingIds.add(id)
     }
     return missingIds.size === 0 ? undefined : this.#fetch(missingIds)
   }
@@ -41,7 +44,8 @@ export class SchemaCache {
   async #fetch(ids: ReadonlySet<SchemaIdOrGuid>): Promise<void> {
     for (const id of ids) {
       const schema = await this.#registry.findById(id)
-      if (schema !== null) this.#schemas.set(id, schema)
+      if (schema === null) this.#unknownIds.add(id)
+      else this.#schemas.set(id, schema)
     }
   }
 }
