@@ -8,6 +8,7 @@ export const entries = {
   cluster: 'electron/cluster.ts',
   loupe: 'electron/loupe.ts',
   library: 'broker/library.ts',
+  streams: 'broker/streams-library.ts',
   ...Object.fromEntries(
     Object.values({ ...CLUSTER_WORKERS, ...APP_WORKERS }).map(({ bundle, source }) => [bundle, source]),
   ),

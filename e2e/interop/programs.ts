@@ -18,6 +18,8 @@ import { oldKafkaProgram } from './old-kafka.ts'
 import type { Program, RunContext } from './program.ts'
 import { securedKafkaPrograms } from './security/secured-kafka.ts'
 import { securityToolsProgram } from './security/security-tools.ts'
+import { streamsOnKafkaProgram } from './streams/apache-kafka-streams.ts'
+import { compareStreamsProgram } from './streams/compare-streams.ts'
 import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchains.ts'
 
 /**
@@ -150,6 +152,8 @@ export const programs: readonly Program[] = [
   manageJavaWorkerProgram,
   takeoverProgram,
   transformsProgram,
+  compareStreamsProgram,
+  streamsOnKafkaProgram,
   ...mixedGroupPrograms,
   apacheKafkaProgram,
   killedCopyProgram,

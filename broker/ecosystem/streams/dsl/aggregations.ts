@@ -54,16 +54,26 @@ export function planAggregation(grouping: Grouping, aggregator: AnyAggregator, o
     }),
   })
   let sendsOldValues = false
+  let needsExactOldValues = false
   const node = graph.add(label, {
     inputs: [grouping.node],
     stores: [store],
     create(step) {
+      // Kafka Streams sends the initial aggregate as the old value of a new row, which decides whether a filter emits a
+      // deletion. Loupe does so only for filters, because another aggregation would subtract a row that never existed.
+      const sendsInitial =
+        sendsOldValues && !needsExactOldValues && (over.type === 'stream' || over.type === 'time')
+      const output = {
+        store,
+        sendsOldValues,
+        firstOldValue: sendsInitial ? () => aggregator.initial() : undefined,
+      }
       if (shape !== null)
         return shape.create(
           step,
-          new WindowState(step, { ...shape, store, sendsOldValues, isSilent: options.emit === 'final' }),
+          new WindowState(step, { ...shape, ...output, isSilent: options.emit === 'final' }),
         )
-      const writer = new TableWriter(step, { store, sendsOldValues })
+      const writer = new TableWriter(step, output)
       return (over.type === 'table' ? aggregateTable : aggregateStream)(step, writer, aggregator)
     },
   })
@@ -71,7 +81,8 @@ export function planAggregation(grouping: Grouping, aggregator: AnyAggregator, o
     graph,
     node,
     value: store.value,
-    sendOldValues() {
+    sendOldValues(isRequired: boolean) {
+      needsExactOldValues ||= isRequired
       sendsOldValues = true
       return true
     },

@@ -23,8 +23,8 @@ export interface TablePlan {
   readonly value: Serde<unknown> | null
   /** For windowed results: how long after its end a window can change. */
   readonly closeDelayMs: number | null
-  /** Returns false if old values need a store that does not exist, and `mayAddStore` is false. */
-  sendOldValues(mayAddStore: boolean): boolean
+  /** Asks for old values. Unless they are required, it adds no store for them, and returns false instead. */
+  sendOldValues(isRequired: boolean): boolean
   /** Adds the stores that lookups need. Returns the function that creates the lookup in a task. */
   prepareLookup(): (step: Step) => Lookup
 }
@@ -91,8 +91,8 @@ export function planSourceTable(
     key,
     value: options.storeValue ?? options.value,
     closeDelayMs: null,
-    sendOldValues(mayAddStore) {
-      if (!mayAddStore && node.stores.length === 0) return false
+    sendOldValues(isRequired) {
+      if (!isRequired && node.stores.length === 0) return false
       requireStore()
       sendsOldValues = true
       return true
@@ -159,9 +159,9 @@ export function planDerivedTable(
     key,
     value,
     closeDelayMs: parent.closeDelayMs,
-    sendOldValues(mayAddStore) {
+    sendOldValues(isRequired) {
       if (store !== null && !isJoin) sendsOldValues = true
-      else if (parents.every((table) => table.sendOldValues(mayAddStore || isJoin))) sendsOldValues = true
+      else if (parents.every((table) => table.sendOldValues(isRequired || isJoin))) sendsOldValues = true
       return sendsOldValues
     },
     prepareLookup: store === null ? derivation.prepareLookup : () => lookUpInStore(store),

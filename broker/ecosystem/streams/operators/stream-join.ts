@@ -61,8 +61,11 @@ class StreamJoin {
   /** Sorted by `compareUnmatched`, from `#firstIndex`. An entry that has found a partner stays until a scan passes it. */
   #unmatched: Unmatched[] = []
   #firstIndex = 0
-  /** The next scan waits until the window of this time has closed. */
-  #scanAfterMs = Number.NEGATIVE_INFINITY
+  /**
+   * The next scan waits until the window of this time has closed. As in Kafka Streams, it is the time of the last entry that
+   * a scan has seen, so earlier entries can wait for up to one more window.
+   */
+  #scanAfterMs: number | null = null
 
   constructor(step: Step, spec: StreamJoinSpec, sides: readonly Side[]) {
     this.#step = step
@@ -83,8 +86,7 @@ class StreamJoin {
     if (value === null) return step.drop({ type: 'null-value' }, record)
     if (id === null)
       return side.isOuter ? this.#emit(side, record, null) : step.drop({ type: 'null-key' }, record)
-    if (timestampMs === this.#streamTimeMs && this.#firstIndex < this.#unmatched.length)
-      this.#emitClosed(side)
+    if (timestampMs === this.#streamTimeMs) this.#emitClosed(side)
     const toMs = Math.max(0, timestampMs + side.afterMs)
     const partners = other.store.range(id, timestampMs - side.beforeMs, toMs)
     for (const partner of partners) {
@@ -121,7 +123,7 @@ class StreamJoin {
   #hold(item: Unmatched, record: StepRecord): void {
     storeRecord(this.#step, item, record)
     const items = this.#unmatched
-    this.#scanAfterMs = Math.min(this.#scanAfterMs, record.timestampMs)
+    this.#scanAfterMs = Math.min(this.#scanAfterMs ?? record.timestampMs, record.timestampMs)
     let low = this.#firstIndex
     let high = items.length
     while (low < high) {
@@ -135,9 +137,10 @@ class StreamJoin {
   /** Emits the records without a partner whose window has closed. */
   #emitClosed(receivingSide: Side): void {
     const closeMs = this.#streamTimeMs - this.#spec.graceMs
-    if (this.#scanAfterMs + receivingSide.afterMs >= closeMs) return
-    this.#scanAfterMs = Number.NEGATIVE_INFINITY
+    if (this.#scanAfterMs !== null && this.#scanAfterMs + receivingSide.afterMs >= closeMs) return
+    this.#scanAfterMs = null
     const items = this.#unmatched
+    if (items.length === 0) return
     const openItems: Unmatched[] = []
     const openSides = new Set<Side>()
     const closedItems: Unmatched[] = []

@@ -6,6 +6,8 @@ import type { Step, StepRecord } from '../task/step.ts'
 export interface TableWriterOptions {
   readonly store: StoreSpec
   readonly sendsOldValues: boolean
+  /** Returns what is sent as the old value of a new row while the cache is off. Default: null. */
+  readonly firstOldValue?: (() => unknown) | undefined
   /** Stores updates without emitting them. */
   readonly isSilent?: boolean
 }
@@ -60,7 +62,13 @@ export class TableWriter {
     }
     store.set(entry, buffer, timestampMs)
     if (step.isTraced) step.trace({ type: 'state', store: store.spec.name, oldValue }, record)
-    if (!this.#options.isSilent) step.forward(key, value, timestampMs, oldValue)
+    if (this.#options.isSilent) return
+    step.forward(
+      key,
+      value,
+      timestampMs,
+      this.#isCached ? oldValue : (oldValue ?? this.#options.firstOldValue?.()),
+    )
   }
 }
 

@@ -26,3 +26,20 @@ export interface Serializer<T> {
 
 /** Converts between values and bytes, synchronously. */
 export interface Serde<T> extends Serializer<T>, Deserializer<T> {}
+
+/** Which schema a registry serde writes with. Reading needs none of these options. */
+export interface RegistrySchemaOptions {
+  /** The text of the schema, which is registered at the start. Default: the latest version of the subject. */
+  readonly schema?: string
+  /** The type of `schema`. Default: `AVRO`. */
+  readonly type?: 'AVRO' | 'JSON' | 'PROTOBUF'
+  readonly references?: readonly {
+    readonly name: string
+    readonly subject: string
+    readonly version: number
+  }[]
+  /** Default: `TOPIC-key` or `TOPIC-value`. */
+  readonly subject?: string
+  /** The full name of the Protobuf message. Default: the first. */
+  readonly message?: string
+}

@@ -2,6 +2,7 @@
 import { readClampedInt64, readInt64, writeInt64 } from '../../../base/int64.ts'
 import type { Windowed } from '../records.ts'
 import { StreamsError } from '../streams-error.ts'
+import { parseExactly, stringifyExactly } from './exact-values.ts'
 import type { Serde } from './serde.ts'
 import { decodeStructured, StructuredWriter } from './structured.ts'
 
@@ -41,11 +42,11 @@ const double = fixedSize<number>(8, {
 
 function json<T = unknown>(): Serde<T> {
   return {
-    serialize: (value) => Buffer.from(JSON.stringify(value)),
+    serialize: (value) => Buffer.from(stringifyExactly(value)),
     deserialize(source) {
       const text = source.toString()
       // The caller names the type, as with `JSON.parse`.
-      return JSON.parse(text.charCodeAt(0) === BYTE_ORDER_MARK ? text.slice(1) : text) as T
+      return parseExactly(text.charCodeAt(0) === BYTE_ORDER_MARK ? text.slice(1) : text) as T
     },
   }
 }
@@ -81,7 +82,7 @@ export const serdes = {
   long,
   bigint,
   double,
-  /** `JSON.parse` and `JSON.stringify`. */
+  /** JSON. An integer that a number cannot hold is a bigint. */
   json,
   /** Loupe's own format: null, booleans, numbers, bigints, strings, Buffers, Dates, arrays, Maps, Sets and plain objects. */
   structured,

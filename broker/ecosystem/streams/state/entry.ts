@@ -39,8 +39,8 @@ export class Entry {
   }
 }
 
-/** Orders entries by time, key and suffix. */
+/** Orders entries by time, suffix and key. */
 export function isEarlier(left: Entry, right: Entry): boolean {
   if (left.timeMs !== right.timeMs) return left.timeMs < right.timeMs
-  return left.id === right.id ? left.suffix < right.suffix : left.id < right.id
+  return left.suffix === right.suffix ? left.id < right.id : left.suffix < right.suffix
 }

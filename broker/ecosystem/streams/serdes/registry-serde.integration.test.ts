@@ -1,0 +1,46 @@
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '../../../index.ts'
+import { type RegistrySchemaOptions, registrySerde } from '../../../streams-library.ts'
+
+let cluster: RunningCluster
+const open = (options: RegistrySchemaOptions = {}) =>
+  registrySerde({ url: cluster.schemaRegistry ?? '', ...options })
+const writing = (topic: string) => ({ topic, isKey: false, isWritten: true })
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, port: 0, schemaRegistry: true })
+})
+afterAll(() => cluster.stop())
+
+const AVRO_FIELDS = [
+  { name: 'id', type: 'long' },
+  { name: 'total', type: { type: 'bytes', logicalType: 'decimal', precision: 30, scale: 2 } },
+]
+
+it.each([
+  [
+    'AVRO',
+    JSON.stringify({ type: 'record', name: 'Order', fields: AVRO_FIELDS }),
+    { id: 2n ** 63n - 1n, total: '12345678901234567890.12' },
+  ],
+  ['PROTOBUF', 'syntax = "proto3"; message Order { int32 id = 1; string note = 2; }', { id: 7, note: 'ü' }],
+  ['JSON', '{"type":"object","properties":{"id":{"type":"integer"}}}', { id: 2n ** 62n + 1n }],
+] as const)('writes %s, and reads it with the schema from the registry', async (type, schema, value) => {
+  const [writer, latestWriter, reader] = [open({ type, schema }), open(), open()]
+  await writer.open?.(writing(type))
+  await latestWriter.open?.(writing(type))
+  const bytes = writer.serialize(value) ?? Buffer.alloc(0)
+  await reader.prepare?.([bytes])
+  expect(reader.deserialize(bytes)).toEqual(value)
+  expect(latestWriter.serialize(value)).toEqual(bytes)
+  expect(() => writer.serialize({ id: 'seven' })).toThrow(/id/)
+})
+
+it('fails only the records whose schema is unknown', async () => {
+  const reader = open()
+  const [unknown, plain] = [Buffer.of(0, 0, 0, 1, 0, 2), Buffer.from('{}')]
+  await reader.prepare?.([unknown, plain])
+  expect(() => reader.deserialize(unknown)).toThrow('The registry has no schema 256')
+  expect(() => reader.deserialize(plain)).toThrow('written without a registry')
+  await expect(reader.open?.(writing('new'))).rejects.toThrow('no subject new-value')
+})
