@@ -1,7 +1,7 @@
 /** Decides the formats of a new stream or table, and checks them against its columns. */
 import { FORMAT_NAMES, type FormatName } from '../formats/format.ts'
 import { checkFormat, FORMATS } from '../formats/formats.ts'
-import { checkKeyType } from '../plan/check-key-type.ts'
+
 import {
   columnsOf,
   type DataSource,
@@ -82,7 +82,7 @@ function avroKeyNameOf(sourceName: string): string {
 /** Returns the source with the wrapping of single columns filled in. @throws KsqlError if a format cannot hold its columns. */
 export function completeFormats(source: DataSource, clause: WithClause, properties: Properties): DataSource {
   const keyColumns = columnsOf(source, 'key')
-  for (const { type } of keyColumns) checkKeyType(type)
+
   const hasChoice = ({ format }: SourceFormat) => FORMATS[format].canWrap && FORMATS[format].canUnwrap
   const isSingleValue = columnsOf(source, 'value').length === 1
   const wrapsValue = clause.flag('WRAP_SINGLE_VALUE')

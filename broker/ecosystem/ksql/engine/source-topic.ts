@@ -41,23 +41,13 @@ export async function resolveTopic(
     )
   const facts = await environment.describeTopic(topic)
   if (facts !== null) {
-    // A source only reads its topic, so PARTITIONS and REPLICAS matter only if it has to create it.
+    // A source only reads its topic, so PARTITIONS matters only if it has to create it.
     if (defaults === undefined) return { partitionCount: facts.partitionCount, newTopic: null }
     if (partitionCount !== undefined && partitionCount !== facts.partitionCount)
       throw clause.error(
         'PARTITIONS',
         `is ${partitionCount}, but the topic ${topic} exists with ${facts.partitionCount}.`,
       )
-    if (
-      replicationFactor !== undefined &&
-      replicationFactor > 0 &&
-      replicationFactor !== facts.replicationFactor
-    ) {
-      throw clause.error(
-        'REPLICAS',
-        `is ${replicationFactor}, but the topic ${topic} exists with ${facts.replicationFactor}.`,
-      )
-    }
     return { partitionCount: facts.partitionCount, newTopic: null }
   }
   const count = partitionCount ?? defaults?.partitionCount

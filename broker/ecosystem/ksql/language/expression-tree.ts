@@ -3,7 +3,7 @@ import { assertNever } from '../../../base/assert.ts'
 import type { Expression } from './ast.ts'
 
 /** Returns a copy of an expression whose direct children were replaced, from left to right. */
-export function mapChildren(node: Expression, replace: (child: Expression) => Expression): Expression {
+function mapChildren(node: Expression, replace: (child: Expression) => Expression): Expression {
   switch (node.kind) {
     case 'null':
     case 'boolean':

@@ -1,11 +1,10 @@
 /** Finds the source of each column in a query, so that equal expressions have equal trees. */
-import { compileExpression } from '../expressions/compile-expression.ts'
 import type { ColumnReference, Expression, Query, Span } from '../language/ast.ts'
-import { mapChildren } from '../language/expression-tree.ts'
+import { rewrite } from '../language/expression-tree.ts'
 import { quoteName, suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { type DataSource, isWindowColumn, readableColumnsOf } from './data-source.ts'
-import { columnReference, type PlanContext, scopeOf } from './plan-context.ts'
+import { columnReference, type PlanContext } from './plan-context.ts'
 
 /** A source of a query. */
 export interface QuerySource {
@@ -23,7 +22,6 @@ export class QueryNames {
   readonly sources: readonly [QuerySource, ...QuerySource[]]
   /** The name for a join's key that is no column of a source. */
   readonly joinKeyName: string
-  readonly #context: PlanContext
   readonly #aliasesByColumn = new Map<string, string[]>()
 
   constructor(query: Query, context: PlanContext) {
@@ -33,7 +31,6 @@ export class QueryNames {
       span,
     })
     this.sources = [find(query.from), ...query.joins.map((join) => find(join.relation))]
-    this.#context = context
     for (const [index, { alias, source, span }] of this.sources.entries()) {
       const earlier = this.sources.slice(0, index)
       if (earlier.some((other) => other.source === source)) {
@@ -89,15 +86,9 @@ export class QueryNames {
 
   /** `ownColumns` are the columns that the query has added before this clause. @throws KsqlError */
   resolve(node: Expression, ownColumns: readonly string[] = []): Expression {
-    if (node.kind === 'column') return this.#resolveColumn(node, ownColumns)
-    const resolved = mapChildren(node, (child) => this.resolve(child, ownColumns))
-    if (resolved.kind === 'comparison') {
-      const { left, right } = resolved
-      return { ...resolved, left: this.#asTimeOf(right, left), right: this.#asTimeOf(left, right) }
-    }
-    if (resolved.kind !== 'between') return resolved
-    const { operand, low, high } = resolved
-    return { ...resolved, low: this.#asTimeOf(operand, low), high: this.#asTimeOf(operand, high) }
+    return rewrite(node, (part) =>
+      part.kind === 'column' ? this.#resolveColumn(part, ownColumns) : undefined,
+    )
   }
 
   #resolveColumn({ source, name, span }: ColumnReference, ownColumns: readonly string[]): ColumnReference {
@@ -126,22 +117,5 @@ export class QueryNames {
       `There is no column ${quoteName(name)} in ${searched.map((other) => quoteName(other.name)).join(' or ')}.${suggestion}`,
       span,
     )
-  }
-
-  /** A text that is compared with ROWTIME or a window bound stands for a point in time. */
-  #asTimeOf(column: Expression, value: Expression): Expression {
-    const isTime = column.kind === 'column' && (column.name === 'ROWTIME' || isWindowColumn(column.name))
-    if (!isTime || value.kind !== 'string') return value
-    const { span } = value
-    const cast: Expression = {
-      kind: 'cast',
-      operand: value,
-      type: { kind: 'primitive', name: 'TIMESTAMP', span },
-      span,
-    }
-    const timeMs = compileExpression(cast, scopeOf([], this.#context)).evaluate([])
-    if (typeof timeMs !== 'number')
-      throw new KsqlError(`'${value.value}' is not a time such as '2024-01-31T12:00:00'.`, span)
-    return { kind: 'bigint', text: String(timeMs), span }
   }
 }
