@@ -237,5 +237,6 @@ async function sinkSchemaOf(sink: DataSource, part: Part, { registry }: Statemen
     throw new KsqlError(
       `The schema ${schemaId} has the fields (${formatColumns(fields)}). These ${part} columns do not match them in name, type or position: ${formatColumns(misfits)}.`,
     )
-  return [{ subject, schema }]
+  // A schema with references cannot be registered again from its text. Its id is enough for readers.
+  return schema.references.length === 0 ? [{ subject, schema }] : []
 }

@@ -45,7 +45,9 @@ export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
     const { source } = step.right
     if (!step.isLeftKeyed && !step.isForeignKey)
       partitioning = step.isRightKeyed ? partitioningOf(source) : null
-    const isCoPartitioned = step.isForeignKey || isSamePartitioning(partitioning, partitioningOf(source))
+    // A foreign key can follow any partitioning of the right table, if Loupe can compute it.
+    const wanted = step.isForeignKey ? partitioningOf(source) : partitioning
+    const isCoPartitioned = isSamePartitioning(wanted, partitioningOf(source))
     if (
       partitioning !== null &&
       source.window !== null &&
@@ -59,7 +61,7 @@ export function planJoins(analyzed: AnalyzedQuery, planning: Planning): Flow {
     const right = planSource(
       step.right,
       planning,
-      step.isRightKeyed && !isCoPartitioned ? keySerdeOf(partitioning, source) : undefined,
+      step.isRightKeyed && !isCoPartitioned ? keySerdeOf(wanted, source) : undefined,
     )
     flow = planJoin(step, {
       left: flow,

@@ -1,5 +1,6 @@
 /** Reads a source's topic into rows. */
 import type { KStream, KTable, RecordContext, Serde, StreamsBuilder } from '../../streams/index.ts'
+import { FORMATS } from '../formats/formats.ts'
 import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import { keyReferencesOf } from './analyze-joins.ts'
 import { columnsOf, type DataSource, readableColumnsOf } from './data-source.ts'
@@ -77,7 +78,10 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   }
   if (source.kind === 'STREAM') return { ...flow, records: { kind: 'STREAM', stream } }
   const store = `table-${source.name}`
-  const key = withWindow(createStateKeySerde(keyColumns), source.window)
+  // A join on a foreign key finds a row's partition from the bytes of this serde, so they must be the bytes that chose it.
+  const hasSchemaIds = FORMATS[source.key.format].schemaType !== null
+  const key =
+    repartition ?? (hasSchemaIds ? withWindow(createStateKeySerde(keyColumns), source.window) : serdes.key)
   // A null value deletes a row, so the rows of a table are never null.
   const table = stream.toTable({ name: store, span, store, key, value }) as KTable<Key, Row>
   return { ...flow, records: { kind: 'TABLE', table, view: null } }
