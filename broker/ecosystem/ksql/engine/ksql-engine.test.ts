@@ -187,6 +187,18 @@ describe('a bad record', () => {
     expect(logged).toContainEqual(['reported', 1, '{"CUSTOMER":"bo","AMOUNT":0}'])
   })
 
+  it('is logged if its foreign key fails, and matches no row', async () => {
+    await run(`
+      CREATE TABLE ranks (rank INT PRIMARY KEY, title STRING) WITH (kafka_topic='ranks', value_format='JSON', partitions=1);
+      CREATE TABLE titles AS SELECT customer, title FROM totals LEFT JOIN ranks ON 7 / total = rank;
+      INSERT INTO ranks VALUES (1, 'gold');`)
+    expect(select('SELECT * FROM titles')).toEqual([
+      ['ada', 'gold'],
+      ['bo', null],
+    ])
+    expect(String(cluster.recordErrors[0]?.error)).toContain('Division by zero')
+  })
+
   it('makes only the argument that fails null in an aggregation', async () => {
     await run(
       'CREATE TABLE ratios AS SELECT customer, sum(10 / amount), count(*) FROM orders GROUP BY customer',

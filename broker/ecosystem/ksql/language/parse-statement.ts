@@ -1,5 +1,5 @@
 /** The entry of the parser: recursive descent, with no Node imports, so that the editor can use it. */
-import type { ColumnDefinition, Name, Property, SourceKind, Span, Statement, TypeNode } from './ast.ts'
+import type { ColumnDefinition, Name, Property, SourceKind, Span, Statement } from './ast.ts'
 import { readExpression } from './parse-expression.ts'
 import { readQuery } from './parse-query.ts'
 import { acceptLiteral, readDuration, readType } from './parse-type.ts'
@@ -33,19 +33,10 @@ export function parseStatement(
 
 /** Parses a list of columns, such as `ID INT KEY, NAME STRING`. @throws SqlSyntaxError */
 export function parseColumns(text: string): ColumnDefinition[] {
-  return parseAll(text, (reader) => reader.list(() => readColumn(reader)))
-}
-
-/** Parses a type, such as `ARRAY<INT>`. @throws SqlSyntaxError */
-export function parseType(text: string): TypeNode {
-  return parseAll(text, readType)
-}
-
-function parseAll<Result>(text: string, read: (reader: TokenReader) => Result): Result {
   const reader = new TokenReader(text, tokenize(text))
-  const result = read(reader)
+  const columns = reader.list(() => readColumn(reader))
   if (reader.peek().kind !== 'end') throw reader.unexpected('the end')
-  return result
+  return columns
 }
 
 type WithoutSpan<Node> = Node extends unknown ? Omit<Node, 'span'> : never

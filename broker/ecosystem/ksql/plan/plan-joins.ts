@@ -1,6 +1,6 @@
 /** Joins the sources of a query, from left to right. */
 import { assert } from '../../../base/assert.ts'
-import type { JoinWindow, KStream, KTable, Serde } from '../../streams/index.ts'
+import type { JoinWindow, KStream, KTable, RecordContext, Serde } from '../../streams/index.ts'
 import type { FormatSpec } from '../formats/format.ts'
 import { FORMATS } from '../formats/formats.ts'
 import type { Expression, JoinWindow as WithinClause } from '../language/ast.ts'
@@ -253,13 +253,20 @@ function joinTables(
   }
   let table: KTable<Key, Row>
   if (step.isForeignKey) {
-    // A key that cannot be computed matches no row. The join calls this function several times for a row, and without its record.
+    // The join computes the key without its record, so a step before it reports a key that fails. Such a key matches no row.
+    const check = (row: Row, _key: Key, record: RecordContext) => {
+      leftKey.evaluate(row, record)
+      return row
+    }
+    const checked = isColumn(step.leftKey)
+      ? leftTable
+      : leftTable.mapValues(check, { name: `${options.name}-left-key`, span })
     const errors = { report: () => undefined }
     const foreignKey = (row: Row): Key => {
       const value = leftKey.evaluate(row, errors)
       return value === null ? null : [value]
     }
-    table = leftTable[type === 'LEFT' ? 'leftJoinOnForeignKey' : 'joinOnForeignKey']<Key, Row, Row>(
+    table = checked[type === 'LEFT' ? 'leftJoinOnForeignKey' : 'joinOnForeignKey']<Key, Row, Row>(
       rightTable,
       join,
       { ...options, foreignKey },

@@ -103,9 +103,10 @@ export function planSink(
   const { context } = planning
   const { query } = analyzed
   checkSinkColumns(body, sink)
+  const targets = columnsOf(sink, 'value')
   const values = body.outputs
     .filter(({ keyIndex }) => keyIndex < 0)
-    .map((column, index) => convertTo(columnsOf(sink, 'value')[index]?.type, column, body))
+    .map((column, index) => convertTo(targets[index]?.type, column, body))
   const select = { name: 'select', span: selectSpanOf(body) }
   const project = (row: Row, _key: Key, record: RecordContext) => evaluateAll(values, row, record)
   let stream: KStream<Key, Row | null>

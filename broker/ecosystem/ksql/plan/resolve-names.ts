@@ -75,10 +75,13 @@ export class QueryNames {
   /** Returns a function that numbers a name, if needed, so that it differs from all source columns and from its earlier results. */
   createNameGenerator(): (name: string) => string {
     const usedNames = new Set(this.#aliasesByColumn.keys())
+    const nextNumbers = new Map<string, number>()
     return (wanted) => {
       const [, base = wanted, digits] = /^(.*)_(\d{1,9})$/.exec(wanted) ?? []
       let name = wanted
-      for (let number = Number(digits ?? 0) + 1; usedNames.has(name); number++) name = `${base}_${number}`
+      let number = nextNumbers.get(wanted) ?? Number(digits ?? 0) + 1
+      while (usedNames.has(name)) name = `${base}_${number++}`
+      nextNumbers.set(wanted, number)
       usedNames.add(name)
       return name
     }
