@@ -77,6 +77,12 @@ describe('a refused statement', () => {
       'must be part of GROUP BY',
       'amount',
     ],
+    [
+      "CREATE STREAM x WITH (value_format='AVRO') AS SELECT id, amount `in $` FROM orders",
+      'Rename `in $` with AS',
+      '',
+    ],
+    ["CREATE STREAM x (id INT KEY) WITH (kafka_topic='orders', value_format='NONE')", 'only to keys', ''],
     ['CREATE TABLE x AS SELECT * FROM orders', 'Use CREATE STREAM', 'x'],
     ['INSERT INTO orders SELECT * FROM orders', 'its own results', 'orders'],
     ["INSERT INTO orders (amount) VALUES ('many')", 'INTEGER', "'many'"],

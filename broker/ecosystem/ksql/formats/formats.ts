@@ -63,6 +63,7 @@ export const FORMATS: Readonly<
 export function checkFormat(spec: FormatSpec): void {
   const { format, columns, isKey, schemaFullName } = spec
   if (format === 'DELIMITED') findDelimiter(spec)
+  if (format === 'NONE' && !isKey) throw new KsqlError('The format NONE applies only to keys.')
   if (schemaFullName?.trim() === '') throw new KsqlError('The full name of the schema is empty.')
   if (format === 'KAFKA' && columns.length > 1)
     throw new KsqlError(
@@ -84,7 +85,16 @@ export function checkFormat(spec: FormatSpec): void {
     if (containsType(type, (part) => part.kind === 'MAP' && part.key.kind !== 'STRING'))
       throw new KsqlError(`In the format ${format}, the keys of the maps in ${name} must be strings.`)
   }
-  if (format === 'AVRO' || format.startsWith('PROTOBUF')) createSchema(spec)
+  if (format !== 'AVRO' && !format.startsWith('PROTOBUF')) return
+  const isInvalid = ({ name }: SqlField) => !/^[A-Za-z_]\w*$/.test(name)
+  containsType(topOf(spec).type, (part) => {
+    const invalid = part.kind === 'STRUCT' ? part.fields.find(isInvalid) : undefined
+    if (invalid === undefined) return false
+    throw new KsqlError(
+      `In the format ${format}, a name may contain only letters, digits and _, and cannot start with a digit. Rename \`${invalid.name}\` with AS.`,
+    )
+  })
+  createSchema(spec)
 }
 
 /** Returns the schema to register for the columns. */
