@@ -16,6 +16,7 @@ import {
 import {
   columnsOf,
   type DataSource,
+  formatSpecOf,
   isSystemColumn,
   readableColumnsOf,
   type SourceColumn,
@@ -25,6 +26,7 @@ import { type Evaluator, evaluateAll, type PlanContext, reportingErrors, scopeOf
 import type { OutputColumn, QueryBody } from './plan-query.ts'
 import { type Planning, planSource } from './plan-source.ts'
 import {
+  createPlainSerde,
   createSourceSerde,
   createStateKeySerde,
   createStateRowSerde,
@@ -115,7 +117,8 @@ export function planSink(
     stream = flow.records.stream.mapValues((row, key, record) => row && project(row, key, record), select)
   else if (flow.records.view === null) {
     const key = withWindow(createStateKeySerde(columnsOf(sink, 'key')), flow.window)
-    view = { store: 'result', read: (stored) => stored.value }
+    const asWritten = createRoundTrip(sink)
+    view = { store: 'result', read: (stored) => asWritten(stored.value) }
     stream = flow.records.table
       .mapValues(project, { ...select, store: view.store, key, value: createStateRowSerde(values.length) })
       .toStream({ name: 'changes', span: query.span })
@@ -179,6 +182,22 @@ export function selectSpanOf({ analyzed: { query } }: QueryBody): Span {
 /** Writes columns as in CREATE, without their roles. */
 export function formatColumns(columns: readonly SqlField[]): string {
   return columns.map(({ name, type }) => `${quoteName(name)} ${formatType(type)}`).join(', ')
+}
+
+/** Protobuf writes null as the default value of its type, and a pull query returns the row that the table's topic has. */
+function createRoundTrip(sink: DataSource): (row: Row) => Row | null {
+  if (!sink.value.format.startsWith('PROTOBUF')) return (row) => row
+  const serde = createPlainSerde({ ...formatSpecOf(sink, 'value'), format: 'PROTOBUF_NOSR' })
+  return (row) => {
+    try {
+      const bytes = serde.serialize(row)
+      return bytes && serde.deserialize(bytes)
+    } catch (error) {
+      // The sink has logged and skipped this row.
+      if (error instanceof KsqlError) return null
+      throw error
+    }
+  }
 }
 
 function checkSinkColumns(body: QueryBody, sink: DataSource): void {
