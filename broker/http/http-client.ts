@@ -15,6 +15,7 @@ import {
 } from '../base/network.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
 import { nodeHttp } from './node-http.ts'
+import { readLines } from './read-lines.ts'
 
 const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
 /** Shorter than typical server idle timeouts, so that the client closes an idle connection first. */
@@ -88,8 +89,7 @@ export class HttpClient {
    * response is too large.
    */
   async send(request: OutgoingRequest): Promise<HttpResponse> {
-    const baseUrl = this.#endpoint.url
-    let url = new URL(request.path === undefined ? baseUrl : `${baseUrl.replace(/\/+$/, '')}/${request.path}`)
+    let url = this.#urlOf(request)
     for (let redirectCount = 0; ; redirectCount += 1) {
       const response = await this.#sendOnce(url, request)
       const { statusCode: status = 0, headers } = response
@@ -109,6 +109,25 @@ export class HttpClient {
         return { status, isOk, headers, text }
       url = new URL(headers.location, url)
     }
+  }
+
+  /**
+   * Sends the request, and returns the lines of a response that may never end. The server waits while the caller does
+   * not read. `maxResponseBytes` limits each line. Follows no redirect.
+   */
+  async openLines(
+    request: OutgoingRequest,
+  ): Promise<{ readonly status: number; readonly lines: AsyncIterable<string> }> {
+    const response = await this.#sendOnce(this.#urlOf(request), request)
+    return {
+      status: response.statusCode ?? 0,
+      lines: readLines(response, request.maxResponseBytes ?? MAX_RESPONSE_BYTES),
+    }
+  }
+
+  #urlOf({ path }: OutgoingRequest): URL {
+    const baseUrl = this.#endpoint.url
+    return new URL(path === undefined ? baseUrl : `${baseUrl.replace(/\/+$/, '')}/${path}`)
   }
 
   #sendOnce(url: URL, { method, headers, body, signal }: OutgoingRequest): Promise<http.IncomingMessage> {

@@ -1,6 +1,7 @@
 import type http from 'node:http'
 import { assert } from '../base/assert.ts'
 import { HttpError } from './http-error.ts'
+import { readLines } from './read-lines.ts'
 
 /** The request that a handler receives. */
 export class HttpRequest {
@@ -70,6 +71,11 @@ export class HttpRequest {
   /** Returns the body as text. @throws HttpError 413 when the body is too large. */
   async text(): Promise<string> {
     return (await this.#readBody()).toString('utf8')
+  }
+
+  /** Returns the lines of a body that may never end. The size limit applies to each line. */
+  lines(): AsyncIterable<string> {
+    return readLines(this.#message.iterator({ destroyOnReturn: false }), this.#maxBodyBytes)
   }
 
   async #readBody(): Promise<Buffer> {

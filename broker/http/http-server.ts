@@ -11,6 +11,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import type { SecureContextOptions } from 'node:tls'
 import { describeError, type Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
+import { acceptHttp2 } from './accept-http2.ts'
 import { HttpError } from './http-error.ts'
 import { jsonReply, sendReply } from './http-reply.ts'
 import { HttpRequest } from './http-request.ts'
@@ -41,6 +42,8 @@ export interface HttpServerOptions {
    * connection, and must return the same object until the certificates change.
    */
   readonly certificates?: (() => SecureContextOptions) | undefined
+  /** If true, clients can also use HTTP/2. */
+  readonly acceptsHttp2?: boolean
   /** Headers added to every response. */
   readonly headers?: Readonly<Record<string, string>>
   /** Maximum number of open connections. Default: 64. Further connections are closed. */
@@ -64,7 +67,10 @@ export interface HttpServer {
 export async function openHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const { logger, upgrade } = options
   const server =
-    options.certificates === undefined ? nodeHttp.createServer() : createHttpsServer(options.certificates)
+    options.certificates === undefined
+      ? nodeHttp.createServer()
+      : createHttpsServer(options.certificates, options)
+  if (options.acceptsHttp2 === true) await acceptHttp2(server)
   server.on('request', (message, response) => void respond(message, response, options))
   server.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS
   const sockets = new Set<Socket>()
@@ -107,10 +113,14 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   }
 }
 
-function createHttpsServer(certificates: () => SecureContextOptions): http.Server {
+function createHttpsServer(
+  certificates: () => SecureContextOptions,
+  { acceptsHttp2 }: HttpServerOptions,
+): http.Server {
   let currentCertificates = certificates()
   const server = https.createServer({
     ...currentCertificates,
+    ALPNProtocols: acceptsHttp2 === true ? ['h2', 'http/1.1'] : ['http/1.1'],
     requestCert: true,
     rejectUnauthorized: false,
     handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
