@@ -41,6 +41,7 @@ export {
   printServiceError,
   type ServiceName,
   startConnect,
+  startKsql,
   startRegistry,
   startServices,
 } from './start-services.ts'
@@ -51,3 +52,4 @@ export type { BatchHeader } from './wire/record-batch.ts'
 
 /** The runtime for a Kafka client: the system clock, the system's random number generator and TCP. */
 export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const
+export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'

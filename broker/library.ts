@@ -26,6 +26,7 @@ export {
   KAFKA_RELEASES,
   KafkaError,
   type KafkaRelease,
+  type KsqlOptions,
   LocalCluster,
   NEWEST_RELEASE,
   NodeStartError,

@@ -24,6 +24,7 @@ import {
   exposureWarnings,
 } from './container-access.ts'
 import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
+import type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
 import { type ListenerLayout, resolveListenerLayout } from './node/listener-layout.ts'
@@ -89,6 +90,8 @@ export interface StartClusterOptions {
   readonly schemaRegistry?: boolean
   /** True, or its options, to start Kafka Connect on a free port. Default: false. */
   readonly connect?: boolean | ConnectOptions
+  /** True, or its options, to start streaming SQL with ksqlDB's REST API on a free port. Default: false. */
+  readonly ksql?: boolean | KsqlOptions
   /**
    * The security protocol for clients: `ssl`, `sasl_plaintext` or `sasl_ssl`. `RunningCluster.client` then contains the
    * client settings. Default: no authentication and no encryption.
@@ -131,6 +134,8 @@ export interface RunningCluster {
   readonly schemaRegistry: string | undefined
   /** The URL of Kafka Connect, or undefined if it was not started. */
   readonly connect: string | undefined
+  /** The URL of streaming SQL, or undefined if it was not started. */
+  readonly ksql: string | undefined
   /** The addresses to use in a container; undefined without the option `containers`. */
   readonly containers: ContainerAddresses | undefined
   /** Startup time in milliseconds, until all brokers were ready to serve requests. */
@@ -339,8 +344,9 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     await supervisor.start()
     // The caller has asked for these services, and may call them while it blocks this thread.
     services = await startServices(supervisor, {
-      names: (['schemaRegistry', 'connect'] as const).filter((name) => options[name]),
+      names: (['schemaRegistry', 'connect', 'ksql'] as const).filter((name) => options[name]),
       connect: typeof options.connect === 'object' ? options.connect : undefined,
+      ksql: typeof options.ksql === 'object' ? options.ksql : undefined,
       port: 0,
       isEager: true,
       onError: printServiceError,
@@ -352,6 +358,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
   return {
     schemaRegistry: services.urls.schemaRegistry,
     connect: services.urls.connect,
+    ksql: services.urls.ksql,
     bootstrap: supervisor.bootstrapServers,
     client: supervisor.options.client ?? undefined,
     listeners: supervisor.listenerServers,

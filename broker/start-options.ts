@@ -34,6 +34,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'logLevel',
   'schemaRegistry',
   'connect',
+  'ksql',
   'security',
   'listeners',
   'containers',
@@ -90,9 +91,10 @@ export function checkStartOptions(options: unknown): void {
   if (typeof dataDir !== 'string' || dataDir === '')
     throw invalidOptionError('dataDir must be the path of a folder')
   if (typeof ephemeral !== 'boolean') throw invalidOptionError('ephemeral must be true or false')
-  const { schemaRegistry = false, connect = false } = options
-  if (typeof connect !== 'boolean' && typeof connect !== 'object')
-    throw invalidOptionError('connect must be true, false or an object')
+  const { schemaRegistry = false, connect = false, ksql = false } = options
+  for (const [name, value] of Object.entries({ connect, ksql }))
+    if (typeof value !== 'boolean' && typeof value !== 'object')
+      throw invalidOptionError(`${name} must be true, false or an object`)
   if (typeof schemaRegistry !== 'boolean') throw invalidOptionError('schemaRegistry must be true or false')
   const { isolation = 'thread', profile = 'kafka' } = options
   checkChoice(logLevel, 'logLevel', LOG_LEVELS)

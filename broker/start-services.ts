@@ -6,6 +6,7 @@ import { CLUSTER_WORKERS } from './cluster/worker-entries.ts'
 import { containerHostsOf } from './container-access.ts'
 import { hasRunConnectors } from './ecosystem/connect/system/marker-file.ts'
 import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
+import type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 import {
   type HostedService,
   type HostOptions,
@@ -13,6 +14,7 @@ import {
   type ServiceDefinition,
 } from './ecosystem/service.ts'
 import { internalAccessOf } from './internal-access.ts'
+import { createNodeDisk } from './node/node-disk.ts'
 import type { ServiceAccess } from './node/run-service.ts'
 
 /** The services of a cluster. The keys are also the names of their URLs in the JSON line and in the library. */
@@ -23,6 +25,13 @@ export const SERVICES = {
     entry: CLUSTER_WORKERS.connect,
     defaultPort: 8_083,
     hasStoredWork: async ({ connect }) => hasRunConnectors(connect?.markerFile),
+  },
+  ksql: {
+    name: 'streaming SQL server',
+    entry: CLUSTER_WORKERS.ksql,
+    defaultPort: 8_088,
+    hasStoredWork: async ({ ksql }) =>
+      ksql?.stateDirectory === undefined || createNodeDisk().exists(ksql.stateDirectory),
   },
 } as const satisfies Record<string, ServiceDefinition<ServiceAccess>>
 
@@ -42,8 +51,13 @@ export async function startServices(
   {
     names,
     connect,
+    ksql,
     ...options
-  }: HostOptions & { readonly names: readonly ServiceName[]; readonly connect?: ConnectOptions | undefined },
+  }: HostOptions & {
+    readonly names: readonly ServiceName[]
+    readonly connect?: ConnectOptions | undefined
+    readonly ksql?: KsqlOptions | undefined
+  },
 ): Promise<ClusterServices> {
   const services = new Map<ServiceName, HostedService>()
   const stop = async () => {
@@ -53,7 +67,16 @@ export async function startServices(
     for (const name of names) {
       const schemaRegistry = services.get('schemaRegistry')?.endpoint ?? null
       const markerFile = connectMarkerFileOf(cluster)
-      const settings = { ...serviceAccessOf(cluster), connect: { ...connect, schemaRegistry, markerFile } }
+      const settings = {
+        ...serviceAccessOf(cluster),
+        connect: { ...connect, schemaRegistry, markerFile },
+        ksql: {
+          ...ksql,
+          schemaRegistry,
+          connect: services.get('connect')?.endpoint,
+          stateDirectory: path.join(cluster.directory.path, 'ksql'),
+        },
+      }
       services.set(name, await hostService<ServiceAccess>(SERVICES[name], settings, options))
     }
   } catch (error) {
@@ -122,6 +145,19 @@ export function startConnect({
 }: Pick<ServiceAccess, 'bootstrapServers' | 'credentials' | 'connect'> &
   Pick<HostOptions, 'port'>): Promise<HostedService> {
   return hostService<ServiceAccess>(SERVICES.connect, access, {
+    port,
+    isEager: true,
+    onError: printServiceError,
+  })
+}
+
+/** Starts streaming SQL for any cluster, and continues its persistent queries. `port` works as in `startRegistry`. */
+export function startKsql({
+  port,
+  ...access
+}: Pick<ServiceAccess, 'bootstrapServers' | 'credentials' | 'ksql'> &
+  Pick<HostOptions, 'port'>): Promise<HostedService> {
+  return hostService<ServiceAccess>(SERVICES.ksql, access, {
     port,
     isEager: true,
     onError: printServiceError,

@@ -11,6 +11,7 @@ import {
   KAFKA_RELEASES,
   KafkaError,
   type KafkaRelease,
+  type KsqlOptions,
   NEWEST_RELEASE,
   parseRelease,
   planListeners,
@@ -19,6 +20,7 @@ import {
   type TimerProfile,
 } from '#broker'
 import { toConnectOptions } from './connect-flags.ts'
+import { toKsqlOptions } from './ksql-flags.ts'
 import {
   parseDataDirectoryOption,
   parseFirstPortOption,
@@ -65,6 +67,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --connect-folder DIR   a folder whose files connectors may use, besides connect/files in the data directory; can be repeated
   --connect-plugins DIR  the folder with JavaScript plugins (default: connect/plugins in the data directory)
   --connect-env NAME     an environment variable that connector configs may use as \${env:NAME}; can be repeated
+  --no-ksql         do not start streaming SQL (port 8088, or the next free port)
+  --ksql-functions DIR   the folder with SQL functions in JavaScript (default: ksql/functions in the data directory)
   --demo            create demo topics and produce records continuously
   --verbose         print the brokers' logs to stderr
   --version         print the version and exit
@@ -74,7 +78,7 @@ When every broker accepts requests, one JSON line is printed to stdout:
   {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
    "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
 with "schemaRegistry":"http://…" unless --no-registry is given, with "connect":"http://…" unless --no-connect is given,
-with "controlPort" if --control-port is given, with
+with "ksql":"http://…" unless --no-ksql is given, with "controlPort" if --control-port is given, with
 "clientProperties":"…" if --security is given, with "listeners":{"NAME":"127.0.0.1:…"} if --security or --listener is given,
 and with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
@@ -109,6 +113,8 @@ export interface ClusterSettings {
   readonly hasRegistry: boolean
   /** Null with `--no-connect`. */
   readonly connect: ConnectOptions | null
+  /** Null with `--no-ksql`. */
+  readonly ksql: KsqlOptions | null
   readonly demo: boolean
   readonly verbose: boolean
 }
@@ -144,6 +150,8 @@ export function parseClusterFlags(
     'no-connect': { type: 'boolean', default: false },
     'connect-folder': { type: 'string', multiple: true },
     'connect-plugins': { type: 'string' },
+    'no-ksql': { type: 'boolean', default: false },
+    'ksql-functions': { type: 'string' },
     'connect-env': { type: 'string', multiple: true },
     demo: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
@@ -186,6 +194,7 @@ export function parseClusterFlags(
     controlToken: parseControlToken(values, environment),
     hasRegistry: !values['no-registry'],
     connect: values['no-connect'] ? null : toConnectOptions(connectFlags, dataDir),
+    ksql: values['no-ksql'] ? null : toKsqlOptions(values['ksql-functions'], dataDir),
     demo: values.demo,
     verbose: values.verbose,
   })

@@ -80,9 +80,10 @@ async function main(): Promise<void> {
     }
   }
   services = await startServices(cluster, {
-    names: (['schemaRegistry', 'connect'] as const).filter((name) =>
-      name === 'connect' ? settings.connect : settings.hasRegistry,
+    names: (['schemaRegistry', 'connect', 'ksql'] as const).filter((name) =>
+      name === 'schemaRegistry' ? settings.hasRegistry : settings[name],
     ),
+    ksql: settings.ksql ?? undefined,
     connect: settings.connect ?? undefined,
     port: null,
     onError: printServiceError,
@@ -91,6 +92,7 @@ async function main(): Promise<void> {
     bootstrapServers: cluster.bootstrapServers,
     schemaRegistry: services.urls.schemaRegistry ?? null,
     connect: services.urls.connect,
+    ksql: services.urls.ksql,
     propertiesFile: cluster.options.client?.propertiesFile,
   })
   process.stdout.write(`${JSON.stringify(describeCluster(cluster, services, controlServer))}\n`)

@@ -8,6 +8,8 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { describeError } from '../broker/base/logger.ts'
 import { type CaseRun, readCases } from './ksql-cases/read-cases.ts'
+import { RestBench } from './ksql-cases/rest-bench.ts'
+import { runRestCase } from './ksql-cases/rest-case.ts'
 import { expectsError, runQueryCase } from './ksql-cases/run-query-case.ts'
 
 const { values, positionals } = parseArgs({
@@ -36,6 +38,10 @@ else if (!fs.existsSync(folder)) {
     ),
     await runAll('errors', queryRuns.filter(expectsError), runQuery),
   ]
+  const bench = new RestBench()
+  summary.push(
+    await runAll('rest', read('rest'), (run) => runRestCase(run, bench)).finally(() => bench.close()),
+  )
   for (const line of summary) print(line)
 }
 

@@ -29,7 +29,7 @@ export const SECURITY_FOLDER = 'security'
 const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_FILE, SECURITY_FOLDER]
 
 /** What the services beside the brokers store (`start-services.ts`). It has no meaning without the topics. */
-const SERVICE_FILES: readonly string[] = ['connect.json']
+const SERVICE_FILES: readonly string[] = ['connect.json', 'ksql']
 
 /** The subdirectory in which a combined node stores the metadata log. */
 const METADATA_FOLDER = 'metadata'

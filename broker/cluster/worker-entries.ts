@@ -14,4 +14,5 @@ export const CLUSTER_WORKERS = {
   schemaRegistry: { bundle: 'schema-registry', source: 'broker/node/registry-worker.ts' },
   connect: { bundle: 'connect', source: 'broker/node/connect-worker.ts' },
   connectJob: { bundle: 'connect-job', source: 'broker/node/connect-job.ts' },
+  ksql: { bundle: 'ksql', source: 'broker/node/ksql-worker.ts', heap: 'large' },
 } as const satisfies Record<string, WorkerEntry>

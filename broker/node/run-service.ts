@@ -2,6 +2,7 @@
 import { createLogger } from '../base/logger.ts'
 import { runWorker } from '../cluster/run-worker.ts'
 import type { WorkerOptions } from '../ecosystem/connect/worker-options.ts'
+import type { ServerOptions } from '../ecosystem/ksql/server/server-options.ts'
 import type { OpenService, ServiceContext, ServiceSettings } from '../ecosystem/service.ts'
 import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
 import { createServiceSecurity, type ServiceSecuritySettings } from './service-security.ts'
@@ -14,6 +15,8 @@ export interface ServiceAccess extends InternalAccess {
   readonly containers?: ServiceSettings['containers']
   /** Only for Kafka Connect. */
   readonly connect?: WorkerOptions
+  /** Only for streaming SQL. */
+  readonly ksql?: ServerOptions
 }
 
 /** Runs a service in this thread until its host stops it. */

@@ -7,7 +7,7 @@ import { skipUnless } from '../../broker/testing/requirements.ts'
 const SCRIPT = path.resolve(import.meta.dirname, '../../scripts/ksql-cases.ts')
 const TIMEOUT_MS = 600_000
 /** The share of the runs of each kind that must pass. */
-const FLOORS = { results: 0.97, errors: 0.95 }
+const FLOORS = { results: 0.97, errors: 0.95, rest: 0.9 }
 
 it("passes ksqlDB's test cases", {
   ...skipUnless(Boolean(process.env['LOUPE_KSQL_CASES']), 'LOUPE_KSQL_CASES is not set'),

@@ -10,6 +10,8 @@ const LocalAddress = z.object({
   schemaRegistry: z.string().nullable(),
   /** The URL of Kafka Connect. Set only by `loupe cluster`. */
   connect: z.string().optional(),
+  /** The URL of streaming SQL. Set only by `loupe cluster`. */
+  ksql: z.string().optional(),
   /** The path of `client.properties`. Set only if the cluster was started with `npm run cluster -- --security`. */
   propertiesFile: z.string().optional(),
   /** The endpoint at which the running app serves commands. */

@@ -249,22 +249,6 @@ describe('a SELECT', () => {
     expect(select('SELECT * FROM latest WHERE id = 3')).toEqual([[3, 2]])
   })
 
-  it('returns the defaults that Protobuf writes for null', async () => {
-    await run(`
-      CREATE TABLE copy WITH (value_format='PROTOBUF') AS SELECT * FROM customers;
-      INSERT INTO customers (name) VALUES ('ada');`)
-    expect(select('SELECT * FROM copy')).toEqual([['ada', '']])
-  })
-
-  it('reads 24:00 as the end of a day', () => {
-    expect(select("SELECT id FROM orders WHERE rowtime - 1000 = 0 AND rowtime > '1969-12-31T24:00'")).toEqual(
-      [[1]],
-    )
-    expect(() => select("SELECT id FROM orders WHERE rowtime > '1969-12-31T24:01'")).toThrow(
-      'not a TIMESTAMP',
-    )
-  })
-
   it('explains what a pull query cannot do', () => {
     expect(() => select('SELECT * FROM customers')).toThrow('CREATE SOURCE TABLE')
     expect(() => select('SELECT count(*) FROM orders')).toThrow('Add EMIT CHANGES')

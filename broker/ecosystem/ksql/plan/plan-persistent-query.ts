@@ -16,7 +16,6 @@ import {
 import {
   columnsOf,
   type DataSource,
-  formatSpecOf,
   isSystemColumn,
   readableColumnsOf,
   type SourceColumn,
@@ -26,7 +25,6 @@ import { type Evaluator, evaluateAll, type PlanContext, reportingErrors, scopeOf
 import type { OutputColumn, QueryBody } from './plan-query.ts'
 import { type Planning, planSource } from './plan-source.ts'
 import {
-  createPlainSerde,
   createSourceSerde,
   createStateKeySerde,
   createStateRowSerde,
@@ -117,8 +115,7 @@ export function planSink(
     stream = flow.records.stream.mapValues((row, key, record) => row && project(row, key, record), select)
   else if (flow.records.view === null) {
     const key = withWindow(createStateKeySerde(columnsOf(sink, 'key')), flow.window)
-    const asWritten = createRoundTrip(sink)
-    view = { store: 'result', read: (stored) => asWritten(stored.value) }
+    view = { store: 'result', read: (stored) => stored.value }
     stream = flow.records.table
       .mapValues(project, { ...select, store: view.store, key, value: createStateRowSerde(values.length) })
       .toStream({ name: 'changes', span: query.span })
@@ -151,7 +148,13 @@ export function planSink(
 
 /** Plans the query that keeps a SOURCE TABLE in a store. It writes no topic. */
 export function planSourceTable(source: DataSource, context: PlanContext, span: Span): PersistentPlan {
-  const planning: Planning = { builder: new StreamsBuilder(), context, usesColumn: () => true, readers: [] }
+  const planning: Planning = {
+    builder: new StreamsBuilder(),
+    context,
+    usesColumn: () => true,
+    needsWholeTables: true,
+    readers: [],
+  }
   const { stateSignature } = planSource({ alias: source.name, source, span }, planning)
   const skippedCount =
     readableColumnsOf(source).length - source.columns.filter(({ role }) => role !== 'key').length
@@ -182,22 +185,6 @@ export function selectSpanOf({ analyzed: { query } }: QueryBody): Span {
 /** Writes columns as in CREATE, without their roles. */
 export function formatColumns(columns: readonly SqlField[]): string {
   return columns.map(({ name, type }) => `${quoteName(name)} ${formatType(type)}`).join(', ')
-}
-
-/** Protobuf writes null as the default value of its type, and a pull query returns the row that the table's topic has. */
-function createRoundTrip(sink: DataSource): (row: Row) => Row | null {
-  if (!sink.value.format.startsWith('PROTOBUF')) return (row) => row
-  const serde = createPlainSerde({ ...formatSpecOf(sink, 'value'), format: 'PROTOBUF_NOSR' })
-  return (row) => {
-    try {
-      const bytes = serde.serialize(row)
-      return bytes && serde.deserialize(bytes)
-    } catch (error) {
-      // The sink has logged and skipped this row.
-      if (error instanceof KsqlError) return null
-      throw error
-    }
-  }
 }
 
 function checkSinkColumns(body: QueryBody, sink: DataSource): void {

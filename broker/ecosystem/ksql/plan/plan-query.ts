@@ -44,6 +44,7 @@ export function planQueryBody(
     builder: new StreamsBuilder(),
     context,
     usesColumn: findUsedColumns(analyzed),
+    needsWholeTables: analyzed.joins.length > 0 || context.properties['auto.offset.reset'] !== 'latest',
     readers: [],
   }
   let flow = planJoins(analyzed, planning)

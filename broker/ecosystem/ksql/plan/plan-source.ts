@@ -24,6 +24,8 @@ export interface Planning {
   readonly context: PlanContext
   /** Returns true if the query reads this column of the source with this alias. */
   readonly usesColumn: (alias: string, name: string) => boolean
+  /** If true, tables are read from their beginning, also if the query starts with new records. */
+  readonly needsWholeTables: boolean
   /** Collects the serdes that read topics. */
   readonly readers: { readonly topic: string; readonly key: Serde<Key>; readonly value: Serde<Row | null> }[]
 }
@@ -52,7 +54,13 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
   const timestamp = compileTimestampColumn(source, context)
   const readers = columns.map(({ name }) => createColumnReader(source, name))
   let stream: KStream<Key, Row | null> = builder
-    .stream(source.topic, { name: `source-${source.name}`, span, ...serdes, ...(timestamp && { timestamp }) })
+    .stream(source.topic, {
+      name: `source-${source.name}`,
+      span,
+      ...serdes,
+      ...(timestamp && { timestamp }),
+      ...(source.kind === 'TABLE' && planning.needsWholeTables && { startAt: 'earliest' }),
+    })
     .mapValues(
       (values, key, record) => {
         if (values === null) return null

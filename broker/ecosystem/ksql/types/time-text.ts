@@ -6,9 +6,7 @@ import { DAY_MS, findTimeZone, toInstantMs } from './time-zone.ts'
 export type TimeKind = 'DATE' | 'TIME' | 'TIMESTAMP'
 
 const DATE_SOURCE = String.raw`(\d{4})(?:-(\d\d)(?:-(\d\d))?)?`
-/** As in ISO 8601, 24:00 after a date is the end of that day. */
-const END_OF_DAY_SOURCE = String.raw`(?<=T)24(?![:.0]*[1-9])`
-const TIME_SOURCE = String.raw`(?:([01]\d|2[0-3]|${END_OF_DAY_SOURCE})(?::([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,9}))?)?)?)?`
+const TIME_SOURCE = String.raw`(?:([01]\d|2[0-3])(?::([0-5]\d)(?::([0-5]\d)(?:\.(\d{1,9}))?)?)?)?`
 const PATTERNS = {
   DATE: new RegExp(`^${DATE_SOURCE}$`),
   TIME: new RegExp(String.raw`^()()()(?=\d\d:)${TIME_SOURCE}$`),

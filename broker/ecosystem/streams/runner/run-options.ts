@@ -60,6 +60,8 @@ export interface PartitionProgress {
   readonly partition: number
   /** The next offset to process. */
   readonly offset: number
+  /** The offset of the last commit, or null. */
+  readonly committedOffset: number | null
   /** Null before the first fetch. */
   readonly lagRecords: number | null
   readonly streamTimeMs: number

@@ -217,6 +217,7 @@ export class TaskSet {
           topic,
           partition,
           offset: this.nextOffset(input) ?? 0,
+          committedOffset: input.committedOffset,
           lagRecords: lag === null ? null : lag + queue.size,
           streamTimeMs: queue.timeMs,
         }

@@ -1,0 +1,217 @@
+/**
+ * The catalog and the queries of one service id. The command topic is the truth: each request first reads it, and the server
+ * starts afresh if another server has added to it.
+ */
+import type { Logger } from '../../../base/logger.ts'
+import type { Runtime } from '../../../base/runtime.ts'
+import { MIB } from '../../../base/units.ts'
+import type { KafkaClient } from '../../../client/index.ts'
+import { HttpClient } from '../../../http/http-client.ts'
+import {
+  type Command,
+  type EngineEnvironment,
+  isCatalogStatement,
+  KsqlEngine,
+  type Properties,
+} from '../engine/index.ts'
+import type { FunctionRegistry } from '../functions/function-types.ts'
+import { type ParsedStatement, parseStatement } from '../language/parse-statement.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { ClusterTopics } from './cluster-topics.ts'
+import { CommandLog } from './command-log.ts'
+import { PersistentQueries } from './persistent-queries.ts'
+import { ProcessingLog } from './processing-log.ts'
+import { RegistryAccess } from './registry-access.ts'
+import { createSandbox } from './sandbox.ts'
+import type { ServerOptions } from './server-options.ts'
+
+const DEFAULT_MAX_STATE_BYTES = 512 * MIB
+/** Each has a producer, a consumer and their connections. */
+const MAX_PERSISTENT_QUERIES = 100
+
+/** What the server needs. */
+export interface ServerParts {
+  readonly client: KafkaClient
+  /** Its network has none of the cluster's credentials. */
+  readonly runtime: Runtime
+  readonly logger: Logger
+  readonly options: ServerOptions
+  readonly functions: FunctionRegistry
+  /** Why files of the function folder were not loaded. */
+  readonly functionProblems: readonly string[]
+}
+
+/** A running push query, or a pull query on a stream. */
+export interface TransientQuery {
+  readonly sql: string
+  readonly stop: () => void
+}
+
+/** The server, without HTTP. */
+export class KsqlServer {
+  readonly parts: ServerParts
+  readonly serviceId: string
+  readonly commandTopic: string
+  readonly maxStateBytes: number
+  readonly topics: ClusterTopics
+  readonly registry: RegistryAccess
+  readonly connect: HttpClient | null
+  readonly queries: PersistentQueries
+  readonly transientQueries = new Map<string, TransientQuery>()
+  /** Null on a read-only server. */
+  readonly processingLog: ProcessingLog | null
+  readonly #log: CommandLog
+  readonly #environment: EngineEnvironment
+  /** The commands of a read-only server, which are lost when it stops. */
+  readonly #unstoredCommands: Command[] = []
+  #engine: KsqlEngine
+  /** The stored commands that the engine has applied. Null if it must be built again. */
+  #appliedCount: number | null = null
+  #lastTurn: Promise<unknown> = Promise.resolve()
+  #isStopped = false
+
+  constructor(parts: ServerParts) {
+    const { client, runtime, logger, options } = parts
+    const {
+      serviceId = 'default',
+      isReadOnly = false,
+      stateDirectory,
+      maxStateBytes = DEFAULT_MAX_STATE_BYTES,
+    } = options
+    const topics = new ClusterTopics(client, isReadOnly)
+    this.parts = parts
+    this.serviceId = serviceId
+    this.commandTopic = `_loupe-ksql-${serviceId}-commands`
+    this.maxStateBytes = maxStateBytes
+    this.topics = topics
+    this.registry = new RegistryAccess(
+      options.schemaRegistry ? new HttpClient(runtime, options.schemaRegistry) : null,
+      topics,
+    )
+    this.connect = options.connect ? new HttpClient(runtime, options.connect) : null
+    this.#log = new CommandLog(client, { topic: this.commandTopic, topics })
+    const execute = (sql: string) => this.execute(parseStatement(sql), {})
+    const logParts = {
+      topic: `${serviceId}_ksql_processing_log`,
+      topics,
+      clock: runtime.clock,
+      logger,
+      execute,
+    }
+    this.processingLog = isReadOnly ? null : new ProcessingLog(logParts)
+    this.queries = new PersistentQueries({
+      client,
+      runtime,
+      logger,
+      isReadOnly,
+      maxStateBytes,
+      ...(stateDirectory === undefined ? {} : { stateDirectory }),
+      prefix: `_loupe-ksql-${serviceId}-`,
+      replicationFactor: () => topics.defaultReplicationFactor(),
+      onRecordError: (queryId, error) => this.processingLog?.write(queryId, error),
+    })
+    this.#environment = this.#createEnvironment()
+    this.#engine = new KsqlEngine(this.#environment)
+  }
+
+  /** Current after `refresh`. Change the catalog only through `execute`. */
+  get engine(): KsqlEngine {
+    return this.#engine
+  }
+
+  /** The commands that built the catalog, in their order. */
+  commands(): Command[] {
+    return [...this.#log.commands(), ...this.#unstoredCommands]
+  }
+
+  /** Reads the command topic. The first call starts the stored queries. */
+  refresh(): Promise<void> {
+    return this.#inTurn(() => this.#catchUp())
+  }
+
+  /** Returns an engine with the same catalog, whose statements change nothing. */
+  openSandbox(): Promise<KsqlEngine> {
+    return this.#inTurn(async () => {
+      await this.#catchUp()
+      const engine = new KsqlEngine(createSandbox(this.#environment))
+      await engine.replay(this.commands())
+      return engine
+    })
+  }
+
+  /** Executes a statement that changes the catalog. `sequenceNumber` is -1 if it had nothing to do. */
+  execute({ statement, text }: ParsedStatement, properties: Properties) {
+    return this.#inTurn(async () => {
+      if (!isCatalogStatement(statement))
+        throw new KsqlError('This statement does not change the catalog.', statement.span)
+      await this.#catchUp()
+      const execution = await this.#engine.execute({ statement, text }, properties)
+      return { ...execution, sequenceNumber: execution.command === null ? -1 : (this.#appliedCount ?? 0) - 1 }
+    })
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    for (const query of this.transientQueries.values()) query.stop()
+    await this.queries.stopAll()
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const turn = this.#lastTurn.then(work)
+    this.#lastTurn = turn.catch(() => {}) // the caller gets the error
+    return turn
+  }
+
+  async #catchUp(): Promise<void> {
+    const storedCount = await this.#log.catchUp()
+    if (storedCount === this.#appliedCount) return
+    this.#appliedCount = null
+    await this.queries.stopAll()
+    const engine = new KsqlEngine(this.#environment)
+    await engine.replay(this.commands())
+    this.#engine = engine
+    this.#appliedCount = storedCount
+  }
+
+  async #storeCommand(command: Command): Promise<void> {
+    const { options, runtime } = this.parts
+    if (options.isReadOnly === true) return void this.#unstoredCommands.push(command)
+    const { queries } = this.#engine.catalog
+    if (command.changes.some((change) => change.type === 'putQuery' && !queries.has(change.query.id))) {
+      if (queries.size >= MAX_PERSISTENT_QUERIES)
+        throw new KsqlError(
+          `A server runs at most ${MAX_PERSISTENT_QUERIES} persistent queries. Terminate one first.`,
+        )
+      // From now on, the server starts together with its cluster.
+      if (options.stateDirectory !== undefined) runtime.disk.makeDirectory(options.stateDirectory)
+    }
+    // If the write fails but has reached the topic, the next request finds more commands than this count.
+    await this.#log.append(command, runtime.clock.nowMs())
+    this.#appliedCount = (this.#appliedCount ?? 0) + 1
+  }
+
+  #createEnvironment(): EngineEnvironment {
+    const { topics, queries, registry } = this
+    const { runtime, functions, logger } = this.parts
+    return {
+      describeTopic: (name) => topics.describe(name),
+      createTopic: (topic) => topics.create(topic),
+      deleteTopic: async (name, subjects) => {
+        await topics.delete(name)
+        for (const subject of subjects) await registry.deleteSubject(subject)
+      },
+      produce: (record) => topics.produce(record),
+      registry,
+      storeCommand: (command) => this.#storeCommand(command),
+      startQuery: async (query) => (this.#isStopped ? undefined : queries.start(query)),
+      stopQuery: (id, reason) => queries.stop(id, reason),
+      pauseQuery: (id) => queries.pause(id),
+      resumeQuery: (id) =>
+        void queries
+          .resume(id)
+          .catch((error: unknown) => logger.error('a query cannot restart', { id, error: String(error) })),
+      nowMs: () => runtime.clock.nowMs(),
+      functions,
+    }
+  }
+}

@@ -1,0 +1,202 @@
+/** Runs the persistent queries. Each is one application of the streams library, and fails alone. */
+import { createHash } from 'node:crypto'
+import { delay } from '../../../base/clock.ts'
+import { describeError } from '../../../base/logger.ts'
+import { LATEST_TIMESTAMP } from '../../../client/admin/offsets-admin.ts'
+import { type RecordError, type RunnerOptions, StreamsRunner } from '../../streams/index.ts'
+import type { PersistentQuery } from '../engine/index.ts'
+import { KsqlError } from '../types/ksql-error.ts'
+import { ErrorTally } from './processing-log.ts'
+import { toRunOptions } from './query-settings.ts'
+
+const POLL_INTERVAL_MS = 20
+/** How long a pull query waits for a table whose state is being restored. */
+const MAX_RESTORE_WAIT_MS = 30_000
+/** A rate is the mean since the reading before, which is at least this old. */
+const MIN_RATE_SPAN_MS = 1_500
+
+/** What all queries of a server share. */
+export interface QueryParts
+  extends Pick<RunnerOptions, 'client' | 'runtime' | 'stateDirectory' | 'maxStateBytes'> {
+  readonly logger: NonNullable<RunnerOptions['logger']>
+  /** The start of each application id. */
+  readonly prefix: string
+  readonly isReadOnly: boolean
+  readonly replicationFactor: () => Promise<number>
+  readonly onRecordError: (queryId: string, error: RecordError) => void
+}
+
+interface Run {
+  readonly query: PersistentQuery
+  /** Null if the query cannot run here. */
+  readonly runner: StreamsRunner | null
+  readonly errors: ErrorTally
+  rate: { readonly atMs: number; readonly count: number; readonly perSec: number | null }
+}
+
+const STATES = {
+  created: 'starting',
+  rebalancing: 'starting',
+  running: 'running',
+  paused: 'paused',
+  stopped: 'stopped',
+  failed: 'failed',
+} as const
+
+/** The queries of one server. */
+export class PersistentQueries {
+  readonly #parts: QueryParts
+  readonly #runs = new Map<string, Run>()
+
+  constructor(parts: QueryParts) {
+    this.#parts = parts
+  }
+
+  /** The consumer group of a query, and the start of its internal topics. */
+  applicationIdOf(id: string): string {
+    const name = id.replaceAll(/[^\w-]/g, '_').slice(0, 80)
+    return `${this.#parts.prefix}${name}${name === id ? '' : createHash('sha256').update(id).digest('hex').slice(0, 8)}`
+  }
+
+  /** Resolves when the start offsets are fixed, so that the query sees every record that is written afterwards. */
+  async start(query: PersistentQuery): Promise<void> {
+    const { isReadOnly, replicationFactor, onRecordError, ...shared } = this.#parts
+    const errors = new ErrorTally()
+    const runner =
+      query.plan === null || isReadOnly
+        ? null
+        : new StreamsRunner(query.plan.topology, {
+            ...shared,
+            ...toRunOptions(query.properties),
+            applicationId: this.applicationIdOf(query.id),
+            // After a crash, the next server takes the partitions at once. A server that still runs is fenced.
+            instanceId: 'server',
+            replicationFactor: await replicationFactor(),
+            isPaused: query.isPaused,
+            onRecordError: (error) => {
+              errors.add(error)
+              onRecordError(query.id, error)
+              return 'continue'
+            },
+          })
+    this.#runs.set(query.id, {
+      query,
+      runner,
+      errors,
+      rate: { atMs: shared.runtime.clock.monotonicMs(), count: 0, perSec: null },
+    })
+    await runner?.start().catch(() => {}) // the state of the runner has the error
+  }
+
+  async stop(id: string, reason: 'terminated' | 'replaced'): Promise<void> {
+    const runner = this.#runs.get(id)?.runner
+    this.#runs.delete(id)
+    await runner?.stop()
+    if (reason === 'replaced') return
+    await runner?.cleanUp().catch((error: unknown) =>
+      this.#parts.logger.error('the internal topics of a query cannot be deleted', {
+        id,
+        error: describeError(error),
+      }),
+    )
+  }
+
+  async stopAll(): Promise<void> {
+    await Promise.all([...this.#runs.keys()].map((id) => this.stop(id, 'replaced')))
+  }
+
+  pause(id: string): void {
+    this.#runs.get(id)?.runner?.pause()
+  }
+
+  /** Also starts a query again that has failed. */
+  async resume(id: string): Promise<void> {
+    const run = this.#runs.get(id)
+    if (run?.runner?.state === 'failed') await this.start({ ...run.query, isPaused: false })
+    else run?.runner?.resume()
+  }
+
+  statusOf({ id, planError }: PersistentQuery) {
+    const run = this.#runs.get(id)
+    const runner = run?.runner ?? null
+    const metrics = runner?.metrics() ?? null
+    const atMs = this.#parts.runtime.clock.monotonicMs()
+    if (run !== undefined && metrics !== null && atMs - run.rate.atMs >= MIN_RATE_SPAN_MS) {
+      const count = metrics.producedCount
+      run.rate = { atMs, count, perSec: ((count - run.rate.count) * 1_000) / (atMs - run.rate.atMs) }
+    }
+    const { isReadOnly } = this.#parts
+    const isActive = runner?.state === 'running' || runner?.state === 'paused'
+    return {
+      state: planError !== null ? 'failed' : STATES[runner?.state ?? (isReadOnly ? 'stopped' : 'created')],
+      problem:
+        planError ??
+        runner?.error?.message ??
+        (isReadOnly ? 'Queries do not run while the connection is read-only.' : null),
+      recordsPerSec: isActive ? (run?.rate.perSec ?? null) : null,
+      lagRecords: isActive ? (metrics?.lagRecords ?? null) : null,
+      stateBytes: isActive ? (metrics?.stateBytes ?? null) : null,
+      errorCount: run?.errors.errorCount ?? 0,
+      lastError: run?.errors.lastError ?? null,
+    } as const
+  }
+
+  /** Returns the runner of a query when its state can be read. @throws KsqlError */
+  async whenReadable(query: PersistentQuery, signal: AbortSignal): Promise<StreamsRunner> {
+    await this.#waitFor(
+      () => this.statusOf(query).state !== 'starting',
+      this.#deadline(MAX_RESTORE_WAIT_MS),
+      signal,
+    )
+    const { state, problem } = this.statusOf(query)
+    const runner = this.#runs.get(query.id)?.runner
+    if (runner && (state === 'running' || state === 'paused')) return runner
+    throw new KsqlError(
+      `The query ${query.id}, which keeps this table, ${problem === null ? 'is still restoring its state. Try again later.' : `does not run: ${problem}`}`,
+    )
+  }
+
+  /** Waits until these queries, in their order, have committed the records that exist now. Gives up after `maxWaitMs`. */
+  async catchUp(
+    ids: readonly string[],
+    { maxWaitMs, signal }: { readonly maxWaitMs: number; readonly signal: AbortSignal },
+  ): Promise<void> {
+    const deadlineMs = this.#deadline(maxWaitMs)
+    for (const { runner, query } of ids.flatMap((id) => this.#runs.get(id) ?? [])) {
+      if (runner === null) continue
+      await this.#waitFor(() => STATES[runner.state] !== 'starting', deadlineMs, signal)
+      // A record can cross each repartition topic only after a commit.
+      const hopCount =
+        query.plan?.topology.describe().internalTopics.filter(({ kind }) => kind === 'repartition').length ??
+        0
+      for (let hop = 0; hop <= hopCount && runner.state === 'running'; hop += 1) {
+        const partitions = runner
+          .metrics()
+          .partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP }))
+        const ends = await this.#parts.client.admin.listOffsets(partitions, {
+          isolation: 'readUncommitted',
+          signal,
+        })
+        const isAtEnd = () =>
+          runner
+            .metrics()
+            .partitions.every(({ topic, partition, committedOffset }) =>
+              ends.every(
+                (end) =>
+                  end.topic !== topic || end.partition !== partition || (committedOffset ?? 0) >= end.offset,
+              ),
+            )
+        await this.#waitFor(() => runner.state !== 'running' || isAtEnd(), deadlineMs, signal)
+      }
+    }
+  }
+
+  #deadline(afterMs: number): number {
+    return this.#parts.runtime.clock.monotonicMs() + afterMs
+  }
+
+  async #waitFor(isDone: () => boolean, deadlineMs: number, signal: AbortSignal): Promise<void> {
+    const { clock } = this.#parts.runtime
+    while (!isDone() && clock.monotonicMs() < deadlineMs) await delay(clock, POLL_INTERVAL_MS, signal)
+  }
+}

@@ -1,0 +1,12 @@
+/** The entry point of the thread of the streaming SQL server. */
+import { openKsql } from '../ecosystem/ksql/server/open-ksql.ts'
+import { createNodeDisk } from './node-disk.ts'
+import { tcpNetwork } from './node-network.ts'
+import { runService } from './run-service.ts'
+
+await runService('streaming SQL', (context, { ksql = {} }) =>
+  openKsql(context, {
+    options: ksql,
+    system: { ...context.runtime, network: tcpNetwork, disk: createNodeDisk() },
+  }),
+)
