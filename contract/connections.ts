@@ -287,6 +287,8 @@ export const AttachInput = ConnectionInput.pick({
   isLocal: z.boolean().default(false),
   /** True for the throw-away cluster of an assistant, whose records are its own and need no masking. */
   isScratch: z.boolean().default(false),
+  /** The streaming SQL server of the cluster. Without one, the services run their own. */
+  ksqlUrl: z.url({ protocol: /^https?$/ }).optional(),
 })
 export type AttachInput = z.infer<typeof AttachInput>
 

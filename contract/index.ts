@@ -12,6 +12,7 @@ import type { Client, Implements } from './define.ts'
 import { groups } from './groups.ts'
 import { history } from './history.ts'
 import { jobs } from './jobs.ts'
+import { ksql } from './ksql.ts'
 import { localCluster } from './local-cluster.ts'
 import { messages } from './messages.ts'
 import { metrics } from './metrics.ts'
@@ -45,6 +46,7 @@ export const contract = {
   transactions,
   schemas,
   connect,
+  ksql,
   sql,
   acls,
   users,

@@ -10,6 +10,7 @@ import type { AppServices } from '#contract'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { toConnectOptions } from './connect-flags.ts'
+import { toKsqlOptions } from './ksql-flags.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { resolveClusterDirectory } from './platform/data-directory.ts'
 import { createLocalAddressWriter } from './platform/local-address.ts'
@@ -28,6 +29,8 @@ import { createHistoryService } from './services/history/history-service.ts'
 import { HistoryStore } from './services/history/history-store.ts'
 import { HistorySampler } from './services/history/sampler.ts'
 import { JobManager } from './services/jobs/jobs.ts'
+import { KsqlServers } from './services/ksql/ksql-servers.ts'
+import { createKsqlService } from './services/ksql/ksql-service.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
 import { logActions } from './services/local-cluster/log-actions.ts'
@@ -191,7 +194,8 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     containerBindHost: settings.value.containerBindHost,
     onContainerAccessChange: (containerBindHost) => void settings.update({ containerBindHost }),
     isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
-    serviceNames: ['schemaRegistry', 'connect'],
+    serviceNames: ['schemaRegistry', 'connect', 'ksql'],
+    ksql: toKsqlOptions(undefined, platform.dataDirectory),
     connect: {
       ...toConnectOptions({}, platform.dataDirectory),
       // Read at each start of the runtime.
@@ -231,6 +235,7 @@ function createConnections(
     },
     localSchemaRegistry: (): RegistryEndpoint | null =>
       clusterHost.registryEndpoint && { ...clusterHost.registryEndpoint, isBuiltIn: true },
+    localKsql: () => clusterHost.ksqlEndpoint,
     localConnect: () => clusterHost.connectEndpoint,
     localSecurityFolder: () => clusterHost.securityFolder,
     recordActivity: (entry) => activity.record(entry),
@@ -323,6 +328,8 @@ function createServices(
     logger: logger.child('copy'),
   })
   resources.defer(() => copies.dispose())
+  const ksqlServers = new KsqlServers(connections, toKsqlOptions(undefined, platform.dataDirectory))
+  resources.defer(() => ksqlServers.dispose())
   const topics = createTopicsService(connections, clock)
   const producing = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
   const offsets = createOffsetsService(connections, {
@@ -369,6 +376,7 @@ function createServices(
       clock,
     }),
     sql: sql.service,
+    ksql: createKsqlService(connections, ksqlServers),
     jobs: jobs.service,
     activity: activity.service,
     settings: createSettingsService(settings),

@@ -91,11 +91,11 @@ export const importRules: readonly ImportRule[] = [
   }),
   forbid(
     'renderer-imports-only-contract',
-    'The UI calls services through contract/. It shares only the JSON parser.',
+    'The UI calls services through contract/. It shares only the parsers of JSON and of streaming SQL.',
     {
       from: /^renderer\//,
       to: /^(broker|electron|e2e|scripts)\//,
-      allowedTargets: /^broker\/serde\/(json-node|payload-error)[.]ts$/,
+      allowedTargets: /^broker\/(serde\/(json-node|payload-error)[.]ts$|ecosystem\/ksql\/language\/)/,
     },
   ),
   forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {

@@ -10,6 +10,7 @@ export const NAVIGATION_LABELS = [
   'Brokers',
   'Schemas',
   'Connect',
+  'Streams',
   'SQL',
   'Local cluster',
   'Settings',

@@ -25,6 +25,8 @@ export interface CommandGroup {
   readonly usage: string
   readonly summary: string
   readonly commands: readonly Command[]
+  /** The subcommand that runs if none is named. */
+  readonly defaultCommand?: Command
 }
 
 interface Definition<F extends Flags, C> extends Description {

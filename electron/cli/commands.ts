@@ -9,6 +9,7 @@ import { connectors } from './commands/connectors.ts'
 import { consume } from './commands/consume.ts'
 import { copy, exportRecords, importRecords } from './commands/copy.ts'
 import { groups } from './commands/groups.ts'
+import { ksql } from './commands/ksql.ts'
 import { mcp } from './commands/mcp.ts'
 import { produce } from './commands/produce.ts'
 import { schemas } from './commands/schemas.ts'
@@ -41,6 +42,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   connectors,
   acls,
   sql,
+  ksql,
   connections,
   activity,
   undo,

@@ -53,17 +53,22 @@ function createParser(run: Run): Parser {
     .enablePositionalOptions()
     .exitOverride()
     .configureOutput({ outputError: () => {} }) // `reportError` prints it as one line
-  for (const command of COMMANDS) addCommand(parser, command, run)
+  for (const command of COMMANDS) addCommand(parser, command, { run })
   return parser
 }
 
-function addCommand(parent: Parser, command: Command | CommandGroup, run: Run): void {
-  const parser = parent.command(command.usage).description(command.summary)
+function addCommand(
+  parent: Parser,
+  command: Command | CommandGroup,
+  { run, isDefault = false }: { readonly run: Run; readonly isDefault?: boolean },
+): void {
+  const parser = parent.command(command.usage, { isDefault }).description(command.summary)
   const examples =
     'commands' in command ? command.commands.flatMap((sub) => sub.examples.slice(0, 1)) : command.examples
   parser.addHelpText('after', `\nExamples:\n${examples.map(formatExample).join('\n')}`)
   if ('commands' in command) {
-    for (const subcommand of command.commands) addCommand(parser, subcommand, run)
+    for (const subcommand of command.commands)
+      addCommand(parser, subcommand, { run, isDefault: subcommand === command.defaultCommand })
     return
   }
   const textsByName = new Map<string, string[]>()

@@ -22,13 +22,14 @@ import type { Backend, BackendCall, Call } from './call.ts'
 import type { ADDRESS_FLAGS, CONNECTION_FLAGS } from './flags.ts'
 import { readUserFile } from './read-input.ts'
 
-type Address = Omit<z.infer<typeof AttachInput>, 'isLocal' | 'isScratch'>
+export type Address = Omit<z.infer<typeof AttachInput>, 'isLocal' | 'isScratch'>
 
 /** The default addresses of `loupe cluster`. A cluster with `--ephemeral` writes no address file. */
 const DEFAULT_ADDRESS = {
   bootstrapServers: '127.0.0.1:9092',
   schemaRegistry: 'http://127.0.0.1:8081',
   connect: 'http://127.0.0.1:8083',
+  ksql: 'http://127.0.0.1:8088',
 }
 
 /** @throws UsageError; AppError with code `not-found`. */
@@ -39,10 +40,14 @@ export async function selectConnection(
   if (flags.connection !== undefined && (flags.bootstrap ?? flags['command-config']) !== undefined)
     throw new UsageError('Use either --connection, or --bootstrap and --command-config.')
   const address = await readAddress(call)
+  const ksqlUrl: unknown = Reflect.get(flags, 'ksql-url') // only `loupe ksql` has this flag
+  if (address === null && ksqlUrl !== undefined)
+    throw new UsageError('--ksql-url needs --bootstrap or --command-config.')
   if (address !== null) {
     const localServers = listServers(backend.localAddress?.bootstrapServers ?? '')
     const connectUrls: unknown = Reflect.get(flags, 'connect-url') // only `loupe connectors` has this flag
-    if (address !== null && typeof connectUrls === 'string')
+    if (typeof ksqlUrl === 'string') return backend.client.connections.attach({ ...address, ksqlUrl })
+    if (typeof connectUrls === 'string')
       return backend.client.connections.attach({ ...address, security: { ...address.security, connectUrls } })
     const isLocal =
       (flags['command-config'] ?? flags['schema-registry']) === undefined &&
@@ -145,10 +150,12 @@ function toLocalSettings({
   bootstrapServers,
   schemaRegistry,
   connect,
+  ksql: ksqlUrl,
   propertiesFile,
 }: LocalAddress): Address {
   const security = { ...NO_CONNECTION_SECURITY, connectUrls: connect }
-  if (propertiesFile === undefined) return { bootstrapServers, schemaRegistry, security, secrets: {} }
+  if (propertiesFile === undefined)
+    return { bootstrapServers, schemaRegistry, ksqlUrl, security, secrets: {} }
   const siblingFilePath = (name: string) => path.join(path.dirname(propertiesFile), name)
   const protocol = SecurityProtocol.parse(
     /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
@@ -157,6 +164,7 @@ function toLocalSettings({
   return {
     bootstrapServers,
     schemaRegistry,
+    ksqlUrl,
     security: {
       ...security,
       protocol,

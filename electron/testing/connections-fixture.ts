@@ -28,6 +28,7 @@ export function createConnections(
     logger: silentLogger,
     localBootstrapServers: () => '',
     localSchemaRegistry: () => null,
+    localKsql: () => null,
     localConnect: () => null,
     localSecurityFolder: () => undefined,
     localAccess: () => null,

@@ -14,7 +14,7 @@ import { offsetResetFeature } from '../features/offset-reset/index.ts'
 import { overviewFeature } from '../features/overview/index.tsx'
 import { schemasFeature } from '../features/schemas/index.tsx'
 import { settingsFeature } from '../features/settings/index.tsx'
-import { sqlFeature } from '../features/sql/index.tsx'
+import { sqlFeature, streamsFeature } from '../features/sql/index.tsx'
 import { topicsFeature } from '../features/topics/index.tsx'
 import { welcomeFeature } from '../features/welcome/index.tsx'
 import type { Feature, FeaturePage, NavItem } from '../navigation/feature.ts'
@@ -26,6 +26,7 @@ export const features: readonly Feature[] = [
   brokersFeature,
   schemasFeature,
   connectFeature,
+  streamsFeature,
   sqlFeature,
   aclsFeature,
   localClusterFeature,

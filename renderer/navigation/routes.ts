@@ -27,6 +27,7 @@ export const pageRoutes = {
   topics: { name: 'topics', path: '/c/$connectionId/topics' },
   topic: { name: 'topic', path: '/c/$connectionId/topics/$topic' },
   deadLetters: { name: 'deadLetters', path: '/c/$connectionId/topics/$topic/dead-letters' },
+  newStream: { name: 'newStream', path: '/c/$connectionId/streams/new/$topic' },
   groups: { name: 'groups', path: '/c/$connectionId/groups' },
   group: { name: 'group', path: '/c/$connectionId/groups/$groupId' },
   schemas: { name: 'schemas', path: '/c/$connectionId/schemas' },
@@ -66,6 +67,9 @@ export const routes = {
   /** The records of a dead letter topic, grouped by cause. */
   deadLetters: (connectionId: string, topic: string): Target =>
     linkTo(pageRoutes.deadLetters, { connectionId, topic }),
+  /** A streaming query tab with the CREATE statement for a topic. */
+  newStream: (connectionId: string, topic: string): Target =>
+    linkTo(pageRoutes.newStream, { connectionId, topic }),
   groups: (connectionId: string, search: PageSearch = {}): Target =>
     linkTo(pageRoutes.groups, { connectionId }, search),
   group: (connectionId: string, groupId: string, search: PageSearch = {}): Target =>

@@ -40,20 +40,13 @@ export const connect = plainCommand({
     // Imported here, because they load the Kafka client.
     const { startConnect } = await import('#broker')
     const { parseProperties } = await import('#broker/ecosystem/connect/system/config-providers')
-    const { buildClientAccess, buildRegistryEndpoint } = await import(
-      '../../services/connections/client-access.ts'
-    )
-    const { security, secrets, schemaRegistry } = address
+    const { toServiceAccess } = await import('../service-access.ts')
+    const { schemaRegistry, ...access } = toServiceAccess(address)
+    const properties = file === undefined ? {} : parseProperties(await readUserFile(file, terminal))
     const worker = await startConnect({
+      ...access,
       port: flags.port ?? null,
-      bootstrapServers: address.bootstrapServers.split(','),
-      credentials: buildClientAccess(security, secrets),
-      connect: {
-        ...options,
-        properties: file === undefined ? {} : parseProperties(await readUserFile(file, terminal)),
-        schemaRegistry:
-          schemaRegistry === null ? null : buildRegistryEndpoint(schemaRegistry, security, secrets),
-      },
+      connect: { ...options, properties, schemaRegistry },
     })
     await terminal.print(`${JSON.stringify({ connect: worker.url })}\n`)
     if (!terminal.signal.aborted) await once(terminal.signal, 'abort')

@@ -88,6 +88,8 @@ export interface ConnectionsOptions {
   readonly localSchemaRegistry: () => HttpEndpoint | null
   /** Kafka Connect of the local cluster; null while the cluster is not running. */
   readonly localConnect: () => HttpEndpoint | null
+  /** Streaming SQL of the local cluster; null while the cluster is not running. */
+  readonly localKsql: () => HttpEndpoint | null
   /**
    * The folder that contains the client config files for the local cluster; undefined if the cluster is not secured.
    */
@@ -104,6 +106,7 @@ export class Connections implements ClusterAccess {
   readonly #openClients = new Map<ConnectionId, OpenClient>()
   readonly #states = new Map<ConnectionId, ConnectionState>()
   readonly #listeners = new Set<(state: ConnectionState) => void>()
+  readonly #editListeners: ((connectionId: ConnectionId) => void)[] = []
   readonly #temporaryConnections = new TemporaryConnections()
   readonly #stopHealthChecks: () => void
   /** Time of the last periodic health check. */
@@ -227,6 +230,18 @@ export class Connections implements ClusterAccess {
       )
       return cache.connect
     })
+  }
+
+  /** Returns the streaming SQL server that the cluster has itself, or null. It has the login of the registry. */
+  ksqlEndpoint(id: ConnectionId): HttpEndpoint | null {
+    if (id === LOCAL_CONNECTION_ID) return this.#options.localKsql()
+    const { ksqlUrl, profile, secrets = {} } = this.#temporaryConnections.get(id) ?? {}
+    return ksqlUrl && profile ? buildRegistryEndpoint(ksqlUrl, profile.security, secrets) : null
+  }
+
+  /** Calls the listener when a saved connection is edited or removed. */
+  onEdit(listener: (connectionId: ConnectionId) => void): void {
+    this.#editListeners.push(listener)
   }
 
   /** Returns the masking rules that apply to a connection id, or to the user if there is none. */
@@ -363,6 +378,7 @@ export class Connections implements ClusterAccess {
     await this.#options.secrets.put(id, secrets)
     profiles.put({ ...input, id, kind: 'remote', savedSecrets: [] })
     this.#closeClient(id)
+    for (const listener of this.#editListeners) listener(id)
     return this.profiles().find((profile) => profile.id === id) ?? this.profileOf(id)
   }
 
@@ -374,6 +390,7 @@ export class Connections implements ClusterAccess {
     this.#options.secrets.remove(id)
     this.#closeClient(id)
     this.#states.delete(id)
+    for (const listener of this.#editListeners) listener(id)
     return {}
   }
 

@@ -19,6 +19,7 @@ interface TemporaryConnection {
   readonly profile: ConnectionProfile
   readonly secrets: ConnectionSecrets
   readonly isScratch: boolean
+  readonly ksqlUrl: string | undefined
 }
 
 export class TemporaryConnections {
@@ -33,7 +34,7 @@ export class TemporaryConnections {
    * strictest one, so that `--bootstrap` is no way around that protection.
    */
   attach(input: AttachInput, savedProfiles: readonly ConnectionProfile[]) {
-    const { secrets, isLocal, isScratch, ...settings } = separateSecrets(input)
+    const { secrets, isLocal, isScratch, ksqlUrl, ...settings } = separateSecrets(input)
     const servers = listServers(settings.bootstrapServers)
     const [saved] = savedProfiles
       .filter(({ id, bootstrapServers }) =>
@@ -44,7 +45,7 @@ export class TemporaryConnections {
       .sort((a, b) => GuardMode.options.indexOf(b.guard) - GuardMode.options.indexOf(a.guard))
     const label = (saved?.id ?? servers[0] ?? '').replaceAll('#', '').slice(0, MAX_LABEL_CHARACTERS)
     const hash = createHash('sha256')
-      .update(JSON.stringify([settings, isScratch]))
+      .update(JSON.stringify([settings, isScratch, ksqlUrl]))
       .digest('hex')
       .slice(0, 8)
     const id = ConnectionId.parse(`${label}#${hash}`)
@@ -60,7 +61,7 @@ export class TemporaryConnections {
     }
     const haveSecretsChanged = JSON.stringify(this.get(id)?.secrets) !== JSON.stringify(secrets)
     this.#connections.delete(id)
-    this.#connections.set(id, { profile, secrets, isScratch })
+    this.#connections.set(id, { profile, secrets, isScratch, ksqlUrl })
     const [oldestId = id] = this.#connections.keys()
     if (this.#connections.size > MAX_CONNECTIONS) this.#connections.delete(oldestId)
     return { profile, haveSecretsChanged }

@@ -16,6 +16,7 @@ import {
   hasUsedConnect,
   internalAccessOf,
   KafkaError,
+  type KsqlOptions,
   type LocalCluster,
   NodeStartError,
   openLocalCluster,
@@ -56,6 +57,7 @@ export interface ClusterHostOptions {
   /** The services that run beside the brokers. Default: none. */
   readonly serviceNames?: readonly ServiceName[]
   readonly connect?: ConnectOptions
+  readonly ksql?: KsqlOptions
   readonly isDemoEnabled: boolean
   /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
   readonly isSecured?: boolean
@@ -155,6 +157,11 @@ export class ClusterHost {
     return this.#services?.connect?.endpoint ?? null
   }
 
+  /** The endpoint of streaming SQL, with the same credentials. Null while the cluster is not running. */
+  get ksqlEndpoint(): HttpEndpoint | null {
+    return this.#services?.ksql?.endpoint ?? null
+  }
+
   /** Kafka Connect, if its thread runs and it has never had a connector. */
   get unusedConnectWorker(): { readonly endpoint: HttpEndpoint; readonly folder: string } | null {
     const connect = this.#services?.connect
@@ -203,6 +210,7 @@ export class ClusterHost {
       demo,
       schemaRegistry,
       connect: this.#services?.urls.connect ?? null,
+      ksql: this.#services?.urls.ksql ?? null,
       containers: containers ? { ...containers, schemaRegistry: containers.schemaRegistry ?? null } : null,
       error: this.#error ?? this.#containerProblem,
     }
@@ -413,10 +421,10 @@ export class ClusterHost {
 
   /** Logs a failure instead of throwing, because the cluster is useful without its services. */
   async #startServices(cluster: LocalCluster): Promise<void> {
-    const { serviceNames: names = [], connect, logger } = this.#options
+    const { serviceNames: names = [], connect, ksql, logger } = this.#options
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
     try {
-      this.#services ??= await startServices(cluster, { names, connect, port: null, onError })
+      this.#services ??= await startServices(cluster, { names, connect, ksql, port: null, onError })
     } catch (error) {
       onError(describeError(error))
     }

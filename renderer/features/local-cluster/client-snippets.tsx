@@ -14,6 +14,7 @@ export function ClientSnippets({
   bootstrapServers,
   schemaRegistry,
   connect,
+  ksql,
   securityFolder,
   containers,
   opensOnCompose,
@@ -24,6 +25,7 @@ export function ClientSnippets({
   readonly schemaRegistry: string | null
   /** The URL of Kafka Connect, or null. */
   readonly connect: string | null
+  readonly ksql: string | null
   /** The folder with the certificates and client configs of a secured cluster. Null if security is off. */
   readonly securityFolder: string | null
   readonly containers: LocalClusterStatus['containers']
@@ -57,6 +59,7 @@ export function ClientSnippets({
       {[
         { label: 'Schema registry', url: schemaRegistry, what: 'URL of the schema registry' },
         { label: 'Kafka Connect', url: connect, what: 'URL of Kafka Connect' },
+        { label: 'ksqlDB API', url: ksql, what: 'URL of streaming SQL' },
       ].map(
         ({ label, url, what }) =>
           url !== null && (

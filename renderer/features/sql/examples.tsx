@@ -27,24 +27,37 @@ const TOPICS_EXAMPLE = {
 
 /** Shows example queries that can run on the current connection. */
 export function Examples({ onQuery }: { readonly onQuery: (text: string) => void }) {
-  const connectionId = useConnectionId()
-  const topicNames = (useQuery(topicQueries.list(useClient(), connectionId)).data ?? [])
-    .map(({ name }) => name)
-    .filter((name) => !name.startsWith('_'))
-  const hasDemoShopTopics =
-    connectionId === LOCAL_CONNECTION_ID && topicNames.includes('orders') && topicNames.includes('customers')
-  const firstTopicExamples = topicNames.slice(0, 1).map((name) => ({
-    title: `Records of ${name}`,
-    text: `SELECT *\nFROM ${quoteIfNeeded(name)}\nLIMIT 100;`,
-  }))
+  const firstTopicExamples = useTopicNames()
+    .slice(0, 1)
+    .map((name) => ({
+      title: `Records of ${name}`,
+      text: `SELECT *\nFROM ${quoteIfNeeded(name)}\nLIMIT 100;`,
+    }))
+  const examples = useHasDemoShop() ? SHOP_EXAMPLES : [...firstTopicExamples, TOPICS_EXAMPLE]
+  return <ExampleList examples={[...examples, GROUPS_EXAMPLE]} onQuery={onQuery} />
+}
+
+export function useHasDemoShop(): boolean {
+  const topicNames = useTopicNames()
+  return (
+    useConnectionId() === LOCAL_CONNECTION_ID &&
+    topicNames.includes('orders') &&
+    topicNames.includes('customers')
+  )
+}
+
+export function ExampleList({
+  examples,
+  onQuery,
+}: {
+  readonly examples: readonly { readonly title: string; readonly text: string }[]
+  readonly onQuery: (text: string) => void
+}) {
   return (
     <section className="sql-examples">
       <h2 className="section-title">Run an example</h2>
       <div>
-        {[
-          ...(hasDemoShopTopics ? SHOP_EXAMPLES : [...firstTopicExamples, TOPICS_EXAMPLE]),
-          GROUPS_EXAMPLE,
-        ].map(({ title, text }) => (
+        {examples.map(({ title, text }) => (
           <button key={title} type="button" onClick={() => onQuery(`-- ${title}\n${text}`)}>
             <strong className="row">
               <Play size={13} />
@@ -56,4 +69,10 @@ export function Examples({ onQuery }: { readonly onQuery: (text: string) => void
       </div>
     </section>
   )
+}
+
+function useTopicNames(): string[] {
+  return (useQuery(topicQueries.list(useClient(), useConnectionId())).data ?? [])
+    .map(({ name }) => name)
+    .filter((name) => !name.startsWith('_'))
 }

@@ -1,11 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
-import { Terminal } from 'lucide-react'
+import { Terminal, Workflow } from 'lucide-react'
 import { useClient } from '../../bridge/client-context.tsx'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
-import { linkTo } from '../../navigation/routes.ts'
+import { linkTo, type PageRoute, pageRoutes, routes } from '../../navigation/routes.ts'
 import { sqlQueries } from './queries.ts'
 import { newQueryLink, queryLink, queryRoute, queryTabTitle, sqlRoute } from './query-tabs.ts'
 import { SqlPage } from './sql-page.tsx'
+import { NewStreamPage } from './streaming/new-stream-page.tsx'
+import { StreamsPage } from './streaming/streams-page.tsx'
+
+const streamsRoute: PageRoute = { name: 'streams', path: '/c/$connectionId/streams' }
 
 /** Runs SQL queries on topics. Each query opens in its own tab. */
 export const sqlFeature: Feature = {
@@ -18,7 +22,7 @@ export const sqlFeature: Feature = {
   navItem: {
     label: 'SQL',
     icon: <Terminal />,
-    order: 52,
+    order: 53,
     section: 'processing',
     target: (connectionId) => linkTo(sqlRoute, { connectionId }),
   },
@@ -31,6 +35,35 @@ export const sqlFeature: Feature = {
     },
   ],
   usePaletteTargets,
+}
+
+/** Streaming SQL. It has no badge and no palette targets, because any request would start its server. */
+export const streamsFeature: Feature = {
+  pages: [
+    { route: streamsRoute, component: StreamsPage, title: () => 'Streams', icon: <Workflow /> },
+    { route: pageRoutes.newStream, component: NewStreamPage, title: () => 'New stream', icon: <Workflow /> },
+  ],
+  navItem: {
+    label: 'Streams',
+    icon: <Workflow />,
+    order: 52,
+    section: 'processing',
+    target: (connectionId) => linkTo(streamsRoute, { connectionId }),
+  },
+  useCommands: ({ connectionId, openPage }) => [
+    {
+      id: 'ksql.new',
+      title: 'New streaming query',
+      keywords: 'ksql sql',
+      run: () => openPage(newQueryLink(connectionId, { engine: 'streaming' })),
+    },
+    {
+      id: 'ksql.declare',
+      title: 'Create a stream from a topic…',
+      keywords: 'ksql sql',
+      run: { kind: 'Topic', onChoose: (topic) => openPage(routes.newStream(connectionId, topic)) },
+    },
+  ],
 }
 
 function usePaletteTargets(connectionId: string): readonly PaletteTarget[] {

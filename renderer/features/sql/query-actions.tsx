@@ -24,11 +24,21 @@ export interface QueryActionsProps {
   readonly text: string
   readonly savedName: string | undefined
   readonly runLabel: string
+  /** Only snapshot queries have a history. */
+  readonly hasHistory: boolean
   readonly onRun: () => void
   readonly onRunAll: () => void
 }
 
-export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll }: QueryActionsProps) {
+export function QueryActions({
+  path,
+  text,
+  savedName,
+  runLabel,
+  hasHistory,
+  onRun,
+  onRunAll,
+}: QueryActionsProps) {
   const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
@@ -91,9 +101,11 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
       <Button variant="quiet" icon={<Save size={14} />} disabledReason={emptyReason} onClick={save}>
         Save
       </Button>
-      <Button variant="quiet" icon={<History size={14} />} onClick={() => setDialog('history')}>
-        History
-      </Button>
+      {hasHistory && (
+        <Button variant="quiet" icon={<History size={14} />} onClick={() => setDialog('history')}>
+          History
+        </Button>
+      )}
       <Button variant="primary" icon={<Play size={14} />} disabledReason={emptyReason} onClick={onRun}>
         {runLabel} <KeyHint keys="mod+Enter" />
       </Button>

@@ -16,7 +16,16 @@ export const sqlRoute: PageRoute = { name: 'sql', path: '/c/$connectionId/sql' }
 /** The route parameter is the name of a saved query, or an id such as `~2` for an unsaved query. */
 export const queryRoute: PageRoute = { name: 'sqlQuery', path: '/c/$connectionId/sql/$name' }
 
+const Engine = z.enum(['snapshot', 'streaming'])
+export type Engine = z.infer<typeof Engine>
+
 const QueryState = z.object({
+  /** Null until the user chooses an engine. */
+  engine: Engine.nullable().default(null),
+  /** Where streaming queries start. */
+  startAt: z.enum(['earliest', 'latest']).default('earliest'),
+  /** A topic whose CREATE STREAM statement the tab has yet to write. */
+  topicToDeclare: z.string().nullable().default(null),
   /** The edited SQL text. Null if the tab shows the saved query unchanged. */
   draft: z.string().nullable(),
   parameters: z.record(z.string(), z.string()),
@@ -27,7 +36,7 @@ const QueryState = z.object({
 })
 export type QueryState = z.infer<typeof QueryState>
 
-const INITIAL_STATE: QueryState = { draft: null, parameters: {}, scope: null, runIds: [] }
+const INITIAL_STATE: QueryState = QueryState.parse({ draft: null, parameters: {}, scope: null, runIds: [] })
 const parseQueryState = (stored: unknown) => QueryState.safeParse(stored).data ?? null
 
 /**

@@ -11,6 +11,7 @@ import {
   Trash2,
   Upload,
   Users,
+  Workflow,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { TopicSummary } from '#contract/topics'
@@ -91,8 +92,21 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
       icon: <MailWarning size={14} />,
       onSelect: () => openPage(routes.deadLetters(connectionId, topic.name)),
     }
+    const streamEntry: MenuEntry = {
+      id: 'stream',
+      label: 'Create a stream…',
+      icon: <Workflow size={14} />,
+      onSelect: () => openPage(routes.newStream(connectionId, topic.name)),
+    }
     if (readOnlyReason !== null)
-      return [copyEntry, deadLettersEntry, copyRecordsEntry, 'divider', { caption: readOnlyReason }]
+      return [
+        copyEntry,
+        deadLettersEntry,
+        copyRecordsEntry,
+        streamEntry,
+        'divider',
+        { caption: readOnlyReason },
+      ]
     const createDialogOpener = (dialog: 'empty' | 'addPartitions' | 'clone') => () =>
       setActiveDialog({ dialog, ...topic })
     const internalTopicReason = topic.isInternal ? 'Kafka stores its own state in this topic.' : null
@@ -100,6 +114,7 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
       copyEntry,
       deadLettersEntry,
       copyRecordsEntry,
+      streamEntry,
       {
         id: 'import',
         label: 'Import a file…',

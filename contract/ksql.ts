@@ -1,0 +1,144 @@
+/** Streaming SQL: the server of the local cluster, or one that the app runs for a connection from its first use. */
+import { z } from 'zod'
+import { mutation, query, stream } from './define.ts'
+import { SqlColumn, SqlFunction, SqlRow } from './sql.ts'
+import { Confirmation, ConnectionId } from './values.ts'
+
+const MAX_SCRIPT_CHARACTERS = 2_000_000
+
+/** A stream or a table. Type names are those of ksqlDB, such as `ARRAY<STRING>`. */
+export const KsqlSource = z.object({
+  name: z.string(),
+  kind: z.enum(['STREAM', 'TABLE']),
+  topic: z.string(),
+  format: z.string(),
+  isWindowed: z.boolean(),
+  columns: z.array(SqlColumn.extend({ isKey: z.boolean() })),
+  sql: z.string(),
+})
+export type KsqlSource = z.infer<typeof KsqlSource>
+
+/** A record that a query could not handle. */
+export const KsqlRecordError = z.object({
+  message: z.string(),
+  topic: z.string(),
+  partition: z.number(),
+  offset: z.number(),
+})
+export type KsqlRecordError = z.infer<typeof KsqlRecordError>
+
+/** A persistent query. Counts start when the query does. */
+export const KsqlQuery = z.object({
+  id: z.string(),
+  sql: z.string(),
+  sources: z.array(z.string()),
+  sink: z.string().nullable(),
+  state: z.enum(['starting', 'running', 'paused', 'stopped', 'failed']),
+  /** Why the query has failed or does not run. */
+  problem: z.string().nullable(),
+  /** Records written per second. */
+  recordsPerSec: z.number().nullable(),
+  lagRecords: z.number().nullable(),
+  stateBytes: z.number().nullable(),
+  errorCount: z.number(),
+  lastError: KsqlRecordError.nullable(),
+})
+export type KsqlQuery = z.infer<typeof KsqlQuery>
+
+/** An error, with its place in the script. */
+export const KsqlProblem = z.object({ message: z.string(), start: z.number(), end: z.number() })
+export type KsqlProblem = z.infer<typeof KsqlProblem>
+
+/** What a statement of a script would do. */
+export const KsqlStep = z.object({
+  start: z.number(),
+  end: z.number(),
+  /** True if it needs `execute`, and false if it needs `read`. */
+  isChange: z.boolean(),
+  deletesTopic: z.boolean(),
+  /** Its first words, such as `CREATE TABLE REVENUE`. They contain no password. */
+  label: z.string(),
+})
+export type KsqlStep = z.infer<typeof KsqlStep>
+
+/** One part of the answer to a statement. */
+export const KsqlEvent = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('message'), text: z.string() }),
+  /** Starts a result. In a table, a row replaces the row with the same key. */
+  z.object({
+    type: z.literal('columns'),
+    columns: z.array(SqlColumn),
+    isTable: z.boolean(),
+    isLive: z.boolean(),
+  }),
+  z.object({
+    type: z.literal('rows'),
+    /** The key of a table's row starts with the start of its window in milliseconds, or with 0. */
+    rows: z.array(z.object({ key: z.string(), cells: SqlRow, isDeleted: z.boolean() })),
+  }),
+  /** Sent each second while a query reads topics. */
+  z.object({
+    type: z.literal('progress'),
+    readCount: z.number(),
+    errorCount: z.number(),
+    lastError: KsqlRecordError.nullable(),
+  }),
+  /** The statement has failed. Nothing follows. */
+  KsqlProblem.extend({ type: z.literal('problem') }),
+])
+export type KsqlEvent = z.infer<typeof KsqlEvent>
+
+const Cluster = z.object({ connectionId: ConnectionId })
+
+/** The statements from `start` to `end`. The SET and DEFINE statements before them apply too. */
+const Script = Cluster.extend({
+  text: z.string().max(MAX_SCRIPT_CHARACTERS),
+  start: z.int().min(0),
+  end: z.int().min(0),
+  /** Where queries start, unless the script sets `auto.offset.reset`. */
+  startAt: z.enum(['earliest', 'latest']),
+})
+
+const ERRORS = ['not-found', 'not-connected', 'unsupported', 'broker-error', 'invalid-input'] as const
+
+/** The `ksql` service. The first call for a connection starts a thread, and continues its persistent queries. */
+export const ksql = {
+  catalog: query({
+    doc: 'The streams, tables and persistent queries, by name.',
+    input: Cluster,
+    output: z.object({ sources: z.array(KsqlSource), queries: z.array(KsqlQuery) }),
+    errors: ERRORS,
+  }),
+  functions: query({
+    doc: "The built-in functions and the user's, by name.",
+    input: Cluster,
+    output: z.array(SqlFunction),
+    errors: ERRORS,
+  }),
+  infer: query({
+    doc: 'Writes a CREATE statement for a topic, from its schemas or its newest records. Changes nothing.',
+    input: Cluster.extend({ topic: z.string().max(249) }),
+    output: z.object({ text: z.string() }),
+    errors: ERRORS,
+  }),
+  check: query({
+    doc: 'Checks statements in their order, up to the first problem. Changes nothing.',
+    input: Script,
+    output: z.object({ steps: z.array(KsqlStep), problem: KsqlProblem.nullable() }),
+    errors: ERRORS,
+  }),
+  read: stream({
+    doc: 'Runs queries and other statements that change nothing. A change is a problem.',
+    input: Script,
+    item: KsqlEvent,
+    errors: ERRORS,
+  }),
+  execute: mutation({
+    doc: 'Runs changes in their order. If one fails, `messages` has the results of those before it.',
+    effect: 'destroys-data',
+    input: Script.extend({ confirmation: Confirmation }),
+    label: (_input, connectionName) => ({ action: 'run this statement', objectName: connectionName }),
+    output: z.object({ messages: z.array(z.string()), problem: KsqlProblem.nullable() }),
+    errors: [...ERRORS, 'read-only', 'confirmation-required'],
+  }),
+} as const

@@ -1,0 +1,105 @@
+/** `loupe ksql` */
+import { once } from 'node:events'
+import { toKsqlOptions } from '../../ksql-flags.ts'
+import { UsageError } from '../../options.ts'
+import { type CommandGroup, changeCommand, plainCommand } from '../command.ts'
+import { ADDRESS_FLAGS, integerFlag, textFlag } from '../flags.ts'
+import { readUserFile } from '../read-input.ts'
+import { KSQL_FLAGS, runKsql } from '../run-ksql.ts'
+import { readAddress } from '../select-connection.ts'
+import { EXIT_CODES, toPrintableText } from '../terminal.ts'
+
+const FUNCTION_FLAGS = { functions: textFlag('DIR', 'a folder with SQL functions in JavaScript') }
+
+const run = changeCommand({
+  usage: 'run [statements]',
+  summary: 'run statements, or the script in --file; the word run can be left out',
+  examples: [
+    'ksql "SELECT * FROM revenue EMIT CHANGES"',
+    'ksql --file pipeline.sql --define topic=orders --yes',
+    'ksql "SHOW QUERIES" --bootstrap localhost:9092 --ksql-url http://127.0.0.1:8088',
+  ],
+  flags: KSQL_FLAGS,
+  run: async (call) => {
+    const [statements] = call.args
+    const file = statements === '-' ? statements : call.flags.file
+    if ((statements === undefined) === (call.flags.file === undefined))
+      throw new UsageError('Pass either statements or --file.')
+    return runKsql(call, file === undefined ? (statements ?? '') : await readUserFile(file, call.terminal))
+  },
+})
+
+const test = plainCommand({
+  usage: 'test <files...>',
+  summary: 'run scripts with INSERT and ASSERT in memory, without a cluster',
+  examples: ['ksql test tests/*.sql'],
+  flags: { ...FUNCTION_FLAGS, define: KSQL_FLAGS.define },
+  run: async ({ args, flags, terminal }) => {
+    const { runTestScript } = await import('#broker/ecosystem/ksql/engine/run-test-script')
+    const { loadFunctionFolder } = await import('#broker/ecosystem/ksql/functions/function-folder')
+    const { functions, problems } = loadFunctionFolder(toKsqlOptions(flags.functions, null).functionFolder)
+    for (const problem of problems) terminal.note(problem)
+    let [passedCount, failedCount] = [0, 0]
+    for (const file of args) {
+      const results = await runTestScript(await readUserFile(file, terminal), {
+        functions,
+        variables: Object.fromEntries(flags.define),
+      })
+      for (const { name, failure } of results.length > 0
+        ? results
+        : [{ name: '', failure: 'The script has no statement.' }]) {
+        const title = toPrintableText(`${file} ${name}`.trim())
+        if (failure === null) passedCount += 1
+        else failedCount += 1
+        await terminal.print(
+          failure === null ? `ok ${title}\n` : `FAILED ${title}: ${toPrintableText(failure)}\n`,
+        )
+      }
+    }
+    await terminal.print(`${passedCount} passed, ${failedCount} failed\n`)
+    return failedCount === 0 ? 0 : EXIT_CODES.failed
+  },
+})
+
+const serve = plainCommand({
+  usage: 'serve',
+  summary: "run the server with ksqlDB's REST API against any cluster",
+  examples: ['ksql serve --bootstrap localhost:9092 --schema-registry http://localhost:8081'],
+  flags: {
+    port: integerFlag('the port; 0 picks a free one (default: 8088, or the next free one)', {
+      min: 0,
+      max: 65_535,
+    }),
+    'service-id': textFlag('ID', 'names the topic with the statements (default: default)'),
+    ...FUNCTION_FLAGS,
+    ...ADDRESS_FLAGS,
+  },
+  run: async (call) => {
+    const { flags, terminal } = call
+    const serviceId = flags['service-id']
+    if (serviceId !== undefined && !/^[\w.-]{1,50}$/.test(serviceId))
+      throw new UsageError('--service-id takes up to 50 letters, digits, dots, dashes and underscores.')
+    const options = toKsqlOptions(flags.functions, null)
+    const address = await readAddress(call)
+    if (address === null) throw new UsageError('Pass --bootstrap or --command-config.')
+    // Imported here, because they load the Kafka client.
+    const { startKsql } = await import('#broker')
+    const { toServiceAccess } = await import('../service-access.ts')
+    const { schemaRegistry, ...access } = toServiceAccess(address)
+    const server = await startKsql({
+      ...access,
+      port: flags.port ?? null,
+      ksql: { ...options, serviceId, schemaRegistry },
+    })
+    await terminal.print(`${JSON.stringify({ ksql: server.url })}\n`)
+    if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
+    await server.stop()
+  },
+})
+
+export const ksql: CommandGroup = {
+  usage: 'ksql',
+  summary: "run and test streaming SQL, in ksqlDB's language",
+  commands: [run, test, serve],
+  defaultCommand: run,
+}

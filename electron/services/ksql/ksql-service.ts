@@ -1,0 +1,112 @@
+/** The `ksql` service: a client of the routes in `broker/ecosystem/ksql/server/editor-routes.ts`. */
+import { z } from 'zod'
+import { systemRuntime } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { HttpClient } from '#broker/http/http-client'
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'
+import type { ConnectionId } from '#contract/values'
+import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
+import { MASK, Masker } from '../shared/payloads/masker.ts'
+import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
+
+/** The activity log names this many statements of a script. */
+const MAX_LOGGED_STATEMENTS = 10
+
+const ErrorBody = z.object({ message: z.string() })
+
+type Input = { readonly connectionId: ConnectionId }
+
+export function createKsqlService(access: KsqlAccess, servers: KsqlServers): AppServices['ksql'] {
+  /** Every route answers with lines of JSON. */
+  async function* send(
+    route: string,
+    { connectionId, ...body }: Input,
+    { signal }: CallContext,
+  ): AsyncGenerator<unknown> {
+    const endpoint = await servers.endpointOf(connectionId)
+    try {
+      const { status, lines } = await new HttpClient(systemRuntime, endpoint).openLines({
+        method: 'POST',
+        path: `loupe/${route}`,
+        body: JSON.stringify(body),
+        signal,
+      })
+      for await (const line of lines) {
+        if (status === 200) yield JSON.parse(line)
+        else
+          throw new AppError(
+            status === 400 ? 'invalid-input' : 'broker-error',
+            ErrorBody.parse(JSON.parse(line)).message,
+          )
+      }
+    } catch (cause) {
+      if (cause instanceof AppError || signal.aborted) throw cause
+      const message = `The streaming SQL server at ${endpoint.url} does not answer: ${describeError(cause)}`
+      throw new AppError('not-connected', message, { isRetriable: true, cause })
+    }
+  }
+  const call = async (route: string, input: Input, context: CallContext) => {
+    let answer: unknown
+    for await (answer of send(route, input, context));
+    return answer
+  }
+  async function* run(input: Input & { readonly allowsChanges: boolean }, context: CallContext) {
+    const { masking } = access.address(input.connectionId)
+    const mask = masking === undefined ? null : createEventMasker(new Masker(masking))
+    for await (const line of send('run', input, context)) {
+      const event = KsqlEvent.parse(line)
+      yield mask?.(event) ?? event
+    }
+  }
+  const check: AppServices['ksql']['check'] = async (input, context) =>
+    ksql.check.output.parse(await call('check', input, context))
+  return {
+    catalog: async (input, context) => ksql.catalog.output.parse(await call('catalog', input, context)),
+    functions: async (input, context) => ksql.functions.output.parse(await call('functions', input, context)),
+    infer: async (input, context) => ksql.infer.output.parse(await call('infer', input, context)),
+    check,
+    read: (input, context) => run({ ...input, allowsChanges: false }, context),
+    execute: async (input, context) => {
+      const { steps, problem: firstProblem } = await check(input, context)
+      if (firstProblem !== null) return { messages: [], problem: firstProblem }
+      const labels = steps.slice(0, MAX_LOGGED_STATEMENTS).map(({ label }) => label)
+      if (steps.length > labels.length) labels.push(`and ${steps.length - labels.length} more`)
+      const execute = async () => {
+        const messages: string[] = []
+        let problem: KsqlProblem | null = null
+        for await (const event of run({ ...input, allowsChanges: true }, context)) {
+          if (event.type === 'message') messages.push(event.text)
+          if (event.type === 'problem') problem = event
+        }
+        return { messages, problem }
+      }
+      const outcome = ({ messages, problem }: Awaited<ReturnType<typeof execute>>) => ({
+        after: messages.at(-1) ?? null,
+        error: problem?.message ?? null,
+      })
+      const log = { action: 'Run streaming SQL', command: null, outcome }
+      return runLoggedChange(
+        access,
+        { connectionId: input.connectionId, objectName: labels.join('; '), log },
+        execute,
+      )
+    },
+  }
+}
+
+/** Rules for fields apply to the columns of the result. The message of a bad record can quote it. */
+function createEventMasker(masker: Masker): (event: KsqlEvent) => KsqlEvent {
+  let hiddenFlags: readonly boolean[] = []
+  return (event) => {
+    if (event.type === 'columns') hiddenFlags = event.columns.map(({ name }) => masker.hidesField(name))
+    if (event.type === 'progress' && event.lastError !== null)
+      return { ...event, lastError: { ...event.lastError, message: masker.mask(event.lastError.message) } }
+    if (event.type !== 'rows') return event
+    const maskCell = (cell: string | null, index: number) =>
+      cell && (hiddenFlags[index] ? MASK : masker.mask(cell))
+    return { ...event, rows: event.rows.map((row) => ({ ...row, cells: row.cells.map(maskCell) })) }
+  }
+}

@@ -1,0 +1,96 @@
+import { useMediaQuery } from '@mantine/hooks'
+import type { ReactNode } from 'react'
+import { Page } from '../../ui/page.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { SplitPane } from '../../ui/split-pane.tsx'
+import { QueryActions } from './query-actions.tsx'
+import { changeQueryState, type Engine, queryTabTitle } from './query-tabs.ts'
+import './sql.css'
+
+/** The current statement is validated when the user has stopped typing for this long. */
+export const VALIDATION_DELAY_MS = 600
+
+const ENGINES = [
+  { value: 'snapshot', label: 'Snapshot' },
+  { value: 'streaming', label: 'Streaming' },
+] as const
+
+export interface QueryTabProps {
+  readonly path: string
+  readonly name: string | undefined
+  readonly engine: Engine
+  readonly text: string
+  /** Undefined unless the tab shows a saved query. */
+  readonly savedText: string | undefined
+}
+
+interface QueryLayoutProps extends QueryTabProps {
+  readonly hasSelection: boolean
+  readonly onRun: () => void
+  readonly onRunAll: () => void
+  readonly side: ReactNode
+  readonly results: ReactNode
+  /** The editor, and the strips below it. */
+  readonly children: ReactNode
+}
+
+/** The page around the editor of either engine. */
+export function QueryLayout(props: QueryLayoutProps) {
+  const { path, name, text, savedText } = props
+  const isNarrow = useMediaQuery('(max-width: 1000px)')
+  return (
+    <Page
+      title={queryTabTitle(name)}
+      summary={
+        <>
+          <Segmented
+            label="Engine"
+            value={props.engine}
+            options={ENGINES}
+            onChange={(engine) => changeQueryState(path, { engine })}
+          />
+          {savedText !== undefined && (
+            <span className="secondary">
+              {name}.sql{text === savedText ? '' : ', edited'}
+            </span>
+          )}
+        </>
+      }
+      actions={
+        <QueryActions
+          path={path}
+          text={text}
+          savedName={savedText === undefined ? undefined : name}
+          runLabel={props.hasSelection ? 'Run selection' : 'Run'}
+          hasHistory={props.engine === 'snapshot'}
+          onRun={props.onRun}
+          onRunAll={props.onRunAll}
+        />
+      }
+    >
+      <div className="sql-page sql-column">
+        <SplitPane
+          label="Resize tables"
+          storageKey="sql-side"
+          sidePosition="left"
+          initialSize={220}
+          minSize={160}
+          maxSize={480}
+          side={isNarrow ? null : props.side}
+          main={
+            <SplitPane
+              label="Resize results"
+              storageKey="sql-results"
+              sidePosition="bottom"
+              initialSize={Math.round(window.innerHeight * 0.48)}
+              minSize={120}
+              maxSize={window.innerHeight - 280}
+              main={<div className="sql-column">{props.children}</div>}
+              side={props.results}
+            />
+          }
+        />
+      </div>
+    </Page>
+  )
+}

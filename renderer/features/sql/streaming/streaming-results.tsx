@@ -1,0 +1,115 @@
+import { memo, useMemo, useState } from 'react'
+import type { KsqlRecordError } from '#contract/ksql'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { asText } from '../../../lib/local-store.ts'
+import { PageLink } from '../../../navigation/navigation.tsx'
+import { usePageState } from '../../../navigation/page-state.ts'
+import { routes } from '../../../navigation/routes.ts'
+import { Badge, StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Segmented } from '../../../ui/segmented.tsx'
+import { ResultChart } from '../result-chart.tsx'
+import { ResultGrid } from '../result-grid.tsx'
+import { MAX_LIVE_ROWS, type ResultView } from './live-result.ts'
+import type { StreamingRun } from './use-streaming-run.ts'
+
+const VIEWS = ['Table', 'Changes', 'Chart'].map((label) => ({ value: label, label }))
+
+export const StreamingResults = memo(function StreamingResults({ run }: { readonly run: StreamingRun }) {
+  const { result, messages, progress } = run
+  return (
+    <section className="sql-results sql-column" aria-label="Results">
+      {result === null ? (
+        <ul className="streaming-messages" role="status">
+          {messages.map((text, index) => (
+            <li key={`${index} ${text}`}>{text}</li>
+          ))}
+        </ul>
+      ) : (
+        <Rows run={run} latest={result} />
+      )}
+      {progress !== null && <RecordErrors {...progress} />}
+    </section>
+  )
+})
+
+function Rows({ run, latest }: { readonly run: StreamingRun; readonly latest: ResultView }) {
+  const [selectedView, setView] = usePageState('streamingView', 'Table', asText)
+  const [held, setHeld] = useState<ResultView | null>(null)
+  const isHeld = held?.columns === latest.columns
+  const { columns, rows, changes, changeCount, isLive, isTable, hasDroppedRows } = isHeld ? held : latest
+  const changeColumns = useMemo(() => [{ name: 'change', type: 'STRING' }, ...columns], [columns])
+  const views = VIEWS.filter(({ value }) => value !== 'Changes' || isTable)
+  const view = views.some(({ value }) => value === selectedView) ? selectedView : 'Table'
+  const isRunning = run.state === 'running'
+  const readCount = run.progress?.readCount ?? 0
+  return (
+    <>
+      <div className="sql-bar">
+        <Segmented label="View" value={view} options={views} onChange={setView} />
+        {isLive && <StateDot tone={isRunning ? 'good' : 'unknown'} label={isRunning ? 'Live' : 'Stopped'} />}
+        <span className="secondary truncate">
+          {isTable
+            ? `${plural(rows.length, 'row')}, ${plural(changeCount, 'change')}`
+            : plural(changeCount, 'row')}
+          {readCount > 0 && ` from ${plural(readCount, 'record')}`}
+        </span>
+        {(view === 'Changes' ? changeCount > changes.length : hasDroppedRows) && (
+          <Badge tone="notice">Only the newest {formatInteger(MAX_LIVE_ROWS)} are kept</Badge>
+        )}
+        <span className="sql-grow" />
+        {(isHeld || (isLive && isRunning)) && (
+          <Button variant="quiet" onClick={() => setHeld(isHeld ? null : latest)}>
+            {isHeld ? `Show ${plural(latest.changeCount - changeCount, 'new change')}` : 'Hold the rows'}
+          </Button>
+        )}
+      </div>
+      {changeCount === 0 && isRunning ? (
+        <EmptyState
+          title={readCount === 0 ? 'Waiting for records' : `No result from ${plural(readCount, 'record')}`}
+        >
+          {readCount === 0
+            ? 'The query has read nothing yet. To include the records that exist, start from the beginning.'
+            : 'A filter or a join has passed nothing on, or a window with EMIT FINAL waits for a later record to close it.'}
+        </EmptyState>
+      ) : (
+        <div className="sql-views" data-view={view}>
+          {view === 'Table' && <ResultGrid columns={columns} rows={rows} />}
+          {view === 'Changes' && <ResultGrid columns={changeColumns} rows={changes} />}
+          {view === 'Chart' && (
+            <ResultChart columns={columns} rows={rows} isLoading={false} showsGrid={false} />
+          )}
+        </div>
+      )}
+    </>
+  )
+}
+
+/** Says how many records a query could not handle, and links to the last one. */
+export function RecordErrors({
+  errorCount,
+  lastError,
+}: {
+  readonly errorCount: number
+  readonly lastError: KsqlRecordError | null
+}) {
+  const connectionId = useConnectionId()
+  if (lastError === null) return null
+  const { topic, partition, offset, message } = lastError
+  return (
+    <p className="notice-strip streaming-errors">
+      <span className="fill">
+        {plural(errorCount, 'error')} in records. The last one: {message}
+      </span>
+      {offset >= 0 && (
+        <PageLink
+          to={routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })}
+        >
+          Show the record
+        </PageLink>
+      )}
+    </p>
+  )
+}

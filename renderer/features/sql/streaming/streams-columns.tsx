@@ -1,0 +1,85 @@
+/** The columns of the lists on the page Streams. */
+import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { TopicLink } from '../../../domain/topics/topic-link.tsx'
+import { Bytes, Count, LagBadge, Rate } from '../../../domain/values/values.tsx'
+import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
+import type { Column } from '../../../ui/data-table/columns.ts'
+
+const STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> = {
+  starting: { tone: 'busy', label: 'Starting' },
+  running: { tone: 'good', label: 'Running' },
+  paused: { tone: 'unknown', label: 'Paused' },
+  stopped: { tone: 'unknown', label: 'Not running' },
+  failed: { tone: 'bad', label: 'Failed' },
+}
+
+function textColumn<Row>(header: string, width: number, textOf: (row: Row) => string): Column<Row> {
+  return {
+    id: header,
+    header,
+    width,
+    cell: (row) => (
+      <span className="mono truncate" title={textOf(row)}>
+        {textOf(row)}
+      </span>
+    ),
+    sortBy: textOf,
+  }
+}
+
+function numberColumn(
+  header: string,
+  field: 'recordsPerSec' | 'lagRecords' | 'stateBytes' | 'errorCount',
+  Value: typeof Count,
+): Column<KsqlQuery> {
+  return {
+    id: field,
+    header,
+    width: 96,
+    isNumeric: true,
+    cell: (row) => <Value value={row[field]} />,
+    sortBy: (row) => row[field],
+  }
+}
+
+export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
+  { ...textColumn<KsqlQuery>('Query', 240, ({ id }) => id), isAlwaysVisible: true },
+  {
+    id: 'state',
+    header: 'State',
+    width: 120,
+    cell: ({ state }) => <StateDot {...STATES[state]} />,
+    sortBy: ({ state }) => state,
+  },
+  { ...numberColumn('Rate', 'recordsPerSec', Rate), hint: 'Records written per second' },
+  { ...numberColumn('Lag', 'lagRecords', LagBadge), hint: 'Records that the query has not read yet' },
+  {
+    ...numberColumn('State size', 'stateBytes', Bytes),
+    hint: 'An estimate of the memory for tables, windows and joins',
+  },
+  { ...numberColumn('Errors', 'errorCount', Count), hint: 'Errors in records since the query started' },
+  {
+    ...textColumn<KsqlQuery>(
+      'Flow or failure',
+      240,
+      ({ problem, sources, sink }) => problem ?? `${sources.join(', ')} → ${sink ?? 'its state'}`,
+    ),
+    isFlexible: true,
+  },
+]
+
+export const SOURCE_COLUMNS: readonly Column<KsqlSource>[] = [
+  { ...textColumn<KsqlSource>('Name', 240, ({ name }) => name), isAlwaysVisible: true },
+  {
+    id: 'topic',
+    header: 'Topic',
+    width: 200,
+    cell: ({ topic }) => <TopicLink name={topic} />,
+    sortBy: ({ topic }) => topic,
+  },
+  textColumn('Format', 150, ({ format, isWindowed }) => (isWindowed ? `${format}, windowed` : format)),
+  {
+    ...textColumn<KsqlSource>('Columns', 240, ({ columns }) => columns.map(({ name }) => name).join(', ')),
+    isFlexible: true,
+  },
+]

@@ -1,0 +1,258 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { AppError } from '#contract/errors'
+import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { asText } from '../../../lib/local-store.ts'
+import { useOpenPage } from '../../../navigation/navigation.tsx'
+import { usePageState } from '../../../navigation/page-state.ts'
+import { useFilterText } from '../../../navigation/use-filter-text.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
+import { DataTable } from '../../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { FilterBox } from '../../../ui/filter-box.tsx'
+import type { MenuAction } from '../../../ui/menu.tsx'
+import { Page } from '../../../ui/page.tsx'
+import { SplitPane } from '../../../ui/split-pane.tsx'
+import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
+import { newQueryLink } from '../query-tabs.ts'
+import { quoteName } from './streaming-completion.ts'
+import { RecordErrors } from './streaming-results.tsx'
+import { QUERY_COLUMNS, SOURCE_COLUMNS } from './streams-columns.tsx'
+import '../sql.css'
+
+const POLL_INTERVAL_MS = 2_000
+
+/** Lists the persistent queries, streams and tables. */
+export function StreamsPage() {
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const catalog = useQuery({
+    ...contractQuery(useClient(), 'ksql.catalog', { connectionId }),
+    refetchInterval: POLL_INTERVAL_MS,
+  })
+  const { sources = [], queries = [] } = catalog.data ?? {}
+  const [tab, setTab] = usePageState('view', 'queries', asText)
+  const [filterText, setFilterText] = useFilterText()
+  const [activeName, setActiveName] = useState<string | null>(null)
+  const openEditor = (draft: string | null) =>
+    openPage(newQueryLink(connectionId, { engine: 'streaming', draft }))
+  const { actionsOf, error } = useActions(openEditor, catalog.refetch)
+  const matches = ({ sql }: { readonly sql: string }, name: string) =>
+    `${name} ${sql}`.toLowerCase().includes(filterText.trim().toLowerCase())
+  const sourcesOf = (kind: string) => sources.filter((source) => source.kind === kind)
+  const active =
+    tab === 'queries'
+      ? queries.find(({ id }) => id === activeName)
+      : sourcesOf(tab).find(({ name }) => name === activeName)
+  const failedCount = queries.filter(({ state }) => state === 'failed').length
+  const noun = tab === 'queries' ? 'persistent queries' : `${tab.toLowerCase()}s`
+  const tableProps = {
+    isLoading: catalog.isPending,
+    rowMenu: actionsOf,
+    onOpen: (row: KsqlQuery | KsqlSource) => actionsOf(row)[0]?.onSelect(),
+    empty: (
+      <EmptyState
+        title={filterText === '' ? `No ${noun}` : `No ${noun} match this filter`}
+        action={<Button onClick={() => openEditor(null)}>Open the editor</Button>}
+      >
+        Declare a topic as a stream or table. CREATE … AS SELECT then keeps writing the result of a query to
+        another topic.
+      </EmptyState>
+    ),
+  }
+  const table =
+    tab === 'queries' ? (
+      <DataTable
+        {...tableProps}
+        label="Persistent queries"
+        storageKey="ksql-queries"
+        rows={queries.filter((query) => matches(query, query.id))}
+        rowKey={({ id }) => id}
+        columns={QUERY_COLUMNS}
+        rowTone={({ state }) => (state === 'failed' ? 'bad' : undefined)}
+        onActiveChange={(row) => setActiveName(row?.id ?? null)}
+      />
+    ) : (
+      <DataTable
+        {...tableProps}
+        key={tab}
+        label={tab === 'STREAM' ? 'Streams' : 'Tables'}
+        storageKey="ksql-sources"
+        rows={sourcesOf(tab).filter((source) => matches(source, source.name))}
+        rowKey={({ name }) => name}
+        columns={SOURCE_COLUMNS}
+        onActiveChange={(row) => setActiveName(row?.name ?? null)}
+      />
+    )
+  const notice = error ?? (catalog.data && catalog.error)
+  return (
+    <Page
+      title="Streams"
+      readAtMs={catalog.dataUpdatedAt}
+      views={
+        <Tabs
+          id="streams"
+          label="Queries, streams and tables"
+          value={tab}
+          onChange={setTab}
+          options={[
+            { value: 'queries', label: 'Queries', count: queries.length },
+            { value: 'STREAM', label: 'Streams', count: sourcesOf('STREAM').length },
+            { value: 'TABLE', label: 'Tables', count: sourcesOf('TABLE').length },
+          ]}
+        />
+      }
+      summary={
+        failedCount > 0 && <StateDot tone="bad" label={`${plural(failedCount, 'query', 'queries')} failed`} />
+      }
+      actions={
+        <Button variant="primary" onClick={() => openEditor(null)}>
+          New query
+        </Button>
+      }
+      toolbar={<FilterBox label={`Filter ${noun}`} value={filterText} onChange={setFilterText} />}
+    >
+      {notice && (
+        <p className="notice-strip" role="alert">
+          {errorMessage(notice)}
+        </p>
+      )}
+      <TabPanel id="streams" value={tab}>
+        {catalog.data === undefined && catalog.isError ? (
+          <LoadFailure what="Streams" error={catalog.error} onRetry={() => void catalog.refetch()} />
+        ) : (
+          <SplitPane
+            label="Resize details"
+            storageKey="ksql-details"
+            sidePosition="bottom"
+            initialSize={280}
+            minSize={120}
+            maxSize={window.innerHeight - 240}
+            main={table}
+            side={active === undefined ? null : <Details object={active} actions={actionsOf(active)} />}
+          />
+        )}
+      </TabPanel>
+    </Page>
+  )
+}
+
+function Details({
+  object,
+  actions,
+}: {
+  readonly object: KsqlQuery | KsqlSource
+  readonly actions: readonly MenuAction[]
+}) {
+  const isQuery = 'id' in object
+  return (
+    <section className="sql-page sql-column" aria-label="Details">
+      <div className="sql-bar">
+        <strong className="mono truncate sql-grow">{isQuery ? object.id : object.name}</strong>
+        {actions.map(({ id, label, disabledReason, onSelect }) => (
+          <Button key={id} isSmall disabledReason={disabledReason ?? null} onClick={onSelect}>
+            {label}
+          </Button>
+        ))}
+      </div>
+      {isQuery && object.problem !== null && <p className="notice-strip">{object.problem}</p>}
+      {isQuery && <RecordErrors {...object} />}
+      <CodeEditor label="Statement" language="sql" wrapsLines value={object.sql} />
+    </section>
+  )
+}
+
+function useActions(openEditor: (draft: string) => void, refresh: () => unknown) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const { name: objectName } = useConnection()
+  const { confirm, readOnlyReason } = useGuardedAction()
+  const { mutate, error } = useMutation({
+    mutationFn: async ({ label, text, description }: Record<'label' | 'text' | 'description', string>) => {
+      const confirmLabel = label.replace('…', '')
+      const consent = await confirm({
+        title: text,
+        description,
+        confirmLabel,
+        objectName,
+        alwaysNeedsConfirmation: confirmLabel !== label,
+      })
+      if (consent === null) return
+      const { problem } = await client.ksql.execute({
+        connectionId,
+        text,
+        start: 0,
+        end: text.length,
+        startAt: 'earliest',
+        ...consent,
+      })
+      if (problem !== null) throw new AppError('invalid-input', problem.message)
+    },
+    onSettled: refresh,
+  })
+  const change = (label: string, text: string, description: string): MenuAction => ({
+    id: label,
+    label,
+    disabledReason: readOnlyReason,
+    onSelect: () => mutate({ label, text, description }),
+  })
+  const select = (name: string | null): MenuAction[] =>
+    name === null
+      ? []
+      : [
+          {
+            id: 'select',
+            label: 'Query',
+            onSelect: () => openEditor(`SELECT * FROM ${quoteName(name)} EMIT CHANGES;`),
+          },
+        ]
+  const actionsOf = (row: KsqlQuery | KsqlSource): MenuAction[] => {
+    const edit = {
+      id: 'edit',
+      label: 'Edit',
+      onSelect: () =>
+        openEditor(
+          row.sql.replace(
+            /^CREATE\s+(OR\s+REPLACE\s+)?(STREAM|TABLE)(\s+IF\s+NOT\s+EXISTS)?/i,
+            'CREATE OR REPLACE $2',
+          ),
+        ),
+    }
+    if (!('id' in row))
+      return [
+        ...select(row.name),
+        edit,
+        change(
+          'Drop…',
+          `DROP ${row.kind} ${quoteName(row.name)}`,
+          `The query that writes it ends. The topic ${row.topic} keeps its records.`,
+        ),
+      ]
+    const id = quoteName(row.id)
+    return [
+      ...select(row.sink),
+      edit,
+      row.state === 'paused' || row.state === 'failed'
+        ? change(
+            row.state === 'failed' ? 'Restart' : 'Resume',
+            `RESUME ${id}`,
+            'The query continues at the next record.',
+          )
+        : change('Pause', `PAUSE ${id}`, 'The query keeps its state and its position.'),
+      change(
+        'Terminate…',
+        `TERMINATE ${id}`,
+        'The query ends for good, and its state is deleted. The records that it has written stay.',
+      ),
+    ]
+  }
+  return { actionsOf, error }
+}
