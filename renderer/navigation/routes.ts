@@ -28,6 +28,7 @@ export const pageRoutes = {
   topic: { name: 'topic', path: '/c/$connectionId/topics/$topic' },
   deadLetters: { name: 'deadLetters', path: '/c/$connectionId/topics/$topic/dead-letters' },
   newStream: { name: 'newStream', path: '/c/$connectionId/streams/new/$topic' },
+  streamQuery: { name: 'streamQuery', path: '/c/$connectionId/streams/$queryId' },
   groups: { name: 'groups', path: '/c/$connectionId/groups' },
   group: { name: 'group', path: '/c/$connectionId/groups/$groupId' },
   schemas: { name: 'schemas', path: '/c/$connectionId/schemas' },
@@ -70,6 +71,9 @@ export const routes = {
   /** A streaming query tab with the CREATE statement for a topic. */
   newStream: (connectionId: string, topic: string): Target =>
     linkTo(pageRoutes.newStream, { connectionId, topic }),
+  /** The page of a persistent query. */
+  streamQuery: (connectionId: string, queryId: string): Target =>
+    linkTo(pageRoutes.streamQuery, { connectionId, queryId }),
   groups: (connectionId: string, search: PageSearch = {}): Target =>
     linkTo(pageRoutes.groups, { connectionId }, search),
   group: (connectionId: string, groupId: string, search: PageSearch = {}): Target =>

@@ -1,58 +1,17 @@
 /** The `ksql` service: a client of the routes in `broker/ecosystem/ksql/server/editor-routes.ts`. */
-import { z } from 'zod'
-import { systemRuntime } from '#broker'
-import { describeError } from '#broker/base/logger'
-import { HttpClient } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
-import { AppError } from '#contract/errors'
 import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'
-import type { ConnectionId } from '#contract/values'
 import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
 import { MASK, Masker } from '../shared/payloads/masker.ts'
+import { createKsqlRequests, type Input } from './ksql-requests.ts'
 import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
 
 /** The activity log names this many statements of a script. */
 const MAX_LOGGED_STATEMENTS = 10
 
-const ErrorBody = z.object({ message: z.string() })
-
-type Input = { readonly connectionId: ConnectionId }
-
 export function createKsqlService(access: KsqlAccess, servers: KsqlServers): AppServices['ksql'] {
-  /** Every route answers with lines of JSON. */
-  async function* send(
-    route: string,
-    { connectionId, ...body }: Input,
-    { signal }: CallContext,
-  ): AsyncGenerator<unknown> {
-    const endpoint = await servers.endpointOf(connectionId)
-    try {
-      const { status, lines } = await new HttpClient(systemRuntime, endpoint).openLines({
-        method: 'POST',
-        path: `loupe/${route}`,
-        body: JSON.stringify(body),
-        signal,
-      })
-      for await (const line of lines) {
-        if (status === 200) yield JSON.parse(line)
-        else
-          throw new AppError(
-            status === 400 ? 'invalid-input' : 'broker-error',
-            ErrorBody.parse(JSON.parse(line)).message,
-          )
-      }
-    } catch (cause) {
-      if (cause instanceof AppError || signal.aborted) throw cause
-      const message = `The streaming SQL server at ${endpoint.url} does not answer: ${describeError(cause)}`
-      throw new AppError('not-connected', message, { isRetriable: true, cause })
-    }
-  }
-  const call = async (route: string, input: Input, context: CallContext) => {
-    let answer: unknown
-    for await (answer of send(route, input, context));
-    return answer
-  }
+  const { send, call } = createKsqlRequests(servers)
   async function* run(input: Input & { readonly allowsChanges: boolean }, context: CallContext) {
     const { masking } = access.address(input.connectionId)
     const mask = masking === undefined ? null : createEventMasker(new Masker(masking))
