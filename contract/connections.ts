@@ -89,6 +89,21 @@ const ServerAddress = z.string().max(300).regex(HOST_PORT_PATTERN, 'Enter the ad
 /** Maximum number of overrides for advertised addresses. */
 const MAX_ADDRESS_OVERRIDES = 1_000
 
+function isServiceUrl(url: string): boolean {
+  return /^https?:\/\/[^\s/@]+(\/\S*)?$/i.test(url) && URL.canParse(url)
+}
+
+/** Empty or missing if the connection has no such service. */
+const ServiceUrl = z
+  .string()
+  .trim()
+  .max(2_048)
+  .refine(
+    (url) => url === '' || isServiceUrl(url),
+    'Enter a URL that starts with http:// or https://, without a user name or password.',
+  )
+  .optional()
+
 /** The security and network settings of a connection. The passwords are stored separately, in `ConnectionSecrets`. */
 export const ConnectionSecurity = z.object({
   protocol: SecurityProtocol,
@@ -169,15 +184,22 @@ export const ConnectionSecurity = z.object({
     .string()
     .max(8_192)
     .refine(
-      (text) =>
-        splitConnectUrls(text).every(
-          (url) => /^https?:\/\/[^\s/@]+(\/\S*)?$/i.test(url) && URL.canParse(url),
-        ),
+      (text) => splitConnectUrls(text).every(isServiceUrl),
       'Enter URLs that start with http:// or https://, without a user name or password, separated by commas.',
     )
     .optional(),
   /** The user name for Kafka Connect. Without a user name, the Connect password is sent as a bearer token. */
   connectUsername: z.string().max(1_000).optional(),
+  /** A ksqlDB server. Its login and TLS work like those of Kafka Connect. */
+  ksqlDbUrl: ServiceUrl,
+  ksqlDbUsername: z.string().max(1_000).optional(),
+  /** A Flink SQL Gateway. Its login and TLS work like those of Kafka Connect. */
+  flinkUrl: ServiceUrl,
+  flinkUsername: z.string().max(1_000).optional(),
+  /** The web UI of Flink's JobManager, with the login of the gateway. Only it can tell why a job has failed. */
+  flinkWebUrl: ServiceUrl,
+  /** The addresses at which Flink reaches the brokers, if they differ from those of the connection. */
+  flinkBootstrapServers: z.union([z.literal(''), BootstrapServers]).optional(),
 })
 export type ConnectionSecurity = z.infer<typeof ConnectionSecurity>
 
@@ -222,6 +244,8 @@ export const ConnectionSecrets = z.object({
   proxyPassword: Secret,
   registryPassword: Secret,
   connectPassword: Secret,
+  ksqlDbPassword: Secret,
+  flinkPassword: Secret,
 })
 export type ConnectionSecrets = z.infer<typeof ConnectionSecrets>
 
@@ -326,6 +350,9 @@ export const TestStep = z.object({
     'clock',
     'registry',
     'connectCluster',
+    'ksqlDb',
+    'flink',
+    'flinkWeb',
   ]),
   /** The tested address, for example `broker.example.org:9092`. */
   target: z.string(),

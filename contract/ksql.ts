@@ -1,4 +1,4 @@
-/** Streaming SQL: the server of the local cluster, or one that the app runs for a connection from its first use. */
+/** Streaming SQL: the server of the local cluster, one that the app runs for a connection from its first use, ksqlDB or Flink. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { SqlColumn, SqlFunction, SqlRow } from './sql.ts'
@@ -88,10 +88,45 @@ export const KsqlEvent = z.discriminatedUnion('type', [
 ])
 export type KsqlEvent = z.infer<typeof KsqlEvent>
 
+/** An engine that the settings of a connection name. */
+export const RemoteEngine = z.enum(['ksqlDb', 'flink'])
+export type RemoteEngine = z.infer<typeof RemoteEngine>
+
+/** A job of Flink, or a query of ksqlDB. */
+export const EngineJob = z.object({
+  id: z.string(),
+  /** Flink's name for the job, or ksqlDB's statement. */
+  name: z.string(),
+  /** The engine's word, such as `RUNNING`. */
+  state: z.string(),
+  startedAtMs: z.number().nullable(),
+  /** Why the job has failed or restarts. */
+  problem: z.string().nullable(),
+  /** The statement that stops it. Null if it has ended. */
+  stopStatement: z.string().nullable(),
+})
+export type EngineJob = z.infer<typeof EngineJob>
+
+/** A query in Flink SQL. */
+export const FlinkTranslation = z.object({
+  /** Null if there are problems. It contains no secret: a placeholder stands for each. */
+  sql: z.string().nullable(),
+  /** What cannot be translated, or the first mistake. */
+  problems: z.array(KsqlProblem),
+  /** What to settle before the job starts. */
+  warnings: z.array(z.string()),
+  /** Where Flink's result can differ from that of the built-in engine. */
+  differences: z.array(z.string()),
+})
+export type FlinkTranslation = z.infer<typeof FlinkTranslation>
+
 const Cluster = z.object({ connectionId: ConnectionId })
 
+/** Without `server`, the call goes to the built-in engine. */
+const Server = Cluster.extend({ server: RemoteEngine.optional() })
+
 /** The statements from `start` to `end`. The SET and DEFINE statements before them apply too. */
-const Script = Cluster.extend({
+const Script = Server.extend({
   text: z.string().max(MAX_SCRIPT_CHARACTERS),
   start: z.int().min(0),
   end: z.int().min(0),
@@ -99,13 +134,20 @@ const Script = Cluster.extend({
   startAt: z.enum(['earliest', 'latest']),
 })
 
-const ERRORS = ['not-found', 'not-connected', 'unsupported', 'broker-error', 'invalid-input'] as const
+const ERRORS = [
+  'not-found',
+  'not-connected',
+  'unsupported',
+  'broker-error',
+  'invalid-input',
+  'timeout',
+] as const
 
 /** The `ksql` service. The first call for a connection starts a thread, and continues its persistent queries. */
 export const ksql = {
   catalog: query({
-    doc: 'The streams, tables and persistent queries, by name.',
-    input: Cluster,
+    doc: 'The streams, tables and persistent queries, by name. For a remote engine, only the sources of ksqlDB.',
+    input: Server,
     output: z.object({ sources: z.array(KsqlSource), queries: z.array(KsqlQuery) }),
     errors: ERRORS,
   }),
@@ -117,7 +159,7 @@ export const ksql = {
   }),
   infer: query({
     doc: 'Writes a CREATE statement for a topic, from its schemas or its newest records. Changes nothing.',
-    input: Cluster.extend({ topic: z.string().max(249) }),
+    input: Server.extend({ topic: z.string().max(249) }),
     output: z.object({ text: z.string() }),
     errors: ERRORS,
   }),
@@ -131,6 +173,18 @@ export const ksql = {
     doc: 'Runs queries and other statements that change nothing. A change is a problem.',
     input: Script,
     item: KsqlEvent,
+    errors: ERRORS,
+  }),
+  jobs: query({
+    doc: 'The jobs of a remote engine, the newest first.',
+    input: Cluster.extend({ server: RemoteEngine }),
+    output: z.array(EngineJob),
+    errors: ERRORS,
+  }),
+  translate: query({
+    doc: 'Writes the last query of the script in Flink SQL, for the brokers of the connection `targetId`. Changes nothing.',
+    input: Script.omit({ server: true }).extend({ targetId: ConnectionId }),
+    output: FlinkTranslation,
     errors: ERRORS,
   }),
   execute: mutation({

@@ -31,6 +31,7 @@ import { HistorySampler } from './services/history/sampler.ts'
 import { JobManager } from './services/jobs/jobs.ts'
 import { KsqlServers } from './services/ksql/ksql-servers.ts'
 import { createKsqlService } from './services/ksql/ksql-service.ts'
+import { createRemoteEngines } from './services/ksql/remote/remote-engines.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
 import { logActions } from './services/local-cluster/log-actions.ts'
@@ -330,6 +331,8 @@ function createServices(
   resources.defer(() => copies.dispose())
   const ksqlServers = new KsqlServers(connections, toKsqlOptions(undefined, platform.dataDirectory))
   resources.defer(() => ksqlServers.dispose())
+  const remoteEngines = createRemoteEngines(connections)
+  resources.defer(() => remoteEngines.flink.dispose())
   const topics = createTopicsService(connections, clock)
   const producing = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
   const offsets = createOffsetsService(connections, {
@@ -376,7 +379,7 @@ function createServices(
       clock,
     }),
     sql: sql.service,
-    ksql: createKsqlService(connections, ksqlServers),
+    ksql: createKsqlService(connections, ksqlServers, remoteEngines),
     jobs: jobs.service,
     activity: activity.service,
     settings: createSettingsService(settings),

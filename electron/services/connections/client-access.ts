@@ -15,6 +15,7 @@ import {
   splitConnectUrls,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import type { EngineService } from '../shared/engines/engine-client.ts'
 
 const MAX_STORE_BYTES = 16 * MIB
 
@@ -76,6 +77,22 @@ export function buildConnectEndpoints(
       { ...security, registryUsername: security.connectUsername ?? '' },
       { ...secrets, registryPassword: secrets.connectPassword },
     ),
+  )
+}
+
+/** Returns the URL of ksqlDB or Flink, or null. It works like the registry's, with its own credentials. */
+export function buildEngineEndpoint(
+  service: EngineService,
+  security: ConnectionSecurity,
+  secrets: ConnectionSecrets,
+): HttpEndpoint | null {
+  const url = security[`${service}Url`]
+  if (!url) return null
+  const login = service === 'flinkWeb' ? 'flink' : service
+  return buildRegistryEndpoint(
+    url,
+    { ...security, registryUsername: security[`${login}Username`] ?? '' },
+    { ...secrets, registryPassword: secrets[`${login}Password`] },
   )
 }
 

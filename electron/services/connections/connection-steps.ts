@@ -62,6 +62,9 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   clock: '',
   registry: '',
   connectCluster: '',
+  ksqlDb: '',
+  flink: '',
+  flinkWeb: '',
 }
 
 /** Resolves the host of a `host:port` in DNS, after applying the connection's address overrides. */

@@ -32,8 +32,14 @@ import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
 import { ConnectAccess } from '../shared/connect/connect-access.ts'
+import type { EngineService } from '../shared/engines/engine-client.ts'
 import { watchEvents } from '../shared/runtime/watch.ts'
-import { buildClientAccess, buildConnectEndpoints, buildRegistryEndpoint } from './client-access.ts'
+import {
+  buildClientAccess,
+  buildConnectEndpoints,
+  buildEngineEndpoint,
+  buildRegistryEndpoint,
+} from './client-access.ts'
 import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { deriveKafkaVersion } from './kafka-version.ts'
@@ -237,6 +243,11 @@ export class Connections implements ClusterAccess {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localKsql()
     const { ksqlUrl, profile, secrets = {} } = this.#temporaryConnections.get(id) ?? {}
     return ksqlUrl && profile ? buildRegistryEndpoint(ksqlUrl, profile.security, secrets) : null
+  }
+
+  /** Returns the ksqlDB server or the Flink service that the connection names, or null. */
+  engineEndpoint(id: ConnectionId, service: EngineService): HttpEndpoint | null {
+    return buildEngineEndpoint(service, this.profileOf(id).security, this.#secretsOf(id))
   }
 
   /** Calls the listener when a saved connection is edited or removed. */

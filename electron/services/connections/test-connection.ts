@@ -1,6 +1,6 @@
 /**
  * Tests a connection step by step, so that the user can see which step fails. The steps check DNS, TCP, TLS, SASL, the
- * Kafka protocol, each advertised broker, permissions, the clock, the schema registry and Kafka Connect.
+ * Kafka protocol, each advertised broker, permissions, the clock, and the services beside the brokers.
  */
 
 import { z } from 'zod'
@@ -17,9 +17,15 @@ import {
   type TestStep,
 } from '#contract/connections'
 import { ConnectClient } from '../shared/connect/connect-client.ts'
+import { EngineClient } from '../shared/engines/engine-client.ts'
 import { RegistryClient } from '../shared/payloads/registry-client.ts'
 import { asSentence } from '../shared/runtime/sentence.ts'
-import { buildClientAccess, buildConnectEndpoints, buildRegistryEndpoint } from './client-access.ts'
+import {
+  buildClientAccess,
+  buildConnectEndpoints,
+  buildEngineEndpoint,
+  buildRegistryEndpoint,
+} from './client-access.ts'
 import {
   openAndClose,
   resolveHost,
@@ -71,6 +77,13 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
       const names = await rest.request(z.array(z.string()), { path: 'connectors' })
       return `Version ${version}, ${formatCount(names.length, 'connector')}`
     })
+  for (const step of ['ksqlDb', 'flink', 'flinkWeb'] as const) {
+    const endpoint = buildEngineEndpoint(step, settings.security, settings.secrets)
+    if (endpoint !== null)
+      yield await runStep(context, { step, target: endpoint.url }, () =>
+        new EngineClient(step, endpoint).describe({ signal, timeoutMs: STEP_TIMEOUT_MS }),
+      )
+  }
 }
 
 /** Tests DNS, TCP, TLS and SASL for each bootstrap server. Returns the servers for which no step failed. */

@@ -7,6 +7,7 @@ import type { ConnectionProfile } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
+import type { EngineService } from '../shared/engines/engine-client.ts'
 
 /** Each server is a thread. */
 const MAX_SERVERS = 8
@@ -15,6 +16,8 @@ export interface KsqlAccess extends ClusterAccess {
   profileOf(connectionId: ConnectionId): ConnectionProfile
   /** The server that the cluster has itself, or null. */
   ksqlEndpoint(connectionId: ConnectionId): HttpEndpoint | null
+  /** The ksqlDB server or the Flink service that the connection names, or null. */
+  engineEndpoint(connectionId: ConnectionId, service: EngineService): HttpEndpoint | null
   /** Calls the listener when a saved connection is edited or removed. */
   onEdit(listener: (connectionId: ConnectionId) => void): void
 }

@@ -1,31 +1,66 @@
-/** The `ksql` service: a client of the routes in `broker/ecosystem/ksql/server/editor-routes.ts`. */
+/** The `ksql` service: a client of the routes in `broker/ecosystem/ksql/server/editor-routes.ts`, and of the remote engines. */
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { KsqlEvent, type KsqlProblem, ksql } from '#contract/ksql'
 import { runLoggedChange } from '../shared/cluster/cluster-access.ts'
 import { MASK, Masker } from '../shared/payloads/masker.ts'
-import { createKsqlRequests, type Input } from './ksql-requests.ts'
+import { createKsqlRequests } from './ksql-requests.ts'
 import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
+import { createFlinkTranslator } from './remote/flink-translator.ts'
+import type { RemoteEngines } from './remote/remote-engines.ts'
+import type { RemoteScript } from './remote/remote-script.ts'
 
 /** The activity log names this many statements of a script. */
 const MAX_LOGGED_STATEMENTS = 10
 
-export function createKsqlService(access: KsqlAccess, servers: KsqlServers): AppServices['ksql'] {
+const ACTIONS = { builtIn: 'Run streaming SQL', ksqlDb: 'Run SQL on ksqlDB', flink: 'Run SQL on Flink' }
+
+export function createKsqlService(
+  access: KsqlAccess,
+  servers: KsqlServers,
+  engines: RemoteEngines,
+): AppServices['ksql'] {
   const { send, call } = createKsqlRequests(servers)
-  async function* run(input: Input & { readonly allowsChanges: boolean }, context: CallContext) {
+  const translator = createFlinkTranslator(access, call)
+  async function* run(input: RemoteScript, context: CallContext) {
     const { masking } = access.address(input.connectionId)
     const mask = masking === undefined ? null : createEventMasker(new Masker(masking))
-    for await (const line of send('run', input, context)) {
+    const { server } = input
+    const lines =
+      server === undefined ? send('run', input, context) : engines[server].run(input, context.signal)
+    for await (const line of lines) {
       const event = KsqlEvent.parse(line)
       yield mask?.(event) ?? event
     }
   }
   const check: AppServices['ksql']['check'] = async (input, context) =>
-    ksql.check.output.parse(await call('check', input, context))
+    input.server === undefined
+      ? ksql.check.output.parse(await call('check', input, context))
+      : { steps: engines[input.server].listSteps(input), problem: null }
   return {
-    catalog: async (input, context) => ksql.catalog.output.parse(await call('catalog', input, context)),
+    catalog: async (input, context) => {
+      if (input.server === undefined) return ksql.catalog.output.parse(await call('catalog', input, context))
+      const sources =
+        input.server === 'ksqlDb' ? await engines.ksqlDb.listSources(input.connectionId, context.signal) : []
+      return { sources, queries: [] }
+    },
     functions: async (input, context) => ksql.functions.output.parse(await call('functions', input, context)),
-    infer: async (input, context) => ksql.infer.output.parse(await call('infer', input, context)),
+    infer: async (input, context) => {
+      const { text } = ksql.infer.output.parse(await call('infer', input, context))
+      return {
+        text: input.server === 'flink' ? await translator.declare(input.connectionId, text, context) : text,
+      }
+    },
+    jobs: async ({ connectionId, server }, { signal }) => {
+      const { masking } = access.address(connectionId)
+      const masker = masking === undefined ? null : new Masker(masking)
+      const jobs = await engines[server].listJobs(connectionId, signal)
+      return jobs.map((job) => ({
+        ...job,
+        problem: job.problem && (masker?.mask(job.problem) ?? job.problem),
+      }))
+    },
+    translate: translator.translate,
     check,
     read: (input, context) => run({ ...input, allowsChanges: false }, context),
     execute: async (input, context) => {
@@ -46,7 +81,7 @@ export function createKsqlService(access: KsqlAccess, servers: KsqlServers): App
         after: messages.at(-1) ?? null,
         error: problem?.message ?? null,
       })
-      const log = { action: 'Run streaming SQL', command: null, outcome }
+      const log = { action: ACTIONS[input.server ?? 'builtIn'], command: null, outcome }
       return runLoggedChange(
         access,
         { connectionId: input.connectionId, objectName: labels.join('; '), log },
@@ -63,6 +98,7 @@ function createEventMasker(masker: Masker): (event: KsqlEvent) => KsqlEvent {
     if (event.type === 'columns') hiddenFlags = event.columns.map(({ name }) => masker.hidesField(name))
     if (event.type === 'progress' && event.lastError !== null)
       return { ...event, lastError: { ...event.lastError, message: masker.mask(event.lastError.message) } }
+    if (event.type === 'problem') return { ...event, message: masker.mask(event.message) }
     if (event.type !== 'rows') return event
     const maskCell = (cell: string | null, index: number) =>
       cell && (hiddenFlags[index] ? MASK : masker.mask(cell))

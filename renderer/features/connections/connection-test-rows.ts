@@ -12,8 +12,8 @@ export type TestRow =
 export interface TestPlan {
   readonly protocol: ConnectionSecurity['protocol']
   readonly hasRegistry: boolean
-  /** The row for Kafka Connect exists only if this is true. */
-  readonly hasConnect?: boolean
+  /** A service has a row only if its URL is set here. */
+  readonly urls?: Pick<ConnectionSecurity, 'connectUrls' | 'ksqlDbUrl' | 'flinkUrl' | 'flinkWebUrl'>
   readonly isRunning: boolean
 }
 
@@ -30,6 +30,9 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
   ['clock', 'Clock'],
   ['registry', 'Registry'],
   ['connectCluster', 'Connect'],
+  ['ksqlDb', 'ksqlDB'],
+  ['flink', 'Flink'],
+  ['flinkWeb', 'Flink web UI'],
 ])
 
 /**
@@ -38,7 +41,14 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
  * each failure or warning. A step can have several results if there are several bootstrap servers.
  */
 export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
-  const stepNames = [...STEP_LABELS.keys()].filter((name) => name !== 'connectCluster' || plan.hasConnect)
+  const { connectUrls = '', ksqlDbUrl = '', flinkUrl = '', flinkWebUrl = '' } = plan.urls ?? {}
+  const urls: Partial<Record<StepName, string>> = {
+    connectCluster: connectUrls,
+    ksqlDb: ksqlDbUrl,
+    flink: flinkUrl,
+    flinkWeb: flinkWebUrl,
+  }
+  const stepNames = [...STEP_LABELS.keys()].filter((name) => urls[name]?.trim() !== '')
   const lastFinishedIndex = Math.max(-1, ...steps.map(({ step }) => stepNames.indexOf(step)))
   const runningStep = stepNames.find(
     (name, index) => index > lastFinishedIndex && skipReason(name, plan) === null,

@@ -67,7 +67,7 @@ export function TestResult({ test, settings, onUseAddress }: TestResultProps) {
     protocol,
     isRunning,
     hasRegistry: settings.schemaRegistry !== null,
-    hasConnect: Boolean(settings.security.connectUrls?.trim()),
+    urls: settings.security,
   })
   return (
     <section className="test-result" aria-label="Connection test">

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
+import { EngineFields } from './engine-fields.tsx'
 import { SecretField, type SecurityFieldsProps } from './secret-field.tsx'
 
 /**
@@ -54,6 +55,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
           <SecretField {...props} name="connectPassword" label="Connect password or token" />
         </div>
       )}
+      <EngineFields {...props} />
       {isExpanded || hasProxyOrOverrides ? (
         <>
           <div className="form-columns">

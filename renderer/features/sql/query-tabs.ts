@@ -1,5 +1,6 @@
 /** Page routes and tab state for the SQL editor. */
 import { z } from 'zod'
+import { RemoteEngine } from '#contract/ksql'
 import { SqlScope } from '#contract/sql'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { readStored, writeStored } from '../../lib/local-store.ts'
@@ -16,12 +17,22 @@ export const sqlRoute: PageRoute = { name: 'sql', path: '/c/$connectionId/sql' }
 /** The route parameter is the name of a saved query, or an id such as `~2` for an unsaved query. */
 export const queryRoute: PageRoute = { name: 'sqlQuery', path: '/c/$connectionId/sql/$name' }
 
+/** A saved query is a plain file, so its words show that it is for Flink. */
+export const FLINK_WORDS = /'connector'\s*=/i
+
 const Engine = z.enum(['snapshot', 'streaming'])
 export type Engine = z.infer<typeof Engine>
 
 const QueryState = z.object({
   /** Null until the user chooses an engine. */
   engine: Engine.nullable().default(null),
+  /** Where streaming statements run. Null until the user chooses. */
+  server: z
+    .enum(['builtIn', ...RemoteEngine.options])
+    .nullable()
+    .default(null),
+  /** True if the tab has yet to run its draft. */
+  runsAtOnce: z.boolean().default(false),
   /** Where streaming queries start. */
   startAt: z.enum(['earliest', 'latest']).default('earliest'),
   /** A topic whose CREATE STREAM statement the tab has yet to write. */

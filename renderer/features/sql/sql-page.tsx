@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { sqlQueries } from './queries.ts'
-import { initializeTabState, useQueryState } from './query-tabs.ts'
+import { FLINK_WORDS, initializeTabState, useQueryState } from './query-tabs.ts'
 import { SnapshotTab } from './snapshot-tab.tsx'
 import { StreamingTab } from './streaming/streaming-tab.tsx'
 
@@ -17,7 +17,9 @@ export function SqlPage() {
   useLayoutEffect(() => initializeTabState(path, name), [path, name])
   const savedText = useQuery(sqlQueries.saved(useClient())).data?.find((query) => query.name === name)?.text
   const state = useQueryState()
-  const engine = state.engine ?? (STREAMING_WORDS.test(savedText ?? '') ? 'streaming' : 'snapshot')
+  const engine =
+    state.engine ??
+    ([STREAMING_WORDS, FLINK_WORDS].some((words) => words.test(savedText ?? '')) ? 'streaming' : 'snapshot')
   const Tab = engine === 'streaming' ? StreamingTab : SnapshotTab
   return (
     <Tab

@@ -4,8 +4,10 @@ import { HttpError } from '../../../http/http-error.ts'
 import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRequest } from '../../../http/http-request.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
+import { FlinkTarget } from '../flink/flink-target.ts'
+import { translateScript } from '../flink/translate-script.ts'
 import type { Span } from '../language/ast.ts'
-import { tokenize } from '../language/tokens.ts'
+import { labelOf } from '../language/statement-label.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { formatType } from '../types/sql-type.ts'
 import { answerStatement, findTransientQuery } from './answer-statement.ts'
@@ -18,7 +20,6 @@ import { checkStep, createSession, isChange, readScript, type ScriptStep } from 
 
 /** A person who has just inserted a row expects it in the next pull query. */
 const CATCH_UP_MS = 5_000
-const MAX_LABEL_WORDS = 9
 
 const Script = z.object({
   text: z.string(),
@@ -50,6 +51,18 @@ export function editorRoutes(server: KsqlServer): HttpRoute[] {
       return { text: await inferStream(server, topic, request.signal) }
     }),
     post('check', async (request) => check(server, await readBody(request, Script))),
+    post('flink', async (request) => {
+      const { target, ...script } = await readBody(request, Script.extend({ target: FlinkTarget }))
+      return translateScript(server, { steps: stepsOf(script), target, signal: request.signal }).catch(
+        (error: unknown) => ({
+          sql: null,
+          problems: [toProblem(server, error, script)],
+          warnings: [],
+          differences: [],
+          topics: [],
+        }),
+      )
+    }),
     {
       method: 'POST',
       path: '/loupe/run',
@@ -106,7 +119,7 @@ async function check(server: KsqlServer, script: Script) {
       steps.push({
         ...span,
         deletesTopic,
-        label: labelOf(step),
+        label: labelOf(step.text),
         isChange: isChange(statement, server.parts.options.isReadOnly === true),
       })
     }
@@ -132,19 +145,6 @@ async function* run(server: KsqlServer, script: Script, signal: AbortSignal): As
   } catch (error) {
     yield { type: 'problem', ...toProblem(server, error, span) }
   }
-}
-
-/** The words before the first value or list, which could contain a password. */
-function labelOf({ text }: ScriptStep): string {
-  const tokens = tokenize(text)
-  const end = tokens.findIndex(
-    ({ kind, text: word }) =>
-      !['word', 'quotedName'].includes(kind) || ['WITH', 'AS', 'VALUES'].includes(word),
-  )
-  return tokens
-    .slice(0, Math.min(end, MAX_LABEL_WORDS))
-    .map((token) => token.text)
-    .join(' ')
 }
 
 function toProblem({ parts }: KsqlServer, error: unknown, statementSpan: Span) {

@@ -11,6 +11,8 @@ import { NameTree, type TreeRow } from '../name-tree.tsx'
 import { quoteName } from './streaming-completion.ts'
 
 interface SourcesTreeProps {
+  /** What a topic becomes: a stream, or a table of Flink. */
+  readonly declares: 'stream' | 'table'
   readonly sources: readonly KsqlSource[]
   readonly onInsert: (text: string) => void
   readonly onQuery: (text: string) => void
@@ -19,6 +21,7 @@ interface SourcesTreeProps {
 
 /** Lists the streams and tables with their columns, and the topics that have neither. */
 export const SourcesTree = memo(function SourcesTree({
+  declares,
   sources,
   onInsert,
   onQuery,
@@ -81,9 +84,13 @@ export const SourcesTree = memo(function SourcesTree({
         label: name,
         topic: name,
         kind: 'link',
-        hint: `Create a stream from ${name}`,
+        hint: `Create a ${declares} from ${name}`,
         getActions: () => [
-          { id: 'create', label: 'Create a stream from this topic', onSelect: () => onCreateStream(name) },
+          {
+            id: 'create',
+            label: `Create a ${declares} from this topic`,
+            onSelect: () => onCreateStream(name),
+          },
         ],
       }),
     )
@@ -103,7 +110,7 @@ export const SourcesTree = memo(function SourcesTree({
         rows={[
           ...section('Streams', sourceRows('STREAM')),
           ...section('Tables', sourceRows('TABLE')),
-          ...section('Topics without a stream', topicRows),
+          ...section(declares === 'stream' ? 'Topics without a stream' : 'Topics', topicRows),
         ]}
         onToggle={(name) =>
           setOpenNames(

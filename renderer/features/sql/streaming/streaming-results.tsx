@@ -35,7 +35,14 @@ export const StreamingResults = memo(function StreamingResults({ run }: { readon
   )
 })
 
-function Rows({ run, latest }: { readonly run: StreamingRun; readonly latest: ResultView }) {
+interface RowsProps {
+  readonly run: StreamingRun
+  readonly latest: ResultView
+  /** What to say while a remote engine, which reports no progress, has sent no row. */
+  readonly waitingText?: string
+}
+
+export function Rows({ run, latest, waitingText }: RowsProps) {
   const [selectedView, setView] = usePageState('streamingView', 'Table', asText)
   const [held, setHeld] = useState<ResultView | null>(null)
   const isHeld = held?.columns === latest.columns
@@ -71,7 +78,8 @@ function Rows({ run, latest }: { readonly run: StreamingRun; readonly latest: Re
           title={readCount === 0 ? 'Waiting for records' : `No result from ${plural(readCount, 'record')}`}
         >
           {readCount === 0
-            ? 'The query has read nothing yet. To include the records that exist, start from the beginning.'
+            ? (waitingText ??
+              'The query has read nothing yet. To include the records that exist, start from the beginning.')
             : 'A filter or a join has passed nothing on, or a window with EMIT FINAL waits for a later record to close it.'}
         </EmptyState>
       ) : (

@@ -1,9 +1,8 @@
 import { useCallbackRef, useDebouncedValue } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { CircleAlert } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { splitStatements } from '#broker/ecosystem/ksql/language/tokens'
-import type { KsqlSource } from '#contract/ksql'
+import type { KsqlSource, RemoteEngine } from '#contract/ksql'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
@@ -12,28 +11,35 @@ import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorHandle, TextRange } from '../../../ui/code-editor/code-editor-props.ts'
 import { EmptyState } from '../../../ui/empty-state.tsx'
-import { Segmented } from '../../../ui/segmented.tsx'
 import { ExampleList, useHasDemoShop } from '../examples.tsx'
 import { QueryLayout, type QueryTabProps, VALIDATION_DELAY_MS } from '../query-layout.tsx'
-import { changeQueryState, readQueryState, useQueryState } from '../query-tabs.ts'
+import { changeQueryState, FLINK_WORDS, readQueryState, useQueryState } from '../query-tabs.ts'
+import { RemoteResults } from './remote-results.tsx'
+import { RunOnFlinkDialog } from './run-on-flink-dialog.tsx'
 import { SourcesTree } from './sources-tree.tsx'
 import { describeStreamingWord, suggestStreaming } from './streaming-completion.ts'
 import { STREAMING_EXAMPLES } from './streaming-examples.ts'
 import { StreamingResults } from './streaming-results.tsx'
+import { StreamingStrip } from './streaming-strip.tsx'
 import { useStreamingRun } from './use-streaming-run.ts'
 
 const NO_SOURCES: readonly KsqlSource[] = []
-const STARTS = [
-  { value: 'earliest', label: 'From the beginning' },
-  { value: 'latest', label: 'Only new records' },
-] as const
 
-/** A query tab on the streaming engine. */
+/** A query tab on a streaming engine. Choosing another engine ends the query that runs. */
 export function StreamingTab(props: QueryTabProps) {
+  const server = useQueryState().server ?? (FLINK_WORDS.test(props.savedText ?? '') ? 'flink' : 'builtIn')
+  return <StreamingEditor {...props} server={server === 'builtIn' ? undefined : server} />
+}
+
+function StreamingEditor({
+  server,
+  ...props
+}: QueryTabProps & { readonly server: RemoteEngine | undefined }) {
   const { path, text, savedText } = props
   const client = useClient()
   const connectionId = useConnectionId()
-  const { startAt, topicToDeclare } = useQueryState()
+  const { startAt, topicToDeclare, runsAtOnce } = useQueryState()
+  const [flinkRange, setFlinkRange] = useState<TextRange>()
   const editor = useRef<CodeEditorHandle>(null)
   const [selection, setSelection] = useState<TextRange>({ start: 0, end: 0 })
   const latestSelection = useRef(selection) // a shortcut can fire before React has rendered the last edit
@@ -41,17 +47,19 @@ export function StreamingTab(props: QueryTabProps) {
   useEffect(() => {
     if (appended !== null) editor.current?.goTo(appended.offset)
   }, [appended])
-  const catalog = useQuery(contractQuery(client, 'ksql.catalog', { connectionId }))
+  const catalog = useQuery(contractQuery(client, 'ksql.catalog', { connectionId, ...(server && { server }) }))
   const sources = catalog.data?.sources ?? NO_SOURCES
-  const functions = useQuery(contractQuery(client, 'ksql.functions', { connectionId })).data ?? []
-  const { run, start, stop } = useStreamingRun()
+  const functions =
+    useQuery({ ...contractQuery(client, 'ksql.functions', { connectionId }), enabled: server === undefined })
+      .data ?? []
+  const { run, start, stop } = useStreamingRun(server)
   const range = findRange(text, selection)
-  const checkedProblem = useCheckedProblem(text, range)
+  const checkedProblem = useCheckedProblem(text, server === undefined ? range : undefined)
 
   const readText = () => readQueryState(path).draft ?? savedText ?? ''
   const runRange = (rangeOf: (text: string) => TextRange | undefined) => {
     const selected = rangeOf(readText())
-    if (selected !== undefined) start({ connectionId, text: readText(), startAt, ...selected })
+    if (selected !== undefined) start({ connectionId, server, text: readText(), startAt, ...selected })
   }
   /** Returns the offset of the added text. */
   const append = (script: string) => {
@@ -67,7 +75,7 @@ export function StreamingTab(props: QueryTabProps) {
     runRange(({ length }) => ({ start: offset, end: length }))
   })
   const inference = useMutation({
-    mutationFn: (topic: string) => client.ksql.infer({ connectionId, topic }),
+    mutationFn: (topic: string) => client.ksql.infer({ connectionId, server, topic }),
     onSuccess: (statement) => append(statement.text),
   })
   const { mutate: declareTopic } = inference
@@ -76,6 +84,16 @@ export function StreamingTab(props: QueryTabProps) {
     changeQueryState(path, { topicToDeclare: null })
     declareTopic(topicToDeclare)
   }, [path, topicToDeclare, declareTopic])
+  const onRunAll = useCallbackRef(() => runRange(({ length }) => ({ start: 0, end: length })))
+  useEffect(() => {
+    if (!runsAtOnce) return
+    // After a timer, because React may unmount a new component once, which would stop the run.
+    const timer = setTimeout(() => {
+      changeQueryState(path, { runsAtOnce: false })
+      onRunAll()
+    })
+    return () => clearTimeout(timer)
+  }, [path, runsAtOnce, onRunAll])
   const onInsert = useCallbackRef((insertedText: string) => editor.current?.insert(insertedText))
   const onRun = () => runRange((latestText) => findRange(latestText, latestSelection.current))
 
@@ -92,17 +110,31 @@ export function StreamingTab(props: QueryTabProps) {
       {...props}
       hasSelection={selection.end > selection.start}
       onRun={onRun}
-      onRunAll={() => runRange(({ length }) => ({ start: 0, end: length }))}
+      onRunAll={onRunAll}
       side={
-        <SourcesTree sources={sources} onInsert={onInsert} onQuery={onQuery} onCreateStream={declareTopic} />
+        <SourcesTree
+          declares={server === 'flink' ? 'table' : 'stream'}
+          sources={sources}
+          onInsert={onInsert}
+          onQuery={onQuery}
+          onCreateStream={declareTopic}
+        />
       }
-      results={run === null ? <Introduction onQuery={onQuery} /> : <StreamingResults run={run} />}
+      results={
+        server !== undefined ? (
+          <RemoteResults server={server} run={run} />
+        ) : run === null ? (
+          <Introduction onQuery={onQuery} />
+        ) : (
+          <StreamingResults run={run} />
+        )
+      }
     >
       <CodeEditor
         ref={editor}
         label="SQL query"
         language="sql"
-        placeholder="Write ksqlDB's SQL here, or choose a topic on the left"
+        placeholder={`Write ${server === 'flink' ? 'Flink' : "ksqlDB's"} SQL here, or choose a topic on the left`}
         value={text}
         onChange={(next) => {
           changeQueryState(path, { draft: next === savedText ? null : next })
@@ -115,29 +147,29 @@ export function StreamingTab(props: QueryTabProps) {
         onSubmit={onRun}
         activeRange={range}
         problems={problem !== null && problem.end > problem.start ? [problem] : []}
-        suggest={(line, caret) => suggestStreaming(vocabulary, line, caret)}
-        describe={(word) => describeStreamingWord(vocabulary, word)}
+        suggest={(line, caret) => (server === 'flink' ? null : suggestStreaming(vocabulary, line, caret))}
+        describe={(word) => (server === 'flink' ? [] : describeStreamingWord(vocabulary, word))}
       />
-      <div className="sql-strip">
-        {message === null ? (
-          <span className="secondary sql-grow">
-            A SELECT with EMIT CHANGES runs until you stop it. CREATE … AS SELECT keeps running, and is listed
-            under Streams.
-          </span>
-        ) : (
-          <p className="sql-problem" role="alert">
-            <CircleAlert size={14} />
-            {message}
-          </p>
+      <StreamingStrip path={path} server={server} message={message}>
+        {server === undefined && (
+          <Button
+            disabledReason={range === undefined ? 'Write a query first.' : null}
+            onClick={() => setFlinkRange(range)}
+          >
+            Run on Flink…
+          </Button>
         )}
-        <Segmented
-          label="Where queries start"
-          value={startAt}
-          options={STARTS}
-          onChange={(next) => changeQueryState(path, { startAt: next })}
-        />
         {run?.state === 'running' && <Button onClick={stop}>Stop</Button>}
-      </div>
+      </StreamingStrip>
+      {flinkRange !== undefined && (
+        <RunOnFlinkDialog
+          connectionId={connectionId}
+          sql={text}
+          range={flinkRange}
+          startAt={startAt}
+          onClose={() => setFlinkRange(undefined)}
+        />
+      )}
     </QueryLayout>
   )
 }

@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import type { AppClient } from '#contract'
-import type { KsqlEvent, KsqlProblem, KsqlStep } from '#contract/ksql'
+import type { KsqlEvent, KsqlProblem, KsqlStep, RemoteEngine } from '#contract/ksql'
 import { joinChanges } from '#contract/logic/ksql-steps'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { connectionKey } from '../../../bridge/contract-requests.ts'
@@ -11,6 +11,7 @@ import { useConnection, useConnectionId } from '../../../domain/connection/conne
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { LiveResult, type ResultView } from './live-result.ts'
+import { ENGINE_LABELS } from './remote-engines.ts'
 
 /** A fast query sends many batches per second. Rendering each would only make the rows unreadable. */
 const RENDER_INTERVAL_MS = 250
@@ -30,7 +31,8 @@ export interface StreamingRun {
   readonly text: string
 }
 
-export function useStreamingRun() {
+/** A change of `server` ends the run, and forgets it. */
+export function useStreamingRun(server: RemoteEngine | undefined) {
   const client = useClient()
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
@@ -38,7 +40,14 @@ export function useStreamingRun() {
   const { confirm, readOnlyReason } = useGuardedAction()
   const [run, setRun] = useState<StreamingRun | null>(null)
   const current = useRef<AbortController | null>(null)
-  useEffect(() => () => current.current?.abort(), [])
+  useEffect(
+    () => () => {
+      current.current?.abort()
+      current.current = null
+      setRun(null)
+    },
+    [server],
+  )
 
   const start = async (script: Script) => {
     current.current?.abort()
@@ -55,7 +64,7 @@ export function useStreamingRun() {
       const changes = steps.filter(({ isChange }) => isChange)
       if (changes[0] !== undefined && readOnlyReason !== null)
         return { ...changes[0], message: readOnlyReason }
-      const consent = changes.length === 0 ? {} : await confirm(describeChanges(changes, name))
+      const consent = changes.length === 0 ? {} : await confirm(describeChanges(changes, name, server))
       if (consent === null) controller.abort()
       for (const { start, end, isChange } of joinChanges(steps)) {
         signal.throwIfAborted()
@@ -88,11 +97,15 @@ export function useStreamingRun() {
   return { run, start: (script: Script) => void start(script), stop: () => current.current?.abort() }
 }
 
-function describeChanges(changes: readonly KsqlStep[], connectionName: string): ChangeRequest {
+function describeChanges(
+  changes: readonly KsqlStep[],
+  connectionName: string,
+  server: RemoteEngine | undefined,
+): ChangeRequest {
   const isDestructive = changes.some(({ deletesTopic }) => deletesTopic)
   const labels = changes.slice(0, MAX_LISTED_CHANGES).map(({ label }) => label)
   return {
-    title: `Run ${plural(changes.length, 'change')} on ${connectionName}`,
+    title: `Run ${plural(changes.length, 'change')} on ${connectionName}${server === undefined ? '' : `, with ${ENGINE_LABELS[server]}`}`,
     description: `${labels.join('; ')}${changes.length > labels.length ? '; …' : '.'}${isDestructive ? ' This deletes a topic with its records. There is no undo.' : ''}`,
     confirmLabel: 'Run',
     objectName: connectionName,

@@ -1,0 +1,31 @@
+/** Turns a JSON value of a remote engine into the text of a cell, in the form that the built-in engine uses. */
+import type { JsonNode } from '#broker/serde/json-node'
+
+/** More than any DECIMAL of either engine has. */
+const MAX_DIGITS = 1_000
+
+/** `source` is the text that `node` was parsed from. */
+export function toCell(node: JsonNode | undefined, type: string, source: string): string | null {
+  if (node === undefined || node.kind === 'null') return null
+  if (node.kind === 'string') return type === 'TIMESTAMP' ? formatTimestamp(node.value) : node.value
+  const text = source.slice(node.start, node.end)
+  if (node.kind !== 'number') return text
+  const scale = /^DECIMAL\(\d+, ?(\d+)\)/.exec(type)?.[1]
+  if (scale !== undefined) return formatDecimal(text, Number(scale))
+  return type === 'DOUBLE' ? String(Number(text)) : text
+}
+
+function formatTimestamp(text: string): string {
+  const [, date, time, fraction = ''] = /^(.+)T(\d\d:\d\d:\d\d)(?:\.(\d+))?Z?$/.exec(text) ?? []
+  return date === undefined ? text : `${date} ${time}.${fraction.padEnd(3, '0')}`
+}
+
+/** Flink sends 100.00 as `1E+2`. */
+function formatDecimal(text: string, scale: number): string {
+  const [, sign, whole = '', fraction = '', exponent = '0'] =
+    /^(-?)(\d+)(?:\.(\d+))?(?:e(.+))?$/i.exec(text) ?? []
+  const zeroCount = scale - fraction.length + Number(exponent)
+  if (zeroCount < 0 || zeroCount + scale > MAX_DIGITS) return text
+  const digits = (whole + fraction + '0'.repeat(zeroCount)).replace(/^0+/, '').padStart(scale + 1, '0')
+  return scale === 0 ? sign + digits : `${sign}${digits.slice(0, -scale)}.${digits.slice(-scale)}`
+}

@@ -1,0 +1,162 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { AppError } from '#contract/errors'
+import type { EngineJob, RemoteEngine } from '#contract/ksql'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { Timestamp } from '../../../domain/values/values.tsx'
+import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import type { Column } from '../../../ui/data-table/columns.ts'
+import { DataTable } from '../../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { ENGINE_LABELS } from './remote-engines.ts'
+import './engines.css'
+
+const POLL_INTERVAL_MS = 3_000
+
+const TONES: Readonly<Record<string, StateDotProps['tone']>> = {
+  RUNNING: 'good',
+  FINISHED: 'unknown',
+  CANCELED: 'unknown',
+  PAUSED: 'unknown',
+  FAILED: 'bad',
+  FAILING: 'bad',
+  RESTARTING: 'bad',
+  ERROR: 'bad',
+}
+
+const labelOf = ({ state }: EngineJob) => state.charAt(0) + state.slice(1).toLowerCase()
+const mono = (text: string) => (
+  <span className="mono truncate" title={text}>
+    {text}
+  </span>
+)
+
+const COLUMNS: readonly Column<EngineJob>[] = [
+  {
+    id: 'id',
+    header: 'Job',
+    width: 280,
+    isAlwaysVisible: true,
+    cell: ({ id }) => mono(id),
+    sortBy: ({ id }) => id,
+  },
+  {
+    id: 'state',
+    header: 'State',
+    width: 120,
+    cell: (job) => <StateDot tone={TONES[job.state] ?? 'busy'} label={labelOf(job)} />,
+    sortBy: labelOf,
+  },
+  { id: 'name', header: 'Name', width: 300, cell: ({ name }) => mono(name), sortBy: ({ name }) => name },
+]
+const START_COLUMN: Column<EngineJob> = {
+  id: 'start',
+  header: 'Started',
+  width: 120,
+  cell: ({ startedAtMs }) => <Timestamp ms={startedAtMs} form="ago" />,
+  sortBy: ({ startedAtMs }) => startedAtMs,
+}
+
+/** Lists the jobs of Flink or the queries of ksqlDB, says why one has failed, and stops them. It fills its parent. */
+export function EngineJobs({ server }: { readonly server: RemoteEngine }) {
+  const client = useClient()
+  const { id: connectionId, name: objectName } = useConnection()
+  const { confirm, readOnlyReason } = useGuardedAction()
+  const [activeId, setActiveId] = useState<string | null>(null)
+  const jobs = useQuery({
+    ...contractQuery(client, 'ksql.jobs', { connectionId, server }),
+    refetchInterval: POLL_INTERVAL_MS,
+    retry: false,
+  })
+  const stop = useMutation({
+    mutationFn: async (text: string) => {
+      const description = `${ENGINE_LABELS[server]} ends the job and discards its state. The records that it has written stay.`
+      const consent = await confirm({
+        title: text,
+        description,
+        confirmLabel: 'Stop',
+        objectName,
+        alwaysNeedsConfirmation: true,
+      })
+      if (consent === null) return
+      const { problem } = await client.ksql.execute({
+        connectionId,
+        server,
+        text,
+        start: 0,
+        end: text.length,
+        startAt: 'earliest',
+        ...consent,
+      })
+      if (problem !== null) throw new AppError('invalid-input', problem.message)
+    },
+    onSettled: () => jobs.refetch(),
+  })
+  const what = `Jobs of ${ENGINE_LABELS[server]}`
+  if (jobs.data === undefined && jobs.isError)
+    return <LoadFailure what={what} error={jobs.error} onRetry={() => void jobs.refetch()} />
+  const rows = jobs.data ?? []
+  const stopColumn: Column<EngineJob> = {
+    id: 'stop',
+    header: 'Action',
+    width: 90,
+    cell: ({ stopStatement }) =>
+      stopStatement !== null && (
+        <Button
+          isSmall
+          variant="quiet"
+          disabledReason={readOnlyReason}
+          onClick={() => stop.mutate(stopStatement)}
+        >
+          Stop…
+        </Button>
+      ),
+  }
+  const notice = stop.error ?? jobs.error
+  const failed =
+    rows.find(({ id, problem }) => problem !== null && id === activeId) ??
+    rows.find(({ problem }) => problem !== null)
+  return (
+    <section className="engine-jobs sql-column" aria-label={what}>
+      {notice && (
+        <p className="notice-strip streaming-errors" role="alert">
+          {errorMessage(notice)}
+        </p>
+      )}
+      <DataTable
+        label={what}
+        storageKey={`jobs-${server}`}
+        isLoading={jobs.isPending}
+        rows={rows}
+        rowKey={({ id }) => id}
+        columns={[...COLUMNS, ...(server === 'flink' ? [START_COLUMN] : []), stopColumn]}
+        rowTone={({ state }) => (TONES[state] === 'bad' ? 'bad' : undefined)}
+        rowMenu={({ stopStatement }) => [
+          {
+            id: 'stop',
+            label: 'Stop…',
+            disabledReason: stopStatement === null ? 'The job has ended.' : readOnlyReason,
+            onSelect: () => stop.mutate(stopStatement ?? ''),
+          },
+        ]}
+        onActiveChange={(job) => setActiveId(job?.id ?? null)}
+        empty={
+          <EmptyState title={`No jobs on ${ENGINE_LABELS[server]}`}>
+            {server === 'flink' ? 'INSERT INTO' : 'CREATE … AS SELECT'} starts a job that keeps running
+            without Loupe.
+          </EmptyState>
+        }
+      />
+      {failed !== undefined && (
+        <p className="notice-strip streaming-errors" role="status">
+          The job {failed.id} has failed. {failed.problem}
+        </p>
+      )}
+    </section>
+  )
+}
