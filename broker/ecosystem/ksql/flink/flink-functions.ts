@@ -1,4 +1,4 @@
-/** The functions that have an equal in Flink SQL. `e2e/interop/flink/` compares each of them with a real Flink. */
+/** The functions that have an equal in Flink SQL. `e2e/interop/flink/query-cases.ts` compares them with a real Flink. */
 import type { Expression } from '../language/ast.ts'
 import type { SqlType } from '../types/sql-type.ts'
 import { fromDays, fromMillis, toDays, toMillis, writeType } from './flink-text.ts'

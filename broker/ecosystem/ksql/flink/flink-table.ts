@@ -169,21 +169,19 @@ export class FlinkTable {
     if (format === 'KAFKA' || isJsonText) return { format: 'raw' }
     if (!isSink && (format === 'JSON' || format === 'DELIMITED'))
       report.differences.add(
-        'Loupe skips and counts a record that it cannot read. Flink skips it silently, or reads the bad field as null.',
+        'Loupe skips and counts a record that it cannot read. On Flink, it fails the job. The option ignore-parse-errors would skip it, but also hides errors of the query.',
       )
     if (format === 'JSON')
       return {
         format: 'json',
-        [isSink ? 'json.encode.decimal-as-plain-number' : 'json.ignore-parse-errors']: 'true',
+        ...(isSink && { 'json.encode.decimal-as-plain-number': 'true' }),
       }
     if (format === 'DELIMITED')
       return {
         format: 'csv',
         'csv.field-delimiter': DELIMITERS[delimiter] ?? delimiter,
         'csv.null-literal': '',
-        ...(isSink
-          ? { 'csv.write-bigdecimal-in-scientific-notation': 'false' }
-          : { 'csv.ignore-parse-errors': 'true' }),
+        ...(isSink && { 'csv.write-bigdecimal-in-scientific-notation': 'false' }),
       }
     if (format !== 'AVRO')
       this.#refuse(`has the ${part} format ${format}, for which Flink has no format that needs only SQL`)

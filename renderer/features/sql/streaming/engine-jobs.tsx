@@ -40,7 +40,7 @@ const COLUMNS: readonly Column<EngineJob>[] = [
   {
     id: 'id',
     header: 'Job',
-    width: 280,
+    width: 260,
     isAlwaysVisible: true,
     cell: ({ id }) => mono(id),
     sortBy: ({ id }) => id,
@@ -52,7 +52,7 @@ const COLUMNS: readonly Column<EngineJob>[] = [
     cell: (job) => <StateDot tone={TONES[job.state] ?? 'busy'} label={labelOf(job)} />,
     sortBy: labelOf,
   },
-  { id: 'name', header: 'Name', width: 300, cell: ({ name }) => mono(name), sortBy: ({ name }) => name },
+  { id: 'name', header: 'Name', width: 200, cell: ({ name }) => mono(name), sortBy: ({ name }) => name },
 ]
 const START_COLUMN: Column<EngineJob> = {
   id: 'start',
