@@ -5,6 +5,7 @@ import type { Command } from './commands.ts'
 import { transformsProgram } from './connect/compare-transforms.ts'
 import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
 import { takeoverProgram } from './connect/takeover.ts'
+import { flinkProgram } from './flink/compare-flink.ts'
 import { javaPrograms } from './java-programs.ts'
 import { clusterTools } from './kafka-tools/cluster.ts'
 import { recordTools } from './kafka-tools/records.ts'
@@ -154,6 +155,7 @@ export const programs: readonly Program[] = [
   transformsProgram,
   compareStreamsProgram,
   streamsOnKafkaProgram,
+  flinkProgram,
   ...mixedGroupPrograms,
   apacheKafkaProgram,
   killedCopyProgram,

@@ -8,7 +8,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Command, CommandRunner } from './commands.ts'
 
-export type ToolchainName = 'java' | 'old-kafka' | 'debezium' | 'go' | 'python' | 'rust'
+export type ToolchainName = 'java' | 'old-kafka' | 'debezium' | 'flink' | 'go' | 'python' | 'rust'
 
 export interface Toolchain {
   /** The required commands, each with the argument that prints its version. */
@@ -58,6 +58,7 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   // Its jars need their own class path.
   'old-kafka': { ...mavenPackages('old-kafka'), build: () => Promise.resolve() },
   debezium: { ...mavenPackages('debezium'), build: () => Promise.resolve() },
+  flink: { ...mavenPackages('flink'), build: () => Promise.resolve() },
   go: {
     requiredCommands: [['go', 'version']],
     manifest: sourcePath('go', 'go.mod'),
@@ -196,6 +197,13 @@ export function oldKafkaCommand(mainClass: string, args: readonly string[]): Pic
     file: 'java',
     args: [...JVM_OPTIONS, '-cp', cachePath('old-kafka', 'jars', '*'), mainClass, ...args],
   }
+}
+
+/** Returns the command that runs a main class of Apache Flink. */
+export function flinkCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
+  const opens = ['util', 'lang'].map((name) => `--add-opens=java.base/java.${name}=ALL-UNNAMED`)
+  const options = [...JVM_OPTIONS, ...opens, '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn']
+  return { file: 'java', args: [...options, '-cp', cachePath('flink', 'jars', '*'), mainClass, ...args] }
 }
 
 /** Returns the path of a downloaded jar of the Java toolchain. */
