@@ -34,6 +34,13 @@ afterAll(async () => {
   loupe.remove()
 })
 
+it('shows and completes the flags of a subcommand whose name can be left out', async () => {
+  expect((await loupe.run(['ksql', '--help'])).stdout).toMatch(
+    /Options of run:\n {2}--file .*--yes.*\nExamples:/s,
+  )
+  expect((await loupe.run(['__complete', 'ksql', '=--fi'])).stdout).toBe('--file\n')
+})
+
 describe('without the app', () => {
   it('changes nothing in a dry run or without consent, and then creates the topic', async () => {
     expect(await runJson('topics create orders --partitions 2 --dry-run')).toMatchObject([

@@ -50,15 +50,18 @@ export async function complete(commands: readonly (Command | CommandGroup)[], wo
 }
 
 async function listCandidates(
-  node: { readonly commands: readonly (Command | CommandGroup)[] } | Command,
+  node:
+    | { readonly commands: readonly (Command | CommandGroup)[]; readonly defaultCommand?: Command }
+    | Command,
   words: readonly string[],
   prefix: string,
 ): Promise<readonly string[]> {
   if ('commands' in node) {
     const nameOf = ({ usage }: Command | CommandGroup) => usage.split(' ')[0] ?? ''
-    if (words.length === 0) return node.commands.map(nameOf)
+    if (words.length === 0 && !prefix.startsWith('-')) return node.commands.map(nameOf)
     const child = node.commands.find((command) => nameOf(command) === words[0])
-    return child === undefined ? [] : listCandidates(child, words.slice(1), prefix)
+    if (child !== undefined) return listCandidates(child, words.slice(1), prefix)
+    return node.defaultCommand === undefined ? [] : listCandidates(node.defaultCommand, words, prefix)
   }
   const previousWord = words.at(-1) ?? ''
   if (previousWord === '--connection' || previousWord === '-c') return listConnectionNames()

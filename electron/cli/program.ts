@@ -61,16 +61,27 @@ function addCommand(
   parent: Parser,
   command: Command | CommandGroup,
   { run, isDefault = false }: { readonly run: Run; readonly isDefault?: boolean },
-): void {
+): Parser {
   const parser = parent.command(command.usage, { isDefault }).description(command.summary)
   const examples =
     'commands' in command ? command.commands.flatMap((sub) => sub.examples.slice(0, 1)) : command.examples
-  parser.addHelpText('after', `\nExamples:\n${examples.map(formatExample).join('\n')}`)
   if ('commands' in command) {
-    for (const subcommand of command.commands)
-      addCommand(parser, subcommand, { run, isDefault: subcommand === command.defaultCommand })
-    return
-  }
+    for (const subcommand of command.commands) {
+      const isDefault = subcommand === command.defaultCommand
+      const subparser = addCommand(parser, subcommand, { run, isDefault })
+      if (isDefault) parser.addHelpText('after', () => formatOptions(subparser))
+    }
+  } else addAction(parser, command, run)
+  return parser.addHelpText('after', `\nExamples:\n${examples.map(formatExample).join('\n')}`)
+}
+
+/** The flags of a default subcommand work without its name, so the help of its group lists them. */
+function formatOptions(parser: Parser): string {
+  const options = /^Options:\n(.+\n)+/m.exec(parser.helpInformation())?.[0] ?? ''
+  return `\n${options.replace('Options', `Options of ${parser.name()}`).trimEnd()}`
+}
+
+function addAction(parser: Parser, command: Command, run: Run): void {
   const textsByName = new Map<string, string[]>()
   for (const [name, { short, placeholder, description }] of Object.entries(command.flags)) {
     const names = `${short === undefined ? '' : `-${short}, `}--${name}`
