@@ -4,7 +4,7 @@ import { defaultDataDirectory } from '../platform/data-directory.ts'
 import { openBackend } from './backend.ts'
 import type { BackendCall, BackendUse, Call, ChangeCall, ClusterCall } from './call.ts'
 import { CHANGE_FLAGS, CONNECTION_FLAGS, DATA_DIRECTORY_FLAGS, type Flags, FORMAT_FLAGS } from './flags.ts'
-import { selectConnection } from './select-connection.ts'
+import { addStartHint, selectConnection } from './select-connection.ts'
 
 interface Description {
   /** The name and the arguments, for example `describe <topic>`. */
@@ -73,7 +73,11 @@ export function clusterCommand<F extends Flags>(
     run: async (call) => {
       // The cast is safe, because the flags of this command include `CONNECTION_FLAGS`.
       const connection = await selectConnection(call as BackendCall<typeof CONNECTION_FLAGS>)
-      return definition.run({ ...call, connection, connectionId: connection.id })
+      try {
+        return await definition.run({ ...call, connection, connectionId: connection.id })
+      } catch (error) {
+        throw addStartHint(error, { ...call, connectionId: connection.id })
+      }
     },
   })
 }

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
+import { AppError } from '#contract/errors'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { Backend } from './call.ts'
-import { findConnection } from './select-connection.ts'
+import { addStartHint, findConnection } from './select-connection.ts'
 
 // A stub, because a test does not own the default port. Without `isLocal`, `attach` applies the saved protection.
 it.each([
@@ -21,3 +22,19 @@ it.each([
     expect(await findConnection(backend, LOCAL_CONNECTION_ID)).toMatchObject({ isLocal })
   },
 )
+
+it('says how to start a server that does not answer, unless it belongs to another cluster', () => {
+  const error = new AppError('not-connected', 'No answer')
+  const call = {
+    flags: {},
+    backend: { isApp: false, localAddress: null },
+    connectionId: `${LOCAL_CONNECTION_ID}#1`,
+  }
+  expect(String(addStartHint(error, call))).toContain('No answer. Open the app or run `loupe cluster`')
+  const remoteCall = { ...call, connectionId: 'production' }
+  expect(addStartHint(error, remoteCall)).toBe(error)
+  const flags = { 'ksql-url': 'http://127.0.0.1:8088' }
+  expect(String(addStartHint(error, { ...remoteCall, flags }))).toContain('`loupe ksql serve')
+  const otherError = new AppError('not-found', 'No topic.')
+  expect(addStartHint(otherError, call)).toBe(otherError)
+})

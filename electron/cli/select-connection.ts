@@ -63,6 +63,31 @@ export async function selectConnection(
   return connection
 }
 
+/** Adds how to start a server to the error of one that does not answer. Returns any other error as it is. */
+export function addStartHint(
+  error: unknown,
+  call: {
+    readonly flags: object
+    readonly backend: Pick<Backend, 'isApp' | 'localAddress'>
+    readonly connectionId: string
+  },
+): unknown {
+  if (!(error instanceof AppError) || error.code !== 'not-connected') return error
+  const withHint = (hint: string) =>
+    new AppError(error.code, `${error.message.replace(/\.?$/, '.')} ${hint}`, { cause: error })
+  if (Reflect.get(call.flags, 'ksql-url') !== undefined)
+    return withHint('Start it with `loupe ksql serve --bootstrap HOST:PORT`, or leave out --ksql-url.')
+  const isDefaultAddress =
+    call.connectionId.startsWith(`${LOCAL_CONNECTION_ID}#`) &&
+    !call.backend.isApp &&
+    call.backend.localAddress === null
+  return isDefaultAddress
+    ? withHint(
+        'Open the app or run `loupe cluster` first. For another cluster, pass --bootstrap or --connection.',
+      )
+    : error
+}
+
 /** Finds a saved connection by name or id. The local cluster is reachable even if `loupe cluster` runs it. */
 export async function findConnection(backend: Backend, name: string): Promise<ConnectionProfile> {
   const profile = await findSavedConnection(backend, name)
