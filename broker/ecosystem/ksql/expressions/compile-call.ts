@@ -11,6 +11,7 @@ import {
   spreadParameters,
 } from '../functions/signature.ts'
 import type { Expression, FunctionCall, Lambda } from '../language/ast.ts'
+import { hintAtFunction } from '../language/dialect-hints.ts'
 import { suggestName } from '../language/suggest-name.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import {
@@ -50,7 +51,10 @@ export function findFunction(
 ): SqlFunction {
   const found = functions.get(name.toUpperCase())
   if (found === undefined)
-    throw new KsqlError(`The function ${name} is unknown.${suggestName(name, functions.keys())}`, span)
+    throw new KsqlError(
+      `The function ${name} is unknown.${hintAtFunction(name) || suggestName(name, functions.keys())}`,
+      span,
+    )
   return found
 }
 

@@ -40,6 +40,8 @@ describe('expressions', () => {
   it.each([
     ["1 + (2 < 'a')", "2 < 'a'", 'cannot be compared'],
     ["1 + UCAZE('a')", "UCAZE('a')", 'Did you mean UCASE?'],
+    ["1 + UPPER('a')", "UPPER('a')", 'Use UCASE.'],
+    ['CAST(1 AS TEXT)', 'TEXT', 'Use STRING.'],
     ['LEN(1)', 'LEN(1)', 'does not accept (INTEGER)'],
     ['ARRAY[1, TRUE]', 'TRUE', 'does not go together'],
     ["FILTER(ARRAY[1], x => 'no')", "'no'", 'must return BOOLEAN'],

@@ -1,4 +1,5 @@
 import type { TypeNode } from '../language/ast.ts'
+import { hintAtType } from '../language/dialect-hints.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { arrayOf, decimalOf, mapOf, type SqlType, structOf } from '../types/sql-type.ts'
 
@@ -32,7 +33,10 @@ export function resolveType(node: TypeNode, findCustomType?: (name: string) => S
     case 'custom': {
       const type = findCustomType?.(node.name)
       if (type === undefined)
-        throw new KsqlError(`The type ${node.name} is unknown. SHOW TYPES lists the custom types.`, node.span)
+        throw new KsqlError(
+          `The type ${node.name} is unknown.${hintAtType(node.name) || ' SHOW TYPES lists the custom types.'}`,
+          node.span,
+        )
       return type
     }
   }

@@ -2,6 +2,7 @@
 import { positionAt } from '../../../serde/json-node.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import type { Name, Span } from './ast.ts'
+import { hintAtSyntax } from './dialect-hints.ts'
 import type { Token } from './tokens.ts'
 
 /** An error in the text of a statement. Line and column start at 1. */
@@ -58,8 +59,8 @@ export class TokenReader {
   }
 
   peek(ahead = 0): Token {
-    // The index is clamped to the end token, which always exists.
-    return this.#tokens[Math.min(this.#index + ahead, this.#tokens.length - 1)] as Token
+    // The index is clamped to the tokens, and the end token always exists.
+    return this.#tokens[Math.max(0, Math.min(this.#index + ahead, this.#tokens.length - 1))] as Token
   }
 
   next(): Token {
@@ -152,7 +153,8 @@ export class TokenReader {
     const choices =
       expected.length > 1 ? `${expected.slice(0, -1).join(', ')} or ${expected.at(-1)}` : expected.join('')
     const found = kind === 'end' ? 'the end of the statement' : raw.slice(0, MAX_QUOTED_LENGTH)
-    return new SqlSyntaxError(`Expected ${choices}, but found ${found}.${hint}`, place)
+    const advice = hintAtSyntax((ahead) => this.peek(ahead)) || hint
+    return new SqlSyntaxError(`Expected ${choices}, but found ${found}.${advice}`, place)
   }
 
   error(problem: string, span: Span): SqlSyntaxError {
