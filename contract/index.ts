@@ -9,6 +9,7 @@ import { connect } from './connect.ts'
 import { connections } from './connections.ts'
 import { copy } from './copy.ts'
 import type { Client, Implements } from './define.ts'
+import { flow } from './flow.ts'
 import { groups } from './groups.ts'
 import { history } from './history.ts'
 import { jobs } from './jobs.ts'
@@ -42,6 +43,7 @@ export const contract = {
   offsets,
   recovery,
   history,
+  flow,
   metrics,
   transactions,
   schemas,

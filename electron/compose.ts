@@ -7,6 +7,7 @@ import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
+import { splitConnectUrls } from '#contract/connections'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { toConnectOptions } from './connect-flags.ts'
@@ -24,9 +25,12 @@ import { createChangesService } from './services/changes/changes-service.ts'
 import { createConnectService } from './services/connect/connect-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
+import { createFlowService } from './services/flow/flow-service.ts'
+import { KsqlUse } from './services/flow/ksql-use.ts'
 import { createGroupsService } from './services/groups/groups-service.ts'
-import { createHistoryService } from './services/history/history-service.ts'
+import { createHistoryService, type HistoryDependencies } from './services/history/history-service.ts'
 import { HistoryStore } from './services/history/history-store.ts'
+import { createTrafficReader } from './services/history/read-traffic.ts'
 import { HistorySampler } from './services/history/sampler.ts'
 import { JobManager } from './services/jobs/jobs.ts'
 import { KsqlServers } from './services/ksql/ksql-servers.ts'
@@ -51,6 +55,7 @@ import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
 import { protectServices } from './services/shared/cluster/write-protection.ts'
 import type { RegistryEndpoint } from './services/shared/payloads/registry-client.ts'
+import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from './services/shared/runtime/app-workers.ts'
 import { ServiceThread } from './services/shared/runtime/service-thread.ts'
 import { type SqlOptions, SqlService } from './services/sql/sql-service.ts'
@@ -341,6 +346,12 @@ function createServices(
     jobs,
     snapshots: new SnapshotStore({ database, clock, logger: logger.child('offsets') }),
   })
+  const historySources: HistoryDependencies = {
+    store: historyStore,
+    clock,
+    latestSnapshot: (id) => sampler.latestSnapshot(id),
+  }
+  const ksqlUse = new KsqlUse(connections)
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: logActions(
@@ -362,11 +373,8 @@ function createServices(
       readRows: reader.records.readRows,
       services: { offsets, producing, topics },
     }),
-    history: createHistoryService({
-      store: historyStore,
-      clock,
-      latestSnapshot: (id) => sampler.latestSnapshot(id),
-    }),
+    history: createHistoryService(historySources),
+    flow: createFlow(context, core, { historySources, ksqlUse, services: () => services }),
     metrics: createMetricsService(collector, activity.service),
     transactions: createTransactionsService(connections, clock),
     acls: createAclsService(connections),
@@ -379,7 +387,7 @@ function createServices(
       clock,
     }),
     sql: sql.service,
-    ksql: createKsqlService(connections, ksqlServers, remoteEngines),
+    ksql: ksqlUse.watch(createKsqlService(connections, ksqlServers, remoteEngines)),
     jobs: jobs.service,
     activity: activity.service,
     settings: createSettingsService(settings),
@@ -387,6 +395,36 @@ function createServices(
     workspace: createWorkspaceService(workspace),
   })
   return { services, copies }
+}
+
+function createFlow(
+  { clock, resources }: AppContext,
+  { connections, clusterHost, workspace }: CoreComponents,
+  parts: { historySources: HistoryDependencies; ksqlUse: KsqlUse; services: () => AppServices },
+): AppServices['flow'] {
+  const { historySources, ksqlUse, services } = parts
+  const lifetime = new AbortController()
+  resources.defer(() => lifetime.abort())
+  return createFlowService({
+    access: connections,
+    clock,
+    signal: lifetime.signal,
+    services,
+    readTraffic: createTrafficReader({
+      ...historySources,
+      history: () => services().history,
+      client: (id) => connections.client(id),
+    }),
+    readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
+    listConnectUrls: (id) => {
+      if (id !== LOCAL_CONNECTION_ID) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
+      return clusterHost.isServiceRunning('connect') ? [undefined] : []
+    },
+    isKsqlRunning: (id) =>
+      id === LOCAL_CONNECTION_ID
+        ? clusterHost.isServiceRunning('ksql')
+        : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
+  })
 }
 
 async function openCommandEndpoint(

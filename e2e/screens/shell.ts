@@ -5,6 +5,7 @@ import { scaleTimeout } from '#broker/testing/time-limits'
 /** The labels of the navigation links. */
 export const NAVIGATION_LABELS = [
   'Overview',
+  'Data flow',
   'Topics',
   'Consumer groups',
   'Brokers',

@@ -5,6 +5,7 @@ import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
 import { connectFeature } from '../features/connect/index.tsx'
 import { copyFeature } from '../features/copy/index.tsx'
+import { dataFlowFeature } from '../features/data-flow/index.tsx'
 import { deadLettersFeature } from '../features/dead-letters/index.tsx'
 import { groupsFeature } from '../features/groups/index.tsx'
 import { localClusterFeature } from '../features/local-cluster/index.tsx'
@@ -21,6 +22,7 @@ import type { Feature, FeaturePage, NavItem } from '../navigation/feature.ts'
 
 export const features: readonly Feature[] = [
   overviewFeature,
+  dataFlowFeature,
   topicsFeature,
   groupsFeature,
   brokersFeature,

@@ -33,6 +33,7 @@ export const pageRoutes = {
   group: { name: 'group', path: '/c/$connectionId/groups/$groupId' },
   schemas: { name: 'schemas', path: '/c/$connectionId/schemas' },
   schema: { name: 'schema', path: '/c/$connectionId/schemas/$subject' },
+  connector: { name: 'connector', path: '/c/$connectionId/connect/$connector' },
   acls: { name: 'acls', path: '/c/$connectionId/acls' },
   brokers: { name: 'brokers', path: '/c/$connectionId/brokers' },
   metrics: { name: 'metrics', path: '/c/$connectionId/metrics' },
@@ -86,6 +87,9 @@ export const routes = {
     subject: string,
     search: { readonly tab?: SchemaTab; readonly version?: number } = {},
   ): Target => linkTo(pageRoutes.schema, { connectionId, subject }, search),
+  /** `url` selects one of the Connect clusters of a remote connection. */
+  connector: (connectionId: string, connector: string, search: { readonly url?: string } = {}): Target =>
+    linkTo(pageRoutes.connector, { connectionId, connector }, search),
   acls: (
     connectionId: string,
     search: {

@@ -13,7 +13,7 @@ import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
 const HOUR_SECONDS = 3_600
 
 /** Current rates are averaged over this period. */
-const RATE_WINDOW_SECONDS = 60
+export const RATE_WINDOW_SECONDS = 60
 
 /** Older samples do not count for the forecast. */
 const FORECAST_WINDOW_SECONDS = 300

@@ -233,6 +233,29 @@ export class HistoryStore {
     )
   }
 
+  /** Returns a look-up of the records that each series has counted since `sinceSeconds`, and of its sampled time. */
+  async readRecentCounts(connectionId: ConnectionId, sinceSeconds: number) {
+    const ids = await this.#loadSeriesIds()
+    const rows = await this.#database.run(
+      `SELECT series::DOUBLE AS series, sum(consumed)::DOUBLE AS consumed, sum(produced)::DOUBLE AS produced,
+         sum(seconds)::DOUBLE AS seconds
+       FROM (FROM ${TOTALS_TABLE} UNION ALL FROM ${PARTITIONS_TABLE})
+       WHERE time >= $1::INTEGER AND seconds > 0 GROUP BY series`,
+      [sinceSeconds],
+    )
+    const rowById = new Map(rows.map((row) => [Number(row['series']), row]))
+    return (name: SeriesName) => {
+      const row = rowById.get(ids.get(seriesKey(connectionId, name)) ?? -1)
+      return (
+        row && {
+          consumedCount: readNumber(row, 'consumed'),
+          producedCount: readNumber(row, 'produced'),
+          seconds: Number(row['seconds']),
+        }
+      )
+    }
+  }
+
   /** Returns the latest `count` known lags of each series, oldest first. */
   async readLatestLags(
     connectionId: ConnectionId,

@@ -32,6 +32,8 @@ export interface GroupSample {
   readonly partitions: readonly GroupPartitionSample[]
   /** True if a member has a partition with records but no committed offset. Its lag is unknown. */
   readonly hasUncommittedPartition?: boolean
+  /** The topics that are assigned to its members. */
+  readonly assignedTopics?: readonly string[]
 }
 
 /** The state of a cluster at one time. Groups that could not be read are omitted. */
@@ -40,6 +42,8 @@ export interface OffsetsSnapshot {
   /** Keyed by `partitionKey`. The value is null if the end offset of the partition could not be read. */
   readonly endOffsets: ReadonlyMap<string, number | null>
   readonly groups: readonly GroupSample[]
+  /** One sentence for each reason why groups are missing. */
+  readonly gaps?: readonly string[]
 }
 
 /** @throws KafkaError or NetworkError if the cluster does not respond. */
@@ -63,7 +67,12 @@ export async function readOffsetsSnapshot(
   }
   // The end offsets are read last, so that they are never below the committed offsets.
   const endOffsets = await readEndOffsets(client, partitions, signal)
+  const unreadCount = listing.groups.length - groups.filter(({ error }) => error === null).length
   return {
+    gaps: [
+      ...listing.failedBrokers.map(({ brokerId }) => `The groups of broker ${brokerId} could not be listed.`),
+      ...(unreadCount === 0 ? [] : [`${unreadCount} of ${listing.groups.length} groups could not be read.`]),
+    ],
     timeMs: nowMs(),
     endOffsets: new Map(partitions.map(partitionKey).map((key) => [key, endOffsets.get(key) ?? null])),
     groups: groups
@@ -72,6 +81,9 @@ export async function readOffsetsSnapshot(
         groupId: group.groupId,
         state: group.state,
         members: group.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost })),
+        assignedTopics: [
+          ...new Set(group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))),
+        ],
         hasUncommittedPartition: hasUncommittedPartition({ group, offsets }, endOffsets),
         partitions: offsets.map((offset) => ({
           topic: offset.topic,

@@ -162,6 +162,11 @@ export class ClusterHost {
     return this.#services?.ksql?.endpoint ?? null
   }
 
+  /** True if a request to the service would not start its thread. */
+  isServiceRunning(name: 'connect' | 'ksql'): boolean {
+    return this.#services?.[name]?.isThreadRunning === true
+  }
+
   /** Kafka Connect, if its thread runs and it has never had a connector. */
   get unusedConnectWorker(): { readonly endpoint: HttpEndpoint; readonly folder: string } | null {
     const connect = this.#services?.connect

@@ -1,0 +1,147 @@
+/** The data flow of a cluster: who writes and reads each topic, and where a key has been. */
+import { z } from 'zod'
+import { query, stream } from './define.ts'
+import { LagAge, LagForecast } from './history.ts'
+import { ConnectionId, GroupId, Offset, PartitionIndex, RecordTimestamp, TimestampMs } from './values.ts'
+
+/** Maximum number of topics of one trace. */
+export const MAX_TRACE_TOPICS = 5_000
+
+/** Maximum length of a traced value. */
+export const MAX_TRACE_CHARACTERS = 200
+
+/**
+ * `producer` is a transactional id, and `unknown` stands for all producers that Kafka does not name. `source` and `sink`
+ * are connectors. `application` is a Kafka Streams application.
+ */
+export const FlowNodeKind = z.enum([
+  'unknown',
+  'producer',
+  'source',
+  'topic',
+  'query',
+  'application',
+  'group',
+  'sink',
+])
+export type FlowNodeKind = z.infer<typeof FlowNodeKind>
+
+/** Returns the id of a node. `scope` is the Connect URL of a connector on a remote worker. */
+export function toNodeId(kind: FlowNodeKind, name: string, scope?: string): string {
+  return scope === undefined ? `${kind}:${name}` : `${kind}:${scope} ${name}`
+}
+
+/** What is wrong with a node: a few words, and a sentence. */
+export const FlowProblem = z.object({ tone: z.enum(['bad', 'notice']), label: z.string(), text: z.string() })
+export type FlowProblem = z.infer<typeof FlowProblem>
+
+/** A topic, or something that writes or reads topics. */
+export const FlowNode = z.object({
+  id: z.string(),
+  kind: FlowNodeKind,
+  name: z.string(),
+  /** A few words, such as `6 partitions` or `Paused`. */
+  detail: z.string(),
+  /** True for the topics that Kafka, Connect and Kafka Streams keep for themselves, their producers, and groups without topics. */
+  isInternal: z.boolean().optional(),
+  /** True for a topic that a query or connector names, but that the cluster does not list. */
+  isMissing: z.boolean().optional(),
+  problem: FlowProblem.optional(),
+  /** The Connect cluster of a connector. Absent for the built-in runtime. */
+  connectUrl: z.string().optional(),
+  /** The records per second that a topic receives; null before the second sample. */
+  recordsPerSec: z.number().nullable().optional(),
+  /** The consumer group with which the node reads. */
+  group: z.object({ groupId: GroupId, lagAge: LagAge.nullable(), trend: LagForecast.shape.trend }).optional(),
+})
+export type FlowNode = z.infer<typeof FlowNode>
+
+/** A write to a topic, or a read from one. One end is always a topic. */
+export const FlowEdge = z.object({
+  from: z.string(),
+  to: z.string(),
+  /** Null before the second sample, and if several writers share a topic: Kafka counts only the total. */
+  recordsPerSec: z.number().nullable(),
+  /** Null for a write, and without a committed offset. */
+  lagRecords: z.number().nullable(),
+})
+export type FlowEdge = z.infer<typeof FlowEdge>
+
+/** The flow of a cluster. It can contain cycles. */
+export const FlowMap = z.object({
+  nodes: z.array(FlowNode),
+  edges: z.array(FlowEdge),
+  /** One sentence for each part that is missing or out of date. */
+  gaps: z.array(z.string()),
+  /** True while a slow source, such as a Connect worker, has not given its first answer. */
+  isLoading: z.boolean(),
+})
+export type FlowMap = z.infer<typeof FlowMap>
+
+/** A record that contains the traced value. Its texts are shortened and masked. */
+export const TracedRecord = z.object({
+  partition: PartitionIndex,
+  offset: Offset,
+  timestampMs: RecordTimestamp,
+  /** For example `In the field orderId`. */
+  place: z.string(),
+  /** Null if the key is null, binary, or the traced value itself. */
+  key: z.string().nullable(),
+  value: z.string(),
+})
+export type TracedRecord = z.infer<typeof TracedRecord>
+
+/** The result of a trace in one topic. */
+export const TracedTopic = z.object({
+  topic: z.string(),
+  records: z.array(TracedRecord),
+  /** Why the topic was not searched, or only in part. */
+  gap: z.object({ isPartial: z.boolean(), reason: z.string() }).nullable(),
+  /**
+   * The groups that read the topic. `aheadCounts` has an entry for each record: null if the group has committed past it,
+   * `unknown` without a committed offset, and otherwise the number of offsets that the group must read first.
+   */
+  readers: z.array(
+    z.object({ groupId: GroupId, aheadCounts: z.array(z.number().nullable().or(z.literal('unknown'))) }),
+  ),
+})
+export type TracedTopic = z.infer<typeof TracedTopic>
+
+/** An event of a trace. `recordCount` counts the offsets of the period. */
+export const TraceEvent = z.discriminatedUnion('type', [
+  /** The first event. If `isTooLarge`, nothing follows. */
+  z.object({
+    type: z.literal('plan'),
+    topicCount: z.number(),
+    recordCount: z.number(),
+    isTooLarge: z.boolean(),
+  }),
+  z.object({ type: z.literal('progress'), readCount: z.number() }),
+  /** Sent for each topic with a match or a gap. */
+  TracedTopic.extend({ type: z.literal('topic') }),
+])
+export type TraceEvent = z.infer<typeof TraceEvent>
+
+/** The `flow` service. It only reads, and starts neither Connect nor streaming SQL. */
+export const flow = {
+  map: query({
+    doc: 'The nodes and edges of a cluster, with the rates of the last minute. A source that fails is named in `gaps`.',
+    input: z.object({ connectionId: ConnectionId }),
+    output: FlowMap,
+    errors: ['not-found', 'not-connected', 'timeout', 'broker-error'],
+  }),
+  trace: stream({
+    doc: 'Finds the committed records whose key, header value or field equals `value`, and the groups that have passed them.',
+    input: z.object({
+      connectionId: ConnectionId,
+      value: z.string().min(1).max(MAX_TRACE_CHARACTERS),
+      topics: z.array(z.string()).max(MAX_TRACE_TOPICS),
+      /** Null searches whole topics. */
+      fromMs: TimestampMs.min(0).nullable(),
+      /** If false, a period with very many records ends after the plan. */
+      allowsLarge: z.boolean(),
+    }),
+    item: TraceEvent,
+    errors: ['not-found', 'not-connected', 'timeout', 'broker-error'],
+  }),
+} as const

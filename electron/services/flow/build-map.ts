@@ -1,0 +1,273 @@
+/** Joins what the cluster, Connect and streaming SQL report into one graph. It does no I/O. */
+import { type FlowEdge, type FlowNode, type FlowProblem, toNodeId } from '#contract/flow'
+import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { groupBy } from '#contract/logic/group-by'
+import type { GroupTraffic, Traffic } from '../shared/cluster/traffic.ts'
+import type { FlowConnector, FlowProducer } from './read-sources.ts'
+
+export interface FlowFacts {
+  readonly topics: readonly FlowTopic[]
+  readonly traffic: Omit<Traffic, 'gaps'>
+  readonly connectors: readonly FlowConnector[]
+  readonly catalog: {
+    readonly sources: readonly Pick<KsqlSource, 'name' | 'topic'>[]
+    readonly queries: readonly Pick<
+      KsqlQuery,
+      'id' | 'sources' | 'sink' | 'state' | 'problem' | 'errorCount' | 'recordsPerSec'
+    >[]
+  }
+  readonly producers: readonly FlowProducer[]
+}
+
+interface FlowTopic {
+  readonly name: string
+  readonly partitionCount: number
+  readonly offlineCount: number
+  readonly underReplicatedCount: number
+}
+
+const INTERNAL_TOPIC =
+  /^_|(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$|ksql_processing_log$/
+/** Kafka Streams puts the application id, which is also its group id, before these names. */
+const STREAMS_TOPIC = /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic)$/i
+/** The group of a persistent query of Loupe or of ksqlDB. */
+const QUERY_GROUP = /^_loupe-ksql-\w+-(.+)$|^_confluent-ksql-.*?query_(.+)$/
+/** Instances of one producer differ in a number or a UUID at the end of their transactional ids. */
+const INSTANCE_SUFFIX = /([._-]([\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+))+$/
+
+export function buildMap(facts: FlowFacts): { nodes: FlowNode[]; edges: FlowEdge[] } {
+  const graph = new Graph(facts)
+  for (const connector of facts.connectors) addConnector(graph, connector)
+  addQueries(graph, facts.catalog)
+  addGroups(graph, facts.topics)
+  for (const producer of facts.producers) addProducer(graph, producer, facts.connectors)
+  return graph.finish()
+}
+
+class Graph {
+  readonly nodes = new Map<string, FlowNode>()
+  /** The groups that no node reads with yet. */
+  readonly freeGroups: Map<string, GroupTraffic>
+  readonly nodeByGroupId = new Map<string, FlowNode>()
+  readonly #edges = new Map<string, FlowEdge>()
+  readonly #traffic: FlowFacts['traffic']
+
+  constructor({ topics, traffic }: FlowFacts) {
+    this.#traffic = traffic
+    this.freeGroups = new Map(traffic.groups.map((group) => [group.groupId, group]))
+    for (const topic of topics)
+      this.add({
+        kind: 'topic',
+        name: topic.name,
+        detail: count(topic.partitionCount, 'partition'),
+        recordsPerSec: traffic.topics.get(topic.name)?.recordsPerSec ?? null,
+        ...(INTERNAL_TOPIC.test(topic.name) && { isInternal: true }),
+        ...withProblem(findTopicProblem(topic)),
+      })
+  }
+
+  add(fields: Omit<FlowNode, 'id'>): FlowNode {
+    const id = toNodeId(fields.kind, fields.name, fields.connectUrl)
+    const node = this.nodes.get(id) ?? { id, ...fields }
+    this.nodes.set(id, node)
+    return node
+  }
+
+  write(node: FlowNode, topic: string, recordsPerSec: number | null = null): void {
+    const to = this.#topicId(topic)
+    const key = `${node.id}\n${to}`
+    if (!this.#edges.has(key)) this.#edges.set(key, { from: node.id, to, recordsPerSec, lagRecords: null })
+  }
+
+  read(
+    node: FlowNode,
+    {
+      topic,
+      recordsPerSec = null,
+      lagRecords = null,
+    }: Partial<GroupTraffic['topics'][number]> & { topic: string },
+  ): void {
+    const from = this.#topicId(topic)
+    this.#edges.set(`${from}\n${node.id}`, { from, to: node.id, recordsPerSec, lagRecords })
+  }
+
+  /** Gives a node the edges, lag and rates of its consumer group. */
+  readAsGroup(node: FlowNode, groupId: string): void {
+    const group = this.freeGroups.get(groupId)
+    if (group === undefined) return
+    this.freeGroups.delete(groupId)
+    this.nodeByGroupId.set(groupId, node)
+    node.group = { groupId, lagAge: group.lagAge, trend: group.trend }
+    for (const topic of group.topics) this.read(node, topic)
+    if (group.trend !== 'rising') return
+    node.problem ??=
+      group.clientIds.length === 0
+        ? {
+            tone: 'notice',
+            label: 'Not reading',
+            text: 'The group has no members, and its lag keeps growing.',
+          }
+        : { tone: 'notice', label: 'Falling behind', text: 'The lag keeps growing.' }
+  }
+
+  finish(): { nodes: FlowNode[]; edges: FlowEdge[] } {
+    const edgesByTarget = groupBy(this.#edges.values(), ({ to }) => to)
+    for (const topic of [...this.nodes.values()].filter(({ kind }) => kind === 'topic')) {
+      const [edge, otherEdge] = edgesByTarget.get(topic.id) ?? []
+      const rate = topic.recordsPerSec ?? null
+      if (edge !== undefined && otherEdge === undefined) edge.recordsPerSec ??= rate
+      if (edge === undefined && this.#traffic.topics.get(topic.name)?.hasRecords === true)
+        this.write(
+          this.add({ kind: 'unknown', name: 'Unknown producers', detail: 'Kafka does not name them' }),
+          topic.name,
+          rate,
+        )
+    }
+    return {
+      nodes: [...this.nodes.values()].sort((a, b) => (a.id < b.id ? -1 : 1)),
+      edges: [...this.#edges.values()],
+    }
+  }
+
+  #topicId(name: string): string {
+    const text = 'The cluster does not list this topic. It does not exist, or you may not describe it.'
+    const problem = { tone: 'notice', label: 'Missing or hidden', text } as const
+    return this.add({ kind: 'topic', name, detail: 'Topic', isMissing: true, problem }).id
+  }
+}
+
+function addConnector(graph: Graph, connector: FlowConnector): void {
+  const { name, isSink, connectUrl, state, cause, topics, deadLetterTopic, groupId } = connector
+  const type = isSink ? 'Sink' : 'Source'
+  const node = graph.add({
+    kind: isSink ? 'sink' : 'source',
+    name,
+    detail: state === 'RUNNING' ? type : `${type}, ${state.toLowerCase()}`,
+    ...(connectUrl !== undefined && { connectUrl }),
+    ...withProblem(
+      state === 'FAILED' ? { tone: 'bad', label: 'Failed', text: cause ?? 'A task has failed.' } : null,
+    ),
+  })
+  for (const topic of topics) {
+    if (isSink) graph.read(node, { topic })
+    else graph.write(node, topic)
+  }
+  // Connect creates a dead letter topic only when it needs one.
+  if (deadLetterTopic !== null && graph.nodes.has(toNodeId('topic', deadLetterTopic)))
+    graph.write(node, deadLetterTopic)
+  if (groupId !== null) graph.readAsGroup(node, groupId)
+}
+
+function addQueries(graph: Graph, { sources, queries }: FlowFacts['catalog']): void {
+  const topicBySource = new Map(sources.map(({ name, topic }) => [name, topic]))
+  const groupsByQuery = groupBy(graph.freeGroups.keys(), queryIdOf)
+  for (const query of queries) {
+    const node = graph.add({
+      kind: 'query',
+      name: query.id,
+      detail: query.state === 'running' ? 'Query' : `Query, ${query.state}`,
+      ...withProblem(findQueryProblem(query)),
+    })
+    for (const topic of query.sources.flatMap((source) => topicBySource.get(source) ?? []))
+      graph.read(node, { topic })
+    const sinkTopic = topicBySource.get(query.sink ?? '')
+    if (sinkTopic !== undefined) graph.write(node, sinkTopic, query.recordsPerSec)
+    // Two servers can run a query with the same id. Their groups then stay apart from it.
+    const [groupId, otherGroupId] = groupsByQuery.get(query.id) ?? []
+    if (groupId !== undefined && otherGroupId === undefined) graph.readAsGroup(node, groupId)
+  }
+}
+
+/** Adds the groups that no connector or query has claimed, and gives the topics of Kafka Streams to their owners. */
+function addGroups(graph: Graph, topics: readonly FlowTopic[]): void {
+  const isGroup = (id: string) => graph.freeGroups.has(id) || graph.nodeByGroupId.has(id)
+  const ownedTopics = groupBy(
+    topics.filter(({ name }) => STREAMS_TOPIC.test(name)),
+    ({ name }) => listPrefixes(name).find(isGroup),
+  )
+  for (const { groupId, clientIds, topics: readTopics } of graph.freeGroups.values()) {
+    const isApplication =
+      ownedTopics.has(groupId) ||
+      queryIdOf(groupId) !== undefined ||
+      clientIds.some((id) => /-StreamThread-\d+/.test(id))
+    const type = isApplication ? 'Kafka Streams' : 'Group'
+    const node = graph.add({
+      kind: isApplication ? 'application' : 'group',
+      name: groupId,
+      detail: clientIds.length === 0 ? `${type}, no members` : type,
+      ...(readTopics.length === 0 && { isInternal: true }),
+    })
+    graph.readAsGroup(node, groupId)
+  }
+  for (const [groupId, owned] of ownedTopics) {
+    const owner = groupId === undefined ? undefined : graph.nodeByGroupId.get(groupId)
+    if (owner === undefined) continue
+    for (const { name } of owned) {
+      graph.add({ kind: 'topic', name, detail: '' }).isInternal = true
+      graph.write(owner, name)
+    }
+  }
+}
+
+/** Kafka Streams starts its transactional ids with the application id, and Connect ends them with `-CONNECTOR-TASK`. */
+function addProducer(
+  graph: Graph,
+  { transactionalId, topics }: FlowProducer,
+  connectors: readonly FlowConnector[],
+): void {
+  const name = transactionalId.replace(INSTANCE_SUFFIX, '') || transactionalId
+  const withoutTask = transactionalId.replace(/-\d+$/, '')
+  const isOfSource = (connector: FlowConnector) =>
+    !connector.isSink &&
+    withoutTask.endsWith(`-${connector.name}`) &&
+    topics.some((topic) => connector.topics.includes(topic))
+  if (connectors.some(isOfSource)) return
+  const owner = listPrefixes(transactionalId)
+    .map((prefix) => graph.nodeByGroupId.get(prefix))
+    .find((node) => node?.kind === 'application' || node?.kind === 'query')
+  // Every transaction that commits offsets writes to `__consumer_offsets`.
+  const writtenTopics = topics.filter(
+    (topic) => !topic.startsWith('__') && graph.nodes.has(toNodeId('topic', topic)),
+  )
+  for (const topic of writtenTopics) {
+    const node = owner ?? graph.add({ kind: 'producer', name, detail: 'Producer', isInternal: true })
+    if (owner === undefined && !graph.nodes.get(toNodeId('topic', topic))?.isInternal) node.isInternal = false
+    graph.write(node, topic)
+  }
+}
+
+function queryIdOf(groupId: string): string | undefined {
+  const match = QUERY_GROUP.exec(groupId)
+  return match?.[1] ?? match?.[2]
+}
+
+/** The parts of a name before each dash, longest first. */
+function listPrefixes(name: string): string[] {
+  return Array.from(name.matchAll(/-/g), ({ index }) => name.slice(0, index)).reverse()
+}
+
+function findTopicProblem({ offlineCount, underReplicatedCount }: FlowTopic): FlowProblem | null {
+  if (offlineCount > 0)
+    return { tone: 'bad', label: 'Offline', text: `No leader for ${count(offlineCount, 'partition')}.` }
+  const text = `Replicas are out of sync in ${count(underReplicatedCount, 'partition')}.`
+  return underReplicatedCount > 0 ? { tone: 'notice', label: 'Under-replicated', text } : null
+}
+
+function findQueryProblem({
+  state,
+  problem,
+  errorCount,
+}: FlowFacts['catalog']['queries'][number]): FlowProblem | null {
+  if (state === 'failed') return { tone: 'bad', label: 'Failed', text: problem ?? 'The query has failed.' }
+  if (problem !== null) return { tone: 'notice', label: 'Not running', text: problem }
+  const text = `The query has skipped ${count(errorCount, 'record')} because of errors.`
+  return errorCount > 0 ? { tone: 'notice', label: 'Skips records', text } : null
+}
+
+function withProblem(problem: FlowProblem | null): { problem?: FlowProblem } {
+  return problem === null ? {} : { problem }
+}
+
+function count(value: number, noun: string): string {
+  return `${value} ${noun}${value === 1 ? '' : 's'}`
+}

@@ -1,0 +1,111 @@
+/** The `flow` service. It reads only while a page asks, and contacts only those services that already run. */
+import type { Clock } from '#broker/base/clock'
+import type { AppServices } from '#contract'
+import type { FlowMap } from '#contract/flow'
+import type { PayloadFormats } from '#contract/messages'
+import type { ConnectionId } from '#contract/values'
+import { toAppError, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import type { Traffic } from '../shared/cluster/traffic.ts'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { Masker } from '../shared/payloads/masker.ts'
+import { buildMap, type FlowFacts } from './build-map.ts'
+import { type FlowConnector, type FlowProducer, readConnectors, readProducers } from './read-sources.ts'
+import { SlowSources } from './slow-sources.ts'
+import { trace } from './trace.ts'
+
+const STATE_MAX_AGE_MS = 4_000
+/** Finding the producers takes a request about every partition. */
+const PRODUCERS_MAX_AGE_MS = 30_000
+
+export interface FlowDependencies {
+  readonly access: ClusterAndConnectAccess
+  readonly clock: Clock
+  /** Aborts when the app stops. */
+  readonly signal: AbortSignal
+  readonly services: () => Pick<AppServices, 'connect' | 'ksql' | 'messages' | 'transactions'>
+  readonly readTraffic: (connectionId: ConnectionId, signal: AbortSignal) => Promise<Traffic>
+  readonly readFormats: (connectionId: ConnectionId, topic: string) => Promise<PayloadFormats>
+  /** The Connect clusters that can be asked without starting one. Undefined stands for the built-in runtime. */
+  readonly listConnectUrls: (connectionId: ConnectionId) => readonly (string | undefined)[]
+  readonly isKsqlRunning: (connectionId: ConnectionId) => boolean
+}
+
+export function createFlowService(dependencies: FlowDependencies): AppServices['flow'] {
+  const { access, clock, services, readTraffic } = dependencies
+  const options = { clock, signal: dependencies.signal, maxAgeMs: STATE_MAX_AGE_MS }
+  const connectorSources = new SlowSources<FlowConnector[]>(options)
+  const querySources = new SlowSources<FlowFacts['catalog']>(options)
+  const producerSources = new SlowSources<FlowProducer[]>({ ...options, maxAgeMs: PRODUCERS_MAX_AGE_MS })
+
+  async function readMap(connectionId: ConnectionId, callSignal: AbortSignal): Promise<FlowMap> {
+    const client = access.client(connectionId)
+    const { bootstrapServers, masking } = access.address(connectionId)
+    const key = `${connectionId} ${bootstrapServers.join()}`
+    const { connect, ksql, transactions } = services()
+    const [metadata, traffic, producers, queries, connectors] = await Promise.all([
+      client.metadata({ fresh: true, signal: callSignal }),
+      readTraffic(connectionId, callSignal),
+      producerSources.get({ key, what: 'Producers' }, (signal) =>
+        readProducers({ client, transactions }, connectionId, signal),
+      ),
+      dependencies.isKsqlRunning(connectionId)
+        ? querySources.get({ key, what: 'Queries' }, async (signal) => ({
+            value: await ksql.catalog({ connectionId }, { signal }),
+            gap: null,
+          }))
+        : null,
+      Promise.all(
+        dependencies
+          .listConnectUrls(connectionId)
+          .map((connectUrl) =>
+            connectorSources.get({ key: `${key} ${connectUrl}`, what: 'Connectors' }, (signal) =>
+              readConnectors({ access, connect }, { connectionId, connectUrl }, signal),
+            ),
+          ),
+      ),
+    ])
+    const { nodes, edges } = buildMap({
+      topics: Array.from(metadata.topics.values(), ({ name, partitions }) => ({
+        name,
+        partitionCount: partitions.length,
+        offlineCount: partitions.filter(({ leaderId }) => leaderId < 0).length,
+        underReplicatedCount: partitions.filter(
+          ({ replicas, inSyncReplicas }) => inSyncReplicas.length < replicas.length,
+        ).length,
+      })),
+      traffic,
+      connectors: connectors.flatMap(({ value }) => value ?? []),
+      catalog: queries?.value ?? { sources: [], queries: [] },
+      producers: producers.value ?? [],
+    })
+    // The cause of a failure can quote a record.
+    const masker = masking === undefined ? null : new Masker(masking)
+    for (const { problem } of nodes) if (problem && masker) problem.text = masker.mask(problem.text)
+    const readings = [...connectors, queries, producers]
+    return {
+      nodes,
+      edges,
+      gaps: [...traffic.gaps, ...readings.flatMap((reading) => reading?.gap ?? [])],
+      isLoading: readings.some((reading) => reading?.isLoading),
+    }
+  }
+
+  return {
+    map: ({ connectionId }, { signal }) =>
+      withAppErrors('Reading the data flow', () => readMap(connectionId, signal)),
+    trace: async function* (input, { signal }) {
+      const { connectionId } = input
+      try {
+        yield* trace(input, {
+          client: access.client(connectionId),
+          read: services().messages.read,
+          readGroups: async (readSignal) => (await readTraffic(connectionId, readSignal)).groups,
+          readFormats: (topic) => dependencies.readFormats(connectionId, topic),
+          signal,
+        })
+      } catch (error) {
+        if (!signal.aborted) throw toAppError(error, 'The trace')
+      }
+    },
+  }
+}

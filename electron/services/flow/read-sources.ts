@@ -1,0 +1,97 @@
+/** Reads the connectors and the producers of a cluster, with their topics. */
+import { z } from 'zod'
+import type { KafkaClient } from '#broker'
+import type { AppServices } from '#contract'
+import { groupBy } from '#contract/logic/group-by'
+import type { ConnectionId } from '#contract/values'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { connectorPath } from '../shared/connect/connect-client.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+
+/** Connect reports the topics of one connector per request. Beyond this many sources, the map uses their configs. */
+const MAX_ASKED_SOURCES = 200
+const MAX_PARALLEL_REQUESTS = 4
+
+const ActiveTopics = z.record(z.string(), z.object({ topics: z.array(z.string()) }))
+
+export interface FlowConnector {
+  readonly name: string
+  readonly connectUrl: string | undefined
+  readonly isSink: boolean
+  readonly state: string
+  readonly cause: string | null
+  readonly topics: readonly string[]
+  readonly deadLetterTopic: string | null
+  readonly groupId: string | null
+}
+
+export interface FlowProducer {
+  readonly transactionalId: string
+  readonly topics: readonly string[]
+}
+
+/** A result, and a sentence about what it lacks. */
+export interface Reading<Value> {
+  readonly value: Value
+  readonly gap: string | null
+}
+
+export async function readConnectors(
+  { access, connect }: { readonly access: ClusterAndConnectAccess; readonly connect: AppServices['connect'] },
+  cluster: { readonly connectionId: ConnectionId; readonly connectUrl: string | undefined },
+  signal: AbortSignal,
+): Promise<Reading<FlowConnector[]>> {
+  const { connectors } = await connect.list(cluster, { signal })
+  const rest = access.connect(cluster.connectionId).open(cluster.connectUrl, signal)
+  const sourceNames = connectors.filter(({ type }) => type !== 'sink').map(({ name }) => name)
+  const replies = await inParallel(sourceNames.slice(0, MAX_ASKED_SOURCES), MAX_PARALLEL_REQUESTS, (name) =>
+    // A worker can have topic tracking turned off.
+    rest.request(ActiveTopics, { path: connectorPath(name, '/topics') }).catch(() => ({})),
+  )
+  const activeTopics = new Map(replies.flatMap((reply) => Object.entries<{ topics: string[] }>(reply)))
+  const unknownCount = sourceNames.filter((name) => !activeTopics.has(name)).length
+  return {
+    gap:
+      unknownCount === 0
+        ? null
+        : `Connect did not report the topics of ${unknownCount} of ${sourceNames.length} sources.`,
+    value: connectors.map(({ name, type, state, failure, config, groupId }) => {
+      const isSink = type === 'sink'
+      const configuredTopics = isSink ? config['topics'] : (config['topic'] ?? config['kafka.topic'])
+      return {
+        name,
+        connectUrl: cluster.connectUrl,
+        isSink,
+        state,
+        cause: failure?.cause ?? null,
+        topics: activeTopics.get(name)?.topics ?? configuredTopics?.match(/[^\s,]+/g) ?? [],
+        deadLetterTopic: config['errors.deadletterqueue.topic.name'] ?? null,
+        groupId,
+      }
+    }),
+  }
+}
+
+/** Kafka names a producer only by its transactional id. */
+export async function readProducers(
+  {
+    client,
+    transactions,
+  }: { readonly client: KafkaClient; readonly transactions: AppServices['transactions'] },
+  connectionId: ConnectionId,
+  signal: AbortSignal,
+): Promise<Reading<FlowProducer[]>> {
+  // Without transactions, there is no reason to ask each partition for its producers.
+  if ((await client.admin.listTransactions({ signal })).transactions.length === 0)
+    return { value: [], gap: null }
+  const { producers, unreadCount } = await transactions.overview({ connectionId }, { signal })
+  return {
+    gap: unreadCount === 0 ? null : `The producers of some partitions (${unreadCount}) could not be read.`,
+    value: [...groupBy(producers, ({ transactionalId }) => transactionalId)].flatMap(
+      ([transactionalId, rows]) =>
+        transactionalId === null
+          ? []
+          : [{ transactionalId, topics: [...new Set(rows.map(({ topic }) => topic))] }],
+    ),
+  }
+}

@@ -1,0 +1,76 @@
+/**
+ * Keeps the last answer of each source of the map, so that a slow or dead one cannot hold up the others. A source is
+ * read only when a page asks for it.
+ */
+import type { Clock } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import type { Reading } from './read-sources.ts'
+
+/** How long a call waits for a source. The read continues, and a later call gets its answer. */
+const MAX_WAIT_MS = 600
+const READ_TIMEOUT_MS = 30_000
+/** An answer is dropped if no page has asked for it this long. */
+const MAX_UNUSED_MS = 60_000
+
+interface Entry<Value> {
+  value: Value | null
+  gap: string | null
+  readAtMs: number | null
+  usedAtMs: number
+  pendingRead: Promise<void> | null
+}
+
+export class SlowSources<Value> {
+  readonly #entries = new Map<string, Entry<Value>>()
+  readonly #clock: Clock
+  readonly #signal: AbortSignal
+  readonly #maxAgeMs: number
+
+  constructor(options: { readonly clock: Clock; readonly signal: AbortSignal; readonly maxAgeMs: number }) {
+    this.#clock = options.clock
+    this.#signal = options.signal
+    this.#maxAgeMs = options.maxAgeMs
+  }
+
+  /** `what` starts the sentence about a failure, for example `Connectors`. Never rejects. */
+  async get(
+    { key, what }: { readonly key: string; readonly what: string },
+    read: (signal: AbortSignal) => Promise<Reading<Value>>,
+  ): Promise<Reading<Value | null> & { readonly isLoading: boolean }> {
+    const nowMs = this.#clock.monotonicMs()
+    for (const [each, { usedAtMs }] of this.#entries)
+      if (nowMs - usedAtMs > MAX_UNUSED_MS) this.#entries.delete(each)
+    const entry = this.#entries.get(key) ?? {
+      value: null,
+      gap: null,
+      readAtMs: null,
+      usedAtMs: nowMs,
+      pendingRead: null,
+    }
+    this.#entries.set(key, entry)
+    entry.usedAtMs = nowMs
+    if (entry.pendingRead === null && (entry.readAtMs === null || nowMs - entry.readAtMs >= this.#maxAgeMs)) {
+      const pendingRead = this.#refresh(entry, what, read)
+      entry.pendingRead = pendingRead
+      await new Promise<void>(
+        (resolve) => void pendingRead.then(this.#clock.after(MAX_WAIT_MS, resolve)).then(resolve),
+      )
+    }
+    return { value: entry.value, gap: entry.gap, isLoading: entry.readAtMs === null }
+  }
+
+  async #refresh(
+    entry: Entry<Value>,
+    what: string,
+    read: (signal: AbortSignal) => Promise<Reading<Value>>,
+  ): Promise<void> {
+    try {
+      Object.assign(entry, await read(AbortSignal.any([this.#signal, AbortSignal.timeout(READ_TIMEOUT_MS)])))
+    } catch (error) {
+      entry.gap = `${what} are ${entry.value === null ? 'missing' : 'out of date'}: ${asSentence(describeError(error))}`
+    }
+    entry.readAtMs = this.#clock.monotonicMs()
+    entry.pendingRead = null
+  }
+}

@@ -1,0 +1,213 @@
+/**
+ * Searches topics for one value with the message search, which decodes and masks records in the reader thread. A topic
+ * that fails or reaches a limit is reported with the reason, and the trace continues with the others.
+ */
+import type { KafkaClient } from '#broker'
+import { clampInt64 } from '#broker/base/int64'
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import type { TracedRecord, TracedTopic, TraceEvent } from '#contract/flow'
+import { groupBy } from '#contract/logic/group-by'
+import type { PayloadFormats, ReadEvent } from '#contract/messages'
+import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../shared/cluster/group-offsets.ts'
+import type { GroupTraffic } from '../shared/cluster/traffic.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import { watchValue } from '../shared/runtime/watch.ts'
+import { type PlannedTopic, planTrace } from './plan-trace.ts'
+import { TracedValue } from './traced-value.ts'
+
+const TRACE_LIMITS = {
+  /** Above this many records, the user must confirm the trace. */
+  unconfirmedRecords: 1_000_000,
+  /** Each topic gets an equal share of the records that a trace may read, if it needs one. The newest are read. */
+  readRecords: 50_000_000,
+  matchesPerTopic: 100,
+  matches: 1_000,
+  readersPerTopic: 100,
+  parallelTopics: 4,
+}
+
+type TraceInput = Parameters<AppServices['flow']['trace']>[0]
+
+export interface TraceContext {
+  readonly client: KafkaClient
+  readonly read: AppServices['messages']['read']
+  readonly readGroups: (signal: AbortSignal) => Promise<readonly GroupTraffic[]>
+  readonly readFormats: (topic: string) => Promise<PayloadFormats>
+  readonly signal: AbortSignal
+}
+
+export async function* trace(input: TraceInput, context: TraceContext): AsyncGenerator<TraceEvent> {
+  const plan = await planTrace(context.client, input, context.signal)
+  const topics = plan.filter(({ ranges }) => ranges.length > 0)
+  const recordCount = topics.reduce((sum, topic) => sum + topic.recordCount, 0)
+  const isTooLarge = !input.allowsLarge && recordCount > TRACE_LIMITS.unconfirmedRecords
+  yield { type: 'plan', topicCount: plan.length, recordCount, isTooLarge }
+  if (isTooLarge) return
+  for (const { topic, ranges, problem } of plan)
+    if (ranges.length === 0 && problem !== null) yield toGapEvent(topic, problem)
+  const controller = new AbortController()
+  const signal = AbortSignal.any([context.signal, controller.signal])
+  // There is at most one event per topic, and a slow caller gets only the latest progress.
+  const topicEvents: TraceEvent[] = []
+  let progressEvents: TraceEvent[] = []
+  let isDone = false
+  const start = (notify: () => void) => {
+    const run = new TraceRun(input, { ...context, signal }, (event) => {
+      if (event.type === 'progress') progressEvents = [event]
+      else topicEvents.push(event)
+      notify()
+    })
+    void run.search(topics).then(() => {
+      isDone = true
+      notify()
+    })
+    return () => controller.abort()
+  }
+  const take = () => ({ events: [...topicEvents.splice(0), ...progressEvents.splice(0)], isLast: isDone })
+  for await (const { events, isLast } of watchValue(take, start, signal)) {
+    yield* events
+    if (isLast) return
+  }
+}
+
+class TraceRun {
+  readonly #input: TraceInput
+  readonly #context: TraceContext
+  readonly #emit: (event: TraceEvent) => void
+  readonly #value: TracedValue
+  #groups: Promise<readonly GroupTraffic[]> | null = null
+  #readCount = 0
+  #matchCount = 0
+
+  constructor(input: TraceInput, context: TraceContext, emit: (event: TraceEvent) => void) {
+    this.#input = input
+    this.#context = context
+    this.#emit = emit
+    this.#value = new TracedValue(input.value)
+  }
+
+  /** Never rejects. Small topics come first, so that the large ones can share the records that remain. */
+  async search(topics: readonly PlannedTopic[]): Promise<void> {
+    let remainingCount = TRACE_LIMITS.readRecords
+    const shares = topics
+      .toSorted((a, b) => a.recordCount - b.recordCount)
+      .map((topic, index) => {
+        const readLimit = Math.min(topic.recordCount, Math.floor(remainingCount / (topics.length - index)))
+        remainingCount -= readLimit
+        return { ...topic, readLimit }
+      })
+    await inParallel(shares, TRACE_LIMITS.parallelTopics, async (topic) => {
+      if (this.#context.signal.aborted) return
+      if (this.#matchCount < TRACE_LIMITS.matches) await this.#searchTopic(topic)
+      else this.#emit(toGapEvent(topic.topic, `The trace stops after ${TRACE_LIMITS.matches} matches.`))
+    })
+  }
+
+  async #searchTopic({
+    topic,
+    ranges,
+    recordCount,
+    problem,
+    readLimit,
+  }: PlannedTopic & { readLimit: number }): Promise<void> {
+    const { read, readFormats, signal } = this.#context
+    const records: TracedRecord[] = []
+    const reasons = problem === null ? [] : [problem]
+    let progress: Extract<ReadEvent, { type: 'progress' }> | undefined
+    try {
+      const scan = {
+        connectionId: this.#input.connectionId,
+        topic,
+        from: { type: 'earliest' },
+        to: { type: 'latest' },
+        order: 'newest',
+        isolation: 'readCommitted',
+        predicate: '',
+        filters: this.#value.filters,
+        ranges,
+        limit: TRACE_LIMITS.matchesPerTopic,
+        readLimit: readLimit < recordCount ? readLimit : null,
+        formats: await readFormats(topic),
+      } as const
+      for await (const event of read({ ...scan, partitions: [] }, { signal })) {
+        if (event.type === 'records')
+          records.push(...event.records.map((record) => this.#value.describe(record)))
+        else if (event.type === 'progress') {
+          this.#readCount += event.scannedRecords - (progress?.scannedRecords ?? 0)
+          progress = event
+          if (event.scannedRecords > 0) this.#emit({ type: 'progress', readCount: this.#readCount })
+        } else if (event.reason === 'limit' || scan.readLimit !== null)
+          reasons.push(
+            records.length >= TRACE_LIMITS.matchesPerTopic
+              ? `Only the newest ${records.length} matches are shown.`
+              : `Only the newest ${readLimit} of ${recordCount} records were read.`,
+          )
+      }
+    } catch (error) {
+      reasons.push(asSentence(describeError(error)))
+    }
+    this.#matchCount += records.length
+    if (progress !== undefined) reasons.push(...listSkips(progress))
+    const readers = await this.#readReaders(topic, records, reasons)
+    const isPartial = records.length > 0 || (progress?.scannedRecords ?? 0) > 0
+    const gap = reasons.length === 0 ? null : { isPartial, reason: reasons.join(' ') }
+    if (records.length > 0 || gap !== null) this.#emit({ type: 'topic', topic, records, gap, readers })
+  }
+
+  /** Adds a sentence to `reasons` if readers are missing. */
+  async #readReaders(
+    topic: string,
+    records: readonly TracedRecord[],
+    reasons: string[],
+  ): Promise<TracedTopic['readers']> {
+    if (records.length === 0) return []
+    const { client, readGroups, signal } = this.#context
+    try {
+      this.#groups ??= readGroups(signal)
+      const groupIds = (await this.#groups)
+        .filter(({ topics }) => topics.some((each) => each.topic === topic))
+        .map(({ groupId }) => groupId)
+      const { readersPerTopic } = TRACE_LIMITS
+      if (groupIds.length > readersPerTopic)
+        reasons.push(`Only ${readersPerTopic} of ${groupIds.length} groups are shown.`)
+      const options = { signal, timeoutMs: COORDINATOR_TIMEOUT_MS }
+      const groups = await readGroupsWithOffsets(client, groupIds.slice(0, readersPerTopic), options)
+      return groups.map(({ group, offsets }) => {
+        const byPartition = groupBy(
+          offsets.filter((row) => row.topic === topic),
+          (row) => row.partition,
+        )
+        const countAhead = ({ partition, offset }: TracedRecord) => {
+          const committed = byPartition.get(partition)?.[0]?.offset ?? null
+          if (committed === null) return 'unknown'
+          return clampInt64(committed) > offset ? null : offset - clampInt64(committed)
+        }
+        return { groupId: group.groupId, aheadCounts: records.map(countAhead) }
+      })
+    } catch (error) {
+      reasons.push(`Its groups could not be read: ${asSentence(describeError(error))}`)
+      return []
+    }
+  }
+}
+
+function listSkips({ partitions, undecoded }: Extract<ReadEvent, { type: 'progress' }>): string[] {
+  const failed = partitions.filter(({ error }) => error !== null)
+  const [first] = failed
+  return [
+    ...(first
+      ? [
+          `${failed.length} of ${partitions.length} partitions could not be read: ${asSentence(first.error ?? '')}`,
+        ]
+      : []),
+    ...(undecoded
+      ? [`Some records (${undecoded.count}) could not be decoded: ${asSentence(undecoded.reason)}`]
+      : []),
+  ]
+}
+
+function toGapEvent(topic: string, reason: string): TraceEvent {
+  return { type: 'topic', topic, records: [], readers: [], gap: { isPartial: false, reason } }
+}

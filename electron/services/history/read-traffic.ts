@@ -1,0 +1,71 @@
+/** Reads the current rate of each topic, and the rate and lag of each group in each of its topics. */
+import type { KafkaClient } from '#broker'
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { groupBy } from '#contract/logic/group-by'
+import type { ConnectionId } from '#contract/values'
+import { sumLags } from '../shared/cluster/group-offsets.ts'
+import type { Traffic } from '../shared/cluster/traffic.ts'
+import { asSentence } from '../shared/runtime/sentence.ts'
+import { type HistoryDependencies, RATE_WINDOW_SECONDS } from './history-service.ts'
+import { readOffsetsSnapshot } from './read-snapshot.ts'
+import { CLUSTER_SERIES } from './snapshot-samples.ts'
+
+interface TrafficSources extends HistoryDependencies {
+  readonly history: () => AppServices['history']
+  readonly client: (connectionId: ConnectionId) => KafkaClient
+}
+
+/** The sampler reads a slow cluster less often. From this age on, the result says so. */
+const OLD_SNAPSHOT_MS = 60_000
+
+export function createTrafficReader(sources: TrafficSources) {
+  const { store, history, clock } = sources
+  return async (connectionId: ConnectionId, signal: AbortSignal): Promise<Traffic> => {
+    const nowMs = () => clock.nowMs()
+    const snapshot =
+      sources.latestSnapshot(connectionId) ??
+      (await readOffsetsSnapshot(sources.client(connectionId), { nowMs, signal }))
+    const gaps = [...(snapshot.gaps ?? [])]
+    const ageMs = nowMs() - snapshot.timeMs
+    if (ageMs > OLD_SNAPSHOT_MS) gaps.push(`Groups, rates and lag are ${Math.round(ageMs / 60_000)} min old.`)
+    const sinceSeconds = Math.round(snapshot.timeMs / 1_000) - RATE_WINDOW_SECONDS
+    const [countsOf, stats] = await Promise.all([
+      store.readRecentCounts(connectionId, sinceSeconds),
+      history().groups({ connectionId }, { signal }),
+    ]).catch((error: unknown) => {
+      gaps.push(`Rates are unknown: ${asSentence(describeError(error))}`)
+      return [() => undefined, []] as const
+    })
+    // An idle topic has no samples, so its period is that of the cluster.
+    const seconds = countsOf(CLUSTER_SERIES)?.seconds ?? 0
+    const topics = new Map<string, { recordsPerSec: number | null; hasRecords: boolean }>()
+    for (const [key, endOffset] of snapshot.endOffsets) {
+      const topic = key.slice(0, key.lastIndexOf('/'))
+      const producedCount = countsOf({ ...CLUSTER_SERIES, topic })?.producedCount ?? 0
+      const hasRecords = endOffset !== 0 || topics.get(topic)?.hasRecords === true
+      topics.set(topic, { recordsPerSec: seconds === 0 ? null : producedCount / seconds, hasRecords })
+    }
+    const statsById = new Map(stats.map((entry) => [entry.groupId, entry]))
+    const groups = snapshot.groups.map(({ groupId, members, partitions, assignedTopics = [] }) => {
+      const partitionsByTopic = groupBy(partitions, ({ topic }) => topic)
+      const readTopic = (topic: string) => {
+        const rows = partitionsByTopic.get(topic) ?? []
+        const rates = rows.flatMap(({ partition }) => {
+          const counts = countsOf({ groupId, topic, partition })
+          return typeof counts?.consumedCount === 'number' ? [counts.consumedCount / counts.seconds] : []
+        })
+        const recordsPerSec = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate)
+        return { topic, recordsPerSec, lagRecords: sumLags(rows.map((row) => row.lagRecords)).lagRecords }
+      }
+      return {
+        groupId,
+        lagAge: statsById.get(groupId)?.lagAge ?? null,
+        trend: statsById.get(groupId)?.forecast.trend ?? 'unclear',
+        clientIds: members.map(({ clientId }) => clientId),
+        topics: [...new Set([...partitionsByTopic.keys(), ...assignedTopics])].map(readTopic),
+      }
+    })
+    return { topics, groups, gaps }
+  }
+}

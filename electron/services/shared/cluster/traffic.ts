@@ -1,0 +1,24 @@
+/** The groups and rates of a cluster, which the history service provides and the flow service shows. */
+import type { GroupStats } from '#contract/history'
+
+export interface GroupTraffic extends Pick<GroupStats, 'groupId' | 'lagAge'> {
+  readonly trend: GroupStats['forecast']['trend']
+  readonly clientIds: readonly string[]
+  /** The topics for which the group has an offset or an assignment. */
+  readonly topics: readonly {
+    readonly topic: string
+    readonly recordsPerSec: number | null
+    readonly lagRecords: number | null
+  }[]
+}
+
+export interface Traffic {
+  /** `hasRecords` is false if nobody has ever written to the topic. */
+  readonly topics: ReadonlyMap<
+    string,
+    { readonly recordsPerSec: number | null; readonly hasRecords: boolean }
+  >
+  readonly groups: readonly GroupTraffic[]
+  /** One sentence for each part that is missing. */
+  readonly gaps: readonly string[]
+}

@@ -1,0 +1,213 @@
+import { useMutation } from '@tanstack/react-query'
+import { useMemo, useRef } from 'react'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { useOpenPage } from '../../navigation/navigation.tsx'
+import { usePageState } from '../../navigation/page-state.ts'
+import { Button } from '../../ui/button.tsx'
+import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { Page } from '../../ui/page.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { Skeleton, useDelayedFlag } from '../../ui/skeleton.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
+import { SplitPane } from '../../ui/split-pane.tsx'
+import type { GraphNode } from './flow-graph.ts'
+import { FlowMap, type FlowMapHandle } from './flow-map.tsx'
+import { FlowSummary } from './flow-summary.tsx'
+import { FlowTable } from './flow-table.tsx'
+import { FlowToolbar } from './flow-toolbar.tsx'
+import { NodeDetails } from './node-details.tsx'
+import { findNodePage } from './node-kinds.ts'
+import { TracePanel } from './trace-panel.tsx'
+import { type FlowView, useFlowView } from './use-flow-view.ts'
+
+const VIEWS = [
+  { value: 'map', label: 'Map' },
+  { value: 'table', label: 'Table' },
+] as const
+
+export function DataFlowPage() {
+  const view = useFlowView()
+  const { query, params, setParams, all, filtered, drawn, control } = view
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const [selectedId, select] = usePageState<string | null>('selected', null)
+  const map = useRef<FlowMapHandle>(null)
+  const table = useRef<DataTableHandle>(null)
+  const listedNodes = useMemo(
+    () => all.nodes.filter(({ isInternal }) => params.internal || !isInternal),
+    [all, params.internal],
+  )
+  const detailGraph = selectedId?.startsWith('fold:') ? drawn : all
+  const selected = detailGraph.nodes.find(({ id }) => id === selectedId)
+  const actions = {
+    onSelect: select,
+    onOpen: (node: GraphNode) => {
+      const page = findNodePage(connectionId, node)
+      if (node.fold !== undefined) view.setSearchText(node.fold.prefix)
+      else if (page !== null) openPage(page.target)
+    },
+    onFocusPath: ({ id, fold }: GraphNode) => {
+      if (fold !== undefined) return view.setSearchText(fold.prefix)
+      view.setSearchText('')
+      setParams({ focus: id === params.focus ? undefined : id })
+    },
+  }
+  const reveal = (node: GraphNode) => {
+    select(node.id)
+    if (drawn.nodes.some(({ id }) => id === node.id)) return
+    view.setSearchText('')
+    setParams({ focus: node.id })
+  }
+  const findFirstMatch = () => {
+    const match = drawn.nodes.find(({ id }) => view.scope.matchIds.has(id))
+    if (match !== undefined) select(match.id)
+    requestAnimationFrame(() => (map.current ?? table.current)?.focus())
+  }
+  const main =
+    filtered.nodes.length === 0 ? (
+      <NoNodes view={view} hasNodes={listedNodes.length > 0} />
+    ) : params.view === 'table' ? (
+      <FlowTable ref={table} graph={filtered} {...actions} />
+    ) : (
+      <FlowMap
+        ref={map}
+        graph={drawn}
+        selectedId={selectedId}
+        matchIds={view.scope.matchIds}
+        marks={view.marks}
+        {...actions}
+      />
+    )
+  const side = (control.trace !== null || selected !== undefined) && (
+    <div className="flow-bottom">
+      {control.trace !== null && (
+        <TracePanel control={control} trace={control.trace} steps={view.steps} onSelect={select} />
+      )}
+      {selected !== undefined && (
+        <NodeDetails
+          node={selected}
+          graph={detailGraph}
+          isFocused={selected.id === params.focus}
+          traceTexts={view.steps
+            .filter(
+              ({ nodeId, kind, state }) => nodeId === selected.id && (kind !== 'topic' || state === 'gap'),
+            )
+            .map(({ text }) => text)}
+          {...actions}
+        />
+      )}
+    </div>
+  )
+  return (
+    <Page
+      title="Data flow"
+      readAtMs={query.dataUpdatedAt}
+      summary={<FlowSummary nodes={listedNodes} selectedId={selectedId} onReveal={reveal} />}
+      actions={
+        <Segmented
+          label="View"
+          value={params.view}
+          options={VIEWS}
+          onChange={(next) => setParams({ view: next })}
+        />
+      }
+      toolbar={<FlowToolbar view={view} map={map} onFocusResults={findFirstMatch} />}
+    >
+      <Notices view={view} />
+      <SplitPane
+        main={main}
+        side={side || null}
+        sidePosition="bottom"
+        initialSize={270}
+        minSize={120}
+        maxSize={900}
+        label="Resize the details"
+        storageKey="flow"
+      />
+      <StatusBarText>
+        {[
+          'Rates in records per second, over 1 m',
+          !params.internal && 'Internal topics hidden',
+          query.data?.isLoading && 'Waiting for connectors, queries or producers',
+        ]
+          .filter(Boolean)
+          .join(' · ')}
+      </StatusBarText>
+    </Page>
+  )
+}
+
+/** Says what the page does not show. */
+function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }) {
+  const { nodeCount, edgeCount } = params.view === 'map' ? drawn.omitted : { nodeCount: 0, edgeCount: 0 }
+  const omitted = [
+    nodeCount > 0 && plural(nodeCount, 'node'),
+    edgeCount > 0 && plural(edgeCount, 'edge'),
+  ].filter(Boolean)
+  const texts = [
+    query.data !== undefined &&
+      query.error !== null &&
+      `This is the last known state. ${errorMessage(query.error)}`,
+    ...(query.data?.gaps ?? []),
+    omitted.length > 0 &&
+      `The map leaves out ${omitted.join(' and ')}. Find a node to see what surrounds it, or use the table.`,
+  ].filter(Boolean)
+  return (
+    texts.length > 0 && (
+      <div className="notice-strip" role="status">
+        {texts.join(' ')}
+      </div>
+    )
+  )
+}
+
+function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNodes: boolean }) {
+  const { query } = view
+  const client = useClient()
+  const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
+  const demo = useMutation({
+    mutationFn: () => client.localCluster.demo({ isEnabled: true }),
+    onSuccess: () => query.refetch(),
+  })
+  const isSlow = useDelayedFlag(query.isPending)
+  if (query.isPending)
+    return (
+      isSlow && (
+        <div className="flow-skeleton">
+          {[1, 2, 3, 4, 5, 6].map((key) => (
+            <Skeleton key={key} width="70%" height={38} />
+          ))}
+        </div>
+      )
+    )
+  if (query.data === undefined)
+    return <LoadFailure what="The data flow" error={query.error} onRetry={() => void query.refetch()} />
+  const showAll = () => {
+    view.setSearchText('')
+    view.setShowsOnlyPath(false)
+    view.setParams({ focus: undefined })
+  }
+  if (hasNodes)
+    return <EmptyState title="No node matches" action={<Button onClick={showAll}>Show all</Button>} />
+  return (
+    <EmptyState
+      title="No data flow yet"
+      action={
+        isLocal && (
+          <Button isBusy={demo.isPending} onClick={() => demo.mutate()}>
+            Start the demo shop
+          </Button>
+        )
+      }
+    >
+      {demo.error === null
+        ? 'Topics appear here with their producers, connectors, queries and consumer groups.'
+        : errorMessage(demo.error)}
+    </EmptyState>
+  )
+}

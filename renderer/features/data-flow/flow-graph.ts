@@ -1,0 +1,77 @@
+/** Selects the part of the flow that the page shows. Every walk visits a node once, so cycles are safe. */
+import type { FlowEdge, FlowNode } from '#contract/flow'
+import { groupBy } from '#contract/logic/group-by'
+
+/** A search shows this many edges upstream and downstream of each match. */
+const SEARCH_HOPS = 2
+
+export interface GraphNode extends FlowNode {
+  /** Set on a node that stands for several nodes, whose names start with `prefix`. */
+  readonly fold?: { readonly prefix: string; readonly memberIds: readonly string[] }
+}
+
+export interface FlowGraph {
+  readonly nodes: readonly GraphNode[]
+  readonly edges: readonly FlowEdge[]
+}
+
+export interface GraphFilter {
+  readonly showsInternal: boolean
+  readonly focusId: string
+  readonly searchText: string
+}
+
+/** Returns the nodes that the filter leaves, and those of them whose name contains the search text. */
+export function filterGraph(
+  graph: FlowGraph,
+  filter: GraphFilter,
+): FlowGraph & { readonly matchIds: ReadonlySet<string> } {
+  const { showsInternal, focusId } = filter
+  const searchText = filter.searchText.trim().toLowerCase()
+  let result = showsInternal ? graph : keepNodes(graph, ({ id, isInternal }) => !isInternal || id === focusId)
+  if (focusId !== '') result = keepAround(result, [focusId], Number.POSITIVE_INFINITY)
+  if (searchText === '') return { ...result, matchIds: new Set() }
+  const matchIds = result.nodes
+    .filter(({ name }) => name.toLowerCase().includes(searchText))
+    .map(({ id }) => id)
+  return { ...keepAround(result, matchIds, SEARCH_HOPS), matchIds: new Set(matchIds) }
+}
+
+export function keepNodes(graph: FlowGraph, isKept: (node: GraphNode) => boolean): FlowGraph {
+  const nodes = graph.nodes.filter(isKept)
+  const ids = new Set(nodes.map(({ id }) => id))
+  return { nodes, edges: graph.edges.filter(({ from, to }) => ids.has(from) && ids.has(to)) }
+}
+
+/** Keeps the given nodes, and what is upstream and downstream of them. */
+export function keepAround(graph: FlowGraph, ids: readonly string[], maxHops: number): FlowGraph {
+  const upstream = createWalker(graph, 'upstream')(ids, maxHops)
+  const downstream = createWalker(graph, 'downstream')(ids, maxHops)
+  return keepNodes(graph, ({ id }) => upstream.has(id) || downstream.has(id))
+}
+
+/** Returns a function that finds the nodes within some edges of the given ones, including these. */
+export function createWalker({ edges }: FlowGraph, direction: 'upstream' | 'downstream') {
+  const [near, far] = direction === 'upstream' ? (['to', 'from'] as const) : (['from', 'to'] as const)
+  const edgesByNode = groupBy(edges, (edge) => edge[near])
+  return (ids: readonly string[], maxHops = Number.POSITIVE_INFINITY): ReadonlyMap<string, number> => {
+    const hopsById = new Map(ids.map((id) => [id, 0]))
+    // The loop also visits the entries that it adds.
+    for (const [id, hops] of hopsById)
+      for (const edge of hops < maxHops ? (edgesByNode.get(id) ?? []) : [])
+        if (!hopsById.has(edge[far])) hopsById.set(edge[far], hops + 1)
+    return hopsById
+  }
+}
+
+export function edgeKey({ from, to }: Pick<FlowEdge, 'from' | 'to'>): string {
+  return `${from}\n${to}`
+}
+
+/** The sum of the known values, or null if there is none. */
+export function sumKnown(values: readonly (number | null | undefined)[]): number | null {
+  return values.reduce<number | null>(
+    (sum, value) => (typeof value === 'number' ? (sum ?? 0) + value : sum),
+    null,
+  )
+}

@@ -1,0 +1,18 @@
+import { Waypoints } from 'lucide-react'
+import type { Feature } from '../../navigation/feature.ts'
+import { linkTo, type PageRoute } from '../../navigation/routes.ts'
+import { DataFlowPage } from './data-flow-page.tsx'
+import './data-flow.css'
+
+const route: PageRoute = { name: 'dataFlow', path: '/c/$connectionId/data-flow' }
+
+/** The map of who writes and reads each topic, and the trace of a key. */
+export const dataFlowFeature: Feature = {
+  pages: [{ route, component: DataFlowPage, title: () => 'Data flow', icon: <Waypoints /> }],
+  navItem: {
+    label: 'Data flow',
+    icon: <Waypoints />,
+    order: 15,
+    target: (connectionId) => linkTo(route, { connectionId }),
+  },
+}

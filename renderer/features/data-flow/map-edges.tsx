@@ -1,0 +1,68 @@
+import { memo } from 'react'
+import { ageText } from '../../domain/groups/lag-age-text.ts'
+import { formatRateNumber } from '../../lib/format-bytes.ts'
+import { formatCompact } from '../../lib/format-number.ts'
+import type { PlacedEdge, PlacedGraph } from './map-geometry.ts'
+import type { TraceMarks } from './trace-steps.ts'
+
+/** From these rates on, an edge is drawn wider. */
+const MEDIUM_RATE = 100
+const HIGH_RATE = 10_000
+
+/** The table view and the details give the same facts as text. */
+export const MapEdges = memo(function MapEdges({
+  placed,
+  marks,
+}: {
+  readonly placed: PlacedGraph
+  readonly marks: TraceMarks
+}) {
+  return (
+    <svg className="flow-edges" width={placed.width} height={placed.height} aria-hidden="true">
+      {placed.edges.map(({ key, edge, path, end }) => (
+        <g key={key} data-trace={marks.edges.get(key)} data-idle={edge.recordsPerSec === 0 || undefined}>
+          <path className="flow-line" d={path} strokeWidth={widthOf(edge.recordsPerSec ?? 0)} />
+          <path className="flow-arrow" d={`M${end.x} ${end.y}l-7 -3.5v7z`} />
+        </g>
+      ))}
+      {placed.edges.map(
+        (each) =>
+          each.label !== null && (
+            <text
+              key={each.key}
+              x={each.label.x}
+              y={each.label.y}
+              textAnchor={each.label.anchor}
+              data-trace={marks.edges.get(each.key)}
+              data-growing={isGrowing(each) || undefined}
+            >
+              {labelOf(each, each.label.maxLength)}
+            </text>
+          ),
+      )}
+    </svg>
+  )
+})
+
+function widthOf(rate: number): number {
+  if (rate >= HIGH_RATE) return 4
+  return rate >= MEDIUM_RATE ? 2.5 : 1.25
+}
+
+function isGrowing({ edge, target }: PlacedEdge): boolean {
+  return target.group?.trend === 'rising' && (edge.lagRecords ?? 0) > 0
+}
+
+function labelOf(placed: PlacedEdge, maxLength: number): string {
+  const { recordsPerSec, lagRecords } = placed.edge
+  const text = [
+    placed.isBackward && 'cycle',
+    recordsPerSec !== null && `${formatRateNumber(recordsPerSec)}/s`,
+    lagRecords !== null && `lag ${formatCompact(lagRecords)}`,
+  ]
+    .filter(Boolean)
+    .join(' · ')
+  const lagAge = isGrowing(placed) ? placed.target.group?.lagAge : null
+  const longText = lagAge ? `${text}, ${ageText(lagAge)} behind` : text
+  return longText.length <= maxLength ? longText : text
+}

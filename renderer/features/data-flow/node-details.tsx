@@ -1,0 +1,184 @@
+import { useQuery } from '@tanstack/react-query'
+import { type ReactNode, useMemo } from 'react'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { ageText } from '../../domain/groups/lag-age-text.ts'
+import { capitalize } from '../../domain/health/forecast-text.ts'
+import { historyQueries } from '../../domain/requests/queries.ts'
+import { formatRateNumber } from '../../lib/format-bytes.ts'
+import { formatInteger } from '../../lib/format-number.ts'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { Badge, StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
+import { Properties, Stat } from '../../ui/page.tsx'
+import { createWalker, type FlowGraph, type GraphNode, sumKnown } from './flow-graph.ts'
+import { findNodePage, NODE_KINDS } from './node-kinds.ts'
+
+const MAX_LISTED_NEIGHBOURS = 8
+const CHART = { partition: null, spanMs: 30 * 60_000, pointCount: 90 }
+const CHART_GAP_MS = 60_000
+
+const KIND_NOTES: Partial<Record<GraphNode['kind'], string>> = {
+  unknown:
+    'Kafka names a producer only if it uses transactions. These topics have records, but no writer that Loupe can name.',
+  producer: 'Named by its transactional id.',
+  application: 'Kafka reveals its output topics only if it uses transactions.',
+}
+
+interface NodeDetailsProps {
+  readonly node: GraphNode
+  /** The graph that contains the node. */
+  readonly graph: FlowGraph
+  readonly isFocused: boolean
+  /** What the trace says about the node, in full. */
+  readonly traceTexts: readonly string[]
+  readonly onSelect: (id: string) => void
+  readonly onOpen: (node: GraphNode) => void
+  readonly onFocusPath: (node: GraphNode) => void
+}
+
+export function NodeDetails({
+  node,
+  graph,
+  isFocused,
+  traceTexts,
+  onSelect,
+  onOpen,
+  onFocusPath,
+}: NodeDetailsProps) {
+  const connectionId = useConnectionId()
+  const { id, kind, group, problem, fold } = node
+  const page = findNodePage(connectionId, node)
+  const { incoming, writers, readers, isInCycle } = useMemo(() => {
+    const nodeById = new Map(graph.nodes.map((each) => [each.id, each]))
+    const inEdges = graph.edges.filter(({ to }) => to === id)
+    const readerIds = graph.edges.filter(({ from }) => from === id).map(({ to }) => to)
+    return {
+      incoming: inEdges,
+      writers: inEdges.flatMap(({ from }) => nodeById.get(from) ?? []),
+      readers: readerIds.flatMap((to) => nodeById.get(to) ?? []),
+      isInCycle: createWalker(graph, 'downstream')(readerIds).has(id),
+    }
+  }, [graph, id])
+  const rate =
+    kind === 'topic' ? (node.recordsPerSec ?? null) : sumKnown(incoming.map((edge) => edge.recordsPerSec))
+  const lag = sumKnown(incoming.map((edge) => edge.lagRecords))
+  const list = (nodes: readonly GraphNode[]) => <Neighbours nodes={nodes} onSelect={onSelect} />
+  const properties: (readonly [string, ReactNode] | false)[] = [
+    (kind === 'topic' || writers.length > 0) && [kind === 'topic' ? 'Written by' : 'Reads', list(writers)],
+    (kind === 'topic' || readers.length > 0) && [kind === 'topic' ? 'Read by' : 'Writes to', list(readers)],
+    group !== undefined &&
+      kind !== 'group' && [
+        'Group',
+        <PageLink key="group" className="mono" to={routes.group(connectionId, group.groupId)}>
+          {group.groupId}
+        </PageLink>,
+      ],
+    isInCycle && fold === undefined && ['Cycle', 'What leaves this node can come back to it.'],
+  ]
+  return (
+    <section className="flow-details" aria-label="Details of the node">
+      <header className="flow-pane-header">
+        <h2 className={kind === 'unknown' ? 'truncate' : 'mono truncate'} title={node.name}>
+          {node.name}
+        </h2>
+        {kind !== 'unknown' && <Badge>{fold ? node.detail : capitalize(NODE_KINDS[kind].noun)}</Badge>}
+        <span className="fill" />
+        {fold === undefined && (
+          <Button isSmall onClick={() => onFocusPath(node)}>
+            {isFocused ? 'Show all' : 'Focus'}
+          </Button>
+        )}
+        {(fold ?? page) && (
+          <Button isSmall onClick={() => onOpen(node)}>
+            {fold ? 'Unfold' : `Open ${page?.noun}`}
+          </Button>
+        )}
+      </header>
+      <div className="flow-details-body" tabIndex={0} role="group" aria-label="Facts">
+        <p className="flow-figures">
+          {group?.lagAge && group.lagAge.seconds > 0 && <Stat label="behind">{ageText(group.lagAge)}</Stat>}
+          {lag !== null && <Stat label="lag">{formatInteger(lag)}</Stat>}
+          {rate !== null && (
+            <Stat label={kind === 'topic' ? 'rec/s written' : 'rec/s read'}>{formatRateNumber(rate)}</Stat>
+          )}
+        </p>
+        {problem && (
+          <p>
+            <StateDot tone={problem.tone} label={`${problem.label}.`} /> {problem.text}
+          </p>
+        )}
+        {fold === undefined &&
+          (kind in KIND_NOTES || node.detail.toLowerCase() !== NODE_KINDS[kind].noun) && (
+            <p className="secondary">
+              {kind !== 'unknown' && kind !== 'producer' && `${node.detail}. `}
+              {KIND_NOTES[kind]}
+            </p>
+          )}
+        {traceTexts.map((text) => (
+          <p key={text}>{text}</p>
+        ))}
+        {group !== undefined && <LagChart groupId={group.groupId} />}
+        <Properties items={properties.filter((item) => item !== false)} />
+      </div>
+    </section>
+  )
+}
+
+function Neighbours({
+  nodes,
+  onSelect,
+}: {
+  readonly nodes: readonly GraphNode[]
+  readonly onSelect: (id: string) => void
+}) {
+  if (nodes.length === 0) return <span className="muted">None known</span>
+  return (
+    <span className="flow-neighbours">
+      {nodes.slice(0, MAX_LISTED_NEIGHBOURS).map(({ id, name, kind }) => (
+        <button
+          key={id}
+          type="button"
+          className={kind === 'unknown' ? undefined : 'mono'}
+          onClick={() => onSelect(id)}
+        >
+          {name}
+        </button>
+      ))}
+      {nodes.length > MAX_LISTED_NEIGHBOURS && (
+        <span className="muted">and {formatInteger(nodes.length - MAX_LISTED_NEIGHBOURS)} more</span>
+      )}
+    </span>
+  )
+}
+
+function LagChart({ groupId }: { readonly groupId: string }) {
+  const { data, isError } = useQuery(
+    historyQueries.group(useClient(), useConnectionId(), { groupId, ...CHART }),
+  )
+  const { timeZone } = useSettings().settings
+  const series = useMemo(() => {
+    const points = data?.points.filter(({ lagRecords }) => lagRecords !== null)
+    return (
+      points && {
+        timesMs: points.map(({ timeMs }) => timeMs),
+        series: [{ name: 'Lag', values: points.map(({ lagRecords }) => lagRecords) }],
+      }
+    )
+  }, [data])
+  if (isError) return <p className="muted">The lag history cannot be loaded.</p>
+  return (
+    <TimeSeriesChart
+      label="Lag"
+      data={series}
+      unit="records"
+      timeZone={timeZone}
+      gapMs={CHART_GAP_MS}
+      height={84}
+      emptyText="No samples yet"
+    />
+  )
+}

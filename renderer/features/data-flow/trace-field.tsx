@@ -1,0 +1,95 @@
+import { Route, X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { MAX_TRACE_CHARACTERS } from '#contract/flow'
+import { nowMs } from '../../lib/now.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import { IconButton } from '../../ui/button.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import type { TraceControl } from './use-trace.ts'
+
+/** The values are minutes. */
+const PERIODS = [
+  { value: '15', label: 'Last 15 m' },
+  { value: '60', label: 'Last hour' },
+  { value: '1440', label: 'Last 24 h' },
+  { value: '10080', label: 'Last 7 days' },
+  { value: 'all', label: 'All time' },
+] as const
+
+type Period = (typeof PERIODS)[number]['value']
+
+/** The value and the period of a trace. Enter starts it, and `T` moves the focus here. */
+export function TraceField({
+  control,
+  listTopics,
+}: {
+  readonly control: TraceControl
+  readonly listTopics: () => string[]
+}) {
+  // The value can be personal data, so it is neither stored nor part of the URL.
+  const [text, setText] = usePageState('traceText', '')
+  const [period, setPeriod] = usePageState<Period>('tracePeriod', '15')
+  const input = useRef<HTMLInputElement>(null)
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isElsewhere =
+        event.target instanceof Element &&
+        event.target.closest('input, textarea, [role=dialog], [role=menu]') !== null
+      if (event.key.toLowerCase() !== 't' || event.ctrlKey || event.metaKey || event.altKey || isElsewhere)
+        return
+      event.preventDefault()
+      input.current?.select()
+    }
+    window.addEventListener('keydown', onKeyDown)
+    return () => window.removeEventListener('keydown', onKeyDown)
+  }, [])
+  const start = (minutes: Period) => {
+    const fromMs = minutes === 'all' ? null : nowMs() - Number(minutes) * 60_000
+    if (text.trim() !== '')
+      control.start({ value: text.trim(), topics: listTopics(), fromMs, allowsLarge: false })
+  }
+  const clear = () => {
+    setText('')
+    control.clear()
+    input.current?.focus()
+  }
+  const isUsed = text !== '' || control.trace !== null
+  return (
+    <>
+      <TextField
+        className="flow-trace-field"
+        inputRef={input}
+        ariaLabel="Trace a key or header value"
+        placeholder="Trace a key or header value"
+        isData
+        maxLength={MAX_TRACE_CHARACTERS}
+        value={text}
+        onChange={setText}
+        leftSection={<Route size={13} aria-hidden="true" />}
+        rightSection={
+          isUsed ? (
+            <IconButton isSmall label="Clear trace" icon={<X size={13} />} onClick={clear} />
+          ) : undefined
+        }
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') start(period)
+          if (event.key !== 'Escape' || !isUsed) return
+          event.stopPropagation()
+          if (control.trace?.state === 'running') control.stop()
+          else clear()
+        }}
+      />
+      <SelectField
+        ariaLabel="Period of the trace"
+        width={116}
+        value={period}
+        options={PERIODS}
+        onChange={(next) => {
+          setPeriod(next)
+          if (control.trace !== null) start(next)
+        }}
+      />
+    </>
+  )
+}

@@ -1,0 +1,193 @@
+import { useMemo } from 'react'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { OffsetText, Timestamp } from '../../domain/values/values.tsx'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { timestampAsText } from '../../lib/record-time.ts'
+import { PageLink, useOpenPage } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { Button } from '../../ui/button.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
+import type { Column } from '../../ui/data-table/columns.ts'
+import { DataTable } from '../../ui/data-table/data-table.tsx'
+import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
+import { NodeName } from './node-name.tsx'
+import type { TraceStep } from './trace-steps.ts'
+import type { Trace, TraceControl } from './use-trace.ts'
+
+const linkToRecord = (connectionId: string, { topic, partition, offset }: NonNullable<TraceStep['record']>) =>
+  routes.topic(connectionId, topic, { since: `offset ${offset}`, parts: String(partition) })
+
+const delayText = ({ delay }: TraceStep) =>
+  delay === null ? '' : `${formatDuration(delay.ms)} after ${delay.topic}`
+
+const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
+  {
+    id: 'number',
+    header: 'Step',
+    width: 50,
+    cell: ({ number, state }) =>
+      number !== null && (
+        <span className="flow-step" data-trace={state}>
+          {number}
+        </span>
+      ),
+  },
+  {
+    id: 'where',
+    header: 'Where',
+    width: 150,
+    isAlwaysVisible: true,
+    cell: (step) => <NodeName kind={step.kind} name={step.name} />,
+  },
+  {
+    id: 'time',
+    header: 'Time',
+    width: 108,
+    cell: ({ record, kind }) =>
+      kind === 'topic' && record && <Timestamp ms={record.timestampMs} form="timeOfDay" />,
+  },
+  {
+    id: 'delay',
+    header: 'Delay',
+    hint: 'The difference from the timestamp of the previous hop',
+    width: 72,
+    isNumeric: true,
+    cell: (step) =>
+      step.delay && (
+        <span className="figure" title={delayText(step)}>
+          +{formatDuration(step.delay.ms)}
+        </span>
+      ),
+  },
+  {
+    id: 'partition',
+    header: 'P',
+    hint: 'Partition',
+    width: 44,
+    isNumeric: true,
+    cell: ({ record }) => record?.partition,
+  },
+  {
+    id: 'offset',
+    header: 'Offset',
+    width: 76,
+    isNumeric: true,
+    cell: ({ record }) =>
+      record && (
+        <PageLink to={linkToRecord(connectionId, record)}>
+          <OffsetText value={record.offset} />
+        </PageLink>
+      ),
+  },
+  {
+    id: 'text',
+    header: 'What happened',
+    width: 140,
+    isFlexible: true,
+    maxWidth: 2_000,
+    cell: ({ text, state, kind, record }) => (
+      <span className={state === 'passed' ? 'truncate' : 'flow-notice truncate'} title={text}>
+        {text} {kind === 'topic' && <span className="mono muted">{record?.value}</span>}
+      </span>
+    ),
+  },
+]
+
+interface TracePanelProps {
+  readonly control: TraceControl
+  readonly trace: Trace
+  readonly steps: readonly TraceStep[]
+  readonly onSelect: (nodeId: string) => void
+}
+
+export function TracePanel({ control, trace, steps, onSelect }: TracePanelProps) {
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const columns = useMemo(() => createColumns(connectionId), [connectionId])
+  const summary = summarize(trace, steps)
+  const toText = () => [`Trace: ${summary}`, ...steps.map(stepAsText)].join('\n')
+  return (
+    <section className="flow-trace" aria-label="Trace">
+      <header className="flow-pane-header">
+        <h2>Trace</h2>
+        <span className="secondary truncate fill" role="status" title={summary}>
+          {summary}
+        </span>
+        {trace.state === 'running' && (
+          <Button isSmall onClick={control.stop}>
+            Stop
+          </Button>
+        )}
+        {trace.state !== 'running' && !trace.plan?.isTooLarge && (
+          <Button isSmall variant="quiet" onClick={() => control.start(trace.request)}>
+            Trace again
+          </Button>
+        )}
+        {steps.length > 0 && <CopyButton isSmall what="trace as text" text={async () => toText()} />}
+      </header>
+      <DataTable
+        label="Steps of the trace"
+        storageKey="flow-trace"
+        rows={steps}
+        rowKey={({ key }) => key}
+        columns={columns}
+        copyText={stepAsText}
+        isLoading={trace.state === 'running' && steps.length === 0}
+        onActiveChange={(step) => step && onSelect(step.nodeId)}
+        onOpen={({ record }) => record && openPage(linkToRecord(connectionId, record))}
+        empty={<NoSteps trace={trace} control={control} />}
+      />
+    </section>
+  )
+}
+
+function NoSteps({ trace, control }: Pick<TracePanelProps, 'trace' | 'control'>) {
+  if (trace.error !== null) return <ErrorState title="The trace failed" message={trace.error} />
+  if (trace.plan?.isTooLarge)
+    return (
+      <EmptyState
+        title={`The period contains ${plural(trace.plan.recordCount, 'record')}`}
+        action={
+          <Button onClick={() => control.start({ ...trace.request, allowsLarge: true })}>Trace anyway</Button>
+        }
+      >
+        To read fewer, choose a shorter period or focus on a node.
+      </EmptyState>
+    )
+  return (
+    <EmptyState title={trace.state === 'stopped' ? 'Nothing found so far' : 'Not found'}>
+      A key, header value or field must equal the text, in the same letter case. Try a longer period.
+    </EmptyState>
+  )
+}
+
+function summarize({ state, plan, readCount, topics, error }: Trace, steps: readonly TraceStep[]): string {
+  if (state === 'running')
+    return plan === null
+      ? 'Looking up offsets…'
+      : `Read ${formatInteger(readCount)} of ${plural(plan.recordCount, 'record')}…`
+  if (plan?.isTooLarge) return 'Not started.'
+  const foundCount = topics.filter(({ records }) => records.length > 0).length
+  const pendingCount = new Set(steps.filter((step) => step.state === 'pending').map(({ nodeId }) => nodeId))
+    .size
+  const gapCount = topics.filter(({ gap }) => gap !== null).length
+  return [
+    state === 'stopped' && 'Stopped, so the result is incomplete.',
+    state === 'failed' && `Incomplete. ${error}`,
+    gapCount > 0 && `Incomplete in ${plural(gapCount, 'topic')}.`,
+    plan !== null && `Found in ${formatInteger(foundCount)} of ${plural(plan.topicCount, 'topic')}.`,
+    pendingCount > 0 && `${plural(pendingCount, 'reader has', 'readers have')} not reached it.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function stepAsText(step: TraceStep): string {
+  const { number, name, kind, record, text } = step
+  const position =
+    kind === 'topic' && record
+      ? [timestampAsText(record.timestampMs), `partition ${record.partition}, offset ${record.offset}`]
+      : []
+  return `${number ?? '-'}. ${[name, ...position, delayText(step), text].filter(Boolean).join(' · ')}`
+}

@@ -1,0 +1,161 @@
+/** Turns the results of a trace into the rows of its table and the marks on the map. */
+import { type FlowNodeKind, type TracedRecord, type TracedTopic, toNodeId } from '#contract/flow'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { createWalker, edgeKey, type FlowGraph } from './flow-graph.ts'
+
+type TraceState = 'passed' | 'pending'
+
+export interface TraceStep {
+  readonly key: string
+  readonly nodeId: string
+  readonly kind: FlowNodeKind
+  readonly name: string
+  readonly state: TraceState | 'gap'
+  /** Counts from 1. Null for a gap. */
+  readonly number: number | null
+  /** The record, or the first record that a reader has not passed. */
+  readonly record: (TracedRecord & { readonly topic: string }) | null
+  /** The time since the previous hop: the latest match in an upstream topic, or else in any other topic. */
+  readonly delay: { readonly ms: number; readonly topic: string } | null
+  readonly text: string
+}
+
+export interface NodeMark {
+  readonly state?: TraceState
+  readonly step?: number
+  /** Replaces the status of the node. */
+  readonly note?: string
+}
+
+export interface TraceMarks {
+  readonly nodes: ReadonlyMap<string, NodeMark>
+  /** By `edgeKey`. */
+  readonly edges: ReadonlyMap<string, TraceState>
+}
+
+/** The steps are the records in time order, then their readers, then the topics with a gap. */
+export function listTraceSteps(
+  topics: readonly TracedTopic[],
+  graph: FlowGraph,
+): { steps: TraceStep[]; marks: TraceMarks } {
+  const edges = new Map<string, TraceState>()
+  const foundIds = new Set(
+    topics.filter(({ records }) => records.length > 0).map(({ topic }) => toNodeId('topic', topic)),
+  )
+  for (const edge of graph.edges) if (foundIds.has(edge.to)) edges.set(edgeKey(edge), 'passed')
+  const steps = [...listRecordSteps(topics, graph), ...listReaderSteps(topics, graph, edges)].map(
+    (step, index) => ({ ...step, number: index + 1 }),
+  )
+  const nodes = new Map<string, NodeMark>()
+  for (const { nodeId, state, number } of steps)
+    if (!nodes.has(nodeId) && state !== 'gap') nodes.set(nodeId, { state, step: number })
+  const gaps = topics.flatMap(({ topic, gap }): TraceStep[] => {
+    if (gap === null) return []
+    const nodeId = toNodeId('topic', topic)
+    const note = gap.isPartial ? 'Searched in part' : 'Not searched'
+    nodes.set(nodeId, { ...nodes.get(nodeId), note })
+    const text = `${note}. ${gap.reason}`
+    return [
+      {
+        key: `gap ${topic}`,
+        nodeId,
+        kind: 'topic',
+        name: topic,
+        state: 'gap',
+        number: null,
+        record: null,
+        delay: null,
+        text,
+      },
+    ]
+  })
+  return { steps: [...steps, ...gaps], marks: { nodes, edges } }
+}
+
+function listRecordSteps(topics: readonly TracedTopic[], graph: FlowGraph): Omit<TraceStep, 'number'>[] {
+  const walkUpstream = createWalker(graph, 'upstream')
+  const records = topics
+    .filter((each) => each.records.length > 0)
+    .flatMap(({ topic, records: found }) => {
+      const nodeId = toNodeId('topic', topic)
+      const upstream = walkUpstream([nodeId])
+      return found.map((record) => ({
+        record: { ...record, topic },
+        nodeId,
+        upstream,
+        timeMs: Number(record.timestampMs),
+      }))
+    })
+    // Kafka Streams gives a result the time of its input. The result has more nodes upstream.
+    .sort(
+      (a, b) =>
+        a.timeMs - b.timeMs ||
+        a.upstream.size - b.upstream.size ||
+        a.nodeId.localeCompare(b.nodeId) ||
+        a.record.offset - b.record.offset,
+    )
+  return records.map(({ record, nodeId, upstream, timeMs }, index) => {
+    const earlier = records.slice(0, index).filter((other) => other.nodeId !== nodeId && other.timeMs >= 0)
+    const previous = earlier.findLast((other) => upstream.has(other.nodeId)) ?? earlier.at(-1)
+    return {
+      key: `${nodeId} ${record.partition} ${record.offset}`,
+      nodeId,
+      kind: 'topic',
+      name: record.topic,
+      state: 'passed',
+      record,
+      delay: previous === undefined ? null : { ms: timeMs - previous.timeMs, topic: previous.record.topic },
+      text: record.key === null ? record.place : `${record.place}; the key is ${record.key}`,
+    }
+  })
+}
+
+/** One step for each reader of each topic, those that have passed first. Marks their edges. */
+function listReaderSteps(
+  topics: readonly TracedTopic[],
+  graph: FlowGraph,
+  edges: Map<string, TraceState>,
+): Omit<TraceStep, 'number'>[] {
+  const nodeByGroupId = new Map(
+    graph.nodes.flatMap((node) => (node.group ? [[node.group.groupId, node] as const] : [])),
+  )
+  const steps = topics.flatMap(({ topic, records, readers }) =>
+    readers.map(({ groupId, aheadCounts }): Omit<TraceStep, 'number'> => {
+      const {
+        id = toNodeId('group', groupId),
+        kind = 'group',
+        name = groupId,
+      } = nodeByGroupId.get(groupId) ?? {}
+      const waiting = records
+        .map((record, index) => ({ record: { ...record, topic }, aheadCount: aheadCounts[index] ?? null }))
+        .filter(({ aheadCount }) => aheadCount !== null)
+        .sort(
+          (a, b) =>
+            Number(a.record.timestampMs) - Number(b.record.timestampMs) || a.record.offset - b.record.offset,
+        )
+      const [next] = waiting
+      const state = next === undefined ? 'passed' : 'pending'
+      edges.set(edgeKey({ from: toNodeId('topic', topic), to: id }), state)
+      const passedCount = records.length - waiting.length
+      const passedText = `Committed past ${records.length === 1 ? 'the record' : `${formatInteger(passedCount)} of ${plural(records.length, 'record')}`} in ${topic}`
+      const where = `${topic}, partition ${next?.record.partition}`
+      const waitText =
+        typeof next?.aheadCount !== 'number'
+          ? `No committed offset in ${where}`
+          : `Not read yet: ${next.aheadCount === 0 ? 'it is next' : `${plural(next.aheadCount, 'record is', 'records are')} ahead of it`} in ${where}`
+      const text =
+        next === undefined ? passedText : passedCount === 0 ? waitText : `${waitText}. ${passedText}`
+      return {
+        key: `${id} ${topic}`,
+        nodeId: id,
+        kind,
+        name,
+        state,
+        record: next?.record ?? null,
+        delay: null,
+        text,
+      }
+    }),
+  )
+  return steps.sort((a, b) => a.state.localeCompare(b.state) || a.key.localeCompare(b.key))
+}

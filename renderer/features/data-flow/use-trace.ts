@@ -1,0 +1,84 @@
+import { useEffect, useRef } from 'react'
+import type { TracedTopic, TraceEvent } from '#contract/flow'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useMaskingKey } from '../../domain/records/use-masking.ts'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { usePageState } from '../../navigation/page-state.ts'
+
+/** The page shows the events of a running trace at most this often. */
+const RENDER_INTERVAL_MS = 150
+
+export interface TraceRequest {
+  readonly value: string
+  readonly topics: string[]
+  readonly fromMs: number | null
+  readonly allowsLarge: boolean
+}
+
+export interface Trace {
+  readonly request: TraceRequest
+  readonly maskingKey: string
+  readonly state: 'running' | 'done' | 'stopped' | 'failed'
+  readonly error: string | null
+  readonly plan: Extract<TraceEvent, { type: 'plan' }> | null
+  readonly readCount: number
+  readonly topics: readonly TracedTopic[]
+}
+
+/** Runs one trace at a time. Leaving the page stops it, and its results stay with the tab until the masking changes. */
+export function useTrace() {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const maskingKey = useMaskingKey()
+  const [trace, setTrace] = usePageState<Trace | null>('trace', null)
+  const stopRun = useRef<(() => void) | null>(null)
+  useEffect(() => () => stopRun.current?.(), [maskingKey, connectionId])
+
+  const start = async (request: TraceRequest) => {
+    stopRun.current?.()
+    const controller = new AbortController()
+    let current: Trace = {
+      request,
+      maskingKey,
+      state: 'running',
+      error: null,
+      plan: null,
+      readCount: 0,
+      topics: [],
+    }
+    const timer = setInterval(() => setTrace(current), RENDER_INTERVAL_MS)
+    const finish = (state: Trace['state'], error: string | null = null) => {
+      if (controller.signal.aborted) return
+      controller.abort()
+      clearInterval(timer)
+      setTrace({ ...current, state, error })
+    }
+    stopRun.current = () => finish('stopped')
+    setTrace(current)
+    try {
+      for await (const event of client.flow.trace(
+        { connectionId, ...request },
+        { signal: controller.signal },
+      )) {
+        if (event.type === 'plan') current = { ...current, plan: event }
+        else if (event.type === 'progress') current = { ...current, readCount: event.readCount }
+        else current = { ...current, topics: [...current.topics, event] }
+      }
+      finish('done')
+    } catch (error) {
+      finish('failed', errorMessage(error))
+    }
+  }
+  return {
+    trace: trace?.maskingKey === maskingKey ? trace : null,
+    start: (request: TraceRequest) => void start(request),
+    stop: () => stopRun.current?.(),
+    clear: () => {
+      stopRun.current?.()
+      setTrace(null)
+    },
+  }
+}
+
+export type TraceControl = ReturnType<typeof useTrace>

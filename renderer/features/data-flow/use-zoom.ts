@@ -1,0 +1,44 @@
+import { type RefObject, useCallback, useEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
+
+export const ZOOM_STEP = 1.25
+const MIN_ZOOM = 0.1
+const MAX_ZOOM = 2
+/** The wheel distance that doubles the zoom. */
+const WHEEL_PIXELS = 400
+
+/** The zoom of a scrolling element. Ctrl and the wheel, or a pinch, zoom around the pointer. */
+export function useZoom(
+  scroller: RefObject<HTMLElement | null>,
+  content: { readonly width: number; readonly height: number } | null,
+) {
+  const [zoom, setZoom] = useState(1)
+  const zoomBy = useCallback(
+    (factor: number, point = { x: 0, y: 0 }) => {
+      const element = scroller.current
+      if (element === null) return
+      const next = Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, zoom * factor))
+      const [x, y] = [(element.scrollLeft + point.x) / zoom, (element.scrollTop + point.y) / zoom]
+      flushSync(() => setZoom(next)) // the element must have its new size before it scrolls
+      element.scrollTo(x * next - point.x, y * next - point.y)
+    },
+    [scroller, zoom],
+  )
+  useEffect(() => {
+    const element = scroller.current
+    const onWheel = (event: WheelEvent) => {
+      if (element === null || !(event.ctrlKey || event.metaKey)) return
+      event.preventDefault()
+      const { left, top } = element.getBoundingClientRect()
+      zoomBy(2 ** (-event.deltaY / WHEEL_PIXELS), { x: event.clientX - left, y: event.clientY - top })
+    }
+    element?.addEventListener('wheel', onWheel, { passive: false })
+    return () => element?.removeEventListener('wheel', onWheel)
+  }, [scroller, zoomBy])
+  const fit = () => {
+    const element = scroller.current
+    if (element !== null && content !== null)
+      zoomBy(Math.min(1, element.clientWidth / content.width, element.clientHeight / content.height) / zoom)
+  }
+  return { zoom, zoomBy, fit }
+}
