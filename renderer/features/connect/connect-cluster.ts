@@ -4,13 +4,12 @@ import { splitConnectUrls } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import { useSearchState } from '../../navigation/navigation.tsx'
-import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
+import { linkTo, type PageRoute, pageRoutes, type Target } from '../../navigation/routes.ts'
 
 export const POLL_INTERVAL_MS = 2_000
 
 export const connectRoutes = {
   list: { name: 'connect', path: '/c/$connectionId/connect' },
-  connector: { name: 'connector', path: '/c/$connectionId/connect/$connector' },
   create: { name: 'newConnector', path: '/c/$connectionId/new-connector' },
 } as const satisfies Record<string, PageRoute>
 
@@ -36,5 +35,5 @@ export function linkToConnect(
   const search = connectUrl === undefined ? {} : { url: connectUrl }
   if (typeof page === 'string') return linkTo(connectRoutes[page], { connectionId }, search)
   const { connector, ...tab } = page
-  return linkTo(connectRoutes.connector, { connectionId, connector }, { ...search, ...tab })
+  return linkTo(pageRoutes.connector, { connectionId, connector }, { ...search, ...tab })
 }

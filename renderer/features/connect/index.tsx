@@ -1,6 +1,6 @@
 import { Plug } from 'lucide-react'
 import type { Feature } from '../../navigation/feature.ts'
-import { linkTo } from '../../navigation/routes.ts'
+import { linkTo, pageRoutes } from '../../navigation/routes.ts'
 import { connectRoutes } from './connect-cluster.ts'
 import { ConnectorPage } from './connector-page.tsx'
 import { ConnectorsPage } from './connectors-page.tsx'
@@ -18,7 +18,7 @@ export const connectFeature: Feature = {
       icon: <Plug />,
     },
     {
-      route: connectRoutes.connector,
+      route: pageRoutes.connector,
       component: ConnectorPage,
       title: ({ connector }) => connector ?? '',
       icon: <Plug />,
