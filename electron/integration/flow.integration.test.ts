@@ -1,7 +1,10 @@
 /** The map and the trace on a real cluster. */
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { KafkaClient, systemRuntime } from '#broker'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { createClientRuntime, KafkaClient, startCluster, systemRuntime } from '#broker'
+import { OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
 import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { ClusterChange } from '#contract/changes'
 import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
 import type { TraceEvent } from '#contract/flow'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
@@ -25,14 +28,24 @@ const record = (topic: string, key: string, value: string) => ({
   value: Buffer.from(value),
 })
 
-async function trace(value: string, topics: string[], fromMs: number | null = null) {
+async function trace(
+  value: string,
+  topics: string[],
+  overrides: Partial<Parameters<App['services']['flow']['trace']>[0]> = {},
+) {
   const events: TraceEvent[] = []
   for await (const event of app.services.flow.trace(
-    { connectionId, value, topics, fromMs, allowsLarge: false },
+    { connectionId, value, topics, fromMs: null, allowsLarge: false, ...overrides },
     context,
   ))
     events.push(event)
   return events.filter((event) => event.type === 'topic').sort((a, b) => a.topic.localeCompare(b.topic))
+}
+
+async function saveConnection(name: string, settings: Partial<ConnectionInput> = {}): Promise<ConnectionId> {
+  const defaults = { bootstrapServers, color: 1, environment: 'staging', guard: 'readOnly' }
+  const input = ConnectionInput.parse({ name, ...defaults, security: NO_CONNECTION_SECURITY, ...settings })
+  return ConnectionId.parse((await app.services.connections.save(input, context)).id)
 }
 
 beforeAll(async () => {
@@ -90,16 +103,7 @@ it('maps producers, topics and groups, and starts neither Connect nor streaming 
   const { edges, gaps } = await readMap()
   expect(edges.find(({ to }) => to === 'group:fast')?.lagRecords).toBe(2)
   expect(gaps).toEqual([])
-  const input = {
-    name: 'remote',
-    bootstrapServers,
-    color: 1,
-    environment: 'staging',
-    guard: 'readOnly',
-    security: NO_CONNECTION_SECURITY,
-  }
-  const { id } = await app.services.connections.save(ConnectionInput.parse(input), context)
-  expect(await listEdges(ConnectionId.parse(id))).toContain('topic:orders > group:fast')
+  expect(await listEdges(await saveConnection('remote'))).toContain('topic:orders > group:fast')
   expect({ topics: await listTopics(), threadCount: threadCount() }).toEqual(before)
 })
 
@@ -119,7 +123,7 @@ it('traces a key and an id field, and says which groups have passed them', async
   expect(await trace('a.b', ['orders'])).toMatchObject([
     { records: [{ offset: 2, place: 'In the header trace' }] },
   ])
-  expect(await trace('7', ['orders'], Date.now() + 1_000)).toEqual([])
+  expect(await trace('7', ['orders'], { fromMs: Date.now() + 1_000 })).toEqual([])
 })
 
 it('says where a trace is incomplete', async () => {
@@ -127,6 +131,63 @@ it('says where a trace is incomplete', async () => {
   expect(busy?.records).toHaveLength(100)
   expect(busy?.gap).toEqual({ isPartial: true, reason: 'Only the newest 100 matches are shown.' })
   expect(gone?.gap).toEqual({ isPartial: false, reason: expect.stringContaining('does not exist') })
+})
+
+it('searches no further topic after a trace is stopped', async () => {
+  const topics = Array.from({ length: 20 }, (_, index) => `many-${index}`)
+  await client.admin.createTopics(topics.map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })))
+  const producer = client.producer({})
+  await Promise.all(topics.map((topic) => producer.send(record(topic, '7', '{}'))))
+  await producer.close()
+  const read = vi.spyOn(app.services.messages, 'read')
+  const controller = new AbortController()
+  const input = { connectionId, value: '7', topics, fromMs: null, allowsLarge: false }
+  for await (const event of app.services.flow.trace(input, { signal: controller.signal }))
+    if (event.type === 'topic') controller.abort()
+  expect(read.mock.calls.every(([, { signal }]) => signal.aborted)).toBe(true)
+  // The second trace gives the first one the time to go on.
+  expect(await trace('7', topics)).toHaveLength(topics.length)
+  expect(read.mock.calls.length).toBeLessThan(2 * topics.length)
+  read.mockRestore()
+})
+
+it('names the topics that the user may not read or describe, and traces the others', async () => {
+  const cluster = await startCluster({
+    brokers: 1,
+    security: 'sasl_plaintext',
+    listeners: [{ name: 'ANONYMOUS', protocol: 'PLAINTEXT' }],
+  })
+  const { username = '', password = '' } = cluster.client ?? {}
+  const owner = new KafkaClient({
+    bootstrapServers: [cluster.bootstrap],
+    clientId: 'test',
+    runtime: createClientRuntime({ tls: null, sasl: { mechanism: 'PLAIN', username, password } }),
+  })
+  onTestFinished(() => owner.close().then(() => cluster.stop()))
+  const topics = ['hidden', 'listed', 'open']
+  await owner.admin.createTopics(topics.map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })))
+  const producer = owner.producer({})
+  await Promise.all(topics.map((topic) => producer.send(record(topic, '7', '{}'))))
+  await producer.close()
+  const allow = (operation: number, resourceName: string) => ({
+    principal: 'User:ANONYMOUS',
+    host: '*',
+    permissionType: PERMISSION.ALLOW,
+    resourceType: RESOURCE.TOPIC,
+    patternType: PATTERN.LITERAL,
+    operation,
+    resourceName,
+  })
+  await owner.admin.createAcls([allow(OPERATION.DESCRIBE, 'listed'), allow(OPERATION.READ, 'open')])
+  const id = await saveConnection('anonymous', { bootstrapServers: cluster.listeners['ANONYMOUS'] ?? '' })
+  await expect
+    .poll(async () => (await readMap(id)).nodes.filter(({ kind }) => kind === 'topic'), POLL)
+    .toMatchObject([{ name: 'listed' }, { name: 'open' }])
+  expect(await trace('7', topics, { connectionId: id })).toMatchObject([
+    { records: [], gap: { isPartial: false, reason: expect.stringContaining('may not describe') } },
+    { records: [], gap: { isPartial: false, reason: expect.stringContaining('needs the operation Read') } },
+    { records: [{ offset: 0 }], gap: null },
+  ])
 })
 
 it('masks the records of a trace', async () => {
@@ -152,20 +213,33 @@ it('shows a persistent query in place of its group', async () => {
   expect((await readMap()).nodes.filter(({ kind }) => kind === 'application')).toEqual([])
 })
 
+it('shows a running source with its topic, and a sink in place of its group', async () => {
+  const converters = { 'key.converter': 'StringConverter', 'value.converter': 'StringConverter' }
+  const file = path.join(loupe.dataDirectory, 'connect', 'files', 'out.txt')
+  const configs = {
+    generator: { 'connector.class': 'DatagenConnector', 'kafka.topic': 'generated', quickstart: 'orders' },
+    archive: { 'connector.class': 'FileStreamSinkConnector', topics: 'generated', file },
+  }
+  const changes = Object.entries(configs).map(([connector, config]) => ({
+    change: ClusterChange.parse({ type: 'saveConnector', connector, config: { ...converters, ...config } }),
+  }))
+  expect(await app.services.changes.apply({ connectionId, changes }, context)).toMatchObject([
+    { state: 'done' },
+    { state: 'done' },
+  ])
+  await expect
+    .poll(async () => (await readMap()).nodes.filter(({ kind }) => kind === 'sink'), POLL)
+    .toMatchObject([{ name: 'archive', detail: 'Sink', group: { groupId: 'connect-archive' } }])
+  expect((await listEdges()).filter((edge) => edge.includes('generated')).sort()).toEqual([
+    'source:generator > topic:generated',
+    'topic:generated > sink:archive',
+  ])
+})
+
 it('keeps the map when a Connect worker is down, and says so', async () => {
   // The cluster's own port answers, but not in HTTP.
   const security = { ...NO_CONNECTION_SECURITY, connectUrls: `http://${bootstrapServers}` }
-  const input = {
-    name: 'no worker',
-    bootstrapServers,
-    color: 1,
-    environment: 'staging',
-    guard: 'readOnly',
-    security,
-  }
-  const id = ConnectionId.parse(
-    (await app.services.connections.save(ConnectionInput.parse(input), context)).id,
-  )
+  const id = await saveConnection('no worker', { security })
   await expect.poll(async () => (await readMap(id)).gaps.join(), POLL).toMatch(/^Connectors are missing: /)
   expect(await listEdges(id)).toContain('topic:orders > group:fast')
 })
