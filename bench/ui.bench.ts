@@ -3,21 +3,15 @@
  * records, and a value of 20 MB.
  */
 
-import { spawn } from 'node:child_process'
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
-import { type Browser, chromium, type Page } from 'playwright'
+import type { Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
-import { readBrokerAddress } from '../e2e/screens/local-cluster.ts'
 import { readRegistryUrl, registerSchema, writeSubjects } from '../e2e/screens/schema-registry.ts'
-import { goToRoute, waitForLocalCluster } from '../e2e/screens/shell.ts'
-import { CHROMIUM_FLAGS, findChromium, findKcat } from '../scripts/test-tools.ts'
+import { goToRoute } from '../e2e/screens/shell.ts'
+import { findKcat } from '../scripts/test-tools.ts'
+import { measureInApp, measureMs, watchFrames } from './app-page.ts'
 import { type Metric, median } from './metric.ts'
 import { fillCluster, LARGE_VALUE_TOPIC, ORDERS_RECORD_COUNT, ORDERS_TOPIC } from './scale-fixture.ts'
 
-const repositoryRoot = path.resolve(import.meta.dirname, '..')
-const TIMEOUT_MS = 60_000
 const SCROLL_STEPS = 120
 const LIVE_RECORDS_PER_SECOND = 50_000
 const LIVE_SECONDS = 10
@@ -28,38 +22,10 @@ const SETTLE_MS = 1_000
 
 /** Returns null if Chromium or kcat is not installed. */
 export async function run(): Promise<readonly Metric[] | null> {
-  const chromiumLookup = findChromium()
-  if (chromiumLookup.path === null || findKcat().path === null) return null
-  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-  const flags = ['--headless', '--no-demo', '--brokers', '1', '--data-dir', dataDirectory]
-  const appProcess = spawn(process.execPath, ['scripts/bootstrap.mjs', 'start', ...flags], {
-    cwd: repositoryRoot,
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  const url = await new Promise<string>((resolve) =>
-    appProcess.stdout.on('data', (chunk) => {
-      const [, address] = /Loupe is ready at (\S+)/.exec(String(chunk)) ?? []
-      if (address !== undefined) resolve(address)
-    }),
-  )
-  const browser = await chromium.launch({ executablePath: chromiumLookup.path, args: [...CHROMIUM_FLAGS] })
-  try {
-    return await measurePages(browser, url)
-  } finally {
-    await browser.close()
-    const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
-    appProcess.kill('SIGTERM')
-    await whenExited
-    fs.rmSync(dataDirectory, { recursive: true, force: true })
-  }
+  return findKcat().path === null ? null : measureInApp(measurePages)
 }
 
-async function measurePages(browser: Browser, url: string): Promise<readonly Metric[]> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
-  page.setDefaultTimeout(TIMEOUT_MS)
-  await page.goto(url)
-  await waitForLocalCluster(page)
-  const bootstrap = await readBrokerAddress(page)
+async function measurePages(page: Page, bootstrap: string): Promise<readonly Metric[]> {
   const subjectsMetric = await measureSubjectList(page, bootstrap)
   await fillCluster(bootstrap)
   return [
@@ -240,12 +206,6 @@ function measureOpening(page: Page, routePath: string, gridName: string): Promis
   })
 }
 
-async function measureMs(task: () => Promise<void>): Promise<number> {
-  const startedAt = performance.now()
-  await task()
-  return performance.now() - startedAt
-}
-
 /**
  * Types `text` into the focused field. Returns the time from the input event to the first frame in which the list shows
  * the text. The time is measured in the browser, so it excludes the overhead of the test driver.
@@ -279,31 +239,4 @@ async function scrollGrid(page: Page): Promise<number> {
   for (let step = 0; step < SCROLL_STEPS; step += 1) await page.mouse.wheel(0, 240)
   const { perSecond } = await readFrameStats()
   return perSecond
-}
-
-/** Starts to count frames. The returned function reports the frame rate and the longest gap between two frames. */
-async function watchFrames(
-  page: Page,
-): Promise<() => Promise<{ readonly perSecond: number; readonly longestMs: number }>> {
-  await page.evaluate(() => {
-    const state = { startedAt: performance.now(), lastAt: performance.now(), count: 0, longestMs: 0 }
-    const onFrame = (now: number) => {
-      state.longestMs = Math.max(state.longestMs, now - state.lastAt)
-      state.lastAt = now
-      state.count += 1
-      requestAnimationFrame(onFrame)
-    }
-    requestAnimationFrame(onFrame)
-    Object.assign(globalThis, { frameState: state })
-  })
-  return () =>
-    page.evaluate(() => {
-      const { startedAt, lastAt, count, longestMs } = Reflect.get(globalThis, 'frameState') as {
-        startedAt: number
-        lastAt: number
-        count: number
-        longestMs: number
-      }
-      return { perSecond: (count * 1_000) / (lastAt - startedAt), longestMs }
-    })
 }

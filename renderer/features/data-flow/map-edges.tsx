@@ -8,6 +8,8 @@ import type { TraceMarks } from './trace-steps.ts'
 /** From these rates on, an edge is drawn wider. */
 const MEDIUM_RATE = 100
 const HIGH_RATE = 10_000
+/** On a taller map, idle edges are not dotted: the browser computes every dot of an edge to paint any part of it. */
+const MAX_DOTTED_HEIGHT = 1_500
 
 /** The table view and the details give the same facts as text. */
 export const MapEdges = memo(function MapEdges({
@@ -20,7 +22,11 @@ export const MapEdges = memo(function MapEdges({
   return (
     <svg className="flow-edges" width={placed.width} height={placed.height} aria-hidden="true">
       {placed.edges.map(({ key, edge, path, end }) => (
-        <g key={key} data-trace={marks.edges.get(key)} data-idle={edge.recordsPerSec === 0 || undefined}>
+        <g
+          key={key}
+          data-trace={marks.edges.get(key)}
+          data-idle={(edge.recordsPerSec === 0 && placed.height <= MAX_DOTTED_HEIGHT) || undefined}
+        >
           <path className="flow-line" d={path} strokeWidth={widthOf(edge.recordsPerSec ?? 0)} />
           <path className="flow-arrow" d={`M${end.x} ${end.y}l-7 -3.5v7z`} />
         </g>

@@ -51,7 +51,7 @@ const createColumns = (connectionId: string): readonly Column<TraceStep>[] => [
     id: 'delay',
     header: 'Delay',
     hint: 'The difference from the timestamp of the previous hop',
-    width: 72,
+    width: 88,
     isNumeric: true,
     cell: (step) =>
       step.delay && (

@@ -1,0 +1,80 @@
+/** Runs the app in Chromium for a benchmark, and measures times and frames in it. */
+import { spawn } from 'node:child_process'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { chromium, type Page } from 'playwright'
+import { readBrokerAddress } from '../e2e/screens/local-cluster.ts'
+import { waitForLocalCluster } from '../e2e/screens/shell.ts'
+import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-tools.ts'
+import type { Metric } from './metric.ts'
+
+const repositoryRoot = path.resolve(import.meta.dirname, '..')
+const TIMEOUT_MS = 60_000
+
+/** Starts the app with one broker, and opens it. Returns null if Chromium is not installed. */
+export async function measureInApp(
+  measure: (page: Page, bootstrap: string) => Promise<readonly Metric[]>,
+): Promise<readonly Metric[] | null> {
+  const chromiumLookup = findChromium()
+  if (chromiumLookup.path === null) return null
+  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  const flags = ['--headless', '--no-demo', '--brokers', '1', '--cluster-port=0', '--data-dir', dataDirectory]
+  const appProcess = spawn(process.execPath, ['scripts/bootstrap.mjs', 'start', ...flags], {
+    cwd: repositoryRoot,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  const url = await new Promise<string>((resolve) =>
+    appProcess.stdout.on('data', (chunk) => {
+      const [, address] = /Loupe is ready at (\S+)/.exec(String(chunk)) ?? []
+      if (address !== undefined) resolve(address)
+    }),
+  )
+  const browser = await chromium.launch({ executablePath: chromiumLookup.path, args: [...CHROMIUM_FLAGS] })
+  try {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
+    page.setDefaultTimeout(TIMEOUT_MS)
+    await page.goto(url)
+    await waitForLocalCluster(page)
+    return await measure(page, await readBrokerAddress(page))
+  } finally {
+    await browser.close()
+    const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
+    appProcess.kill('SIGTERM')
+    await whenExited
+    fs.rmSync(dataDirectory, { recursive: true, force: true })
+  }
+}
+
+export async function measureMs(task: () => Promise<void>): Promise<number> {
+  const startedAt = performance.now()
+  await task()
+  return performance.now() - startedAt
+}
+
+/** Starts to count frames. The returned function reports the frame rate and the longest gap between two frames. */
+export async function watchFrames(
+  page: Page,
+): Promise<() => Promise<{ readonly perSecond: number; readonly longestMs: number }>> {
+  await page.evaluate(() => {
+    const state = { startedAt: performance.now(), lastAt: performance.now(), count: 0, longestMs: 0 }
+    const onFrame = (now: number) => {
+      state.longestMs = Math.max(state.longestMs, now - state.lastAt)
+      state.lastAt = now
+      state.count += 1
+      requestAnimationFrame(onFrame)
+    }
+    requestAnimationFrame(onFrame)
+    Object.assign(globalThis, { frameState: state })
+  })
+  return () =>
+    page.evaluate(() => {
+      const { startedAt, lastAt, count, longestMs } = Reflect.get(globalThis, 'frameState') as {
+        startedAt: number
+        lastAt: number
+        count: number
+        longestMs: number
+      }
+      return { perSecond: (count * 1_000) / (lastAt - startedAt), longestMs }
+    })
+}
