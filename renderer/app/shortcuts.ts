@@ -43,6 +43,15 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     ],
   },
   {
+    title: 'Data flow',
+    shortcuts: [
+      { keys: 'T', description: 'Trace a key or header value' },
+      { keys: '→', description: 'Follow an edge; also ←. ↑ and ↓ move within the column' },
+      { keys: 'F', description: 'Show only what is upstream and downstream of the node' },
+      { keys: '0', description: 'Fit the map; + and - zoom' },
+    ],
+  },
+  {
     title: 'Tabs',
     shortcuts: [
       { keys: 'mod+w', description: 'Close the tab' },
