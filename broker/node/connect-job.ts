@@ -4,6 +4,7 @@ import { runJob, toFailure } from '../ecosystem/connect/tasks/run-job.ts'
 import type { Job, JobMessage } from '../ecosystem/connect/tasks/task-messages.ts'
 import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
 import { tcpNetwork } from './node-network.ts'
+import { openClient } from './open-client.ts'
 
 const stop = new AbortController()
 const send = (message: JobMessage) =>
@@ -19,6 +20,7 @@ function handleMessage(message: 'stop' | { readonly job: Job; readonly access: I
     bootstrapServers: access.bootstrapServers,
     runtime: createClientRuntime(access.credentials),
     network: tcpNetwork,
+    openClient,
     signal: stop.signal,
     send,
   })

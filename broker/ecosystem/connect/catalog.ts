@@ -10,6 +10,9 @@ import { httpSource } from './connectors/http/http-source.ts'
 import { SEARCH_SINKS } from './connectors/http/search-sink.ts'
 import { JDBC_SINKS } from './connectors/jdbc/jdbc-sink.ts'
 import { JDBC_SOURCES } from './connectors/jdbc/jdbc-source.ts'
+import { mirrorCheckpointConnector } from './connectors/mirror/checkpoint-connector.ts'
+import { mirrorHeartbeatConnector } from './connectors/mirror/heartbeat-connector.ts'
+import { mirrorSourceConnector } from './connectors/mirror/source-connector.ts'
 import { MYSQL_CONNECTORS } from './connectors/mysql/mysql-connector.ts'
 import { postgresConnector } from './connectors/postgres/postgres-connector.ts'
 import { STORAGE_SINKS } from './connectors/storage/storage-sink.ts'
@@ -34,6 +37,9 @@ export const BUILT_IN_PLUGINS: readonly Plugin[] = [
   httpSource,
   httpSink,
   datagenSource,
+  mirrorSourceConnector,
+  mirrorCheckpointConnector,
+  mirrorHeartbeatConnector,
   jsonConverter,
   ...REGISTRY_CONVERTERS,
   ...SIMPLE_CONVERTERS,

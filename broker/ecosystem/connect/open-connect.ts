@@ -26,7 +26,12 @@ const MAX_BODY_BYTES = 4 * MIB
 /** Resolves when the REST API accepts requests. Rejects with `EADDRINUSE` if the port is in use. */
 export async function openConnect(
   { port, logger, security, containerHost, bootstrapServers, runtime }: ServiceContext,
-  { options, launch, network }: Pick<WorkerParts, 'options' | 'launch' | 'network'>,
+  {
+    options,
+    launch,
+    network,
+    openClient,
+  }: Pick<WorkerParts, 'options' | 'launch' | 'network' | 'openClient'>,
 ): Promise<OpenService> {
   const { clock } = runtime
   createFolders(options.ownFolders ?? [])
@@ -37,6 +42,7 @@ export async function openConnect(
       clock,
       launch,
       network,
+      openClient,
       options: { ...options, secrets: { ...options.secrets } }, // the REST API adds to the secrets
       topics: new WorkerTopics(client, options),
       plugins: new PluginRegistry(options.pluginFolder, { launch, clock }),

@@ -2,6 +2,7 @@
 import type { Clock } from '../../base/clock.ts'
 import type { Int64 } from '../../base/int64.ts'
 import type { Network } from '../../base/network.ts'
+import type { BatchRecord, KafkaClient, MappedProperties } from '../../client/index.ts'
 import type { HttpEndpoint } from '../../http/http-client.ts'
 import type { Data } from '../../serde/connect/schema.ts'
 import type { Config, SettingDefinition, Settings } from './settings.ts'
@@ -40,11 +41,32 @@ export interface SinkRecord extends ConnectRecord {
 /** A source partition or offset. Java compares partitions as bytes, so keep the field order of the Java connector. */
 export type OffsetFields = Readonly<Record<string, string | Int64 | boolean | null>>
 
+/** Records of a built-in source that are bytes already. They skip the converters. */
+export interface EncodedRecords {
+  readonly topic: string
+  readonly records: readonly BatchRecord[]
+  /**
+   * Receives the offset of each record after Kafka has acknowledged all of them. An offset is -1 if it is unknown, and
+   * null if the record was skipped, or a transform sent it elsewhere.
+   */
+  readonly onWritten?: (offsets: readonly (number | null)[]) => void
+  /** Explains that the record at `index` is too large for its topic. */
+  readonly describeTooLarge?: (index: number) => string
+}
+
 /** Records of a source, and the position from which it would continue after the last one. A batch can have no records. */
 export interface SourceBatch {
   readonly records: readonly ConnectRecord[]
+  readonly encoded?: EncodedRecords
   readonly partition?: OffsetFields
   readonly offset?: OffsetFields
+}
+
+/** Kafka clients for built-in connectors. The worker closes them. */
+export interface KafkaClients {
+  /** The client of the worker's cluster. */
+  readonly own: KafkaClient
+  open(properties: Pick<MappedProperties, 'client' | 'access'>): KafkaClient
 }
 
 /** What the worker offers to every plugin. */
@@ -57,6 +79,7 @@ export interface PluginContext {
   readonly signal: AbortSignal
   /** The registry of the cluster, for converters that name no other. */
   readonly schemaRegistry: HttpEndpoint | null
+  readonly kafka: KafkaClients
   /** Returns the real path. @throws ConfigError for `setting` if the path is outside the allowed folders. */
   allowPath(setting: string, path: string): string
 }
@@ -70,6 +93,10 @@ export interface SourceContext extends PluginContext {
   storedOffset(partition: OffsetFields): OffsetFields | null
   /** Calls `listener` after Kafka has stored an offset, and all records before it. */
   onCommitted(listener: (offset: OffsetFields) => void): void
+  /** Awaits `listener` when Kafka has acknowledged the records of a commit, before their offsets are stored. */
+  beforeCommit(listener: () => Promise<void>): void
+  /** Adds a line to the log of the task. */
+  log(text: string): void
 }
 
 /** The context of a sink task. */
@@ -111,6 +138,8 @@ export interface Finding {
 }
 
 interface ConnectorDefinition extends PluginDefinition {
+  /** Matches the names of further settings, which the connector passes on to a client. */
+  readonly clientSettings?: RegExp
   /** Checks the server, and changes nothing. Only built-in connectors can have it. */
   inspect?(settings: Settings, context: PluginContext): Promise<readonly Finding[]>
   /** Removes what a deleted connector has left on its server, such as a replication slot. Only for built-in connectors. */
@@ -128,6 +157,8 @@ export interface SourcePlugin extends ConnectorDefinition {
   readonly supportsExactlyOnce?: boolean
   /** Checks an offset that a user sets. @throws ConnectError. */
   checkOffset?(partition: OffsetFields, offset: OffsetFields): void
+  /** Returns the cluster for the records, or null for that of the worker. Only for built-in connectors. */
+  openTarget?(settings: Settings, context: PluginContext): Promise<KafkaClient | null>
   /** Yields batches until `context.signal` is aborted, or until there are no more records. */
   read(settings: Settings, context: SourceContext): AsyncIterable<SourceBatch>
 }

@@ -13,6 +13,7 @@ import { resolveConfig, toRestDefinition, validateConfig } from '../runtime/vali
 import type { ConnectWorker } from '../runtime/worker.ts'
 import { Settings } from '../settings.ts'
 import { hideSecrets } from '../system/config-providers.ts'
+import { withKafkaClients } from '../tasks/kafka-clients.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { createPluginContext } from '../tasks/run-job.ts'
 import type { SampleRecord } from '../tasks/task-messages.ts'
@@ -181,16 +182,16 @@ async function callConnector<Result>(
     parts.options,
   )
   const connector = findConnector((await parts.plugins.load()).plugins, config)
-  const context = createPluginContext(
-    { config, options: parts.options },
-    { clock: parts.clock, network: parts.network, signal: request.signal },
-  )
   try {
     // Settings that Loupe cannot run with do not matter for a look at the server.
     const definitions = connector.config
       .filter(({ support }) => support === undefined)
       .map((definition) => ({ ...definition, choices: undefined }))
-    return await call(connector, new Settings(definitions, config), context)
+    return await withKafkaClients(parts, async (kafka) => {
+      const host = { clock: parts.clock, network: parts.network, signal: request.signal, kafka }
+      const context = createPluginContext({ config, options: parts.options }, host)
+      return call(connector, new Settings(definitions, config), context)
+    })
   } catch (error) {
     throw new HttpError(400, hideSecrets(describeError(error), secrets))
   }

@@ -5,6 +5,7 @@ import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { CONNECT_VERSION } from '../find-plugin.ts'
 import { type Config, Settings } from '../settings.ts'
+import type { OpenClient } from '../tasks/kafka-clients.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
@@ -24,6 +25,7 @@ export interface WorkerParts extends JobRunner {
   readonly client: KafkaClient
   /** For plugins. */
   readonly network: Network
+  readonly openClient: OpenClient
   readonly topics: WorkerTopics
   readonly plugins: PluginRegistry
   readonly options: WorkerOptions

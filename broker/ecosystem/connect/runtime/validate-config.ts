@@ -2,12 +2,14 @@
 import type { Clock } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import type { Network } from '../../../base/network.ts'
+import type { KafkaClient } from '../../../client/index.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { ConfigError } from '../errors.ts'
 import { findPlugin } from '../find-plugin.ts'
-import type { ConnectorPlugin, Plugin } from '../plugin.ts'
+import type { ConnectorPlugin, KafkaClients, Plugin } from '../plugin.ts'
 import { type Config, checkSetting, type SettingDefinition, Settings, withPrefix } from '../settings.ts'
 import { hideSecrets, type ResolvedConfig, resolveReferences } from '../system/config-providers.ts'
+import { type OpenClient, withKafkaClients } from '../tasks/kafka-clients.ts'
 import { findConnector, listPluginUses, Pipeline, type PluginUse } from '../tasks/pipeline.ts'
 import { createPluginContext } from '../tasks/run-job.ts'
 import { readClientOptions } from '../tasks/task-context.ts'
@@ -28,6 +30,8 @@ interface ValidationContext {
   readonly options: WorkerOptions
   readonly clock: Clock
   readonly network: Network
+  readonly client: KafkaClient
+  readonly openClient: OpenClient
 }
 
 /** Adds the worker's default converters, and resolves the references. @throws ConfigError. */
@@ -79,7 +83,8 @@ export async function validateConfig(
   }
   for (const error of listPluginUses(config).flatMap((use) => checkTransform(use, config, context.plugins)))
     if (errors.every(([name]) => name !== error[0])) errors.push(error)
-  if (errors.length === 0) await attempt(() => checkAsWhole(config, context))
+  if (errors.length === 0)
+    await attempt(() => withKafkaClients(context, (kafka) => checkAsWhole(config, context, kafka)))
   const knownNames = new Set(definitions.map(({ name }) => name))
   const otherNames = [...new Set([...Object.keys(rawConfig), ...errors.map(([name]) => name)])].filter(
     (name) => !knownNames.has(name),
@@ -91,7 +96,10 @@ export async function validateConfig(
         name === definition.name ? hideSecrets(message, secrets) : [],
       ),
       warnings: Object.hasOwn(rawConfig, definition.name)
-        ? findWarnings(definition, knownNames.has(definition.name))
+        ? findWarnings(
+            definition,
+            knownNames.has(definition.name) || connector.clientSettings?.test(definition.name) === true,
+          )
         : [],
     }),
   )
@@ -137,17 +145,18 @@ function findWarnings({ name, support }: SettingDefinition, isKnown: boolean): s
 async function checkAsWhole(
   config: Config,
   { plugins, options, clock, network }: ValidationContext,
+  kafka: KafkaClients,
 ): Promise<void> {
   const context = createPluginContext(
     { config, options },
-    { clock, network, signal: AbortSignal.timeout(VALIDATE_TIMEOUT_MS) },
+    { clock, network, kafka, signal: AbortSignal.timeout(VALIDATE_TIMEOUT_MS) },
   )
   const { connector, settings } = new Pipeline(plugins, config, context)
   if (/\p{Cc}/u.test(settings.text('name')))
     throw new ConfigError('name', 'The name must not contain control characters.')
   for (const role of ['producer', 'consumer'] as const) {
     try {
-      readClientOptions({ config, options }, role)
+      readClientOptions({ config, options }, role, connector)
     } catch (error) {
       const names = Object.keys(withPrefix(config, `${role}.override.`))
       throw new ConfigError(

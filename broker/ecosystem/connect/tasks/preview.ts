@@ -5,6 +5,7 @@ import type { KafkaClient } from '../../../client/index.ts'
 import type { Data } from '../../../serde/connect/schema.ts'
 import { writeJsonSchema, writeReadableJson } from '../../../serde/connect/write-json.ts'
 import type { ConnectRecord, PluginContext, SourcePlugin } from '../plugin.ts'
+import { toConnectRecord, toEncodedRecord } from './encoded-records.ts'
 import type { Pipeline, RawRecord } from './pipeline.ts'
 import type { SampleRecord } from './task-messages.ts'
 
@@ -83,8 +84,11 @@ async function traceRecord(
       steps.push(describeRecord(label, record))
     }
     label = 'the converters'
-    if (isSource)
-      steps.push(describeBytes(label, { ...(await pipeline.encode(record)), topic: record.topic }))
+    if (pipeline.connector.type === 'source') {
+      const keepsBytes = pipeline.connector.openTarget !== undefined
+      const encoded = keepsBytes ? toEncodedRecord(record) : await pipeline.encode(record)
+      steps.push(describeBytes(label, { ...encoded, topic: record.topic }))
+    }
   } catch (error) {
     steps.push({ label, outcome: 'failed', error: describeError(error) })
   }
@@ -138,10 +142,15 @@ async function readFirstRecords(connector: SourcePlugin, { pipeline, plugin, lim
     isPreview: true,
     storedOffset: () => null,
     onCommitted: () => {},
+    beforeCommit: () => {},
+    log: () => {},
   }
   try {
-    for await (const batch of connector.read(pipeline.settings, context)) {
-      records.push(...batch.records.slice(0, limit - records.length))
+    for await (const { records: batchRecords, encoded } of connector.read(pipeline.settings, context)) {
+      records.push(
+        ...(encoded?.records.slice(0, limit).map((record) => toConnectRecord(encoded.topic, record)) ??
+          batchRecords.slice(0, limit)),
+      )
       if (records.length > 0) break
     }
   } catch (error) {

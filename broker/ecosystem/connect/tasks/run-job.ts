@@ -7,6 +7,7 @@ import type { PluginContext } from '../plugin.ts'
 import { allowPath } from '../system/allowed-paths.ts'
 import { hideSecrets } from '../system/config-providers.ts'
 import { loadUserPlugin } from '../system/user-plugins.ts'
+import { type OpenClient, withKafkaClients } from './kafka-clients.ts'
 import { Pipeline, RecordError } from './pipeline.ts'
 import { previewRecords } from './preview.ts'
 import { runSinkTask } from './sink-task.ts'
@@ -27,6 +28,7 @@ const ALIVE_INTERVAL_MS = 1_000
 export interface JobHost
   extends Pick<KafkaClientOptions, 'runtime' | 'bootstrapServers'>,
     Pick<PluginContext, 'network'> {
+  readonly openClient: OpenClient
   readonly signal: AbortSignal
   readonly send: (message: JobMessage) => void
 }
@@ -61,13 +63,14 @@ export function toFailure(error: unknown, secrets: readonly string[]): JobFailur
 /** Creates the context of the plugins of a connector. */
 export function createPluginContext(
   { config, options }: Pick<ConnectorJob, 'config' | 'options'>,
-  { clock, network, signal }: Pick<PluginContext, 'clock' | 'network' | 'signal'>,
+  { clock, network, signal, kafka }: Pick<PluginContext, 'clock' | 'network' | 'signal' | 'kafka'>,
 ): PluginContext {
   return {
     connectorName: config['name'] ?? '',
     clock,
     network,
     signal,
+    kafka,
     schemaRegistry: options.schemaRegistry ?? null,
     allowPath: (setting, path) => allowPath(options.allowedFolders ?? [], setting, path),
   }
@@ -90,13 +93,23 @@ async function runConnector(
   host: JobHost,
   counts: TaskCounts,
 ): Promise<unknown> {
-  const { runtime, bootstrapServers, signal } = host
+  const { runtime, bootstrapServers, openClient } = host
+  const clientId = `connector-${job.config['name'] ?? ''}-${job.type === 'task' ? job.taskId : job.type}`
+  const client = new KafkaClient({ bootstrapServers, clientId, runtime })
+  return withKafkaClients({ client, openClient }, (kafka) => runPlugins(job, { ...host, kafka }, counts))
+}
+
+async function runPlugins(
+  job: Exclude<Job, { type: 'describe' }>,
+  host: JobHost & Pick<PluginContext, 'kafka'>,
+  counts: TaskCounts,
+): Promise<unknown> {
+  const { runtime, network, signal, kafka } = host
+  const client = kafka.own
   const plugins = [...BUILT_IN_PLUGINS, ...(await Promise.all(job.pluginFiles.map(loadUserPlugin)))]
-  const plugin = createPluginContext(job, { clock: runtime.clock, network: host.network, signal })
+  const plugin = createPluginContext(job, { clock: runtime.clock, network, signal, kafka })
   const pipeline = new Pipeline(plugins, job.config, plugin)
   const { connector } = pipeline
-  const clientId = `connector-${plugin.connectorName}-${job.type === 'task' ? job.taskId : job.type}`
-  const client = new KafkaClient({ bootstrapServers, clientId, runtime })
   const hide = (text: string) => hideSecrets(text, job.secrets)
   if (job.type === 'preview') {
     const records = await previewRecords({ ...job, client, pipeline, plugin })

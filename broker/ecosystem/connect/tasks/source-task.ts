@@ -2,13 +2,16 @@
 import {
   type BatchRecord,
   BatchSendError,
+  type KafkaClient,
   type Producer,
   type TransactionalProducer,
 } from '../../../client/index.ts'
+import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { parseJsonNode } from '../../../serde/json-node.ts'
-import type { OffsetFields, SourceBatch, SourcePlugin } from '../plugin.ts'
+import type { EncodedRecords, OffsetFields, SourceBatch, SourcePlugin } from '../plugin.ts'
 import { type Settings, withPrefix } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'
+import { transformEncoded } from './encoded-records.ts'
 import { readOffsetFields, toOffsetKey, toPartitionId, writeOffsetFields } from './offset-json.ts'
 import { RecordError } from './pipeline.ts'
 import { ensureTopic, type NewTopic, readClientOptions, type TaskContext, tolerate } from './task-context.ts'
@@ -24,7 +27,10 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
   const { job, plugin } = context
   const failure = new AbortController()
   const signal = AbortSignal.any([plugin.signal, failure.signal])
-  const writer = new SourceWriter(context, (error) => failure.abort(error))
+  const target = (await connector.openTarget?.(context.pipeline.settings, plugin)) ?? context.client
+  if (target !== context.client && job.transactionalId !== null)
+    throw new ConnectError('Exactly-once needs a worker on the cluster that receives the records.')
+  const writer = new SourceWriter(context, target, (error) => failure.abort(error))
   const offsets = new Map(
     job.offsets.map(([partition, offset]) => [
       toPartitionId(readOffsetFields(parseJsonNode(partition))),
@@ -41,6 +47,8 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
       return offset === undefined ? null : readOffsetFields(parseJsonNode(offset))
     },
     onCommitted: (listener) => void writer.commitListeners.push(listener),
+    beforeCommit: (listener) => void writer.prepareListeners.push(listener),
+    log: (text) => context.send({ type: 'log', text }),
   })
   try {
     for await (const batch of batches) {
@@ -60,9 +68,13 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
 
 class SourceWriter {
   readonly commitListeners: ((offset: OffsetFields) => void)[] = []
+  readonly prepareListeners: (() => Promise<void>)[] = []
   readonly #context: TaskContext
+  readonly #target: KafkaClient
   readonly #onFailure: (error: unknown) => void
   readonly #producer: Producer | TransactionalProducer
+  /** The same producer, unless the records go to another cluster than the worker's. */
+  readonly #offsetProducer: Producer | TransactionalProducer
   readonly #commitDelayMs: number
   readonly #knownTopics = new Set<string>()
   /** By the JSON of their partition. */
@@ -75,16 +87,18 @@ class SourceWriter {
   /** Writes and commits take turns, so that a transaction contains whole batches. */
   #lastOperation: Promise<unknown> = Promise.resolve()
 
-  constructor(context: TaskContext, onFailure: (error: unknown) => void) {
+  constructor(context: TaskContext, target: KafkaClient, onFailure: (error: unknown) => void) {
     const { client, job, pipeline } = context
     const { transactionalId } = job
-    const options = readClientOptions(job, 'producer').producer
+    const options = readClientOptions(job, 'producer', pipeline.connector).producer
     this.#context = context
+    this.#target = target
     this.#onFailure = onFailure
     this.#producer =
       transactionalId === null
-        ? client.producer(options)
+        ? target.producer(options)
         : client.transactionalProducer({ ...options, transactionalId })
+    this.#offsetProducer = target === client ? this.#producer : client.producer(options)
     const isInterval = pipeline.settings.text('transaction.boundary') === 'interval'
     const transactionDelayMs = isInterval
       ? pipeline.settings.number('transaction.boundary.interval.ms')
@@ -93,13 +107,16 @@ class SourceWriter {
   }
 
   /** Resolves when the records are in the producer's buffer. */
-  async write({ records, partition, offset }: SourceBatch): Promise<void> {
-    const recordsByTopic = await this.#encode(records)
+  async write({ records, encoded, partition, offset }: SourceBatch): Promise<void> {
+    const parts: readonly EncodedRecords[] =
+      encoded === undefined
+        ? [...(await this.#encode(records))].map(([topic, list]) => ({ topic, records: list }))
+        : transformEncoded(encoded, this.#context)
     await this.#enqueue(async () => {
-      for (const [topic, encodedRecords] of recordsByTopic) {
-        await this.#prepare(topic)
+      for (const part of parts) {
+        await this.#prepare(part.topic)
         await this.#producer.waitForBufferSpace()
-        this.#send(topic, encodedRecords)
+        this.#send(part)
       }
       if (partition !== undefined && offset !== undefined)
         this.#pendingOffsets.set(writeOffsetFields(partition), offset)
@@ -118,6 +135,7 @@ class SourceWriter {
       this.#pendingOffsets = new Map()
       await Promise.all(this.#pendingSends.splice(0))
       if (this.#sendError !== null) throw this.#sendError
+      for (const listener of this.prepareListeners) await listener()
       const { job, plugin } = this.#context
       const records = [...offsets].map(([partition, offset]) => ({
         key: Buffer.from(toOffsetKey(plugin.connectorName, partition)),
@@ -125,7 +143,7 @@ class SourceWriter {
       }))
       if (records.length > 0) {
         await this.#begin()
-        await this.#producer.sendBatch(readWorkerNames(job.options).offsetTopic, records)
+        await this.#offsetProducer.sendBatch(readWorkerNames(job.options).offsetTopic, records)
       }
       if (this.#isInTransaction && 'commit' in this.#producer) await this.#producer.commit()
       this.#isInTransaction = false
@@ -170,7 +188,7 @@ class SourceWriter {
 
   async #prepare(topic: string): Promise<void> {
     if (!this.#knownTopics.has(topic)) {
-      await ensureTopic(this.#context.client, describeNewTopic(this.#context.pipeline.settings, topic))
+      await ensureTopic(this.#target, describeNewTopic(this.#context.pipeline.settings, topic))
       this.#knownTopics.add(topic)
       this.#context.send({ type: 'topic', topic })
     }
@@ -185,20 +203,28 @@ class SourceWriter {
     this.#isInTransaction = true
   }
 
-  #send(topic: string, records: readonly BatchRecord[]): void {
+  #send({ topic, records, onWritten, describeTooLarge }: EncodedRecords): void {
     const { counts } = this.#context
     const send = async () => {
       try {
-        await this.#producer.sendBatch(topic, records)
+        const { offsets } = await this.#producer.sendBatch(topic, records)
         counts.writtenCount += records.length
+        onWritten?.(offsets)
       } catch (error) {
-        // A transaction cannot skip a record that it has sent.
-        if (!(error instanceof BatchSendError) || this.#isInTransaction) throw error
-        for (const cause of error.errorByIndex.values()) {
-          if (Reflect.get(cause, 'errorName') !== 'MESSAGE_TOO_LARGE') throw cause
-          tolerate(new RecordError(PRODUCE_STEP, { cause, origin: undefined }), this.#context)
+        if (!(error instanceof BatchSendError)) throw error
+        for (const [index, sendError] of error.errorByIndex) {
+          if (Reflect.get(sendError, 'errorName') !== 'MESSAGE_TOO_LARGE') throw sendError
+          const text = describeTooLarge?.(index)
+          const cause = text === undefined ? sendError : new ConnectError(text, { cause: sendError })
+          const recordError = new RecordError(PRODUCE_STEP, { cause, origin: undefined })
+          // A transaction cannot skip a record that it has sent.
+          if (this.#isInTransaction) throw recordError
+          tolerate(recordError, this.#context)
         }
         counts.writtenCount += records.length - error.errorByIndex.size
+        onWritten?.(
+          error.sent.offsets.map((offset, index) => (error.errorByIndex.has(index) ? null : offset)),
+        )
       }
     }
     this.#pendingSends.push(

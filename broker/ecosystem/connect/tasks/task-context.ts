@@ -4,7 +4,7 @@ import { fromJavaProperties, type KafkaClient } from '../../../client/index.ts'
 import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import { RetriableError } from '../errors.ts'
-import type { PluginContext } from '../plugin.ts'
+import type { ConnectorPlugin, PluginContext } from '../plugin.ts'
 import { withPrefix } from '../settings.ts'
 import { type Pipeline, RecordError } from './pipeline.ts'
 import type { ConnectorJob, JobMessage, TaskCounts, TaskJob } from './task-messages.ts'
@@ -23,8 +23,9 @@ export interface TaskContext {
 /** Java's worker has no limit for the delivery of a record. After this time, Loupe restarts the task and says why. */
 const DELIVERY_TIMEOUT_MS = 60_000
 
-/** Errors after which an exactly-once task can start again, although the client cannot retry them. */
-const ABORTED_TRANSACTION_ERRORS: ReadonlySet<string> = new Set([
+/** Errors after which a task can start again, although the client cannot retry them. Most end a transaction. */
+const RESTARTABLE_ERRORS: ReadonlySet<string> = new Set([
+  'BROKER_NOT_AVAILABLE',
   'INVALID_PRODUCER_EPOCH',
   'INVALID_TXN_STATE',
   'TRANSACTION_ABORTABLE',
@@ -35,13 +36,21 @@ const ABORTED_TRANSACTION_ERRORS: ReadonlySet<string> = new Set([
 export function readClientOptions(
   { config, options }: Pick<ConnectorJob, 'config' | 'options'>,
   role: 'producer' | 'consumer',
+  connector?: ConnectorPlugin,
 ) {
   const defaults =
     role === 'producer'
       ? { 'delivery.timeout.ms': String(DELIVERY_TIMEOUT_MS) }
       : { 'auto.offset.reset': 'earliest', 'isolation.level': 'read_committed' }
-  const overrides = withPrefix(config, `${role}.override.`)
-  const accessName = Object.keys(overrides).find((name) => /^(bootstrap|security|sasl|ssl)\./.test(name))
+  const isAccessSetting = (name: string) => /^(bootstrap|security|sasl|ssl)\./.test(name)
+  // A connector that opens its target reads these settings itself.
+  const opensTarget = connector?.type === 'source' && connector.openTarget !== undefined
+  const overrides = Object.fromEntries(
+    Object.entries(withPrefix(config, `${role}.override.`)).filter(
+      ([name]) => !(opensTarget && isAccessSetting(name)),
+    ),
+  )
+  const accessName = Object.keys(overrides).find(isAccessSetting)
   if (accessName !== undefined)
     throw new ConnectError(`Loupe does not support the setting ${role}.override.${accessName}.`)
   // The mapping requires an address, but the task uses the client of the worker's cluster.
@@ -56,7 +65,7 @@ export function readClientOptions(
 /** True if the cause of a failure can end by itself. */
 export function isRetriable(error: unknown): boolean {
   const cause = error instanceof RecordError ? error.cause : error
-  if (cause instanceof KafkaError) return cause.isRetriable || ABORTED_TRANSACTION_ERRORS.has(cause.errorName)
+  if (cause instanceof KafkaError) return cause.isRetriable || RESTARTABLE_ERRORS.has(cause.errorName)
   return cause instanceof RetriableError || Reflect.get(Object(cause), 'isRetriable') === true
 }
 

@@ -1,5 +1,5 @@
 /** Runs converters and transforms without a cluster. */
-import { systemRuntime } from '../../../index.ts'
+import { KafkaClient, systemRuntime } from '../../../index.ts'
 import { BUILT_IN_PLUGINS } from '../catalog.ts'
 import type { Config } from '../settings.ts'
 import { Pipeline } from '../tasks/pipeline.ts'
@@ -16,9 +16,11 @@ export async function runPipeline(
   },
 ) {
   const config = { name: 'test', 'connector.class': 'FileStreamSink', file: 'unused', ...settings }
+  // It never connects.
+  const own = new KafkaClient({ bootstrapServers: ['unused'], clientId: 'test', runtime: systemRuntime })
   const context = createPluginContext(
     { config, options: {} },
-    { ...systemRuntime, signal: new AbortController().signal },
+    { ...systemRuntime, signal: new AbortController().signal, kafka: { own, open: () => own } },
   )
   const pipeline = new Pipeline(BUILT_IN_PLUGINS, config, context)
   const toBytes = (text: string | null = null) => (text === null ? null : Buffer.from(text))

@@ -1,0 +1,90 @@
+/** The configs of the three connectors of one mirror. They also run on a Java worker. */
+import type { Config } from '../../settings.ts'
+import { DEFAULT_POLICY, IDENTITY_POLICY, MIRROR_CLASSES } from './mirror-settings.ts'
+
+/** One side of a mirror. */
+export interface MirrorCluster {
+  readonly alias: string
+  /**
+   * Properties of a Java client, such as `bootstrap.servers` and `sasl.jaas.config`. On a Loupe worker, none means the
+   * cluster of the worker.
+   */
+  readonly properties: Config
+}
+
+/** What a user chooses for a mirror. */
+export interface MirrorDefinition {
+  /** The connectors are named `NAME-source`, `NAME-checkpoint` and `NAME-heartbeat`. */
+  readonly name: string
+  readonly source: MirrorCluster
+  readonly target: MirrorCluster
+  /** Names or patterns. Default: all. */
+  readonly topics?: readonly string[]
+  /** Names or patterns. Default: all. */
+  readonly groups?: readonly string[]
+  readonly keepsTopicNames?: boolean
+  /** Needs a worker on the target. */
+  readonly isExactlyOnce?: boolean
+  /** Whether the translated offsets are committed on the target. */
+  readonly syncsGroupOffsets?: boolean
+  /** False if the worker belongs to another cluster than the target. Java then needs `producer.override.` settings. */
+  readonly isWorkerOnTarget?: boolean
+  /** Further settings for all three connectors. */
+  readonly settings?: Config
+}
+
+/** The job of a connector in a mirror. */
+export type MirrorRole = keyof typeof MIRROR_CLASSES
+
+const BYTES_CONVERTER = 'org.apache.kafka.connect.converters.ByteArrayConverter'
+
+/** Each config contains its `name`. */
+export function toMirrorConfigs(mirror: MirrorDefinition): Record<MirrorRole, Config> {
+  const { source, target, topics, groups } = mirror
+  const create = (role: MirrorRole, ownSettings: Config): Config => ({
+    name: `${mirror.name}-${role}`,
+    'connector.class': MIRROR_CLASSES[role],
+    ...addPrefix('source.cluster.', { alias: source.alias, ...source.properties }),
+    ...addPrefix('target.cluster.', { alias: target.alias, ...target.properties }),
+    ...(mirror.isWorkerOnTarget === false ? addPrefix('producer.override.', target.properties) : {}),
+    'replication.policy.class': mirror.keepsTopicNames === true ? IDENTITY_POLICY : DEFAULT_POLICY,
+    'key.converter': BYTES_CONVERTER,
+    'value.converter': BYTES_CONVERTER,
+    'header.converter': BYTES_CONVERTER,
+    ...ownSettings,
+    ...mirror.settings,
+  })
+  const selection = topics === undefined ? {} : { topics: topics.join(',') }
+  // -1 is the default of the brokers. Java's own defaults fail on a cluster with one broker.
+  return {
+    source: create('source', {
+      ...selection,
+      'replication.factor': '-1',
+      'offset-syncs.topic.replication.factor': '-1',
+      'source.consumer.isolation.level': 'read_committed',
+      ...(mirror.isExactlyOnce === true ? { 'exactly.once.support': 'required' } : {}),
+    }),
+    checkpoint: create('checkpoint', {
+      ...selection,
+      ...(groups === undefined ? {} : { groups: groups.join(',') }),
+      'checkpoints.topic.replication.factor': '-1',
+      'sync.group.offsets.enabled': String(mirror.syncsGroupOffsets === true),
+    }),
+    heartbeat: create('heartbeat', { 'heartbeats.topic.replication.factor': '-1' }),
+  }
+}
+
+/** Returns the role of a connector, or null if it is not part of a mirror. Accepts the short class names too. */
+export function findMirrorRole(config: Config): MirrorRole | null {
+  const name = config['connector.class']
+    ?.trim()
+    .replace(/^.*\./, '')
+    .replace(/Connector$/, '')
+  const roles = ['source', 'checkpoint', 'heartbeat'] as const
+  return roles.find((role) => MIRROR_CLASSES[role].endsWith(`.${name}Connector`)) ?? null
+}
+
+/** Returns the entries with `prefix` before their names. */
+export function addPrefix(prefix: string, config: Config): Config {
+  return Object.fromEntries(Object.entries(config).map(([name, value]) => [prefix + name, value]))
+}

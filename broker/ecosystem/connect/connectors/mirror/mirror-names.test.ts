@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest'
+import { findMirrorRole, MirrorNames } from './index.ts'
+import { IDENTITY_POLICY } from './mirror-settings.ts'
+
+const namesOf = (config: Record<string, string> = {}) =>
+  new MirrorNames({ 'source.cluster.alias': 'east', 'target.cluster.alias': 'west', ...config })
+
+describe('MirrorNames', () => {
+  it('leaves out internal topics and those that came from the target', () => {
+    const copied = ['orders', 'hub.orders', 'orders.west', 'heartbeats', 'shop.internal']
+    const others = ['west.orders', 'hub.west.orders', 'west.heartbeats', '__consumer_offsets', 'a.replica']
+    const internal = ['mm2-offsets.hub.internal', 'hub.checkpoints.internal']
+    expect([...copied, ...others, ...internal].filter((name) => namesOf().copiesTopic(name))).toEqual(copied)
+  })
+
+  it('copies heartbeats with a prefix, whatever the policy and the selection', () => {
+    const names = namesOf({ 'replication.policy.class': IDENTITY_POLICY, topics: 'orders, west.*' })
+    expect(
+      ['orders', 'east.heartbeats', 'west.a', 'heartbeats', 'b'].map((name) => names.toSourceTopic(name)),
+    ).toEqual(['orders', 'heartbeats', 'west.a', null, null])
+  })
+
+  it('uses the separator and the location in the names of internal topics', () => {
+    const config = { 'replication.policy.separator': '_', 'offset-syncs.topic.location': 'target' }
+    expect(namesOf()).toMatchObject({ offsetSyncsTopic: 'mm2-offset-syncs.west.internal' })
+    expect(namesOf(config)).toMatchObject({
+      offsetSyncsTopic: 'mm2-offset-syncs_east_internal',
+      checkpointsTopic: 'east_checkpoints_internal',
+    })
+    const dotted = namesOf({ ...config, 'replication.policy.internal.topic.separator.enabled': 'false' })
+    expect([dotted.checkpointsTopic, dotted.toRemoteTopic('a')]).toEqual([
+      'east.checkpoints.internal',
+      'east_a',
+    ])
+  })
+
+  it('reads empty lists and former names', () => {
+    expect(namesOf({ topics: '' }).copiesTopic('orders')).toBe(false)
+    expect(namesOf({ 'groups.exclude': '' }).copiesGroup('connect-a')).toBe(true)
+    expect(namesOf().copiesGroup('connect-a')).toBe(false)
+    expect(namesOf({ 'topics.blacklist': 'ord.*' }).copiesTopic('orders')).toBe(false)
+  })
+
+  it('finds the role of a class', () => {
+    const classes = ['MirrorSource', 'org.apache.kafka.connect.mirror.MirrorHeartbeatConnector', 'Source']
+    expect(classes.map((name) => findMirrorRole({ 'connector.class': name }))).toEqual([
+      'source',
+      'heartbeat',
+      null,
+    ])
+  })
+})

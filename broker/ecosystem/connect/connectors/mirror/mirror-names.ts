@@ -1,0 +1,101 @@
+/** The naming policies of MirrorMaker 2, and which topics and groups a mirror selects. */
+import { type Config, Settings } from '../../settings.ts'
+import { IDENTITY_POLICY, SELECTION_SETTINGS } from './mirror-settings.ts'
+
+/** The same on every cluster. */
+export const HEARTBEATS_TOPIC = 'heartbeats'
+
+/** The names of one mirror. */
+export class MirrorNames {
+  readonly sourceAlias: string
+  readonly targetAlias: string
+  /** True if copies keep their names. Otherwise they get the alias of the source as a prefix. */
+  readonly isIdentity: boolean
+  /** On the target. */
+  readonly checkpointsTopic: string
+  readonly offsetSyncsTopic: string
+  readonly offsetSyncsSide: 'source' | 'target'
+  readonly #separator: string
+  readonly #internalSeparator: string
+  readonly #copiesHeartbeats: boolean
+  readonly #matchesTopic: (name: string) => boolean
+  readonly #matchesGroup: (name: string) => boolean
+
+  /** Takes the config of one of the three connectors. @throws ConfigError. */
+  constructor(config: Config) {
+    const settings = new Settings(SELECTION_SETTINGS, config)
+    this.sourceAlias = settings.text('source.cluster.alias')
+    this.targetAlias = settings.text('target.cluster.alias')
+    this.isIdentity = settings.text('replication.policy.class') === IDENTITY_POLICY
+    this.#separator = settings.text('replication.policy.separator') || '.'
+    const separator = settings.flag('replication.policy.internal.topic.separator.enabled')
+      ? this.#separator
+      : '.'
+    this.#internalSeparator = separator
+    this.offsetSyncsSide = settings.text('offset-syncs.topic.location') === 'target' ? 'target' : 'source'
+    const otherAlias = this.offsetSyncsSide === 'source' ? this.targetAlias : this.sourceAlias
+    this.offsetSyncsTopic = ['mm2-offset-syncs', otherAlias, 'internal'].join(separator)
+    this.checkpointsTopic = [this.sourceAlias, 'checkpoints', 'internal'].join(separator)
+    this.#copiesHeartbeats = settings.flag('heartbeats.replication.enabled')
+    this.#matchesTopic = createFilter(settings, { include: 'topics', exclude: 'topics' })
+    this.#matchesGroup = createFilter(settings, { include: 'groups', exclude: 'groups' })
+  }
+
+  /** Returns the name on the target. Heartbeats get a prefix with both policies. */
+  toRemoteTopic(topic: string): string {
+    return this.isIdentity && !topic.endsWith(HEARTBEATS_TOPIC)
+      ? topic
+      : this.sourceAlias + this.#separator + topic
+  }
+
+  /** Returns the name on the source, or null if this mirror would not write to a topic of this name. */
+  toSourceTopic(remoteTopic: string): string | null {
+    const names = [remoteTopic, remoteTopic.slice(this.sourceAlias.length + this.#separator.length)]
+    return names.find((name) => this.toRemoteTopic(name) === remoteTopic && this.copiesTopic(name)) ?? null
+  }
+
+  /** False also for internal topics, and for a topic whose prefixes show that it came from the target. */
+  copiesTopic(topic: string): boolean {
+    if (this.#isInternal(topic)) return false
+    const hasPrefixes = !this.isIdentity || topic.endsWith(HEARTBEATS_TOPIC)
+    const padded = this.#separator + topic
+    if (hasPrefixes && padded.includes(this.#separator + this.targetAlias + this.#separator)) return false
+    return this.#matchesTopic(topic) || (this.#copiesHeartbeats && this.isHeartbeatsTopic(topic))
+  }
+
+  copiesGroup(groupId: string): boolean {
+    return this.#matchesGroup(groupId)
+  }
+
+  /** True also for the copies of the topic. */
+  isHeartbeatsTopic(topic: string): boolean {
+    return topic === HEARTBEATS_TOPIC || topic.endsWith(this.#separator + HEARTBEATS_TOPIC)
+  }
+
+  #isInternal(topic: string): boolean {
+    const separator = this.#internalSeparator
+    const isOfMirror = topic.startsWith('mm2') && ['.', separator].some((s) => topic.endsWith(`${s}internal`))
+    return (
+      isOfMirror || topic.endsWith(`${separator}checkpoints${separator}internal`) || /^(__|\.)/.test(topic)
+    )
+  }
+}
+
+/**
+ * Reads the patterns of the setting `include`, and of `EXCLUDE.exclude` or its former name `EXCLUDE.blacklist`.
+ * @throws ConfigError.
+ */
+export function createFilter(
+  settings: Settings,
+  { include, exclude }: { readonly include?: string; readonly exclude: string },
+): (name: string) => boolean {
+  const compile = (setting: string) => {
+    // An empty list selects nothing, and does not mean the default.
+    const sources = settings.config[setting]?.trim() === '' ? [] : settings.list(setting)
+    return sources.length === 0 ? null : settings.pattern(setting, sources.join('|'))
+  }
+  const included = include === undefined ? /^/ : compile(include)
+  const formerName = `${exclude}.blacklist`
+  const excluded = compile(Object.hasOwn(settings.config, formerName) ? formerName : `${exclude}.exclude`)
+  return (name) => included?.test(name) === true && excluded?.test(name) !== true
+}

@@ -1,0 +1,171 @@
+/** Connects to the source and the target of a mirror. */
+import fs from 'node:fs'
+import { describeError } from '../../../../base/logger.ts'
+import {
+  type ClusterMetadata,
+  type ConsumerOptions,
+  fromJavaProperties,
+  type KafkaClient,
+} from '../../../../client/index.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { ConfigError, RetriableError } from '../../errors.ts'
+import type { PluginContext } from '../../plugin.ts'
+import type { Settings } from '../../settings.ts'
+import { ensureTopic, isRetriable } from '../../tasks/task-context.ts'
+import { MirrorNames } from './mirror-names.ts'
+
+/** Shorter than the time that the worker gives to a validation. */
+const METADATA_TIMEOUT_MS = 12_000
+/** A warning is not repeated while it is among this many. */
+const MAX_REMEMBERED_WARNINGS = 10_000
+
+/** One of the two clusters. */
+export class MirrorSide {
+  readonly client: KafkaClient
+  readonly consumerOptions: ConsumerOptions
+  /** For messages, such as `the source east`. */
+  readonly label: string
+  readonly #signal: AbortSignal
+
+  /** @throws ConfigError. */
+  constructor(side: 'source' | 'target', settings: Settings, context: PluginContext) {
+    const role = side === 'source' ? 'consumer' : 'producer'
+    const prefixes = [`${side}.cluster.`, `${role}.`, `${side}.cluster.${role}.`, `${side}.${role}.`]
+    const setting = `${side}.cluster.bootstrap.servers`
+    this.label = `the ${side} ${settings.text(`${side}.cluster.alias`)}`
+    this.#signal = context.signal
+    try {
+      const properties = fromJavaProperties(settings.config, {
+        prefixes: side === 'source' ? prefixes : [...prefixes, 'producer.override.'],
+        readFile: (file) => fs.readFileSync(context.allowPath(setting, file)),
+      })
+      this.consumerOptions = properties.consumer
+      this.client =
+        properties.client.bootstrapServers.length === 0 ? context.kafka.own : context.kafka.open(properties)
+    } catch (cause) {
+      const message = `The settings of ${this.label} are invalid: ${describeError(cause)}`
+      throw new ConfigError(setting, message, { cause })
+    }
+  }
+
+  /** Returns fresh metadata, by default of all topics. */
+  readMetadata(topics?: readonly string[]): Promise<ClusterMetadata> {
+    const options = { fresh: true, signal: this.#signal, timeoutMs: METADATA_TIMEOUT_MS }
+    return this.explain(
+      'cannot connect to',
+      this.client.metadata(topics === undefined ? options : { ...options, topics }),
+    )
+  }
+
+  /** Creates a compacted topic with one partition, unless it exists. */
+  createInternalTopic(
+    name: string,
+    replicationFactor: number,
+    configs: Readonly<Record<string, string>> = {},
+  ): Promise<void> {
+    const allConfigs = new Map(Object.entries({ 'cleanup.policy': 'compact', ...configs }))
+    const topic = { name, partitionCount: 1, replicationFactor, configs: allConfigs }
+    return this.explain('cannot write to', ensureTopic(this.client, topic))
+  }
+
+  /** Names this side in the error of a request. A temporary error stays temporary. */
+  async explain<Result>(problem: string, request: Promise<Result>): Promise<Result> {
+    try {
+      return await request
+    } catch (cause) {
+      const message = `The mirror ${problem} ${this.label}: ${describeError(cause)}`
+      throw new (isRetriable(cause) ? RetriableError : ConnectError)(message, { cause })
+    }
+  }
+}
+
+/** What the parts of a connector share. */
+export interface Mirror {
+  readonly settings: Settings
+  readonly names: MirrorNames
+  readonly source: MirrorSide
+  readonly target: MirrorSide
+  readonly context: PluginContext
+  /** Reports a problem that does not stop the mirror, once. */
+  readonly warn: (text: string) => void
+}
+
+/** Sends no request. @throws ConfigError. */
+export function openMirror(
+  settings: Settings,
+  context: PluginContext,
+  log: (text: string) => void = () => {},
+): Mirror {
+  const names = new MirrorNames(settings.config)
+  for (const [setting, text] of [
+    ['source.cluster.alias', names.sourceAlias],
+    ['target.cluster.alias', names.targetAlias],
+    ['replication.policy.separator', settings.text('replication.policy.separator')],
+  ] as const)
+    if (!/^[\w.-]+$/.test(text))
+      throw new ConfigError(
+        setting,
+        `The setting ${setting} becomes part of topic names. Use only letters, digits, ".", "_" and "-".`,
+      )
+  if (names.sourceAlias === names.targetAlias)
+    throw new ConfigError('target.cluster.alias', 'The source and the target need different aliases.')
+  const warnings = new Set<string>()
+  return {
+    settings,
+    names,
+    context,
+    source: new MirrorSide('source', settings, context),
+    target: new MirrorSide('target', settings, context),
+    warn: (text) => {
+      if (warnings.size >= MAX_REMEMBERED_WARNINGS) warnings.clear()
+      if (!warnings.has(text)) log(text)
+      warnings.add(text)
+    },
+  }
+}
+
+/** Returns the metadata of both sides. @throws ConfigError if they are one cluster. */
+export async function readBothSides({ source, target }: Mirror) {
+  const [sourceMetadata, targetMetadata] = await Promise.all([source.readMetadata(), target.readMetadata()])
+  if (source.client === target.client || isSameCluster(sourceMetadata, targetMetadata))
+    throw new ConfigError(
+      'source.cluster.bootstrap.servers',
+      `A cluster cannot be mirrored onto itself: ${source.label} and ${target.label} are the same cluster.`,
+    )
+  return { sourceMetadata, targetMetadata }
+}
+
+/** Returns the client of the target, or null if the worker runs on the target. */
+export async function openTarget(settings: Settings, context: PluginContext): Promise<KafkaClient | null> {
+  const target = new MirrorSide('target', settings, context)
+  const { own } = context.kafka
+  if (target.client === own) return null
+  const ownMetadata = await own.metadata({ fresh: true, signal: context.signal })
+  return isSameCluster(ownMetadata, await target.readMetadata()) ? null : target.client
+}
+
+/** Checks that the sides answer, and that the worker can keep the promise of exactly-once. @throws ConfigError. */
+export async function validateSides(mirror: Mirror, sides: readonly ('source' | 'target')[]): Promise<void> {
+  await Promise.all(
+    sides.map((side) =>
+      mirror[side].readMetadata([]).catch((cause: unknown) => {
+        throw new ConfigError(`${side}.cluster.bootstrap.servers`, describeError(cause), { cause })
+      }),
+    ),
+  )
+  const isExactlyOnce = mirror.settings.text('exactly.once.support') === 'required'
+  if (isExactlyOnce && (await openTarget(mirror.settings, mirror.context)) !== null)
+    throw new ConfigError(
+      'exactly.once.support',
+      `Exactly-once needs a worker on ${mirror.target.label}, because records and offsets share a transaction. Use a worker of that cluster, or loupe mirror.`,
+    )
+}
+
+/** The id is not enough, because many Compose files give all their clusters the id of one tutorial. */
+function isSameCluster(first: ClusterMetadata, second: ClusterMetadata): boolean {
+  if (first.clusterId !== second.clusterId) return false
+  return (
+    first.brokers.some((a) => second.brokers.some((b) => a.host === b.host && a.port === b.port)) ||
+    [...first.topics.values()].some(({ name, topicId }) => second.topics.get(name)?.topicId === topicId)
+  )
+}

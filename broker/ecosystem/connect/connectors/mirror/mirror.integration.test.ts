@@ -1,0 +1,293 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type ConnectFixture, openConnectFixture, SOON } from '../../testing/connect-fixture.ts'
+import {
+  createTopic,
+  numberedRecords,
+  readContents,
+  readGroupOffset,
+  readRecords,
+} from '../../testing/mirror-fixture.ts'
+import { decodeHeartbeat, type MirrorDefinition, toMirrorConfigs } from './index.ts'
+
+const FAST = Object.fromEntries(
+  ['refresh.topics', 'refresh.groups', 'sync.topic.configs', 'emit.checkpoints', 'sync.group.offsets'].map(
+    (name) => [`${name}.interval.seconds`, '0'],
+  ),
+)
+
+describe('mirroring', () => {
+  let east: ConnectFixture
+  let west: ConnectFixture
+  beforeAll(async () => {
+    ;[east, west] = await Promise.all([openConnectFixture(), openConnectFixture()])
+  })
+  afterAll(() => Promise.all([east.close(), west.close()]))
+
+  const sideOf = (fixture: ConnectFixture) => ({
+    alias: fixture === east ? 'east' : 'west',
+    properties: { 'bootstrap.servers': fixture.cluster.bootstrap },
+  })
+  /** From east to west, unless `options` says otherwise. */
+  const configsOf = (name: string, options: Partial<MirrorDefinition> = {}) =>
+    toMirrorConfigs({
+      name,
+      source: sideOf(east),
+      target: sideOf(west),
+      topics: [`${name}.*`],
+      ...options,
+      settings: { ...FAST, 'heartbeats.replication.enabled': 'false', ...options.settings },
+    })
+  const start = async (worker: ConnectFixture, ...configs: Readonly<Record<string, string>>[]) => {
+    for (const config of configs) await worker.put(config['name'] ?? '', config)
+    return async () => {
+      for (const { name } of configs) await worker.call(`DELETE /connectors/${name}`)
+    }
+  }
+  const send = (topic: string, first: number, count: number) =>
+    east.client.producer().sendBatch(topic, numberedRecords(first, count))
+  const valuesOf = async (topic: string, { client } = west) =>
+    (await readRecords(client, topic)).map(({ value }) => value).join()
+  const expectCopy = async (topic: string, remoteTopic = `east.${topic}`) =>
+    expect
+      .poll(() => readContents(west.client, remoteTopic), SOON)
+      .toEqual(await readContents(east.client, topic))
+  const expectLog = (text: string) =>
+    expect.poll(async () => (await west.call('GET /loupe/tasks')).text, SOON).toContain(text)
+  const configOf = async (name: string, config: string) =>
+    (await west.client.admin.describeConfigs([{ type: 'topic', name, keys: [config] }]))[0]?.configs[0]?.value
+
+  it('copies records, new topics, new partitions and configs, and writes heartbeats', async () => {
+    const configs = { 'retention.ms': '-1', 'cleanup.policy': 'delete', 'segment.ms': '7777777' }
+    await createTopic(east.client, 'plain', { partitionCount: 2, configs })
+    const headers = [
+      { key: 'a', value: Buffer.from([0, 255]) },
+      { key: 'a', value: null },
+    ]
+    await east.client
+      .producer({ compression: 'gzip' })
+      .sendBatch('plain', [
+        { partition: 1, key: null, value: Buffer.from([200, 0]), headers, timestampMs: 1_234 },
+        { partition: 1, key: Buffer.alloc(0), value: null },
+        ...numberedRecords(0, 5_000),
+      ])
+    const { source, heartbeat } = configsOf('plain', { settings: { 'tasks.max': '2' } })
+    const stop = await start(west, source, heartbeat)
+    await expectCopy('plain')
+    expect(await configOf('east.plain', 'segment.ms')).toBe('7777777')
+
+    await createTopic(east.client, 'plain-later')
+    await send('plain-later', 0, 3)
+    await east.client.admin.createPartitions('plain', 3)
+    await east.client.producer().sendBatch('plain', numberedRecords(0, 2, 2))
+    await east.client.admin.alterConfigs({ type: 'topic', name: 'plain' }, [
+      { name: 'segment.ms', operation: 'delete', value: null },
+      { name: 'retention.bytes', operation: 'set', value: '999999999' },
+    ])
+    await expectCopy('plain-later')
+    await expectCopy('plain')
+    await expect.poll(() => configOf('east.plain', 'retention.bytes'), SOON).toBe('999999999')
+    expect(await configOf('east.plain', 'segment.ms')).toBe('604800000')
+    const [beat] = await west.read('heartbeats')
+    expect(decodeHeartbeat({ key: Buffer.from(beat?.key ?? ''), value: beat?.bytes ?? null })).toMatchObject({
+      sourceAlias: 'east',
+      targetAlias: 'west',
+    })
+    await stop()
+    const offsetKeys = (await west.read('connect-offsets')).map((record) => record.key)
+    expect(offsetKeys).toContain('["plain-source",{"cluster":"east","partition":1,"topic":"plain"}]')
+  })
+
+  it('translates every offset exactly across transactions, and follows a reset of the group', async () => {
+    await createTopic(east.client, 'exact')
+    const producer = east.client.transactionalProducer({ transactionalId: 'writer' })
+    const write = async (first: number, end: 'commit' | 'abort') => {
+      await producer.begin()
+      await producer.sendBatch('exact', numberedRecords(first, 3))
+      await producer[end]()
+    }
+    await write(0, 'commit')
+    await write(100, 'abort')
+    const { source, checkpoint } = configsOf('exact', { isExactlyOnce: true, syncsGroupOffsets: true })
+    const stop = await start(west, source, checkpoint)
+    await expect.poll(() => valuesOf('east.exact'), SOON).toBe('0,1,2')
+    await write(3, 'commit')
+    await expect.poll(() => valuesOf('east.exact'), SOON).toBe('0,1,2,3,4,5')
+
+    const [originals, copies] = [
+      await readRecords(east.client, 'exact'),
+      await readRecords(west.client, 'east.exact'),
+    ]
+    const remote = { topic: 'east.exact', partition: 0 }
+    const commit = (groupId: string, offset: number) =>
+      east.client.admin.alterGroupOffsets(groupId, [{ topic: 'exact', partition: 0, offset }])
+    const countUnread = async (groupId: string) => {
+      const offset = await readGroupOffset(west.client, groupId, remote)
+      return offset === null ? null : copies.filter((copy) => copy.offset >= offset).length
+    }
+    for (let offset = 0; offset <= 12; offset += 1) await commit(`at-${offset}`, offset)
+    for (let offset = 0; offset <= 12; offset += 1)
+      await expect
+        .poll(() => countUnread(`at-${offset}`), SOON)
+        .toBe(originals.filter((original) => original.offset >= offset).length)
+
+    await west.client.admin.alterGroupOffsets('at-9', [{ ...remote, offset: 1_000 }])
+    await commit('at-9', 0)
+    await commit('at-12', 1)
+    await expect.poll(() => countUnread('at-12'), SOON).toBe(5)
+    expect(await readGroupOffset(west.client, 'at-9', remote)).toBe(1_000)
+    await stop()
+  })
+
+  it('runs in both directions without a loop, also on a worker of the source', async () => {
+    await Promise.all([createTopic(east.client, 'both'), createTopic(west.client, 'both')])
+    await send('both', 0, 2)
+    await west.client.producer().sendBatch('both', numberedRecords(7, 2))
+    const topics = ['.*both']
+    const back = { topics, source: sideOf(west), target: sideOf(east), isWorkerOnTarget: false }
+    const exactBack = configsOf('back', { ...back, isExactlyOnce: true }).source
+    expect((await west.call('PUT /connectors/back-source/config', exactBack)).text).toContain(
+      'needs a worker on',
+    )
+    const stop = await start(west, configsOf('both', { topics }).source, configsOf('back', back).source)
+    await expectCopy('both')
+    await expect.poll(() => valuesOf('west.both', east), SOON).toBe('7,8')
+    await createTopic(east.client, 'late-both')
+    await expect
+      .poll(async () => (await west.client.metadata({ fresh: true })).topics.has('east.late-both'), SOON)
+      .toBe(true)
+    for (const { client } of [east, west])
+      expect([...(await client.metadata({ fresh: true })).topics.keys()].join()).not.toMatch(
+        /st\.(ea|we)st\./,
+      )
+    await stop()
+  })
+
+  it('keeps names, refuses the way back while it runs, and allows it afterwards', async () => {
+    await createTopic(east.client, 'same')
+    await send('same', 0, 2)
+    const stop = await start(west, configsOf('same', { keepsTopicNames: true }).source)
+    await expectCopy('same', 'same')
+    const back = configsOf('same', {
+      keepsTopicNames: true,
+      source: { ...sideOf(west), alias: 'standby' },
+      target: { ...sideOf(east), alias: 'primary' },
+    }).source
+    const validate = async () =>
+      (await east.call('PUT /connector-plugins/MirrorSourceConnector/config/validate', back)).text
+    expect(await validate()).toContain('would go round in a loop')
+    await stop()
+    expect(await validate()).toContain('"error_count":0')
+  })
+
+  it('refuses a mirror onto itself, equal aliases and a policy in Java', async () => {
+    const put = async (options: Partial<MirrorDefinition>) => {
+      const { status, text } = await west.call(
+        'PUT /connectors/bad-source/config',
+        configsOf('bad', options).source,
+      )
+      expect(status).toBe(400)
+      return text
+    }
+    expect(await put({ source: { ...sideOf(west), alias: 'east' } })).toContain('onto itself')
+    expect(await put({ source: { alias: 'east', properties: {} } })).toContain('onto itself')
+    expect(await put({ source: { ...sideOf(east), alias: 'west' } })).toContain('different aliases')
+    expect(await put({ settings: { 'replication.policy.class': 'com.shop.Policy' } })).toContain(
+      'must be one of',
+    )
+    expect(await put({ topics: ['(orders'] })).toContain('not a valid regular expression')
+  })
+
+  it('adds missing partitions, and stops at a record that is too large until it fits', async () => {
+    await createTopic(east.client, 'small', { partitionCount: 2 })
+    await createTopic(west.client, 'east.small', { configs: { 'max.message.bytes': '500' } })
+    const large = { partition: 1, key: null, value: Buffer.alloc(2_000, 'x') }
+    await east.client
+      .producer()
+      .sendBatch('small', [...numberedRecords(0, 1, 1), large, ...numberedRecords(1, 1, 1)])
+    const options = { isExactlyOnce: true, settings: { 'sync.topic.configs.enabled': 'false' } }
+    const { source } = configsOf('small', options)
+    const { text } = await west.call('POST /loupe/inspect', { config: source })
+    expect(text).toContain('has 1 of the 2 partitions')
+    expect(text).toContain('accepts 500 bytes')
+    const stop = await start(west, source)
+    await expect
+      .poll(async () => (await west.task('small-source'))?.trace, SOON)
+      .toContain('Offset 1 of small-1 has a value of 2000 bytes, and is too large for east.small')
+    await start(west, configsOf('small', { isExactlyOnce: true }).source)
+    await expectCopy('small')
+    await stop()
+  })
+
+  it('reports a gap and replaced topics, and loses nothing that is left', async () => {
+    await createTopic(east.client, 'gone')
+    await send('gone', 0, 2)
+    const { source } = configsOf('gone')
+    const stop = await start(west, source)
+    await expectCopy('gone')
+    await stop()
+    await send('gone', 2, 4)
+    await east.client.admin.deleteRecords('gone', [{ partition: 0, offset: 5 }])
+    await start(west, source)
+    await expectLog('Gap in gone-0: the offsets 2 to 4 were deleted')
+    await expect.poll(() => valuesOf('east.gone'), SOON).toBe('0,1,5')
+
+    const replace = async (first: number, count: number) => {
+      await east.client.admin.deleteTopics(['gone'])
+      await createTopic(east.client, 'gone')
+      await send('gone', first, count)
+    }
+    await replace(10, 1)
+    await expect.poll(() => valuesOf('east.gone'), SOON).toBe('0,1,5,10')
+    await expectLog('was deleted and created again')
+    // The stored offset also exists in the next topic, so only its id shows the change.
+    await stop()
+    await replace(20, 2)
+    await start(west, source)
+    await expect.poll(() => valuesOf('east.gone'), SOON).toBe('0,1,5,10,20,21')
+
+    await west.client.admin.deleteTopics(['east.gone'])
+    await expect.poll(() => valuesOf('east.gone'), SOON).toBe('20,21')
+    await stop()
+  })
+
+  it('warns about a schema id that means something else on the target', async () => {
+    for (const [{ cluster }, type] of [
+      [east, 'string'],
+      [west, 'long'],
+    ] as const)
+      await fetch(`${cluster.schemaRegistry}/subjects/typed-value/versions`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ schema: `"${type}"` }),
+      })
+    await east.produce('typed', [{ value: Buffer.from([0, 0, 0, 0, 1, 2, 97]) }])
+    const settings = { 'source.cluster.schema.registry.url': east.cluster.schemaRegistry ?? '' }
+    const stop = await start(
+      west,
+      configsOf('typed', { settings, target: { alias: 'west', properties: {} } }).source,
+    )
+    await expectLog(
+      'use the schema id 1, but the registry of the target west has another schema with this id',
+    )
+    await expectCopy('typed')
+    await stop()
+  })
+
+  it('applies transforms to the bytes, and previews without writing', async () => {
+    await east.produce('routed', [{ value: 'a' }])
+    const settings = {
+      transforms: 'rename',
+      'transforms.rename.type': 'org.apache.kafka.connect.transforms.RegexRouter',
+      'transforms.rename.regex': 'east\\.(.*)',
+      'transforms.rename.replacement': 'copy-$1',
+    }
+    const { source } = configsOf('routed', { settings })
+    expect((await west.call('POST /loupe/preview', { config: source })).text).toContain(
+      '"topic":"copy-routed","key":null,"value":"a"',
+    )
+    expect((await west.client.metadata({ fresh: true })).topics.has('east.routed')).toBe(false)
+    const stop = await start(west, source)
+    await expectCopy('routed', 'copy-routed')
+    await stop()
+  })
+})

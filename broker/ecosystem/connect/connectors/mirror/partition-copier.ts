@@ -1,0 +1,221 @@
+/** Reads the partitions of one task from the source, and knows where each of them continues. */
+import { ChangeNotifier } from '../../../../base/change-notifier.ts'
+import { describeError } from '../../../../base/logger.ts'
+import { SeededRandom } from '../../../../base/random.ts'
+import { MIB } from '../../../../base/units.ts'
+import {
+  type BatchRecord,
+  type PartitionReader,
+  type ReadFailure,
+  RecordReader,
+  type TopicPartition,
+  TopicReplacedError,
+} from '../../../../client/index.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { RetriableError } from '../../errors.ts'
+import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
+import type { Mirror } from './mirror-sides.ts'
+import type { OffsetSyncWriter } from './offset-sync-writer.ts'
+import { SchemaIdCheck } from './schema-id-check.ts'
+import { type CopiedPartition, findStarts, type Start, toSourcePartition } from './start-offsets.ts'
+
+const MAX_BATCH_RECORDS = 2_000
+const MAX_BATCH_BYTES = MIB
+/** Reading waits while the target has not acknowledged this much. A record also counts for its objects. */
+const MAX_UNACKNOWLEDGED_BYTES = 8 * MIB
+const RECORD_OVERHEAD_BYTES = 500
+const FETCH_WAIT_MS = 500
+const FETCH_BYTES = 4 * MIB
+const FETCH_TIMEOUT_MS = 30_000
+/** A partition that cannot be read for this long is reported. */
+const REPORT_FAILURE_MS = 30_000
+
+interface Copy extends CopiedPartition {
+  readonly reader: PartitionReader
+  /** Where the next range begins. It is before the reader's offset if the records between them are deleted. */
+  fromOffset: number
+  /** The position that was last passed on to the worker. */
+  storedOffset: number | null
+  hasRecords: boolean
+}
+
+/** The reading half of a task of MirrorSourceConnector. */
+export class PartitionCopier {
+  readonly #mirror: Mirror
+  readonly #context: SourceContext
+  readonly #syncs: OffsetSyncWriter | null
+  readonly #schemaIds: SchemaIdCheck
+  readonly #reader: RecordReader
+  readonly #changes = new ChangeNotifier()
+  readonly #copies = new Map<string, Copy>()
+  /** The offsets of partitions that this task has stopped reading. They are newer than the stored ones. */
+  readonly #lastOffsets = new Map<string, OffsetFields>()
+  #unacknowledgedBytes = 0
+  #failure: { readonly error: unknown } | null = null
+  /** True if a partition waits for `assign` to find its position. */
+  needsAssignment = false
+
+  constructor(mirror: Mirror, context: SourceContext, syncs: OffsetSyncWriter | null) {
+    const { client, consumerOptions } = mirror.source
+    this.#mirror = mirror
+    this.#context = context
+    this.#syncs = syncs
+    this.#schemaIds = new SchemaIdCheck(mirror)
+    this.#reader = new RecordReader(client, {
+      runtime: { clock: context.clock, random: new SeededRandom(context.taskId) },
+      // Kafka copies aborted records by default. Loupe does not, because they would be committed on the target.
+      isolation: consumerOptions.isolation ?? 'readCommitted',
+      maxWaitMs: consumerOptions.fetchMaxWaitMs ?? FETCH_WAIT_MS,
+      minBytes: consumerOptions.fetchMinBytes,
+      maxBytes: consumerOptions.fetchMaxBytes ?? FETCH_BYTES,
+      partitionMaxBytes: consumerOptions.partitionFetchMaxBytes,
+      fetchTimeoutMs: FETCH_TIMEOUT_MS,
+      outOfRange: 'report',
+      onChange: () => this.#changes.notify(),
+      onFailure: (partition, failure) => this.#handleFailure(partition, failure),
+    })
+  }
+
+  /** Starts to read these partitions, and stops reading all others. */
+  async assign(partitions: readonly CopiedPartition[]): Promise<void> {
+    this.needsAssignment = false
+    const wanted = new Map(partitions.map((partition) => [toKey(partition), partition]))
+    for (const [key, copy] of this.#copies) {
+      const next = wanted.get(key)
+      // The producer still has the id and the sequence numbers of the former topic.
+      if (next !== undefined && next.remoteTopicId !== copy.remoteTopicId)
+        throw new RetriableError(`The topic ${copy.remoteTopic} was deleted on ${this.#mirror.target.label}.`)
+      if (next?.topicId !== copy.topicId) this.#remove(copy)
+    }
+    const added = partitions.filter((partition) => !this.#copies.has(toKey(partition)))
+    const starts = await findStarts(this.#mirror, added, (partition) => this.#readOffset(partition))
+    for (const [index, partition] of added.entries()) this.#add(partition, starts[index] ?? null)
+    this.#changes.notify()
+  }
+
+  /** Makes `read` throw. */
+  fail(error: unknown): void {
+    this.#failure ??= { error }
+    this.#changes.notify()
+  }
+
+  /** Yields the records of all partitions in turns, until the task stops. */
+  async *read(): AsyncGenerator<SourceBatch> {
+    const { clock, signal } = this.#context
+    try {
+      for (;;) {
+        this.#reader.sendFetches()
+        const readable = [...this.#copies.values()].filter(
+          ({ reader, storedOffset }) => reader.hasBufferedBatches || reader.offset !== storedOffset,
+        )
+        if (readable.length === 0) await this.#changes.wait(clock, Number.POSITIVE_INFINITY, signal)
+        for (const copy of readable) {
+          while (this.#unacknowledgedBytes > MAX_UNACKNOWLEDGED_BYTES)
+            await this.#changes.wait(clock, Number.POSITIVE_INFINITY, signal)
+          if (this.#copies.get(toKey(copy)) === copy) yield this.#takeBatch(copy)
+        }
+        if (this.#failure !== null) throw this.#failure.error
+      }
+    } finally {
+      this.#reader.close()
+    }
+  }
+
+  #takeBatch(copy: Copy): SourceBatch {
+    const { topic, partition, remoteTopic, reader, fromOffset } = copy
+    const records: BatchRecord[] = []
+    const offsets: number[] = []
+    let sizeBytes = 0
+    try {
+      reader.read((view) => {
+        const [key, value] = [view.key(), view.value()]
+        const headers = view.headerCount === 0 ? NO_HEADERS : view.headers()
+        // A record of the format v0 has no time, and would be deleted at once with the time -1.
+        const timestampMs = view.timestampMs < 0 ? Math.floor(this.#context.clock.nowMs()) : view.timestampMs
+        records.push({ partition, key, value, headers, timestampMs })
+        offsets.push(view.offset)
+        this.#schemaIds.notice(topic, key)
+        this.#schemaIds.notice(topic, value)
+        sizeBytes += (key?.length ?? 0) + (value?.length ?? 0) + view.end - view.headersStart
+        return records.length < MAX_BATCH_RECORDS && sizeBytes < MAX_BATCH_BYTES
+      })
+    } catch (cause) {
+      const message = `${topic}-${partition} cannot be read at offset ${reader.offset}: ${describeError(cause)}`
+      throw new ConnectError(message, { cause })
+    }
+    copy.storedOffset = reader.offset
+    const position = { partition: toSourcePartition(this.#mirror, copy), offset: toOffset(copy) }
+    const range = { topic, partition, fromOffset, endOffset: reader.offset, offsets }
+    if (records.length === 0) {
+      // Before the first record, the range stays open, so that its start becomes part of the first run.
+      if (!copy.hasRecords) return { records: [], ...position }
+      this.#syncs?.track(range)([])
+      copy.fromOffset = reader.offset
+      return { records: [], ...position }
+    }
+    copy.hasRecords = true
+    copy.fromOffset = reader.offset
+    const recordOffsets = this.#syncs?.track(range)
+    const weightBytes = sizeBytes + records.length * RECORD_OVERHEAD_BYTES
+    this.#unacknowledgedBytes += weightBytes
+    const onWritten = (downstream: readonly (number | null)[]) => {
+      recordOffsets?.(downstream)
+      this.#unacknowledgedBytes -= weightBytes
+      this.#changes.notify()
+    }
+    const describeTooLarge = (index: number) =>
+      `Offset ${offsets[index]} of ${topic}-${partition} has a value of ${records[index]?.value?.length ?? 0} bytes, and is too large for ${remoteTopic} on ${this.#mirror.target.label}. Raise max.message.bytes of that topic, or compress with producer.override.compression.type, and restart the task.`
+    return { records: [], encoded: { topic: remoteTopic, records, onWritten, describeTooLarge }, ...position }
+  }
+
+  #add(partition: CopiedPartition, start: Start | null): void {
+    if (start === null) {
+      this.needsAssignment = true
+      return
+    }
+    const reader = this.#reader.open(partition, { offset: start.offset })
+    reader.topicId = partition.topicId
+    const { fromOffset, isStored } = start
+    const storedOffset = isStored ? start.offset : null
+    this.#copies.set(toKey(partition), { ...partition, reader, fromOffset, storedOffset, hasRecords: false })
+  }
+
+  #remove(copy: Copy): void {
+    this.#reader.remove(copy.reader)
+    this.#copies.delete(toKey(copy))
+    this.#lastOffsets.set(toKey(copy), toOffset(copy))
+  }
+
+  #readOffset(partition: TopicPartition): OffsetFields | null {
+    return (
+      this.#lastOffsets.get(toKey(partition)) ??
+      this.#context.storedOffset(toSourcePartition(this.#mirror, partition))
+    )
+  }
+
+  #handleFailure(reader: PartitionReader, { error, isPermanent, failingForMs }: ReadFailure): void {
+    const { source, warn } = this.#mirror
+    const copy = this.#copies.get(toKey(reader))
+    if (copy === undefined) return
+    const problem = `${copy.topic}-${copy.partition} cannot be read from ${source.label}: ${error.message}`
+    const isGone = /^(OFFSET_OUT_OF_RANGE|UNKNOWN_TOPIC_ID|UNKNOWN_TOPIC_OR_PARTITION)$/.test(error.errorName)
+    // The fetched records before the failed fetch are copied first.
+    if (isGone || error instanceof TopicReplacedError) {
+      if (reader.hasBufferedBatches) return
+      this.#remove(copy)
+      this.needsAssignment = true
+    } else if (isPermanent) this.fail(new ConnectError(problem, { cause: error }))
+    else if (failingForMs >= REPORT_FAILURE_MS) warn(problem)
+  }
+}
+
+const NO_HEADERS: NonNullable<BatchRecord['headers']> = []
+
+/** Java stores only `offset`, and continues after it. With the ids, Loupe notices a replaced topic after a restart. */
+function toOffset({ reader, topicId, remoteTopicId }: Copy): OffsetFields {
+  return { offset: reader.offset - 1, topicId, remoteTopicId }
+}
+
+function toKey({ topic, partition }: TopicPartition): string {
+  return `${partition}:${topic}`
+}

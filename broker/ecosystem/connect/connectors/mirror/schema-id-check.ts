@@ -1,0 +1,78 @@
+/** Warns about schema ids that mean something else on the target. A mirror copies them as they are. */
+import { describeError } from '../../../../base/logger.ts'
+import { basicAuthorization, HttpClient, type HttpEndpoint } from '../../../../http/http-client.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import type { Mirror } from './mirror-sides.ts'
+
+/** Binary values can look like any id, so only this many ids of a topic are looked up. */
+const MAX_IDS_PER_TOPIC = 100
+const REQUEST_TIMEOUT_MS = 10_000
+/** Confluent's wire format: a zero, then the id. */
+const PREFIX_BYTES = 5
+
+/** Checks the ids of one task, in the background. */
+export class SchemaIdCheck {
+  readonly #mirror: Mirror
+  readonly #idsByTopic = new Map<string, Set<number>>()
+  #lastCheck: Promise<void> = Promise.resolve()
+
+  constructor(mirror: Mirror) {
+    this.#mirror = mirror
+  }
+
+  /** Takes a key or a value. */
+  notice(topic: string, bytes: Buffer | null): void {
+    if (bytes === null || bytes[0] !== 0 || bytes.length <= PREFIX_BYTES) return
+    const id = bytes.readInt32BE(1)
+    const ids = this.#idsByTopic.get(topic) ?? new Set()
+    if (id <= 0 || ids.has(id) || ids.size >= MAX_IDS_PER_TOPIC) return
+    this.#idsByTopic.set(topic, ids.add(id))
+    if (this.#mirror.names.isHeartbeatsTopic(topic)) return
+    this.#lastCheck = this.#lastCheck
+      .then(() => this.#compare(topic, id))
+      .catch((error: unknown) =>
+        this.#mirror.warn(`The schema ids in ${topic} cannot be compared: ${describeError(error)}`),
+      )
+  }
+
+  async #compare(topic: string, id: number): Promise<void> {
+    const { target, warn } = this.#mirror
+    const [sourceRegistry, targetRegistry] = [this.#findRegistry('source'), this.#findRegistry('target')]
+    if (sourceRegistry === null || targetRegistry === null)
+      return warn(
+        `The records of ${topic} seem to start with schema ids, which are copied as they are. Readers on ${target.label} need a registry with the same ids.`,
+      )
+    if (sourceRegistry.url === targetRegistry.url) return
+    const schema = await this.#readSchema(sourceRegistry, id)
+    if (schema === null) return
+    const targetSchema = await this.#readSchema(targetRegistry, id)
+    if (targetSchema === schema) return
+    const problem = targetSchema === null ? 'lacks this id' : 'has another schema with this id'
+    warn(
+      `The records of ${topic} use the schema id ${id}, but the registry of ${target.label} ${problem}. Ids are copied as they are, so readers there cannot decode the records correctly.`,
+    )
+  }
+
+  #findRegistry(side: 'source' | 'target'): HttpEndpoint | null {
+    const { settings, context } = this.#mirror
+    const [url] = settings.list(`${side}.cluster.schema.registry.url`)
+    if (url === undefined)
+      return this.#mirror[side].client === context.kafka.own ? context.schemaRegistry : null
+    const [, username, password = ''] =
+      /^([^:]*):(.*)$/s.exec(settings.text(`${side}.cluster.basic.auth.user.info`)) ?? []
+    return { url, authorization: username === undefined ? null : basicAuthorization(username, password) }
+  }
+
+  async #readSchema(endpoint: HttpEndpoint, id: number): Promise<string | null> {
+    const { context } = this.#mirror
+    const signal = AbortSignal.any([context.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)])
+    const response = await new HttpClient(context, endpoint).send({
+      method: 'GET',
+      path: `schemas/ids/${id}`,
+      signal,
+    })
+    if (response.status === 404) return null
+    if (!response.isOk) throw new ConnectError(`A registry has answered with the status ${response.status}.`)
+    return String(JSON.parse(response.text).schema).replaceAll(/\s/g, '')
+  }
+}

@@ -1,0 +1,162 @@
+/**
+ * MirrorSourceConnector: copies records with their partition, time and headers. Each task finds its own partitions, so
+ * a new topic restarts nothing. The first task also copies configs and ACLs.
+ */
+import { delay } from '../../../../base/clock.ts'
+import { describeError } from '../../../../base/logger.ts'
+import { type ClusterMetadata, murmur2, type TopicMetadata } from '../../../../client/index.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import type { SourceContext, SourcePlugin } from '../../plugin.ts'
+import { inspectMirror } from './inspect-mirror.ts'
+import { ANNOUNCE_INTERVAL_MS, LoopGuard } from './loop-guard.ts'
+import {
+  CLIENT_SETTINGS,
+  createSchedule,
+  MIRROR_CLASSES,
+  readIntervalMs,
+  SOURCE_SETTINGS,
+} from './mirror-settings.ts'
+import { type Mirror, openMirror, openTarget, readBothSides, validateSides } from './mirror-sides.ts'
+import { openOffsetSyncWriter } from './offset-sync-writer.ts'
+import { PartitionCopier } from './partition-copier.ts'
+import { prepareRemoteTopics, selectTopics, syncTopicAcls, syncTopicConfigs } from './remote-topics.ts'
+import type { CopiedPartition } from './start-offsets.ts'
+
+/** How often a task looks whether something is due. */
+const TICK_MS = 250
+/** After a topic was created, the next ticks look for it, because brokers learn of it one after another. */
+const MAX_QUICK_REFRESHES = 4
+
+/** The plugin. */
+export const mirrorSourceConnector: SourcePlugin = {
+  type: 'source',
+  name: MIRROR_CLASSES.source,
+  config: SOURCE_SETTINGS,
+  clientSettings: CLIENT_SETTINGS,
+  supportsExactlyOnce: true,
+  openTarget,
+  inspect: (settings, context) => inspectMirror(openMirror(settings, context)),
+  async validate(settings, context) {
+    const mirror = openMirror(settings, context)
+    await validateSides(mirror, ['source', 'target'])
+    const { guard, topics } = await openGuard(mirror)
+    await guard.removeLoops(topics)
+  },
+  taskConfigs: (settings, maxTasks) =>
+    Array.from({ length: settings.flag('enabled') ? maxTasks : 0 }, () => ({
+      'task.count': String(maxTasks),
+    })),
+  checkOffset(partition, { offset }) {
+    const { cluster, topic, partition: index } = partition
+    if (typeof cluster !== 'string' || typeof topic !== 'string' || !Number.isInteger(index))
+      throw new ConnectError('A partition needs the fields cluster, partition and topic.')
+    if (typeof offset !== 'number' || !Number.isInteger(offset) || offset < -1)
+      throw new ConnectError('An offset needs the field offset: the last offset that is not copied again.')
+  },
+  async *read(settings, context) {
+    const mirror = openMirror(settings, context, (text) => context.log(text))
+    const { guard, topics } = await openGuard(mirror)
+    await guard.removeLoops(topics)
+    const hasSyncs = settings.flag('emit.offset-syncs.enabled') && !context.isPreview
+    const syncs = hasSyncs ? await openOffsetSyncWriter(mirror) : null
+    const copier = new PartitionCopier(mirror, context, syncs)
+    context.beforeCommit(async () => syncs?.flush())
+    if (context.isPreview) await copier.assign(listPartitions(mirror, topics, null))
+    else followTopics(mirror, context, { guard, copier }).catch((error: unknown) => copier.fail(error))
+    try {
+      yield* copier.read()
+    } finally {
+      if (context.signal.aborted) await guard.withdraw()
+    }
+  },
+}
+
+async function openGuard(mirror: Mirror) {
+  const { sourceMetadata, targetMetadata } = await readBothSides(mirror)
+  const guard = new LoopGuard(mirror, { source: sourceMetadata.clusterId, target: targetMetadata.clusterId })
+  return { guard, topics: selectTopics(mirror, sourceMetadata) }
+}
+
+/** Runs beside the copying until the task ends, so that a slow admin request delays no record. */
+async function followTopics(
+  mirror: Mirror,
+  { clock, signal, taskId }: SourceContext,
+  { guard, copier }: { readonly guard: LoopGuard; readonly copier: PartitionCopier },
+): Promise<never> {
+  const { settings, source, target, warn } = mirror
+  const taskCount = settings.number('task.count') || 1
+  const isOwn = ({ topic, partition }: CopiedPartition) =>
+    ((murmur2(Buffer.from(topic)) >>> 0) + partition) % taskCount === taskId
+  const refreshIntervalMs = readIntervalMs(settings, 'refresh.topics')
+  const [isRefreshDue, isAnnouncementDue] = [
+    createSchedule(refreshIntervalMs),
+    createSchedule(ANNOUNCE_INTERVAL_MS),
+  ]
+  const [configSync, aclSync] = [
+    { name: 'configs', run: syncTopicConfigs },
+    { name: 'acls', run: syncTopicAcls },
+  ].map(({ name, run }) => {
+    const intervalMs = readIntervalMs(settings, `sync.topic.${name}`)
+    return {
+      isDue: createSchedule(intervalMs),
+      run: async (topics: readonly string[]) => {
+        if (intervalMs === null || topics.length === 0) return
+        await run(mirror, topics).catch((error: unknown) => {
+          signal.throwIfAborted()
+          warn(`The ${name === 'acls' ? 'ACLs' : name} of the topics are not copied: ${describeError(error)}`)
+        })
+      },
+    }
+  })
+  let knownNames: ReadonlySet<string> = new Set()
+  let firstNames: ReadonlySet<string> | null = null
+  let quickRefreshCount = 0
+  for (let isIncomplete = false; ; await delay(clock, TICK_MS, signal)) {
+    const nowMs = clock.monotonicMs()
+    // The announcement precedes the check, so that of two mirrors that start together, at least one sees the other.
+    if (isAnnouncementDue(nowMs) && taskId === 0) await guard.announce()
+    const isRetry = isIncomplete && quickRefreshCount < MAX_QUICK_REFRESHES
+    if (isRefreshDue(nowMs) || isRetry || copier.needsAssignment) {
+      quickRefreshCount = isIncomplete ? quickRefreshCount + 1 : 0
+      const selected = selectTopics(mirror, await source.readMetadata())
+      firstNames ??= new Set(selected.map(({ name }) => name))
+      const topics = await guard.removeLoops(
+        selected.filter(({ name }) => refreshIntervalMs !== null || firstNames?.has(name)),
+      )
+      let targetMetadata = await target.readMetadata()
+      isIncomplete = await prepareRemoteTopics(mirror, topics, targetMetadata)
+      if (isIncomplete) targetMetadata = await target.readMetadata()
+      const partitions = listPartitions(mirror, topics, targetMetadata)
+      const readyNames = new Set(partitions.map(({ topic }) => topic))
+      // The size limit of a topic must be right before its first record.
+      const addedNames = [...readyNames].filter((name) => !knownNames.has(name))
+      await configSync?.run(addedNames)
+      await copier.assign(partitions.filter(isOwn))
+      if (taskId === 0) await aclSync?.run(addedNames)
+      knownNames = readyNames
+    }
+    for (const sync of [configSync, aclSync])
+      if (sync?.isDue(nowMs) && taskId === 0) await sync.run([...knownNames])
+  }
+}
+
+/** Leaves out a topic unless all its partitions exist on the target. Without `targetMetadata`, it leaves out none. */
+function listPartitions(
+  { names }: Mirror,
+  topics: readonly TopicMetadata[],
+  targetMetadata: ClusterMetadata | null,
+): CopiedPartition[] {
+  return topics.flatMap(({ name, topicId, partitions }) => {
+    const remoteTopic = names.toRemoteTopic(name)
+    const remote = targetMetadata?.topics.get(remoteTopic)
+    if (targetMetadata !== null && (remote?.partitions.length ?? 0) < partitions.length) return []
+    const remoteTopicId = remote?.topicId ?? null
+    return partitions.map(({ partition }) => ({
+      topic: name,
+      partition,
+      topicId,
+      remoteTopic,
+      remoteTopicId,
+    }))
+  })
+}

@@ -1,0 +1,96 @@
+/** Decides where the copy of a partition continues, and reports what has happened to it since the last record. */
+import type { TopicPartition } from '../../../../client/index.ts'
+import type { OffsetFields } from '../../plugin.ts'
+import type { Mirror } from './mirror-sides.ts'
+
+const EARLIEST = -2
+const LATEST = -1
+/** A partition without a leader must not hold up the others for long. It is tried again. */
+const LOOKUP_TIMEOUT_MS = 5_000
+
+/** A partition of the source whose topic exists on the target. An id is null before Kafka 2.8. */
+export interface CopiedPartition extends TopicPartition {
+  readonly topicId: string | null
+  readonly remoteTopic: string
+  readonly remoteTopicId: string | null
+}
+
+/** Where reading begins. */
+export interface Start {
+  readonly offset: number
+  /** A group from here to `offset` continues at the first record that is copied. */
+  readonly fromOffset: number
+  /** True if this is the stored position. */
+  readonly isStored: boolean
+}
+
+/** Returns the key of a partition's offset. Java compares its bytes, so the order of the fields matters. */
+export function toSourcePartition({ names }: Mirror, { topic, partition }: TopicPartition): OffsetFields {
+  return { cluster: names.sourceAlias, partition, topic }
+}
+
+/** Returns one entry per partition; null if its leader does not answer. */
+export async function findStarts(
+  mirror: Mirror,
+  partitions: readonly CopiedPartition[],
+  readOffset: (partition: TopicPartition) => OffsetFields | null,
+): Promise<(Start | null)[]> {
+  if (partitions.length === 0) return []
+  const { source, context, warn } = mirror
+  const lookUp = (timestampMs: number) =>
+    source.client.admin.listOffsets(
+      partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs })),
+      { signal: context.signal, timeoutMs: LOOKUP_TIMEOUT_MS },
+    )
+  const [starts, ends] = await source.explain(
+    'cannot read the offsets of',
+    Promise.all([lookUp(EARLIEST), lookUp(LATEST)]),
+  )
+  return partitions.map((partition, index) => {
+    const [start, end] = [starts[index], ends[index]]
+    const error = start?.error ?? end?.error
+    if (error?.isRetriable === false)
+      warn(`${partition.topic}-${partition.partition} is not copied yet: ${error.message}`)
+    if (error || start === undefined || end === undefined) return null
+    return chooseStart(mirror, partition, {
+      stored: readOffset(partition),
+      start: start.offset,
+      end: end.offset,
+    })
+  })
+}
+
+function chooseStart(
+  { source, target, warn }: Mirror,
+  { topic, partition, topicId, remoteTopic, remoteTopicId }: CopiedPartition,
+  { stored, start, end }: { stored: OffsetFields | null; start: number; end: number },
+): Start {
+  const beginning = { offset: start, fromOffset: 0, isStored: false }
+  if (stored === null)
+    return source.consumerOptions.autoOffsetReset === 'latest'
+      ? { offset: end, fromOffset: end, isStored: false }
+      : beginning
+  const offset = Number(stored['offset'] ?? -1) + 1
+  const hasChanged = (field: string, id: string | null) => id !== null && (stored[field] ?? id) !== id
+  if (hasChanged('topicId', topicId)) {
+    warn(
+      `The topic ${topic} was deleted and created again on ${source.label}, with the id ${topicId}. Its records are copied from the start, and follow the earlier ones in ${remoteTopic}.`,
+    )
+    return beginning
+  }
+  if (hasChanged('remoteTopicId', remoteTopicId)) {
+    warn(`The topic ${remoteTopic} was deleted on ${target.label}. ${topic} is copied again from its start.`)
+    return beginning
+  }
+  if (offset < start) {
+    warn(
+      `Gap in ${topic}-${partition}: the offsets ${offset} to ${start - 1} were deleted on ${source.label} before they were copied. The mirror continues at ${start}.`,
+    )
+    return { offset: start, fromOffset: offset, isStored: false }
+  }
+  if (offset <= end) return { offset, fromOffset: offset, isStored: true }
+  warn(
+    `${topic}-${partition} ends at offset ${end} on ${source.label}, but the mirror had reached ${offset}. The partition was truncated or replaced, so it is copied again from its start.`,
+  )
+  return beginning
+}
