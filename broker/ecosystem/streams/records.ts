@@ -45,7 +45,9 @@ export type DropReason =
       readonly graceMs: number
       readonly streamTimeMs: number
     }
-  | { readonly type: 'null-key' | 'null-value' | 'filtered' | 'no-match' | 'invalid-timestamp' }
+  | { readonly type: 'null-key' | 'null-value' | 'filtered' | 'invalid-timestamp' }
+  /** A join of two streams drops a record when it expires from its `store`. The origin is then unknown. */
+  | { readonly type: 'no-match'; readonly store?: string }
   | { readonly type: 'undecodable' | 'unencodable' | 'failed'; readonly message: string }
 
 /** One event of the trace hook. Keys and values are the live objects: copy what you keep. */
@@ -67,6 +69,9 @@ export type TraceEvent = {
 
 /** Receives what each step does, synchronously and in order. */
 export type TraceHook = (event: TraceEvent) => void
+
+/** Receives each dropped record. It costs much less than the trace hook. */
+export type DropHook = (event: Extract<TraceEvent, { readonly type: 'drop' }>) => void
 
 /** A record that a step could not handle. */
 export interface RecordError {

@@ -71,7 +71,9 @@ export class TestDriver {
       partition: 0,
       isCacheEnabled: false,
       trace: options.trace,
+      onDrop: undefined,
       onRecordError: options.onRecordError,
+      monotonicMs: () => 0,
       nowMs: () => this.#wallClockMs,
       store: ({ name }) => this.#store(name),
       output: (topic) => ({
@@ -146,6 +148,12 @@ export class TestDriver {
   advanceWallClock(durationMs: number): void {
     this.#wallClockMs += durationMs
     this.#task.runWallClockTimers()
+    this.#run()
+  }
+
+  /** Moves stream time without a record, so that windows close. On a cluster, only records move it. */
+  advanceStreamTime(timeMs: number): void {
+    this.#task.advanceStreamTime(timeMs)
     this.#run()
   }
 

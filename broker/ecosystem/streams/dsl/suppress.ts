@@ -72,6 +72,21 @@ function suppress(step: Step, spec: StoreSpec, { waitMs, maxRecords, isFinal }: 
   )
   for (const entry of store.entries()) queue.push({ timeMs: asHeld(store.readCopy(entry))[0], id: entry.id })
   let streamTimeMs = store.maxTimestampMs
+  const emitDue = () => {
+    for (let next = queue.peek(); next !== undefined; next = queue.peek()) {
+      if (next.timeMs > streamTimeMs - waitMs && queue.size <= maxRecords) break
+      queue.pop()
+      const due = store.locate(next.id)
+      const [, dueValue, dueOldValue] = asHeld(store.readCopy(due))
+      store.set(due, null, due.timestampMs)
+      if (dueValue !== null || !isFinal)
+        step.forward(fromLatin1(spec.key, due.id), dueValue, due.timestampMs, dueOldValue)
+    }
+  }
+  step.advance = (timeMs) => {
+    streamTimeMs = Math.max(streamTimeMs, timeMs)
+    emitDue()
+  }
   return (key, value, timestampMs, oldValue) => {
     const id = toId(spec.key, key)
     if (id === null) return step.drop({ type: 'null-key' }, { key, value, timestampMs })
@@ -83,15 +98,7 @@ function suppress(step: Step, spec: StoreSpec, { waitMs, maxRecords, isFinal }: 
     const [timeMs, , emittedValue] = isNew ? [firstTimeMs, null, oldValue] : asHeld(store.readCopy(entry))
     storeRecord(step, { store, entry }, { key, value: [timeMs, value, emittedValue], timestampMs })
     if (isNew) queue.push({ timeMs, id })
-    for (let next = queue.peek(); next !== undefined; next = queue.peek()) {
-      if (next.timeMs > streamTimeMs - waitMs && queue.size <= maxRecords) break
-      queue.pop()
-      const due = store.locate(next.id)
-      const [, dueValue, dueOldValue] = asHeld(store.readCopy(due))
-      store.set(due, null, due.timestampMs)
-      if (dueValue !== null || !isFinal)
-        step.forward(fromLatin1(spec.key, due.id), dueValue, due.timestampMs, dueOldValue)
-    }
+    emitDue()
   }
 }
 

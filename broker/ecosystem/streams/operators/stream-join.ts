@@ -2,6 +2,7 @@
 import type { Joiner } from '../dsl/dsl-types.ts'
 import type { Entry } from '../state/entry.ts'
 import { fromLatin1, type StateStore, type StoreSpec, toId } from '../state/state-store.ts'
+import { NO_INPUT } from '../task/input-record.ts'
 import type { Receiver, Step, StepRecord } from '../task/step.ts'
 import { storeRecord } from './table-writer.ts'
 
@@ -76,6 +77,13 @@ class StreamJoin {
       if (store !== null) for (const entry of store.entries()) this.#unmatched.push({ side, store, entry })
     }
     this.#unmatched.sort(compareUnmatched)
+    for (const { store } of sides)
+      store.onExpire = (entry) => entry.isWaiting && this.#dropUnmatched(store, entry)
+    step.advance = (timeMs) => {
+      this.#streamTimeMs = Math.max(this.#streamTimeMs, timeMs)
+      this.#scanAfterMs = null
+      if (sides[0] !== undefined) this.#emitClosed(sides[0])
+    }
   }
 
   receive(side: Side, other: Side, record: StepRecord): void {
@@ -91,6 +99,7 @@ class StreamJoin {
     const partners = other.store.range(id, timestampMs - side.beforeMs, toMs)
     for (const partner of partners) {
       const { unmatchedStore } = other
+      partner.isWaiting = false
       for (const entry of unmatchedStore?.range(id, partner.timeMs, partner.timeMs) ?? [])
         unmatchedStore?.set(entry, null, entry.timestampMs)
       const resultTimestampMs = Math.max(timestampMs, partner.timeMs)
@@ -109,8 +118,24 @@ class StreamJoin {
         { type: 'late', windowEndMs: toMs, graceMs: this.#spec.graceMs, streamTimeMs: this.#streamTimeMs },
         record,
       )
-    if (!isExpired)
-      storeRecord(step, { store: side.store, entry: side.store.locateDuplicate(id, timestampMs) }, record)
+    if (isExpired) return
+    const entry = side.store.locateDuplicate(id, timestampMs)
+    entry.isWaiting = partners.length === 0 && !side.isOuter
+    storeRecord(step, { store: side.store, entry }, record)
+  }
+
+  #dropUnmatched(store: StateStore, entry: Entry): void {
+    const step = this.#step
+    const isSeen = step.isTraced || step.context.host.onDrop !== undefined
+    step.context.enter(NO_INPUT)
+    step.drop(
+      { type: 'no-match', store: store.spec.name },
+      {
+        key: isSeen ? fromLatin1(store.spec.key, entry.id) : null,
+        value: isSeen ? store.readCopy(entry) : null,
+        timestampMs: entry.timeMs,
+      },
+    )
   }
 
   #emit(side: Side, { key, value, timestampMs }: StepRecord, otherValue: unknown): void {

@@ -38,6 +38,10 @@ export class WindowState {
     this.store = this.#writer.store
     this.streamTimeMs = this.store.maxTimestampMs
     this.#openWindows = options.isSilent ? new MinHeap(isEarlier) : null
+    step.advance = (timeMs) => {
+      this.advance(timeMs)
+      this.emitClosed()
+    }
     if (this.#openWindows === null) return
     for (const entry of this.store.entries()) if (!this.isClosed(entry.timeMs)) this.#openWindows.push(entry)
   }

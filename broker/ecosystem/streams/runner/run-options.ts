@@ -1,5 +1,5 @@
 /** The options and reports of a running topology. */
-import type { DropReason, RecordErrorHandler, TraceHook } from '../records.ts'
+import type { DropHook, DropReason, RecordErrorHandler, TraceHook } from '../records.ts'
 import type { StreamsError } from '../streams-error.ts'
 
 /** Runs all partitions in this process and in memory: no group, no internal topics, no transactions. */
@@ -40,6 +40,7 @@ export interface RunOptions {
   readonly transient?: TransientOptions
   readonly onRecordError?: RecordErrorHandler
   readonly onStateChange?: (state: RunState, error: StreamsError | null) => void
+  readonly onDrop?: DropHook
   readonly trace?: TraceHook
 }
 
@@ -52,6 +53,8 @@ export interface StepMetrics {
   readonly inCount: number
   readonly outCount: number
   readonly dropCounts: Readonly<Partial<Record<DropReason['type'], number>>>
+  /** The mean time for one record, without later steps, from a sample. Null before the first record. */
+  readonly nsPerRecord: number | null
 }
 
 /** The progress in one input partition. */

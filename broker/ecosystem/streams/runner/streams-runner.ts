@@ -7,10 +7,10 @@ import { deferred } from '../../../base/deferred.ts'
 import { silentLogger } from '../../../base/logger.ts'
 import { KafkaError } from '../../../wire/kafka-error.ts'
 import type { StoreReader } from '../dsl/processor-types.ts'
-import { StateStore } from '../state/state-store.ts'
+import { StateStore, type StorePartition } from '../state/state-store.ts'
 import { createStoreReader } from '../state/store-reader.ts'
 import { messageOf, StreamsError, unknownStoreError } from '../streams-error.ts'
-import { StepCounts } from '../task/task-context.ts'
+import { StepCounts, toStepMetrics } from '../task/task-context.ts'
 import type { Topology } from '../topology.ts'
 import { followGlobalTables } from './global-tables.ts'
 import { GroupSession } from './group-session.ts'
@@ -166,10 +166,7 @@ export class StreamsRunner {
       errorCount: sum(nodes.map(({ name }) => counts(name).errorCount)),
       lagRecords: sum(partitions.map(({ lagRecords }) => lagRecords ?? 0)),
       stateBytes: sum(stores.map(({ sizeBytes }) => sizeBytes)),
-      steps: nodes.map(({ name }) => {
-        const { inCount, outCount, dropCounts } = counts(name)
-        return { name, inCount, outCount, dropCounts: { ...dropCounts } }
-      }),
+      steps: nodes.map(({ name }) => toStepMetrics(name, counts(name))),
       stores,
       partitions,
     }
@@ -189,6 +186,11 @@ export class StreamsRunner {
         `The store ${name} cannot be read, because the application is ${this.#state === 'paused' ? 'rebalancing' : this.#state}`,
       )
     }, 'committed')
+  }
+
+  /** For the debugger of streaming SQL. It is not part of the released API. Empty until the state is restored. */
+  get storePartitions(): readonly StorePartition[] {
+    return this.#isReady ? this.#keeper.all : []
   }
 
   /** Deletes the group, the internal topics and the checkpoints. Rejects if any process of the application is running. */

@@ -49,11 +49,13 @@ export interface ActiveTask {
 
 /** Returns the host of a task without stores and outputs of its own. */
 export function createHost(run: RunContext): TaskHost {
-  const { isCacheEnabled = true, trace, onRecordError, runtime } = run.options
+  const { isCacheEnabled = true, trace, onDrop, onRecordError, runtime } = run.options
   return {
     partition: 0,
     isCacheEnabled,
     trace,
+    onDrop,
+    monotonicMs: () => runtime.clock.monotonicMs(),
     onRecordError,
     counts: run.counts,
     nowMs: () => Math.floor(runtime.clock.nowMs()),

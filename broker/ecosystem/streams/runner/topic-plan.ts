@@ -153,8 +153,8 @@ export async function listOffsets(
   return results.map(({ offset }) => offset)
 }
 
-/** Adds the counts of the repartition topics to those of the external topics. */
-function countPartitions(layout: TopologyLayout, counts: Map<string, number>): Map<string, number> {
+/** Adds the counts of the repartition topics to those of the external topics. @throws StreamsError `not-co-partitioned`. */
+export function countPartitions(layout: TopologyLayout, counts: Map<string, number>): Map<string, number> {
   const repartitionTopics = layout.subtopologies.flatMap(({ sourceTopics }) =>
     sourceTopics.filter((topic) => topic.isInternal),
   )

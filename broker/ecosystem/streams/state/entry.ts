@@ -31,6 +31,8 @@ export class Entry {
   value: unknown = null
   timestampMs = -1
   change: Change | null = null
+  /** True for a join's record that has met no partner. A restart forgets it. */
+  isWaiting = false
 
   constructor(id: string, timeMs: number, suffix: number) {
     this.id = id

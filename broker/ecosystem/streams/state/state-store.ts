@@ -32,6 +32,12 @@ export interface ChangelogRecord {
   readonly timestampMs: number
 }
 
+/** A store with the partition of its task. */
+export interface StorePartition {
+  readonly store: StateStore
+  readonly partition: number
+}
+
 /** Returns the serialized key as a Latin-1 string, or null for a null key. */
 export function toId(serde: Serializer<unknown>, key: unknown): string | null {
   if (key === null || key === undefined) return null
@@ -53,6 +59,8 @@ export class StateStore {
   sizeBytes = 0
   /** The highest timestamp that was ever written. Operators restore their stream time from it. */
   maxTimestampMs = -1
+  /** Called by `commit` before it removes an expired entry. */
+  onExpire: ((entry: Entry) => unknown) | null = null
   #maxTimeMs = -1
   #committed = { maxTimeMs: -1, maxTimestampMs: -1 }
   #sequence = 0
@@ -222,7 +230,10 @@ export class StateStore {
     this.#changes = []
     this.#committed = { maxTimeMs: this.#maxTimeMs, maxTimestampMs: this.maxTimestampMs }
     // A session that has just become invisible is not closed yet, so it stays for one more millisecond.
-    this.index.expire(this.minLiveTimeMs - 1, (entry) => this.#setBytes(entry, null))
+    this.index.expire(this.minLiveTimeMs - 1, (entry) => {
+      this.onExpire?.(entry)
+      this.#setBytes(entry, null)
+    })
   }
 
   rollBack(): void {

@@ -35,7 +35,8 @@ export function createStoreReader<K, V>(
   }
 }
 
-function readKey(
+/** Returns the rows of one serialized key. */
+export function readKey(
   store: StateStore,
   id: string,
   query: StoreQuery<unknown> & { readonly view: 'committed' | 'current' },

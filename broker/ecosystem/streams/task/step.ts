@@ -21,6 +21,11 @@ export interface StepRecord {
   readonly timestampMs: number
 }
 
+/** Reading the clock takes as long as a simple step, so only one record in this many is timed. */
+const TIMING_INTERVAL = 64
+/** The weight of the newest time in the mean. The first records are much slower, because their code is not compiled yet. */
+const TIMING_WEIGHT = 0.1
+
 const DROP_TYPES = { deserialize: 'undecodable', process: 'failed', serialize: 'unencodable' } as const
 
 /** One step in one task. It passes records on, and does the counting, tracing and error handling for the operator. */
@@ -33,6 +38,8 @@ export class Step {
   readonly isTraced: boolean
   /** Set by an operator with a cache. Emits what the cache holds. */
   flush: (() => void) | null = null
+  /** Set by an operator with its own stream time. Moves it without a record, and emits what closes. */
+  advance: ((timeMs: number) => void) | null = null
 
   constructor(node: StepLabel, context: TaskContext) {
     this.node = node
@@ -55,10 +62,33 @@ export class Step {
       counts.inCount += 1
       if (isTraced) this.trace({ type: 'in' }, { key, value, timestampMs })
       try {
-        receive(key, value, timestampMs, oldValue)
+        // `bind` instead of a closure, which would move the arguments of every call to the heap.
+        if (this.isTimed()) this.time(receive.bind(null, key, value, timestampMs, oldValue))
+        else receive(key, value, timestampMs, oldValue)
       } catch (error) {
         this.fail({ stage: 'process', error, part: null }, { key, value, timestampMs })
       }
+    }
+  }
+
+  /** True if the record that was just counted should go through `time`. */
+  isTimed(): boolean {
+    const { inCount } = this.counts
+    return inCount < TIMING_INTERVAL || inCount % TIMING_INTERVAL === 0 || this.context.laterStepsMs >= 0
+  }
+
+  time(work: () => void): void {
+    const { context, counts } = this
+    const outerMs = context.laterStepsMs
+    const startMs = context.host.monotonicMs()
+    context.laterStepsMs = 0
+    try {
+      work()
+    } finally {
+      const elapsedMs = context.host.monotonicMs() - startMs
+      const ownMs = elapsedMs - context.laterStepsMs
+      counts.meanMs += (ownMs - counts.meanMs) * (counts.inCount <= 2 ? 1 : TIMING_WEIGHT)
+      context.laterStepsMs = outerMs < 0 ? -1 : outerMs + elapsedMs
     }
   }
 
@@ -78,6 +108,21 @@ export class Step {
     const { dropCounts } = this.counts
     dropCounts[reason.type] = (dropCounts[reason.type] ?? 0) + 1
     if (this.isTraced) this.trace({ type: 'drop', reason }, record)
+    const { host, streamTimeMs } = this.context
+    if (host.onDrop === undefined) return
+    const { name: step, span } = this.node
+    const { key, value, timestampMs } = record
+    host.onDrop({
+      type: 'drop',
+      reason,
+      step,
+      span,
+      origin: this.#origin(),
+      key,
+      value,
+      timestampMs,
+      streamTimeMs,
+    })
   }
 
   /** Drops the record if the error handler agrees. @throws StreamsError `record-failed` otherwise. */

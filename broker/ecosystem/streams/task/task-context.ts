@@ -1,4 +1,11 @@
-import type { DropReason, Header, RecordContext, RecordErrorHandler, TraceHook } from '../records.ts'
+import type {
+  DropHook,
+  DropReason,
+  Header,
+  RecordContext,
+  RecordErrorHandler,
+  TraceHook,
+} from '../records.ts'
 import type { StateStore, StoreSpec } from '../state/state-store.ts'
 import { type InputRecord, NO_HEADERS, NO_INPUT } from './input-record.ts'
 
@@ -15,7 +22,15 @@ export class StepCounts {
   inCount = 0
   outCount = 0
   errorCount = 0
+  /** The recent time for one record, without that of later steps. */
+  meanMs = 0
   readonly dropCounts: Partial<Record<DropReason['type'], number>> = {}
+}
+
+/** Returns a copy of the counters, with the mean time. */
+export function toStepMetrics(name: string, { inCount, outCount, dropCounts, meanMs }: StepCounts) {
+  const nsPerRecord = inCount === 0 ? null : Math.round(meanMs * 1_000_000)
+  return { name, inCount, outCount, dropCounts: { ...dropCounts }, nsPerRecord }
 }
 
 /** A record that a task writes. A null partition leaves the choice to the producer. */
@@ -38,8 +53,10 @@ export interface TaskHost {
   readonly partition: number
   readonly isCacheEnabled: boolean
   readonly trace: TraceHook | undefined
+  readonly onDrop: DropHook | undefined
   readonly onRecordError: RecordErrorHandler | undefined
   nowMs(): number
+  monotonicMs(): number
   store(spec: StoreSpec): StateStore
   output(topic: TopicRef): TopicOutput
   counts(stepName: string): StepCounts
@@ -61,6 +78,8 @@ export class TaskContext implements RecordContext {
   headers: readonly Header[] = NO_HEADERS
   timestampMs = -1
   streamTimeMs = -1
+  /** While a step is timed, the time that it has spent in later steps. Otherwise -1. */
+  laterStepsMs = -1
   /** The step that last handed this context to a function. */
   step: Pick<RecordContext, 'report'> | null = null
 

@@ -66,7 +66,10 @@ export class TaskInput {
     this.#context.enter(record)
     let timestampMs = -1
     for (const source of this.#sources) {
-      decode(source, record)
+      const { step } = source
+      step.counts.inCount += 1
+      if (step.isTimed()) step.time(decode.bind(null, source, record))
+      else decode(source, record)
       if (timestampMs < 0) timestampMs = source.timestampMs
     }
     this.#headTimestampMs = timestampMs
@@ -92,7 +95,6 @@ export class TaskInput {
 function decode(source: Source, record: InputRecord): void {
   const { step, spec } = source
   let part: 'key' | 'value' | null = 'key'
-  step.counts.inCount += 1
   source.key = null
   source.value = null
   source.timestampMs = -1

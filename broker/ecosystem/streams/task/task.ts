@@ -45,6 +45,15 @@ export class Task {
       this.#runTimers('stream', this.context.streamTimeMs)
   }
 
+  /** Moves stream time without a record. Windows close, and timers run. */
+  advanceStreamTime(timeMs: number): void {
+    const { context } = this
+    context.streamTimeMs = Math.max(context.streamTimeMs, timeMs)
+    context.enter(NO_INPUT)
+    for (const step of this.#steps) step.advance?.(timeMs)
+    this.#runTimers('stream', context.streamTimeMs)
+  }
+
   runWallClockTimers(): void {
     if (this.context.timers.size > 0) this.#runTimers('wall-clock', this.context.host.nowMs())
   }

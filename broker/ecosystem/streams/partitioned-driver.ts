@@ -1,0 +1,101 @@
+import { assert, unreachable } from '../../base/assert.ts'
+import type { TraceHook } from './records.ts'
+import type { StepMetrics } from './runner/run-options.ts'
+import { countPartitions } from './runner/topic-plan.ts'
+import { StateStore, type StorePartition } from './state/state-store.ts'
+import type { InputRecord } from './task/input-record.ts'
+import { Task, topicKey } from './task/task.ts'
+import { StepCounts, type TaskHost, type TopicRef, toStepMetrics } from './task/task-context.ts'
+import type { Topology } from './topology.ts'
+
+/** The options of a `PartitionedDriver`. */
+export interface PartitionedDriverOptions {
+  /** By source topic. */
+  readonly partitionCounts: ReadonlyMap<string, number>
+  /** `partition` is that of the task. */
+  readonly trace: (event: Parameters<TraceHook>[0], partition: number) => void
+}
+
+/**
+ * Runs a topology without a broker, one record at a time. Unlike `TestDriver`, it has a task for each partition, as a cluster has,
+ * so it shows the same late records and join misses. The topology must have no global table, and only internal sinks. The cache is
+ * off, and a record that fails is dropped.
+ */
+export class PartitionedDriver {
+  readonly storePartitions: StorePartition[] = []
+  readonly #tasks: Task[] = []
+  readonly #tasksByTopic = new Map<string, Task[]>()
+  readonly #counts = new Map<string, StepCounts>()
+  /** The record that is being processed, and those that it has caused in internal topics. */
+  readonly #pending: { readonly topic: TopicRef; readonly record: InputRecord }[] = []
+
+  /** @throws StreamsError `not-co-partitioned`. */
+  constructor({ layout }: Topology, { partitionCounts, trace }: PartitionedDriverOptions) {
+    assert(layout.global.nodes.length === 0, 'the topology has no global table')
+    const counts = countPartitions(layout, new Map(partitionCounts))
+    const countOf = (topic: TopicRef) => counts.get(topicKey(topic)) ?? 1
+    const output: TaskHost['output'] = (topic) => ({
+      partitionCount: countOf(topic),
+      write: (record) =>
+        void this.#pending.push({
+          topic,
+          record: { ...record, topic: topic.name, partition: record.partition ?? 0, offset: -1 },
+        }),
+    })
+    for (const { name } of layout.nodes) this.#counts.set(name, new StepCounts())
+    for (const subtopology of layout.subtopologies) {
+      const tasks = Array.from(
+        { length: Math.max(...subtopology.sourceTopics.map(countOf)) },
+        (_, partition) => {
+          const stores = new Map(subtopology.stores.map((spec) => [spec, new StateStore(spec)]))
+          for (const store of stores.values()) this.storePartitions.push({ store, partition })
+          return new Task(subtopology.nodes, {
+            partition,
+            output,
+            isCacheEnabled: false,
+            trace: (event) => trace(event, partition),
+            onDrop: undefined,
+            onRecordError: () => 'continue',
+            nowMs: () => 0,
+            monotonicMs: () => 0,
+            store: (spec) => stores.get(spec) ?? unreachable('the task has the store', { name: spec.name }),
+            counts: (name) => this.#counts.get(name) ?? unreachable('the step exists', { name }),
+          })
+        },
+      )
+      this.#tasks.push(...tasks)
+      for (const topic of subtopology.sourceTopics) this.#tasksByTopic.set(topicKey(topic), tasks)
+    }
+  }
+
+  /** Processes a record and all that follows from it. It does not call `prepare` of the serdes. */
+  pipe(record: InputRecord): void {
+    this.#pending.push({ topic: { name: record.topic, isInternal: false }, record })
+    this.#run()
+  }
+
+  /** Moves the stream time of all tasks. */
+  advanceStreamTime(timeMs: number): void {
+    for (const task of this.#tasks) {
+      task.advanceStreamTime(timeMs)
+      this.#run()
+    }
+  }
+
+  stepMetrics(): StepMetrics[] {
+    return [...this.#counts].map(([name, counts]) => ({ ...toStepMetrics(name, counts), nsPerRecord: null }))
+  }
+
+  #run(): void {
+    // The loop also visits the records that it adds. Internal topics form no cycle, so it ends.
+    for (const { topic, record } of this.#pending) {
+      const task = this.#tasksByTopic.get(topicKey(topic))?.[record.partition]
+      const input = task?.inputs.find((candidate) => topicKey(candidate.topic) === topicKey(topic))
+      if (task === undefined || input === undefined) continue
+      input.push(record)
+      task.process(input)
+    }
+    this.#pending.length = 0
+    for (const { store } of this.storePartitions) if (store.changes.length > 0) store.commit()
+  }
+}
