@@ -24,6 +24,7 @@ import { recovery } from './recovery.ts'
 import { schemas } from './schemas.ts'
 import { settings } from './settings.ts'
 import { sql } from './sql.ts'
+import { streamDebug } from './stream-debug.ts'
 import { system } from './system.ts'
 import { topics } from './topics.ts'
 import { transactions } from './transactions.ts'
@@ -49,6 +50,7 @@ export const contract = {
   schemas,
   connect,
   ksql,
+  streamDebug,
   sql,
   acls,
   users,

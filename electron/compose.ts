@@ -36,6 +36,7 @@ import { JobManager } from './services/jobs/jobs.ts'
 import { KsqlServers } from './services/ksql/ksql-servers.ts'
 import { createKsqlService } from './services/ksql/ksql-service.ts'
 import { createRemoteEngines } from './services/ksql/remote/remote-engines.ts'
+import { createStreamDebugService } from './services/ksql/stream-debug-service.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
 import { logActions } from './services/local-cluster/log-actions.ts'
@@ -388,6 +389,9 @@ function createServices(
     }),
     sql: sql.service,
     ksql: ksqlUse.watch(createKsqlService(connections, ksqlServers, remoteEngines)),
+    streamDebug: createStreamDebugService(connections, ksqlServers, (chunk, context) =>
+      sql.service.addFile(chunk, context),
+    ),
     jobs: jobs.service,
     activity: activity.service,
     settings: createSettingsService(settings),

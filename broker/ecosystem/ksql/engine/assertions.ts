@@ -44,6 +44,17 @@ export class Assertions {
     if (problem !== null) throw new AssertionFailure(problem, statement.span)
   }
 
+  /** @throws AssertionFailure if the stream or table has a record that no ASSERT has taken. */
+  checkEnd(name: string): void {
+    const { catalog } = this.#engine
+    const text = catalog.sources.has(name) ? name : name.toUpperCase()
+    const { topic } = catalog.sources.get(text) ?? { topic: null }
+    if (topic === null) throw new KsqlError(`There is no stream or table ${quoteName(text)}.`)
+    const [count, checkedCount] = [this.#cluster.recordsOf(topic).length, this.#nextOffsets.get(topic) ?? 0]
+    if (count > checkedCount)
+      throw new AssertionFailure(`${quoteName(text)} has ${count} records instead of ${checkedCount}.`)
+  }
+
   async #checkValues(statement: AssertValues): Promise<string | null> {
     const source = this.#engine.catalog.getSource(statement.target)
     const context = this.#engine.planContext({})

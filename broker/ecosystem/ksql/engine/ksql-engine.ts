@@ -128,10 +128,10 @@ export class KsqlEngine {
     { properties = {}, onRow }: { readonly properties?: Properties; readonly onRow: RowListener },
   ): TopologyPlan | TablePullPlan {
     const context = this.planContext(properties)
-    if (query.emit !== null) return planTransientQuery(query, context, onRow)
+    if (query.emit !== null) return planTransientQuery(query, context, { onRow })
     const analyzed = analyzePullQuery(query, context)
     const [{ source, span }] = analyzed.names.sources
-    if (source.kind === 'STREAM') return planTransientQuery(query, context, onRow)
+    if (source.kind === 'STREAM') return planTransientQuery(query, context, { onRow })
     const creator = this.#catalog.creatorOf(source.name)
     if (creator?.plan === null)
       throw new KsqlError(

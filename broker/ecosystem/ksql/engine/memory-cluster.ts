@@ -104,6 +104,15 @@ export class MemoryCluster implements EngineEnvironment {
     for (const result of running.driver.read()) await this.produce(result)
   }
 
+  /** Moves the stream time of all queries, and processes what they write. */
+  async advanceStreamTime(timeMs: number): Promise<void> {
+    for (const { driver } of this.#queries.values()) {
+      driver.advanceStreamTime(timeMs)
+      for (const result of driver.read()) await this.produce(result)
+      await this.settle()
+    }
+  }
+
   async describeTopic(name: string): Promise<TopicFacts | null> {
     return this.topics.get(name) ?? null
   }

@@ -7,10 +7,19 @@ import { SqlSyntaxError } from '../language/token-reader.ts'
 import { splitStatements, tokenize } from '../language/tokens.ts'
 import { type Variables, withVariable } from '../language/variables.ts'
 import { KsqlError } from '../types/ksql-error.ts'
+import { parseInteger } from '../types/value-text.ts'
 import { AssertionFailure, Assertions } from './assertions.ts'
 import { isCatalogStatement, KsqlEngine } from './ksql-engine.ts'
 import { MemoryCluster } from './memory-cluster.ts'
 import { SOURCE_PROPERTIES, WithClause } from './with-clause.ts'
+
+/** Loupe's own directives, which act at their place between the statements. */
+const DIRECTIVES = ['stream.time', 'expected.end'] as const
+
+interface Directive extends Span {
+  readonly directive: (typeof DIRECTIVES)[number]
+  readonly value: string
+}
 
 /** The result of one test. */
 export interface TestResult {
@@ -47,11 +56,14 @@ export async function runTestScript(script: string, options: TestScriptOptions =
     findDirectives(script, 'expected.error'),
     findDirectives(script, 'expected.message'),
   ]
+  const commands = DIRECTIVES.flatMap((directive) =>
+    findDirectives(script, directive).map(({ value, start }) => ({ directive, value, start, end: start })),
+  )
   const results: TestResult[] = []
   for (const [index, { value: name, start }] of starts.entries()) {
     const span = { start, end: starts[index + 1]?.start ?? script.length }
     const isInside = (part: { start: number }) => part.start >= span.start && part.start < span.end
-    const own = statements.filter(isInside)
+    const own = [...statements, ...commands].filter(isInside).sort((left, right) => left.start - right.start)
     if (index === 0 && own.length === 0) continue
     const error = await runStatements(script, own, options)
     const expectedMessage = messages.find(isInside)?.value
@@ -91,7 +103,7 @@ function findDirectives(script: string, name: string): { value: string; start: n
 
 async function runStatements(
   script: string,
-  spans: readonly Span[],
+  spans: readonly (Span | Directive)[],
   options: TestScriptOptions,
 ): Promise<KsqlError | null> {
   const cluster = new MemoryCluster(options.functions)
@@ -101,6 +113,11 @@ async function runStatements(
   let properties: Readonly<Record<string, string | undefined>> = {}
   for (const span of spans) {
     try {
+      if ('directive' in span) {
+        if (span.directive === 'expected.end') assertions.checkEnd(span.value)
+        else await cluster.advanceStreamTime(Number(parseInteger(span.value, 'BIGINT')))
+        continue
+      }
       const { statement, text } = parseStatement(script, { span, variables })
       assumeTopic(statement, cluster)
       if (statement.kind === 'defineVariable')

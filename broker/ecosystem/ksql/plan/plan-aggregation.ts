@@ -17,16 +17,11 @@ import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
 import { type KeyWindow, WINDOW_COLUMNS } from './data-source.ts'
 import type { Flow, TableView } from './flow.ts'
-import {
-  columnReference,
-  compileEvaluator,
-  evaluateAll,
-  isLiteral,
-  type PlanContext,
-  scopeOf,
-} from './plan-context.ts'
+import { ORIGIN_COLUMNS } from './outline.ts'
+import { columnReference, compileEvaluator, evaluateAll, isLiteral, scopeOf } from './plan-context.ts'
 import { DEFAULT_WINDOW_AGE_MS } from './plan-joins.ts'
 import { isKeyedBy } from './plan-row-steps.ts'
+import type { Planning } from './plan-source.ts'
 import { createStateKeySerde, createStateRowSerde, type Key, rowOfKey, windowOfKey } from './row-serdes.ts'
 
 const STORE = 'aggregate'
@@ -38,7 +33,7 @@ const MAX_WINDOWS_PER_RECORD = 100_000
 export function planAggregation(
   flow: Flow,
   analyzed: AnalyzedQuery & { groupBy: readonly Expression[] },
-  context: PlanContext,
+  { context, shapes }: Planning,
 ): Flow {
   const { query, groupBy, aggregates: calls } = analyzed
   const span = query.groupBy?.span ?? query.span
@@ -46,9 +41,13 @@ export function planAggregation(
   const keys = groupBy.map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
   for (const { type, expression } of keys) checkKeyType(type, expression.span)
   // The arguments are computed first: a repartition topic carries only them, and one that fails is null for its function alone.
-  const inputs = calls
-    .flatMap((call) => call.arguments.filter((node) => !isLiteral(node)))
-    .map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
+  const origins = analyzed.names.sources
+    .filter(({ source }) => source.kind === 'STREAM')
+    .flatMap(({ alias }) => ORIGIN_COLUMNS.map((name) => columnReference(alias, name, span)))
+  const inputs = [
+    ...calls.flatMap((call) => call.arguments.filter((node) => !isLiteral(node))),
+    ...origins,
+  ].map((expression) => ({ expression, ...compileEvaluator(expression, scope) }))
   const aggregates = calls.map((call) => ({ call, ...compileAggregate(call, scopeOf(inputs, context)) }))
   checkAggregates(aggregates, { flow, analyzed })
 
@@ -119,13 +118,24 @@ export function planAggregation(
     advanceMs,
     query.emit === 'FINAL',
   ]
+  const results = aggregates.map((aggregate) => ({ expression: aggregate.call, type: aggregate.type }))
+  const layout = [...keys, ...results, ...bounds]
+  shapes.set('aggregate-inputs', { key: keys, value: inputs })
+  // A table sends pairs: the row to add, and the row to take back.
+  shapes.set('group-by', { key: keys, value: inputs, convert: (pair) => pair.find(Array.isArray) ?? null })
+  shapes.set(STORE, {
+    key: keys,
+    value: results,
+    convert: (stateRow) => toRow(null, stateRow, null),
+    closeDelayMs:
+      query.window === null
+        ? undefined
+        : graceOf(query.window, query.emit === 'FINAL') + (type === 'SESSION' ? query.window.sizeMs + 1 : 0),
+  })
+  shapes.set('aggregate-results', { key: keys, value: layout })
   return {
     records: { kind: 'TABLE', table, view },
-    layout: [
-      ...keys,
-      ...aggregates.map((aggregate) => ({ expression: aggregate.call, type: aggregate.type })),
-      ...bounds,
-    ],
+    layout,
     keyColumns: keys.map((column) => ({ type: column.type, expressions: [column.expression] })),
     window: query.window && keyWindowOf(query.window),
     stateSignature: [...flow.stateSignature, `aggregation ${JSON.stringify(description)}`],
@@ -191,9 +201,7 @@ function aggregateWindows(
       `Each record would belong to more than ${MAX_WINDOWS_PER_RECORD} windows. Choose a longer ADVANCE BY.`,
       span,
     )
-  const graceMs =
-    window.graceMs ??
-    (isFinal ? 0 : Math.max(0, Math.min(DEFAULT_WINDOW_AGE_MS, retentionMs ?? Infinity) - sizeMs))
+  const graceMs = graceOf(window, isFinal)
   if (retentionMs !== null && retentionMs < sizeMs + graceMs)
     throw new KsqlError(
       'RETENTION must be at least as long as the window and its GRACE PERIOD together.',
@@ -210,6 +218,12 @@ function aggregateWindows(
       : grouped.windowedBy({ type: 'time', sizeMs, advanceMs, graceMs }).aggregate(aggregator, options)
   // The key of a group never has a window of its own, so the result's key is a windowed row.
   return table as KTable<Key, Row>
+}
+
+function graceOf({ graceMs, retentionMs, sizeMs }: WindowClause, isFinal: boolean): number {
+  return (
+    graceMs ?? (isFinal ? 0 : Math.max(0, Math.min(DEFAULT_WINDOW_AGE_MS, retentionMs ?? Infinity) - sizeMs))
+  )
 }
 
 function keyWindowOf({ type, sizeMs }: WindowClause): KeyWindow {

@@ -12,6 +12,7 @@ import type { AnalyzedQuery } from './analyze-query.ts'
 import { checkKeyType } from './check-key-type.ts'
 import { type DataSource, formatSpecOf } from './data-source.ts'
 import type { Flow, Records } from './flow.ts'
+import { shapeOf } from './outline.ts'
 import { compileEvaluator, type Evaluator, scopeOf } from './plan-context.ts'
 import { type Planning, planSource } from './plan-source.ts'
 import {
@@ -145,12 +146,19 @@ function planJoin(step: JoinStep, inputs: JoinInputs): Flow {
     fingerprintOf(step.rightKey),
     storedColumns,
   ]
+  const keyColumns = step.isForeignKey
+    ? left.keyColumns
+    : [{ type, expressions: addedKey === null ? step.keyExpressions.filter(isColumn) : [addedKey] }]
+  const name = `join-${step.right.source.name}`
+  planning.shapes
+    .set(`${name}-left-key`, { key: [{ expression: step.leftKey, type }], value: left.layout })
+    .set(`${name}-right-key`, { key: [{ expression: step.rightKey, type }], value: right.layout })
+    .set(`${name}-subscribe`, { key: [{ expression: step.leftKey, type }], value: [] })
+    .set(name, shapeOf({ keyColumns, layout }))
   return {
     records,
     layout,
-    keyColumns: step.isForeignKey
-      ? left.keyColumns
-      : [{ type, expressions: addedKey === null ? step.keyExpressions.filter(isColumn) : [addedKey] }],
+    keyColumns,
     window: left.window,
     stateSignature: [...left.stateSignature, ...right.stateSignature, `join ${JSON.stringify(description)}`],
   }
@@ -260,7 +268,7 @@ function joinTables(
     }
     const checked = isColumn(step.leftKey)
       ? leftTable
-      : leftTable.mapValues(check, { name: `${options.name}-left-key`, span })
+      : leftTable.mapValues(check, { name: `${options.name}-check`, span })
     const errors = { report: () => undefined }
     const foreignKey = (row: Row): Key => {
       const value = leftKey.evaluate(row, errors)

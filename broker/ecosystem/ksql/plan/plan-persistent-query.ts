@@ -21,8 +21,16 @@ import {
   type SourceColumn,
 } from './data-source.ts'
 import type { TableView } from './flow.ts'
-import { type Evaluator, evaluateAll, type PlanContext, reportingErrors, scopeOf } from './plan-context.ts'
-import type { OutputColumn, QueryBody } from './plan-query.ts'
+import { type Outline, shapeOf } from './outline.ts'
+import {
+  columnReference,
+  type Evaluator,
+  evaluateAll,
+  type PlanContext,
+  reportingErrors,
+  scopeOf,
+} from './plan-context.ts'
+import { type OutputColumn, outlineOf, type QueryBody } from './plan-query.ts'
 import { type Planning, planSource } from './plan-source.ts'
 import {
   createSourceSerde,
@@ -36,6 +44,7 @@ import { compileTimestampColumn } from './timestamp-column.ts'
 /** A query that can run. */
 export interface PersistentPlan {
   readonly topology: Topology
+  readonly outline: Outline
   /** For a table: its store. A row has the table's columns outside of the key, in their order. */
   readonly view: TableView | null
   /** Two versions of a query can share their state if their signatures are equal. */
@@ -134,8 +143,14 @@ export function planSink(
   const value = createSourceSerde(sink, 'value', context)
   const timestamp = usesTimestampColumn ? compileTimestampColumn(sink, context) : undefined
   stream.to(sink.topic, { name: 'sink', span: query.span, key, value, ...(timestamp && { timestamp }) })
+  const layout = targets.map(({ name, type }) => ({
+    expression: columnReference(null, name, query.span),
+    type,
+  }))
+  planning.shapes.set(select.name, shapeOf({ ...flow, layout }))
   return {
     topology: planning.builder.build(),
+    outline: outlineOf(body),
     view,
     stateSignature: flow.stateSignature,
     async prepare(record) {
@@ -153,13 +168,16 @@ export function planSourceTable(source: DataSource, context: PlanContext, span: 
     context,
     usesColumn: () => true,
     needsWholeTables: true,
+    shapes: new Map(),
     readers: [],
   }
-  const { stateSignature } = planSource({ alias: source.name, source, span }, planning)
+  const from = { alias: source.name, source, span }
+  const { stateSignature } = planSource(from, planning)
   const skippedCount =
     readableColumnsOf(source).length - source.columns.filter(({ role }) => role !== 'key').length
   return {
     topology: planning.builder.build(),
+    outline: { query: null, sources: [from], select: [], shapes: planning.shapes },
     view: { store: `table-${source.name}`, read: (stored) => stored.value.slice(skippedCount) },
     stateSignature,
     prepare: (record) => prepareReaders(planning, record),

@@ -11,6 +11,7 @@ import { containsType } from '../types/sql-type.ts'
 import { includesExpression, isColumn } from './analyze-joins.ts'
 import { type AnalyzedQuery, analyzeQuery } from './analyze-query.ts'
 import type { Flow } from './flow.ts'
+import { ORIGIN_COLUMNS, type Outline, shapeOf } from './outline.ts'
 import { planAggregation } from './plan-aggregation.ts'
 import { compileEvaluator, type Evaluator, type Layout, type PlanContext, scopeOf } from './plan-context.ts'
 import { planJoins } from './plan-joins.ts'
@@ -45,18 +46,21 @@ export function planQueryBody(
     context,
     usesColumn: findUsedColumns(analyzed),
     needsWholeTables: analyzed.joins.length > 0 || context.properties['auto.offset.reset'] !== 'latest',
+    shapes: new Map(),
     readers: [],
   }
   let flow = planJoins(analyzed, planning)
   if (where !== null) flow = planFilter(flow, { name: 'where', condition: where }, context)
-  if (partitionBy !== null)
-    flow = planPartitionBy(
-      flow,
-      { expressions: partitionBy, span: query.partitionBy?.span ?? query.span },
-      context,
-    )
-  if (tableFunctions.length > 0) flow = planTableFunctions(flow, tableFunctions, context)
-  if (groupBy !== null) flow = planAggregation(flow, { ...analyzed, groupBy }, context)
+  if (partitionBy !== null) {
+    const span = query.partitionBy?.span ?? query.span
+    flow = planPartitionBy(flow, { expressions: partitionBy, span }, context)
+    planning.shapes.set('partition-by', shapeOf(flow))
+  }
+  if (tableFunctions.length > 0) {
+    flow = planTableFunctions(flow, tableFunctions, context)
+    planning.shapes.set('table-functions', shapeOf(flow))
+  }
+  if (groupBy !== null) flow = planAggregation(flow, { ...analyzed, groupBy }, planning)
   if (having !== null) flow = planFilter(flow, { name: 'having', condition: having }, context)
 
   const selected = select.map(({ expression }) => expression)
@@ -68,6 +72,11 @@ export function planQueryBody(
     keyIndex: keys.findIndex((key) => includesExpression(key, column.expression)),
   }))
   return { analyzed, planning, flow, outputs }
+}
+
+/** Returns the outline for the debugger. */
+export function outlineOf({ analyzed: { query, names, select }, planning }: QueryBody): Outline {
+  return { query, select, sources: names.sources, shapes: planning.shapes }
 }
 
 /** Compiles the columns of a result. @throws KsqlError */
@@ -110,5 +119,7 @@ function findUsedColumns({
     expression === null ? [] : findNodes(expression, isColumn),
   )
   const used = new Set(columns.map(({ source, name }) => JSON.stringify([source, name])))
-  return (alias, name) => used.has(JSON.stringify([alias, name]))
+  // Without these clauses, a task drops a row while it still has the record.
+  const origins: readonly string[] = joins.length > 0 || groupBy !== null ? ORIGIN_COLUMNS : []
+  return (alias, name) => origins.includes(name) || used.has(JSON.stringify([alias, name]))
 }

@@ -4,7 +4,7 @@ import type { Query, SourceKind } from '../language/ast.ts'
 import type { Row, SqlField, SqlValue } from '../types/sql-type.ts'
 import { evaluateAll, type PlanContext } from './plan-context.ts'
 import { type PersistentPlan, prepareReaders, selectSpanOf } from './plan-persistent-query.ts'
-import { type OutputColumn, planQueryBody } from './plan-query.ts'
+import { type OutputColumn, outlineOf, planQueryBody } from './plan-query.ts'
 import { type Key, rowOfKey, windowOfKey } from './row-serdes.ts'
 
 /** A column of a query's result. */
@@ -27,7 +27,7 @@ export interface RowInfo {
 export type RowListener = (row: Row, info: RowInfo) => void
 
 /** A query that runs as a transient topology. A pull query stops at the end of its topic, and always starts at the beginning. */
-export interface TopologyPlan extends Pick<PersistentPlan, 'prepare'> {
+export interface TopologyPlan extends Pick<PersistentPlan, 'prepare' | 'outline'> {
   readonly kind: 'push' | 'pull-stream'
   readonly columns: readonly ResultColumn[]
   readonly limit: number | null
@@ -37,9 +37,13 @@ export interface TopologyPlan extends Pick<PersistentPlan, 'prepare'> {
   readonly topology: Topology
 }
 
-/** @throws KsqlError */
-export function planTransientQuery(query: Query, context: PlanContext, onRow: RowListener): TopologyPlan {
-  const body = planQueryBody(query, context, { isPersistent: false })
+/** A dry run sets `isPersistent`, to get the columns of CREATE … AS SELECT. @throws KsqlError */
+export function planTransientQuery(
+  query: Query,
+  context: PlanContext,
+  { onRow, isPersistent = false }: { readonly onRow: RowListener; readonly isPersistent?: boolean },
+): TopologyPlan {
+  const body = planQueryBody(query, context, { isPersistent })
   const { flow, outputs, planning, analyzed } = body
   const isTable = flow.records.kind === 'TABLE'
   const keyReaders = outputs.map(createKeyReader)
@@ -74,6 +78,7 @@ export function planTransientQuery(query: Query, context: PlanContext, onRow: Ro
     resultKind: flow.records.kind,
     sourceNames: analyzed.names.sources.map(({ source }) => source.name),
     topology: planning.builder.build(),
+    outline: outlineOf(body),
     prepare: (record) => prepareReaders(planning, record),
   }
 }

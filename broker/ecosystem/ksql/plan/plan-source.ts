@@ -5,6 +5,7 @@ import { formatType, type Row, type SqlValue } from '../types/sql-type.ts'
 import { keyReferencesOf } from './analyze-joins.ts'
 import { columnsOf, type DataSource, readableColumnsOf } from './data-source.ts'
 import type { Flow } from './flow.ts'
+import { type Shape, shapeOf } from './outline.ts'
 import { columnReference, type PlanContext } from './plan-context.ts'
 import type { QuerySource } from './resolve-names.ts'
 import {
@@ -26,6 +27,8 @@ export interface Planning {
   readonly usesColumn: (alias: string, name: string) => boolean
   /** If true, tables are read from their beginning, also if the query starts with new records. */
   readonly needsWholeTables: boolean
+  /** Collects the shapes of the `Outline`. */
+  readonly shapes: Map<string, Shape>
   /** Collects the serdes that read topics. */
   readonly readers: { readonly topic: string; readonly key: Serde<Key>; readonly value: Serde<Row | null> }[]
 }
@@ -84,6 +87,8 @@ export function planSource(from: QuerySource, planning: Planning, repartition?: 
     window: source.window,
     stateSignature: [describeSource(source)],
   }
+  planning.shapes.set(`source-${source.name}`, shapeOf({ ...flow, layout: [] }))
+  planning.shapes.set(`columns-${source.name}`, shapeOf(flow))
   if (source.kind === 'STREAM') return { ...flow, records: { kind: 'STREAM', stream } }
   const store = `table-${source.name}`
   // A join on a foreign key finds a row's partition from the bytes of this serde, so they must be the bytes that chose it.

@@ -2,9 +2,8 @@
 import { createHash } from 'node:crypto'
 import type { Clock } from '../../../base/clock.ts'
 import type { RowInfo } from '../engine/index.ts'
-import { createJsonWriter } from '../formats/json-writer.ts'
-import { formatType, type SqlType, type SqlValue } from '../types/sql-type.ts'
-import { createTextWriter } from '../types/value-text.ts'
+import { createCellWriter } from '../formats/cell-writer.ts'
+import { formatType } from '../types/sql-type.ts'
 import type { Answer } from './answer.ts'
 import { HEARTBEAT_MS, type RowSource } from './row-source.ts'
 
@@ -56,12 +55,6 @@ export async function* rowEvents(source: RowSource, clock: Clock): AsyncGenerato
     yield progress()
   }
   yield progress()
-}
-
-function createCellWriter(type: SqlType): (value: SqlValue) => string {
-  if (['ARRAY', 'MAP', 'STRUCT'].includes(type.kind)) return createJsonWriter(type, 'text')
-  const write = type.kind === 'DOUBLE' ? String : createTextWriter(type)
-  return type.kind === 'TIMESTAMP' ? (value) => write(value).replace('T', ' ') : write
 }
 
 /** A hash, because the key may be a value that the user's masking rules hide. */

@@ -8,6 +8,7 @@ import { openHttpServer } from '../../../http/http-server.ts'
 import type { OpenService, ServiceContext } from '../../service.ts'
 import { ServiceGuard } from '../../service-guard.ts'
 import { loadFunctionFolder } from '../functions/function-folder.ts'
+import { debugRoutes } from './debug-routes.ts'
 import { editorRoutes } from './editor-routes.ts'
 import { serverRoutes, statementRoutes } from './ksql-routes.ts'
 import { KsqlServer } from './ksql-server.ts'
@@ -50,7 +51,7 @@ export async function openKsql(
     routes: [
       ...protect(serverRoutes(server), 'READ'),
       ...protect(
-        [statementRoutes, queryRoutes, editorRoutes].flatMap((list) => list(server)),
+        [statementRoutes, queryRoutes, editorRoutes, debugRoutes].flatMap((list) => list(server)),
         'WRITE',
       ),
     ],

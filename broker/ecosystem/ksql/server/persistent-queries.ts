@@ -4,6 +4,8 @@ import { delay } from '../../../base/clock.ts'
 import { describeError } from '../../../base/logger.ts'
 import { LATEST_TIMESTAMP } from '../../../client/admin/offsets-admin.ts'
 import { type RecordError, type RunnerOptions, StreamsRunner } from '../../streams/index.ts'
+import { QueryMap } from '../debug/query-map.ts'
+import { QueryWatch, SAMPLE_INTERVAL_MS } from '../debug/query-watch.ts'
 import type { PersistentQuery } from '../engine/index.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { ErrorTally } from './processing-log.ts'
@@ -30,6 +32,8 @@ interface Run {
   readonly query: PersistentQuery
   /** Null if the query cannot run here. */
   readonly runner: StreamsRunner | null
+  /** Null if the query has no plan. */
+  readonly watch: QueryWatch | null
   readonly errors: ErrorTally
   rate: { readonly atMs: number; readonly count: number; readonly perSec: number | null }
 }
@@ -62,8 +66,12 @@ export class PersistentQueries {
   async start(query: PersistentQuery): Promise<void> {
     const { isReadOnly, replicationFactor, onRecordError, ...shared } = this.#parts
     const errors = new ErrorTally()
+    const { clock } = shared.runtime
+    const watch =
+      query.plan &&
+      new QueryWatch(new QueryMap(query.plan, { text: query.sql, sinkName: query.sink }), clock.nowMs())
     const runner =
-      query.plan === null || isReadOnly
+      query.plan === null || watch === null || isReadOnly
         ? null
         : new StreamsRunner(query.plan.topology, {
             ...shared,
@@ -73,6 +81,7 @@ export class PersistentQueries {
             instanceId: 'server',
             replicationFactor: await replicationFactor(),
             isPaused: query.isPaused,
+            onDrop: watch.onDrop,
             onRecordError: (error) => {
               errors.add(error)
               onRecordError(query.id, error)
@@ -82,10 +91,17 @@ export class PersistentQueries {
     this.#runs.set(query.id, {
       query,
       runner,
+      watch,
       errors,
-      rate: { atMs: shared.runtime.clock.monotonicMs(), count: 0, perSec: null },
+      rate: { atMs: clock.monotonicMs(), count: 0, perSec: null },
     })
-    await runner?.start().catch(() => {}) // the state of the runner has the error
+    if (runner === null) return
+    void runner.done.then(
+      clock.every(SAMPLE_INTERVAL_MS, () =>
+        watch?.sample({ atMs: clock.nowMs(), steps: runner.metrics().steps }),
+      ),
+    )
+    await runner.start().catch(() => {}) // the state of the runner has the error
   }
 
   async stop(id: string, reason: 'terminated' | 'replaced'): Promise<void> {
@@ -114,6 +130,10 @@ export class PersistentQueries {
     const run = this.#runs.get(id)
     if (run?.runner?.state === 'failed') await this.start({ ...run.query, isPaused: false })
     else run?.runner?.resume()
+  }
+
+  runOf(id: string): Pick<Run, 'runner' | 'watch'> | undefined {
+    return this.#runs.get(id)
   }
 
   statusOf({ id, planError }: PersistentQuery) {
