@@ -1,8 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
-import { Terminal, Workflow } from 'lucide-react'
+import { StepForward, Terminal, Workflow } from 'lucide-react'
 import { useClient } from '../../bridge/client-context.tsx'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { linkTo, type PageRoute, pageRoutes, routes } from '../../navigation/routes.ts'
+import { DryRunPage } from './debug/dry-run-page.tsx'
+import { dryRunRoute } from './debug/dry-run-tabs.ts'
+import { QueryPage } from './debug/query-page.tsx'
 import { sqlQueries } from './queries.ts'
 import { newQueryLink, queryLink, queryRoute, queryTabTitle, sqlRoute } from './query-tabs.ts'
 import { SqlPage } from './sql-page.tsx'
@@ -41,6 +44,19 @@ export const sqlFeature: Feature = {
 export const streamsFeature: Feature = {
   pages: [
     { route: streamsRoute, component: StreamsPage, title: () => 'Streams', icon: <Workflow /> },
+    {
+      route: pageRoutes.streamQuery,
+      component: QueryPage,
+      title: (params) => params['queryId']?.replace(/^C[ST]AS_(.*)_\d+$/, '$1') ?? 'Query',
+      icon: <Workflow />,
+      isDetailPage: true,
+    },
+    {
+      route: dryRunRoute,
+      component: DryRunPage,
+      title: (params) => `Dry run ${params['number']}`,
+      icon: <StepForward />,
+    },
     { route: pageRoutes.newStream, component: NewStreamPage, title: () => 'New stream', icon: <Workflow /> },
   ],
   navItem: {

@@ -175,7 +175,7 @@ function showAnnotations(editor: Editor, annotations: Annotations | null, props:
       : [
           {
             range: toMonacoRange(props.activeRange),
-            options: { isWholeLine: true, marginClassName: 'code-active' },
+            options: { isWholeLine: true, marginClassName: 'code-active', className: 'code-active-line' },
           },
         ]),
     ...(props.lineHints ?? []).map(({ offset, text }) => ({

@@ -1,16 +1,27 @@
 /** The columns of the lists on the page Streams. */
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { TopicLink } from '../../../domain/topics/topic-link.tsx'
 import { Bytes, Count, LagBadge, Rate } from '../../../domain/values/values.tsx'
+import { PageLink } from '../../../navigation/navigation.tsx'
+import { routes } from '../../../navigation/routes.ts'
 import { StateDot, type StateDotProps } from '../../../ui/badge.tsx'
 import type { Column } from '../../../ui/data-table/columns.ts'
 
-const STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> = {
+export const QUERY_STATES: Readonly<Record<KsqlQuery['state'], StateDotProps>> = {
   starting: { tone: 'busy', label: 'Starting' },
   running: { tone: 'good', label: 'Running' },
   paused: { tone: 'unknown', label: 'Paused' },
   stopped: { tone: 'unknown', label: 'Not running' },
   failed: { tone: 'bad', label: 'Failed' },
+}
+
+function QueryLink({ id }: { readonly id: string }) {
+  return (
+    <PageLink className="object-link mono truncate" title={id} to={routes.streamQuery(useConnectionId(), id)}>
+      {id}
+    </PageLink>
+  )
 }
 
 function textColumn<Row>(header: string, width: number, textOf: (row: Row) => string): Column<Row> {
@@ -43,12 +54,16 @@ function numberColumn(
 }
 
 export const QUERY_COLUMNS: readonly Column<KsqlQuery>[] = [
-  { ...textColumn<KsqlQuery>('Query', 240, ({ id }) => id), isAlwaysVisible: true },
+  {
+    ...textColumn<KsqlQuery>('Query', 240, ({ id }) => id),
+    cell: ({ id }) => <QueryLink id={id} />,
+    isAlwaysVisible: true,
+  },
   {
     id: 'state',
     header: 'State',
     width: 120,
-    cell: ({ state }) => <StateDot {...STATES[state]} />,
+    cell: ({ state }) => <StateDot {...QUERY_STATES[state]} />,
     sortBy: ({ state }) => state,
   },
   { ...numberColumn('Rate', 'recordsPerSec', Rate), hint: 'Records written per second' },

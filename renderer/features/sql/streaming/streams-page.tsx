@@ -1,11 +1,9 @@
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { AppError } from '#contract/errors'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
-import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
-import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { asText } from '../../../lib/local-store.ts'
@@ -23,9 +21,9 @@ import { Page } from '../../../ui/page.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
 import { newQueryLink } from '../query-tabs.ts'
-import { quoteName } from './streaming-completion.ts'
 import { RecordErrors } from './streaming-results.tsx'
 import { QUERY_COLUMNS, SOURCE_COLUMNS } from './streams-columns.tsx'
+import { useCatalogActions } from './use-catalog-actions.ts'
 import '../sql.css'
 
 const POLL_INTERVAL_MS = 2_000
@@ -42,9 +40,8 @@ export function StreamsPage() {
   const [tab, setTab] = usePageState('view', 'queries', asText)
   const [filterText, setFilterText] = useFilterText()
   const [activeName, setActiveName] = useState<string | null>(null)
-  const openEditor = (draft: string | null) =>
-    openPage(newQueryLink(connectionId, { engine: 'streaming', draft }))
-  const { actionsOf, error } = useActions(openEditor, catalog.refetch)
+  const openEditor = () => openPage(newQueryLink(connectionId, { engine: 'streaming' }))
+  const { actionsOf, error } = useCatalogActions(catalog.refetch)
   const matches = ({ sql }: { readonly sql: string }, name: string) =>
     `${name} ${sql}`.toLowerCase().includes(filterText.trim().toLowerCase())
   const sourcesOf = (kind: string) => sources.filter((source) => source.kind === kind)
@@ -61,7 +58,7 @@ export function StreamsPage() {
     empty: (
       <EmptyState
         title={filterText === '' ? `No ${noun}` : `No ${noun} match this filter`}
-        action={<Button onClick={() => openEditor(null)}>Open the editor</Button>}
+        action={<Button onClick={openEditor}>Open the editor</Button>}
       >
         Declare a topic as a stream or table. CREATE … AS SELECT then keeps writing the result of a query to
         another topic.
@@ -114,7 +111,7 @@ export function StreamsPage() {
         failedCount > 0 && <StateDot tone="bad" label={`${plural(failedCount, 'query', 'queries')} failed`} />
       }
       actions={
-        <Button variant="primary" onClick={() => openEditor(null)}>
+        <Button variant="primary" onClick={openEditor}>
           New query
         </Button>
       }
@@ -168,91 +165,4 @@ function Details({
       <CodeEditor label="Statement" language="sql" wrapsLines value={object.sql} />
     </section>
   )
-}
-
-function useActions(openEditor: (draft: string) => void, refresh: () => unknown) {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  const { name: objectName } = useConnection()
-  const { confirm, readOnlyReason } = useGuardedAction()
-  const { mutate, error } = useMutation({
-    mutationFn: async ({ label, text, description }: Record<'label' | 'text' | 'description', string>) => {
-      const confirmLabel = label.replace('…', '')
-      const consent = await confirm({
-        title: text,
-        description,
-        confirmLabel,
-        objectName,
-        alwaysNeedsConfirmation: confirmLabel !== label,
-      })
-      if (consent === null) return
-      const { problem } = await client.ksql.execute({
-        connectionId,
-        text,
-        start: 0,
-        end: text.length,
-        startAt: 'earliest',
-        ...consent,
-      })
-      if (problem !== null) throw new AppError('invalid-input', problem.message)
-    },
-    onSettled: refresh,
-  })
-  const change = (label: string, text: string, description: string): MenuAction => ({
-    id: label,
-    label,
-    disabledReason: readOnlyReason,
-    onSelect: () => mutate({ label, text, description }),
-  })
-  const select = (name: string | null): MenuAction[] =>
-    name === null
-      ? []
-      : [
-          {
-            id: 'select',
-            label: 'Query',
-            onSelect: () => openEditor(`SELECT * FROM ${quoteName(name)} EMIT CHANGES;`),
-          },
-        ]
-  const actionsOf = (row: KsqlQuery | KsqlSource): MenuAction[] => {
-    const edit = {
-      id: 'edit',
-      label: 'Edit',
-      onSelect: () =>
-        openEditor(
-          row.sql.replace(
-            /^CREATE\s+(OR\s+REPLACE\s+)?(STREAM|TABLE)(\s+IF\s+NOT\s+EXISTS)?/i,
-            'CREATE OR REPLACE $2',
-          ),
-        ),
-    }
-    if (!('id' in row))
-      return [
-        ...select(row.name),
-        edit,
-        change(
-          'Drop…',
-          `DROP ${row.kind} ${quoteName(row.name)}`,
-          `The query that writes it ends. The topic ${row.topic} keeps its records.`,
-        ),
-      ]
-    const id = quoteName(row.id)
-    return [
-      ...select(row.sink),
-      edit,
-      row.state === 'paused' || row.state === 'failed'
-        ? change(
-            row.state === 'failed' ? 'Restart' : 'Resume',
-            `RESUME ${id}`,
-            'The query continues at the next record.',
-          )
-        : change('Pause', `PAUSE ${id}`, 'The query keeps its state and its position.'),
-      change(
-        'Terminate…',
-        `TERMINATE ${id}`,
-        'The query ends for good, and its state is deleted. The records that it has written stay.',
-      ),
-    ]
-  }
-  return { actionsOf, error }
 }

@@ -1,0 +1,146 @@
+import { useMutation } from '@tanstack/react-query'
+import { AppError } from '#contract/errors'
+import type { DryRunSummary, RecordView } from '#contract/stream-debug'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { useOpenPage } from '../../../navigation/navigation.tsx'
+import { routes } from '../../../navigation/routes.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog, DialogFooter, DialogProblem } from '../../../ui/dialog.tsx'
+import { Properties } from '../../../ui/page.tsx'
+import { textOfKey } from './debug-text.ts'
+import { FieldList, useTimeText } from './record-parts.tsx'
+import type { OpenDryRun } from './use-dry-run.ts'
+
+interface ReviewDialogProps {
+  readonly run: OpenDryRun
+  readonly effect: NonNullable<DryRunSummary['effect']>
+  readonly onGoTo: (index: number) => void
+  readonly onClose: () => void
+}
+
+export function describeComparison({ differenceCount }: NonNullable<DryRunSummary['comparison']>): string {
+  return differenceCount === 0
+    ? 'Same results as the running version'
+    : `${plural(differenceCount, 'result differs', 'results differ')} from the running version`
+}
+
+/** Says what the statement of a dry run would create, keep and change, and runs it. */
+export function ReviewDialog({ run, effect, onGoTo, onClose }: ReviewDialogProps) {
+  const { comparison, stores, items, text } = run
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const timeText = useTimeText()
+  const { name: objectName } = useConnection()
+  const { confirm, readOnlyReason } = useGuardedAction()
+  const title = `${comparison === null ? 'Start' : 'Replace'} the query of ${run.stages.at(-1)?.title}`
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: async () => {
+      const consent = await confirm({
+        title,
+        description: 'The statements of the dry run are executed.',
+        confirmLabel: 'Apply',
+        objectName,
+      })
+      if (consent === null) return
+      const script = { connectionId, text, start: 0, end: text.length, startAt: 'earliest' } as const
+      const { problem } = await client.ksql.execute({ ...script, ...consent })
+      if (problem !== null) throw new AppError('invalid-input', problem.message)
+      const { queries } = await client.ksql.catalog({ connectionId })
+      const query = queries.findLast(({ id, sink }) =>
+        comparison ? id === comparison.queryId : sink === run.stages.at(-1)?.title,
+      )
+      onClose()
+      if (query !== undefined) openPage(routes.streamQuery(connectionId, query.id))
+    },
+  })
+  const list = (names: readonly string[]) => names.join(', ') || 'None'
+  const side = (record: RecordView | null) =>
+    record === null ? <i className="muted">no row</i> : <FieldList fields={record.value} />
+  const problem = effect.problem ?? (error && errorMessage(error))
+  return (
+    <Dialog
+      isOpen
+      isTextOnly
+      width={820}
+      title={title}
+      onClose={onClose}
+      result={problem && <DialogProblem>{problem}</DialogProblem>}
+      footer={
+        <DialogFooter
+          confirmLabel="Apply"
+          isBusy={isPending}
+          disabledReason={readOnlyReason ?? effect.problem}
+          onCancel={onClose}
+          onConfirm={() => mutate()}
+        />
+      }
+    >
+      {effect.problem === null && (
+        <Properties
+          items={[
+            ['New topics', list(effect.newTopics)],
+            [
+              'Starts',
+              effect.isReplacement
+                ? 'At the offsets of the running version. Results that it has written stay as they are.'
+                : 'At the beginning of its topics',
+            ],
+            ...(effect.isReplacement
+              ? [['State that is kept', list(stores.map(({ label }) => label))] as const]
+              : []),
+          ]}
+        />
+      )}
+      {comparison !== null && (
+        <>
+          <Properties
+            items={[
+              ['Added columns', list(comparison.addedColumns)],
+              ['Removed columns', list(comparison.removedColumns)],
+              [
+                'Results',
+                `${describeComparison(comparison)}, on ${plural(items.length, 'record')}.${comparison.differenceCount > comparison.differences.length ? ` These are the first ${comparison.differences.length}.` : ''}`,
+              ],
+            ]}
+          />
+          {comparison.differences.length > 0 && (
+            <table className="debug-change debug-differences" aria-label="Results that differ">
+              <thead>
+                <tr>
+                  {['Key', 'Running version', 'New version', 'Record'].map((header) => (
+                    <th key={header}>{header}</th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>
+                {[...comparison.differences.entries()].map(([id, { index, before, after }]) => {
+                  const { key = [], window = null } = after ?? before ?? {}
+                  return (
+                    <tr key={id}>
+                      <td>
+                        {textOfKey(key)}
+                        {window && `, ${timeText(window.startMs)}`}
+                      </td>
+                      <td>{side(before)}</td>
+                      <td>{side(after)}</td>
+                      <td>
+                        <Button isSmall variant="quiet" onClick={() => onGoTo(index)}>
+                          Go to {formatInteger(index + 1)}
+                        </Button>
+                      </td>
+                    </tr>
+                  )
+                })}
+              </tbody>
+            </table>
+          )}
+        </>
+      )}
+    </Dialog>
+  )
+}

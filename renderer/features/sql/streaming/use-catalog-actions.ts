@@ -1,0 +1,105 @@
+/** What the user can do with a stream, a table or a persistent query. */
+import { useMutation } from '@tanstack/react-query'
+import { AppError } from '#contract/errors'
+import type { KsqlQuery, KsqlSource } from '#contract/ksql'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnection, useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { useOpenPage } from '../../../navigation/navigation.tsx'
+import { routes } from '../../../navigation/routes.ts'
+import type { MenuAction } from '../../../ui/menu.tsx'
+import { newQueryLink } from '../query-tabs.ts'
+import { quoteName } from './streaming-completion.ts'
+
+/** Turns the CREATE statement of something that exists into one that replaces it. */
+export function asReplacement(sql: string): string {
+  return sql.replace(
+    /^CREATE\s+(OR\s+REPLACE\s+)?(STREAM|TABLE)(\s+IF\s+NOT\s+EXISTS)?/i,
+    'CREATE OR REPLACE $2',
+  )
+}
+
+/** The first action of a row is what Enter does. */
+export function useCatalogActions(refresh: () => unknown) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const openEditor = (draft: string) => openPage(newQueryLink(connectionId, { engine: 'streaming', draft }))
+  const { name: objectName } = useConnection()
+  const { confirm, readOnlyReason } = useGuardedAction()
+  const { mutate, error } = useMutation({
+    mutationFn: async ({ label, text, description }: Record<'label' | 'text' | 'description', string>) => {
+      const confirmLabel = label.replace('…', '')
+      const consent = await confirm({
+        title: text,
+        description,
+        confirmLabel,
+        objectName,
+        alwaysNeedsConfirmation: confirmLabel !== label,
+      })
+      if (consent === null) return
+      const { problem } = await client.ksql.execute({
+        connectionId,
+        text,
+        start: 0,
+        end: text.length,
+        startAt: 'earliest',
+        ...consent,
+      })
+      if (problem !== null) throw new AppError('invalid-input', problem.message)
+    },
+    onSettled: refresh,
+  })
+  const change = (label: string, text: string, description: string): MenuAction => ({
+    id: label,
+    label,
+    disabledReason: readOnlyReason,
+    onSelect: () => mutate({ label, text, description }),
+  })
+  const select = (name: string | null): MenuAction[] =>
+    name === null
+      ? []
+      : [
+          {
+            id: 'select',
+            label: 'Query',
+            onSelect: () => openEditor(`SELECT * FROM ${quoteName(name)} EMIT CHANGES;`),
+          },
+        ]
+  const actionsOf = (row: KsqlQuery | KsqlSource): MenuAction[] => {
+    const edit = {
+      id: 'edit',
+      label: 'Edit',
+      onSelect: () => openEditor(asReplacement(row.sql)),
+    }
+    if (!('id' in row))
+      return [
+        ...select(row.name),
+        edit,
+        change(
+          'Drop…',
+          `DROP ${row.kind} ${quoteName(row.name)}`,
+          `The query that writes it ends. The topic ${row.topic} keeps its records.`,
+        ),
+      ]
+    const id = quoteName(row.id)
+    return [
+      { id: 'open', label: 'Open', onSelect: () => openPage(routes.streamQuery(connectionId, row.id)) },
+      ...select(row.sink),
+      edit,
+      row.state === 'paused' || row.state === 'failed'
+        ? change(
+            row.state === 'failed' ? 'Restart' : 'Resume',
+            `RESUME ${id}`,
+            'The query continues at the next record.',
+          )
+        : change('Pause', `PAUSE ${id}`, 'The query keeps its state and its position.'),
+      change(
+        'Terminate…',
+        `TERMINATE ${id}`,
+        'The query ends for good, and its state is deleted. The records that it has written stay.',
+      ),
+    ]
+  }
+  return { actionsOf, error }
+}
