@@ -173,7 +173,7 @@ function writeJoin(
   }
   if (!isLeftKeyed || !isRightKeyed)
     report.differences.add(
-      'Loupe repartitions for this join. While it reads old records, one side can get further ahead than the grace period, and pairs are lost. Flink waits for both sides.',
+      'Loupe repartitions for this join. While a persistent query reads old records, or a topic has several partitions, some records can get further ahead than the grace period, and pairs are lost. Flink waits for all of them.',
     )
   if (type !== 'INNER' && within.graceMs === null)
     report.differences.add(

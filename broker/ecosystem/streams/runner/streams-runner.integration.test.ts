@@ -227,6 +227,31 @@ it.each([{}, { transient: {} }])('joins in the order of time, across partition c
     .toEqual({ ann: 'Sweden', bob: 'Finland', o1: 'se', o2: 'fi' })
 })
 
+it('finds every pair of a transient join that repartitions one side of a backlog', async () => {
+  await createTopics({ lefts: 1, rights: 1 })
+  const ids = Array.from({ length: 5_000 }, (_, id) => id)
+  await send(
+    'lefts',
+    ids.map((id) => `k${id} left ${id * 1_000}`),
+  )
+  await send(
+    'rights',
+    ids.flatMap((id) => ['a', 'b', 'c', `k${id}`].map((value) => `x ${value} ${id * 1_000}`)),
+  )
+  let pairCount = 0
+  const define = (builder: StreamsBuilder) =>
+    builder
+      .stream('lefts', TEXT)
+      .join(
+        builder.stream('rights', TEXT).selectKey((_, value) => value),
+        () => 'pair',
+        { window: { beforeMs: 10, afterMs: 10, graceMs: 0 } },
+      )
+      .foreach(() => void (pairCount += 1))
+  await (await start(define, { applicationId: 'backlog', transient: { stopsAtEnd: true } })).done
+  expect(pairCount).toBe(ids.length)
+})
+
 it('starts at the latest offsets, pauses and resumes', async () => {
   await createTopics({ paused: 1 })
   await send('paused', ['a old'])

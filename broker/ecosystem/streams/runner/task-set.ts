@@ -1,7 +1,8 @@
 /**
  * The tasks of one session, and the loop that feeds them. A task takes the record with the oldest timestamp among its
  * inputs. It waits for an input that has records on the broker but none in its queue, so that the order does not depend
- * on which fetch returns first.
+ * on which fetch returns first. In a transient run, it also waits for the tasks that feed an empty input while they are
+ * still at older records. Otherwise one side of a join would run ahead, and the other would arrive too late.
  */
 
 import { unreachable } from '../../../base/assert.ts'
@@ -11,6 +12,7 @@ import { Task } from '../task/task.ts'
 import type { TaskHost, TopicOutput, TopicRef } from '../task/task-context.ts'
 import type { TaskInput } from '../task/task-input.ts'
 import type { Subtopology } from '../topology.ts'
+import { findFeeders } from './find-feeders.ts'
 import { MAX_RECORDS_PER_READ, readBatch } from './read-batch.ts'
 import type { PartitionProgress } from './run-options.ts'
 import type { RunContext } from './runner-types.ts'
@@ -25,12 +27,16 @@ const BLOCKED_POLL_MS = 20
 const PAUSED_LAG_INTERVAL_MS = 2_000
 /** In a transient run, the records that may wait for one task before the tasks that feed it are held back. */
 const MAX_LOCAL_QUEUE_RECORDS = 50_000
+/** With more records than this in one queue, a task no longer waits for its other inputs. */
+const MAX_WAITING_RECORDS = 4 * MAX_LOCAL_QUEUE_RECORDS
 
 /** One input partition of a task. */
 export interface ActiveInput extends TopicPartition {
   readonly queue: TaskInput
   /** True if the records come from another task of a transient run, not from the cluster. */
   readonly isLocal: boolean
+  /** For a local input of a task with several, the steps that its records pass before. Otherwise empty. */
+  readonly feeders: ReadonlySet<Subtopology>
   /** Records from this offset on are not read. */
   endOffset: number
   committedOffset: number | null
@@ -111,13 +117,18 @@ export class TaskSet {
       store: (spec) => stores.find(({ store }) => store.spec === spec)?.store ?? host.store(spec),
       output: this.#output,
     })
+    const isTransient = this.#run.options.transient !== undefined
     const inputs = task.inputs
       .filter((queue) => partition < this.#plan.get(queue.topic).partitionCount)
       .map((queue) => ({
         topic: this.#plan.get(queue.topic).name,
         partition,
         queue,
-        isLocal: queue.topic.isInternal && this.#run.options.transient !== undefined,
+        isLocal: queue.topic.isInternal && isTransient,
+        feeders:
+          isTransient && task.inputs.length > 1
+            ? findFeeders(this.#run.layout, subtopology, queue.topic)
+            : new Set<Subtopology>(),
         endOffset: Number.POSITIVE_INFINITY,
         committedOffset: null,
         pausedEndOffset: -1,
@@ -170,9 +181,9 @@ export class TaskSet {
     const { clock } = this.#run.options.runtime
     const deadlineMs = clock.monotonicMs() + SLICE_MS
     const batchByInput = new Map(batches.map((batch) => [this.findInput(batch), batch]))
-    const isCongested = ({ inputs }: ActiveTask) =>
-      inputs.some(({ isLocal, queue }) => isLocal && queue.size > MAX_LOCAL_QUEUE_RECORDS)
-    const tasks = this.tasks.some(isCongested) ? this.tasks.filter(isCongested) : this.tasks
+    const congested = this.tasks.filter((active) => hasLocalQueueAbove(active, MAX_LOCAL_QUEUE_RECORDS))
+    const awaited = congested.flatMap((active) => this.#awaitedBy(active))
+    const tasks = congested.length > 0 ? [...new Set([...congested, ...awaited])] : this.tasks
     this.#isProgressing = false
     for (let idleCount = 0; idleCount < tasks.length && clock.monotonicMs() < deadlineMs; ) {
       this.#turn += 1
@@ -237,23 +248,42 @@ export class TaskSet {
       input.pausedEndOffset = offsets[index] ?? input.pausedEndOffset
   }
 
+  #hasUnfetchedRecords(input: ActiveInput): boolean {
+    return !this.isAtEnd(input) && this.#consumer.lag(input.topic, input.partition) !== 0
+  }
+
+  /** Returns the tasks that feed the empty inputs of a task. */
+  #awaitedBy(active: ActiveTask): ActiveTask[] {
+    const empty = active.inputs.filter(({ queue, feeders }) => queue.size === 0 && feeders.size > 0)
+    if (empty.length === 0 || hasLocalQueueAbove(active, MAX_WAITING_RECORDS)) return []
+    return this.tasks.filter(({ subtopology }) => empty.some(({ feeders }) => feeders.has(subtopology)))
+  }
+
   /** Returns false if the task has no record, or must wait. */
-  #processTask({ task, inputs }: ActiveTask, deadlineMs: number): boolean {
+  #processTask(active: ActiveTask, deadlineMs: number): boolean {
+    const { task, inputs } = active
     const { clock } = this.#run.options.runtime
-    const mustWaitFor = (input: ActiveInput) =>
-      input.queue.size === 0 && !this.isAtEnd(input) && this.#consumer.lag(input.topic, input.partition) !== 0
-    if (inputs.some(mustWaitFor)) return false
+    if (inputs.some((input) => input.queue.size === 0 && this.#hasUnfetchedRecords(input))) return false
+    const limitMs = this.#awaitedBy(active)
+      .flatMap((feeder) => feeder.inputs)
+      .filter((input) => input.queue.size > 0 || this.#hasUnfetchedRecords(input))
+      .reduce((leastMs, { queue }) => Math.min(leastMs, queue.timeMs), Number.POSITIVE_INFINITY)
     const queues = inputs.map(({ queue }) => queue).filter((queue) => queue.size > 0)
     let [next] = queues
     if (next === undefined) return false
     for (let count = 1; count <= MAX_RECORDS_PER_READ; count += 1) {
       if (queues.length > 1) next = queues.reduce(earlier)
+      if (limitMs < Number.POSITIVE_INFINITY && next.headTimestampMs() > limitMs) return count > 1
       task.process(next)
       if (next.size === 0 || (count % RECORDS_PER_CLOCK_CHECK === 0 && clock.monotonicMs() >= deadlineMs))
         break
     }
     return true
   }
+}
+
+function hasLocalQueueAbove({ inputs }: ActiveTask, recordCount: number): boolean {
+  return inputs.some(({ isLocal, queue }) => isLocal && queue.size > recordCount)
 }
 
 function earlier(first: TaskInput, second: TaskInput): TaskInput {
