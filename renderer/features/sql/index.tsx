@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { linkTo, type PageRoute, pageRoutes, routes } from '../../navigation/routes.ts'
 import { DryRunPage } from './debug/dry-run-page.tsx'
-import { dryRunRoute } from './debug/dry-run-tabs.ts'
+import { dryRunRoute, newDryRunLink } from './debug/dry-run-tabs.ts'
 import { QueryPage } from './debug/query-page.tsx'
 import { sqlQueries } from './queries.ts'
 import { newQueryLink, queryLink, queryRoute, queryTabTitle, sqlRoute } from './query-tabs.ts'
@@ -72,6 +72,12 @@ export const streamsFeature: Feature = {
       title: 'New streaming query',
       keywords: 'ksql sql',
       run: () => openPage(newQueryLink(connectionId, { engine: 'streaming' })),
+    },
+    {
+      id: 'ksql.dryRun',
+      title: 'New dry run of a streaming query',
+      keywords: 'ksql sql debug',
+      run: () => openPage(newDryRunLink(connectionId, {})),
     },
     {
       id: 'ksql.declare',

@@ -94,7 +94,7 @@ function findStageAt(stages: readonly Stage[], offset: number): Stage | undefine
 
 function LiveOutput({ sink, topic }: { readonly sink: string; readonly topic: string }) {
   const connectionId = useConnectionId()
-  const { run, start } = useStreamingRun()
+  const { run, start } = useStreamingRun(undefined)
   const client = useClient()
   const stats = useQuery(contractQuery(client, 'topics.stats', { connectionId, names: [topic] }))
   const catalog = useQuery(contractQuery(client, 'ksql.catalog', { connectionId }))

@@ -23,6 +23,7 @@ import { MenuButton } from '../../../ui/menu.tsx'
 import { Page } from '../../../ui/page.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
+import { RunOnFlinkDialog } from '../streaming/run-on-flink-dialog.tsx'
 import { QUERY_STATES } from '../streaming/streams-columns.tsx'
 import { asReplacement, useCatalogActions } from '../streaming/use-catalog-actions.ts'
 import { newDryRunLink } from './dry-run-tabs.ts'
@@ -85,6 +86,7 @@ export function QueryPage() {
     placeholderData: keepPreviousData,
   })
   const { actionsOf, error: actionError } = useCatalogActions(refetch)
+  const [isFlinkOpen, setFlinkOpen] = useState(false)
   const isGone = error !== null && 'code' in error && error.code === 'not-found'
   if (data?.query.id !== queryId || isGone)
     return (
@@ -94,6 +96,7 @@ export function QueryPage() {
     )
   const { query, startedAtMs, partitions, versions, restoredCount } = data
   const actions = actionsOf(query).filter(({ id }) => id !== 'open')
+  const runOnFlink = { id: 'flink', label: 'Run on Flink…', onSelect: () => setFlinkOpen(true) }
   const toggle = actions.find(({ id }) => ['Pause', 'Resume', 'Restart'].includes(id))
   const labels: Partial<Record<typeof query.state, string>> = {
     running: `Running for ${formatDuration(Math.max(1_000, Math.floor((dataUpdatedAt - (startedAtMs ?? 0)) / 1_000) * 1_000))}`,
@@ -139,7 +142,10 @@ export function QueryPage() {
               Edit in a dry run
             </Button>
           )}
-          <MenuButton position="bottom-end" entries={actions.filter((action) => action !== toggle)}>
+          <MenuButton
+            position="bottom-end"
+            entries={[runOnFlink, ...actions.filter((action) => action !== toggle)]}
+          >
             <IconButton label="More actions" icon={<MoreHorizontal size={15} />} />
           </MenuButton>
         </>
@@ -168,6 +174,13 @@ export function QueryPage() {
           <Versions versions={versions} />
         )}
       </TabPanel>
+      {isFlinkOpen && (
+        <RunOnFlinkDialog
+          connectionId={connectionId}
+          sql={asReplacement(query.sql)}
+          onClose={() => setFlinkOpen(false)}
+        />
+      )}
     </Page>
   )
 }

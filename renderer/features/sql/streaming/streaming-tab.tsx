@@ -7,10 +7,12 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorHandle, TextRange } from '../../../ui/code-editor/code-editor-props.ts'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import { newDryRunLink } from '../debug/dry-run-tabs.ts'
 import { ExampleList, useHasDemoShop } from '../examples.tsx'
 import { QueryLayout, type QueryTabProps, VALIDATION_DELAY_MS } from '../query-layout.tsx'
 import { changeQueryState, FLINK_WORDS, readQueryState, useQueryState } from '../query-tabs.ts'
@@ -24,6 +26,9 @@ import { StreamingStrip } from './streaming-strip.tsx'
 import { useStreamingRun } from './use-streaming-run.ts'
 
 const NO_SOURCES: readonly KsqlSource[] = []
+const SETTING = /^(SET|DEFINE|CREATE\s+TYPE)\b/i
+const DECLARATION =
+  /^CREATE\s+(?:OR\s+REPLACE\s+)?(?:SOURCE\s+)?(?:STREAM|TABLE)\s+(?:IF\s+NOT\s+EXISTS\s+)?(?:`([^`]+)`|(\w+))/i
 
 /** A query tab on a streaming engine. Choosing another engine ends the query that runs. */
 export function StreamingTab(props: QueryTabProps) {
@@ -38,6 +43,7 @@ function StreamingEditor({
   const { path, text, savedText } = props
   const client = useClient()
   const connectionId = useConnectionId()
+  const openPage = useOpenPage()
   const { startAt, topicToDeclare, runsAtOnce } = useQueryState()
   const [flinkRange, setFlinkRange] = useState<TextRange>()
   const editor = useRef<CodeEditorHandle>(null)
@@ -152,12 +158,22 @@ function StreamingEditor({
       />
       <StreamingStrip path={path} server={server} message={message}>
         {server === undefined && (
-          <Button
-            disabledReason={range === undefined ? 'Write a query first.' : null}
-            onClick={() => setFlinkRange(range)}
-          >
-            Run on Flink…
-          </Button>
+          <>
+            <Button
+              disabledReason={range === undefined ? 'Write a query first.' : null}
+              onClick={() =>
+                range && openPage(newDryRunLink(connectionId, { text: withSetup(text, range, sources) }))
+              }
+            >
+              Dry run
+            </Button>
+            <Button
+              disabledReason={range === undefined ? 'Write a query first.' : null}
+              onClick={() => setFlinkRange(range)}
+            >
+              Run on Flink…
+            </Button>
+          </>
         )}
         {run?.state === 'running' && <Button onClick={stop}>Stop</Button>}
       </StreamingStrip>
@@ -190,6 +206,18 @@ function findRange(text: string, selection: TextRange): TextRange | undefined {
   const selected = spans.filter(({ start, end }) => start < selection.end && selection.start < end)
   const [first = spans.findLast(({ start }) => start <= selection.start) ?? spans[0]] = selected
   return first && { start: first.start, end: (selected.at(-1) ?? first).end }
+}
+
+/** Returns the statements of a range, after the earlier settings, variables and declarations that have not been run. */
+function withSetup(text: string, range: TextRange, sources: readonly KsqlSource[]): string {
+  const names = new Set(sources.map(({ name }) => name))
+  const isSetup = (statement: string) => {
+    const [, quoted, plain] = DECLARATION.exec(statement) ?? []
+    const name = quoted ?? plain?.toUpperCase()
+    return name === undefined ? SETTING.test(statement) : !names.has(name)
+  }
+  const earlier = splitStatements(text.slice(0, range.start)).map(({ start, end }) => text.slice(start, end))
+  return [...earlier.filter(isSetup), text.slice(range.start, range.end)].join('\n')
 }
 
 /** Checks the current statement while the user types. */

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { KsqlQuery, KsqlSource } from '#contract/ksql'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { contractQuery } from '../../../bridge/contract-requests.ts'
-import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
+import { useConnectionId, useConnections } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
 import { plural } from '../../../lib/format-number.ts'
 import { asText } from '../../../lib/local-store.ts'
@@ -21,6 +21,8 @@ import { Page } from '../../../ui/page.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import { TabPanel, Tabs } from '../../../ui/tabs.tsx'
 import { newQueryLink } from '../query-tabs.ts'
+import { EngineJobs } from './engine-jobs.tsx'
+import { ENGINE_LABELS, remoteEnginesOf } from './remote-engines.ts'
 import { RecordErrors } from './streaming-results.tsx'
 import { QUERY_COLUMNS, SOURCE_COLUMNS } from './streams-columns.tsx'
 import { useCatalogActions } from './use-catalog-actions.ts'
@@ -37,7 +39,10 @@ export function StreamsPage() {
     refetchInterval: POLL_INTERVAL_MS,
   })
   const { sources = [], queries = [] } = catalog.data ?? {}
-  const [tab, setTab] = usePageState('view', 'queries', asText)
+  const engines = remoteEnginesOf(useConnections().profiles.find(({ id }) => id === connectionId))
+  const [view, setTab] = usePageState('view', 'queries', asText)
+  const server = engines.find((engine) => engine === view)
+  const tab = server ?? (view === 'STREAM' || view === 'TABLE' ? view : 'queries')
   const [filterText, setFilterText] = useFilterText()
   const [activeName, setActiveName] = useState<string | null>(null)
   const openEditor = () => openPage(newQueryLink(connectionId, { engine: 'streaming' }))
@@ -104,6 +109,7 @@ export function StreamsPage() {
             { value: 'queries', label: 'Queries', count: queries.length },
             { value: 'STREAM', label: 'Streams', count: sourcesOf('STREAM').length },
             { value: 'TABLE', label: 'Tables', count: sourcesOf('TABLE').length },
+            ...engines.map((engine) => ({ value: engine, label: `Jobs of ${ENGINE_LABELS[engine]}` })),
           ]}
         />
       }
@@ -115,7 +121,11 @@ export function StreamsPage() {
           New query
         </Button>
       }
-      toolbar={<FilterBox label={`Filter ${noun}`} value={filterText} onChange={setFilterText} />}
+      toolbar={
+        server === undefined && (
+          <FilterBox label={`Filter ${noun}`} value={filterText} onChange={setFilterText} />
+        )
+      }
     >
       {notice && (
         <p className="notice-strip" role="alert">
@@ -123,7 +133,9 @@ export function StreamsPage() {
         </p>
       )}
       <TabPanel id="streams" value={tab}>
-        {catalog.data === undefined && catalog.isError ? (
+        {server !== undefined ? (
+          <EngineJobs key={server} server={server} />
+        ) : catalog.data === undefined && catalog.isError ? (
           <LoadFailure what="Streams" error={catalog.error} onRetry={() => void catalog.refetch()} />
         ) : (
           <SplitPane
