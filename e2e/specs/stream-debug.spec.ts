@@ -5,7 +5,7 @@ import { runTestScript } from '../../broker/ecosystem/ksql/engine/run-test-scrip
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { saveScreenshotVariants } from '../screens/screenshot.ts'
-import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
@@ -104,10 +104,12 @@ test('keeps the draft, and replaces the query after a review', async ({ loupe: {
 test('says what EMIT FINAL waits for, closes the window by hand, and survives a mistake', async ({
   loupe: { page },
 }) => {
-  await goToRoute(page, '/c/local/dry-run/9')
   const text =
     'SELECT method, COUNT(*) AS n FROM payments WINDOW TUMBLING (SIZE 1 DAY) GROUP BY method EMIT FINAL;'
+  await goTo(page, 'Streams')
+  await click(page, 'New query')
   await type(page, text)
+  await click(page, 'Dry run')
   await expect(page.getByText('EMIT FINAL writes a window when it closes')).toBeVisible()
   await saveScreenshotVariants(page, 'stream-no-output')
   await click(page, 'Advance stream time')

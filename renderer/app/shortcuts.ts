@@ -43,6 +43,15 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     ],
   },
   {
+    title: 'Dry run',
+    shortcuts: [
+      { keys: 'F10', description: 'Step' },
+      { keys: 'shift+F10', description: 'Step back' },
+      { keys: 'alt+F10', description: 'Go to the next record' },
+      { keys: 'F8', description: 'Continue to a breakpoint' },
+    ],
+  },
+  {
     title: 'Data flow',
     shortcuts: [
       { keys: 'T', description: 'Trace a key or header value' },
