@@ -2,11 +2,10 @@
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { HttpClient } from '#broker/http/http-client'
+import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import type { KsqlServers } from './ksql-servers.ts'
 
 const ErrorBody = z.object({ message: z.string() })
 const ERROR_CODES: Readonly<Record<number, 'invalid-input' | 'not-found'>> = {
@@ -17,8 +16,13 @@ const ERROR_CODES: Readonly<Record<number, 'invalid-input' | 'not-found'>> = {
 /** The other fields are the body of the request. */
 export type Input = { readonly connectionId: ConnectionId }
 
+/** Starts the server of a connection at its first use. */
+export interface KsqlEndpoints {
+  endpointOf(connectionId: ConnectionId): Promise<HttpEndpoint>
+}
+
 /** `send` yields each line, and `call` returns the last one. */
-export function createKsqlRequests(servers: KsqlServers) {
+export function createKsqlRequests(servers: KsqlEndpoints) {
   async function* send(
     route: string,
     { connectionId, ...body }: Input,

@@ -3,14 +3,14 @@ import { z } from 'zod'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { DryRunEvent, Field, streamDebug } from '#contract/stream-debug'
+import type { ClusterAccess } from '../shared/cluster-access.ts'
+import { createKsqlRequests, type Input, type KsqlEndpoints } from '../shared/ksql-requests.ts'
 import { MASK, Masker } from '../shared/payloads/masker.ts'
-import { createKsqlRequests, type Input } from './ksql-requests.ts'
-import type { KsqlAccess, KsqlServers } from './ksql-servers.ts'
 import { writeStateFile } from './write-state-file.ts'
 
 export function createStreamDebugService(
-  access: KsqlAccess,
-  servers: KsqlServers,
+  access: ClusterAccess,
+  servers: KsqlEndpoints,
   addFile: AppServices['sql']['addFile'],
 ): AppServices['streamDebug'] {
   const { send, call } = createKsqlRequests(servers)
