@@ -11,6 +11,7 @@ import { copy, exportRecords, importRecords } from './commands/copy.ts'
 import { groups } from './commands/groups.ts'
 import { ksql } from './commands/ksql.ts'
 import { mcp } from './commands/mcp.ts'
+import { mirror } from './commands/mirror.ts'
 import { produce } from './commands/produce.ts'
 import { schemas } from './commands/schemas.ts'
 import { sql } from './commands/sql.ts'
@@ -47,6 +48,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   activity,
   undo,
   connect,
+  mirror,
   mcp,
   completion,
 ]

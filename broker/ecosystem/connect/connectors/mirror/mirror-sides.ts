@@ -6,11 +6,12 @@ import {
   type ConsumerOptions,
   fromJavaProperties,
   type KafkaClient,
+  type MappedProperties,
 } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/connect/data-error.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
-import type { Settings } from '../../settings.ts'
+import type { Config, Settings } from '../../settings.ts'
 import { ensureTopic, isRetriable } from '../../tasks/task-context.ts'
 import { MirrorNames } from './mirror-names.ts'
 
@@ -29,23 +30,12 @@ export class MirrorSide {
 
   /** @throws ConfigError. */
   constructor(side: 'source' | 'target', settings: Settings, context: PluginContext) {
-    const role = side === 'source' ? 'consumer' : 'producer'
-    const prefixes = [`${side}.cluster.`, `${role}.`, `${side}.cluster.${role}.`, `${side}.${role}.`]
-    const setting = `${side}.cluster.bootstrap.servers`
+    const properties = readSideProperties(side, settings.config, context.allowPath.bind(context))
     this.label = `the ${side} ${settings.text(`${side}.cluster.alias`)}`
     this.#signal = context.signal
-    try {
-      const properties = fromJavaProperties(settings.config, {
-        prefixes: side === 'source' ? prefixes : [...prefixes, 'producer.override.'],
-        readFile: (file) => fs.readFileSync(context.allowPath(setting, file)),
-      })
-      this.consumerOptions = properties.consumer
-      this.client =
-        properties.client.bootstrapServers.length === 0 ? context.kafka.own : context.kafka.open(properties)
-    } catch (cause) {
-      const message = `The settings of ${this.label} are invalid: ${describeError(cause)}`
-      throw new ConfigError(setting, message, { cause })
-    }
+    this.consumerOptions = properties.consumer
+    this.client =
+      properties.client.bootstrapServers.length === 0 ? context.kafka.own : context.kafka.open(properties)
   }
 
   /** Returns fresh metadata, by default of all topics. */
@@ -76,6 +66,30 @@ export class MirrorSide {
       const message = `The mirror ${problem} ${this.label}: ${describeError(cause)}`
       throw new (isRetriable(cause) ? RetriableError : ConnectError)(message, { cause })
     }
+  }
+}
+
+/** Returns the client settings of one side. A more specific prefix wins. @throws ConfigError. */
+export function readSideProperties(
+  side: 'source' | 'target',
+  config: Config,
+  allowPath: PluginContext['allowPath'],
+): MappedProperties {
+  const role = side === 'source' ? 'consumer' : 'producer'
+  const prefixes = [`${side}.cluster.`, `${role}.`, `${side}.cluster.${role}.`, `${side}.${role}.`]
+  const setting = `${side}.cluster.bootstrap.servers`
+  try {
+    return fromJavaProperties(config, {
+      prefixes: side === 'source' ? prefixes : [...prefixes, 'producer.override.'],
+      readFile: (file) => fs.readFileSync(allowPath(setting, file)),
+    })
+  } catch (cause) {
+    const alias = config[`${side}.cluster.alias`] ?? ''
+    throw new ConfigError(
+      setting,
+      `The settings of the ${side} ${alias} are invalid: ${describeError(cause)}`,
+      { cause },
+    )
   }
 }
 

@@ -1,0 +1,148 @@
+/** Runs the flows of a MirrorMaker 2 file, each with a worker on its target. */
+import { delay } from '../../../../base/clock.ts'
+import type { MappedProperties } from '../../../../client/index.ts'
+import { ConnectError } from '../../../../serde/connect/data-error.ts'
+import { BUILT_IN_PLUGINS } from '../../catalog.ts'
+import { FixedWorker } from '../../runtime/fixed-worker.ts'
+import { LogLevels } from '../../runtime/log-levels.ts'
+import { PluginRegistry } from '../../runtime/plugin-registry.ts'
+import type { WorkerParts } from '../../runtime/running-connector.ts'
+import { resolveConfig, validateConfig } from '../../runtime/validate-config.ts'
+import { WorkerTopics } from '../../runtime/worker-topics.ts'
+import { allowPath } from '../../system/allowed-paths.ts'
+import type { LaunchJob } from '../../tasks/task-messages.ts'
+import type { ConnectOptions } from '../../worker-options.ts'
+import type { MirrorFlow } from './mirror-file.ts'
+import { MirrorNames } from './mirror-names.ts'
+import { readSideProperties } from './mirror-sides.ts'
+
+const CHECK_INTERVAL_MS = 500
+const SOURCE_CONNECTOR = 'MirrorSourceConnector'
+
+/** What the process provides. */
+export interface FlowHost extends Pick<WorkerParts, 'clock' | 'network' | 'openClient'> {
+  readonly options: Pick<ConnectOptions, 'allowedFolders' | 'environment'>
+  readonly createLauncher: (target: MappedProperties) => LaunchJob
+  readonly signal: AbortSignal
+  /** Receives warnings, and the logs of the tasks. */
+  readonly report: (text: string) => void
+}
+
+interface OpenFlow extends MirrorFlow {
+  readonly parts: WorkerParts
+}
+
+/**
+ * Checks all flows before it starts one. Resolves after `host.signal` is aborted, or in a dry run at once, with the
+ * topics that were selected at the start.
+ * @throws ConnectError if a flow is invalid, or when the copying of all flows has failed for good.
+ */
+export async function runFlows(
+  flows: readonly MirrorFlow[],
+  host: FlowHost,
+  { isDryRun }: { readonly isDryRun: boolean },
+): Promise<{ readonly flow: string; readonly topic: string; readonly remoteTopic: string }[]> {
+  const openFlows = flows.map((flow) => ({ ...flow, parts: createParts(flow, host) }))
+  try {
+    await Promise.all(openFlows.map(validateFlow))
+    const copies = await listCopies(openFlows, host)
+    if (!isDryRun) await runWorkers(openFlows, host)
+    return copies
+  } finally {
+    await Promise.all(openFlows.map(({ parts }) => parts.client.close()))
+  }
+}
+
+function createParts(
+  { name, workerProperties, connectors: [config = {}] }: MirrorFlow,
+  host: FlowHost,
+): WorkerParts {
+  const { clock, network, openClient } = host
+  const options = { ...host.options, properties: workerProperties }
+  const target = readSideProperties('target', resolveConfig(config, options).config, (setting, file) =>
+    allowPath(options.allowedFolders ?? [], setting, file),
+  )
+  const client = openClient(target)
+  const launch = host.createLauncher(target)
+  return {
+    client,
+    clock,
+    launch,
+    network,
+    openClient,
+    options,
+    topics: new WorkerTopics(client, options),
+    plugins: new PluginRegistry(undefined, { launch, clock }),
+    logLevels: new LogLevels(),
+    workerId: () => name,
+  }
+}
+
+async function validateFlow({ name, connectors, parts }: OpenFlow): Promise<void> {
+  const results = await Promise.all(
+    connectors.map((config) => validateConfig(config, { ...parts, plugins: BUILT_IN_PLUGINS })),
+  )
+  const errors = new Set(results.flat().flatMap((result) => result.errors))
+  if (errors.size > 0) throw new ConnectError(`${name}: ${[...errors].join(' ')}`)
+}
+
+/** Running mirrors find a loop only after their routes have spread, so the file's own loops are refused here. */
+async function listCopies(flows: readonly OpenFlow[], { openClient, signal }: FlowHost) {
+  const mirrors = await Promise.all(
+    flows
+      .filter(({ isEnabled }) => isEnabled)
+      .map(async ({ name, connectors: [rawConfig = {}], parts: { options } }) => {
+        const { config } = resolveConfig(rawConfig, options)
+        const client = openClient(
+          readSideProperties('source', config, (setting, file) =>
+            allowPath(options.allowedFolders ?? [], setting, file),
+          ),
+        )
+        const { topics } = await client.metadata({ signal }).finally(() => client.close())
+        return { name, names: new MirrorNames(config), topics: [...topics.keys()].sort() }
+      }),
+  )
+  const refuseLoop = (topic: string, path: readonly string[]) => {
+    for (const { names } of mirrors) {
+      if (
+        names.sourceAlias !== path.at(-1) ||
+        !names.copiesTopic(topic) ||
+        names.toRemoteTopic(topic) !== topic
+      )
+        continue
+      const nextPath = [...path, names.targetAlias]
+      if (path.includes(names.targetAlias))
+        throw new ConnectError(
+          `The records of ${topic} would go round in a loop: ${nextPath.join('->')}. Leave the topic out of one flow, or use the policy with prefixes.`,
+        )
+      refuseLoop(topic, nextPath)
+    }
+  }
+  return mirrors.flatMap(({ name, names, topics }) =>
+    topics
+      .filter((topic) => names.copiesTopic(topic))
+      .map((topic) => {
+        refuseLoop(topic, [names.sourceAlias])
+        return { flow: name, topic, remoteTopic: names.toRemoteTopic(topic) }
+      }),
+  )
+}
+
+async function runWorkers(flows: readonly OpenFlow[], { clock, signal, report }: FlowHost): Promise<void> {
+  const stop = new AbortController()
+  const workers = flows.map(({ name, isEnabled, parts, connectors }) => ({
+    isEnabled,
+    worker: new FixedWorker(parts, connectors, (text) =>
+      report(`${name}${isEnabled ? '' : ' (only heartbeats)'}: ${text}`),
+    ),
+  }))
+  const runs = workers.map(({ worker }) => worker.run(stop.signal))
+  const copiers = workers.filter(({ isEnabled }) => isEnabled)
+  const isCopying = () =>
+    copiers.length === 0 || copiers.some(({ worker }) => !worker.hasFailed(SOURCE_CONNECTOR))
+  while (!signal.aborted && isCopying()) await delay(clock, CHECK_INTERVAL_MS, signal).catch(() => null) // the loop ends
+  stop.abort()
+  await Promise.all(runs)
+  if (!signal.aborted)
+    throw new ConnectError('No flow can continue. Fix the cause above and start again; nothing is lost.')
+}

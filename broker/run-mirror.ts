@@ -1,0 +1,43 @@
+/** Runs a MirrorMaker 2 file in this process. */
+import path from 'node:path'
+import { readMirrorFile } from './ecosystem/connect/connectors/mirror/mirror-file.ts'
+import { type FlowHost, runFlows } from './ecosystem/connect/connectors/mirror/run-flows.ts'
+import { parseProperties } from './ecosystem/connect/system/config-providers.ts'
+import { createLauncher } from './node/connect-launcher.ts'
+import { tcpNetwork } from './node/node-network.ts'
+import { openClient } from './node/open-client.ts'
+import { systemClock } from './node/system-clock.ts'
+
+interface MirrorOptions extends Pick<FlowHost, 'signal' | 'report'> {
+  readonly isDryRun: boolean
+  /** The aliases of the clusters whose flows run. Empty for all. */
+  readonly targets: readonly string[]
+}
+
+/**
+ * Takes the text of the file; see `runFlows`. The file may use any other file and environment variable of the user,
+ * because no port is open through which others could change it. @throws ConnectError.
+ */
+export function runMirror(
+  text: string,
+  { signal, report, isDryRun, targets }: MirrorOptions,
+): ReturnType<typeof runFlows> {
+  const { flows, warnings } = readMirrorFile(parseProperties(text), targets)
+  for (const warning of warnings) report(warning)
+  const drives = process.platform === 'win32' ? (text.match(/\b[a-z](?=\\?:[\\/])/gi) ?? []) : []
+  const roots = [path.parse(process.cwd()).root, ...drives.map((drive) => `${drive}:\\`)]
+  const variables = Object.entries(process.env).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, value]],
+  )
+  const host: FlowHost = {
+    clock: systemClock,
+    network: tcpNetwork,
+    openClient,
+    options: { allowedFolders: [process.cwd(), ...roots], environment: Object.fromEntries(variables) },
+    createLauncher: ({ client, access }) =>
+      createLauncher({ bootstrapServers: client.bootstrapServers, credentials: access }),
+    signal,
+    report,
+  }
+  return runFlows(flows, host, { isDryRun })
+}

@@ -1,0 +1,149 @@
+/** `loupe mirror` with a hub and two spokes, of which the hub and one spoke are secured. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import {
+  createClientRuntime,
+  fromJavaProperties,
+  KafkaClient,
+  type RunningCluster,
+  startCluster,
+} from '#broker'
+import { SOON } from '#broker/ecosystem/connect/testing/connect-fixture'
+import {
+  createTopic,
+  numberedRecords,
+  readContents,
+  readRecords,
+} from '#broker/ecosystem/connect/testing/mirror-fixture'
+import { ALL_OPERATIONS, OPERATION, PATTERN, PERMISSION, RESOURCE } from '#broker/security/acl'
+import { startMirror } from './mirror-process.ts'
+
+let hub: Site
+let north: Site
+let south: Site
+
+interface Site {
+  readonly cluster: RunningCluster
+  readonly client: KafkaClient
+  readonly lines: readonly string[]
+}
+
+async function startSite(alias: string, isSecured: boolean): Promise<Site> {
+  const cluster = await startCluster({
+    brokers: 1,
+    profile: 'fast',
+    ...(isSecured ? { security: 'sasl_plaintext' } : {}),
+  })
+  const login = `org.apache.kafka.common.security.scram.ScramLoginModule required username="${cluster.client?.username}" password="${cluster.client?.password}";`
+  const properties = {
+    'bootstrap.servers': cluster.bootstrap,
+    ...(isSecured
+      ? {
+          'security.protocol': 'SASL_PLAINTEXT',
+          'sasl.mechanism': 'SCRAM-SHA-512',
+          'sasl.jaas.config': login,
+        }
+      : {}),
+  }
+  const { client, access } = fromJavaProperties(properties)
+  const lines = Object.entries(properties).map(([name, value]) => `${alias}.${name} = ${value}`)
+  return { cluster, lines, client: new KafkaClient({ ...client, runtime: createClientRuntime(access) }) }
+}
+
+const fileWith = (...lines: string[]) => [
+  'clusters = hub, north, south',
+  ...[hub, north, south].flatMap((site) => site.lines),
+  'emit.heartbeats.enabled = false',
+  'refresh.topics.interval.seconds = 0',
+  ...lines,
+]
+
+beforeAll(async () => {
+  ;[hub, north, south] = await Promise.all([
+    startSite('hub', true),
+    startSite('north', true),
+    startSite('south', false),
+  ])
+  await createTopic(north.client, 'orders')
+  await north.client.producer().sendBatch('orders', numberedRecords(0, 10))
+})
+afterAll(() =>
+  Promise.all([hub, north, south].map(({ client, cluster }) => client.close().then(() => cluster.stop()))),
+)
+
+it('passes topics and ACLs through a hub but not back, and a second process takes over', async () => {
+  const acl = (principal: string, operation: number, resourceName = 'orders') => ({
+    resourceType: RESOURCE.TOPIC,
+    resourceName,
+    patternType: PATTERN.LITERAL,
+    principal,
+    host: '*',
+    operation,
+    permissionType: PERMISSION.ALLOW,
+  })
+  await north.client.admin.createAcls([
+    acl('User:owner', ALL_OPERATIONS),
+    acl('User:writer', OPERATION.WRITE),
+  ])
+  const file = fileWith(
+    ...['north->hub', 'hub->north', 'hub->south'].map((flow) => `${flow}.enabled = true`),
+    'north->hub.emit.heartbeats.enabled = true',
+  )
+  expect(await startMirror(file, '--dry-run', '--format=csv').whenExited).toEqual({
+    code: 0,
+    output: expect.stringContaining('north->hub,orders,north.orders'),
+  })
+  expect((await hub.client.metadata({ fresh: true })).topics.size).toBe(0)
+
+  const first = startMirror(file)
+  const expectCopy = async () =>
+    expect
+      .poll(() => readContents(south.client, 'hub.north.orders'), SOON)
+      .toEqual(await readContents(north.client, 'orders'))
+  await expectCopy()
+  await expect.poll(() => readRecords(south.client, 'hub.heartbeats'), SOON).not.toEqual([])
+  await expect
+    .poll(
+      async () =>
+        (await hub.client.admin.describeAcls()).filter(({ resourceName }) => /orders/.test(resourceName)),
+      SOON,
+    )
+    .toEqual([acl('User:owner', OPERATION.READ, 'north.orders')])
+
+  const second = startMirror(file)
+  await expect.poll(second.output, SOON).toContain('north->hub: Waiting, because another process runs it')
+  await first.stop('SIGTERM')
+  await north.client.producer().sendBatch('orders', numberedRecords(10, 10))
+  await expectCopy()
+  expect((await north.client.metadata({ fresh: true })).topics.has('hub.north.orders')).toBe(false)
+  expect(await readRecords(hub.client, 'mm2-configs.north.internal')).toEqual([])
+})
+
+it('refuses a loop of three flows that keep names, and a wrong password', async () => {
+  const loop = fileWith(
+    ...['north->hub', 'hub->south', 'south->north'].map((flow) => `${flow}.enabled = true`),
+    'topics = orders',
+    'replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPolicy',
+  )
+  expect(await startMirror(loop).whenExited).toEqual({
+    code: 1,
+    output: expect.stringContaining('orders would go round in a loop: north->hub->south->north'),
+  })
+  const wrong = fileWith('north->south.enabled = true').map((line) => line.replace(/password="/, '$&wrong-'))
+  const { code, output } = await startMirror(wrong).whenExited
+  expect([code, output]).toEqual([
+    1,
+    expect.stringMatching(/cannot connect to the source north: .*(password|credentials)/i),
+  ])
+  expect(output).not.toContain('wrong-')
+})
+
+it('exits when its only flow has failed for good', async () => {
+  await createTopic(south.client, 'large')
+  await south.client.producer().sendBatch('large', [{ key: null, value: Buffer.alloc(2_000) }])
+  await createTopic(hub.client, 'south.large', { configs: { 'max.message.bytes': '500' } })
+  const file = fileWith('south->hub.enabled = true', 'topics = large', 'sync.topic.configs.enabled = false')
+  expect(await startMirror(file).whenExited).toEqual({
+    code: 1,
+    output: expect.stringMatching(/MirrorSourceConnector has stopped: .*too large for south\.large/),
+  })
+})

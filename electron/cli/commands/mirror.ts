@@ -1,0 +1,33 @@
+/** `loupe mirror` */
+import { plainCommand } from '../command.ts'
+import { FORMAT_FLAGS, listFlag, switchFlag } from '../flags.ts'
+import { printRows } from '../output.ts'
+import { readUserFile } from '../read-input.ts'
+
+export const mirror = plainCommand({
+  usage: 'mirror <mm2.properties>',
+  summary: 'mirror topics and groups between clusters; the file is that of MirrorMaker 2',
+  examples: [
+    'mirror mm2.properties --dry-run',
+    'mirror mm2.properties',
+    'mirror mm2.properties --clusters west',
+  ],
+  flags: {
+    'dry-run': switchFlag('check the file and the clusters, and list the topics that would be copied'),
+    clusters: listFlag('ALIAS', 'run only the flows to this cluster'),
+    ...FORMAT_FLAGS,
+  },
+  run: async (call) => {
+    const { flags, terminal } = call
+    const text = await readUserFile(call.args[0] ?? '', terminal)
+    // Imported here, because it loads the Kafka client.
+    const { runMirror } = await import('#broker/run-mirror')
+    const copies = await runMirror(text, {
+      targets: flags.clusters.flatMap((list) => list.split(',')),
+      isDryRun: flags['dry-run'],
+      signal: terminal.signal,
+      report: (line) => terminal.note(line),
+    })
+    if (flags['dry-run']) await printRows(call, ['flow', 'topic', 'remoteTopic'], copies)
+  },
+})
