@@ -264,3 +264,38 @@ it('keeps the names of internal topics when a filter is added', () => {
     names,
   )
 })
+
+describe('a topic without a serde', () => {
+  it('gets the result of an aggregation as JSON, and not in the format of its store', () => {
+    const builder = new StreamsBuilder()
+    builder
+      .stream<string, number>('in')
+      .groupByKey()
+      .aggregate({ initial: () => ({ total: 0 }), add: ({ total }, value) => ({ total: total + value }) })
+      .toStream()
+      .to('out')
+    const driver = new TestDriver(builder.build())
+    driver.input('in').pipe('a', 5)
+    expect(driver.output('out', TEXT).read()).toMatchObject([{ key: 'a', value: '{"total":5}' }])
+  })
+})
+
+describe('an async function', () => {
+  it('fails the record, instead of writing an empty object', () => {
+    const builder = new StreamsBuilder()
+    builder
+      .stream('in')
+      .mapValues(async (value) => value)
+      .to('out')
+    expect(() => new TestDriver(builder.build()).input('in').pipe('a', 5)).toThrow(/cannot be async/)
+  })
+
+  it('is refused as a predicate', () => {
+    // JavaScript has no compiler that refuses it.
+    const predicate = (async () => false) as unknown as () => boolean
+    const builder = new StreamsBuilder()
+    expect(() => builder.stream('a').filter(predicate)).toThrow(/cannot be async/)
+    expect(() => builder.stream('b').branch({ predicate })).toThrow(/cannot be async/)
+    expect(() => builder.table('c').filter(predicate)).toThrow(/cannot be async/)
+  })
+})

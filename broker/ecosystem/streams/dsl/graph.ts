@@ -12,6 +12,8 @@ import type { StepOptions } from './options.ts'
 const VALID_NAME = /^[\w.-]{1,150}$/
 const VALID_TOPIC = /^[\w.-]{1,249}$/
 
+type FallbackSerde = Serde<unknown> & { readonly isFallback: true }
+
 /** The steps so far. */
 export class Graph {
   readonly nodes: StepNode[] = []
@@ -109,10 +111,19 @@ export function internalSerde(
   ...candidates: readonly (Deserializer<unknown> | null | undefined)[]
 ): Serde<unknown> {
   const [chosen, ...inherited] = candidates
-  return (
-    [chosen, ...inherited.filter((serde) => serde?.prepare === undefined)].find(canWrite) ??
-    serdes.structured()
-  )
+  const fallback: FallbackSerde = { ...serdes.structured(), isFallback: true }
+  return [chosen, ...inherited.filter((serde) => serde?.prepare === undefined)].find(canWrite) ?? fallback
+}
+
+/** Returns the serde for the values of a user's topic. Other programs cannot read the default of stores. */
+export function outputSerde(inherited: Serde<unknown> | null): Serde<unknown> {
+  return inherited === null || 'isFallback' in inherited ? serdes.json() : inherited
+}
+
+/** @throws StreamsError `invalid-topology` for an async function, whose promise would count as true. */
+export function requireSynchronous(predicate: (...values: never[]) => unknown): void {
+  if (predicate.constructor.name === 'AsyncFunction')
+    throw invalidTopology('A predicate cannot be async, because the steps of a topology do not wait')
 }
 
 /** Returns true if the deserializer is also a serializer. */

@@ -11,7 +11,7 @@ import type { Receiver, Step, StepLabel } from '../task/step.ts'
 import { type AnyAggregator, type Grouping, planAggregation, type Windows } from './aggregations.ts'
 import type * as Dsl from './dsl-types.ts'
 import { planForeignKeyJoin } from './foreign-key-join.ts'
-import { internalSerde, invalidTopology, requireInteger } from './graph.ts'
+import { internalSerde, invalidTopology, outputSerde, requireInteger, requireSynchronous } from './graph.ts'
 import type * as Options from './options.ts'
 import type { ProcessOptions, ProcessorFactory } from './processor-types.ts'
 import { joinWithTable, partitionByKey, planStreamJoin, repartition, type StreamPlan } from './stream-plan.ts'
@@ -51,6 +51,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
   }
 
   filter(predicate: Mapper<boolean>, options?: StepOptions): Stream {
+    requireSynchronous(predicate)
     return this.#then(this.#label('filter', options), (step) => (key, value, timestampMs) => {
       if (predicate(key, value, step.at(timestampMs))) step.forward(key, value, timestampMs, null)
       else step.drop(FILTERED, { key, value, timestampMs })
@@ -117,6 +118,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
   ): Record<string, Stream> {
     const label = this.#label('branch', options)
     const tests = Object.values(predicates)
+    for (const predicate of tests) requireSynchronous(predicate)
     const fork = this.#then(label, (step) => (key, value, timestampMs) => {
       const selectedIndex = tests.findIndex((predicate) => predicate(key, value, step.at(timestampMs)))
       if (selectedIndex < 0) return step.drop(FILTERED, { key, value, timestampMs })
@@ -158,7 +160,7 @@ export class Stream implements MethodsOf<Dsl.KStream<unknown, unknown>> {
       ...options,
       topic: graph.topic(topic),
       key: options.key ?? key ?? serdes.string,
-      value: options.value ?? value ?? serdes.json(),
+      value: options.value ?? outputSerde(value),
     })
   }
 
@@ -298,6 +300,7 @@ export class Table implements MethodsOf<Dsl.KTable<unknown, unknown>> {
   }
 
   filter(predicate: Mapper<boolean>, options: TableOptions = {}): Table {
+    requireSynchronous(predicate)
     return new Table(planTableFilter(this.plan, predicate, options))
   }
 

@@ -42,7 +42,12 @@ const double = fixedSize<number>(8, {
 
 function json<T = unknown>(): Serde<T> {
   return {
-    serialize: (value) => Buffer.from(stringifyExactly(value)),
+    serialize(value) {
+      // JSON would write it as {}.
+      if (value instanceof Promise)
+        throw invalid('The value is a promise. The functions of a topology cannot be async')
+      return Buffer.from(stringifyExactly(value))
+    },
     deserialize(source) {
       const text = source.toString()
       // The caller names the type, as with `JSON.parse`.
