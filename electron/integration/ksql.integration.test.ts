@@ -136,4 +136,5 @@ it('runs test scripts without a cluster', async () => {
     1,
     expect.stringMatching(/FAILED double.sql expects 5: Line 10.*\n1 passed, 1 failed\n$/),
   ])
+  expect((await loupe.run(['ksql', 'test', '.'])).stdout).toContain('FAILED double.sql expects 5')
 })

@@ -1,5 +1,7 @@
 /** `loupe ksql` */
 import { once } from 'node:events'
+import fs from 'node:fs'
+import path from 'node:path'
 import { toKsqlOptions } from '../../ksql-flags.ts'
 import { UsageError } from '../../options.ts'
 import { type CommandGroup, changeCommand, plainCommand } from '../command.ts'
@@ -31,8 +33,9 @@ const run = changeCommand({
 
 const test = plainCommand({
   usage: 'test <files...>',
-  summary: 'run scripts with INSERT and ASSERT in memory, without a cluster',
-  examples: ['ksql test tests/*.sql'],
+  summary:
+    'run scripts with INSERT and ASSERT in memory, without a cluster; a folder stands for its .sql files',
+  examples: ['ksql test tests', 'ksql test totals.sql'],
   flags: { ...FUNCTION_FLAGS, define: KSQL_FLAGS.define },
   run: async ({ args, flags, terminal }) => {
     const { runTestScript } = await import('#broker/ecosystem/ksql/engine/run-test-script')
@@ -40,7 +43,7 @@ const test = plainCommand({
     const { functions, problems } = loadFunctionFolder(toKsqlOptions(flags.functions, null).functionFolder)
     for (const problem of problems) terminal.note(problem)
     let [passedCount, failedCount] = [0, 0]
-    for (const file of args) {
+    for (const file of args.flatMap(listScripts)) {
       const results = await runTestScript(await readUserFile(file, terminal), {
         functions,
         variables: Object.fromEntries(flags.define),
@@ -102,4 +105,17 @@ export const ksql: CommandGroup = {
   summary: "run and test streaming SQL, in ksqlDB's language",
   commands: [run, test, serve],
   defaultCommand: run,
+}
+
+/** The shells of Windows do not expand `tests/*.sql`, so a folder stands for its scripts. */
+function listScripts(name: string): string[] {
+  let entries: string[]
+  try {
+    entries = fs.readdirSync(name)
+  } catch {
+    return [name] // a file; if it cannot be read, `readUserFile` says why
+  }
+  const scripts = entries.filter((entry) => /\.sql$/i.test(entry)).sort()
+  if (scripts.length === 0) throw new UsageError(`The folder ${name} contains no .sql file.`)
+  return scripts.map((entry) => path.join(name, entry))
 }

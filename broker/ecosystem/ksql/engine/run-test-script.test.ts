@@ -128,6 +128,14 @@ describe('a test script', () => {
     expect(result?.failure === null).toBe(passes)
   })
 
+  it.each([
+    ["SET 'auto.offset.rest' = 'earliest';", 'There is no setting auto.offset.rest.'],
+    ["SET 'auto.offset.reset' = 'first';", 'must be one of latest, earliest'],
+    ["RUN SCRIPT 'pipeline.sql';", 'A test reads no other files.'],
+  ])('refuses %s', async (script, message) => {
+    expect(await runTestScript(script)).toMatchObject([{ failure: expect.stringContaining(message) }])
+  })
+
   it('passes as it stands in the reference', async () => {
     const page = fs.readFileSync(
       new URL('../../../../docs/reference/streaming-sql.md', import.meta.url),

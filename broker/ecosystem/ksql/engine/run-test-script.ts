@@ -6,6 +6,8 @@ import { parseStatement } from '../language/parse-statement.ts'
 import { SqlSyntaxError } from '../language/token-reader.ts'
 import { splitStatements, tokenize } from '../language/tokens.ts'
 import { type Variables, withVariable } from '../language/variables.ts'
+import type { Properties } from '../plan/plan-context.ts'
+import { withSetting } from '../server/query-settings.ts'
 import { KsqlError } from '../types/ksql-error.ts'
 import { parseInteger } from '../types/value-text.ts'
 import { AssertionFailure, Assertions } from './assertions.ts'
@@ -110,7 +112,7 @@ async function runStatements(
   const engine = new KsqlEngine(cluster)
   const assertions = new Assertions(engine, cluster)
   let { variables = {} } = options
-  let properties: Readonly<Record<string, string | undefined>> = {}
+  let properties: Properties = {}
   for (const span of spans) {
     try {
       if ('directive' in span) {
@@ -123,7 +125,9 @@ async function runStatements(
       if (statement.kind === 'defineVariable')
         variables = withVariable(variables, statement.name, statement.value)
       else if (statement.kind === 'setProperty')
-        properties = { ...properties, [statement.name]: statement.value ?? undefined }
+        properties = withSetting(properties, statement.name, statement.value)
+      else if (statement.kind === 'runScript')
+        throw new KsqlError('A test reads no other files. Copy the statements of the script into the test.')
       else if (statement.kind === 'insertValues') await engine.insertValues(statement, properties)
       else if (isCatalogStatement(statement)) await engine.execute({ statement, text }, properties)
       else await assertions.check(statement)
