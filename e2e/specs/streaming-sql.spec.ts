@@ -53,7 +53,8 @@ test('names a mistake while the user types, and keeps the draft', async ({ loupe
   await expect(page.getByRole('radio', { name: 'Streaming' })).toBeChecked()
 })
 
-test('runs the join example', async ({ loupe: { page } }) => {
+test('runs the join example in a new tab, which keeps the engine', async ({ loupe: { page } }) => {
+  await click(page, 'New query')
   await page.getByRole('button', { name: /Orders by city/ }).click()
   await expect(result(page)).toContainText('Porto')
 })

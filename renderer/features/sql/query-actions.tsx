@@ -16,7 +16,7 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { HistoryDialog } from './history-dialog.tsx'
 import { sqlQueries } from './queries.ts'
-import { changeQueryState, newQueryLink, queryLink, readQueryState } from './query-tabs.ts'
+import { changeQueryState, type Engine, newQueryLink, queryLink, readQueryState } from './query-tabs.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
 export interface QueryActionsProps {
@@ -24,8 +24,7 @@ export interface QueryActionsProps {
   readonly text: string
   readonly savedName: string | undefined
   readonly runLabel: string
-  /** Only snapshot queries have a history. */
-  readonly hasHistory: boolean
+  readonly engine: Engine
   readonly onRun: () => void
   readonly onRunAll: () => void
 }
@@ -35,7 +34,7 @@ export function QueryActions({
   text,
   savedName,
   runLabel,
-  hasHistory,
+  engine,
   onRun,
   onRunAll,
 }: QueryActionsProps) {
@@ -95,13 +94,17 @@ export function QueryActions({
   }
   return (
     <>
-      <Button variant="quiet" icon={<Plus size={14} />} onClick={() => openPage(newQueryLink(connectionId))}>
+      <Button
+        variant="quiet"
+        icon={<Plus size={14} />}
+        onClick={() => openPage(newQueryLink(connectionId, { engine }))}
+      >
         New query
       </Button>
       <Button variant="quiet" icon={<Save size={14} />} disabledReason={emptyReason} onClick={save}>
         Save
       </Button>
-      {hasHistory && (
+      {engine === 'snapshot' && (
         <Button variant="quiet" icon={<History size={14} />} onClick={() => setDialog('history')}>
           History
         </Button>

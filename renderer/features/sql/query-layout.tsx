@@ -62,7 +62,7 @@ export function QueryLayout(props: QueryLayoutProps) {
           text={text}
           savedName={savedText === undefined ? undefined : name}
           runLabel={props.hasSelection ? 'Run selection' : 'Run'}
-          hasHistory={props.engine === 'snapshot'}
+          engine={props.engine}
           onRun={props.onRun}
           onRunAll={props.onRunAll}
         />
