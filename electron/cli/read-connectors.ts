@@ -35,6 +35,7 @@ export async function explainConnector(
       state: task.state,
       worker: task.worker,
       written: task.writtenCount,
+      skipped: task.skippedCount,
       restarts: task.restartCount,
       cause: task.failure?.cause ?? null,
     })),

@@ -95,6 +95,9 @@ it('explains a failed task, and its fix lets the task continue', async () => {
     cause: expect.stringContaining('plain JSON'),
     record: { topic: 'lines', offset: 0 },
   })
+  const { stdout, stderr } = await fixture.run(['connectors', 'describe', 'out', '--trace'])
+  expect(stdout).toMatch(/WRITTEN +SKIPPED/)
+  expect(stderr).toMatch(/^ +at /m)
   await apply({
     type: 'saveConnector',
     connector: 'out',

@@ -10,6 +10,7 @@ import { integerFlag, pairsFlag, switchFlag, textFlag } from '../flags.ts'
 import { printObject, printRows, reportWarnings } from '../output.ts'
 import { explainConnector, listConnectors } from '../read-connectors.ts'
 import { readUserFile } from '../read-input.ts'
+import { toPrintableText } from '../terminal.ts'
 
 const URL_FLAGS = {
   'connect-url': textFlag(
@@ -59,7 +60,9 @@ const describe = readCommand({
     const { facts, trace, config, ...lists } = await explainConnector(call, connectorOf(call))
     const settings = Object.entries(config).map(([setting, value]) => ({ setting, value }))
     await printObject(call, facts, { ...lists, config: settings })
-    if (call.flags.trace && trace !== null) call.terminal.note(trace)
+    if (call.flags.trace && trace !== null)
+      for (const line of trace.trimEnd().split(/\r?\n/))
+        call.terminal.printToStderr(`${toPrintableText(line)}\n`)
   },
 })
 

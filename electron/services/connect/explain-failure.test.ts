@@ -21,9 +21,15 @@ it('names the converter that failed, and offers a dead letter topic', () => {
     { 'errors.deadletterqueue.topic.name': 'my_sink.dlq' },
   ])
   const keyTrace = toTrace(WRAPPER, `${NO_ENVELOPE}\n\tat WorkerSinkTask.convertKey(WorkerSinkTask.java:1)`)
+  expect(explainFailure(keyTrace, sink).cause).toMatch(/^The key is plain JSON/)
   expect(explainFailure(keyTrace, sink).fixes[0]?.settings).toMatchObject({
     'key.converter.schemas.enable': 'false',
   })
+})
+
+it('offers a table name for a topic of change capture, whose dots PostgreSQL reads as a database', () => {
+  const trace = toTrace('error: cross-database references are not implemented: "shop.public.orders"')
+  expect(explainFailure(trace, sink).fixes).toMatchObject([{ settings: { 'table.name.format': 'orders' } }])
 })
 
 it('offers a limit that fits a large record, unless the config has it', () => {
@@ -37,6 +43,7 @@ it('offers a limit that fits a large record, unless the config has it', () => {
 
 it.each([
   ['java.util.concurrent.ExecutionException: java.io.IOException: No space left', 'No space left.'],
+  ['error: permission denied for table orders', 'permission denied for table orders.'],
   ['java.lang.NullPointerException', 'NullPointerException.'],
 ])('gives the innermost message of an unknown cause: %s', (innermost, cause) => {
   expect(explainFailure(toTrace('ConnectException: Exiting', innermost), sink)).toMatchObject({

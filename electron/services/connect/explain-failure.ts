@@ -12,6 +12,8 @@ interface Facts {
   readonly isSink: boolean
   /** The setting of the converter that failed. */
   readonly converter: 'key.converter' | 'value.converter'
+  /** What that converter reads, as the subject of a sentence. */
+  readonly subject: 'The key' | 'The record'
   readonly messages: string
 }
 
@@ -19,8 +21,8 @@ interface Facts {
 const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>])[] = [
   [
     /requires "schema" and "payload"|not an envelope of "schema"/,
-    ({ converter }) => ({
-      cause: 'The record is plain JSON, but the converter expects an envelope with "schema" and "payload".',
+    ({ converter, subject }) => ({
+      cause: `${subject} is plain JSON, but the converter expects an envelope with "schema" and "payload".`,
       advice: 'Read the records without a schema. A sink that needs a schema cannot use them.',
       fixes: [
         {
@@ -32,15 +34,15 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
   ],
   [
     /unknown magic byte/i,
-    () => ({
-      cause: 'The record was not written with a schema registry, but the converter expects a schema id.',
+    ({ subject }) => ({
+      cause: `${subject} was not written with a schema registry, but the converter expects a schema id.`,
       advice: 'Choose the converter that fits the topic. The preview under Configuration suggests one.',
     }),
   ],
   [
     /JsonParseException|Converting byte\[\] to Kafka Connect data failed|not (valid )?JSON/,
-    ({ converter }) => ({
-      cause: 'The record is not JSON, but the converter expects JSON.',
+    ({ converter, subject }) => ({
+      cause: `${subject} is not JSON, but the converter expects JSON.`,
       advice: 'Choose the converter that fits the topic. The preview under Configuration suggests one.',
       fixes: [{ label: 'Read text', settings: { [converter]: CONVERTERS.text } }],
     }),
@@ -112,6 +114,21 @@ const RULES: readonly (readonly [RegExp, (facts: Facts) => Partial<Explanation>]
       fixes: [{ label: 'Add missing columns', settings: { 'auto.evolve': 'true' } }],
     }),
   ],
+  [
+    /cross-database references are not implemented/,
+    ({ messages, isSink }) => {
+      const table = /not implemented: "?[^\s"]*\.([\w$-]+)/.exec(messages)?.[1]
+      return isSink && table !== undefined
+        ? {
+            cause: 'PostgreSQL reads the dots in the name of the table as DATABASE.SCHEMA.TABLE.',
+            advice: 'Set table.name.format. For several topics, shorten their names with a RegexRouter.',
+            fixes: [
+              { label: `Write all records to the table ${table}`, settings: { 'table.name.format': table } },
+            ],
+          }
+        : {}
+    },
+  ],
   [/OutOfMemory|heap limit/i, () => ({ advice: 'Use smaller batches, or give the worker more memory.' })],
 ]
 
@@ -130,6 +147,7 @@ export function explainFailure(
     messages,
     isSink: type === 'sink',
     converter: isKey ? 'key.converter' : 'value.converter',
+    subject: isKey ? 'The key' : 'The record',
   }
   const known = RULES.find(([pattern]) => pattern.test(messages))?.[1](facts) ?? {}
   const isRecordError =
@@ -164,7 +182,9 @@ function toSkipFix({ config, isSink }: Facts): ConfigFix {
 /** An exception without a message, such as a NullPointerException, gives its class name. */
 function readInnermostMessage(causes: readonly string[]): string {
   const [line = ''] = (causes.findLast(Boolean) ?? 'The worker reports no cause').split('\n')
-  const message = line.replace(/^([\w.$]*(Exception|Error): )+/, '').replace(/^([a-z]+\.)+(?=[A-Z]\w+$)/, '')
+  const message = line
+    .replace(/^([\w.$]*(Exception|[Ee]rror): )+/, '')
+    .replace(/^([a-z]+\.)+(?=[A-Z]\w+$)/, '')
   return asSentence(
     message.length > MAX_CAUSE_CHARACTERS ? `${message.slice(0, MAX_CAUSE_CHARACTERS)}…` : message,
   )

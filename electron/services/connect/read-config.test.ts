@@ -25,7 +25,7 @@ it.each([
 
 it.each([
   ['', /no connector.class/],
-  ['{"connector.class":"A",}', /cannot be read/],
+  ['\r\n{"connector.class":"A",\r\n  }', /cannot be read at line 3, column 3/],
   ['{"connector.class":"A","topics":["a"]}', /topics must be a string/],
   ['curl localhost:8083/connectors -d @shop.json', /no JSON/],
   [`curl x -d '{"connector.class":"'$CLASS'"}'`, /shell variable/],

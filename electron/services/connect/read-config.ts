@@ -3,7 +3,8 @@ import { unescape } from 'node:querystring'
 import { describeError } from '#broker/base/logger'
 import { readSettingValues, withoutNulls } from '#broker/ecosystem/connect/rest/rest-body'
 import { parseProperties } from '#broker/ecosystem/connect/system/config-providers'
-import { getJsonProperty, parseJsonNode } from '#broker/serde/json-node'
+import { getJsonProperty, parseJsonNode, positionAt } from '#broker/serde/json-node'
+import { PayloadError } from '#broker/serde/payload-error'
 import type { ConnectorConfig } from '#contract/connect'
 import { AppError } from '#contract/errors'
 import { UNRESOLVED } from '#contract/logic/client-config/config-entries'
@@ -11,16 +12,22 @@ import { splitShellWords } from '#contract/logic/client-config/read-shell'
 
 /** @throws AppError with code `invalid-input`. */
 export function readConnectorConfig(source: string): ConnectorConfig {
-  const text = source
-    .replaceAll(/\r\n?/g, '\n')
-    .replaceAll(/^[ \t]*```.*$/gm, '')
-    .trim()
+  const lines = source.replaceAll(/\r\n?/g, '\n').replaceAll(/^[ \t]*```.*$/gm, '')
+  const text = lines.trim()
+  const isJson = /^[[{]/.test(text)
   let config: ConnectorConfig
   try {
-    if (/^[[{]/.test(text)) config = readJson(text)
+    if (isJson) config = readJson(text)
     else config = /(^|\|)[ \t$]*curl(\.exe)?\s/m.test(text) ? readCurlCommand(text) : parseProperties(text)
   } catch (cause) {
-    throw new AppError('invalid-input', `The config cannot be read. ${describeError(cause)}`, { cause })
+    let place = ''
+    if (isJson && cause instanceof PayloadError && cause.range !== null) {
+      const { line, column } = positionAt(lines, lines.indexOf(text) + cause.range.start)
+      place = ` at line ${line}, column ${column}`
+    }
+    throw new AppError('invalid-input', `The config cannot be read${place}. ${describeError(cause)}`, {
+      cause,
+    })
   }
   if (config['connector.class']) return config
   throw new AppError(
