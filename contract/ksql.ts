@@ -80,6 +80,8 @@ export const KsqlEvent = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('progress'),
     readCount: z.number(),
+    /** Why the result may be incomplete. */
+    warning: z.string().optional(),
     errorCount: z.number(),
     lastError: KsqlRecordError.nullable(),
   }),

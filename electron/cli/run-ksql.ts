@@ -89,6 +89,7 @@ async function printEvents(
   let columns: readonly SqlColumn[] | null = null
   let formatRow: ((row: SqlRow) => string) | null = null
   let errorCount = 0
+  let warning: string | undefined
   const start = (firstRows: readonly SqlRow[]) => {
     const { header, format } = createFormatter(flags, columns ?? [], firstRows)
     formatRow = format
@@ -105,6 +106,7 @@ async function printEvents(
       const header = formatRow === null ? start(rows) : ''
       await terminal.print(header + rows.map((row) => formatRow?.(row)).join(''))
     }
+    if (event.type === 'progress') ({ warning } = event)
     if (event.type === 'progress' && event.lastError !== null && event.errorCount > errorCount) {
       const { topic, partition, offset, message } = event.lastError
       ;({ errorCount } = event)
@@ -114,6 +116,7 @@ async function printEvents(
     }
   }
   if (columns !== null && formatRow === null) await terminal.print(start([]))
+  if (warning !== undefined) terminal.note(warning)
   return null
 }
 

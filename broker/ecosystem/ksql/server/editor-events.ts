@@ -35,6 +35,9 @@ export async function* rowEvents(source: RowSource, clock: Clock): AsyncGenerato
     readCount: source.readCount(),
     errorCount: errors.errorCount,
     lastError: errors.lastError,
+    ...(source.laggingQueryId && {
+      warning: `The result may be incomplete, because ${source.laggingQueryId} has not processed all records yet.`,
+    }),
   })
   yield {
     type: 'columns',

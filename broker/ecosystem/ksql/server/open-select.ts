@@ -32,24 +32,24 @@ export async function openSelect(server: KsqlServer, selection: Selection): Prom
     onRow: (values, info) => waiting.add({ values, info }),
   })
   const maxWaitMs = readNumber(properties, 'loupe.pull.catch.up.ms')
-  if (plan.kind !== 'push' && maxWaitMs > 0)
-    await server.queries.catchUp(findUpstreamQueries(server.engine.catalog, plan.sourceNames), {
-      maxWaitMs,
-      signal,
-    })
+  const upstreamIds =
+    plan.kind !== 'push' && maxWaitMs > 0 ? findUpstreamQueries(server.engine.catalog, plan.sourceNames) : []
+  const laggingQueryId = await server.queries.catchUp(upstreamIds, { maxWaitMs, signal })
   const number = `${server.parts.runtime.clock.nowMs()}${server.parts.runtime.random.below(1_000_000)}`
-  if (plan.kind === 'pull-table') return pullTable(server, plan, { id: `query_${number}`, signal })
+  if (plan.kind === 'pull-table')
+    return { ...(await pullTable(server, plan, { id: `query_${number}`, signal })), laggingQueryId }
   // Clients of ksqlDB know a query that only follows the output of a persistent query by this prefix.
   const onlyFollows =
     plan.kind === 'push' &&
     toRunOptions(properties).startAt === 'latest' &&
     [statement.joins[0], statement.groupBy, statement.partitionBy].every((clause) => !clause) &&
     server.engine.catalog.writersOf(plan.sourceNames[0] ?? '').length === 1
-  return runTopology(server, plan, {
+  const source = await runTopology(server, plan, {
     ...selection,
     waiting,
     id: `${onlyFollows ? 'SCALABLE_PUSH_QUERY' : 'transient'}_${number}`,
   })
+  return { ...source, laggingQueryId }
 }
 
 /** Returns the queries that fill these sources, also indirectly. Each comes after those that feed it. */

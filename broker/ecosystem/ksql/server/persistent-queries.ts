@@ -176,20 +176,25 @@ export class PersistentQueries {
     )
   }
 
-  /** Waits until these queries, in their order, have committed the records that exist now. Gives up after `maxWaitMs`. */
+  /**
+   * Waits until these queries, in their order, have committed the records that exist now. Returns the id of the first
+   * that is still behind after `maxWaitMs` or because it is paused, or null.
+   */
   async catchUp(
     ids: readonly string[],
     { maxWaitMs, signal }: { readonly maxWaitMs: number; readonly signal: AbortSignal },
-  ): Promise<void> {
+  ): Promise<string | null> {
     const deadlineMs = this.#deadline(maxWaitMs)
+    let laggingId: string | null = null
     for (const { runner, query } of ids.flatMap((id) => this.#runs.get(id) ?? [])) {
       if (runner === null) continue
       await this.#waitFor(() => STATES[runner.state] !== 'starting', deadlineMs, signal)
+      if (STATES[runner.state] === 'starting') laggingId ??= query.id
       // A record can cross each repartition topic only after a commit.
       const hopCount =
         query.plan?.topology.describe().internalTopics.filter(({ kind }) => kind === 'repartition').length ??
         0
-      for (let hop = 0; hop <= hopCount && runner.state === 'running'; hop += 1) {
+      for (let hop = 0; hop <= hopCount && ['running', 'paused'].includes(runner.state); hop += 1) {
         const partitions = runner
           .metrics()
           .partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP }))
@@ -207,8 +212,10 @@ export class PersistentQueries {
               ),
             )
         await this.#waitFor(() => runner.state !== 'running' || isAtEnd(), deadlineMs, signal)
+        if (!isAtEnd()) laggingId ??= query.id
       }
     }
+    return laggingId
   }
 
   #deadline(afterMs: number): number {

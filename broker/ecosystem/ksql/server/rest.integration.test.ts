@@ -174,3 +174,20 @@ it('passes connectors on to Connect, and prints their topic', async () => {
     { connectors: [] },
   ])
 })
+
+it('tells the editor if a pull query reads a table that is behind', async () => {
+  await ksql(
+    `${declare('taps', 'k STRING KEY, n INT')} CREATE TABLE tap_counts AS SELECT k, COUNT(*) n FROM taps GROUP BY k;`,
+  )
+  const pull = async () => {
+    await ksql("INSERT INTO taps VALUES ('a', 1);")
+    const text = "SET 'loupe.pull.catch.up.ms' = '20000'; SELECT * FROM tap_counts;"
+    const range = { start: text.indexOf('SELECT'), end: text.length }
+    return (await post('/loupe/run', { text, ...range, startAt: 'earliest' })).text()
+  }
+  expect(await pull()).not.toContain('incomplete')
+  const id = (await listQueries()).find(({ sinks }) => sinks.includes('TAP_COUNTS'))?.id
+  await ksql(`PAUSE ${id};`)
+  expect(await pull()).toContain(`incomplete, because ${id}`)
+  await ksql('DROP TABLE tap_counts; DROP STREAM taps;')
+})

@@ -21,6 +21,8 @@ export interface RowSource {
   readonly batches: AsyncIterable<readonly ResultRow[]>
   readonly errors: ErrorTally
   readonly readCount: () => number
+  /** A query that fills the source of a pull query, and did not catch up before the rows were read. */
+  readonly laggingQueryId?: string | null
 }
 
 /** Keeps each message to a client small. */

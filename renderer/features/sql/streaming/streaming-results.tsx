@@ -30,6 +30,11 @@ export const StreamingResults = memo(function StreamingResults({ run }: { readon
       ) : (
         <Rows run={run} latest={result} />
       )}
+      {progress?.warning !== undefined && (
+        <p className="notice-strip" role="status">
+          {progress.warning}
+        </p>
+      )}
       {progress !== null && <RecordErrors {...progress} />}
     </section>
   )
