@@ -18,14 +18,12 @@ import {
   startLoupeWorker,
 } from '../e2e/interop/connect/connect-workers.ts'
 import { CACHE_FOLDER, fetchAndBuild, findUnavailableReason } from '../e2e/interop/toolchains.ts'
+import { compareWithJava, JAVA_WORKER_OPTIONS, LOUPE_SCRIPT } from './java-comparison.ts'
 import { type Metric, readResidentMemoryMb } from './metric.ts'
 
 const ROW_COUNT = 100_000
 const ROWS_PER_TRANSACTION = 1_000
 const TIMEOUT_MS = 600_000
-/** The heap and the collector that `connect-distributed.sh` selects. */
-const JVM_OPTIONS = ['-Xms256M', '-Xmx2G', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20']
-const LOUPE_SCRIPT = path.resolve(import.meta.dirname, '../dist/main/loupe.js')
 
 interface Bench {
   readonly postgres: PostgresServer
@@ -50,20 +48,7 @@ export async function run(): Promise<readonly Metric[] | null> {
     const java = await measure(bench, { name: 'java', snapshotRows: ROW_COUNT, streamRows: ROW_COUNT })
     const loupe = await measure(bench, { name: 'loupe', snapshotRows: ROW_COUNT, streamRows: ROW_COUNT })
     const large = await measure(bench, { name: 'large', snapshotRows: 10 * ROW_COUNT, streamRows: 0 })
-    const compare = (
-      metric: string,
-      key: keyof typeof java,
-      { unit, budget }: Pick<Metric, 'unit' | 'budget'>,
-    ): Metric[] => [
-      { metric: `${metric}, Loupe`, unit, value: loupe[key] },
-      { metric: `${metric}, Java`, unit, value: java[key] },
-      {
-        metric: `${metric}, Loupe relative to Java`,
-        unit: '×',
-        value: loupe[key] / java[key],
-        ...(budget === undefined ? {} : { budget }),
-      },
-    ]
+    const compare = compareWithJava(loupe, java)
     return [
       ...compare('time to the first record', 'firstRecordMs', { unit: 'ms', budget: 1 / 4 }),
       ...compare('snapshot', 'snapshotRate', { unit: 'records/s', budget: 1 }),
@@ -109,7 +94,7 @@ async function measure(
     const workerRun = { bootstrap: cluster.bootstrap, brokerCount: 1, folder, commands }
     const startedAtMs = performance.now()
     const worker = await (name === 'java'
-      ? startJavaWorker(workerRun, {}, JVM_OPTIONS)
+      ? startJavaWorker(workerRun, {}, JAVA_WORKER_OPTIONS)
       : startLoupeWorker(workerRun, {}, LOUPE_SCRIPT))
     const watcher = watchTopic(worker, { client, topic })
     await worker.waitUntilHealthy()

@@ -4,6 +4,7 @@ import { apacheKafkaProgram } from './apache-kafka.ts'
 import type { Command } from './commands.ts'
 import { transformsProgram } from './connect/compare-transforms.ts'
 import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
+import { mirrorPrograms } from './connect/mirroring.ts'
 import { takeoverProgram } from './connect/takeover.ts'
 import { flinkProgram } from './flink/compare-flink.ts'
 import { javaPrograms } from './java-programs.ts'
@@ -152,6 +153,7 @@ export const programs: readonly Program[] = [
   ...javaPrograms,
   manageJavaWorkerProgram,
   takeoverProgram,
+  ...mirrorPrograms,
   transformsProgram,
   compareStreamsProgram,
   streamsOnKafkaProgram,

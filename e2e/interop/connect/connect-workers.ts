@@ -59,10 +59,29 @@ function writeWorkerConfig(run: WorkerRun, port: number, properties: ServerConfi
   })
 }
 
-function describeWorker(command: StartedCommand, port: number) {
-  const url = `http://127.0.0.1:${port}`
+/** Adds waiting and stopping to the process of a worker. */
+export function watchWorker(command: StartedCommand) {
   let hasExited = false
   void command.whenExited.then(() => (hasExited = true))
+  return {
+    ...command,
+    /** Fails if the worker exits first. The timeout of the test program applies. */
+    waitUntil: async (isDone: () => boolean | Promise<boolean>) => {
+      while (!(await isDone())) {
+        if (hasExited) throw new CheckFailure(`the worker exited: ${command.stderr().slice(-300)}`)
+        await sleep(POLL_INTERVAL_MS)
+      }
+    },
+    stop: async (signal: NodeJS.Signals = 'SIGTERM') => {
+      command.signal(signal)
+      await command.whenExited
+    },
+  }
+}
+
+function describeWorker(command: StartedCommand, port: number) {
+  const url = `http://127.0.0.1:${port}`
+  const worker = watchWorker(command)
   /** Takes a request such as `GET /connectors`. */
   const send = async (request: string, body?: unknown) => {
     const [method = '', route = ''] = request.split(' ')
@@ -74,18 +93,10 @@ function describeWorker(command: StartedCommand, port: number) {
     })
     return { status: response.status, text: await response.text() }
   }
-  /** Fails if the worker exits first. The timeout of the test program applies. */
-  const waitUntil = async (isDone: () => boolean | Promise<boolean>) => {
-    while (!(await isDone())) {
-      if (hasExited) throw new CheckFailure(`the worker exited: ${command.stderr().slice(-300)}`)
-      await sleep(POLL_INTERVAL_MS)
-    }
-  }
   return {
-    ...command,
+    ...worker,
     url,
     send,
-    waitUntil,
     /** Like `send`, but fails unless the request succeeds. */
     call: async (request: string, body?: unknown) => {
       const { status, text } = await send(request, body)
@@ -93,15 +104,11 @@ function describeWorker(command: StartedCommand, port: number) {
       return text
     },
     waitUntilHealthy: () =>
-      waitUntil(() =>
+      worker.waitUntil(() =>
         send('GET /health').then(
           ({ status }) => status === 200,
           () => false,
         ),
       ),
-    stop: async (signal: NodeJS.Signals = 'SIGTERM') => {
-      command.signal(signal)
-      await command.whenExited
-    },
   }
 }

@@ -1,0 +1,21 @@
+/** What the benchmarks of Connect and of mirroring share. */
+import path from 'node:path'
+import type { Metric } from './metric.ts'
+
+/** The heap and the collector that `connect-distributed.sh` and `connect-mirror-maker.sh` select. */
+export const JAVA_WORKER_OPTIONS = ['-Xms256M', '-Xmx2G', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20']
+export const LOUPE_SCRIPT = path.resolve(import.meta.dirname, '../dist/main/loupe.js')
+
+/** The function returns one figure of both programs, and their ratio. The budget is that of the ratio. */
+export function compareWithJava<Key extends string>(loupe: Record<Key, number>, java: Record<Key, number>) {
+  return (metric: string, key: Key, { unit, budget }: Pick<Metric, 'unit' | 'budget'>): Metric[] => [
+    { metric: `${metric}, Loupe`, unit, value: loupe[key] },
+    { metric: `${metric}, Java`, unit, value: java[key] },
+    {
+      metric: `${metric}, Loupe relative to Java`,
+      unit: '×',
+      value: loupe[key] / java[key],
+      ...(budget === undefined ? {} : { budget }),
+    },
+  ]
+}
