@@ -52,9 +52,12 @@ export async function startServices(
     names,
     connect,
     ksql,
+    portOffset = 0,
     ...options
   }: HostOptions & {
     readonly names: readonly ServiceName[]
+    /** Is added to the default port of each service. */
+    readonly portOffset?: number | undefined
     readonly connect?: ConnectOptions | undefined
     readonly ksql?: KsqlOptions | undefined
   },
@@ -77,7 +80,8 @@ export async function startServices(
           stateDirectory: path.join(cluster.directory.path, 'ksql'),
         },
       }
-      services.set(name, await hostService<ServiceAccess>(SERVICES[name], settings, options))
+      const definition = { ...SERVICES[name], defaultPort: SERVICES[name].defaultPort + portOffset }
+      services.set(name, await hostService<ServiceAccess>(definition, settings, options))
     }
   } catch (error) {
     await stop()

@@ -404,7 +404,7 @@ export type ImportedConnection = z.infer<typeof ImportedConnection>
 /** The `connections` service: saved connections, their state and tests. */
 export const connections = {
   list: query({
-    doc: 'All saved connections, the local cluster first, then by name.',
+    doc: 'All saved connections, the local clusters first, then by name.',
     input: z.object({}),
     output: z.array(ConnectionProfile),
     errors: [],

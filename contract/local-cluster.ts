@@ -1,13 +1,77 @@
 /**
- * The supervisor of the local cluster: starts and stops nodes and simulates failures. This is the only service that
+ * The supervisor of the local clusters: starts and stops nodes and simulates failures. This is the only service that
  * controls nodes directly, instead of through the Kafka protocol.
  */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
-import { BrokerId, SizeBytes, TimestampMs } from './values.ts'
+import { BrokerId, ConnectionId, SizeBytes, TimestampMs } from './values.ts'
 
 /** Maximum number of brokers of the local cluster. */
 export const MAX_LOCAL_BROKERS = 9
+
+/** Maximum number of local clusters, including `local`. */
+export const MAX_LOCAL_CLUSTERS = 9
+
+/** Maximum number of snapshots of one cluster. */
+export const MAX_CLUSTER_SNAPSHOTS = 100
+
+/** Maximum length of the name of a cluster or a snapshot. */
+export const MAX_LOCAL_NAME_CHARACTERS = 80
+
+/** The versions of Kafka that a local cluster can stand in for, oldest first. */
+export const KafkaVersion = z.enum([
+  '2.8',
+  '3.0',
+  '3.1',
+  '3.2',
+  '3.3',
+  '3.4',
+  '3.5',
+  '3.6',
+  '3.7',
+  '3.8',
+  '3.9',
+  '4.0',
+  '4.1',
+  '4.2',
+  '4.3',
+])
+export type KafkaVersion = z.infer<typeof KafkaVersion>
+
+const Name = z.string().trim().min(1, 'Enter a name.').max(MAX_LOCAL_NAME_CHARACTERS)
+
+/** What a local cluster starts with. */
+export const LocalClusterSettings = z.object({
+  name: Name,
+  brokerCount: z.int().min(1).max(MAX_LOCAL_BROKERS),
+  kafkaVersion: KafkaVersion,
+  /** The port of broker 1; the other brokers use the next ports. 0 selects free ports at each start. */
+  port: z.int().min(0).max(65_535),
+  /** True for TLS, SASL and ACLs. */
+  isSecured: z.boolean(),
+  /** The address on which the cluster listens for containers; null if they have no access. */
+  containerBindHost: z.ipv4().nullable(),
+})
+export type LocalClusterSettings = z.infer<typeof LocalClusterSettings>
+
+/** The settings of a new cluster. Without a port, Loupe selects free ports, which the cluster keeps. */
+export const NewLocalCluster = LocalClusterSettings.omit({ containerBindHost: true }).partial({ port: true })
+export type NewLocalCluster = z.infer<typeof NewLocalCluster>
+
+/** Identifies a snapshot of a cluster. */
+export const SnapshotId = z.uuid()
+
+/** A copy of the data of a local cluster. */
+export const ClusterSnapshot = z.object({
+  id: SnapshotId,
+  name: z.string(),
+  createdAtMs: TimestampMs,
+  brokerCount: z.int().min(0).max(MAX_LOCAL_BROKERS),
+  sizeBytes: SizeBytes,
+  /** Why the snapshot cannot be restored. Its other fields are then unknown. */
+  problem: z.string().nullable(),
+})
+export type ClusterSnapshot = z.infer<typeof ClusterSnapshot>
 
 /** Maximum simulated disk latency per write, in milliseconds. */
 export const MAX_DISK_LATENCY_MS = 10_000
@@ -118,6 +182,10 @@ export type BrokerRemoval = z.infer<typeof BrokerRemoval>
 
 /** State of the local cluster and of each node. */
 export const LocalClusterStatus = z.object({
+  connectionId: ConnectionId,
+  settings: LocalClusterSettings,
+  /** The latest job that saves or restores a snapshot; null if there has been none. */
+  snapshotJobId: z.string().nullable(),
   state: z.enum(['stopped', 'starting', 'running', 'degraded', 'stopping', 'failed']),
   clusterId: z.string().nullable(),
   bootstrapServers: z.string(),
@@ -189,141 +257,200 @@ export type LogLine = z.infer<typeof LogLine>
 export const NodeAction = z.enum(['start', 'stop', 'kill', 'restart', 'unfreeze'])
 export type NodeAction = z.infer<typeof NodeAction>
 
-/** The `localCluster` service: starts and stops the local cluster, simulates failures and streams the logs. */
+/** Without an id, a method applies to the cluster `local`. */
+const OfCluster = z.object({ connectionId: ConnectionId.optional() })
+
+/** The `localCluster` service: adds, starts and stops local clusters, simulates failures, streams logs and keeps snapshots. */
 export const localCluster = {
   status: query({
     doc: 'The current state of the cluster and of each node.',
-    input: z.object({}),
+    input: OfCluster,
     output: LocalClusterStatus,
-    errors: [],
+    errors: ['not-found'],
   }),
   watch: stream({
-    doc: 'Sends the status immediately, after every change of state, and once a second while the cluster runs.',
+    doc: 'Sends the status of all clusters, `local` first: immediately, after every change, and once a second while one runs.',
     input: z.object({}),
-    item: LocalClusterStatus,
+    item: z.array(LocalClusterStatus),
     errors: [],
+  }),
+  create: mutation({
+    doc: 'Adds a stopped cluster, with a connection of the same name.',
+    effect: 'local-setting',
+    input: NewLocalCluster,
+    output: LocalClusterStatus,
+    errors: ['invalid-input'],
+  }),
+  configure: mutation({
+    doc: 'Changes settings. All but the name apply at the next start. The version can only rise. Of `local`, only the broker count can change.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({
+      name: Name.exactOptional(),
+      brokerCount: LocalClusterSettings.shape.brokerCount.exactOptional(),
+      kafkaVersion: KafkaVersion.exactOptional(),
+      port: LocalClusterSettings.shape.port.exactOptional(),
+    }),
+    output: LocalClusterStatus,
+    errors: ['invalid-input', 'not-found'],
+  }),
+  remove: mutation({
+    doc: 'Stops an added cluster, and deletes its data, snapshots, passwords and connection. `confirmation` must be its name.',
+    effect: 'destroys-data',
+    input: z.object({ connectionId: ConnectionId, confirmation: z.string() }),
+    output: z.object({}),
+    errors: ['cluster-error', 'confirmation-required', 'invalid-input', 'not-found'],
+  }),
+  snapshots: query({
+    doc: 'The snapshots of a cluster, newest first.',
+    input: OfCluster,
+    output: z.array(ClusterSnapshot),
+    errors: ['not-found'],
+  }),
+  saveSnapshot: mutation({
+    doc: 'Starts a job that copies the data of the cluster. A running cluster is stopped meanwhile.',
+    effect: 'cluster-change',
+    input: OfCluster.extend({ name: Name }),
+    output: z.object({ jobId: z.string() }),
+    errors: ['cluster-error', 'invalid-input', 'not-found'],
+  }),
+  restoreSnapshot: mutation({
+    doc: 'Starts a job that replaces the data and the broker count with those of a snapshot. A running cluster is stopped meanwhile.',
+    effect: 'destroys-data',
+    input: OfCluster.extend({ snapshotId: SnapshotId }),
+    output: z.object({ jobId: z.string() }),
+    errors: ['cluster-error', 'invalid-input', 'not-found'],
+  }),
+  removeSnapshot: mutation({
+    doc: 'Deletes a snapshot.',
+    effect: 'destroys-data',
+    input: OfCluster.extend({ snapshotId: SnapshotId }),
+    output: z.object({}),
+    errors: ['cluster-error', 'not-found'],
   }),
   start: mutation({
     doc: 'Starts all stopped nodes; resolves when every node accepts requests.',
     effect: 'cluster-change',
-    input: z.object({ brokerCount: z.number().int().min(1).max(MAX_LOCAL_BROKERS).optional() }),
+    input: OfCluster.extend({ brokerCount: z.number().int().min(1).max(MAX_LOCAL_BROKERS).optional() }),
     output: LocalClusterStatus,
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   stop: mutation({
     doc: 'Stops every node cleanly, without data loss.',
     effect: 'cluster-change',
-    input: z.object({}),
+    input: OfCluster,
     output: LocalClusterStatus,
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   node: mutation({
     doc: 'Starts, stops, kills (without a clean shutdown), restarts or unfreezes one node.',
     effect: 'cluster-change',
-    input: z.object({ nodeId: BrokerId, action: NodeAction }),
+    input: OfCluster.extend({ nodeId: BrokerId, action: NodeAction }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),
   freeze: mutation({
     doc: 'Suspends the thread of a running node for the given number of seconds. Its connections stay open.',
     effect: 'cluster-change',
-    input: z.object({ nodeId: BrokerId, seconds: z.number().int().min(1).max(MAX_FREEZE_SECONDS) }),
+    input: OfCluster.extend({ nodeId: BrokerId, seconds: z.number().int().min(1).max(MAX_FREEZE_SECONDS) }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),
   rollingRestart: mutation({
     doc: 'Restarts the brokers one by one. Each restart waits until no partition is under-replicated. The cluster status reports the progress.',
     effect: 'cluster-change',
-    input: z.object({}),
+    input: OfCluster,
     output: LocalClusterStatus,
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   cancelRollingRestart: mutation({
     doc: 'Cancels the rolling restart after the current broker has restarted.',
     effect: 'cluster-change',
-    input: z.object({}),
+    input: OfCluster,
     output: LocalClusterStatus,
-    errors: [],
+    errors: ['not-found'],
   }),
   addBroker: mutation({
     doc: 'Adds a broker with the lowest unused id; resolves when the broker accepts requests.',
     effect: 'cluster-change',
-    input: z.object({}),
+    input: OfCluster,
     output: LocalClusterStatus,
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   removeBroker: mutation({
     doc: 'Moves all replicas of a broker to the other brokers, then stops and unregisters the broker. The cluster status reports the progress.',
     effect: 'cluster-change',
-    input: z.object({ nodeId: BrokerId }),
+    input: OfCluster.extend({ nodeId: BrokerId }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),
   cancelBrokerRemoval: mutation({
     doc: 'Cancels the removal of a broker. The broker continues to run. Replicas that have already moved stay on their new brokers.',
     effect: 'cluster-change',
-    input: z.object({}),
+    input: OfCluster,
     output: LocalClusterStatus,
-    errors: [],
+    errors: ['not-found'],
   }),
   cutOff: mutation({
     doc: 'Simulates a network partition between groups of nodes. Replaces the previous simulation; an empty list removes the network partition.',
     effect: 'cluster-change',
-    input: z.object({ groups: z.array(z.array(BrokerId)) }),
+    input: OfCluster.extend({ groups: z.array(z.array(BrokerId)) }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),
   slowDisk: mutation({
     doc: 'Adds latency to each write and flush of a node; 0 removes the latency.',
     effect: 'cluster-change',
-    input: z.object({ nodeId: BrokerId, latencyMs: z.number().int().min(0).max(MAX_DISK_LATENCY_MS) }),
+    input: OfCluster.extend({
+      nodeId: BrokerId,
+      latencyMs: z.number().int().min(0).max(MAX_DISK_LATENCY_MS),
+    }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),
   reset: mutation({
     doc: 'Stops the cluster, deletes all its data and starts it again. `confirmation` must be the cluster id.',
     effect: 'destroys-data',
-    input: z.object({ confirmation: z.string() }),
+    input: OfCluster.extend({ confirmation: z.string() }),
     output: LocalClusterStatus,
-    errors: ['cluster-error', 'confirmation-required'],
+    errors: ['cluster-error', 'confirmation-required', 'not-found'],
   }),
   secure: mutation({
     doc: 'Enables or disables security (TLS, SASL and ACLs), saves this setting and restarts the cluster. The data is kept.',
     effect: 'cluster-change',
-    input: z.object({ isSecured: z.boolean() }),
+    input: OfCluster.extend({ isSecured: z.boolean() }),
     output: LocalClusterStatus,
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   allowContainers: mutation({
     doc: 'Opens a listener for containers on `bindHost`, or closes it if `bindHost` is null. Saves this setting and restarts the cluster. The data is kept.',
     effect: 'cluster-change',
-    input: z.object({ bindHost: z.ipv4().nullable() }),
+    input: OfCluster.extend({ bindHost: z.ipv4().nullable() }),
     output: LocalClusterStatus,
-    errors: ['cluster-error', 'invalid-input'],
+    errors: ['cluster-error', 'invalid-input', 'not-found'],
   }),
   adminPassword: query({
     doc: 'Returns the generated password of the `admin` user, so that the UI can copy it to the clipboard. The UI must not display or store the password.',
-    input: z.object({}),
+    input: OfCluster,
     output: z.object({ password: z.string() }),
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   demo: mutation({
     doc: 'Turns the demo data on or off. Existing topics and records are kept.',
     effect: 'cluster-change',
-    input: z.object({ isEnabled: z.boolean() }),
+    input: OfCluster.extend({ isEnabled: z.boolean() }),
     output: LocalClusterStatus,
-    errors: ['cluster-error'],
+    errors: ['cluster-error', 'not-found'],
   }),
   traffic: query({
     doc: 'Splits a time range into short intervals and returns the number of records that the cluster received in each interval. The UI uses these counts to show how a failure affects throughput.',
-    input: z.object({ fromMs: TimestampMs, toMs: TimestampMs }),
+    input: OfCluster.extend({ fromMs: TimestampMs, toMs: TimestampMs }),
     output: Traffic,
-    errors: [],
+    errors: ['not-found'],
   }),
   logs: stream({
     doc: 'Log lines of one node or of all nodes: first the latest 500 lines, then each new line. The stream ends when the cluster starts with a different number of brokers.',
-    input: z.object({ nodeId: BrokerId.optional() }),
+    input: OfCluster.extend({ nodeId: BrokerId.optional() }),
     item: LogLine,
-    errors: [],
+    errors: ['not-found'],
   }),
 } as const

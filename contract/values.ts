@@ -5,12 +5,17 @@
  */
 import { z } from 'zod'
 
-/** Identifies a saved connection. The id for the local cluster is always `local`. */
+/** Identifies a saved connection. The id for the first local cluster is always `local`. */
 export const ConnectionId = z.string().min(1).max(64).brand<'ConnectionId'>()
 export type ConnectionId = z.infer<typeof ConnectionId>
 
-/** The id of the connection to the local cluster. */
+/** The id of the connection to the local cluster that always exists. */
 export const LOCAL_CONNECTION_ID = ConnectionId.parse('local')
+
+/** True for `local`, and for the id of a local cluster that the user has added, such as `local-3f9a01c7`. */
+export function isLocalId(id: string): boolean {
+  return /^local(-[\da-f]{8})?$/.test(id)
+}
 
 const ASSISTANT_MARK = '#ai'
 

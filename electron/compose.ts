@@ -8,7 +8,7 @@ import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { splitConnectUrls } from '#contract/connections'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { type ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
@@ -37,9 +37,10 @@ import { KsqlServers } from './services/ksql/ksql-servers.ts'
 import { createKsqlService } from './services/ksql/ksql-service.ts'
 import { createRemoteEngines } from './services/ksql/remote/remote-engines.ts'
 import { ClusterHost } from './services/local-cluster/cluster-host.ts'
+import { openDefaultSettings } from './services/local-cluster/cluster-settings.ts'
 import { createLocalClusterService } from './services/local-cluster/local-cluster-service.ts'
+import { type HostPlace, LocalClusters } from './services/local-cluster/local-clusters.ts'
 import { logActions } from './services/local-cluster/log-actions.ts'
-import { countOutOfSync, RollingRestartManager } from './services/local-cluster/rolling-restart.ts'
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
 import { Collector } from './services/metrics/collector.ts'
@@ -54,7 +55,6 @@ import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
 import { protectServices } from './services/shared/cluster/write-protection.ts'
-import type { RegistryEndpoint } from './services/shared/payloads/registry-client.ts'
 import { readTopicFormats } from './services/shared/payloads/topic-formats.ts'
 import { APP_WORKERS } from './services/shared/runtime/app-workers.ts'
 import { ServiceThread } from './services/shared/runtime/service-thread.ts'
@@ -66,6 +66,7 @@ import { createTransactionsService } from './services/transactions/transactions-
 import { createUsersService } from './services/users/users-service.ts'
 import { createWorkspaceService } from './services/workspace/workspace-service.ts'
 import { Database } from './store/database.ts'
+import { LocalClusterStore } from './store/local-cluster-store.ts'
 import { ProfileStore } from './store/profile-store.ts'
 import { SecretStore } from './store/secret-store.ts'
 import { SettingsStore } from './store/settings-store.ts'
@@ -104,7 +105,7 @@ export interface App {
   /** Waits for the activity log. Returns the reason why entries are missing from it, or null. */
   flushActivity(): Promise<string | null>
   /**
-   * Starts the local cluster if automatic start is enabled in the settings. If the start fails, the UI shows the error.
+   * Starts the local clusters if automatic start is enabled in the settings. If a start fails, the UI shows the error.
    */
   startLocalCluster(): Promise<void>
   dispose(): Promise<void>
@@ -121,7 +122,7 @@ type Stores = Awaited<ReturnType<typeof openStores>>
 
 /** The parts of the app that most services depend on. */
 interface CoreComponents extends Stores {
-  readonly clusterHost: ClusterHost
+  readonly clusters: LocalClusters
   readonly connections: Connections
   readonly jobs: JobManager
   readonly reader: ReaderThread
@@ -132,8 +133,8 @@ export async function createApp(options: AppOptions): Promise<App> {
   const resources = new DisposableStack()
   const context = { ...options, clock: systemRuntime.clock, resources }
   const stores = await openStores(context)
-  const clusterHost = createClusterHost(context, stores)
-  const connections = createConnections(context, stores, clusterHost)
+  const clusters = createLocalClusters(context, stores, () => connections)
+  const connections: Connections = createConnections(context, stores, clusters)
   const jobs = new JobManager({
     clock: context.clock,
     recordActivity: (entry) => stores.activity.record(entry),
@@ -141,20 +142,15 @@ export async function createApp(options: AppOptions): Promise<App> {
   resources.defer(() => jobs.dispose())
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const { services, copies } = createServices(context, { ...stores, clusterHost, connections, jobs, reader })
+  const { services, copies } = createServices(context, { ...stores, clusters, connections, jobs, reader })
   const app: App = {
     services,
-    openCommandEndpoint: () => openCommandEndpoint(context, clusterHost, services),
+    openCommandEndpoint: () => openCommandEndpoint(context, clusters.get().host, services),
     hasUnreadableSecrets: (connectionId) => stores.secrets.hasUnreadableSecrets(connectionId),
     flushActivity: () => stores.activity.close(),
     startLocalCluster: async () => {
-      if (stores.settings.value.startsLocalCluster) {
-        await clusterHost
-          .start()
-          .catch((error: unknown) =>
-            logger.error('the local cluster did not start', { error: describeError(error) }),
-          )
-      }
+      void clusters.deleteLeftovers()
+      if (stores.settings.value.startsLocalCluster) await clusters.startWithApp()
       reader.prepare()
       await copies.resumeInterrupted()
     },
@@ -185,29 +181,50 @@ async function openStores({ platform, logger, clock, resources, isCommand = fals
   return { settings, profiles, secrets, workspace, database, activity }
 }
 
-function createClusterHost(context: AppContext, { settings, secrets }: Stores): ClusterHost {
-  const { platform, logger, clock, resources } = context
+function createLocalClusters(
+  context: AppContext,
+  stores: Stores,
+  connections: () => Connections,
+): LocalClusters {
+  const { platform, clock, resources, brokerCount, clusterPort: port = LOCAL_CLUSTER_PORT } = context
+  const logger = context.logger.child('local-cluster')
+  const clusters = new LocalClusters({
+    clock,
+    logger,
+    store: new LocalClusterStore(platform.dataDirectory, logger),
+    defaultCluster: {
+      settings: openDefaultSettings(stores.settings, { port, brokerCount }),
+      dataDirectory: resolveClusterDirectory(platform.dataDirectory),
+    },
+    createHost: (id, place) => createClusterHost(context, stores, { id, ...place }),
+    connections,
+  })
+  resources.defer(() => clusters.dispose())
+  stores.settings.onChange(() => clusters.notify(LOCAL_CONNECTION_ID))
+  return clusters
+}
+
+function createClusterHost(
+  context: AppContext,
+  { settings, secrets }: Stores,
+  { id, ...place }: HostPlace & { readonly id: ConnectionId },
+): ClusterHost {
+  const { platform, logger, clock } = context
   const clusterHost: ClusterHost = new ClusterHost({
+    ...place,
     clock,
     logger: logger.child('local-cluster'),
-    dataDirectory: resolveClusterDirectory(platform.dataDirectory),
     isEphemeral: false,
-    port: context.clusterPort ?? LOCAL_CLUSTER_PORT,
     onPortsChanged: (portChange) => context.printNotice(formatPortChangeNotice(portChange)),
-    brokerCount: () => context.brokerCount ?? settings.value.localBrokerCount,
-    isSecured: settings.value.isLocalClusterSecured,
-    passwordStore: secrets.clusterPasswords,
-    onSecurityChange: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
-    containerBindHost: settings.value.containerBindHost,
-    onContainerAccessChange: (containerBindHost) => void settings.update({ containerBindHost }),
-    isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
+    passwordStore: secrets.clusterPasswords(id),
+    isDemoEnabled: id === LOCAL_CONNECTION_ID && context.isDemoAllowed && settings.value.demoData,
     serviceNames: ['schemaRegistry', 'connect', 'ksql'],
     ksql: toKsqlOptions(undefined, platform.dataDirectory),
     connect: {
       ...toConnectOptions({}, platform.dataDirectory),
       // Read at each start of the runtime.
       get secrets() {
-        return Object.fromEntries(secrets.connectorSecrets(LOCAL_CONNECTION_ID))
+        return Object.fromEntries(secrets.connectorSecrets(id))
       },
     },
     startDemo: ({ bootstrapServers, credentials }) =>
@@ -219,14 +236,13 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
         onError: (message) => logger.warn('demo', { message }),
       }),
   })
-  resources.defer(() => clusterHost.dispose())
   return clusterHost
 }
 
 function createConnections(
   { logger, resources }: AppContext,
   stores: Stores,
-  clusterHost: ClusterHost,
+  clusters: LocalClusters,
 ): Connections {
   const { settings, profiles, secrets, activity } = stores
   const connections = new Connections({
@@ -234,28 +250,22 @@ function createConnections(
     secrets,
     runtime: systemRuntime,
     logger: logger.child('client'),
-    localBootstrapServers: () => clusterHost.bootstrapServers,
-    localAccess: () => clusterHost.adminAccess,
+    listLocalClusters: () => clusters.listConnections(),
     masking: (isAssistant) => {
       const { isMasking, masksForAssistants, maskingRules } = settings.value
       return isMasking || (isAssistant && masksForAssistants) ? maskingRules : undefined
     },
-    localSchemaRegistry: (): RegistryEndpoint | null =>
-      clusterHost.registryEndpoint && { ...clusterHost.registryEndpoint, isBuiltIn: true },
-    localKsql: () => clusterHost.ksqlEndpoint,
-    localConnect: () => clusterHost.connectEndpoint,
-    localSecurityFolder: () => clusterHost.securityFolder,
     recordActivity: (entry) => activity.record(entry),
   })
   resources.defer(() => connections.dispose())
-  clusterHost.onChange(() => connections.handleLocalClusterChange())
+  clusters.onChange((id) => connections.handleLocalClusterChange(id))
   return connections
 }
 
-/** Creates the background tasks that monitor clusters: broker state, rolling restarts, metrics and offset history. */
+/** Creates the background tasks that monitor clusters: broker state, metrics and offset history. */
 function createMonitors(
   { platform, logger, clock, resources, sampleIntervalMs, isCommand }: AppContext,
-  { database, clusterHost, connections }: CoreComponents,
+  { database, clusters, connections }: CoreComponents,
 ) {
   // A command takes no samples, so the timers of its samplers never fire.
   const samplingClock: Clock = isCommand ? { ...clock, every: () => () => {}, after: () => () => {} } : clock
@@ -265,15 +275,15 @@ function createMonitors(
     access: connections,
     clock,
     ...(isCommand ? {} : { eventStore }),
-    localNodes: { read: () => clusterHost.nodes, onChange: (listener) => clusterHost.onChange(listener) },
+    localNodes: (id) => {
+      const host = clusters.find(id)?.host
+      return host === undefined
+        ? null
+        : { read: () => host.nodes, onChange: (listener) => host.onChange(listener) }
+    },
   })
   resources.defer(() => watches.dispose())
-  const rollingRestarts = new RollingRestartManager({
-    clock,
-    host: clusterHost,
-    outOfSyncCount: (signal) => countOutOfSync(connections.client(LOCAL_CONNECTION_ID), signal),
-  })
-  resources.defer(() => rollingRestarts.dispose())
+  clusters.onChange((id) => watches.handleLocalClusterChange(id))
   const collector = new Collector({
     store: new MetricStore(database),
     platform,
@@ -281,7 +291,7 @@ function createMonitors(
     logger: logger.child('metrics'),
     intervalMs: sampleIntervalMs,
     connections,
-    localNodes: () => clusterHost.metricsNodes,
+    localNodes: (id) => clusters.find(id)?.host.metricsNodes ?? [],
   })
   resources.defer(() => collector.dispose())
   const historyStore = new HistoryStore(database)
@@ -291,12 +301,12 @@ function createMonitors(
     logger: logger.child('history'),
     intervalMs: sampleIntervalMs,
     onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
-    isReady: (connectionId) => connectionId !== LOCAL_CONNECTION_ID || !clusterHost.isDemoStarting,
+    isReady: (connectionId) => clusters.find(connectionId)?.host.isDemoStarting !== true,
     connectedIds: () => connections.connectedIds(),
     client: (connectionId) => connections.client(connectionId),
   })
   resources.defer(() => sampler.dispose())
-  return { watches, rollingRestarts, collector, historyStore, sampler }
+  return { watches, collector, historyStore, sampler }
 }
 
 function createServices(
@@ -304,14 +314,14 @@ function createServices(
   core: CoreComponents,
 ): { services: AppServices; copies: CopyService } {
   const { platform, logger, clock, resources } = context
-  const { settings, workspace, database, activity, clusterHost, connections, jobs, reader } = core
+  const { settings, workspace, database, activity, clusters, connections, jobs, reader } = core
   const schemaThread = new ServiceThread({
     entry: APP_WORKERS.schemaReader,
     contract: schemasContract,
     logger: logger.child('schemas'),
   })
   resources.defer(() => schemaThread.dispose())
-  const { watches, rollingRestarts, collector, historyStore, sampler } = createMonitors(context, core)
+  const { watches, collector, historyStore, sampler } = createMonitors(context, core)
   const messages = createMessagesService(connections, { records: reader.records, clock })
   const sql = new SqlService({
     dataDirectory: platform.dataDirectory,
@@ -356,7 +366,8 @@ function createServices(
   const services: AppServices = protectServices(connections, {
     connections: connections.service,
     localCluster: logActions(
-      createLocalClusterService(clusterHost, rollingRestarts),
+      createLocalClusterService(clusters, { jobs, clock }),
+      clusters,
       connections.recordActivity,
     ),
     brokers: createBrokersService(connections, watches),
@@ -403,7 +414,7 @@ function createServices(
 
 function createFlow(
   { clock, resources }: AppContext,
-  { connections, clusterHost, workspace }: CoreComponents,
+  { connections, clusters, workspace }: CoreComponents,
   parts: { historySources: HistoryDependencies; ksqlUse: KsqlUse; services: () => AppServices },
 ): AppServices['flow'] {
   const { historySources, ksqlUse, services } = parts
@@ -421,12 +432,12 @@ function createFlow(
     }),
     readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
     listConnectUrls: (id) => {
-      if (id !== LOCAL_CONNECTION_ID) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
-      return clusterHost.isServiceRunning('connect') ? [undefined] : []
+      if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
+      return clusters.get(id).host.isServiceRunning('connect') ? [undefined] : []
     },
     isKsqlRunning: (id) =>
-      id === LOCAL_CONNECTION_ID
-        ? clusterHost.isServiceRunning('ksql')
+      isLocalId(id)
+        ? clusters.get(id).host.isServiceRunning('ksql')
         : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
   })
 }

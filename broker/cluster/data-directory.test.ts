@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { REQUIRES_LINUX } from '../testing/requirements.ts'
 import { resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory, LAYOUT_VERSION } from './data-directory.ts'
@@ -40,6 +40,41 @@ describe('the data directory', () => {
     fs.writeFileSync(path.join(directory, 'cluster.lock'), content)
   }
   const listFiles = () => fs.readdirSync(directory).sort()
+
+  it('has the whole old or the whole new state, wherever a crash interrupts a replacement', async () => {
+    const writeNodes = (folder: string, nodeIds: number[], text: string) => {
+      for (const nodeId of nodeIds) {
+        fs.mkdirSync(path.join(folder, `node-${nodeId}`), { recursive: true })
+        fs.writeFileSync(path.join(folder, `node-${nodeId}`, text), '')
+      }
+    }
+    const rename = fs.renameSync
+    const states: string[] = []
+    for (let crashAt = 1; crashAt <= 7; crashAt += 1) {
+      const before = lockDataDirectory(path.join(parentDirectory, String(crashAt)))
+      const crashed = `${before.path}-crashed`
+      writeNodes(before.path, [1, 2], 'old')
+      // A crash leaves the files as they are at that moment.
+      const copyAtCrash = () =>
+        fs.cpSync(before.path, crashed, { recursive: true, filter: (file) => !file.endsWith('.lock') })
+      const spy = vi.spyOn(fs, 'renameSync').mockImplementation((from, to) => {
+        if (spy.mock.calls.length === crashAt) copyAtCrash()
+        rename(from, to)
+      })
+      await before.replaceState(async (folder) => writeNodes(folder, [1, 3], 'new'))
+      spy.mockRestore()
+      if (!fs.existsSync(crashed)) copyAtCrash()
+      const after = lockDataDirectory(crashed)
+      expect(fs.readdirSync(crashed).filter((name) => name.startsWith('restore'))).toEqual([])
+      states.push(
+        after
+          .nodeIds()
+          .map((id) => `${id} ${fs.readdirSync(after.nodeDirectory(id)).join()}`)
+          .join(),
+      )
+    }
+    expect(states).toEqual(['1 old,2 old', ...Array.from({ length: 6 }, () => '1 new,3 new')])
+  })
 
   it('creates extra log directories beside the node directory, and rejects a restart with fewer log directories', () => {
     const dataDirectory = lockDataDirectory()

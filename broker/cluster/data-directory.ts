@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs'
 import path from 'node:path'
+import { describeError } from '../base/logger.ts'
 import { DataDirectoryError, lockDirectory } from './directory-lock.ts'
 
 /** Version of the directory layout. A directory with another version is rejected. */
@@ -30,6 +31,17 @@ const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_
 
 /** What the services beside the brokers store (`start-services.ts`). It has no meaning without the topics. */
 const SERVICE_FILES: readonly string[] = ['connect.json', 'ksql']
+
+/**
+ * The stages of `replaceState`. The folder with the new state takes these names in turn, and each rename is atomic.
+ * From `complete` on, the replacement continues after a crash; before, it is dropped.
+ */
+const RESTORE_FOLDERS = {
+  copying: 'restore.copying',
+  complete: 'restore.complete',
+  installing: 'restore.installing',
+  replaced: 'restore.replaced',
+}
 
 /** The subdirectory in which a combined node stores the metadata log. */
 const METADATA_FOLDER = 'metadata'
@@ -62,6 +74,9 @@ export class DataDirectory {
     const absolutePath = path.resolve(directory)
     const unlock = lockDirectory(absolutePath, LOCK_FILE)
     try {
+      finishReplacement(absolutePath)
+      for (const name of [RESTORE_FOLDERS.copying, RESTORE_FOLDERS.replaced])
+        fs.rmSync(path.join(absolutePath, name), { recursive: true, force: true })
       return new DataDirectory(absolutePath, readOrCreateDescription(absolutePath, newClusterId), unlock)
     } catch (error) {
       unlock()
@@ -203,6 +218,33 @@ export class DataDirectory {
     }
   }
 
+  /** The files and folders that make up the state of the cluster: all but its ports, passwords and certificates. */
+  listState(): string[] {
+    return fs.readdirSync(this.path).filter(isStateFile)
+  }
+
+  /**
+   * Replaces the state with what `write` puts into a new folder. If `write` rejects, the state is unchanged. After a
+   * crash, the next lock finds the whole old or the whole new state. No node may run, and the directory must be locked
+   * again before one starts. @throws DataDirectoryError NOT_WRITABLE if the next lock must finish the replacement.
+   */
+  async replaceState(write: (folder: string) => Promise<void>): Promise<void> {
+    const copying = path.join(this.path, RESTORE_FOLDERS.copying)
+    try {
+      await write(copying)
+      fs.renameSync(copying, path.join(this.path, RESTORE_FOLDERS.complete))
+    } finally {
+      await fs.promises.rm(copying, { recursive: true, force: true })
+    }
+    try {
+      finishReplacement(this.path)
+      await fs.promises.rm(path.join(this.path, RESTORE_FOLDERS.replaced), { recursive: true, force: true })
+    } catch (cause) {
+      const message = `The restore is interrupted, and continues at the next start: ${describeError(cause)}`
+      throw new DataDirectoryError('NOT_WRITABLE', message, { cause })
+    }
+  }
+
   /** Free bytes on the volume. */
   freeBytes(): number {
     const stats = fs.statfsSync(this.path)
@@ -224,6 +266,30 @@ export class DataDirectory {
     this.#unlock()
     if (options.remove && fs.readdirSync(this.path).length === 0) fs.rmdirSync(this.path)
   }
+}
+
+/** Moves the old state out and the new state in, if there is a complete one. It can be interrupted and repeated. */
+function finishReplacement(directory: string): void {
+  const complete = path.join(directory, RESTORE_FOLDERS.complete)
+  const installing = path.join(directory, RESTORE_FOLDERS.installing)
+  if (fs.existsSync(complete)) {
+    const replaced = path.join(directory, RESTORE_FOLDERS.replaced)
+    fs.mkdirSync(replaced, { recursive: true })
+    // The description stays until the new one replaces it, because the app finds the directory by it.
+    for (const name of fs
+      .readdirSync(directory)
+      .filter((each) => isStateFile(each) && each !== DESCRIPTION_FILE))
+      fs.renameSync(path.join(directory, name), path.join(replaced, name))
+    fs.renameSync(complete, installing)
+  }
+  if (!fs.existsSync(installing)) return
+  for (const name of fs.readdirSync(installing).filter(isStateFile))
+    fs.renameSync(path.join(installing, name), path.join(directory, name))
+  fs.rmSync(installing, { recursive: true })
+}
+
+function isStateFile(name: string): boolean {
+  return isDataFile(name) || name === DESCRIPTION_FILE || name === BROKERS_FILE
 }
 
 function isClusterFile(name: string): boolean {

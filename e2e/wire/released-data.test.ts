@@ -166,7 +166,7 @@ describe('the app data of release 4e2c4201', REQUIRES_RELEASES, () => {
 
   it('starts the same cluster, and sets no file aside', async () => {
     const { localCluster, system } = app.services
-    expect(await readFirst(localCluster.watch({}, CALL_CONTEXT))).toMatchObject({
+    expect(await localCluster.status({}, CALL_CONTEXT)).toMatchObject({
       state: 'running',
       clusterId: CLUSTER_ID,
       brokerCount: 3,

@@ -18,7 +18,8 @@ const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
 const KILLED_BROKER_ID = 2
 
-const createClusterWatches = (access: Connections) => new ClusterWatches({ access, clock, localNodes: null })
+const createClusterWatches = (access: Connections) =>
+  new ClusterWatches({ access, clock, localNodes: () => null })
 
 let cluster: RunningCluster
 let connections: Connections

@@ -23,7 +23,8 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-services-'))
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
 
-const createClusterWatches = (access: Connections) => new ClusterWatches({ access, clock, localNodes: null })
+const createClusterWatches = (access: Connections) =>
+  new ClusterWatches({ access, clock, localNodes: () => null })
 
 let cluster: RunningCluster
 let connections: Connections

@@ -44,4 +44,6 @@ const VERSION_1 = `
 const VERSION_2 = `
   CREATE TABLE IF NOT EXISTS sent_dead_letters (source VARCHAR, position VARCHAR, target VARCHAR, time_ms DOUBLE);`
 
-export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1, VERSION_2]
+const VERSION_3 = 'ALTER TABLE local_events ADD COLUMN IF NOT EXISTS connection VARCHAR;'
+
+export const DATABASE_MIGRATIONS: readonly string[] = [VERSION_1, VERSION_2, VERSION_3]

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import type { PasswordStore } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
 import { ConnectionSecrets, SecretName } from '#contract/connections'
-import { ConnectionId } from '#contract/values'
+import type { ConnectionId } from '#contract/values'
 import type { SecretCipher } from '../platform/platform.ts'
 import { JsonStore } from './json-store.ts'
 
@@ -15,8 +15,8 @@ import { JsonStore } from './json-store.ts'
 const EncryptedSecrets = z.record(z.string(), z.partialRecord(SecretName, z.string()))
 type EncryptedSecrets = z.infer<typeof EncryptedSecrets>
 
-/** A reserved id under which the passwords of the local cluster are stored. */
-const CLUSTER_PASSWORDS_ID = ConnectionId.parse('local-cluster-passwords')
+/** A reserved id under which the passwords of a local cluster are stored. */
+const toClusterPasswordsId = (id: ConnectionId) => `${id}-cluster-passwords`
 
 const toConnectorPrefix = (id: ConnectionId) => `connector/${id}/`
 
@@ -64,15 +64,16 @@ export class SecretStore {
   }
 
   /**
-   * The store for the passwords of the local cluster. If the passwords cannot be saved, the app creates new passwords
+   * The store for the passwords of a local cluster. If the passwords cannot be saved, the app creates new passwords
    * at its next start.
    */
-  get clusterPasswords(): PasswordStore {
+  clusterPasswords(id: ConnectionId): PasswordStore {
+    const key = toClusterPasswordsId(id)
     return {
-      read: () => this.get(CLUSTER_PASSWORDS_ID).password ?? null,
+      read: () => this.get(key).password ?? null,
       write: (password) => {
-        this.#secrets.set(CLUSTER_PASSWORDS_ID, { password })
-        this.put(CLUSTER_PASSWORDS_ID, { password }).catch((error: unknown) =>
+        this.#secrets.set(key, { password })
+        this.put(key, { password }).catch((error: unknown) =>
           this.#logger.warn('the passwords of the local cluster cannot be saved', {
             error: describeError(error),
           }),
@@ -110,7 +111,7 @@ export class SecretStore {
 
   remove(id: ConnectionId): void {
     const keys = [...this.#secrets.keys()].filter(
-      (key) => key === id || key.startsWith(toConnectorPrefix(id)),
+      (key) => key === id || key === toClusterPasswordsId(id) || key.startsWith(toConnectorPrefix(id)),
     )
     if (keys.length === 0) return
     for (const key of keys) this.#secrets.delete(key)

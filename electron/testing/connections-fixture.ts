@@ -1,8 +1,8 @@
 /** Helpers that create the connections service and save connections, for tests with a real cluster. */
-import { systemRuntime } from '#broker'
+import { NEWEST_RELEASE, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
-import type { ConnectionId } from '#contract/values'
+import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { Connections } from '../services/connections/connections-service.ts'
 import type { RecordActivity } from '../services/shared/cluster/cluster-access.ts'
@@ -11,6 +11,16 @@ import { SecretStore } from '../store/secret-store.ts'
 
 /** The settings of a connection that uses no TLS, SASL or schema registry. */
 export const PLAINTEXT_SETTINGS = { schemaRegistry: null, security: NO_CONNECTION_SECURITY, secrets: {} }
+
+const STOPPED_HOST = {
+  bootstrapServers: '',
+  kafkaVersion: NEWEST_RELEASE,
+  registryEndpoint: null,
+  connectEndpoint: null,
+  ksqlEndpoint: null,
+  securityFolder: undefined,
+  adminAccess: null,
+}
 
 /** Creates the connections service without a local cluster. The service stores its connections in `dataDirectory`. */
 export function createConnections(
@@ -26,12 +36,9 @@ export function createConnections(
     }),
     runtime: systemRuntime,
     logger: silentLogger,
-    localBootstrapServers: () => '',
-    localSchemaRegistry: () => null,
-    localKsql: () => null,
-    localConnect: () => null,
-    localSecurityFolder: () => undefined,
-    localAccess: () => null,
+    listLocalClusters: () => [
+      { id: LOCAL_CONNECTION_ID, name: 'Local cluster', slot: 0, host: STOPPED_HOST },
+    ],
     masking: () => undefined,
     recordActivity,
   })

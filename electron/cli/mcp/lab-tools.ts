@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import { MAX_DISK_LATENCY_MS, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { clusterTool, type Tool, tool } from './tool.ts'
 
 const MAX_SCRATCH_BROKERS = 5
@@ -62,23 +62,24 @@ export const LAB_TOOLS: readonly Tool[] = [
     },
     run: async ({ brokerId: nodeId, action, seconds, latencyMs }, { client, clusters, name, writableId }) => {
       const supervisor = clusters.find(name)?.supervisor
-      if (supervisor === undefined && writableId !== LOCAL_CONNECTION_ID)
+      if (supervisor === undefined && !isLocalId(writableId))
         throw new AppError(
           'unsupported',
-          'Only a throw-away cluster and the local cluster of the running app can be broken.',
+          'Only a throw-away cluster and the local clusters of the running app can be broken.',
         )
       if (supervisor?.hasNode(nodeId) === false)
         throw new AppError('not-found', `${name} has no broker ${nodeId}.`)
       const { localCluster } = client
+      const node = { connectionId: writableId, nodeId }
       if (action === 'freeze')
         await (supervisor
           ? supervisor.freeze(nodeId, seconds * 1_000)
-          : localCluster.freeze({ nodeId, seconds }))
+          : localCluster.freeze({ ...node, seconds }))
       else if (action === 'slow_disk')
         await (supervisor
           ? supervisor.slowDisk(nodeId, latencyMs)
-          : localCluster.slowDisk({ nodeId, latencyMs }))
-      else await (supervisor ? supervisor.act(nodeId, action) : localCluster.node({ nodeId, action }))
+          : localCluster.slowDisk({ ...node, latencyMs }))
+      else await (supervisor ? supervisor.act(nodeId, action) : localCluster.node({ ...node, action }))
       return { brokerId: nodeId, done: action }
     },
   }),

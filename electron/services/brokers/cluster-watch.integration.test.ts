@@ -38,8 +38,12 @@ beforeAll(async () => {
   watches = new ClusterWatches({
     access: { client: () => client },
     clock,
-    eventStore: { add: (event) => void recordedEvents.push(event), load: async () => [EARLIER_EVENT] },
-    localNodes: {
+    eventStore: {
+      add: (_id, event) => void recordedEvents.push(event),
+      load: async () => [EARLIER_EVENT],
+      remove: async () => {},
+    },
+    localNodes: () => ({
       read: (): WatchedNode[] =>
         supervisor.nodes.map(({ nodeId, role, state }) => ({
           id: nodeId,
@@ -49,8 +53,9 @@ beforeAll(async () => {
           isCutOff: supervisor.faults.getUnreachableNodeIds(nodeId).includes(CONTROLLER_ID),
         })),
       onChange: (listener) => supervisor.onChange(listener),
-    },
+    }),
   })
+  watches.handleLocalClusterChange(LOCAL_CONNECTION_ID)
   const watchMap = async () => {
     for await (const latestMap of watches.watchClusterMap(LOCAL_CONNECTION_ID, abortController.signal))
       clusterMap = latestMap

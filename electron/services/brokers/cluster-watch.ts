@@ -36,6 +36,9 @@ const FAST_POLL_INTERVAL_MS = 100
 const FAST_POLL_PAUSE_FACTOR = 3
 const FAST_POLL_DURATION_MS = 15_000
 
+/** A stopped local cluster is not polled. A node that starts, or a page that opens, ends this pause. */
+const STOPPED_PAUSE_MS = 24 * 3_600_000
+
 /** How often the coordinator of each group is looked up. */
 const COORDINATOR_REFRESH_INTERVAL_MS = 5_000
 
@@ -199,6 +202,8 @@ export class ClusterWatch {
   }
 
   #computePauseMs(pollDurationMs: number): number {
+    const isStopped = this.#options.nodes?.read().every(({ state }) => state === 'stopped') === true
+    if (isStopped && !this.#isWatched) return STOPPED_PAUSE_MS
     if (this.#options.clock.monotonicMs() < this.#fastPollingUntilMs)
       return Math.max(FAST_POLL_INTERVAL_MS, pollDurationMs * FAST_POLL_PAUSE_FACTOR)
     if (!this.#isWatched) return Math.max(RECORDING_INTERVAL_MS, pollDurationMs * RECORDING_PAUSE_FACTOR)

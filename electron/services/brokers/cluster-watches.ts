@@ -1,10 +1,10 @@
 /**
- * Manages one `ClusterWatch` per connection. A watch is created when a page first needs it. The events of the local
- * cluster are always recorded.
+ * Manages one `ClusterWatch` per connection. A watch is created when a page first needs it. The events of local
+ * clusters are always recorded.
  */
 import type { Clock } from '#broker/base/clock'
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
-import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../shared/cluster/cluster-access.ts'
 import type { WatchedNode, WatchedNodes } from '../shared/cluster/watched-nodes.ts'
 import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
@@ -14,29 +14,27 @@ import type { EventStore } from './event-store.ts'
 export interface ClusterWatchesOptions {
   readonly access: Pick<ClusterAccess, 'client'>
   readonly clock: Clock
-  /** The nodes of the local cluster. */
-  readonly localNodes: WatchedNodes | null
-  /** Stores the events of the local cluster. */
-  readonly eventStore?: Pick<EventStore, 'add' | 'load'>
+  /** Returns the nodes of a local cluster, or null for any other connection. */
+  readonly localNodes: (connectionId: ConnectionId) => WatchedNodes | null
+  /** Stores the events of local clusters. */
+  readonly eventStore?: Pick<EventStore, 'add' | 'load' | 'remove'>
 }
 
 export class ClusterWatches {
   readonly #options: ClusterWatchesOptions
   readonly #watches = new Map<ConnectionId, ClusterWatch>()
-  /** The events of the local cluster from earlier runs of the app. */
-  readonly #earlierEvents: Promise<readonly ClusterEvent[]>
-  #unsubscribeFromNodes: () => void = () => {}
+  /** For each cluster that is recorded or has been asked for its events: those from earlier runs of the app. */
+  readonly #earlierEvents = new Map<ConnectionId, Promise<readonly ClusterEvent[]>>()
+  readonly #recordedIds = new Set<ConnectionId>()
+  #isDisposed = false
 
   constructor(options: ClusterWatchesOptions) {
     this.#options = options
-    this.#earlierEvents = options.eventStore?.load() ?? Promise.resolve([])
-    this.#unsubscribeFromNodes =
-      options.localNodes?.onChange(() => this.#maybeStartRecording()) ?? this.#unsubscribeFromNodes
   }
 
   /** The node states that the supervisor reports; empty for a remote cluster. */
   getNodes(connectionId: ConnectionId): readonly WatchedNode[] {
-    return connectionId === LOCAL_CONNECTION_ID ? (this.#options.localNodes?.read() ?? []) : []
+    return this.#options.localNodes(connectionId)?.read() ?? []
   }
 
   async *watchClusterMap(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterMap> {
@@ -51,7 +49,7 @@ export class ClusterWatches {
 
   async *watchClusterEvents(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterEvent> {
     const watch = this.#getOrCreateWatch(connectionId)
-    if (connectionId === LOCAL_CONNECTION_ID) yield* await this.#earlierEvents
+    if (this.#options.localNodes(connectionId) !== null) yield* await this.#loadEarlierEvents(connectionId)
     const retainedEvents = [...watch.events]
     const newEvents = watchEvents<ClusterEvent>((listener) => watch.onEvent(listener), signal)
     yield* retainedEvents
@@ -61,17 +59,37 @@ export class ClusterWatches {
   }
 
   dispose(): void {
-    this.#unsubscribeFromNodes()
+    this.#isDisposed = true
     for (const watch of this.#watches.values()) watch.dispose()
     this.#watches.clear()
   }
 
-  /** Starts recording events as soon as the local cluster has a node. */
-  #maybeStartRecording(): void {
+  /** Starts recording events as soon as a local cluster has a node, and forgets a cluster that was deleted. */
+  handleLocalClusterChange(connectionId: ConnectionId): void {
     const { localNodes, eventStore } = this.#options
-    if (eventStore === undefined || localNodes?.read().length === 0) return
-    this.#unsubscribeFromNodes()
-    this.#getOrCreateWatch(LOCAL_CONNECTION_ID).startRecording((event) => eventStore.add(event))
+    if (eventStore === undefined || this.#isDisposed) return
+    const nodes = localNodes(connectionId)
+    if (nodes === null) {
+      this.#watches.get(connectionId)?.dispose()
+      for (const each of [this.#watches, this.#earlierEvents, this.#recordedIds]) each.delete(connectionId)
+      void eventStore.remove(connectionId)
+    } else if (!this.#recordedIds.has(connectionId) && nodes.read().length > 0) {
+      this.#recordedIds.add(connectionId)
+      const earlierEvents = this.#loadEarlierEvents(connectionId)
+      // A new event must not be loaded as an earlier one.
+      this.#getOrCreateWatch(connectionId).startRecording(
+        (event) => void earlierEvents.then(() => eventStore.add(connectionId, event)),
+      )
+    }
+  }
+
+  #loadEarlierEvents(connectionId: ConnectionId): Promise<readonly ClusterEvent[]> {
+    const events =
+      this.#earlierEvents.get(connectionId) ??
+      this.#options.eventStore?.load(connectionId) ??
+      Promise.resolve([])
+    this.#earlierEvents.set(connectionId, events)
+    return events
   }
 
   #getOrCreateWatch(connectionId: ConnectionId): ClusterWatch {
@@ -81,7 +99,7 @@ export class ClusterWatches {
     const newWatch = new ClusterWatch({
       clock,
       client: () => access.client(connectionId),
-      nodes: connectionId === LOCAL_CONNECTION_ID ? localNodes : null,
+      nodes: localNodes(connectionId),
     })
     this.#watches.set(connectionId, newWatch)
     return newWatch

@@ -1,18 +1,22 @@
 /**
- * Stores the events of the local cluster on disk. Events are written in the background. Write errors are logged, not
+ * Stores the events of local clusters on disk. Events are written in the background. Write errors are logged, not
  * thrown. Later events have higher row ids.
  */
 import { describeError, type Logger } from '#broker/base/logger'
 import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
+import type { ConnectionId } from '#contract/values'
 import type { Database } from '../../store/database.ts'
 
 /** Maximum number of events in the write queue. The oldest events are dropped first. */
 const MAX_PENDING_EVENTS = MAX_RETAINED_EVENTS
 
+/** A row without a connection belongs to `local`. */
+const OF_CONNECTION = `coalesce(connection, 'local') = $1`
+
 export class EventStore {
   readonly #database: Database
   readonly #logger: Logger
-  #pendingEvents: ClusterEvent[] = []
+  #pendingEvents: (readonly [ConnectionId, ClusterEvent])[] = []
   #pendingWrite: Promise<void> | null = null
 
   constructor(options: { readonly database: Database; readonly logger: Logger }) {
@@ -20,8 +24,8 @@ export class EventStore {
     this.#logger = options.logger
   }
 
-  add(event: ClusterEvent): void {
-    this.#pendingEvents.push(event)
+  add(connectionId: ConnectionId, event: ClusterEvent): void {
+    this.#pendingEvents.push([connectionId, event])
     if (this.#pendingEvents.length > MAX_PENDING_EVENTS)
       this.#pendingEvents = this.#pendingEvents.slice(-MAX_PENDING_EVENTS)
     this.#pendingWrite ??= this.#writeAll().finally(() => {
@@ -34,11 +38,12 @@ export class EventStore {
    * number 0. They therefore sort before the events of the current app run. Returns an empty list if the database query
    * fails.
    */
-  async load(): Promise<readonly ClusterEvent[]> {
+  async load(connectionId: ConnectionId): Promise<readonly ClusterEvent[]> {
     try {
-      const rows = await this.#database.run('SELECT event FROM local_events ORDER BY rowid DESC LIMIT $1', [
-        MAX_RETAINED_EVENTS,
-      ])
+      const rows = await this.#database.run(
+        `SELECT event FROM local_events WHERE ${OF_CONNECTION} ORDER BY rowid DESC LIMIT $2`,
+        [connectionId, MAX_RETAINED_EVENTS],
+      )
       return rows
         .flatMap((row, index) => {
           const { success, data } = ClusterEvent.safeParse(JSON.parse(String(row['event'])))
@@ -49,6 +54,16 @@ export class EventStore {
       this.#logger.warn('could not load the events of the local cluster', { error: describeError(error) })
       return []
     }
+  }
+
+  /** Deletes the events of a cluster. */
+  async remove(connectionId: ConnectionId): Promise<void> {
+    await this.#pendingWrite
+    await this.#database
+      .run(`DELETE FROM local_events WHERE ${OF_CONNECTION}`, [connectionId])
+      .catch((error: unknown) =>
+        this.#logger.warn('could not delete the events of a local cluster', { error: describeError(error) }),
+      )
   }
 
   /** Waits until all queued events are written. */
@@ -65,12 +80,14 @@ export class EventStore {
       try {
         await this.#database.append(
           'local_events',
-          events.map((event) => [JSON.stringify(event)]),
+          events.map(([connectionId, event]) => [JSON.stringify(event), connectionId]),
         )
-        await this.#database.run(
-          'DELETE FROM local_events WHERE rowid <= (SELECT max(rowid) FROM local_events) - $1::BIGINT',
-          [MAX_RETAINED_EVENTS],
-        )
+        for (const connectionId of new Set(events.map(([id]) => id)))
+          await this.#database.run(
+            `DELETE FROM local_events WHERE rowid IN
+              (SELECT rowid FROM local_events WHERE ${OF_CONNECTION} ORDER BY rowid DESC OFFSET $2::BIGINT)`,
+            [connectionId, MAX_RETAINED_EVENTS],
+          )
       } catch (error) {
         this.#logger.warn('could not write the events of the local cluster', { error: describeError(error) })
       }

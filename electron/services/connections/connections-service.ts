@@ -10,7 +10,6 @@ import {
   KafkaClient,
   type KafkaClientOptions,
   KafkaError,
-  NEWEST_RELEASE,
 } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -26,11 +25,13 @@ import {
   SecretName,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
 import { type MaskingRules } from '#contract/settings'
-import { ConnectionId, fromAssistantId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { LocalConnection } from '../shared/cluster/local-connection.ts'
 import { ConnectAccess } from '../shared/connect/connect-access.ts'
 import type { EngineService } from '../shared/engines/engine-client.ts'
 import { watchEvents } from '../shared/runtime/watch.ts'
@@ -88,20 +89,7 @@ export interface ConnectionsOptions {
   readonly secrets: SecretStore
   readonly runtime: KafkaClientOptions['runtime'] & { readonly clock: Clock }
   readonly logger: Logger
-  /** Address of the local cluster; empty while it is stopped. */
-  readonly localBootstrapServers: () => string
-  /** The schema registry of the local cluster; null while it is not running. */
-  readonly localSchemaRegistry: () => HttpEndpoint | null
-  /** Kafka Connect of the local cluster; null while the cluster is not running. */
-  readonly localConnect: () => HttpEndpoint | null
-  /** Streaming SQL of the local cluster; null while the cluster is not running. */
-  readonly localKsql: () => HttpEndpoint | null
-  /**
-   * The folder that contains the client config files for the local cluster; undefined if the cluster is not secured.
-   */
-  readonly localSecurityFolder: () => string | undefined
-  /** The credentials for the local cluster; null if the cluster is not secured. */
-  readonly localAccess: () => ClientAccess | null
+  readonly listLocalClusters: () => readonly LocalConnection[]
   /** Returns the masking rules for the user or for an assistant, or undefined while masking is off. */
   readonly masking: (isAssistant: boolean) => MaskingRules | undefined
   readonly recordActivity: RecordActivity
@@ -225,8 +213,8 @@ export class Connections implements ClusterAccess {
   connect(id: ConnectionId): ConnectAccess {
     const connectionId = fromAssistantId(id) ?? id
     return new ConnectAccess(connectionId, this.#options.secrets, () => {
-      if (connectionId === LOCAL_CONNECTION_ID) {
-        const endpoint = this.#options.localConnect()
+      if (isLocalId(connectionId)) {
+        const endpoint = this.#findLocal(connectionId)?.host.connectEndpoint ?? null
         return endpoint === null ? [] : [{ ...endpoint, isBuiltIn: true }]
       }
       const cache: Pick<OpenClient, 'connect'> = this.#openClients.get(connectionId) ?? {}
@@ -240,7 +228,7 @@ export class Connections implements ClusterAccess {
 
   /** Returns the streaming SQL server that the cluster has itself, or null. It has the login of the registry. */
   ksqlEndpoint(id: ConnectionId): HttpEndpoint | null {
-    if (id === LOCAL_CONNECTION_ID) return this.#options.localKsql()
+    if (isLocalId(id)) return this.#findLocal(id)?.host.ksqlEndpoint ?? null
     const { ksqlUrl, profile, secrets = {} } = this.#temporaryConnections.get(id) ?? {}
     return ksqlUrl && profile ? buildRegistryEndpoint(ksqlUrl, profile.security, secrets) : null
   }
@@ -264,7 +252,7 @@ export class Connections implements ClusterAccess {
   }
 
   #getRegistryEndpoint({ id, schemaRegistry: url, security }: ConnectionProfile): HttpEndpoint | null {
-    if (id === LOCAL_CONNECTION_ID) return this.#options.localSchemaRegistry()
+    if (isLocalId(id)) return this.#findLocal(id)?.host.registryEndpoint ?? null
     const openClient = this.#openClients.get(id)
     if (openClient === undefined || url === null) return null
     openClient.registry ??= buildRegistryEndpoint(url, security, this.#secretsOf(id))
@@ -278,37 +266,37 @@ export class Connections implements ClusterAccess {
   readonly recordActivity: RecordActivity = (entry) => this.#options.recordActivity(entry)
 
   /**
-   * Returns the ids of the connections that passed their last health check. Includes the local cluster while it is
-   * running.
+   * Returns the ids of the connections that passed their last health check. Includes the local clusters that
+   * run.
    */
   connectedIds(): ConnectionId[] {
     return this.profiles()
       .filter(({ id, bootstrapServers }) =>
-        id === LOCAL_CONNECTION_ID ? bootstrapServers !== '' : this.#getState(id).state === 'connected',
+        isLocalId(id) ? bootstrapServers !== '' : this.#getState(id).state === 'connected',
       )
       .map(({ id }) => id)
   }
 
-  /** Returns the local cluster first, and then the saved connections, sorted by name. */
+  /** Returns the local clusters first, and then the saved connections, sorted by name. */
   profiles(): ConnectionProfile[] {
     const savedProfiles = this.#options.profiles.all().map((profile) => ({
       ...profile,
       savedSecrets: SecretName.options.filter((name) => name in this.#options.secrets.get(profile.id)),
     }))
-    return [this.#localProfile(), ...savedProfiles]
+    return [...this.#options.listLocalClusters().map(toLocalProfile), ...savedProfiles]
   }
 
-  /** Call this when the local cluster has started, stopped or changed its ports. */
-  handleLocalClusterChange(): void {
-    const openClient = this.#openClients.get(LOCAL_CONNECTION_ID)
-    const bootstrapServers = this.#options.localBootstrapServers()
+  /** Call this when a local cluster has started, stopped, changed its ports or been deleted. */
+  handleLocalClusterChange(id: ConnectionId): void {
+    const openClient = this.#openClients.get(id)
+    const bootstrapServers = this.#findLocal(id)?.host.bootstrapServers
+    if (bootstrapServers === undefined) return this.#forget(id)
     // Keep the client if one of its bootstrap servers is still valid, because the client discovers the other brokers
     // from the metadata.
     if (openClient !== undefined && !haveCommonAddress(openClient.bootstrapServers, bootstrapServers))
-      this.#closeClient(LOCAL_CONNECTION_ID)
-    if (bootstrapServers === '') this.#setState(createIdleState(LOCAL_CONNECTION_ID))
-    else if (this.#getState(LOCAL_CONNECTION_ID).state !== 'connected')
-      void this.#ensureHealthCheck(LOCAL_CONNECTION_ID)
+      this.#closeClient(id)
+    if (bootstrapServers === '') this.#setState(createIdleState(id))
+    else if (this.#getState(id).state !== 'connected') void this.#ensureHealthCheck(id)
   }
 
   async dispose(): Promise<void> {
@@ -318,30 +306,18 @@ export class Connections implements ClusterAccess {
     await Promise.all(closePromises) // bounded: one promise per open client
   }
 
-  #localProfile(): ConnectionProfile {
-    return {
-      id: LOCAL_CONNECTION_ID,
-      name: 'Local cluster',
-      kind: 'local',
-      bootstrapServers: this.#options.localBootstrapServers(),
-      color: 0,
-      environment: 'development',
-      guard: 'open',
-      schemaRegistry: this.#options.localSchemaRegistry()?.url ?? null,
-      securityFolder: this.#options.localSecurityFolder(),
-      security: NO_CONNECTION_SECURITY,
-      savedSecrets: [],
-    }
+  #findLocal(id: ConnectionId): LocalConnection | undefined {
+    return isLocalId(id) ? this.#options.listLocalClusters().find((cluster) => cluster.id === id) : undefined
   }
 
   /** @throws AppError with code `not-found`. */
   profileOf(id: ConnectionId): ConnectionProfile {
     const plainId = fromAssistantId(id)
     if (plainId !== null) return { ...this.profileOf(plainId), guard: 'readOnly' }
-    const profile =
-      id === LOCAL_CONNECTION_ID
-        ? this.#localProfile()
-        : (this.#options.profiles.get(id) ?? this.#temporaryConnections.get(id)?.profile)
+    const local = this.#findLocal(id)
+    const profile = local
+      ? toLocalProfile(local)
+      : (this.#options.profiles.get(id) ?? this.#temporaryConnections.get(id)?.profile)
     if (profile === undefined)
       throw new AppError('not-found', `The connection ${id} does not exist. It may have been removed.`)
     return profile
@@ -353,7 +329,7 @@ export class Connections implements ClusterAccess {
    * @throws AppError with code `invalid-input`.
    */
   #buildAccess(id: ConnectionId): ClientAccess | null {
-    if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
+    if (isLocalId(id)) return this.#findLocal(id)?.host.adminAccess ?? null
     try {
       return buildClientAccess(this.profileOf(id).security, this.#secretsOf(id))
     } catch (error) {
@@ -370,7 +346,7 @@ export class Connections implements ClusterAccess {
   async #save(inputWithSecrets: ConnectionInput): Promise<ConnectionProfile> {
     const { secrets, ...input } = separateSecrets(inputWithSecrets)
     const { profiles } = this.#options
-    if (input.id === LOCAL_CONNECTION_ID)
+    if (input.id !== undefined && isLocalId(input.id))
       throw new AppError(
         'invalid-input',
         'The local cluster cannot be edited here. Its settings are on the Local cluster page.',
@@ -394,15 +370,19 @@ export class Connections implements ClusterAccess {
   }
 
   #remove(id: ConnectionId): Record<string, never> {
-    if (id === LOCAL_CONNECTION_ID)
-      throw new AppError('invalid-input', 'The local cluster cannot be removed.')
+    if (isLocalId(id))
+      throw new AppError('invalid-input', 'The connection of a local cluster cannot be removed.')
     this.profileOf(id)
     this.#options.profiles.remove(id)
+    this.#forget(id)
+    return {}
+  }
+
+  #forget(id: ConnectionId): void {
     this.#options.secrets.remove(id)
     this.#closeClient(id)
     this.#states.delete(id)
     for (const listener of this.#editListeners) listener(id)
-    return {}
   }
 
   #closeClient(id: ConnectionId): void {
@@ -487,8 +467,8 @@ export class Connections implements ClusterAccess {
         clusterId: cluster.clusterId,
         brokerCount: cluster.brokers.length,
         upBrokerCount: cluster.brokers.filter(({ isFenced }) => !isFenced).length,
-        // The local cluster serves the APIs of the newest release, but its `metadata.version` is one release older.
-        kafkaVersion: id === LOCAL_CONNECTION_ID ? NEWEST_RELEASE : deriveKafkaVersion(cluster.features),
+        // A local cluster serves the APIs of its release, but its `metadata.version` can be older.
+        kafkaVersion: this.#findLocal(id)?.host.kafkaVersion ?? deriveKafkaVersion(cluster.features),
         error: null,
         failingSinceMs: null,
         nextCheckMs: null,
@@ -510,6 +490,22 @@ export class Connections implements ClusterAccess {
         nextCheckMs: openClient.areCredentialsRejected ? null : this.#computeNextCheckTimeMs(),
       })
     }
+  }
+}
+
+function toLocalProfile({ id, name, slot, host }: LocalConnection): ConnectionProfile {
+  return {
+    id,
+    name,
+    kind: 'local',
+    bootstrapServers: host.bootstrapServers,
+    color: slot % MAX_LOCAL_CLUSTERS,
+    environment: 'development',
+    guard: 'open',
+    schemaRegistry: host.registryEndpoint?.url ?? null,
+    securityFolder: host.securityFolder,
+    security: NO_CONNECTION_SECURITY,
+    savedSecrets: [],
   }
 }
 

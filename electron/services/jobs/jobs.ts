@@ -107,6 +107,10 @@ export class JobManager implements JobRunner {
     this.#runningJobs.get(id)?.abortController.abort(new AppError('cancelled', 'The job was stopped.'))
   }
 
+  isRunning(id: string): boolean {
+    return this.#runningJobs.has(id)
+  }
+
   /** Stops all jobs and waits until they have finished. */
   async dispose(): Promise<void> {
     this.#cancelScheduledReport?.()

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { createClusterSettings } from '../../testing/cluster-settings-fixture.ts'
 import { ClusterHost } from './cluster-host.ts'
 import { RollingRestartManager } from './rolling-restart.ts'
 
@@ -19,8 +20,7 @@ beforeEach(() => {
     logger: silentLogger,
     dataDirectory,
     isEphemeral: false,
-    port: 0,
-    brokerCount: () => 2,
+    settings: createClusterSettings(2),
     startDemo: () => ({
       recordsPerSec: () => 0,
       error: () => null,

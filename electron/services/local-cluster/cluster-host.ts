@@ -1,8 +1,9 @@
 /**
- * Manages the app's local cluster. Opens the data directory at the first start, starts and stops the cluster, runs the
+ * Manages one local cluster of the app. Opens the data directory at the first start, starts and stops the cluster, runs the
  * demo data generator, and notifies listeners about changes.
  */
 
+import { randomUUID } from 'node:crypto'
 import path from 'node:path'
 import {
   type ClientAccess,
@@ -16,6 +17,7 @@ import {
   hasUsedConnect,
   internalAccessOf,
   KafkaError,
+  type KafkaRelease,
   type KsqlOptions,
   type LocalCluster,
   NodeStartError,
@@ -30,9 +32,11 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
 import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { AppError } from '#contract/errors'
-import type { LocalClusterStatus, NodeAction } from '#contract/local-cluster'
+import type { NodeAction } from '#contract/local-cluster'
 import type { WatchedNode } from '../shared/cluster/watched-nodes.ts'
-import { createEmptyStatus, toClusterStatus } from './cluster-status.ts'
+import type { RegistryEndpoint } from '../shared/payloads/registry-client.ts'
+import type { ClusterSettingsStore } from './cluster-settings.ts'
+import { createEmptyStatus, type HostStatus, toClusterStatus } from './cluster-status.ts'
 import { type DemoDelays, TrafficLog } from './traffic.ts'
 
 /** A handle to the running demo data generator (`resources/demo`). */
@@ -50,37 +54,37 @@ export interface ClusterHostOptions {
   readonly logger: Logger
   readonly dataDirectory: string
   readonly isEphemeral: boolean
-  readonly port: number
+  /** Read at each start. */
+  readonly settings: ClusterSettingsStore
+  /** If true, the start fails if a port is in use. Default: the cluster moves to higher ports. */
+  readonly isPortStrict?: boolean
+  /** Is added to the default port of each service. */
+  readonly servicePortOffset?: number
   readonly onPortsChanged?: ((portChange: PortChange) => void) | undefined
-  readonly brokerCount: () => number
   readonly startDemo: (access: InternalAccess) => RunningDemo
   /** The services that run beside the brokers. Default: none. */
   readonly serviceNames?: readonly ServiceName[]
   readonly connect?: ConnectOptions
   readonly ksql?: KsqlOptions
   readonly isDemoEnabled: boolean
-  /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
-  readonly isSecured?: boolean
   readonly passwordStore?: PasswordStore
-  /** Called with the new value when `setSecured` runs, before the cluster restarts. */
-  readonly onSecurityChange?: (isSecured: boolean) => void
-  /** The address on which the cluster listens for containers. Default: containers have no access. */
-  readonly containerBindHost?: string | null
-  /** Called with the new value when `setContainerAccess` runs, before the cluster restarts. */
-  readonly onContainerAccessChange?: (bindHost: string | null) => void
 }
 
 export class ClusterHost {
   readonly #options: ClusterHostOptions
   readonly #listeners = new Set<() => void>()
-  readonly #stopTimer: () => void
+  /** Set while a node runs. */
+  #stopTimer: (() => void) | null = null
   readonly traffic = new TrafficLog()
   #cluster: LocalCluster | null = null
   #demo: RunningDemo | null = null
   #services: ClusterServices | null = null
   #isDemoEnabled: boolean
-  #isSecured: boolean
-  #containerBindHost: string | null
+  /** Changes when the data is deleted or replaced. */
+  #dataId = randomUUID()
+  /** True during `whileStopped`. Actions on nodes are not queued, so they are refused. */
+  #isDataInUse = false
+  #isDisposed = false
   #error: string | null = null
   /** Why the open cluster has no listener for containers although the user asked for one. */
   #containerProblem: string | null = null
@@ -92,17 +96,15 @@ export class ClusterHost {
   constructor(options: ClusterHostOptions) {
     this.#options = options
     this.#isDemoEnabled = options.isDemoEnabled
-    this.#isSecured = options.isSecured ?? false
-    this.#containerBindHost = options.containerBindHost ?? null
-    this.#stopTimer = options.clock.every(1_000, () => {
-      if (this.#cluster === null || this.#cluster.state === 'stopped') return
-      this.#recordTraffic(this.#cluster)
-      this.#notify()
-    })
   }
 
   get cluster(): LocalCluster | null {
     return this.#cluster
+  }
+
+  /** The version that the cluster runs with, or will start with. */
+  get kafkaVersion(): KafkaRelease {
+    return this.#cluster?.options.release ?? this.#options.settings.read().kafkaVersion
   }
 
   /** True until the demo has written its history and produces at its normal rate. */
@@ -148,8 +150,9 @@ export class ClusterHost {
    * The endpoint of the schema registry, including the credentials of the `admin` user. Null while the registry is not
    * running.
    */
-  get registryEndpoint(): HttpEndpoint | null {
-    return this.#services?.schemaRegistry?.endpoint ?? null
+  get registryEndpoint(): RegistryEndpoint | null {
+    const endpoint = this.#services?.schemaRegistry?.endpoint
+    return endpoint === undefined ? null : { ...endpoint, isBuiltIn: true, dataId: this.#dataId }
   }
 
   /** The endpoint of Kafka Connect, with the same credentials. Null while the cluster is not running. */
@@ -192,7 +195,7 @@ export class ClusterHost {
     return { sasl: { mechanism: 'PLAIN', username, password }, tls: { trustedCertificates: authority } }
   }
 
-  status(): LocalClusterStatus {
+  status(): HostStatus {
     const demo = {
       isEnabled: this.#isDemoEnabled,
       isRunning: this.#demo !== null,
@@ -228,20 +231,51 @@ export class ClusterHost {
 
   /** Resolves when every node accepts requests. @throws AppError with code `cluster-error`. */
   start(brokerCount?: number): Promise<void> {
-    return this.#enqueue(async () => {
-      this.#error = null
-      const requestedCount = brokerCount ?? this.#options.brokerCount()
-      const existingCluster = this.#cluster
-      if (
-        existingCluster !== null &&
-        existingCluster.state === 'stopped' &&
-        (existingCluster.options.brokerCount !== requestedCount || this.#containerBindHost !== null)
-      )
+    return this.#enqueue(() => this.#start(brokerCount ?? this.#options.settings.read().brokerCount))
+  }
+
+  async #start(brokerCount: number): Promise<void> {
+    this.#error = null
+    const { port, kafkaVersion, containerBindHost } = this.#options.settings.read()
+    if (this.#cluster?.state === 'stopped') {
+      const { options } = this.#cluster
+      const isSame =
+        options.brokerCount === brokerCount && options.port === port && options.release === kafkaVersion
+      if (!isSame || containerBindHost !== null) await this.#closeCluster()
+    }
+    this.#cluster ??= await this.#openCluster(brokerCount)
+    await this.#startAll(this.#cluster)
+    this.#startDemo()
+  }
+
+  /**
+   * Runs `task` while no node runs and the data directory is locked. A cluster that ran starts again, also if the task
+   * fails. @throws the error of the task, or AppError with code `cluster-error`.
+   */
+  async whileStopped(
+    access: 'read' | 'replace',
+    task: (cluster: LocalCluster) => Promise<void>,
+  ): Promise<void> {
+    let result = Promise.resolve()
+    await this.#enqueue(async () => {
+      const { settings } = this.#options
+      const cluster = this.#cluster ?? (await this.#openCluster(settings.read().brokerCount))
+      this.#cluster = cluster
+      const wasRunning = cluster.state !== 'stopped'
+      this.#isDataInUse = true
+      result = this.#stopDemoAndServices()
+        .then(() => cluster.stop())
+        .then(() => task(cluster))
+      await result.catch(() => {}) // returned below, because it is no failure of the cluster
+      this.#isDataInUse = false
+      if (access === 'replace') {
+        this.#dataId = randomUUID()
         await this.#closeCluster()
-      this.#cluster ??= await this.#openCluster(requestedCount)
-      await this.#startAll(this.#cluster)
-      this.#startDemo()
+      }
+      if (wasRunning && !this.#isDisposed)
+        await this.#start(access === 'read' ? cluster.options.brokerCount : settings.read().brokerCount)
     })
+    return result
   }
 
   /** @throws AppError with code `cluster-error`. */
@@ -258,8 +292,7 @@ export class ClusterHost {
    */
   setSecured(isSecured: boolean): Promise<void> {
     return this.#enqueue(async () => {
-      this.#options.onSecurityChange?.(isSecured)
-      this.#isSecured = isSecured
+      this.#options.settings.update({ isSecured })
       await this.#reopen()
     })
   }
@@ -271,14 +304,13 @@ export class ClusterHost {
   async setContainerAccess(bindHost: string | null): Promise<void> {
     if (bindHost !== null) await this.#planContainers(bindHost, 1)
     await this.#enqueue(async () => {
-      this.#options.onContainerAccessChange?.(bindHost)
-      this.#containerBindHost = bindHost
+      this.#options.settings.update({ containerBindHost: bindHost })
       await this.#reopen()
     })
   }
 
   async #reopen(): Promise<void> {
-    const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
+    const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.settings.read().brokerCount
     this.#error = null
     await this.#closeCluster()
     this.#notify() // makes listeners close the clients that use the old credentials
@@ -289,7 +321,7 @@ export class ClusterHost {
 
   /** Selects free ports for containers. @throws AppError with code `invalid-input` if `bindHost` cannot be bound. */
   async #planContainers(bindHost: string, brokerCount: number): Promise<ContainerOptions> {
-    const firstPort = defaultContainerPort(this.#options.port)
+    const firstPort = defaultContainerPort(this.#options.settings.read().port)
     try {
       return { bindHost, port: await findPortRange(bindHost, { firstPort, count: brokerCount }) }
     } catch (error) {
@@ -305,10 +337,11 @@ export class ClusterHost {
   reset(): Promise<void> {
     return this.#enqueue(async () => {
       await this.#stopDemoAndServices()
-      const cluster = this.#cluster ?? (await this.#openCluster(this.#options.brokerCount()))
+      const cluster = this.#cluster ?? (await this.#openCluster(this.#options.settings.read().brokerCount))
       this.#cluster = cluster
       await cluster.stop()
       cluster.directory.clear()
+      this.#dataId = randomUUID()
       await this.#startAll(cluster)
       this.#startDemo()
     })
@@ -376,6 +409,11 @@ export class ClusterHost {
     const cluster = this.#cluster
     if (cluster === null || !cluster.hasNode(nodeId))
       throw new AppError('not-found', `Node ${nodeId} does not exist.`)
+    if (this.#isDataInUse)
+      throw new AppError(
+        'cluster-error',
+        'A snapshot is being saved or restored. Wait until that ends, or stop it.',
+      )
     return cluster
   }
 
@@ -387,29 +425,32 @@ export class ClusterHost {
   }
 
   async dispose(): Promise<void> {
-    this.#stopTimer()
+    this.#isDisposed = true
     await this.#lastOperation.catch(() => {}) // the caller of the earlier operation handles the error
     await this.#closeCluster()
+    this.#notify()
   }
 
   async #openCluster(brokerCount: number): Promise<LocalCluster> {
+    const { port, kafkaVersion, isSecured, containerBindHost } = this.#options.settings.read()
     this.#containerProblem = null
     // The address of a bridge is missing while Docker is not running. The cluster is still useful without it.
     const containers =
-      this.#containerBindHost !== null &&
-      (await this.#planContainers(this.#containerBindHost, brokerCount).catch((error: Error) => {
+      containerBindHost !== null &&
+      (await this.#planContainers(containerBindHost, brokerCount).catch((error: Error) => {
         this.#containerProblem = error.message
         return false
       }))
     const cluster = openLocalCluster({
       brokers: brokerCount,
-      port: this.#options.port,
-      isPortStrict: false,
+      port,
+      isPortStrict: this.#options.isPortStrict ?? false,
+      release: kafkaVersion,
       onPortsChanged: this.#options.onPortsChanged,
       dataDir: this.#options.dataDirectory,
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
-      security: this.#isSecured ? 'sasl_ssl' : undefined,
+      security: isSecured ? 'sasl_ssl' : undefined,
       containers,
       passwordStore: this.#options.passwordStore,
     })
@@ -419,17 +460,30 @@ export class ClusterHost {
 
   async #startAll(cluster: LocalCluster): Promise<void> {
     const isFullStart = cluster.state === 'stopped' || cluster.state === 'failed'
-    await cluster.start()
+    try {
+      await cluster.start()
+    } catch (error) {
+      // Nodes that stayed up would keep a new port from applying.
+      if (isFullStart && this.#options.isPortStrict === true) await this.#closeCluster()
+      throw error
+    }
     if (isFullStart) this.#startDurationMs = cluster.readyMs
     await this.#startServices(cluster)
   }
 
   /** Logs a failure instead of throwing, because the cluster is useful without its services. */
   async #startServices(cluster: LocalCluster): Promise<void> {
-    const { serviceNames: names = [], connect, ksql, logger } = this.#options
+    const { serviceNames: names = [], connect, ksql, logger, servicePortOffset: portOffset } = this.#options
     const onError = (error: string) => logger.error('a service of the local cluster failed', { error })
     try {
-      this.#services ??= await startServices(cluster, { names, connect, ksql, port: null, onError })
+      this.#services ??= await startServices(cluster, {
+        names,
+        connect,
+        ksql,
+        port: null,
+        portOffset,
+        onError,
+      })
     } catch (error) {
       onError(describeError(error))
     }
@@ -464,7 +518,10 @@ export class ClusterHost {
   #enqueue(task: () => Promise<void>): Promise<void> {
     const operation = this.#lastOperation
       .catch(() => {}) // the caller of the earlier operation handles the error
-      .then(() => withClusterErrors(task))
+      .then(() => {
+        if (this.#isDisposed) throw new AppError('cluster-error', 'The cluster is closing.')
+        return withClusterErrors(task)
+      })
       .catch((error: unknown) => {
         this.#error = describeError(error)
         throw error
@@ -475,12 +532,21 @@ export class ClusterHost {
     return operation
   }
 
-  #recordTraffic({ nodes }: LocalCluster): void {
-    for (const { nodeId, metrics } of nodes) this.traffic.addNodeReadings(nodeId, metrics?.recordCounts ?? [])
+  #recordTraffic(): void {
+    for (const { nodeId, metrics } of this.#cluster?.nodes ?? [])
+      this.traffic.addNodeReadings(nodeId, metrics?.recordCounts ?? [])
     if (this.#demo !== null) this.traffic.addDemoDelays(this.#options.clock.nowMs(), this.#demo.delays())
   }
 
   #notify(): void {
+    if (this.#cluster === null || this.#cluster.state === 'stopped') {
+      this.#stopTimer?.()
+      this.#stopTimer = null
+    } else
+      this.#stopTimer ??= this.#options.clock.every(SECOND_MS, () => {
+        this.#recordTraffic()
+        this.#notify()
+      })
     for (const listener of this.#listeners) listener()
   }
 }

@@ -2,6 +2,13 @@
 import path from 'node:path'
 import type { LocalCluster } from '#broker'
 import type { LocalClusterStatus, LocalNode } from '#contract/local-cluster'
+import type { ClusterSettingsStore } from './cluster-settings.ts'
+
+/** The part of a status that a `ClusterHost` knows. */
+export type HostStatus = Omit<
+  LocalClusterStatus,
+  'connectionId' | 'settings' | 'snapshotJobId' | 'rollingRestart'
+>
 
 const NO_DEMO = { isEnabled: false, isRunning: false, recordsPerSec: 0, error: null }
 
@@ -9,8 +16,8 @@ const NO_DEMO = { isEnabled: false, isRunning: false, recordsPerSec: 0, error: n
 export function createEmptyStatus(options: {
   readonly dataDirectory: string
   readonly isEphemeral: boolean
-  readonly brokerCount: () => number
-}): LocalClusterStatus {
+  readonly settings: ClusterSettingsStore
+}): HostStatus {
   return {
     state: 'stopped',
     clusterId: null,
@@ -22,7 +29,7 @@ export function createEmptyStatus(options: {
     containers: null,
     dataDirectory: options.dataDirectory,
     isEphemeral: options.isEphemeral,
-    brokerCount: options.brokerCount(),
+    brokerCount: options.settings.read().brokerCount,
     nodes: [],
     quorumLeaderId: null,
     readyMs: null,
@@ -30,13 +37,12 @@ export function createEmptyStatus(options: {
     diskFreeBytes: -1,
     error: null,
     demo: NO_DEMO,
-    rollingRestart: null,
     removal: null,
     isolatedNodeGroups: [],
   }
 }
 
-export function toClusterStatus(cluster: LocalCluster): LocalClusterStatus {
+export function toClusterStatus(cluster: LocalCluster): HostStatus {
   const { client } = cluster.options
   return {
     state: cluster.state,
@@ -57,7 +63,6 @@ export function toClusterStatus(cluster: LocalCluster): LocalClusterStatus {
     diskFreeBytes: cluster.directory.freeBytes(),
     error: null,
     demo: NO_DEMO,
-    rollingRestart: null,
     removal: cluster.removal,
     isolatedNodeGroups: cluster.faults.groups.map((group) => [...group]),
   }

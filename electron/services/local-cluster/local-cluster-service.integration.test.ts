@@ -4,9 +4,9 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
+import { createClusterSettings } from '../../testing/cluster-settings-fixture.ts'
 import { ClusterHost } from './cluster-host.ts'
-import { createLocalClusterService } from './local-cluster-service.ts'
-import { RollingRestartManager } from './rolling-restart.ts'
+import { readLogs } from './local-cluster-service.ts'
 
 let dataDirectory: string
 let host: ClusterHost
@@ -19,8 +19,7 @@ beforeEach(() => {
     logger: silentLogger,
     dataDirectory,
     isEphemeral: false,
-    port: 0,
-    brokerCount: () => 1,
+    settings: createClusterSettings(1),
     startDemo: () => ({
       recordsPerSec: () => 0,
       error: () => null,
@@ -37,15 +36,12 @@ afterEach(async () => {
 })
 
 it('ends the log stream when the cluster is replaced, but not when the same cluster restarts', async () => {
-  const rollingRestarts = new RollingRestartManager({ clock, host, outOfSyncCount: async () => 0 })
-  const service = createLocalClusterService(host, rollingRestarts)
   const abortController = new AbortController()
   const messages: string[] = []
   let hasStreamEnded = false
   await host.start()
   const whenStreamEnds = (async () => {
-    for await (const { message } of service.logs({}, { signal: abortController.signal }))
-      messages.push(message)
+    for await (const { message } of readLogs(host, undefined, abortController.signal)) messages.push(message)
     hasStreamEnded = true
   })()
   await host.stop()
@@ -57,7 +53,7 @@ it('ends the log stream when the cluster is replaced, but not when the same clus
   await host.stop()
   await host.start(2)
   await whenStreamEnds
-  const firstLine = await service.logs({}, { signal: abortController.signal })[Symbol.asyncIterator]().next()
+  const firstLine = await readLogs(host, undefined, abortController.signal)[Symbol.asyncIterator]().next()
   expect(firstLine.value).toMatchObject({ sequence: 1 })
   abortController.abort()
 })

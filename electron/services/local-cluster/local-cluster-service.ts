@@ -1,12 +1,14 @@
-/** The `localCluster` service: lets the UI control the built-in cluster. */
+/** The `localCluster` service: lets the UI control the built-in clusters. */
 
 import type { LocalCluster } from '#broker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/local-cluster'
+import type { ConnectionId } from '#contract/values'
 import { watchEvents, watchValue } from '../shared/runtime/watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
-import type { RollingRestartManager } from './rolling-restart.ts'
+import type { LocalClusters, ManagedCluster } from './local-clusters.ts'
+import { createSnapshotMethods, type SnapshotDependencies } from './snapshot-methods.ts'
 import { TRAFFIC_STEP_MS } from './traffic.ts'
 
 /** How many past log lines a new subscriber receives. */
@@ -15,114 +17,88 @@ const RECENT_LOG_LINES = 500
 type RecentLogLine = ReturnType<LocalCluster['recentLogs']>[number]
 
 export function createLocalClusterService(
-  host: ClusterHost,
-  rollingRestarts: RollingRestartManager,
+  clusters: LocalClusters,
+  dependencies: SnapshotDependencies,
 ): AppServices['localCluster'] {
-  const status = () => ({ ...host.status(), rollingRestart: rollingRestarts.latestRestart })
+  /** Creates a method that acts on the cluster of its input, and returns the status. */
+  const onCluster =
+    <Input extends { readonly connectionId?: ConnectionId | undefined }>(
+      act: (cluster: ManagedCluster, input: Input) => unknown,
+    ) =>
+    async (input: Input) => {
+      const cluster = clusters.get(input.connectionId)
+      await act(cluster, input)
+      return clusters.statusOf(cluster)
+    }
   return {
-    status: async () => status(),
+    ...createSnapshotMethods(clusters, dependencies),
+    status: onCluster(() => {}),
     watch: (_input, { signal }) =>
       watchValue(
-        () => status(),
-        (listener) => {
-          const unsubscribers = [host.onChange(listener), rollingRestarts.onChange(listener)]
-          return () => {
-            for (const unsubscribe of unsubscribers) unsubscribe()
-          }
-        },
+        () => clusters.list().map((cluster) => clusters.statusOf(cluster)),
+        (listener) => clusters.onChange(listener),
         signal,
       ),
-    start: async ({ brokerCount }) => {
-      await host.start(brokerCount)
-      return status()
+    create: async (input) => clusters.statusOf(await clusters.create(input)),
+    configure: onCluster((cluster, { connectionId: _id, ...change }) => clusters.configure(cluster, change)),
+    remove: async ({ connectionId, confirmation }) => {
+      const cluster = clusters.get(connectionId)
+      requireConfirmation(confirmation, cluster.settings.read().name, 'name of the cluster')
+      if (cluster.file !== null && cluster.snapshotJobId !== null)
+        dependencies.jobs.cancel(cluster.snapshotJobId)
+      await clusters.remove(cluster)
+      return {}
     },
-    stop: async () => {
-      await host.stop()
-      return status()
-    },
-    node: async ({ nodeId, action }) => {
-      await host.act(nodeId, action)
-      return status()
-    },
-    freeze: async ({ nodeId, seconds }) => {
-      host.freeze(nodeId, seconds)
-      return status()
-    },
-    rollingRestart: async () => {
-      rollingRestarts.start()
-      return status()
-    },
-    cancelRollingRestart: async () => {
-      rollingRestarts.cancel()
-      return status()
-    },
-    addBroker: async () => {
-      await host.addBroker()
-      return status()
-    },
-    removeBroker: async ({ nodeId }) => {
-      await host.removeBroker(nodeId)
-      return status()
-    },
-    cancelBrokerRemoval: async () => {
-      host.cluster?.cancelRemoval()
-      return status()
-    },
-    cutOff: async ({ groups: nodeGroups }) => {
-      await host.cutOff(nodeGroups)
-      return status()
-    },
-    slowDisk: async ({ nodeId, latencyMs }) => {
-      await host.slowDisk(nodeId, latencyMs)
-      return status()
-    },
-    reset: async ({ confirmation }) => {
-      const clusterId = host.cluster?.clusterId
-      if (clusterId === undefined || confirmation !== clusterId) {
-        throw new AppError(
-          'confirmation-required',
-          'This deletes all data. Type the cluster id to confirm.',
-          {
-            detail: { objectName: clusterId ?? '' },
-          },
-        )
-      }
-      await host.reset()
-      return status()
-    },
-    secure: async ({ isSecured }) => {
-      await host.setSecured(isSecured)
-      return status()
-    },
-    allowContainers: async ({ bindHost }) => {
-      await host.setContainerAccess(bindHost)
-      return status()
-    },
-    adminPassword: async () => {
-      const password = host.cluster?.options.client?.password
+    start: onCluster(({ host }, { brokerCount }) => host.start(brokerCount)),
+    stop: onCluster(async (cluster) => {
+      await cluster.host.stop()
+      clusters.setStartsWithApp(cluster, false)
+    }),
+    node: onCluster(({ host }, { nodeId, action }) => host.act(nodeId, action)),
+    freeze: onCluster(({ host }, { nodeId, seconds }) => host.freeze(nodeId, seconds)),
+    rollingRestart: onCluster(({ rollingRestarts }) => rollingRestarts.start()),
+    cancelRollingRestart: onCluster(({ rollingRestarts }) => rollingRestarts.cancel()),
+    addBroker: onCluster(({ host }) => host.addBroker()),
+    removeBroker: onCluster(({ host }, { nodeId }) => host.removeBroker(nodeId)),
+    cancelBrokerRemoval: onCluster(({ host }) => host.cluster?.cancelRemoval()),
+    cutOff: onCluster(({ host }, { groups }) => host.cutOff(groups)),
+    slowDisk: onCluster(({ host }, { nodeId, latencyMs }) => host.slowDisk(nodeId, latencyMs)),
+    reset: onCluster(({ host }, { confirmation }) => {
+      requireConfirmation(confirmation, host.cluster?.clusterId, 'cluster id')
+      return host.reset()
+    }),
+    secure: onCluster(({ host }, { isSecured }) => host.setSecured(isSecured)),
+    allowContainers: onCluster(({ host }, { bindHost }) => host.setContainerAccess(bindHost)),
+    adminPassword: async ({ connectionId }) => {
+      const password = clusters.get(connectionId).host.cluster?.options.client?.password
       if (password === undefined) throw new AppError('cluster-error', 'The local cluster is not secured.')
       return { password }
     },
-    demo: async ({ isEnabled }) => {
-      await host.setDemo(isEnabled)
-      return status()
-    },
-    traffic: async ({ fromMs, toMs }) => {
-      const { recordCounts, demo } = host.traffic.trafficBetween(
-        fromMs,
-        Math.min(toMs, fromMs + MAX_TRAFFIC_RANGE_MS),
-      )
+    demo: onCluster(({ host }, { isEnabled }) => host.setDemo(isEnabled)),
+    traffic: async ({ connectionId, fromMs, toMs }) => {
+      const { recordCounts, demo } = clusters
+        .get(connectionId)
+        .host.traffic.trafficBetween(fromMs, Math.min(toMs, fromMs + MAX_TRAFFIC_RANGE_MS))
       return { stepMs: TRAFFIC_STEP_MS, recordCounts: [...recordCounts], demo }
     },
-    logs: ({ nodeId }, { signal }) => readLogs(host, nodeId, signal),
+    logs: async function* ({ connectionId, nodeId }, { signal }) {
+      yield* readLogs(clusters.get(connectionId).host, nodeId, signal)
+    },
   }
+}
+
+function requireConfirmation(confirmation: string, expected: string | undefined, what: string): void {
+  if (confirmation !== expected)
+    throw new AppError('confirmation-required', `This deletes all data. Type the ${what} to confirm.`, {
+      detail: { objectName: expected ?? '' },
+    })
 }
 
 /**
  * Streams log lines. The stream ends when the host opens a new `LocalCluster` instance, because the new instance
  * numbers its log lines from the beginning again.
  */
-async function* readLogs(
+export async function* readLogs(
   host: ClusterHost,
   nodeId: number | undefined,
   signal: AbortSignal,

@@ -1,28 +1,35 @@
-/** Writes the actions on the local cluster to the activity log. */
+/** Writes the actions on local clusters to the activity log. */
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { RecordActivity } from '../shared/cluster/cluster-access.ts'
+import type { LocalClusters } from './local-clusters.ts'
 
 type Service = AppServices['localCluster']
-type Description = readonly [action: string, objectName: string, after?: string]
+type Description = readonly [action: string, objectName: string | typeof CLUSTER, after?: string]
 
-const CLUSTER = 'Local cluster'
+/** Stands for the name of the cluster. */
+const CLUSTER = null
 const NODE_ACTIONS = { start: 'Start', stop: 'Stop', kill: 'Kill', restart: 'Restart', unfreeze: 'Unfreeze' }
 
-export function logActions(service: Service, recordActivity: RecordActivity): Service {
+export function logActions(
+  service: Service,
+  clusters: LocalClusters,
+  recordActivity: RecordActivity,
+): Service {
   const logged =
-    <Input, Output>(
+    <Input extends { readonly connectionId?: ConnectionId | undefined }, Output>(
       run: (input: Input, context: CallContext) => Promise<Output>,
       describe: (input: Input) => Description,
     ) =>
     async (input: Input, context: CallContext) => {
       const [action, objectName, after = null] = describe(input)
+      const { connectionId = LOCAL_CONNECTION_ID } = input
       const entry = {
-        connectionId: LOCAL_CONNECTION_ID,
+        connectionId,
         action,
-        objectName,
+        objectName: objectName ?? clusters.get(connectionId).settings.read().name,
         before: null,
         after,
         command: null,
@@ -38,6 +45,23 @@ export function logActions(service: Service, recordActivity: RecordActivity): Se
     }
   return {
     ...service,
+    create: async (input, context) => {
+      const status = await service.create(input, context)
+      const { connectionId, settings } = status
+      const details = { before: null, after: null, command: null, error: null }
+      recordActivity({
+        connectionId: ConnectionId.parse(connectionId),
+        action: 'Create cluster',
+        objectName: settings.name,
+        ...details,
+      })
+      return status
+    },
+    remove: logged(service.remove, () => ['Delete cluster', CLUSTER]),
+    removeSnapshot: logged(service.removeSnapshot, ({ connectionId, snapshotId }) => [
+      'Delete snapshot',
+      clusters.get(connectionId).snapshots.get(snapshotId).name,
+    ]),
     start: logged(service.start, () => ['Start cluster', CLUSTER]),
     stop: logged(service.stop, () => ['Stop cluster', CLUSTER]),
     node: logged(service.node, ({ action, nodeId }) => [`${NODE_ACTIONS[action]} node`, `node ${nodeId}`]),

@@ -4,7 +4,7 @@ import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { METRICS_INTERVAL_MS } from '#contract/metrics'
-import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { type ConnectionId, isLocalId } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
 import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
 import { AlertManager } from './alert-manager.ts'
@@ -37,7 +37,7 @@ export interface CollectorOptions {
     address(id: ConnectionId): Pick<ClusterAddress, 'access'>
     profileOf(id: ConnectionId): { readonly name: string }
   }
-  readonly localNodes: () => readonly {
+  readonly localNodes: (id: ConnectionId) => readonly {
     readonly nodeId: number
     readonly isBroker: boolean
     readonly metricsUrl: string
@@ -102,8 +102,8 @@ export class Collector {
 
   async endpointsOf(id: ConnectionId): Promise<Endpoint[]> {
     const { localNodes, platform } = this.options
-    if (id === LOCAL_CONNECTION_ID) {
-      return localNodes()
+    if (isLocalId(id)) {
+      return localNodes(id)
         .toSorted((a, b) => a.nodeId - b.nodeId)
         .map(({ nodeId, isBroker, metricsUrl, authorization = null }) => ({
           node: isBroker ? String(nodeId) : `controller ${nodeId}`,

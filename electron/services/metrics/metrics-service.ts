@@ -4,7 +4,7 @@ import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
 import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/metrics'
-import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { type ConnectionId, isLocalId } from '#contract/values'
 import { activityToMetricEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
 import { createTimeGrid, MAX_EVENTS } from './metric-store.ts'
@@ -97,15 +97,14 @@ async function getMetricsStatus(collector: Collector, id: ConnectionId) {
     sampledAtMs: collector.lastFinishedSampleMs.get(id) ?? null,
     clusterProblem: clusterProblem ?? (currentSamples.length === 0 ? 'The cluster is not connected.' : null),
     storageProblem: collector.storageProblem,
-    endpoints: (id === LOCAL_CONNECTION_ID
-      ? await collector.endpointsOf(id)
-      : collector.settings.get(id).endpoints
-    ).map(({ node, kind, url }) => ({
-      node,
-      kind,
-      url,
-      problem: endpointProblems.get(node) ?? null,
-    })),
+    endpoints: (isLocalId(id) ? await collector.endpointsOf(id) : collector.settings.get(id).endpoints).map(
+      ({ node, kind, url }) => ({
+        node,
+        kind,
+        url,
+        problem: endpointProblems.get(node) ?? null,
+      }),
+    ),
     pins: collector.settings.get(id).pins,
   }
 }
@@ -141,7 +140,7 @@ function endpointMethods(
       })
     },
     addEndpoint: async ({ connectionId, endpoint, login }, { signal }) => {
-      if (connectionId === LOCAL_CONNECTION_ID)
+      if (isLocalId(connectionId))
         throw new AppError('invalid-input', 'The local cluster has its own metrics endpoints.')
       const authorization = login && basicAuthorization(login.user, login.password)
       const samples = await createEndpointReader(

@@ -5,7 +5,7 @@ import type { Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { MetricId } from '#contract/metric-catalog'
 import { Alert, AlertRule, MetricsEndpoint, PinnedChart } from '#contract/metrics'
-import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { type ConnectionId, isLocalId } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 
 const ClusterSettings = z.object({
@@ -65,7 +65,7 @@ export function defaultRules(id: ConnectionId): AlertRule[] {
     createRule('disk_used', 'Disk almost full', {
       threshold: 85,
       forMs: 300_000,
-      isEnabled: id !== LOCAL_CONNECTION_ID,
+      isEnabled: !isLocalId(id),
     }),
   ]
 }

@@ -9,7 +9,7 @@ const LocalClusterContext = createContext<LocalClusterStatus | undefined>(undefi
 export function LocalClusterProvider({ children }: { readonly children: ReactNode }) {
   const openStream = useContractStream('localCluster.watch', {})
   const { latest } = useLatest(openStream)
-  return <LocalClusterContext value={latest}>{children}</LocalClusterContext>
+  return <LocalClusterContext value={latest?.[0]}>{children}</LocalClusterContext>
 }
 
 /** Returns the status of the local cluster; undefined while it loads. */

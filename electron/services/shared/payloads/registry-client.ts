@@ -66,6 +66,8 @@ export interface RegistryRequest {
 export interface RegistryEndpoint extends HttpEndpoint {
   /** True for the registry of the local cluster, which has no rate limit. */
   readonly isBuiltIn?: boolean
+  /** Changes when schema ids can get another meaning. Caches use the whole endpoint as their key. */
+  readonly dataId?: string
 }
 
 export class RegistryClient {

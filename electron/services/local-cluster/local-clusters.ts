@@ -1,0 +1,273 @@
+/**
+ * The local clusters of the app: `local`, which always exists, and those that the user adds. The id of a cluster is also
+ * the id of its connection.
+ */
+import { randomBytes } from 'node:crypto'
+import { findPortRange, type KafkaClient } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import { describeError, type Logger } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import {
+  type LocalClusterSettings,
+  type LocalClusterStatus,
+  MAX_LOCAL_CLUSTERS,
+  type NewLocalCluster,
+} from '#contract/local-cluster'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { JsonStore } from '../../store/json-store.ts'
+import type { LocalClusterStore, StoredCluster } from '../../store/local-cluster-store.ts'
+import type { LocalConnection } from '../shared/cluster/local-connection.ts'
+import type { ClusterHost, ClusterHostOptions } from './cluster-host.ts'
+import { type ClusterSettingsStore, checkSettings, sharePorts } from './cluster-settings.ts'
+import { countOutOfSync, RollingRestartManager } from './rolling-restart.ts'
+import { SnapshotFolder } from './snapshot-folder.ts'
+
+/** The default ports of an added cluster and of its services are this far above those of the previous one. */
+const PORTS_PER_SLOT = 100
+
+export interface ManagedCluster {
+  readonly id: ConnectionId
+  readonly slot: number
+  readonly settings: ClusterSettingsStore
+  readonly host: ClusterHost
+  readonly rollingRestarts: RollingRestartManager
+  readonly snapshots: SnapshotFolder
+  /** Null for the cluster `local`. */
+  readonly file: JsonStore<StoredCluster> | null
+  snapshotJobId: string | null
+}
+
+/** The options of a host that differ between clusters. */
+export type HostPlace = Pick<
+  ClusterHostOptions,
+  'settings' | 'dataDirectory' | 'isPortStrict' | 'servicePortOffset'
+>
+
+export interface LocalClustersOptions {
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly store: LocalClusterStore
+  readonly defaultCluster: Pick<HostPlace, 'settings' | 'dataDirectory'>
+  readonly createHost: (id: ConnectionId, place: HostPlace) => ClusterHost
+  readonly connections: () => {
+    client(id: ConnectionId): KafkaClient
+    profiles(): readonly { readonly id: ConnectionId; readonly name: string }[]
+  }
+}
+
+export class LocalClusters {
+  readonly #options: LocalClustersOptions
+  readonly #clusters = new Map<ConnectionId, ManagedCluster>()
+  readonly #listeners = new Set<(id: ConnectionId) => void>()
+  #isDisposed = false
+
+  /** Starts nothing. */
+  constructor(options: LocalClustersOptions) {
+    this.#options = options
+    this.#add(LOCAL_CONNECTION_ID, null)
+    for (const id of options.store.listIds()) this.#add(id, options.store.open(id))
+  }
+
+  /** `local` comes first. */
+  list(): ManagedCluster[] {
+    return [...this.#clusters.values()].sort((a, b) => a.slot - b.slot)
+  }
+
+  find(id: ConnectionId): ManagedCluster | undefined {
+    return this.#clusters.get(id)
+  }
+
+  /** @throws AppError with code `not-found`. */
+  get(id: ConnectionId = LOCAL_CONNECTION_ID): ManagedCluster {
+    const cluster = this.#clusters.get(id)
+    if (cluster === undefined)
+      throw new AppError('not-found', `${id} is not a local cluster. It may have been deleted.`)
+    return cluster
+  }
+
+  listConnections(): LocalConnection[] {
+    return this.list().map(({ id, slot, settings, host }) => ({ id, slot, name: settings.read().name, host }))
+  }
+
+  statusOf({ id, settings, host, rollingRestarts, snapshotJobId }: ManagedCluster): LocalClusterStatus {
+    const rollingRestart = rollingRestarts.latestRestart
+    return { ...host.status(), connectionId: id, settings: settings.read(), rollingRestart, snapshotJobId }
+  }
+
+  /** Calls the listener when a cluster is added or removed, and when its status changes. */
+  onChange(listener: (id: ConnectionId) => void): () => void {
+    this.#listeners.add(listener)
+    return () => void this.#listeners.delete(listener)
+  }
+
+  notify(id: ConnectionId): void {
+    for (const listener of this.#listeners) listener(id)
+  }
+
+  /** Adds a stopped cluster. @throws AppError with code `invalid-input`. */
+  async create({ port, ...input }: NewLocalCluster): Promise<ManagedCluster> {
+    const settings = {
+      ...input,
+      port: port ?? (await this.#findPort(input.brokerCount)),
+      containerBindHost: null,
+    }
+    const slot = this.#findSlot()
+    this.#check(settings, null)
+    const id = ConnectionId.parse(`${LOCAL_CONNECTION_ID}-${randomBytes(4).toString('hex')}`)
+    const file = this.#options.store.open(id)
+    file.save({ settings, slot, startsWithApp: false })
+    const cluster = this.#add(id, file)
+    this.notify(id)
+    return cluster
+  }
+
+  /** All but the name apply at the next start. @throws AppError with code `invalid-input`. */
+  configure(cluster: ManagedCluster, change: Partial<LocalClusterSettings>): void {
+    this.#check({ ...cluster.settings.read(), ...change }, cluster)
+    cluster.settings.update(change)
+    this.notify(cluster.id)
+  }
+
+  /** Stops a cluster, and deletes its data and snapshots. @throws AppError with code `invalid-input` for `local`. */
+  async remove({ id, file, host, rollingRestarts }: ManagedCluster): Promise<void> {
+    if (file === null) throw new AppError('invalid-input', 'This cluster cannot be deleted, only its data.')
+    const { store } = this.#options
+    rollingRestarts.dispose()
+    await host.dispose()
+    try {
+      store.remove(id)
+      this.#clusters.delete(id)
+    } catch (cause) {
+      this.#add(id, file) // the disposed host cannot start again
+      throw new AppError('cluster-error', `The cluster was not deleted: ${describeError(cause)}`, { cause })
+    } finally {
+      this.notify(id)
+    }
+    await store.deleteRemoved()
+  }
+
+  setStartsWithApp({ file }: ManagedCluster, startsWithApp: boolean): void {
+    try {
+      if (file !== null && file.value.startsWithApp !== startsWithApp)
+        file.save({ ...file.value, startsWithApp })
+    } catch (error) {
+      // A full disk must not keep the user from stopping a cluster.
+      this.#options.logger.warn('could not store the state of a local cluster', {
+        error: describeError(error),
+      })
+    }
+  }
+
+  setSnapshotJob(cluster: ManagedCluster, jobId: string): void {
+    cluster.snapshotJobId = jobId
+    this.notify(cluster.id)
+  }
+
+  /** Starts `local`, and the clusters that ran when the app closed. The status of a cluster shows why it did not start. */
+  async startWithApp(): Promise<void> {
+    for (const { id, file, host } of this.list())
+      if (!this.#isDisposed && (file?.value.startsWithApp ?? true))
+        await host.start().catch((error: unknown) =>
+          this.#options.logger.error('the local cluster did not start', {
+            id,
+            error: describeError(error),
+          }),
+        )
+  }
+
+  /** Deletes the files of operations that a crash has interrupted. Call it before any snapshot is saved. */
+  async deleteLeftovers(): Promise<void> {
+    const { store, logger } = this.#options
+    await Promise.all([
+      store.deleteRemoved(),
+      ...this.list().map(({ snapshots }) => snapshots.deleteIncomplete()),
+    ]).catch((error: unknown) =>
+      logger.warn('could not delete unused files', { error: describeError(error) }),
+    )
+  }
+
+  async dispose(): Promise<void> {
+    this.#isDisposed = true
+    for (const { rollingRestarts } of this.list()) rollingRestarts.dispose()
+    await Promise.all(this.list().map(({ host }) => host.dispose())) // at most `MAX_LOCAL_CLUSTERS`
+  }
+
+  #add(id: ConnectionId, file: ManagedCluster['file']): ManagedCluster {
+    const { clock, store, defaultCluster, createHost, connections } = this.#options
+    const slot = file?.value.slot ?? 0
+    const place: HostPlace =
+      file === null
+        ? defaultCluster
+        : {
+            settings: {
+              read: () => file.value.settings,
+              update: (change) =>
+                file.save({ ...file.value, settings: { ...file.value.settings, ...change } }),
+            },
+            dataDirectory: store.folderOf(id, 'data'),
+            isPortStrict: true,
+            servicePortOffset: slot * PORTS_PER_SLOT,
+          }
+    const host = createHost(id, place)
+    const rollingRestarts = new RollingRestartManager({
+      clock,
+      host,
+      outOfSyncCount: (signal) => countOutOfSync(connections().client(id), signal),
+    })
+    for (const source of [host, rollingRestarts]) source.onChange(() => this.notify(id))
+    let hadAddress = false
+    host.onChange(() => {
+      if (host.bootstrapServers !== '' && !hadAddress) this.setStartsWithApp(cluster, true)
+      hadAddress = host.bootstrapServers !== ''
+    })
+    const snapshots = new SnapshotFolder(store.folderOf(id, 'snapshots'))
+    const cluster = {
+      id,
+      slot,
+      settings: place.settings,
+      host,
+      rollingRestarts,
+      snapshots,
+      file,
+      snapshotJobId: null,
+    }
+    this.#clusters.set(id, cluster)
+    return cluster
+  }
+
+  #check(settings: LocalClusterSettings, cluster: ManagedCluster | null): void {
+    const isOther = ({ id }: { readonly id: ConnectionId }) => id !== cluster?.id
+    checkSettings(settings, {
+      previous: cluster?.settings.read() ?? null,
+      otherNames: this.#options
+        .connections()
+        .profiles()
+        .filter(isOther)
+        .map(({ name }) => name),
+      otherClusters: this.list()
+        .filter(isOther)
+        .map((other) => other.settings.read()),
+    })
+  }
+
+  #findSlot(): number {
+    const slot = Array.from({ length: MAX_LOCAL_CLUSTERS }, (_, index) => index).find((each) =>
+      this.list().every((cluster) => cluster.slot !== each),
+    )
+    if (slot === undefined || this.#clusters.size >= MAX_LOCAL_CLUSTERS)
+      throw new AppError(
+        'invalid-input',
+        `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters. Delete one first.`,
+      )
+    return slot
+  }
+
+  /** Returns 0, which selects any free ports at each start, if `local` does so or if no range is free. */
+  async #findPort(brokerCount: number): Promise<number> {
+    const { port: defaultPort } = this.get().settings.read()
+    if (defaultPort === 0) return 0
+    const firstPort = defaultPort + this.#findSlot() * PORTS_PER_SLOT
+    const port = await findPortRange('127.0.0.1', { firstPort, count: brokerCount })
+    return this.list().some(({ settings }) => sharePorts({ port, brokerCount }, settings.read())) ? 0 : port
+  }
+}

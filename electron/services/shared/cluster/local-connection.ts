@@ -1,0 +1,23 @@
+/** What the connection to a local cluster needs to know about it. */
+import type { ClientAccess, KafkaRelease } from '#broker'
+import type { HttpEndpoint } from '#broker/http/http-client'
+import type { ConnectionId } from '#contract/values'
+
+export interface LocalConnection {
+  readonly id: ConnectionId
+  readonly name: string
+  /** 0 for `local`. No two clusters have the same. */
+  readonly slot: number
+  readonly host: {
+    /** Empty while the cluster is stopped. The endpoints are then null. */
+    readonly bootstrapServers: string
+    readonly kafkaVersion: KafkaRelease
+    readonly registryEndpoint: HttpEndpoint | null
+    readonly connectEndpoint: HttpEndpoint | null
+    readonly ksqlEndpoint: HttpEndpoint | null
+    /** The folder with the client config files; undefined if the cluster is not secured. */
+    readonly securityFolder: string | undefined
+    /** Null if the cluster is not secured. */
+    readonly adminAccess: ClientAccess | null
+  }
+}

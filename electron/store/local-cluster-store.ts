@@ -1,0 +1,77 @@
+/**
+ * The folder `clusters` of the data directory. Each added local cluster has a subfolder, named by its id, with its
+ * settings, data and snapshots. The cluster `local` has only its snapshots here.
+ */
+import fs from 'node:fs'
+import path from 'node:path'
+import { z } from 'zod'
+import { NEWEST_RELEASE } from '#broker'
+import type { Logger } from '#broker/base/logger'
+import { LocalClusterSettings, MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
+import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { JsonStore } from './json-store.ts'
+
+const DELETED_SUFFIX = '.deleted'
+
+const StoredCluster = z.object({
+  settings: LocalClusterSettings,
+  /** Selects the colour and the default ports. The cluster `local` has the slot 0. */
+  slot: z.int().min(1).max(MAX_LOCAL_CLUSTERS),
+  /** True from a start until the user stops the cluster. */
+  startsWithApp: z.boolean(),
+})
+export type StoredCluster = z.infer<typeof StoredCluster>
+
+export class LocalClusterStore {
+  readonly #root: string
+  readonly #logger: Logger
+
+  constructor(dataDirectory: string, logger: Logger) {
+    this.#root = path.join(dataDirectory, 'clusters')
+    this.#logger = logger
+  }
+
+  /** The ids of the added clusters. */
+  listIds(): ConnectionId[] {
+    return this.#listNames()
+      .filter((name) => isLocalId(name) && name !== LOCAL_CONNECTION_ID)
+      .map((name) => ConnectionId.parse(name))
+  }
+
+  folderOf(id: ConnectionId, part: 'data' | 'snapshots'): string {
+    return path.join(this.#root, id, part)
+  }
+
+  /** A cluster whose file cannot be read gets default settings, so that its data stays within reach. */
+  open(id: ConnectionId): JsonStore<StoredCluster> {
+    const settings = { name: id, brokerCount: 3, kafkaVersion: NEWEST_RELEASE, port: 0 }
+    return new JsonStore<StoredCluster>({
+      file: path.join(this.#root, id, 'settings.json'),
+      schema: StoredCluster,
+      initialValue: {
+        settings: { ...settings, isSecured: false, containerBindHost: null },
+        slot: MAX_LOCAL_CLUSTERS,
+        startsWithApp: false,
+      },
+      migrations: [],
+      logger: this.#logger,
+    })
+  }
+
+  /** Removes a cluster in one step. `deleteRemoved` frees its space. */
+  remove(id: ConnectionId): void {
+    const folder = path.join(this.#root, id)
+    if (fs.existsSync(folder)) fs.renameSync(folder, folder + DELETED_SUFFIX)
+  }
+
+  async deleteRemoved(): Promise<void> {
+    for (const name of this.#listNames())
+      if (name.endsWith(DELETED_SUFFIX) && isLocalId(name.slice(0, -DELETED_SUFFIX.length)))
+        await fs.promises.rm(path.join(this.#root, name), { recursive: true, force: true })
+  }
+
+  #listNames(): string[] {
+    const isFolder = fs.statSync(this.#root, { throwIfNoEntry: false })?.isDirectory() === true
+    return isFolder ? fs.readdirSync(this.#root) : []
+  }
+}

@@ -1,0 +1,20 @@
+/** The settings of a local cluster on free ports, kept in memory. */
+import { NEWEST_RELEASE } from '#broker'
+import type { LocalClusterSettings } from '#contract/local-cluster'
+
+export function createClusterSettings(brokerCount: number) {
+  let settings: LocalClusterSettings = {
+    name: 'test',
+    brokerCount,
+    kafkaVersion: NEWEST_RELEASE,
+    port: 0,
+    isSecured: false,
+    containerBindHost: null,
+  }
+  return {
+    read: () => settings,
+    update: (change: Partial<LocalClusterSettings>) => {
+      settings = { ...settings, ...change }
+    },
+  }
+}
