@@ -95,10 +95,8 @@ export function* explainDrop(server: KsqlServer, query: PersistentQuery, dropId:
   let isComplete = other.window === null
   const exactId = toId(parts[0].store.spec.key, event.key) ?? ''
   for (const { store, partition } of parts) {
-    const ids = new Set([
-      exactId,
-      ...Iterator.from(store.index.ids()).take(MAX_SCANNED_ENTRIES / parts.length),
-    ])
+    const ids = new Set([exactId])
+    for (const id of store.index.ids()) if (ids.add(id).size >= MAX_SCANNED_ENTRIES / parts.length) break
     isComplete &&= ids.size < MAX_SCANNED_ENTRIES / parts.length
     for (const id of ids) {
       const otherKey = viewer.key(fromLatin1(store.spec.key, id))

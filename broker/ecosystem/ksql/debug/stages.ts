@@ -32,9 +32,11 @@ const KINDS: Readonly<Record<string, readonly [Stage['kind'], title: string]>> =
 
 /** Returns the stages. Each comes after its inputs. */
 export function findStages({ layout: { nodes } }: Topology, outline: Outline, sinkName: string): Stage[] {
-  const clauses = Map.groupBy(nodes, ({ name, span }) =>
-    SINK_STEPS.includes(name) ? '' : `${span?.start} ${span?.end}`,
-  )
+  const clauses = new Map<string, StepNode[]>()
+  for (const node of nodes) {
+    const key = SINK_STEPS.includes(node.name) ? '' : `${node.span?.start} ${node.span?.end}`
+    clauses.set(key, [...(clauses.get(key) ?? []), node])
+  }
   const groups = [...clauses.values()].flatMap(splitAtRepartitions)
   const idOf = (node: StepNode) => groups.find((steps) => steps.includes(node))?.[0]?.name ?? ''
   return groups.map((steps) => {
