@@ -34,7 +34,11 @@ export async function openSelect(server: KsqlServer, selection: Selection): Prom
   const maxWaitMs = readNumber(properties, 'loupe.pull.catch.up.ms')
   const upstreamIds =
     plan.kind !== 'push' && maxWaitMs > 0 ? findUpstreamQueries(server.engine.catalog, plan.sourceNames) : []
-  const laggingQueryId = await server.queries.catchUp(upstreamIds, { maxWaitMs, signal })
+  const laggingQueryId = await server.queries.catchUp(upstreamIds, {
+    maxWaitMs,
+    readsTopic: plan.kind === 'pull-stream',
+    signal,
+  })
   const number = `${server.parts.runtime.clock.nowMs()}${server.parts.runtime.random.below(1_000_000)}`
   if (plan.kind === 'pull-table')
     return { ...(await pullTable(server, plan, { id: `query_${number}`, signal })), laggingQueryId }

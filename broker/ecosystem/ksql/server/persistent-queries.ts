@@ -38,6 +38,13 @@ interface Run {
   rate: { readonly atMs: number; readonly count: number; readonly perSec: number | null }
 }
 
+interface CatchUpOptions {
+  readonly maxWaitMs: number
+  /** True if the caller reads the topic of the last query, and not its store. */
+  readonly readsTopic: boolean
+  readonly signal: AbortSignal
+}
+
 const STATES = {
   created: 'starting',
   rebalancing: 'starting',
@@ -182,7 +189,7 @@ export class PersistentQueries {
    */
   async catchUp(
     ids: readonly string[],
-    { maxWaitMs, signal }: { readonly maxWaitMs: number; readonly signal: AbortSignal },
+    { maxWaitMs, readsTopic, signal }: CatchUpOptions,
   ): Promise<string | null> {
     const deadlineMs = this.#deadline(maxWaitMs)
     let laggingId: string | null = null
@@ -214,8 +221,30 @@ export class PersistentQueries {
         await this.#waitFor(() => runner.state !== 'running' || isAtEnd(), deadlineMs, signal)
         if (!isAtEnd()) laggingId ??= query.id
       }
+      if (readsTopic && query.id === ids.at(-1) && !(await this.#waitForOutput(query, deadlineMs, signal)))
+        laggingId ??= query.id
     }
     return laggingId
+  }
+
+  /** A commit returns before its markers are written. Returns false if the records stay unreadable until the deadline. */
+  async #waitForOutput(query: PersistentQuery, deadlineMs: number, signal: AbortSignal): Promise<boolean> {
+    const { client, runtime } = this.#parts
+    const names = query.plan?.topology.describe().sinkTopics ?? []
+    const { topics } = await client.metadata({ topics: names })
+    const partitions = names.flatMap(
+      (topic) =>
+        topics
+          .get(topic)
+          ?.partitions.map((_, partition) => ({ topic, partition, timestampMs: LATEST_TIMESTAMP })) ?? [],
+    )
+    const ends = await client.admin.listOffsets(partitions, { isolation: 'readUncommitted', signal })
+    for (;;) {
+      const stableEnds = await client.admin.listOffsets(partitions, { isolation: 'readCommitted', signal })
+      if (stableEnds.every(({ offset }, index) => offset >= (ends[index]?.offset ?? 0))) return true
+      if (runtime.clock.monotonicMs() >= deadlineMs) return false
+      await delay(runtime.clock, POLL_INTERVAL_MS, signal)
+    }
   }
 
   #deadline(afterMs: number): number {

@@ -191,3 +191,20 @@ it('tells the editor if a pull query reads a table that is behind', async () => 
   expect(await pull()).toContain(`incomplete, because ${id}`)
   await ksql('DROP TABLE tap_counts; DROP STREAM taps;')
 })
+
+it('waits for the markers in the topic of a stream before a pull query reads it', async () => {
+  await ksql(`${declare('knocks', 'n INT')} CREATE STREAM echoes AS SELECT n FROM knocks;`)
+  // An open transaction holds readers back in the same way as a marker that is not written yet.
+  const transaction = client.transactionalProducer({ transactionalId: 'slow' })
+  await transaction.init()
+  await transaction.begin()
+  await transaction.sendBatch('ECHOES', [{ key: null, value: Buffer.from('{"n":1}') }])
+  const text = "SET 'loupe.pull.catch.up.ms' = '1000'; SELECT * FROM echoes;"
+  const range = { start: text.indexOf('SELECT'), end: text.length }
+  expect(await (await post('/loupe/run', { text, ...range, startAt: 'earliest' })).text()).toContain(
+    'incomplete',
+  )
+  const rows = select('SELECT * FROM echoes;')
+  await transaction.commit()
+  expect(await rows).toEqual(['[1]'])
+})
