@@ -2,7 +2,7 @@
 import type { Finding } from '../../plugin.ts'
 import { readIntervalMs } from './mirror-settings.ts'
 import { type Mirror, readBothSides } from './mirror-sides.ts'
-import { readConfigs, SIZE_LIMIT, selectTopics } from './remote-topics.ts'
+import { readConfigs, readSizeLimit, SIZE_LIMIT, selectTopics } from './remote-topics.ts'
 
 const MAX_FINDINGS = 20
 
@@ -27,8 +27,6 @@ export async function inspectMirror(mirror: Mirror): Promise<Finding[]> {
       pairs.map(({ remote }) => remote.name),
     ),
   ])
-  const limitOf = (configs: typeof sourceConfigs, topic: string) =>
-    Number(configs.get(topic)?.find(({ name }) => name === SIZE_LIMIT)?.value)
   const problems = pairs.flatMap(({ topic, remote }) => {
     const findings: Finding[] = []
     const [count, remoteCount] = [topic.partitions.length, remote.partitions.length]
@@ -37,7 +35,10 @@ export async function inspectMirror(mirror: Mirror): Promise<Finding[]> {
         level: 'warning',
         text: `${remote.name} has ${remoteCount} of the ${count} partitions of ${topic.name}. The mirror adds the others, so keys that were written there move to other partitions.`,
       })
-    const [limit, remoteLimit] = [limitOf(sourceConfigs, topic.name), limitOf(targetConfigs, remote.name)]
+    const [limit, remoteLimit] = [
+      readSizeLimit(sourceConfigs.get(topic.name)),
+      readSizeLimit(targetConfigs.get(remote.name)),
+    ]
     if (remoteLimit < limit && readIntervalMs(settings, 'sync.topic.configs') === null)
       findings.push({
         level: 'warning',

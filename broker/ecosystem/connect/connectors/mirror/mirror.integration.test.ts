@@ -138,6 +138,29 @@ describe('mirroring', () => {
     await stop()
   })
 
+  it('sends a group that is before all offset syncs to the start of the copy', async () => {
+    await createTopic(east.client, 'early')
+    await send('early', 0, 10)
+    const { source, checkpoint } = configsOf('early', { syncsGroupOffsets: true })
+    const stopSource = await start(west, source)
+    await expectCopy('early')
+    await stopSource()
+    await east.client.admin.deleteTopics(['mm2-offset-syncs.west.internal'])
+    await west.client.admin.deleteRecords('east.early', [{ partition: 0, offset: 2 }])
+    await send('early', 10, 10)
+    const stop = await start(west, source, checkpoint)
+    for (const [offset, expected] of [
+      [15, 15],
+      [5, 2],
+    ] as const) {
+      await east.client.admin.alterGroupOffsets('early', [{ topic: 'early', partition: 0, offset }])
+      await expect
+        .poll(() => readGroupOffset(west.client, 'early', { topic: 'east.early', partition: 0 }), SOON)
+        .toBe(expected)
+    }
+    await stop()
+  })
+
   it('runs in both directions without a loop, also on a worker of the source', async () => {
     await Promise.all([createTopic(east.client, 'both'), createTopic(west.client, 'both')])
     await send('both', 0, 2)
@@ -213,8 +236,14 @@ describe('mirroring', () => {
     await expect
       .poll(async () => (await west.task('small-source'))?.trace, SOON)
       .toContain('Offset 1 of small-1 has a value of 2000 bytes, and is too large for east.small')
-    await start(west, configsOf('small', { isExactlyOnce: true }).source)
+    const settings = { 'sync.topic.configs.interval.seconds': '3600' }
+    await start(west, configsOf('small', { isExactlyOnce: true, settings }).source)
     await expectCopy('small')
+    await east.client.admin.alterConfigs({ type: 'topic', name: 'small' }, [
+      { name: 'max.message.bytes', operation: 'set', value: '3000000' },
+    ])
+    await east.client.producer().sendBatch('small', [{ ...large, value: Buffer.alloc(1_100_000, 'x') }])
+    await expect.poll(async () => (await readRecords(west.client, 'east.small')).length, SOON).toBe(4)
     await stop()
   })
 

@@ -6,7 +6,7 @@
 import { deferred } from '../../../../base/deferred.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { HOUR_MS, MIB } from '../../../../base/units.ts'
-import type { Producer, TopicPartition } from '../../../../client/index.ts'
+import { type Producer, partitionKey, type TopicPartition } from '../../../../client/index.ts'
 import { encodeOffsetSync, type OffsetRun, type OffsetSync } from './mirror-records.ts'
 import type { Mirror } from './mirror-sides.ts'
 import { appendRun, toRuns } from './offset-translator.ts'
@@ -93,7 +93,7 @@ export class OffsetSyncWriter {
   }
 
   #collect({ topic, partition, fromOffset, endOffset, result }: PendingRange): PartitionRuns {
-    const key = `${partition}:${topic}`
+    const key = partitionKey({ topic, partition })
     const state = this.#partitions.get(key) ?? { topic, partition, runs: [], lastCopy: null, hasSync: false }
     this.#partitions.set(key, state)
     const { runs = [], nextFromOffset = fromOffset } = result ?? {}

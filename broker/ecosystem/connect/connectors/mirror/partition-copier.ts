@@ -6,6 +6,7 @@ import { MIB } from '../../../../base/units.ts'
 import {
   type BatchRecord,
   type PartitionReader,
+  partitionKey,
   type ReadFailure,
   RecordReader,
   type TopicPartition,
@@ -39,11 +40,18 @@ interface Copy extends CopiedPartition {
   hasRecords: boolean
 }
 
+interface CopierParts {
+  readonly syncs: OffsetSyncWriter | null
+  /** Receives the size of the largest record of each batch. The batch waits for the result. */
+  readonly makeRoom: (topic: string, sizeBytes: number) => Promise<void> | null
+}
+
 /** The reading half of a task of MirrorSourceConnector. */
 export class PartitionCopier {
   readonly #mirror: Mirror
   readonly #context: SourceContext
   readonly #syncs: OffsetSyncWriter | null
+  readonly #makeRoom: CopierParts['makeRoom']
   readonly #schemaIds: SchemaIdCheck
   readonly #reader: RecordReader
   readonly #changes = new ChangeNotifier()
@@ -55,11 +63,12 @@ export class PartitionCopier {
   /** True if a partition waits for `assign` to find its position. */
   needsAssignment = false
 
-  constructor(mirror: Mirror, context: SourceContext, syncs: OffsetSyncWriter | null) {
+  constructor(mirror: Mirror, context: SourceContext, { syncs, makeRoom }: CopierParts) {
     const { client, consumerOptions } = mirror.source
     this.#mirror = mirror
     this.#context = context
     this.#syncs = syncs
+    this.#makeRoom = makeRoom
     this.#schemaIds = new SchemaIdCheck(mirror)
     this.#reader = new RecordReader(client, {
       runtime: { clock: context.clock, random: new SeededRandom(context.taskId) },
@@ -79,7 +88,7 @@ export class PartitionCopier {
   /** Starts to read these partitions, and stops reading all others. */
   async assign(partitions: readonly CopiedPartition[]): Promise<void> {
     this.needsAssignment = false
-    const wanted = new Map(partitions.map((partition) => [toKey(partition), partition]))
+    const wanted = new Map(partitions.map((partition) => [partitionKey(partition), partition]))
     for (const [key, copy] of this.#copies) {
       const next = wanted.get(key)
       // The producer still has the id and the sequence numbers of the former topic.
@@ -87,7 +96,7 @@ export class PartitionCopier {
         throw new RetriableError(`The topic ${copy.remoteTopic} was deleted on ${this.#mirror.target.label}.`)
       if (next?.topicId !== copy.topicId) this.#remove(copy)
     }
-    const added = partitions.filter((partition) => !this.#copies.has(toKey(partition)))
+    const added = partitions.filter((partition) => !this.#copies.has(partitionKey(partition)))
     const starts = await findStarts(this.#mirror, added, (partition) => this.#readOffset(partition))
     for (const [index, partition] of added.entries()) this.#add(partition, starts[index] ?? null)
     this.#changes.notify()
@@ -112,7 +121,7 @@ export class PartitionCopier {
         for (const copy of readable) {
           while (this.#unacknowledgedBytes > MAX_UNACKNOWLEDGED_BYTES)
             await this.#changes.wait(clock, Number.POSITIVE_INFINITY, signal)
-          if (this.#copies.get(toKey(copy)) === copy) yield this.#takeBatch(copy)
+          if (this.#copies.get(partitionKey(copy)) === copy) yield await this.#takeBatch(copy)
         }
         if (this.#failure !== null) throw this.#failure.error
       }
@@ -121,11 +130,11 @@ export class PartitionCopier {
     }
   }
 
-  #takeBatch(copy: Copy): SourceBatch {
+  async #takeBatch(copy: Copy): Promise<SourceBatch> {
     const { topic, partition, remoteTopic, reader, fromOffset } = copy
     const records: BatchRecord[] = []
     const offsets: number[] = []
-    let sizeBytes = 0
+    let [sizeBytes, largestBytes] = [0, 0]
     try {
       reader.read((view) => {
         const [key, value] = [view.key(), view.value()]
@@ -136,7 +145,9 @@ export class PartitionCopier {
         offsets.push(view.offset)
         this.#schemaIds.notice(topic, key)
         this.#schemaIds.notice(topic, value)
-        sizeBytes += (key?.length ?? 0) + (value?.length ?? 0) + view.end - view.headersStart
+        const recordBytes = (key?.length ?? 0) + (value?.length ?? 0) + view.end - view.headersStart
+        sizeBytes += recordBytes
+        largestBytes = Math.max(largestBytes, recordBytes)
         return records.length < MAX_BATCH_RECORDS && sizeBytes < MAX_BATCH_BYTES
       })
     } catch (cause) {
@@ -163,6 +174,7 @@ export class PartitionCopier {
       this.#unacknowledgedBytes -= weightBytes
       this.#changes.notify()
     }
+    await this.#makeRoom(topic, largestBytes)
     const describeTooLarge = (index: number) =>
       `Offset ${offsets[index]} of ${topic}-${partition} has a value of ${records[index]?.value?.length ?? 0} bytes, and is too large for ${remoteTopic} on ${this.#mirror.target.label}. Raise max.message.bytes of that topic, or compress with producer.override.compression.type, and restart the task.`
     return { records: [], encoded: { topic: remoteTopic, records, onWritten, describeTooLarge }, ...position }
@@ -177,25 +189,31 @@ export class PartitionCopier {
     reader.topicId = partition.topicId
     const { fromOffset, isStored } = start
     const storedOffset = isStored ? start.offset : null
-    this.#copies.set(toKey(partition), { ...partition, reader, fromOffset, storedOffset, hasRecords: false })
+    this.#copies.set(partitionKey(partition), {
+      ...partition,
+      reader,
+      fromOffset,
+      storedOffset,
+      hasRecords: false,
+    })
   }
 
   #remove(copy: Copy): void {
     this.#reader.remove(copy.reader)
-    this.#copies.delete(toKey(copy))
-    this.#lastOffsets.set(toKey(copy), toOffset(copy))
+    this.#copies.delete(partitionKey(copy))
+    this.#lastOffsets.set(partitionKey(copy), toOffset(copy))
   }
 
   #readOffset(partition: TopicPartition): OffsetFields | null {
     return (
-      this.#lastOffsets.get(toKey(partition)) ??
+      this.#lastOffsets.get(partitionKey(partition)) ??
       this.#context.storedOffset(toSourcePartition(this.#mirror, partition))
     )
   }
 
   #handleFailure(reader: PartitionReader, { error, isPermanent, failingForMs }: ReadFailure): void {
     const { source, warn } = this.#mirror
-    const copy = this.#copies.get(toKey(reader))
+    const copy = this.#copies.get(partitionKey(reader))
     if (copy === undefined) return
     const problem = `${copy.topic}-${copy.partition} cannot be read from ${source.label}: ${error.message}`
     const isGone = /^(OFFSET_OUT_OF_RANGE|UNKNOWN_TOPIC_ID|UNKNOWN_TOPIC_OR_PARTITION)$/.test(error.errorName)
@@ -214,8 +232,4 @@ const NO_HEADERS: NonNullable<BatchRecord['headers']> = []
 /** Java stores only `offset`, and continues after it. With the ids, Loupe notices a replaced topic after a restart. */
 function toOffset({ reader, topicId, remoteTopicId }: Copy): OffsetFields {
   return { offset: reader.offset - 1, topicId, remoteTopicId }
-}
-
-function toKey({ topic, partition }: TopicPartition): string {
-  return `${partition}:${topic}`
 }

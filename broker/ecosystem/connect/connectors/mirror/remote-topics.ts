@@ -1,4 +1,4 @@
-/** Gives the topics of the target the partitions, configs and ACLs of their sources. */
+/** Creates the topics of the target, with the partitions and configs of their sources. */
 import { describeError } from '../../../../base/logger.ts'
 import type {
   ClusterMetadata,
@@ -6,14 +6,6 @@ import type {
   ConfigDescription,
   TopicMetadata,
 } from '../../../../client/index.ts'
-import {
-  type Acl,
-  ALL_OPERATIONS,
-  OPERATION,
-  PATTERN,
-  PERMISSION,
-  RESOURCE,
-} from '../../../../security/acl.ts'
 import { KafkaError } from '../../../../wire/kafka-error.ts'
 import { createFilter } from './mirror-names.ts'
 import type { Mirror, MirrorSide } from './mirror-sides.ts'
@@ -64,62 +56,6 @@ export async function prepareRemoteTopics(
   return incomplete.length > 0
 }
 
-/** Copies changed configs. A config that the target refuses gets a warning. */
-export async function syncTopicConfigs(mirror: Mirror, topics: readonly string[]): Promise<void> {
-  const { names, source, target, warn } = mirror
-  const [sourceConfigs, targetConfigs] = await Promise.all([
-    readConfigs(mirror, source, topics),
-    readConfigs(
-      mirror,
-      target,
-      topics.map((name) => names.toRemoteTopic(name)),
-    ),
-  ])
-  for (const [topic, configs] of sourceConfigs) {
-    const name = names.toRemoteTopic(topic)
-    const current = targetConfigs.get(name)
-    const changes = current === undefined ? [] : planConfigChanges(mirror, configs, current)
-    const alter = (list: readonly ConfigChange[]) =>
-      target.client.admin.alterConfigs({ type: 'topic', name }, list)
-    if (changes.length === 0) continue
-    await alter(changes).catch(async () => {
-      for (const change of changes)
-        await alter([change]).catch((error: unknown) =>
-          warn(
-            `The config ${change.name} of ${name} cannot be set on ${target.label}: ${describeError(error)}`,
-          ),
-        )
-    })
-  }
-}
-
-/** Adds the ACLs that name a copied topic. As in Java, nobody gets the right to write, and no ACL is removed. */
-export async function syncTopicAcls(
-  { names, source, target }: Mirror,
-  topics: readonly string[],
-): Promise<void> {
-  const readAcls = ({ client }: MirrorSide) =>
-    client.admin.describeAcls().catch((error: unknown) => {
-      if (error instanceof KafkaError && error.errorName === 'SECURITY_DISABLED') return null
-      throw error
-    })
-  const topicNames = new Set(topics)
-  const wanted = ((await readAcls(source)) ?? []).flatMap((acl): Acl[] => {
-    const isAllowed = acl.permissionType === PERMISSION.ALLOW
-    const isOfTopic = acl.resourceType === RESOURCE.TOPIC && acl.patternType === PATTERN.LITERAL
-    if (!isOfTopic || !topicNames.has(acl.resourceName) || (isAllowed && acl.operation === OPERATION.WRITE))
-      return []
-    const operation = isAllowed && acl.operation === ALL_OPERATIONS ? OPERATION.READ : acl.operation
-    return [{ ...acl, resourceName: names.toRemoteTopic(acl.resourceName), operation }]
-  })
-  const existing = wanted.length === 0 ? null : await readAcls(target)
-  if (existing === null) return
-  const existingKeys = new Set(existing.map((acl) => JSON.stringify(acl)))
-  const missing = wanted.filter((acl) => !existingKeys.has(JSON.stringify(acl)))
-  const errors = missing.length === 0 ? [] : await target.client.admin.createAcls(missing)
-  for (const error of errors) if (error !== null) throw error
-}
-
 /** Returns the configs by topic. Leaves out a topic whose configs cannot be read. */
 export async function readConfigs(
   { context, warn }: Mirror,
@@ -138,6 +74,11 @@ export async function readConfigs(
   return new Map(results.flatMap(({ name, error, configs }) => (error === null ? [[name, configs]] : [])))
 }
 
+/** Returns NaN if the configs are unknown. */
+export function readSizeLimit(configs: Configs = []): number {
+  return Number(configs.find(({ name }) => name === SIZE_LIMIT)?.value)
+}
+
 async function createTopic(
   mirror: Mirror,
   { name, partitionCount, brokerCount }: { name: string; partitionCount: number; brokerCount: number },
@@ -152,7 +93,7 @@ async function createTopic(
   }
   const changes = planConfigChanges(mirror, sourceConfigs, [])
   let error = await create(changes)
-  // The target can be another version or product. `syncTopicConfigs` then sets the configs that it knows.
+  // The target can be another version or product. `TopicSync` then sets the configs that it knows.
   if (error?.errorName === 'INVALID_CONFIG')
     error = await create(changes.filter((change) => /^(cleanup\.policy|retention\..*)$/.test(change.name)))
   if (error !== null) throw error
@@ -162,7 +103,7 @@ async function createTopic(
  * Kafka treats the size limit like any config. Loupe raises it to that of the source, also if that is a default of the
  * brokers, and never lowers it, because a record that does not fit stops the mirror.
  */
-function planConfigChanges({ settings }: Mirror, source: Configs, target: Configs): ConfigChange[] {
+export function planConfigChanges({ settings }: Mirror, source: Configs, target: Configs): ConfigChange[] {
   const isCopied = createFilter(settings, { exclude: 'config.properties' })
   const copiesDefaults = settings.text('use.defaults.from') === 'source'
   return source.flatMap(({ name, value, sourceId, isSensitive }): ConfigChange[] => {

@@ -3,7 +3,6 @@
  * a new topic restarts nothing. The first task also copies configs and ACLs.
  */
 import { delay } from '../../../../base/clock.ts'
-import { describeError } from '../../../../base/logger.ts'
 import { type ClusterMetadata, murmur2, type TopicMetadata } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/connect/data-error.ts'
 import type { SourceContext, SourcePlugin } from '../../plugin.ts'
@@ -19,13 +18,14 @@ import {
 import { type Mirror, openMirror, openTarget, readBothSides, validateSides } from './mirror-sides.ts'
 import { openOffsetSyncWriter } from './offset-sync-writer.ts'
 import { PartitionCopier } from './partition-copier.ts'
-import { prepareRemoteTopics, selectTopics, syncTopicAcls, syncTopicConfigs } from './remote-topics.ts'
+import { prepareRemoteTopics, selectTopics } from './remote-topics.ts'
 import type { CopiedPartition } from './start-offsets.ts'
+import { TopicSync } from './topic-sync.ts'
 
 /** How often a task looks whether something is due. */
 const TICK_MS = 250
-/** After a topic was created, the next ticks look for it, because brokers learn of it one after another. */
-const MAX_QUICK_REFRESHES = 4
+/** A partition that is not ready, for example because it was just created, is tried again with growing delays. */
+const MAX_RETRY_DELAY_MS = 5_000
 
 /** The plugin. */
 export const mirrorSourceConnector: SourcePlugin = {
@@ -59,10 +59,16 @@ export const mirrorSourceConnector: SourcePlugin = {
     await guard.removeLoops(topics)
     const hasSyncs = settings.flag('emit.offset-syncs.enabled') && !context.isPreview
     const syncs = hasSyncs ? await openOffsetSyncWriter(mirror) : null
-    const copier = new PartitionCopier(mirror, context, syncs)
+    const topicSync = new TopicSync(mirror)
+    const makeRoom = (topic: string, sizeBytes: number) =>
+      context.isPreview ? null : topicSync.makeRoom(topic, sizeBytes)
+    const copier = new PartitionCopier(mirror, context, { syncs, makeRoom })
     context.beforeCommit(async () => syncs?.flush())
     if (context.isPreview) await copier.assign(listPartitions(mirror, topics, null))
-    else followTopics(mirror, context, { guard, copier }).catch((error: unknown) => copier.fail(error))
+    else
+      followTopics(mirror, context, { guard, copier, topicSync }).catch((error: unknown) =>
+        copier.fail(error),
+      )
     try {
       yield* copier.read()
     } finally {
@@ -81,9 +87,9 @@ async function openGuard(mirror: Mirror) {
 async function followTopics(
   mirror: Mirror,
   { clock, signal, taskId }: SourceContext,
-  { guard, copier }: { readonly guard: LoopGuard; readonly copier: PartitionCopier },
+  { guard, copier, topicSync }: { guard: LoopGuard; copier: PartitionCopier; topicSync: TopicSync },
 ): Promise<never> {
-  const { settings, source, target, warn } = mirror
+  const { settings, source, target } = mirror
   const taskCount = settings.number('task.count') || 1
   const isOwn = ({ topic, partition }: CopiedPartition) =>
     ((murmur2(Buffer.from(topic)) >>> 0) + partition) % taskCount === taskId
@@ -92,32 +98,20 @@ async function followTopics(
     createSchedule(refreshIntervalMs),
     createSchedule(ANNOUNCE_INTERVAL_MS),
   ]
-  const [configSync, aclSync] = [
-    { name: 'configs', run: syncTopicConfigs },
-    { name: 'acls', run: syncTopicAcls },
-  ].map(({ name, run }) => {
-    const intervalMs = readIntervalMs(settings, `sync.topic.${name}`)
-    return {
-      isDue: createSchedule(intervalMs),
-      run: async (topics: readonly string[]) => {
-        if (intervalMs === null || topics.length === 0) return
-        await run(mirror, topics).catch((error: unknown) => {
-          signal.throwIfAborted()
-          warn(`The ${name === 'acls' ? 'ACLs' : name} of the topics are not copied: ${describeError(error)}`)
-        })
-      },
-    }
-  })
+  const isConfigSyncDue = createSchedule(readIntervalMs(settings, 'sync.topic.configs'))
+  const isAclSyncDue = createSchedule(readIntervalMs(settings, 'sync.topic.acls'))
   let knownNames: ReadonlySet<string> = new Set()
   let firstNames: ReadonlySet<string> | null = null
-  let quickRefreshCount = 0
+  let [retryDelayMs, retryAtMs] = [TICK_MS, 0]
   for (let isIncomplete = false; ; await delay(clock, TICK_MS, signal)) {
     const nowMs = clock.monotonicMs()
     // The announcement precedes the check, so that of two mirrors that start together, at least one sees the other.
     if (isAnnouncementDue(nowMs) && taskId === 0) await guard.announce()
-    const isRetry = isIncomplete && quickRefreshCount < MAX_QUICK_REFRESHES
-    if (isRefreshDue(nowMs) || isRetry || copier.needsAssignment) {
-      quickRefreshCount = isIncomplete ? quickRefreshCount + 1 : 0
+    const needsRetry = isIncomplete || copier.needsAssignment
+    if (!needsRetry) retryDelayMs = TICK_MS
+    if (isRefreshDue(nowMs) || (needsRetry && nowMs >= retryAtMs)) {
+      retryAtMs = nowMs + retryDelayMs
+      retryDelayMs = Math.min(MAX_RETRY_DELAY_MS, 2 * retryDelayMs)
       const selected = selectTopics(mirror, await source.readMetadata())
       firstNames ??= new Set(selected.map(({ name }) => name))
       const topics = await guard.removeLoops(
@@ -128,15 +122,14 @@ async function followTopics(
       if (isIncomplete) targetMetadata = await target.readMetadata()
       const partitions = listPartitions(mirror, topics, targetMetadata)
       const readyNames = new Set(partitions.map(({ topic }) => topic))
-      // The size limit of a topic must be right before its first record.
       const addedNames = [...readyNames].filter((name) => !knownNames.has(name))
-      await configSync?.run(addedNames)
+      await topicSync.copyConfigs(addedNames)
       await copier.assign(partitions.filter(isOwn))
-      if (taskId === 0) await aclSync?.run(addedNames)
+      if (taskId === 0) await topicSync.copyAcls(addedNames)
       knownNames = readyNames
     }
-    for (const sync of [configSync, aclSync])
-      if (sync?.isDue(nowMs) && taskId === 0) await sync.run([...knownNames])
+    if (isConfigSyncDue(nowMs) && taskId === 0) await topicSync.copyConfigs([...knownNames])
+    if (isAclSyncDue(nowMs) && taskId === 0) await topicSync.copyAcls([...knownNames])
   }
 }
 

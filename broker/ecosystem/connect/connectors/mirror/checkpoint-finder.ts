@@ -1,0 +1,134 @@
+/** Reads the offsets of the source's groups, and translates them. */
+import { clampInt64 } from '../../../../base/int64.ts'
+import { MINUTE_MS } from '../../../../base/units.ts'
+import { type CompactedTopicReader, partitionKey, type TopicPartition } from '../../../../client/index.ts'
+import { toCheckpointKey } from './group-offset-writer.ts'
+import { type Checkpoint, decodeOffsetSync } from './mirror-records.ts'
+import { createSchedule, readIntervalMs } from './mirror-settings.ts'
+import type { Mirror } from './mirror-sides.ts'
+import { OffsetTranslator } from './offset-translator.ts'
+
+/** The first read of an internal topic can be long. */
+export const CATCH_UP_TIMEOUT_MS = 10 * MINUTE_MS
+const EARLIEST = -2
+
+/** The offset of a group in a partition of the source. */
+type Position = Omit<Checkpoint, 'downstreamOffset'>
+
+/** Finds the checkpoints of one mirror. */
+export class CheckpointFinder {
+  readonly #mirror: Mirror
+  readonly #known: Map<string, Checkpoint>
+  readonly #translator = new OffsetTranslator()
+  readonly #syncs: CompactedTopicReader
+  readonly #isRefreshDue: (nowMs: number) => boolean
+  #groupIds: string[] = []
+
+  /** The caller adds the changes to `known`. The finder removes the groups that no longer exist. */
+  constructor(mirror: Mirror, known: Map<string, Checkpoint>) {
+    const { names, settings } = mirror
+    this.#mirror = mirror
+    this.#known = known
+    this.#isRefreshDue = createSchedule(readIntervalMs(settings, 'refresh.groups'))
+    this.#syncs = mirror[names.offsetSyncsSide].client.compactedTopicReader({
+      topic: names.offsetSyncsTopic,
+      onRecord: (record) => {
+        const sync = decodeOffsetSync(record)
+        if (sync !== null) this.#translator.add(sync)
+      },
+    })
+  }
+
+  /** Returns the checkpoints that differ from the known ones. */
+  async findChanges(): Promise<Checkpoint[]> {
+    const { names, context } = this.#mirror
+    if (this.#isRefreshDue(context.clock.monotonicMs())) await this.#refreshGroups()
+    const allPositions = await this.#readPositions()
+    // The syncs are read second, so that they are at least as new as the offsets.
+    await this.#mirror[names.offsetSyncsSide].explain(
+      'cannot read the offset syncs of',
+      this.#syncs.catchUp({ signal: context.signal, timeoutMs: CATCH_UP_TIMEOUT_MS }),
+    )
+    const positions = allPositions.flatMap((position) => {
+      const end = this.#translator.findEnd(position)
+      const translation = this.#translator.translate(position, position.upstreamOffset)
+      const remote = { ...position, topic: names.toRemoteTopic(position.topic) }
+      return end === null ? [] : [{ remote, translation, endOffset: end.downstreamOffset }]
+    })
+    // Kafka gives no checkpoint to a group that is before all syncs, so it may skip records. Loupe lets it start over.
+    const findStart = await this.#readStarts(
+      positions.flatMap((row) => (row.translation === null ? row.remote : [])),
+    )
+    return positions.flatMap(({ remote, translation, endOffset }) => {
+      const downstreamOffset = translation?.offset ?? findStart(remote)
+      if (downstreamOffset === undefined) return []
+      const checkpoint = { ...remote, downstreamOffset }
+      const previous = this.#known.get(toCheckpointKey(checkpoint))
+      // A checkpoint beyond the last copy belongs to a target topic that was replaced.
+      const canGoBack = translation?.maxRepeatedCount === 0 || (previous?.downstreamOffset ?? 0) > endOffset
+      return isChange(checkpoint, previous, canGoBack) ? [checkpoint] : []
+    })
+  }
+
+  async #refreshGroups(): Promise<void> {
+    const { names, source, context } = this.#mirror
+    const request = source.client.admin.listGroups({ signal: context.signal })
+    const { groups, failedBrokers } = await source.explain('cannot list the groups of', request)
+    this.#groupIds = groups
+      .filter(
+        ({ groupId, protocolType }) =>
+          /^(consumer|streams|)$/.test(protocolType) && names.copiesGroup(groupId),
+      )
+      .map(({ groupId }) => groupId)
+    if (failedBrokers.length > 0) return
+    const existingIds = new Set(this.#groupIds)
+    for (const [key, { groupId }] of this.#known) if (!existingIds.has(groupId)) this.#known.delete(key)
+  }
+
+  async #readPositions(): Promise<Position[]> {
+    const { names, source, context, warn } = this.#mirror
+    const request = source.client.admin.listGroupOffsets(this.#groupIds, { signal: context.signal })
+    const groups = await source.explain('cannot read the group offsets of', request)
+    return groups.flatMap(({ groupId, error, partitions }) => {
+      if (error !== null) warn(`The offsets of the group ${groupId} cannot be read: ${error.message}`)
+      return partitions.flatMap(({ topic, partition, offset, metadata }) =>
+        offset >= 0 && names.copiesTopic(topic)
+          ? [{ groupId, topic, partition, upstreamOffset: clampInt64(offset), metadata }]
+          : [],
+      )
+    })
+  }
+
+  /** The function returns the first offset of one of these partitions of the target, unless its leader has failed. */
+  async #readStarts(partitions: readonly TopicPartition[]) {
+    const { target, context } = this.#mirror
+    const queries = new Map(
+      partitions.map(({ topic, partition }) => [
+        partitionKey({ topic, partition }),
+        { topic, partition, timestampMs: EARLIEST },
+      ]),
+    )
+    const results =
+      queries.size === 0
+        ? []
+        : await target.explain(
+            'cannot read the offsets of',
+            target.client.admin.listOffsets([...queries.values()], { signal: context.signal }),
+          )
+    const starts = new Map(
+      results.flatMap((result) => (result.error === null ? [[partitionKey(result), result.offset]] : [])),
+    )
+    return (partition: TopicPartition) => starts.get(partitionKey(partition))
+  }
+}
+
+/** After compaction has removed syncs, a translation can be worse than an earlier one, which then stays. */
+function isChange(next: Checkpoint, previous: Checkpoint | undefined, canGoBack: boolean): boolean {
+  if (previous === undefined || next.upstreamOffset < previous.upstreamOffset) return true
+  if (next.downstreamOffset < previous.downstreamOffset) return canGoBack
+  return (
+    next.downstreamOffset > previous.downstreamOffset ||
+    next.upstreamOffset > previous.upstreamOffset ||
+    next.metadata !== previous.metadata
+  )
+}
