@@ -50,7 +50,7 @@ describe('the data directory', () => {
     }
     const rename = fs.renameSync
     const states: string[] = []
-    for (let crashAt = 1; crashAt <= 7; crashAt += 1) {
+    for (let crashAt = 1; crashAt <= 9; crashAt += 1) {
       const before = lockDataDirectory(path.join(parentDirectory, String(crashAt)))
       const crashed = `${before.path}-crashed`
       writeNodes(before.path, [1, 2], 'old')
@@ -61,7 +61,7 @@ describe('the data directory', () => {
         if (spy.mock.calls.length === crashAt) copyAtCrash()
         rename(from, to)
       })
-      await before.replaceState(async (folder) => writeNodes(folder, [1, 3], 'new'))
+      await before.replaceState('id', async (folder) => writeNodes(folder, [1, 3], 'new'))
       spy.mockRestore()
       if (!fs.existsSync(crashed)) copyAtCrash()
       const after = lockDataDirectory(crashed)
@@ -73,7 +73,7 @@ describe('the data directory', () => {
           .join(),
       )
     }
-    expect(states).toEqual(['1 old,2 old', ...Array.from({ length: 6 }, () => '1 new,3 new')])
+    expect(states).toEqual(['1 old,2 old', '1 old,2 old', ...Array.from({ length: 7 }, () => '1 new,3 new')])
   })
 
   it('creates extra log directories beside the node directory, and rejects a restart with fewer log directories', () => {

@@ -51,6 +51,8 @@ const MAX_PORT = 65_535
 export interface ClusterDescription {
   readonly layoutVersion: number
   readonly clusterId: string
+  /** Set by each `replaceState`. After it, an offset of the same topic id can hold another record. */
+  readonly restoreId?: string
 }
 
 /** A locked data directory. `release` unlocks the directory. */
@@ -228,10 +230,13 @@ export class DataDirectory {
    * crash, the next lock finds the whole old or the whole new state. No node may run, and the directory must be locked
    * again before one starts. @throws DataDirectoryError NOT_WRITABLE if the next lock must finish the replacement.
    */
-  async replaceState(write: (folder: string) => Promise<void>): Promise<void> {
+  async replaceState(restoreId: string, write: (folder: string) => Promise<void>): Promise<void> {
     const copying = path.join(this.path, RESTORE_FOLDERS.copying)
     try {
       await write(copying)
+      const description = readOrCreateDescription(copying, () => this.description.clusterId)
+      const text = JSON.stringify({ ...description, restoreId }, null, 2)
+      fs.writeFileSync(path.join(copying, DESCRIPTION_FILE), text, { flush: true })
       fs.renameSync(copying, path.join(this.path, RESTORE_FOLDERS.complete))
     } finally {
       await fs.promises.rm(copying, { recursive: true, force: true })
@@ -311,8 +316,9 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
     replaceFileAtomically(file, JSON.stringify(newDescription, null, 2))
     return newDescription
   }
-  const { layoutVersion, clusterId } = parseObject(fs.readFileSync(file, 'utf8')) ?? {}
-  if (layoutVersion === LAYOUT_VERSION && typeof clusterId === 'string') return { layoutVersion, clusterId }
+  const { layoutVersion, clusterId, restoreId } = parseObject(fs.readFileSync(file, 'utf8')) ?? {}
+  if (layoutVersion === LAYOUT_VERSION && typeof clusterId === 'string')
+    return { layoutVersion, clusterId, ...(typeof restoreId === 'string' && { restoreId }) }
   throw new DataDirectoryError(
     'INCOMPATIBLE',
     `${file} was not written by this version of Loupe, which reads layout ${LAYOUT_VERSION}. Choose another directory with --data-dir, or move this directory to another location.`,

@@ -39,8 +39,8 @@ async function finish(start: Promise<{ jobId: string }>) {
   return (await readFirst(app.services.jobs.watch({}, context), (jobs) => jobs.some(isEnded)))?.find(isEnded)
 }
 
-/** Registers a schema with one field, and writes a record with it to a new topic. */
-async function writeAvro(topic: string, field: string): Promise<void> {
+/** Registers a schema with one field, and writes a record with it. */
+async function writeAvro(topic: string, field: string, value = 1): Promise<void> {
   const { bootstrapServers, schemaRegistry } = await local().status(of, context)
   const schema = JSON.stringify({ type: 'record', name: 'R', fields: [{ name: field, type: 'int' }] })
   const response = await fetch(`${schemaRegistry}/subjects/${topic}-value/versions`, {
@@ -56,7 +56,7 @@ async function writeAvro(topic: string, field: string): Promise<void> {
   })
   await client.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
   const producer = client.producer({})
-  await producer.send({ topic, key: Buffer.from('k'), value: Buffer.from([0, 0, 0, 0, id, 2]) })
+  await producer.send({ topic, key: Buffer.from('k'), value: Buffer.from([0, 0, 0, 0, id, 2 * value]) })
   await producer.close()
   await client.close()
 }
@@ -131,6 +131,17 @@ it('returns to a snapshot, and forgets the schemas that came after it', async ()
   expect(await listTopics()).toEqual(['orders'])
   await writeAvro('later', 'third')
   expect([await readValue('orders'), await readValue('later')]).toEqual(['{"first":1}', '{"third":1}'])
+})
+
+it('gives SQL the records that follow a restore, although their offsets were used before', async () => {
+  const snapshotId = (await local().snapshots(of, context))[0]?.id ?? ''
+  const sql = ['sql', '--connection', of.connectionId, 'SELECT max("first") AS m FROM orders']
+  await writeAvro('orders', 'first', 61)
+  expect((await loupe.run(sql)).stdout).toMatch(/\b61\b/)
+  await finish(local().restoreSnapshot({ ...of, snapshotId }, context))
+  await writeAvro('orders', 'first', 63)
+  await writeAvro('later', 'third')
+  expect((await loupe.run(sql)).stdout).toMatch(/\b63\b/)
 })
 
 it('keeps the data and leaves no files if the disk fills up, or the job is stopped', async () => {

@@ -102,7 +102,8 @@ export const routes = {
     linkTo(pageRoutes.brokers, { connectionId }, search),
   metrics: (connectionId: string, search: { readonly view?: string } = {}): Target =>
     linkTo(pageRoutes.metrics, { connectionId }, search),
-  localCluster: (): Target => linkTo(pageRoutes.localCluster),
+  localCluster: (search: { readonly dialog?: 'create' } = {}): Target =>
+    linkTo(pageRoutes.localCluster, {}, search),
   activity: (): Target => linkTo(pageRoutes.activity),
   settings: (search: { readonly setting?: string } = {}): Target => linkTo(pageRoutes.settings, {}, search),
 } as const

@@ -27,7 +27,7 @@ import {
 import { AppError } from '#contract/errors'
 import { MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
 import { type MaskingRules } from '#contract/settings'
-import { ConnectionId, fromAssistantId, isLocalId } from '#contract/values'
+import { ConnectionId, fromAssistantId, isLocalId, withoutVariant } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { mergeSecrets, type SecretStore } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, RecordActivity } from '../shared/cluster/cluster-access.ts'
@@ -205,6 +205,7 @@ export class Connections implements ClusterAccess {
       bootstrapServers: splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
       schemaRegistry: this.#getRegistryEndpoint(profile),
+      restoreId: this.#findLocal(withoutVariant(connectionId))?.host.restoreId,
       securityFolder: getClientConfigFolder(profile),
       masking: this.maskingFor(id),
     }

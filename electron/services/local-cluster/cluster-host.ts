@@ -107,6 +107,11 @@ export class ClusterHost {
     return this.#cluster?.options.release ?? this.#options.settings.read().kafkaVersion
   }
 
+  /** Changes with each restored snapshot; undefined if there has been none. */
+  get restoreId(): string | undefined {
+    return this.#cluster?.directory.description.restoreId
+  }
+
   /** True until the demo has written its history and produces at its normal rate. */
   get isDemoStarting(): boolean {
     return this.#isDemoEnabled && (this.#demo?.recordsPerSec() ?? 0) === 0

@@ -82,7 +82,7 @@ export class SnapshotFolder {
   /** No node may run in `directory`. After a failure, its data is unchanged. */
   restore(directory: Directory, { id, sizeBytes }: ClusterSnapshot, context: JobContext): Promise<void> {
     const from = path.join(this.#path, id, DATA_FOLDER)
-    return directory.replaceState(async (to) => {
+    return directory.replaceState(randomUUID(), async (to) => {
       const copiedBytes = await copyFiles({ from, names: fs.readdirSync(from), to }, context)
       if (copiedBytes < sizeBytes)
         throw new AppError('cluster-error', `The snapshot is damaged: files are missing in ${from}.`)

@@ -222,7 +222,14 @@ export class SqlService {
     const formats = await this.#readFormats(connectionId, topic)
     const address = this.#dependencies.access.address(connectionId)
     return {
-      key: JSON.stringify([connectionId, topic, topicId, address.masking, formats]),
+      key: JSON.stringify([
+        connectionId,
+        topic,
+        topicId,
+        address.masking,
+        formats,
+        ...(address.restoreId ? [address.restoreId] : []),
+      ]),
       formats,
       address,
       topic,

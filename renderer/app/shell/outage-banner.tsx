@@ -5,6 +5,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useConnection } from '../../domain/connection/connection-context.tsx'
 import type { Outage } from '../../domain/connection/use-outage.ts'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { formatAgo } from '../../lib/format-duration.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -96,8 +97,9 @@ function RetryButton() {
 }
 
 function StartButton() {
+  const connectionId = useLocalClusterId()
   const client = useClient()
-  const start = useMutation({ mutationFn: () => client.localCluster.start({}) })
+  const start = useMutation({ mutationFn: () => client.localCluster.start({ connectionId }) })
   return (
     <>
       {start.isError && <span>{errorMessage(start.error)}</span>}

@@ -60,7 +60,7 @@ export function Shell() {
     writeStored(LAST_CONNECTION_KEY, connectionId)
   }, [connectionId])
   return (
-    <ConnectionsProvider currentId={connectionId}>
+    <ConnectionsProvider currentId={connectionId} onSelect={setLastConnectionId}>
       <GuardProvider>
         <MessagesTabContext value={messagesTab}>
           <OffsetResetContext value={offsetReset}>

@@ -24,7 +24,7 @@ export function TabStrip() {
   const router = useRouter()
   const openPage = useOpenPage()
   const { listRef, isOverflowing } = useOverflow()
-  useTrackVisitedPages()
+  useTrackVisitedPages(connectionId)
   const showTab = (tab: OpenTab) => router.history.push(tab.href)
   const closeAndShowNext = (tab: OpenTab) => {
     const nextTab = closeOpenTab(tab.path)
@@ -139,7 +139,7 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
 }
 
 /** Opens or activates a tab for each page that the user visits. */
-function useTrackVisitedPages(): void {
+function useTrackVisitedPages(connectionId: string): void {
   const { pathPattern, params, href, path, isSettled } = useCurrentPage()
   useEffect(() => {
     const page = findPageByPath(pathPattern)
@@ -148,7 +148,7 @@ function useTrackVisitedPages(): void {
     const isSideBarPage = navEntries.some(({ target }) => target('').route === page.route)
     const kind = page.isDetailPage === true ? 'detail' : isSideBarPage ? 'side-bar' : 'other'
     visitPage({ page: page.route.name, params, href, path }, kind)
-  }, [pathPattern, params, href, path, isSettled])
+  }, [pathPattern, params, href, path, isSettled, connectionId])
 }
 
 function tabMenuEntries(

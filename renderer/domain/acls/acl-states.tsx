@@ -1,4 +1,4 @@
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
@@ -16,7 +16,7 @@ export function MissingPermissionNotice({ resourceLabel }: { readonly resourceLa
 }
 
 export function NoAuthorizerNotice() {
-  if (useConnectionId() === LOCAL_CONNECTION_ID)
+  if (isLocalId(useConnectionId()))
     return (
       <EmptyState
         title="Every client may do everything"

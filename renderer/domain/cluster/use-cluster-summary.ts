@@ -2,7 +2,6 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from '../connection/connection-context.tsx'
 import { useLocalCluster } from '../local-cluster/local-cluster-context.tsx'
@@ -47,7 +46,7 @@ export function useClusterSummary() {
 export function useBrokerCount(): { readonly upCount: number; readonly count: number } {
   const { id, state } = useConnection()
   const localCluster = useLocalCluster()
-  if (id === LOCAL_CONNECTION_ID && localCluster !== undefined) {
+  if (localCluster?.connectionId === id) {
     const { brokers } = nodesByRole(localCluster.nodes)
     return { upCount: brokers.filter(isServing).length, count: brokers.length }
   }

@@ -2,7 +2,7 @@ import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
 import { createContext, type ReactNode, useContext, useEffect, useMemo } from 'react'
 import type { AppClient } from '#contract'
 import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/connections'
-import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { ConnectionId, isLocalId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
@@ -24,6 +24,8 @@ export interface Connections {
   /** Undefined while the connections load, or if the connection in the URL does not exist. */
   readonly current: ConnectionProfile | undefined
   readonly isLoaded: boolean
+  /** Changes the current connection on a page whose URL names none. */
+  readonly select: (id: ConnectionId) => void
 }
 
 const ConnectionsContext = createContext<Connections>({
@@ -32,35 +34,47 @@ const ConnectionsContext = createContext<Connections>({
   currentId: LOCAL_CONNECTION_ID,
   current: undefined,
   isLoaded: false,
+  select: () => {},
 })
 
 /** Maximum number of buffered state changes. Only the latest change of each connection is used. */
 const MAX_STATE_CHANGES = 1_000
 
 /** Provides all connections with their states, and the current connection. */
-export function ConnectionsProvider(props: { readonly currentId: string; readonly children: ReactNode }) {
+export function ConnectionsProvider({
+  currentId,
+  onSelect,
+  children,
+}: {
+  readonly currentId: string
+  readonly onSelect?: (id: ConnectionId) => void
+  readonly children: ReactNode
+}) {
   const client = useClient()
   const { data } = useQuery(connectionQueries.list(client))
   const openStream = useContractStream('connections.watch', {})
   const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, shouldReopen: true })
   const queryClient = useQueryClient()
-  const localState = items.findLast(({ id }) => id === LOCAL_CONNECTION_ID)?.state
-  // Reload the profiles when the state of the local cluster changes, because its profile has an address only while the
+  const localStates = [
+    ...new Map(items.filter(({ id }) => isLocalId(id)).map(({ id, state }) => [id, state])),
+  ].join()
+  // Reload the profiles when the state of a local cluster changes, because its profile has an address only while the
   // cluster is running.
   useEffect(() => {
-    if (localState !== undefined) void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
-  }, [queryClient, localState])
+    if (localStates !== '') void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
+  }, [queryClient, localStates])
   const value = useMemo((): Connections => {
     const profiles = data ?? []
     return {
       profiles,
       states: new Map(items.map((state) => [state.id, state])),
-      currentId: ConnectionId.parse(props.currentId),
-      current: profiles.find(({ id }) => id === props.currentId),
+      currentId: ConnectionId.parse(currentId),
+      current: profiles.find(({ id }) => id === currentId),
       isLoaded: data !== undefined,
+      select: (id) => onSelect?.(id),
     }
-  }, [data, items, props.currentId])
-  return <ConnectionsContext value={value}>{props.children}</ConnectionsContext>
+  }, [data, items, currentId, onSelect])
+  return <ConnectionsContext value={value}>{children}</ConnectionsContext>
 }
 
 export function useConnections(): Connections {

@@ -1,5 +1,4 @@
 import type { LocalClusterStatus } from '#contract/local-cluster'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useLocalCluster } from '../local-cluster/local-cluster-context.tsx'
 import { useConnection } from './connection-context.tsx'
 
@@ -29,7 +28,7 @@ export function isStopped({ state, nodes }: Pick<LocalClusterStatus, 'state' | '
 export function useOutage(): Outage | null {
   const { id, state } = useConnection()
   const localCluster = useLocalCluster()
-  if (id === LOCAL_CONNECTION_ID && localCluster !== undefined && isStopped(localCluster)) {
+  if (localCluster?.connectionId === id && isStopped(localCluster)) {
     const nodeStopTimesMs = localCluster.nodes.map(({ sinceMs }) => sinceMs)
     return {
       isStopped: true,

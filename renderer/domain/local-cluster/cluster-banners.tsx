@@ -11,6 +11,7 @@ import { nowMs } from '../../lib/now.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
+import { useLocalClusterId } from './local-cluster-context.tsx'
 import { RollingRestartBanner } from './rolling-restart.tsx'
 import '../cluster/cluster-events.css'
 
@@ -38,8 +39,9 @@ export function ClusterBanners({ status }: { readonly status: LocalClusterStatus
  * Shows the progress of a broker removal and a button to cancel it. Afterwards, briefly shows the result.
  */
 function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | null }) {
+  const connectionId = useLocalClusterId()
   const client = useClient()
-  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelBrokerRemoval({}) })
+  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelBrokerRemoval({ connectionId }) })
   if (removal === null) return null
   const { state, nodeId, movedCount, replicaCount, startedAtMs, endedAtMs } = removal
   const progressText = `${movedCount} of ${plural(replicaCount, 'replica')}`
@@ -72,8 +74,11 @@ function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | nu
 
 /** Shows the simulated network partition, and a button that ends it. */
 function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly (readonly number[])[] }) {
+  const connectionId = useLocalClusterId()
   const client = useClient()
-  const reconnect = useMutation({ mutationFn: () => client.localCluster.cutOff({ groups: [] }) })
+  const reconnect = useMutation({
+    mutationFn: () => client.localCluster.cutOff({ connectionId, groups: [] }),
+  })
   if (nodeGroups.length === 0) return null
   return (
     <div className="event-strip" role="status">

@@ -2,7 +2,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type LocalNode, MAX_FREEZE_SECONDS } from '#contract/local-cluster'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { plural } from '../../lib/format-number.ts'
@@ -11,7 +10,7 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 import { useClusterMap } from '../cluster/use-cluster-map.ts'
 import { errorMessage } from '../requests/describe-error.tsx'
-import { useLocalCluster } from './local-cluster-context.tsx'
+import { useLocalCluster, useLocalClusterId } from './local-cluster-context.tsx'
 import { useNodeFaults } from './node-faults.tsx'
 import { nodeName } from './node-name.ts'
 
@@ -81,13 +80,14 @@ export function useNodeActions(): {
   readonly menuEntriesOf: (node: LocalNode) => readonly MenuEntry[]
   readonly dialog: ReactNode
 } {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const faults = useNodeFaults(useLocalCluster())
   const unfreeze = useMutation({
-    mutationFn: (nodeId: number) => client.localCluster.node({ nodeId, action: 'unfreeze' }),
+    mutationFn: (nodeId: number) => client.localCluster.node({ connectionId, nodeId, action: 'unfreeze' }),
   })
   const start = useMutation({
-    mutationFn: (nodeId: number) => client.localCluster.node({ nodeId, action: 'start' }),
+    mutationFn: (nodeId: number) => client.localCluster.node({ connectionId, nodeId, action: 'start' }),
   })
   const menuEntriesOf = (node: LocalNode): readonly MenuEntry[] => {
     const notRunningReason =
@@ -123,13 +123,15 @@ function NodeActionDialog({
   readonly dialogState: NodeActionDialogState
   readonly onClose: () => void
 }) {
+  const connectionId = useLocalClusterId()
   const { action, node } = dialogState
   const client = useClient()
   const [seconds, setSeconds] = useState<number | null>(DEFAULT_FREEZE_SECONDS)
   const mutation = useMutation({
     mutationFn: async () => {
-      if (action === 'freeze') await client.localCluster.freeze({ nodeId: node.id, seconds: seconds ?? 1 })
-      else await client.localCluster.node({ nodeId: node.id, action })
+      if (action === 'freeze')
+        await client.localCluster.freeze({ connectionId, nodeId: node.id, seconds: seconds ?? 1 })
+      else await client.localCluster.node({ connectionId, nodeId: node.id, action })
     },
     onSuccess: onClose,
   })
@@ -162,7 +164,8 @@ function NodeActionDialog({
 
 /** Names the partitions that no other broker can take over. */
 function OnlyReplicaWarning({ nodeId }: { readonly nodeId: number }) {
-  const names = (useClusterMap(LOCAL_CONNECTION_ID).latest?.topics ?? []).flatMap(({ name, partitions }) =>
+  const connectionId = useLocalClusterId()
+  const names = (useClusterMap(connectionId).latest?.topics ?? []).flatMap(({ name, partitions }) =>
     partitions
       .filter(({ leaderId, inSync }) => leaderId === nodeId && inSync.length === 1)
       .map(({ partition }) => `${name}-${partition}`),

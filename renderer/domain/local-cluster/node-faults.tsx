@@ -10,6 +10,7 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
+import { useLocalClusterId } from './local-cluster-context.tsx'
 import { nodeName, nodesByRole, votersOf } from './node-name.ts'
 
 interface FaultDialogState {
@@ -28,11 +29,14 @@ export function useNodeFaults(status: LocalClusterStatus | undefined): {
   readonly menuEntriesOf: (node: LocalNode) => readonly MenuEntry[]
   readonly dialog: ReactNode
 } {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const [dialogState, setDialogState] = useState<FaultDialogState | null>(null)
-  const reconnect = useMutation({ mutationFn: () => client.localCluster.cutOff({ groups: [] }) })
+  const reconnect = useMutation({
+    mutationFn: () => client.localCluster.cutOff({ connectionId, groups: [] }),
+  })
   const restoreDiskSpeed = useMutation({
-    mutationFn: (nodeId: number) => client.localCluster.slowDisk({ nodeId, latencyMs: 0 }),
+    mutationFn: (nodeId: number) => client.localCluster.slowDisk({ connectionId, nodeId, latencyMs: 0 }),
   })
   const menuEntriesOf = (node: LocalNode): readonly MenuEntry[] => [
     node.cutFrom.length > 0
@@ -97,9 +101,10 @@ interface NodeDialogProps extends Omit<FaultDialogProps, 'dialogState'> {
 }
 
 function RemoveBrokerDialog({ node, onClose }: NodeDialogProps) {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const mutation = useMutation({
-    mutationFn: () => client.localCluster.removeBroker({ nodeId: node.id }),
+    mutationFn: () => client.localCluster.removeBroker({ connectionId, nodeId: node.id }),
     onSuccess: onClose,
   })
   return (
@@ -125,6 +130,7 @@ function RemoveBrokerDialog({ node, onClose }: NodeDialogProps) {
 type CutOffScope = 'all' | 'brokers' | 'controller'
 
 function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const [cutOffScope, setCutOffScope] = useState<CutOffScope>('all')
   const nodesByScope: Readonly<Record<CutOffScope, readonly LocalNode[]>> = {
@@ -134,7 +140,7 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
   }
   const otherNodeIds = nodesByScope[cutOffScope].map(({ id }) => id).filter((id) => id !== node.id)
   const mutation = useMutation({
-    mutationFn: () => client.localCluster.cutOff({ groups: [[node.id], otherNodeIds] }),
+    mutationFn: () => client.localCluster.cutOff({ connectionId, groups: [[node.id], otherNodeIds] }),
     onSuccess: onClose,
   })
   return (
@@ -181,11 +187,16 @@ function cutOffConsequence({ role }: LocalNode, cutOffScope: CutOffScope): strin
 }
 
 function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const [latencyMs, setLatencyMs] = useState<number | null>(node.diskLatencyMs || DEFAULT_LATENCY_MS)
   const mutation = useMutation({
     mutationFn: () =>
-      client.localCluster.slowDisk({ nodeId: node.id, latencyMs: latencyMs ?? DEFAULT_LATENCY_MS }),
+      client.localCluster.slowDisk({
+        connectionId,
+        nodeId: node.id,
+        latencyMs: latencyMs ?? DEFAULT_LATENCY_MS,
+      }),
     onSuccess: onClose,
   })
   return (

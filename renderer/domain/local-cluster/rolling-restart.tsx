@@ -12,6 +12,7 @@ import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { errorMessage } from '../requests/describe-error.tsx'
+import { useLocalClusterId } from './local-cluster-context.tsx'
 import '../cluster/cluster-events.css'
 
 /** How long the banner shows the result after the restart has ended. */
@@ -22,10 +23,11 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
   readonly entry: MenuEntry
   readonly dialog: ReactNode
 } {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const [isDialogOpen, setDialogOpen] = useState(false)
   const mutation = useMutation({
-    mutationFn: () => client.localCluster.rollingRestart({}),
+    mutationFn: () => client.localCluster.rollingRestart({ connectionId }),
     onSuccess: () => setDialogOpen(false),
   })
   const isClusterRunning = status?.state === 'running'
@@ -69,8 +71,9 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
  * short time.
  */
 export function RollingRestartBanner({ rollingRestart }: { readonly rollingRestart: RollingRestart | null }) {
+  const connectionId = useLocalClusterId()
   const client = useClient()
-  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelRollingRestart({}) })
+  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelRollingRestart({ connectionId }) })
   if (rollingRestart === null) return null
   const { state, nodeId, doneCount, brokerCount, endedAtMs, startedAtMs } = rollingRestart
   if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null

@@ -2,14 +2,13 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ElectionResult } from '#contract/cluster-map'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
 import { useGuardedAction } from '../../domain/changes/guarded-action.tsx'
 import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/cluster/elect-preferred.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { ClusterBanners } from '../../domain/local-cluster/cluster-banners.tsx'
-import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { useRollingRestart } from '../../domain/local-cluster/rolling-restart.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -28,7 +27,7 @@ export function useBrokerActions(): {
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const localCluster = useLocalCluster()
-  const isLocal = connectionId === LOCAL_CONNECTION_ID
+  const isLocal = connectionId === useLocalClusterId()
   const { readOnlyReason, confirm } = useGuardedAction()
   const nodeActions = useNodeActions()
   const rollingRestart = useRollingRestart(localCluster)

@@ -1,5 +1,5 @@
 import { Menu } from '@mantine/core'
-import { Check, ChevronDown, Pencil, Plus } from 'lucide-react'
+import { Boxes, Check, ChevronDown, Pencil, Plus } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import type { ConnectionProfile, ConnectionState } from '#contract/connections'
 import { useConnections } from '../../domain/connection/connection-context.tsx'
@@ -57,6 +57,12 @@ export function ConnectionSwitcher() {
         )}
         <Menu.Item leftSection={<Plus size={14} />} onClick={() => openConnectionDialog(null)}>
           Add connection
+        </Menu.Item>
+        <Menu.Item
+          leftSection={<Boxes size={14} />}
+          onClick={() => openPage(routes.localCluster({ dialog: 'create' }))}
+        >
+          New local cluster
         </Menu.Item>
       </Menu.Dropdown>
     </Menu>

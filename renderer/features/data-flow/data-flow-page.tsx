@@ -1,8 +1,9 @@
 import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef } from 'react'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage, LoadFailure } from '../../domain/requests/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
@@ -167,11 +168,12 @@ function Notices({ view: { query, params, drawn } }: { readonly view: FlowView }
 }
 
 function NoNodes({ view, hasNodes }: { readonly view: FlowView; readonly hasNodes: boolean }) {
+  const connectionId = useLocalClusterId()
   const { query } = view
   const client = useClient()
-  const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
+  const isLocal = isLocalId(useConnectionId())
   const demo = useMutation({
-    mutationFn: () => client.localCluster.demo({ isEnabled: true }),
+    mutationFn: () => client.localCluster.demo({ connectionId, isEnabled: true }),
     onSuccess: () => query.refetch(),
   })
   const isSlow = useDelayedFlag(query.isPending)

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { LocalClusterStatus } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
-import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -32,11 +32,12 @@ export function ClientSnippets({
   readonly opensOnCompose: boolean
   readonly onClose: () => void
 }) {
+  const connectionId = useLocalClusterId()
   const [language, setLanguage] = useState<SnippetLanguage | 'compose'>(opensOnCompose ? 'compose' : 'kcat')
-  const bindHost = useSettings().settings.containerBindHost ?? LOOPBACK_HOST
+  const bindHost = useLocalCluster()?.settings.containerBindHost ?? LOOPBACK_HOST
   const client = useClient()
   const loadPasswordCommand = async () =>
-    `export KAFKA_PASSWORD=${(await client.localCluster.adminPassword({})).password}`
+    `export KAFKA_PASSWORD=${(await client.localCluster.adminPassword({ connectionId })).password}`
   const snippet = SNIPPETS.find(({ id }) => id === language)
   const createText = () => {
     if (language === 'compose') {

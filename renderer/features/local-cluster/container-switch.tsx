@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Settings } from '#contract/settings'
-import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -13,7 +13,7 @@ const DOCKER_BRIDGE_HOST = '172.17.0.1'
 
 /** Opens and closes the listener for containers, after a confirmation. */
 export function ContainerSwitch({ onOpened }: { readonly onOpened: () => void }) {
-  const { containerBindHost } = useSettings().settings
+  const containerBindHost = useLocalCluster()?.settings.containerBindHost ?? null
   const [wantsAccess, setWantsAccess] = useState<boolean | null>(null)
   const hint = containerBindHost === null ? undefined : `Listens for containers on ${containerBindHost}`
   return (
@@ -39,7 +39,7 @@ function ContainerDialog({
   readonly onOpened: () => void
   readonly onClose: () => void
 }) {
-  const { isLocalClusterSecured } = useSettings().settings
+  const isSecured = useLocalCluster()?.settings.isSecured === true
   const { allowContainers } = useClusterActions()
   const [runtime, setRuntime] = useState<'desktop' | 'engine'>('desktop')
   const [address, setAddress] = useState(DOCKER_BRIDGE_HOST)
@@ -88,9 +88,7 @@ function ContainerDialog({
           {isValid && bindHost !== LOOPBACK_HOST && (
             <p className="strip" role="status">
               Everyone who reaches {bindHost === '0.0.0.0' ? 'this machine' : bindHost}{' '}
-              {isLocalClusterSecured
-                ? 'can try to log in.'
-                : 'can read, change and delete all data without a password.'}
+              {isSecured ? 'can try to log in.' : 'can read, change and delete all data without a password.'}
             </p>
           )}
         </>

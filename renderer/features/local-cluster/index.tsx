@@ -1,9 +1,10 @@
 import { Boxes } from 'lucide-react'
 import type { LocalNode } from '#contract/local-cluster'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { openNodeDialog } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { nodesByRole } from '../../domain/local-cluster/node-name.ts'
-import type { Command, Feature } from '../../navigation/feature.ts'
+import type { Command, CommandContext, Feature } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { LocalClusterBadge } from './local-cluster-badge.tsx'
 import { LocalClusterPage } from './local-cluster-page.tsx'
@@ -31,28 +32,37 @@ export const localClusterFeature: Feature = {
   useCommands,
 }
 
-function useCommands(): readonly Command[] {
+function useCommands({ openPage }: CommandContext): readonly Command[] {
   const status = useLocalCluster()
   const { start, stop, node, add } = useClusterActions()
   const isStopped = status?.state === 'stopped' || status?.state === 'failed'
+  const name =
+    status === undefined || status.connectionId === LOCAL_CONNECTION_ID
+      ? 'local cluster'
+      : `local cluster ${status.settings.name}`
   return [
     {
       id: 'cluster.start',
-      title: 'Start local cluster',
+      title: `Start ${name}`,
       disabledReason: status !== undefined && canBeStarted(status) ? null : 'The cluster is already running.',
       run: () => start.mutate(),
     },
     {
       id: 'cluster.stop',
-      title: 'Stop local cluster',
+      title: `Stop ${name}`,
       disabledReason: isStopped ? 'The cluster is stopped.' : null,
       run: () => stop.mutate(),
     },
     {
       id: 'cluster.add',
-      title: 'Add broker to local cluster',
+      title: `Add broker to ${name}`,
       disabledReason: isStopped ? 'The cluster is stopped.' : null,
       run: () => add.mutate(),
+    },
+    {
+      id: 'cluster.create',
+      title: 'New local cluster…',
+      run: () => openPage(routes.localCluster({ dialog: 'create' })),
     },
     ...nodesByRole(isStopped ? [] : (status?.nodes ?? [])).brokers.flatMap((broker) =>
       brokerCommands(broker, () => node.mutate({ nodeId: broker.id, action: 'start' })),

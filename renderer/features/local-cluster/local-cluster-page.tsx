@@ -7,7 +7,7 @@ import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { PREFERRED_ELECTION_CONFIRMATION } from '../../domain/cluster/elect-preferred.tsx'
 import { EventFeed } from '../../domain/cluster/event-feed.tsx'
 import { ClusterBanners } from '../../domain/local-cluster/cluster-banners.tsx'
-import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { useLocalCluster, useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { useNodeActions } from '../../domain/local-cluster/node-action-dialog.tsx'
 import { downControllersIfQuorumLost, nodesByRole } from '../../domain/local-cluster/node-name.ts'
 import { useRollingRestart } from '../../domain/local-cluster/rolling-restart.tsx'
@@ -26,19 +26,36 @@ import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ClientSnippets } from './client-snippets.tsx'
+import { ClusterBar } from './cluster-bar.tsx'
+import { ClusterDialog } from './cluster-dialog.tsx'
 import { ContainerSwitch } from './container-switch.tsx'
+import { DeleteClusterDialog } from './delete-cluster-dialog.tsx'
 import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
 import { clusterStateText, clusterStatusBadge, describeStartButton } from './node-status.ts'
 import { NodeTable } from './node-table.tsx'
 import { useClusterActions } from './queries.ts'
 import { SecuritySwitch } from './security-switch.tsx'
+import { SaveSnapshotDialog } from './snapshot-dialogs.tsx'
+import { SnapshotJobStrip } from './snapshot-job-strip.tsx'
+import { SnapshotList } from './snapshot-list.tsx'
 import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 
-type BottomTab = 'events' | 'log' | 'all'
+type BottomTab = 'events' | 'log' | 'all' | 'snapshots'
+type DialogName = 'reset' | 'connect' | 'compose' | 'elect' | 'add' | 'settings' | 'snapshot' | 'delete'
 
 export function LocalClusterPage() {
+  return (
+    <>
+      <ClusterBar />
+      <ClusterPage key={useLocalClusterId()} />
+    </>
+  )
+}
+
+function ClusterPage() {
+  const connectionId = useLocalClusterId()
   const status = useLocalCluster()
   const actions = useClusterActions()
   const nodeActions = useNodeActions()
@@ -55,13 +72,13 @@ export function LocalClusterPage() {
     const { brokers, controllers } = nodesByRole(status?.nodes ?? [])
     return [...brokers, ...controllers]
   }, [status])
-  const [dialog, setDialog] = useState<'reset' | 'connect' | 'compose' | 'elect' | 'add' | null>(null)
-  const failedAction = [actions.start, actions.stop, actions.node, actions.demo].find(
+  const [dialog, setDialog] = useState<DialogName | null>(null)
+  const failedAction = [actions.start, actions.stop, actions.node, actions.demo, actions.setBrokerCount].find(
     ({ isError }) => isError,
   )
   return (
     <Page
-      title="Local cluster"
+      title={status?.settings.name ?? 'Local cluster'}
       summary={
         status === undefined ? (
           <Skeleton width={200} />
@@ -77,11 +94,7 @@ export function LocalClusterPage() {
             status={status}
             actions={actions}
             rollingRestartEntry={rollingRestart.entry}
-            onConnect={() => setDialog('connect')}
-            onCompose={() => setDialog('compose')}
-            onAdd={() => setDialog('add')}
-            onElect={() => setDialog('elect')}
-            onReset={() => setDialog('reset')}
+            onOpen={setDialog}
           />
         )
       }
@@ -94,11 +107,12 @@ export function LocalClusterPage() {
           </Button>
         </div>
       )}
-      {typeof status?.error === 'string' && (
+      {typeof status?.error === 'string' && status.error !== failedAction?.error?.message && (
         <div className="strip strip--bad" role="alert">
           {status.error}
         </div>
       )}
+      {status !== undefined && <SnapshotJobStrip status={status} />}
       <ClusterBanners status={status} />
       {status !== undefined && nodes.length === 0 ? (
         <EmptyState title="The local cluster is stopped">
@@ -124,28 +138,49 @@ export function LocalClusterPage() {
           options={[
             { value: 'events', label: 'Events' },
             { value: 'log', label: 'Log' },
+            { value: 'snapshots', label: 'Snapshots' },
             { value: 'all', label: 'All events', count: events.length },
           ]}
         />
         <TabPanel id="tail" value={bottomTab}>
           {bottomTab === 'events' && <FailureView failure={failure} map={map} nodes={nodes} />}
           {bottomTab === 'log' && <LogTail nodes={nodes} />}
-          {bottomTab === 'all' && <EventFeed connectionId={LOCAL_CONNECTION_ID} />}
+          {bottomTab === 'all' && <EventFeed connectionId={connectionId} />}
+          {bottomTab === 'snapshots' && status !== undefined && (
+            <SnapshotList status={status} onSave={() => setDialog('snapshot')} />
+          )}
         </TabPanel>
       </div>
       {bottomTab === 'events' && status !== undefined && <StatusBarSummary status={status} events={events} />}
       {nodeActions.dialog}
       {rollingRestart.dialog}
-      {dialog === 'add' && <AddBrokerDialog onClose={() => setDialog(null)} />}
-      {dialog === 'elect' && <ElectLeadersDialog onClose={() => setDialog(null)} />}
-      {(dialog === 'connect' || dialog === 'compose') && status !== undefined && (
-        <ClientSnippets {...status} opensOnCompose={dialog === 'compose'} onClose={() => setDialog(null)} />
-      )}
-      {dialog === 'reset' && status !== undefined && (
-        <ResetDialog status={status} onClose={() => setDialog(null)} />
+      {dialog !== null && status !== undefined && (
+        <OpenDialog name={dialog} status={status} onClose={() => setDialog(null)} />
       )}
     </Page>
   )
+}
+
+function OpenDialog({
+  name,
+  status,
+  onClose,
+}: {
+  readonly name: DialogName
+  readonly status: LocalClusterStatus
+  readonly onClose: () => void
+}) {
+  if (name === 'connect' || name === 'compose')
+    return <ClientSnippets {...status} opensOnCompose={name === 'compose'} onClose={onClose} />
+  const Dialog = {
+    add: AddBrokerDialog,
+    elect: ElectLeadersDialog,
+    reset: ResetDialog,
+    settings: ClusterDialog,
+    snapshot: SaveSnapshotDialog,
+    delete: DeleteClusterDialog,
+  }[name]
+  return <Dialog status={status} onClose={onClose} />
 }
 
 type Actions = ReturnType<typeof useClusterActions>
@@ -179,26 +214,22 @@ interface ClusterButtonsProps {
   readonly status: LocalClusterStatus
   readonly actions: Actions
   readonly rollingRestartEntry: MenuEntry
-  readonly onConnect: () => void
-  readonly onCompose: () => void
-  readonly onAdd: () => void
-  readonly onElect: () => void
-  readonly onReset: () => void
+  readonly onOpen: (dialog: DialogName) => void
 }
 
 function ClusterButtons(props: ClusterButtonsProps) {
-  const { status, actions } = props
+  const { status, actions, onOpen } = props
   const isChangingState = status.state === 'starting' || status.state === 'stopping'
   const isBusy = isChangingState || actions.start.isPending || actions.stop.isPending
   const startAction = describeStartButton(status)
   return (
     <>
-      <ContainerSwitch onOpened={props.onCompose} />
-      <SecuritySwitch onSecured={props.onConnect} />
+      <ContainerSwitch onOpened={() => onOpen('compose')} />
+      <SecuritySwitch onSecured={() => onOpen('connect')} />
       <DemoSwitch status={status} actions={actions} />
       <Button
         icon={<Plug size={14} />}
-        onClick={props.onConnect}
+        onClick={() => onOpen('connect')}
         disabledReason={hasNoAddress(status) ? 'The cluster is stopped and has no address.' : null}
       >
         Connect
@@ -217,16 +248,16 @@ function ClusterButtons(props: ClusterButtonsProps) {
           {startAction.label}
         </Button>
       )}
-      <MenuButton position="bottom-end" label="Cluster actions" entries={useMenuEntries(props)}>
+      <MenuButton position="bottom-end" label="Cluster actions" entries={listMenuEntries(props)}>
         <IconButton label="Cluster actions" icon={<Ellipsis size={16} />} />
       </MenuButton>
     </>
   )
 }
 
-function useMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
-  const { status, actions, rollingRestartEntry, onAdd, onElect, onReset } = props
-  const { settings, update } = useSettings()
+function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
+  const { status, actions, rollingRestartEntry, onOpen } = props
+  const ifAdded = (entry: MenuEntry) => (status.connectionId === LOCAL_CONNECTION_ID ? [] : [entry])
   const brokerCountEntries: readonly MenuEntry[] = Array.from(
     { length: MAX_LOCAL_BROKERS },
     (_, index) => index + 1,
@@ -235,23 +266,25 @@ function useMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
     .map((count) => ({
       id: `count-${count}`,
       label: plural(count, 'broker'),
-      isChecked: settings.localBrokerCount === count,
-      onSelect: () => void update({ localBrokerCount: count }),
+      isChecked: status.settings.brokerCount === count,
+      onSelect: () => actions.setBrokerCount.mutate(count),
     }))
   return [
     {
       id: 'add',
       label: 'Add a broker…',
       disabledReason: addBrokerProblem(status),
-      onSelect: onAdd,
+      onSelect: () => onOpen('add'),
     },
     rollingRestartEntry,
     {
       id: 'elect',
       label: 'Elect preferred leaders…',
       disabledReason: hasNoAddress(status) ? 'The cluster is stopped.' : null,
-      onSelect: onElect,
+      onSelect: () => onOpen('elect'),
     },
+    { id: 'snapshot', label: 'Save snapshot…', onSelect: () => onOpen('snapshot') },
+    ...ifAdded({ id: 'settings', label: 'Name, version and ports…', onSelect: () => onOpen('settings') }),
     'divider',
     { caption: 'Number of brokers at the next start' },
     ...brokerCountEntries,
@@ -267,8 +300,9 @@ function useMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
       label: 'Delete all data…',
       isDanger: true,
       disabledReason: status.clusterId === null ? 'The cluster has no data.' : null,
-      onSelect: onReset,
+      onSelect: () => onOpen('reset'),
     },
+    ...ifAdded({ id: 'delete', label: 'Delete cluster…', isDanger: true, onSelect: () => onOpen('delete') }),
   ]
 }
 
@@ -358,7 +392,7 @@ function ResetDialog({
   const { reset } = useClusterActions()
   return (
     <ConfirmDialog
-      title="Delete all data of the local cluster"
+      title={`Delete all data of ${status.settings.name}`}
       confirmLabel="Delete all data"
       isDanger
       nameToType={status.clusterId ?? ''}
@@ -370,7 +404,7 @@ function ResetDialog({
       <p className="secondary">
         The cluster stops. All topics, records and committed offsets in{' '}
         <span className="mono">{status.dataDirectory}</span> are deleted permanently. Then the cluster starts
-        again with a new cluster id.
+        again. Its snapshots are kept.
       </p>
     </ConfirmDialog>
   )

@@ -3,6 +3,7 @@ import type { LocalNode, LogLine } from '#contract/local-cluster'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { NodeChip } from '../../domain/local-cluster/node-chip.tsx'
 import { nodeName } from '../../domain/local-cluster/node-name.ts'
 import { formatInteger } from '../../lib/format-number.ts'
@@ -42,10 +43,10 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
   const [minLevel, setMinLevel] = useState<Level>('info')
   const [filterText, setFilterText] = useState('')
   const [isFollowing, setIsFollowing] = useState(true)
-  const openStream = useContractStream(
-    'localCluster.logs',
-    nodeFilter === 'all' ? {} : { nodeId: Number(nodeFilter) },
-  )
+  const openStream = useContractStream('localCluster.logs', {
+    connectionId: useLocalClusterId(),
+    ...(nodeFilter !== 'all' && { nodeId: Number(nodeFilter) }),
+  })
   const { items, state, clear } = useStream(openStream, { capacity: MAX_LINES, shouldReopen: true })
   const roleByNodeId = useMemo(() => new Map(nodes.map(({ id, role }) => [id, role])), [nodes])
   const visibleLines = useMemo(() => filterLines(items, minLevel, filterText), [items, minLevel, filterText])

@@ -1,33 +1,43 @@
 import { useMutation } from '@tanstack/react-query'
 import type { NodeAction } from '#contract/local-cluster'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 
 /**
  * Returns the mutations that control the local cluster. The resulting state changes arrive through the cluster status
  * stream.
  */
 export function useClusterActions() {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   return {
     start: useMutation({
-      mutationFn: (brokerCount?: number) =>
-        client.localCluster.start(brokerCount === undefined ? {} : { brokerCount }),
+      mutationFn: (brokerCount?: number) => client.localCluster.start({ connectionId, brokerCount }),
     }),
-    stop: useMutation({ mutationFn: () => client.localCluster.stop({}) }),
+    stop: useMutation({ mutationFn: () => client.localCluster.stop({ connectionId }) }),
     node: useMutation({
       mutationFn: (input: { readonly nodeId: number; readonly action: NodeAction }) =>
-        client.localCluster.node(input),
+        client.localCluster.node({ connectionId, ...input }),
     }),
-    add: useMutation({ mutationFn: () => client.localCluster.addBroker({}) }),
+    setBrokerCount: useMutation({
+      mutationFn: (brokerCount: number) => client.localCluster.configure({ connectionId, brokerCount }),
+    }),
+    add: useMutation({ mutationFn: () => client.localCluster.addBroker({ connectionId }) }),
     elect: useMutation({
-      mutationFn: () => client.brokers.electPreferred({ connectionId: LOCAL_CONNECTION_ID }),
+      mutationFn: () => client.brokers.electPreferred({ connectionId }),
     }),
-    reset: useMutation({ mutationFn: (confirmation: string) => client.localCluster.reset({ confirmation }) }),
-    secure: useMutation({ mutationFn: (isSecured: boolean) => client.localCluster.secure({ isSecured }) }),
+    reset: useMutation({
+      mutationFn: (confirmation: string) => client.localCluster.reset({ connectionId, confirmation }),
+    }),
+    secure: useMutation({
+      mutationFn: (isSecured: boolean) => client.localCluster.secure({ connectionId, isSecured }),
+    }),
     allowContainers: useMutation({
-      mutationFn: (bindHost: string | null) => client.localCluster.allowContainers({ bindHost }),
+      mutationFn: (bindHost: string | null) =>
+        client.localCluster.allowContainers({ connectionId, bindHost }),
     }),
-    demo: useMutation({ mutationFn: (isEnabled: boolean) => client.localCluster.demo({ isEnabled }) }),
+    demo: useMutation({
+      mutationFn: (isEnabled: boolean) => client.localCluster.demo({ connectionId, isEnabled }),
+    }),
   }
 }

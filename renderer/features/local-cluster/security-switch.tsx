@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { useSettings } from '../../domain/app-state/settings-context.tsx'
+import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Switch } from '../../ui/text-field.tsx'
@@ -7,7 +7,7 @@ import { useClusterActions } from './queries.ts'
 
 /** Turns TLS, SASL and ACLs on and off, after a confirmation. */
 export function SecuritySwitch({ onSecured }: { readonly onSecured: () => void }) {
-  const { isLocalClusterSecured } = useSettings().settings
+  const isSecured = useLocalCluster()?.settings.isSecured === true
   const { secure } = useClusterActions()
   const [wantsSecurity, setWantsSecurity] = useState<boolean | null>(null)
   const close = () => {
@@ -20,7 +20,7 @@ export function SecuritySwitch({ onSecured }: { readonly onSecured: () => void }
   }
   return (
     <span className="cluster-demo">
-      <Switch label="Secure this cluster" isChecked={isLocalClusterSecured} onChange={setWantsSecurity} />
+      <Switch label="Secure this cluster" isChecked={isSecured} onChange={setWantsSecurity} />
       {wantsSecurity !== null && (
         <ConfirmDialog
           title={wantsSecurity ? 'Secure this cluster' : 'Turn off security'}

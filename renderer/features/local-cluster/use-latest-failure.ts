@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { MAX_RETAINED_EVENTS } from '#contract/cluster-map'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useContractStream } from '../../bridge/contract-requests.ts'
 import { useStream } from '../../bridge/use-stream.ts'
 import { useClusterMap } from '../../domain/cluster/use-cluster-map.ts'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
 
 /**
@@ -11,12 +11,13 @@ import { latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failur
  * failure.
  */
 export function useLatestFailure(isRunning: boolean) {
-  const openStream = useContractStream('brokers.events', { connectionId: LOCAL_CONNECTION_ID })
+  const connectionId = useLocalClusterId()
+  const openStream = useContractStream('brokers.events', { connectionId })
   const { items: events } = useStream(openStream, {
     capacity: MAX_RETAINED_EVENTS,
     shouldReopen: true,
   })
-  const { latest } = useClusterMap(LOCAL_CONNECTION_ID)
+  const { latest } = useClusterMap(connectionId)
   const map = isRunning ? latest : undefined // `latest` is stale after the cluster stops
   const failure = useMemo(() => latestFailure(events, map), [events, map])
   const leaders = useMemo(() => {

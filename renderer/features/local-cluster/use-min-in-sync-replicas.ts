@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo } from 'react'
 import type { ClusterMap } from '#contract/cluster-map'
 import { MAX_STATS_TOPICS } from '#contract/topics'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
 
 const REFRESH_MS = 30_000
@@ -13,18 +13,16 @@ const DEFAULT_MIN_IN_SYNC_REPLICAS = 1
 
 /** Returns a function that looks up `min.insync.replicas` for a topic in the local cluster. */
 export function useMinInSyncReplicas(map: ClusterMap | undefined): (topic: string) => number {
+  const connectionId = useLocalClusterId()
   const client = useClient()
   const topicNames = useMemo(
     () => (map?.topics ?? []).slice(0, MAX_STATS_TOPICS).map(({ name }) => name),
     [map],
   )
   const { data } = useQuery({
-    queryKey: [...topicQueries.all(LOCAL_CONNECTION_ID), 'min-in-sync', topicNames],
+    queryKey: [...topicQueries.all(connectionId), 'min-in-sync', topicNames],
     queryFn: async ({ signal }) => {
-      const stats = await client.topics.stats(
-        { connectionId: LOCAL_CONNECTION_ID, names: topicNames },
-        { signal },
-      )
+      const stats = await client.topics.stats({ connectionId, names: topicNames }, { signal })
       return new Map(stats.map(({ name, minInSyncReplicas }) => [name, minInSyncReplicas]))
     },
     enabled: topicNames.length > 0,

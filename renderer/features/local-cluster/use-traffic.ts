@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { MAX_TRAFFIC_RANGE_MS, type Traffic } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { Failure } from './failure.ts'
 
@@ -28,7 +29,7 @@ export function useTraffic(failure: Failure | null, durationMs: number): Traffic
   )
   const range = { fromMs: failureTimeMs - BASELINE_DURATION_MS, toMs: failureTimeMs + durationAfterFailureMs }
   const { data } = useQuery({
-    ...contractQuery(client, 'localCluster.traffic', range),
+    ...contractQuery(client, 'localCluster.traffic', { connectionId: useLocalClusterId(), ...range }),
     enabled: failure !== null,
     placeholderData: keepPreviousData,
     refetchInterval: () => (nowMs() < range.toMs + MAX_REPORT_DELAY_MS ? REFETCH_INTERVAL_MS : false),

@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { type MetricsEndpoint, type MetricsStatus, WebAddress } from '#contract/metrics'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { StateDot } from '../../ui/badge.tsx'
@@ -26,7 +26,7 @@ export function EndpointsDialog({
   readonly endpoints: MetricsStatus['endpoints']
   readonly onClose: () => void
 }) {
-  const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
+  const isLocal = isLocalId(useConnectionId())
   const firstBrokerWithoutEndpoint = useSeriesNames('leaders', 'node').find(
     (id) => !endpoints.some(({ node }) => node === id),
   )

@@ -2,10 +2,11 @@ import { useMutation } from '@tanstack/react-query'
 import { Check, TriangleAlert, Users } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { DEMO_CLIENT_ID } from '#contract/logic/demo-client-id'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
+import { useLocalClusterId } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { cx } from '../../lib/cx.ts'
 import { plural } from '../../lib/format-number.ts'
@@ -24,7 +25,7 @@ export interface LiveBannerProps {
 /** Shows whether the group's offsets can be reset now. After a reset, shows its result instead. */
 export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
   const { timeZone } = useSettings().settings
-  const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
+  const isLocal = isLocalId(useConnectionId())
   const { applied, membersToWaitFor, problem } = reset
   if (problem !== null)
     return (
@@ -86,8 +87,11 @@ export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
 
 /** The demo's consumers never leave by themselves. */
 function DemoBanner() {
+  const connectionId = useLocalClusterId()
   const client = useClient()
-  const turnOff = useMutation({ mutationFn: () => client.localCluster.demo({ isEnabled: false }) })
+  const turnOff = useMutation({
+    mutationFn: () => client.localCluster.demo({ connectionId, isEnabled: false }),
+  })
   return (
     <Banner
       tone="notice"

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import type { AttentionItem } from '../../domain/health/attention.ts'
@@ -83,7 +83,7 @@ function getDestinationLink(
         target: linkTo(pageRoutes.brokers, { connectionId }, { view: 'map' }),
       }
     case 'localCluster':
-      return connectionId === LOCAL_CONNECTION_ID
+      return isLocalId(connectionId)
         ? { label: 'Show events', target: routes.localCluster() }
         : { label: 'Open brokers', target: routes.brokers(connectionId) }
   }

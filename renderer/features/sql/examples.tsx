@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Play } from 'lucide-react'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { isLocalId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection/connection-context.tsx'
 import { topicQueries } from '../../domain/requests/queries.ts'
@@ -39,11 +39,7 @@ export function Examples({ onQuery }: { readonly onQuery: (text: string) => void
 
 export function useHasDemoShop(): boolean {
   const topicNames = useTopicNames()
-  return (
-    useConnectionId() === LOCAL_CONNECTION_ID &&
-    topicNames.includes('orders') &&
-    topicNames.includes('customers')
-  )
+  return isLocalId(useConnectionId()) && topicNames.includes('orders') && topicNames.includes('customers')
 }
 
 export function ExampleList({

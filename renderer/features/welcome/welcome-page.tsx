@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { useSettings } from '../../domain/app-state/settings-context.tsx'
 import { openConnectionDialog } from '../../domain/connection/connection-dialog-store.ts'
-import { useLocalCluster } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { useLocalClusters } from '../../domain/local-cluster/local-cluster-context.tsx'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Button } from '../../ui/button.tsx'
@@ -15,7 +15,7 @@ import './welcome.css'
  */
 export function WelcomePage() {
   const { update } = useSettings()
-  const status = useLocalCluster()
+  const [status] = useLocalClusters()
   const openPage = useOpenPage()
   const latestUpdate = useRef(update)
   latestUpdate.current = update

@@ -21,6 +21,8 @@ export interface ClusterAddress {
   readonly access: ClientAccess | null
   /** Null if the connection has no schema registry. */
   readonly schemaRegistry: HttpEndpoint | null
+  /** Changes when a local cluster returns to a snapshot. Its offsets can then hold other records. */
+  readonly restoreId?: string | undefined
   /**
    * The folder that contains the certificates and client properties. Used in the CLI commands that the UI shows (see
    * `getClientConfigFolder`).

@@ -12,6 +12,7 @@ export interface LocalConnection {
     /** Empty while the cluster is stopped. The endpoints are then null. */
     readonly bootstrapServers: string
     readonly kafkaVersion: KafkaRelease
+    readonly restoreId?: string | undefined
     readonly registryEndpoint: HttpEndpoint | null
     readonly connectEndpoint: HttpEndpoint | null
     readonly ksqlEndpoint: HttpEndpoint | null

@@ -1,0 +1,71 @@
+/** A second local cluster and its snapshots. */
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { nodeRow, readBrokerAddress } from '../screens/local-cluster.ts'
+import { saveScreenshot, saveScreenshotVariants } from '../screens/screenshot.ts'
+import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+
+const START = { timeout: 60_000 }
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+
+async function chooseAction(page: Page, name: string): Promise<void> {
+  await click(page, 'Cluster actions')
+  await page.getByRole('menuitem', { name }).click()
+}
+
+test('creates a cluster, returns it to a snapshot, breaks it and deletes it', async ({ loupe: { page } }) => {
+  test.slow()
+  const clusters = page.getByRole('radiogroup', { name: 'Local clusters' })
+  const addTopic = async (name: string) =>
+    withKafkaClient(await readBrokerAddress(page), (client) => createTopic(client, { name, values: [] }))
+  await waitForLocalCluster(page)
+  await click(page, 'New cluster')
+  await page.getByLabel('Name').fill('Local cluster')
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('Another connection is already named')).toBeVisible()
+  await saveScreenshot(page, 'local-clusters-new')
+  await page.getByLabel('Name').fill('staging')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Connection: staging' })).toBeVisible()
+  await expect(clusters.getByRole('radio', { name: /Running.*staging/ })).toBeChecked(START)
+  await addTopic('seeded')
+
+  await page.getByRole('tab', { name: 'Snapshots' }).click()
+  await expect(page.getByText('No snapshots')).toBeVisible()
+  await saveScreenshot(page, 'local-clusters-empty')
+  await click(page, 'Save snapshot…')
+  await page.getByLabel('Name').fill('clean')
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('The snapshot is saved.')).toBeVisible(START)
+  await addTopic('later')
+  await page.getByRole('tab', { name: 'Snapshots' }).click()
+  await expect(page.getByRole('button', { name: 'Restore clean' })).toBeVisible()
+  await saveScreenshotVariants(page, 'local-clusters')
+  await expectAccessible(page)
+  await click(page, 'Restore clean')
+  await click(page, 'Restore snapshot')
+  await expect(page.getByText('The snapshot is restored.')).toBeVisible(START)
+  await goTo(page, 'Topics')
+  await expect(page.getByRole('row', { name: /seeded/ })).toBeVisible()
+  await expect(page.getByRole('row', { name: /later/ })).toHaveCount(0)
+
+  await goTo(page, 'Local cluster')
+  await click(page, 'Broker 1 actions')
+  await page.getByRole('menuitem', { name: /^Kill/ }).click()
+  await click(page, 'Kill')
+  await expect(nodeRow(page, 'Broker 1')).toContainText('Killed')
+  await clusters.getByRole('radio', { name: /staging/ }).press('ArrowLeft')
+  await expect(nodeRow(page, 'Broker 1')).toContainText('Running')
+  await page.keyboard.press('ArrowRight')
+  await chooseAction(page, 'Name, version and ports…')
+  await page.getByLabel('Name').fill('old')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Connection: old' })).toBeVisible()
+  await chooseAction(page, 'Delete cluster…')
+  await page.getByRole('textbox').fill('old')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { name: 'Connection: Local cluster' })).toBeVisible(START)
+  await expect(clusters.getByRole('radio')).toHaveCount(1)
+})

@@ -1,0 +1,56 @@
+import { Plus } from 'lucide-react'
+import { z } from 'zod'
+import { MAX_LOCAL_CLUSTERS } from '#contract/local-cluster'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { useLocalClusterId, useLocalClusters } from '../../domain/local-cluster/local-cluster-context.tsx'
+import { useSearchState } from '../../navigation/navigation.tsx'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { ClusterDialog } from './cluster-dialog.tsx'
+import { clusterStatusBadge } from './node-status.ts'
+
+const SearchParams = z.object({ dialog: z.literal('create').optional().catch(undefined) })
+
+/** Lists the local clusters. Selecting one makes it the current connection. */
+export function ClusterBar() {
+  const clusters = useLocalClusters()
+  const { select } = useConnections()
+  const selectedId = useLocalClusterId()
+  const [{ dialog }, setParams] = useSearchState(SearchParams)
+  const isFull = clusters.length >= MAX_LOCAL_CLUSTERS
+  return (
+    <div className="page-toolbar cluster-bar">
+      {clusters.length > 0 && (
+        <Segmented
+          label="Local clusters"
+          value={selectedId}
+          onChange={select}
+          options={clusters.map(({ connectionId, settings, state }) => ({
+            value: connectionId,
+            label: (
+              <>
+                <StateDot {...clusterStatusBadge(state)} isLabelHidden />
+                <span className="truncate" title={settings.name}>
+                  {settings.name}
+                </span>
+              </>
+            ),
+          }))}
+        />
+      )}
+      <Button
+        isSmall
+        variant="quiet"
+        icon={<Plus size={14} />}
+        disabledReason={isFull ? `Loupe runs at most ${MAX_LOCAL_CLUSTERS} local clusters.` : null}
+        onClick={() => setParams({ dialog: 'create' })}
+      >
+        New cluster
+      </Button>
+      {dialog === 'create' && (
+        <ClusterDialog status={null} onClose={() => setParams({ dialog: undefined })} />
+      )}
+    </div>
+  )
+}

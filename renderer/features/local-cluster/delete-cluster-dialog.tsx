@@ -1,0 +1,39 @@
+import { useMutation } from '@tanstack/react-query'
+import type { LocalClusterStatus } from '#contract/local-cluster'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnections } from '../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+
+export function DeleteClusterDialog({
+  status: { connectionId, settings },
+  onClose,
+}: {
+  readonly status: LocalClusterStatus
+  readonly onClose: () => void
+}) {
+  const client = useClient()
+  const { select } = useConnections()
+  const remove = useMutation({
+    mutationFn: (confirmation: string) => client.localCluster.remove({ connectionId, confirmation }),
+    onSuccess: () => select(LOCAL_CONNECTION_ID),
+  })
+  return (
+    <ConfirmDialog
+      title={`Delete ${settings.name}`}
+      confirmLabel="Delete cluster"
+      isDanger
+      nameToType={settings.name}
+      isBusy={remove.isPending}
+      problem={remove.isError ? errorMessage(remove.error) : null}
+      onCancel={onClose}
+      onConfirm={(name) => remove.mutate(name)}
+    >
+      <p className="secondary">
+        The cluster stops. Its topics, records, schemas, connectors, queries and snapshots are deleted
+        permanently, and so is its connection.
+      </p>
+    </ConfirmDialog>
+  )
+}

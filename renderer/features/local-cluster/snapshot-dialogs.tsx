@@ -1,0 +1,115 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import {
+  type ClusterSnapshot,
+  type LocalClusterStatus,
+  MAX_LOCAL_NAME_CHARACTERS,
+} from '#contract/local-cluster'
+import { useClient } from '../../bridge/client-context.tsx'
+import { errorMessage } from '../../domain/requests/describe-error.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+
+interface DialogProps {
+  readonly status: LocalClusterStatus
+  readonly onClose: () => void
+}
+
+export function SaveSnapshotDialog({ status, onClose }: DialogProps) {
+  const client = useClient()
+  const [name, setName] = useState('')
+  const [isSubmitted, setIsSubmitted] = useState(false)
+  const isEmpty = name.trim() === ''
+  const save = useMutation({
+    mutationFn: () => client.localCluster.saveSnapshot({ connectionId: status.connectionId, name }),
+    onSuccess: onClose,
+  })
+  return (
+    <ConfirmDialog
+      title={`Save a snapshot of ${status.settings.name}`}
+      confirmLabel="Save snapshot"
+      isBusy={save.isPending}
+      problem={save.isError ? errorMessage(save.error) : null}
+      onCancel={onClose}
+      onConfirm={() => (isEmpty ? setIsSubmitted(true) : save.mutate())}
+    >
+      <TextField
+        label="Name"
+        value={name}
+        maxLength={MAX_LOCAL_NAME_CHARACTERS}
+        error={isSubmitted && isEmpty ? 'Enter a name.' : null}
+        onChange={setName}
+        autoFocus
+      />
+      <RestartNotice status={status} />
+    </ConfirmDialog>
+  )
+}
+
+export function RestoreSnapshotDialog({
+  status,
+  snapshot,
+  onClose,
+}: DialogProps & { readonly snapshot: ClusterSnapshot }) {
+  const client = useClient()
+  const restore = useMutation({
+    mutationFn: () =>
+      client.localCluster.restoreSnapshot({ connectionId: status.connectionId, snapshotId: snapshot.id }),
+    onSuccess: onClose,
+  })
+  return (
+    <ConfirmDialog
+      title={`Restore ${snapshot.name}`}
+      confirmLabel="Restore snapshot"
+      isDanger
+      isBusy={restore.isPending}
+      problem={restore.isError ? errorMessage(restore.error) : null}
+      onCancel={onClose}
+      onConfirm={() => restore.mutate()}
+    >
+      <p className="secondary">
+        All data of {status.settings.name} is replaced. To keep the current data, save another snapshot first.
+        {snapshot.brokerCount !== status.settings.brokerCount &&
+          ` The cluster returns to ${plural(snapshot.brokerCount, 'broker')}.`}
+      </p>
+      <RestartNotice status={status} />
+    </ConfirmDialog>
+  )
+}
+
+export function DeleteSnapshotDialog({
+  status,
+  snapshot,
+  onClose,
+}: DialogProps & { readonly snapshot: ClusterSnapshot }) {
+  const client = useClient()
+  const remove = useMutation({
+    mutationFn: () =>
+      client.localCluster.removeSnapshot({ connectionId: status.connectionId, snapshotId: snapshot.id }),
+    onSuccess: onClose,
+  })
+  return (
+    <ConfirmDialog
+      title={`Delete ${snapshot.name}`}
+      confirmLabel="Delete snapshot"
+      isDanger
+      isBusy={remove.isPending}
+      problem={remove.isError ? errorMessage(remove.error) : null}
+      onCancel={onClose}
+      onConfirm={() => remove.mutate()}
+    >
+      <p className="secondary">
+        The snapshot is deleted permanently. The data of the cluster does not change.
+      </p>
+    </ConfirmDialog>
+  )
+}
+
+function RestartNotice({ status }: Pick<DialogProps, 'status'>) {
+  return (
+    status.nodes.some(({ state }) => state !== 'stopped') && (
+      <p className="secondary">The cluster stops while its files are copied, and then starts again.</p>
+    )
+  )
+}
