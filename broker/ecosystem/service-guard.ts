@@ -7,6 +7,7 @@ import { SECOND_MS } from '../base/units.ts'
 import { HttpError } from '../http/http-error.ts'
 import type { HttpRequest } from '../http/http-request.ts'
 import type { HttpServerOptions } from '../http/http-server.ts'
+import { parseAuthorization } from '../http/parse-authorization.ts'
 import type { Acl } from '../security/acl.ts'
 import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
 
@@ -84,13 +85,10 @@ export class ServiceGuard {
   }
 
   async #logIn(authorization: string): Promise<string | null> {
-    const [, scheme = '', credentials = ''] = /^(basic|bearer) +(\S+)$/i.exec(authorization) ?? []
-    if (scheme.toLowerCase() === 'bearer') return this.#security.userOfToken(credentials)
-    const [, username, password = ''] =
-      /^([^:\0]+):(.+)$/s.exec(Buffer.from(credentials, 'base64').toString()) ?? []
-    return username !== undefined && (await this.#security.isValidPassword(username, password))
-      ? username
-      : null
+    const caller = parseAuthorization(authorization)
+    if (caller === null) return null
+    if ('token' in caller) return this.#security.userOfToken(caller.token)
+    return (await this.#security.isValidPassword(caller.username, caller.password)) ? caller.username : null
   }
 }
 

@@ -78,6 +78,11 @@ export class HttpRequest {
     return readLines(this.#message.iterator({ destroyOnReturn: false }), this.#maxBodyBytes)
   }
 
+  /** Returns the chunks of a body that may never end. The caller limits what it keeps. */
+  chunks(): AsyncIterable<Buffer> {
+    return this.#message.iterator({ destroyOnReturn: false })
+  }
+
   async #readBody(): Promise<Buffer> {
     const chunks: Buffer[] = []
     let sizeBytes = 0

@@ -31,6 +31,7 @@ export interface MatchedRoute {
 export function matchRoute(
   routes: readonly HttpRoute[],
   target: { readonly method: string; readonly path: string; readonly query: URLSearchParams },
+  hint?: string,
 ): MatchedRoute {
   const matches = routes.flatMap((route) => {
     const params = matchPath(route.path, target.path)
@@ -38,7 +39,7 @@ export function matchRoute(
   })
   if (matches.length === 0) {
     const availableRoutes = routes.map(({ method, path }) => `${method} ${path}`).join(', ')
-    throw new HttpError(404, `${target.path} does not exist. Available: ${availableRoutes}.`)
+    throw new HttpError(404, `${target.path} does not exist. ${hint ?? `Available: ${availableRoutes}.`}`)
   }
   const method = target.method === 'HEAD' ? 'GET' : target.method
   const match = matches.find(({ route }) => route.method === method)

@@ -50,6 +50,10 @@ export interface HttpServerOptions {
   readonly maxConnections?: number
   /** Maximum size of a request body in bytes. Default: 1 MiB. */
   readonly maxBodyBytes?: number
+  /** If true, a request may send its body for as long as it likes. Default: for five minutes. */
+  readonly acceptsEndlessBodies?: boolean
+  /** Ends the message for an unknown path. Default: the list of all routes. */
+  readonly routeHint?: string
   /** Creates the JSON body of an error response. Default: `{"error":"…"}`. */
   readonly errorBody?: (error: HttpError) => object
   /** Handles an upgraded connection, for example a WebSocket. May throw an `HttpError`. */
@@ -72,6 +76,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
       : createHttpsServer(options.certificates, options)
   if (options.acceptsHttp2 === true) await acceptHttp2(server)
   server.on('request', (message, response) => void respond(message, response, options))
+  if (options.acceptsEndlessBodies === true) server.requestTimeout = 0
   server.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS
   const sockets = new Set<Socket>()
   server.on('connection', (socket: Socket) => {
@@ -145,7 +150,11 @@ async function respond(
     checkOrigin(message, options.originPolicy)
     checkToken(message, options.token)
     const { path, query } = parsePathAndQuery(message)
-    const { route, params } = matchRoute(options.routes, { method: message.method ?? 'GET', path, query })
+    const { route, params } = matchRoute(
+      options.routes,
+      { method: message.method ?? 'GET', path, query },
+      options.routeHint,
+    )
     const { maxBodyBytes = DEFAULT_MAX_BODY_BYTES } = options
     const request = new HttpRequest(message, { params, query, signal: connectionClosed.signal, maxBodyBytes })
     await sendReply(response, await route.handle(request))

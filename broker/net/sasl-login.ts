@@ -36,7 +36,8 @@ export type SaslLogin =
   | { readonly mechanism: 'GSSAPI'; readonly serviceName: string }
   | {
       readonly mechanism: 'OAUTHBEARER'
-      readonly client: OauthClientSettings
+      /** The client that requests a token, or a token that somebody else has requested. */
+      readonly client: OauthClientSettings | { readonly token: string }
       /** SASL extensions as `name=value` (KIP-342). */
       readonly extensions?: readonly string[]
     }
@@ -76,8 +77,13 @@ export function startExchange(
       return scramExchange(login)
     case 'GSSAPI':
       return kerberosExchange({ ...login, host: context.host })
-    case 'OAUTHBEARER':
-      return oauthBearerExchange(() => requestOauthToken(login.client, context), login.extensions)
+    case 'OAUTHBEARER': {
+      const { client } = login
+      return oauthBearerExchange(
+        async () => ('token' in client ? client.token : requestOauthToken(client, context)),
+        login.extensions,
+      )
+    }
     case 'AWS_MSK_IAM':
       return oauthBearerExchange(async () => {
         const { credentials } = login

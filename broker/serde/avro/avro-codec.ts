@@ -17,11 +17,19 @@ type AvroText = Pick<SchemaText, 'text' | 'references'>
 
 /**
  * Creates a codec for the writer schema `schema`. Payloads are decoded with `readerSchema`, which defaults
- * to the writer schema. @throws InvalidSchemaError.
+ * to the writer schema. `isAvroJson` is `CodecOptions.decodesToAvroJson`. @throws InvalidSchemaError.
  */
-export function openAvroCodec(schema: AvroText, readerSchema: AvroText = schema): SchemaCodec {
+export function openAvroCodec(
+  schema: AvroText,
+  readerSchema: AvroText = schema,
+  isAvroJson = false,
+): SchemaCodec {
   const type = parseAvroSchema(schema)
-  const readValue = compileReader(type, readerSchema === schema ? type : parseAvroSchema(readerSchema))
+  const readValue = compileReader(
+    type,
+    readerSchema === schema ? type : parseAvroSchema(readerSchema),
+    isAvroJson,
+  )
   // Confluent's serializers write the schema "bytes" without the length that Avro puts before the bytes.
   const hasNoLength = type.kind === 'bytes'
   const toAvro = (bytes: Buffer) => (hasNoLength ? withLength(bytes) : bytes)

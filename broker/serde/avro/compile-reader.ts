@@ -29,8 +29,12 @@ import { unionWrapperPrefix } from './union-text.ts'
 export type AvroReader = (cursor: AvroCursor) => string
 
 /** Compiles a read function for payloads that were written with `writerType`. `readerType` defaults to `writerType`. */
-export function compileReader(writerType: AvroType, readerType: AvroType = writerType): AvroReader {
-  return new Compiler().compile(writerType, readerType)
+export function compileReader(
+  writerType: AvroType,
+  readerType: AvroType = writerType,
+  isAvroJson = false,
+): AvroReader {
+  return new Compiler(isAvroJson).compile(writerType, readerType)
 }
 
 const NUMERIC_PROMOTION_ORDER = ['int', 'long', 'float', 'double']
@@ -38,6 +42,11 @@ const NUMERIC_PROMOTION_ORDER = ['int', 'long', 'float', 'double']
 class Compiler {
   /** Caches the read function for each pair of writer and reader types, because records can be recursive. */
   readonly #recordReaders = new Map<RecordType, Map<RecordType, AvroReader>>()
+  readonly #isAvroJson: boolean
+
+  constructor(isAvroJson: boolean) {
+    this.#isAvroJson = isAvroJson
+  }
 
   compile(writerType: AvroType, readerType: AvroType): AvroReader {
     if (writerType.kind === 'union') {
@@ -64,8 +73,11 @@ class Compiler {
         )
       case 'enum':
         return enumReader(writerType, readerType.kind === 'enum' ? readerType : writerType)
-      default:
-        return scalarReader(writerType, readerType as PrimitiveType | FixedType) // `canRead` allows only these types
+      default: {
+        const scalarType = readerType as PrimitiveType | FixedType // `canRead` allows only these types
+        const { logical: _, ...plainType } = scalarType
+        return scalarReader(writerType, this.#isAvroJson ? plainType : scalarType)
+      }
     }
   }
 
@@ -79,12 +91,16 @@ class Compiler {
       readerType.branches.find((candidate) => canRead(candidate, writerType))
     if (branch === undefined) return mismatchReader(writerType, readerType)
     const readValue = this.compile(writerType, branch)
-    const wrapperPrefix = unionWrapperPrefix(readerType, branch)
+    const wrapperPrefix =
+      this.#isAvroJson && branch.kind !== 'null'
+        ? `{${JSON.stringify(nameOfType(branch))}:`
+        : unionWrapperPrefix(readerType, branch)
     return wrapperPrefix === null ? readValue : (cursor) => `${wrapperPrefix}${readValue(cursor)}}`
   }
 
   #compileRecord(writerType: RecordType, readerType: RecordType): AvroReader {
-    if (writerType.isVariableDecimal && readerType.isVariableDecimal) return readVariableDecimal
+    if (writerType.isVariableDecimal && readerType.isVariableDecimal && !this.#isAvroJson)
+      return readVariableDecimal
     const cacheByReaderType = this.#recordReaders.get(writerType) ?? new Map<RecordType, AvroReader>()
     this.#recordReaders.set(writerType, cacheByReaderType)
     const cachedReader = cacheByReaderType.get(readerType)
