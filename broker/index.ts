@@ -43,6 +43,7 @@ export {
   startConnect,
   startKsql,
   startRegistry,
+  startRestProxy,
   startServices,
 } from './start-services.ts'
 export { TIMER_PROFILES, type TimerProfile } from './timer-profiles.ts'
@@ -53,3 +54,4 @@ export type { BatchHeader } from './wire/record-batch.ts'
 /** The runtime for a Kafka client: the system clock, the system's random number generator and TCP. */
 export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const
 export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
+export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'

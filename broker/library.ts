@@ -33,6 +33,7 @@ export {
   type PortChange,
   parseRelease,
   type RecordView,
+  type RestProxyOptions,
   type RunningCluster,
   type SaslLogin,
   type StartClusterOptions,

@@ -25,6 +25,7 @@ import {
 } from './container-access.ts'
 import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 import type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
+import type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
 import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
 import { type ListenerLayout, resolveListenerLayout } from './node/listener-layout.ts'
@@ -92,6 +93,8 @@ export interface StartClusterOptions {
   readonly connect?: boolean | ConnectOptions
   /** True, or its options, to start streaming SQL with ksqlDB's REST API on a free port. Default: false. */
   readonly ksql?: boolean | KsqlOptions
+  /** True, or its options, to start a REST proxy on a free port. Default: false. */
+  readonly restProxy?: boolean | RestProxyOptions
   /**
    * The security protocol for clients: `ssl`, `sasl_plaintext` or `sasl_ssl`. `RunningCluster.client` then contains the
    * client settings. Default: no authentication and no encryption.
@@ -136,6 +139,8 @@ export interface RunningCluster {
   readonly connect: string | undefined
   /** The URL of streaming SQL, or undefined if it was not started. */
   readonly ksql: string | undefined
+  /** The URL of the REST proxy; undefined without the option `restProxy`. */
+  readonly restProxy: string | undefined
   /** The addresses to use in a container; undefined without the option `containers`. */
   readonly containers: ContainerAddresses | undefined
   /** Startup time in milliseconds, until all brokers were ready to serve requests. */
@@ -344,9 +349,10 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     await supervisor.start()
     // The caller has asked for these services, and may call them while it blocks this thread.
     services = await startServices(supervisor, {
-      names: (['schemaRegistry', 'connect', 'ksql'] as const).filter((name) => options[name]),
+      names: (['schemaRegistry', 'connect', 'ksql', 'restProxy'] as const).filter((name) => options[name]),
       connect: typeof options.connect === 'object' ? options.connect : undefined,
       ksql: typeof options.ksql === 'object' ? options.ksql : undefined,
+      restProxy: typeof options.restProxy === 'object' ? options.restProxy : undefined,
       port: 0,
       isEager: true,
       onError: printServiceError,
@@ -359,6 +365,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     schemaRegistry: services.urls.schemaRegistry,
     connect: services.urls.connect,
     ksql: services.urls.ksql,
+    restProxy: services.urls.restProxy,
     bootstrap: supervisor.bootstrapServers,
     client: supervisor.options.client ?? undefined,
     listeners: supervisor.listenerServers,

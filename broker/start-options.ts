@@ -2,6 +2,7 @@
  * Validates the options of `startCluster` before the cluster opens any file. The types are checked at run time, because
  * callers in plain JavaScript can pass any value. An unknown config is an error.
  */
+
 import path from 'node:path'
 import { isIpAddress, isIpv4Address, isWildcardAddress } from './base/ip-address.ts'
 import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
@@ -12,6 +13,7 @@ import { ISOLATIONS } from './cluster/node-host.ts'
 import { CONTROLLER_LISTENER, INTERNAL_LISTENER, SECURITY_PROTOCOLS } from './cluster/node-security.ts'
 import { findStaticConfigProblems } from './config/alter.ts'
 import { brokerConfigs } from './config/broker-configs.ts'
+import { DIALECTS } from './ecosystem/rest-proxy/proxy-options.ts'
 import { MAX_LOG_DIRECTORIES } from './log/log-directories.ts'
 import { TIMER_PROFILES } from './timer-profiles.ts'
 import { KafkaError } from './wire/kafka-error.ts'
@@ -35,6 +37,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'schemaRegistry',
   'connect',
   'ksql',
+  'restProxy',
   'security',
   'listeners',
   'containers',
@@ -91,10 +94,11 @@ export function checkStartOptions(options: unknown): void {
   if (typeof dataDir !== 'string' || dataDir === '')
     throw invalidOptionError('dataDir must be the path of a folder')
   if (typeof ephemeral !== 'boolean') throw invalidOptionError('ephemeral must be true or false')
-  const { schemaRegistry = false, connect = false, ksql = false } = options
-  for (const [name, value] of Object.entries({ connect, ksql }))
+  const { schemaRegistry = false, connect = false, ksql = false, restProxy = false } = options
+  for (const [name, value] of Object.entries({ connect, ksql, restProxy }))
     if (typeof value !== 'boolean' && typeof value !== 'object')
       throw invalidOptionError(`${name} must be true, false or an object`)
+  if (isObject(restProxy)) checkChoice(restProxy['dialect'] ?? 'confluent', 'restProxy.dialect', DIALECTS)
   if (typeof schemaRegistry !== 'boolean') throw invalidOptionError('schemaRegistry must be true or false')
   const { isolation = 'thread', profile = 'kafka' } = options
   checkChoice(logLevel, 'logLevel', LOG_LEVELS)

@@ -7,6 +7,7 @@ import { containerHostsOf } from './container-access.ts'
 import { hasRunConnectors } from './ecosystem/connect/system/marker-file.ts'
 import type { ConnectOptions } from './ecosystem/connect/worker-options.ts'
 import type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
+import type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
 import {
   type HostedService,
   type HostOptions,
@@ -33,6 +34,7 @@ export const SERVICES = {
     hasStoredWork: async ({ ksql }) =>
       ksql?.stateDirectory === undefined || createNodeDisk().exists(ksql.stateDirectory),
   },
+  restProxy: { name: 'REST proxy', entry: CLUSTER_WORKERS.restProxy, defaultPort: 8_082 },
 } as const satisfies Record<string, ServiceDefinition<ServiceAccess>>
 
 /** The key of a service in `SERVICES`. */
@@ -53,6 +55,7 @@ export async function startServices(
     connect,
     ksql,
     portOffset = 0,
+    restProxy,
     ...options
   }: HostOptions & {
     readonly names: readonly ServiceName[]
@@ -60,6 +63,7 @@ export async function startServices(
     readonly portOffset?: number | undefined
     readonly connect?: ConnectOptions | undefined
     readonly ksql?: KsqlOptions | undefined
+    readonly restProxy?: RestProxyOptions | undefined
   },
 ): Promise<ClusterServices> {
   const services = new Map<ServiceName, HostedService>()
@@ -73,6 +77,7 @@ export async function startServices(
       const settings = {
         ...serviceAccessOf(cluster),
         connect: { ...connect, schemaRegistry, markerFile },
+        restProxy: { ...restProxy, schemaRegistry },
         ksql: {
           ...ksql,
           schemaRegistry,
@@ -162,6 +167,19 @@ export function startKsql({
 }: Pick<ServiceAccess, 'bootstrapServers' | 'credentials' | 'ksql'> &
   Pick<HostOptions, 'port'>): Promise<HostedService> {
   return hostService<ServiceAccess>(SERVICES.ksql, access, {
+    port,
+    isEager: true,
+    onError: printServiceError,
+  })
+}
+
+/** Starts a REST proxy for any cluster. `port` works as in `startRegistry`. */
+export function startRestProxy({
+  port,
+  ...access
+}: Pick<ServiceAccess, 'bootstrapServers' | 'credentials' | 'restProxy'> &
+  Pick<HostOptions, 'port'>): Promise<HostedService> {
+  return hostService<ServiceAccess>(SERVICES.restProxy, access, {
     port,
     isEager: true,
     onError: printServiceError,

@@ -195,6 +195,8 @@ export const LocalClusterStatus = z.object({
   connect: z.string().nullable(),
   /** The URL of ksqlDB's REST API; null while the cluster is not running. */
   ksql: z.string().nullable(),
+  /** The URL of the REST proxy; null while the cluster is not running. */
+  restProxy: z.string().nullable(),
   /** The addresses to use in a container; null if containers have no access. */
   containers: z.object({ bootstrap: z.string(), schemaRegistry: z.string().nullable() }).nullable(),
   /** The folder with `client.properties`, `kcat.conf` and `ca.pem`; null for a cluster without security. */

@@ -15,10 +15,12 @@ import {
   NEWEST_RELEASE,
   parseRelease,
   planListeners,
+  type RestProxyOptions,
   SECURITY_PROTOCOLS,
   TIMER_PROFILES,
   type TimerProfile,
 } from '#broker'
+import { DIALECTS } from '#broker/ecosystem/rest-proxy/proxy-options'
 import { toConnectOptions } from './connect-flags.ts'
 import { toKsqlOptions } from './ksql-flags.ts'
 import {
@@ -69,6 +71,8 @@ export const CLUSTER_HELP = `loupe cluster [options]      (in a checkout: npm ru
   --connect-env NAME     an environment variable that connector configs may use as \${env:NAME}; can be repeated
   --no-ksql         do not start streaming SQL (port 8088, or the next free port)
   --ksql-functions DIR   the folder with SQL functions in JavaScript (default: ksql/functions in the data directory)
+  --no-rest-proxy   do not start the REST proxy (port 8082, or the next free port)
+  --rest-proxy-dialect D   confluent (default) or strimzi
   --demo            create demo topics and produce records continuously
   --verbose         print the brokers' logs to stderr
   --version         print the version and exit
@@ -78,7 +82,8 @@ When every broker accepts requests, one JSON line is printed to stdout:
   {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
    "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
 with "schemaRegistry":"http://…" unless --no-registry is given, with "connect":"http://…" unless --no-connect is given,
-with "ksql":"http://…" unless --no-ksql is given, with "controlPort" if --control-port is given, with
+with "ksql":"http://…" unless --no-ksql is given, with "restProxy":"http://…" unless --no-rest-proxy is given,
+with "controlPort" if --control-port is given, with
 "clientProperties":"…" if --security is given, with "listeners":{"NAME":"127.0.0.1:…"} if --security or --listener is given,
 and with "containers":{"bootstrap":"…","schemaRegistry":"…"} if --containers is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
@@ -115,6 +120,8 @@ export interface ClusterSettings {
   readonly connect: ConnectOptions | null
   /** Null with `--no-ksql`. */
   readonly ksql: KsqlOptions | null
+  /** Null with `--no-rest-proxy`. */
+  readonly restProxy: RestProxyOptions | null
   readonly demo: boolean
   readonly verbose: boolean
 }
@@ -152,6 +159,8 @@ export function parseClusterFlags(
     'connect-plugins': { type: 'string' },
     'no-ksql': { type: 'boolean', default: false },
     'ksql-functions': { type: 'string' },
+    'no-rest-proxy': { type: 'boolean', default: false },
+    'rest-proxy-dialect': { type: 'string', default: 'confluent' },
     'connect-env': { type: 'string', multiple: true },
     demo: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
@@ -195,6 +204,9 @@ export function parseClusterFlags(
     hasRegistry: !values['no-registry'],
     connect: values['no-connect'] ? null : toConnectOptions(connectFlags, dataDir),
     ksql: values['no-ksql'] ? null : toKsqlOptions(values['ksql-functions'], dataDir),
+    restProxy: values['no-rest-proxy']
+      ? null
+      : { dialect: parseChoiceOption(values['rest-proxy-dialect'], 'rest-proxy-dialect', DIALECTS) },
     demo: values.demo,
     verbose: values.verbose,
   })

@@ -80,10 +80,11 @@ async function main(): Promise<void> {
     }
   }
   services = await startServices(cluster, {
-    names: (['schemaRegistry', 'connect', 'ksql'] as const).filter((name) =>
+    names: (['schemaRegistry', 'connect', 'ksql', 'restProxy'] as const).filter((name) =>
       name === 'schemaRegistry' ? settings.hasRegistry : settings[name],
     ),
     ksql: settings.ksql ?? undefined,
+    restProxy: settings.restProxy ?? undefined,
     connect: settings.connect ?? undefined,
     port: null,
     onError: printServiceError,

@@ -27,6 +27,7 @@ export const FILE_GROUPS = {
       'local-cluster-service',
       'offset-failover',
       'postgres',
+      'rest-proxy',
       'storage-servers',
       'web-and-files',
     ],

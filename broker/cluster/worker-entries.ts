@@ -15,4 +15,5 @@ export const CLUSTER_WORKERS = {
   connect: { bundle: 'connect', source: 'broker/node/connect-worker.ts' },
   connectJob: { bundle: 'connect-job', source: 'broker/node/connect-job.ts' },
   ksql: { bundle: 'ksql', source: 'broker/node/ksql-worker.ts', heap: 'large' },
+  restProxy: { bundle: 'rest-proxy', source: 'broker/node/rest-proxy-worker.ts', heap: 'large' },
 } as const satisfies Record<string, WorkerEntry>

@@ -3,6 +3,7 @@ import { createLogger } from '../base/logger.ts'
 import { runWorker } from '../cluster/run-worker.ts'
 import type { WorkerOptions } from '../ecosystem/connect/worker-options.ts'
 import type { ServerOptions } from '../ecosystem/ksql/server/server-options.ts'
+import type { ProxyOptions } from '../ecosystem/rest-proxy/proxy-options.ts'
 import type { OpenService, ServiceContext, ServiceSettings } from '../ecosystem/service.ts'
 import { createClientRuntime, type InternalAccess } from '../internal-access.ts'
 import { createServiceSecurity, type ServiceSecuritySettings } from './service-security.ts'
@@ -17,6 +18,8 @@ export interface ServiceAccess extends InternalAccess {
   readonly connect?: WorkerOptions
   /** Only for streaming SQL. */
   readonly ksql?: ServerOptions
+  /** Only for the REST proxy. */
+  readonly restProxy?: ProxyOptions
 }
 
 /** Runs a service in this thread until its host stops it. */

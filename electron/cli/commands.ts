@@ -13,6 +13,7 @@ import { ksql } from './commands/ksql.ts'
 import { mcp } from './commands/mcp.ts'
 import { mirror } from './commands/mirror.ts'
 import { produce } from './commands/produce.ts'
+import { restProxy } from './commands/rest-proxy.ts'
 import { schemas } from './commands/schemas.ts'
 import { sql } from './commands/sql.ts'
 import { topics } from './commands/topics.ts'
@@ -44,6 +45,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   acls,
   sql,
   ksql,
+  restProxy,
   connections,
   activity,
   undo,

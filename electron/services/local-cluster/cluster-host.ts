@@ -224,6 +224,7 @@ export class ClusterHost {
       schemaRegistry,
       connect: this.#services?.urls.connect ?? null,
       ksql: this.#services?.urls.ksql ?? null,
+      restProxy: this.#services?.urls.restProxy ?? null,
       containers: containers ? { ...containers, schemaRegistry: containers.schemaRegistry ?? null } : null,
       error: this.#error ?? this.#containerProblem,
     }

@@ -15,6 +15,7 @@ export function ClientSnippets({
   schemaRegistry,
   connect,
   ksql,
+  restProxy,
   securityFolder,
   containers,
   opensOnCompose,
@@ -26,6 +27,7 @@ export function ClientSnippets({
   /** The URL of Kafka Connect, or null. */
   readonly connect: string | null
   readonly ksql: string | null
+  readonly restProxy: string | null
   /** The folder with the certificates and client configs of a secured cluster. Null if security is off. */
   readonly securityFolder: string | null
   readonly containers: LocalClusterStatus['containers']
@@ -61,6 +63,7 @@ export function ClientSnippets({
         { label: 'Schema registry', url: schemaRegistry, what: 'URL of the schema registry' },
         { label: 'Kafka Connect', url: connect, what: 'URL of Kafka Connect' },
         { label: 'ksqlDB API', url: ksql, what: 'URL of streaming SQL' },
+        { label: 'REST proxy', url: restProxy, what: 'URL of the REST proxy' },
       ].map(
         ({ label, url, what }) =>
           url !== null && (

@@ -1,0 +1,42 @@
+/** `loupe rest-proxy` */
+import { once } from 'node:events'
+import { DIALECTS } from '#broker/ecosystem/rest-proxy/proxy-options'
+import { UsageError } from '../../options.ts'
+import { plainCommand } from '../command.ts'
+import { ADDRESS_FLAGS, choiceFlag, integerFlag, switchFlag } from '../flags.ts'
+import { readAddress } from '../select-connection.ts'
+
+export const restProxy = plainCommand({
+  usage: 'rest-proxy',
+  summary: "serve Confluent's REST proxy API in front of any cluster",
+  examples: [
+    'rest-proxy --bootstrap localhost:9092 --schema-registry http://localhost:8081',
+    'rest-proxy --command-config client.properties --dialect strimzi',
+  ],
+  flags: {
+    port: integerFlag('the port; 0 picks a free one (default: 8082, or the next free one)', {
+      min: 0,
+      max: 65_535,
+    }),
+    dialect: choiceFlag('whose error codes and commits apply', DIALECTS, 'confluent'),
+    'share-login': switchFlag('callers without credentials use the SASL login of --command-config'),
+    ...ADDRESS_FLAGS,
+  },
+  run: async (call) => {
+    const { flags, terminal } = call
+    const address = await readAddress(call)
+    if (address === null) throw new UsageError('Pass --bootstrap or --command-config.')
+    // Imported here, because they load the Kafka client.
+    const { startRestProxy } = await import('#broker')
+    const { toServiceAccess } = await import('../service-access.ts')
+    const { schemaRegistry, ...access } = toServiceAccess(address)
+    const server = await startRestProxy({
+      ...access,
+      port: flags.port ?? null,
+      restProxy: { dialect: flags.dialect, sharesLogin: flags['share-login'], schemaRegistry },
+    })
+    await terminal.print(`${JSON.stringify({ restProxy: server.url })}\n`)
+    if (!terminal.signal.aborted) await once(terminal.signal, 'abort')
+    await server.stop()
+  },
+})
