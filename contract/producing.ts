@@ -257,6 +257,19 @@ export const producing = {
     }),
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
   }),
+  curl: query({
+    doc: 'Returns the curl command that produces a record through a REST proxy: that of a local cluster, or one at the default address.',
+    input: ProduceInput.pick({
+      connectionId: true,
+      topic: true,
+      partition: true,
+      key: true,
+      value: true,
+      headers: true,
+    }),
+    output: z.string(),
+    errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
+  }),
   partitionsOf: query({
     doc: 'The partitions that the producer selects for the given keys, in the same order.',
     input: z.object({

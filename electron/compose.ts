@@ -218,7 +218,7 @@ function createClusterHost(
     onPortsChanged: (portChange) => context.printNotice(formatPortChangeNotice(portChange)),
     passwordStore: secrets.clusterPasswords(id),
     isDemoEnabled: id === LOCAL_CONNECTION_ID && context.isDemoAllowed && settings.value.demoData,
-    serviceNames: ['schemaRegistry', 'connect', 'ksql'],
+    serviceNames: ['schemaRegistry', 'connect', 'ksql', 'restProxy'],
     ksql: toKsqlOptions(undefined, platform.dataDirectory),
     connect: {
       ...toConnectOptions({}, platform.dataDirectory),
@@ -350,7 +350,11 @@ function createServices(
   const remoteEngines = createRemoteEngines(connections)
   resources.defer(() => remoteEngines.flink.dispose())
   const topics = createTopicsService(connections, clock)
-  const producing = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
+  const producing = new ProducingService(connections, {
+    clock,
+    startJob: (spec) => jobs.start(spec),
+    restProxyOf: (id) => (isLocalId(id) ? clusters.get(id).host.status().restProxy : null),
+  })
   const offsets = createOffsetsService(connections, {
     clock,
     scan: messages.scan,

@@ -1,10 +1,13 @@
 /** Produces single records and runs bulk produce jobs, and verifies the bytes of the stored records. */
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
 import { readRecord, systemRuntime } from '#broker'
 import { scaleTimeout } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -207,4 +210,35 @@ test('reports a value that does not match the schema before it asks to confirm a
   await panel.getByRole('button', { name: /^Start/ }).click()
   await expect(panel.locator('.produce-notice--bad')).toContainText('expects record shop.Payment')
   await expect(page.getByRole('dialog')).toBeHidden()
+})
+
+test('copies a curl command that writes the same bytes through the REST proxy', async ({
+  loupe: { page },
+}) => {
+  const [topic, value] = ['over-http', `{"id":9007199254740993,"note":"it's $(date) €"}`]
+  await waitForLocalCluster(page)
+  const address = await readBrokerAddress(page)
+  await withKafkaClient(address, (client) => createTopic(client, { name: topic, values: [] }))
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await goToRoute(page, `#/c/local/topics/${topic}?tab=messages&produce=true`)
+  const panel = page.getByRole('region', { name: `Produce to ${topic}` })
+  await panel.getByRole('combobox', { name: 'Key', exact: true }).fill('o-1')
+  await panel.locator('.monaco-editor').first().click()
+  await page.evaluate((text) => navigator.clipboard.writeText(text), value)
+  await page.keyboard.press('ControlOrMeta+v')
+  await panel.getByRole('button', { name: 'Copy as curl' }).click()
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText())
+  await expect.poll(readClipboard).toMatch(/^curl /)
+  await saveScreenshot(page, 'produce-curl')
+  const { partition_id: partition, offset } = JSON.parse(
+    (await promisify(execFile)('sh', ['-c', await readClipboard()])).stdout,
+  )
+  await withKafkaClient(address, async (client) => {
+    const found = await readRecord(
+      client,
+      { topic, partition, offset, topicId: null },
+      { runtime: systemRuntime },
+    )
+    expect([String(found?.record.key), String(found?.record.value)]).toEqual(['o-1', value])
+  })
 })

@@ -4,6 +4,7 @@ import { formatShellCommand } from '#contract/logic/shell-command'
 import type { SchemaText } from '#contract/schemas'
 import type { ChangeContext, ChangeDescription } from '../shared/cluster/change-handler.ts'
 import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { buildCurlSecurityOptions } from '../shared/cluster/curl-options.ts'
 import { RegistryClient } from '../shared/payloads/registry-client.ts'
 import { RegistryReader } from '../shared/payloads/registry-reader.ts'
 import { inParallel } from '../shared/runtime/in-parallel.ts'
@@ -72,23 +73,4 @@ export function curlCommand(
   const bodyOptions =
     body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
   return formatShellCommand(['curl', '-X', method, ...buildCurlSecurityOptions(address), ...bodyOptions, url])
-}
-
-/**
- * Returns the `curl` options for authentication and TLS. They contain no secrets: `curl` prompts for the password, and
- * the token is a placeholder.
- */
-function buildCurlSecurityOptions({
-  schemaRegistry,
-  securityFolder = '.',
-}: ChangeContext['address']): string[] {
-  const [scheme, credentials = ''] = schemaRegistry?.authorization?.split(' ') ?? []
-  const [username = ''] = Buffer.from(credentials, 'base64').toString().split(':')
-  const { trustedCertificates, pem, pkcs12 } = schemaRegistry?.tls ?? {}
-  return [
-    ...(scheme === 'Basic' ? ['--user', username] : []),
-    ...(scheme === 'Bearer' ? ['--oauth2-bearer', 'TOKEN'] : []),
-    ...(trustedCertificates === undefined ? [] : ['--cacert', `${securityFolder}/ca.pem`]),
-    ...((pem ?? pkcs12) === undefined ? [] : ['--cert', `${securityFolder}/client.pem`]),
-  ]
 }

@@ -21,6 +21,7 @@ import { createPayloadEncoder, openCodec, openSchema } from './payload-encoder.t
 import { DELIVERY_TIMEOUT_MS, produceRecord, readTopicMetadata } from './produce.ts'
 import { ProduceRunManager, type StartJob } from './produce-run-manager.ts'
 import { encodeBatch, RecordFeeds } from './record-feed.ts'
+import { writeCurl } from './write-curl.ts'
 
 type ProduceService = AppServices['producing']
 
@@ -33,8 +34,18 @@ export class ProducingService implements ProduceService {
   readonly #schemaCache: SchemaCache
   readonly #runManager: ProduceRunManager
   readonly #feeds: RecordFeeds
+  readonly #restProxyOf: (connectionId: ConnectionId) => string | null
 
-  constructor(access: ClusterAccess, dependencies: { readonly clock: Clock; readonly startJob: StartJob }) {
+  constructor(
+    access: ClusterAccess,
+    dependencies: {
+      readonly clock: Clock
+      readonly startJob: StartJob
+      /** The URL of the REST proxy of a local cluster. */
+      readonly restProxyOf?: (connectionId: ConnectionId) => string | null
+    },
+  ) {
+    this.#restProxyOf = dependencies.restProxyOf ?? (() => null)
     this.#access = access
     this.#clock = dependencies.clock
     this.#schemaCache = createSchemaCache(dependencies.clock)
@@ -96,6 +107,21 @@ export class ProducingService implements ProduceService {
       this.#getOrCreateProducer(input.connectionId, input.compression),
       this.#schemaDecodersFor(input.connectionId),
     )
+
+  readonly curl: ProduceService['curl'] = (input, { signal }) =>
+    withAppErrors('Writing the curl command', async () => {
+      const { connectionId } = input
+      const encode = await createPayloadEncoder(
+        [input.key, input.value],
+        this.#schemaDecodersFor(connectionId),
+      )
+      const { clusterId } = await this.#access.client(connectionId).metadata({ topics: [], signal })
+      return writeCurl(input, encode, {
+        address: this.#access.address(connectionId),
+        clusterId: clusterId ?? '',
+        localUrl: this.#restProxyOf(connectionId),
+      })
+    })
 
   readonly partitionsOf: ProduceService['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
     withAppErrors(`Reading the partitions of ${topic}`, async () => {

@@ -1,11 +1,14 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
+import { AppError } from '#contract/errors'
+import { useClient } from '../../../bridge/client-context.tsx'
 import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
 import { useConnectionId } from '../../../domain/connection/connection-context.tsx'
 import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { formatDuration } from '../../../lib/format-duration.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
+import { CopyButton } from '../../../ui/copy-button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
@@ -74,6 +77,7 @@ function SingleRecordPanel(props: ProducePanelProps & { readonly modeSwitch: Rea
         <span className="fill" />
         <SendResult sender={sender} />
         {sender.isBusy && <Button onClick={sender.cancel}>Cancel</Button>}
+        <CopyButton what="as curl" text={form.writeCurl} />
         <Button
           variant="primary"
           isBusy={sender.isBusy}
@@ -167,6 +171,7 @@ function createSeed(): number {
  * record.
  */
 function useRecordForm({ topic, onSent }: ProducePanelProps) {
+  const client = useClient()
   const connectionId = useConnectionId()
   const { readOnlyReason } = useGuardedAction()
   const { draft, setDraft, markSent } = useDraft(connectionId, topic)
@@ -206,6 +211,13 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
     setSeed(createSeed())
     onSent(createSentRow(finalRecord.record, producedRecord))
   }
+  const writeCurl = async () => {
+    const [key, value] = await Promise.all([keyState.load(), valueState.load()])
+    const { record, problems } = prepareRecord(withEncodings(draft, { key, value }), { seed, nowMs: nowMs() })
+    const problem = problems.find(({ canSendAsText }) => !canSendAsText)
+    if (problem !== undefined) throw new AppError('invalid-input', problem.message)
+    return client.producing.curl({ ...record, connectionId, topic })
+  }
   const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
   return {
     draft,
@@ -223,6 +235,11 @@ function useRecordForm({ topic, onSent }: ProducePanelProps) {
     isBlockedByJson:
       blockingProblems.length > 0 && blockingProblems.every(({ canSendAsText }) => canSendAsText),
     submit: (allowsInvalidJson?: boolean) => void submit(allowsInvalidJson),
+    writeCurl: () =>
+      writeCurl().catch((error: unknown) => {
+        sender.setProblem(errorMessage(error))
+        throw error
+      }),
     sendAgain: async ({ record, sizeBytes }: (typeof sentList.entries)[number]) => {
       const producedRecord =
         record === null ? null : await sender.send({ prepared: { record, sizeBytes }, draft: null })

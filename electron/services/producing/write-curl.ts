@@ -1,0 +1,83 @@
+/** Writes a record as a `curl` command for v3 of a REST proxy. */
+import { isUtf8 } from 'node:buffer'
+import { compactJson } from '#broker/serde/exact-json'
+import { formatShellCommand } from '#contract/logic/shell-command'
+import type { PayloadInput, ProduceInput } from '#contract/producing'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+import { buildCurlSecurityOptions } from '../shared/cluster/curl-options.ts'
+import type { PayloadEncoder } from './payload-encoder.ts'
+
+/** Where `loupe rest-proxy` listens by default. */
+const DEFAULT_URL = 'http://127.0.0.1:8082'
+
+interface CurlTarget {
+  readonly address: ClusterAddress
+  readonly clusterId: string
+  /** Null for a remote cluster. */
+  readonly localUrl: string | null
+}
+
+/** The command writes the same bytes as the app does. It contains no secret. */
+export function writeCurl(
+  {
+    topic,
+    partition,
+    key,
+    value,
+    headers,
+  }: Pick<ProduceInput, 'topic' | 'partition' | 'key' | 'value' | 'headers'>,
+  encode: PayloadEncoder,
+  { address, clusterId, localUrl }: CurlTarget,
+): string {
+  const headerList = headers.map((header) => ({
+    name: header.key,
+    value: encode(header.value)?.toString('base64') ?? null,
+  }))
+  const fields = {
+    partition_id: partition,
+    headers: headerList.length === 0 ? null : JSON.stringify(headerList),
+    key: writeData(key, encode(key)),
+    value: writeData(value, encode(value)),
+  }
+  const body = Object.entries(fields).flatMap(([name, text]) => (text === null ? [] : [`"${name}":${text}`]))
+  const sasl = address.access?.sasl
+  const remoteLogin =
+    sasl && 'username' in sasl ? ['--user', sasl.username] : sasl ? ['--oauth2-bearer', 'TOKEN'] : []
+  return formatShellCommand([
+    'curl',
+    // The services of a local cluster all take the same user and CA.
+    ...(localUrl === null ? remoteLogin : buildCurlSecurityOptions(address)),
+    '-H',
+    'Content-Type: application/json',
+    '-d',
+    `{${body.join(',')}}`,
+    `${localUrl ?? DEFAULT_URL}/v3/clusters/${encodeURIComponent(clusterId)}/topics/${encodeURIComponent(topic)}/records`,
+  ])
+}
+
+/** Chooses the most readable type that keeps the bytes. */
+function writeData(input: PayloadInput, bytes: Buffer | null): string | null {
+  if (bytes === null) return null
+  if (
+    input.type === 'text' &&
+    input.schema &&
+    'id' in input.schema &&
+    input.schema.message === null &&
+    !input.format
+  )
+    return `{"schema_id":${input.schema.id},"data":${compactJson(input.text)}}`
+  if (input.type === 'base64' || !isUtf8(bytes))
+    return JSON.stringify({ type: 'BINARY', data: bytes.toString('base64') })
+  const text = bytes.toString()
+  return isCompactJson(text)
+    ? `{"type":"JSON","data":${text}}`
+    : JSON.stringify({ type: 'STRING', data: text })
+}
+
+function isCompactJson(text: string): boolean {
+  try {
+    return JSON.parse(text) !== null && compactJson(text) === text
+  } catch {
+    return false // it is sent as a string
+  }
+}
