@@ -57,4 +57,3 @@ export { type OffsetRange, planRanges, type RangeEnd, type RangeStart } from './
 export { type PartitionRange, type PollRangesOptions, pollRanges } from './records/poll-ranges.ts'
 export { type FoundRecord, type RecordAddress, readRecord } from './records/read-record.ts'
 export { type ReadFailure, RecordReader, TopicReplacedError } from './records/record-reader.ts'
-export { partitionKey } from './send-items.ts'

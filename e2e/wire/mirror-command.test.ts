@@ -147,3 +147,26 @@ it('exits when its only flow has failed for good', async () => {
     output: expect.stringMatching(/MirrorSourceConnector has stopped: .*too large for south\.large/),
   })
 })
+
+it('waits for a target that is down, also with exactly-once', async () => {
+  const mirror = startMirror(
+    fileWith(
+      'north->south.enabled = true',
+      'north->south.emit.heartbeats.enabled = true',
+      'south.exactly.once.source.support = enabled',
+      'topics = orders',
+    ),
+  )
+  const expectCopy = async () =>
+    expect
+      .poll(() => readContents(south.client, 'north.orders'), SOON)
+      .toEqual(await readContents(north.client, 'orders'))
+  await expectCopy()
+  await south.cluster.supervisor.act(1, 'kill')
+  await north.client.producer().sendBatch('orders', numberedRecords(100, 10))
+  await expect.poll(mirror.output, SOON).toMatch(/Connector: .*No broker could be reached/)
+  await south.cluster.supervisor.act(1, 'start')
+  await expectCopy()
+  await expect.poll(mirror.output, SOON).toContain('has started again')
+  expect(mirror.output()).not.toContain('has stopped')
+})

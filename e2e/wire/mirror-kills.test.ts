@@ -41,7 +41,6 @@ it('leaves the target equal to the source, and a group misses nothing', {
     ...['emit.checkpoints', 'sync.group.offsets', 'refresh.groups'].map(
       (name) => `${name}.interval.seconds = 1`,
     ),
-    'errors.retry.delay.max.ms = 2000',
   ]
   let mirror = startMirror(file)
   const countCopies = async () => {

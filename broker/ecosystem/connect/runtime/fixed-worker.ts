@@ -8,7 +8,7 @@ import { HttpError } from '../../../http/http-error.ts'
 import type { Config } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'
 import { RunningConnector, type WorkerParts } from './running-connector.ts'
-import type { TaskLogEntry } from './task-runner.ts'
+import type { TaskLogEntry, TaskRunner } from './task-runner.ts'
 import { WorkerGroup } from './worker-group.ts'
 
 const CHECK_INTERVAL_MS = 200
@@ -23,6 +23,7 @@ export class FixedWorker {
   readonly #report: (text: string) => void
   readonly #group: WorkerGroup
   readonly #reportedEntries = new WeakSet<TaskLogEntry>()
+  readonly #failures = new WeakMap<TaskRunner, string>()
   #connectors: RunningConnector[] = []
   #lastNote = ''
   /** True if the worker has lost its role since it started the connectors, even briefly. */
@@ -107,11 +108,18 @@ export class FixedWorker {
 
   #reportLogs(): void {
     for (const { config, tasks } of this.#connectors)
-      for (const { log, state } of tasks.values())
-        for (const entry of log.filter((other) => !this.#reportedEntries.has(other))) {
-          this.#reportedEntries.add(entry)
-          const hasFailed = state === 'FAILED' && entry === log.at(-1)
-          this.#report(`${config['name']}${hasFailed ? ' has stopped' : ''}: ${entry.text}`)
-        }
+      for (const task of tasks.values()) this.#reportTask(config['name'] ?? '', task)
+  }
+
+  /** A failure that repeats while a task restarts is reported once. */
+  #reportTask(name: string, task: TaskRunner): void {
+    const { log, state, failure } = task
+    for (const entry of log.filter((other) => !this.#reportedEntries.has(other))) {
+      this.#reportedEntries.add(entry)
+      if (state === 'FAILED' && entry === log.at(-1)) this.#report(`${name} has stopped: ${entry.text}`)
+      else if (entry.text !== this.#failures.get(task)) this.#report(`${name}: ${entry.text}`)
+    }
+    if (failure !== null) this.#failures.set(task, failure.message)
+    else if (this.#failures.delete(task)) this.#report(`${name} has started again.`)
   }
 }

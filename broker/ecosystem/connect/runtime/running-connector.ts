@@ -8,6 +8,7 @@ import { type Config, Settings } from '../settings.ts'
 import type { OpenClient } from '../tasks/kafka-clients.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { toFailure } from '../tasks/run-job.ts'
+import { isRetriable } from '../tasks/task-context.ts'
 import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
 import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
 import type { LogLevels } from './log-levels.ts'
@@ -173,7 +174,7 @@ export class RunningConnector {
           (result) => result.error !== null,
         ) ?? {}
       if (error !== null)
-        throw error.isRetriable
+        throw isRetriable(error)
           ? error
           : new ConnectError(`Earlier tasks cannot be fenced: ${error.message}`, { cause: error })
       await topics.saveFencedTaskCount(this.#name, taskCount)

@@ -1,12 +1,14 @@
 /** Reads the offsets of the source's groups, and translates them. */
+
 import { clampInt64 } from '../../../../base/int64.ts'
 import { MINUTE_MS } from '../../../../base/units.ts'
-import { type CompactedTopicReader, partitionKey, type TopicPartition } from '../../../../client/index.ts'
+import { type CompactedTopicReader, type TopicPartition } from '../../../../client/index.ts'
 import { toCheckpointKey } from './group-offset-writer.ts'
 import { type Checkpoint, decodeOffsetSync } from './mirror-records.ts'
 import { createSchedule, readIntervalMs } from './mirror-settings.ts'
 import type { Mirror } from './mirror-sides.ts'
 import { OffsetTranslator } from './offset-translator.ts'
+import { toPartitionKey } from './partition-key.ts'
 
 /** The first read of an internal topic can be long. */
 export const CATCH_UP_TIMEOUT_MS = 10 * MINUTE_MS
@@ -104,7 +106,7 @@ export class CheckpointFinder {
     const { target, context } = this.#mirror
     const queries = new Map(
       partitions.map(({ topic, partition }) => [
-        partitionKey({ topic, partition }),
+        toPartitionKey({ topic, partition }),
         { topic, partition, timestampMs: EARLIEST },
       ]),
     )
@@ -116,9 +118,9 @@ export class CheckpointFinder {
             target.client.admin.listOffsets([...queries.values()], { signal: context.signal }),
           )
     const starts = new Map(
-      results.flatMap((result) => (result.error === null ? [[partitionKey(result), result.offset]] : [])),
+      results.flatMap((result) => (result.error === null ? [[toPartitionKey(result), result.offset]] : [])),
     )
-    return (partition: TopicPartition) => starts.get(partitionKey(partition))
+    return (partition: TopicPartition) => starts.get(toPartitionKey(partition))
   }
 }
 

@@ -38,6 +38,9 @@ export type MirrorRole = keyof typeof MIRROR_CLASSES
 
 const BYTES_CONVERTER = 'org.apache.kafka.connect.converters.ByteArrayConverter'
 
+/** When a cluster is back, the mirror continues within seconds, and not after the worker's minute. */
+export const QUICK_RETRIES: Config = { 'errors.retry.delay.max.ms': '10000' }
+
 /** Each config contains its `name`. */
 export function toMirrorConfigs(mirror: MirrorDefinition): Record<MirrorRole, Config> {
   const { source, target, topics, groups } = mirror
@@ -51,6 +54,7 @@ export function toMirrorConfigs(mirror: MirrorDefinition): Record<MirrorRole, Co
     'key.converter': BYTES_CONVERTER,
     'value.converter': BYTES_CONVERTER,
     'header.converter': BYTES_CONVERTER,
+    ...QUICK_RETRIES,
     ...ownSettings,
     ...mirror.settings,
   })

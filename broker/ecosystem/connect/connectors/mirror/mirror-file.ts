@@ -3,7 +3,7 @@
 import { commonSettingsFor } from '../../common-settings.ts'
 import { ConfigError } from '../../errors.ts'
 import { type Config, splitList, withPrefix } from '../../settings.ts'
-import { addPrefix, type MirrorRole } from './mirror-configs.ts'
+import { addPrefix, type MirrorRole, QUICK_RETRIES } from './mirror-configs.ts'
 import {
   CHECKPOINT_SETTINGS,
   HEARTBEAT_SETTINGS,
@@ -144,6 +144,7 @@ function readFlow(properties: Config, { source, target }: { source: string; targ
   })
   const config: Config = {
     enabled: 'false',
+    ...QUICK_RETRIES,
     ...pick(properties, (setting) => CONNECTOR_NAMES.has(setting) || CONNECTOR_PREFIX.test(setting)),
     ...addPrefix('source.cluster.', { alias: source, ...readCluster(source) }),
     ...addPrefix('target.cluster.', { alias: target, ...readCluster(target) }),

@@ -3,13 +3,15 @@
  * record without its sync. A sync of records that are then aborted or repeated is harmless: it points before their next
  * copies, whose syncs replace it.
  */
+
 import { deferred } from '../../../../base/deferred.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { HOUR_MS, MIB } from '../../../../base/units.ts'
-import { type Producer, partitionKey, type TopicPartition } from '../../../../client/index.ts'
+import { type Producer, type TopicPartition } from '../../../../client/index.ts'
 import { encodeOffsetSync, type OffsetRun, type OffsetSync } from './mirror-records.ts'
 import type { Mirror } from './mirror-sides.ts'
 import { appendRun, toRuns } from './offset-translator.ts'
+import { toPartitionKey } from './partition-key.ts'
 
 const MAX_RUNS_PER_SYNC = 2_000
 /** A commit waits this long for its syncs. When the source fails, its last records must still be committed. */
@@ -93,7 +95,7 @@ export class OffsetSyncWriter {
   }
 
   #collect({ topic, partition, fromOffset, endOffset, result }: PendingRange): PartitionRuns {
-    const key = partitionKey({ topic, partition })
+    const key = toPartitionKey({ topic, partition })
     const state = this.#partitions.get(key) ?? { topic, partition, runs: [], lastCopy: null, hasSync: false }
     this.#partitions.set(key, state)
     const { runs = [], nextFromOffset = fromOffset } = result ?? {}

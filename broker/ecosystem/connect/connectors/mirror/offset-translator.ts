@@ -5,8 +5,10 @@
  * Kafka translates to one past the nearest sync, because two syncs do not tell what lies between them. Loupe's syncs
  * list their runs, so it translates exactly. For Java's syncs, it gives Java's results.
  */
-import { partitionKey, type TopicPartition } from '../../../../client/index.ts'
+
+import { type TopicPartition } from '../../../../client/index.ts'
 import type { OffsetRun, OffsetSync } from './mirror-records.ts'
+import { toPartitionKey } from './partition-key.ts'
 
 /** A run takes about 60 bytes. Beyond this limit, old offsets are translated less exactly. */
 const MAX_RUNS = 1_000_000
@@ -34,8 +36,8 @@ export class OffsetTranslator {
   /** Pass the syncs in the order of their topic. */
   add(sync: OffsetSync): void {
     const { upstreamOffset, downstreamOffset } = sync
-    const runs = this.#runsByPartition.get(partitionKey(sync)) ?? []
-    this.#runsByPartition.set(partitionKey(sync), runs)
+    const runs = this.#runsByPartition.get(toPartitionKey(sync)) ?? []
+    this.#runsByPartition.set(toPartitionKey(sync), runs)
     this.#runCount -= runs.length
     for (const run of sync.runs ?? [
       { fromOffset: upstreamOffset, upstreamOffset, downstreamOffset, count: 1 },
@@ -49,7 +51,7 @@ export class OffsetTranslator {
 
   /** Takes a partition of the source. Returns null if the offset is before all known copies. */
   translate(partition: TopicPartition, upstreamOffset: number): Translation | null {
-    const runs = this.#runsByPartition.get(partitionKey(partition)) ?? []
+    const runs = this.#runsByPartition.get(toPartitionKey(partition)) ?? []
     let [low, high] = [0, runs.length]
     while (low < high) {
       const middle = (low + high) >>> 1
@@ -67,7 +69,7 @@ export class OffsetTranslator {
 
   /** Returns the offsets on both sides that follow the last known copy, or null if there is none. */
   findEnd(partition: TopicPartition): Pick<OffsetSync, 'upstreamOffset' | 'downstreamOffset'> | null {
-    const run = this.#runsByPartition.get(partitionKey(partition))?.at(-1)
+    const run = this.#runsByPartition.get(toPartitionKey(partition))?.at(-1)
     if (run === undefined) return null
     return {
       upstreamOffset: run.upstreamOffset + run.count,

@@ -1,4 +1,5 @@
 /** Reads the partitions of one task from the source, and knows where each of them continues. */
+
 import { ChangeNotifier } from '../../../../base/change-notifier.ts'
 import { describeError } from '../../../../base/logger.ts'
 import { SeededRandom } from '../../../../base/random.ts'
@@ -6,7 +7,6 @@ import { MIB } from '../../../../base/units.ts'
 import {
   type BatchRecord,
   type PartitionReader,
-  partitionKey,
   type ReadFailure,
   RecordReader,
   type TopicPartition,
@@ -17,6 +17,7 @@ import { RetriableError } from '../../errors.ts'
 import type { OffsetFields, SourceBatch, SourceContext } from '../../plugin.ts'
 import type { Mirror } from './mirror-sides.ts'
 import type { OffsetSyncWriter } from './offset-sync-writer.ts'
+import { toPartitionKey } from './partition-key.ts'
 import { SchemaIdCheck } from './schema-id-check.ts'
 import { type CopiedPartition, findStarts, type Start, toSourcePartition } from './start-offsets.ts'
 
@@ -88,7 +89,7 @@ export class PartitionCopier {
   /** Starts to read these partitions, and stops reading all others. */
   async assign(partitions: readonly CopiedPartition[]): Promise<void> {
     this.needsAssignment = false
-    const wanted = new Map(partitions.map((partition) => [partitionKey(partition), partition]))
+    const wanted = new Map(partitions.map((partition) => [toPartitionKey(partition), partition]))
     for (const [key, copy] of this.#copies) {
       const next = wanted.get(key)
       // The producer still has the id and the sequence numbers of the former topic.
@@ -96,7 +97,7 @@ export class PartitionCopier {
         throw new RetriableError(`The topic ${copy.remoteTopic} was deleted on ${this.#mirror.target.label}.`)
       if (next?.topicId !== copy.topicId) this.#remove(copy)
     }
-    const added = partitions.filter((partition) => !this.#copies.has(partitionKey(partition)))
+    const added = partitions.filter((partition) => !this.#copies.has(toPartitionKey(partition)))
     const starts = await findStarts(this.#mirror, added, (partition) => this.#readOffset(partition))
     for (const [index, partition] of added.entries()) this.#add(partition, starts[index] ?? null)
     this.#changes.notify()
@@ -121,7 +122,7 @@ export class PartitionCopier {
         for (const copy of readable) {
           while (this.#unacknowledgedBytes > MAX_UNACKNOWLEDGED_BYTES)
             await this.#changes.wait(clock, Number.POSITIVE_INFINITY, signal)
-          if (this.#copies.get(partitionKey(copy)) === copy) yield await this.#takeBatch(copy)
+          if (this.#copies.get(toPartitionKey(copy)) === copy) yield await this.#takeBatch(copy)
         }
         if (this.#failure !== null) throw this.#failure.error
       }
@@ -189,7 +190,7 @@ export class PartitionCopier {
     reader.topicId = partition.topicId
     const { fromOffset, isStored } = start
     const storedOffset = isStored ? start.offset : null
-    this.#copies.set(partitionKey(partition), {
+    this.#copies.set(toPartitionKey(partition), {
       ...partition,
       reader,
       fromOffset,
@@ -200,20 +201,20 @@ export class PartitionCopier {
 
   #remove(copy: Copy): void {
     this.#reader.remove(copy.reader)
-    this.#copies.delete(partitionKey(copy))
-    this.#lastOffsets.set(partitionKey(copy), toOffset(copy))
+    this.#copies.delete(toPartitionKey(copy))
+    this.#lastOffsets.set(toPartitionKey(copy), toOffset(copy))
   }
 
   #readOffset(partition: TopicPartition): OffsetFields | null {
     return (
-      this.#lastOffsets.get(partitionKey(partition)) ??
+      this.#lastOffsets.get(toPartitionKey(partition)) ??
       this.#context.storedOffset(toSourcePartition(this.#mirror, partition))
     )
   }
 
   #handleFailure(reader: PartitionReader, { error, isPermanent, failingForMs }: ReadFailure): void {
     const { source, warn } = this.#mirror
-    const copy = this.#copies.get(partitionKey(reader))
+    const copy = this.#copies.get(toPartitionKey(reader))
     if (copy === undefined) return
     const problem = `${copy.topic}-${copy.partition} cannot be read from ${source.label}: ${error.message}`
     const isGone = /^(OFFSET_OUT_OF_RANGE|UNKNOWN_TOPIC_ID|UNKNOWN_TOPIC_OR_PARTITION)$/.test(error.errorName)
