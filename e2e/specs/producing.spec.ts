@@ -239,6 +239,6 @@ test('copies a curl command that writes the same bytes through the REST proxy', 
       { topic, partition, offset, topicId: null },
       { runtime: systemRuntime },
     )
-    expect([String(found?.record.key), String(found?.record.value)]).toEqual(['o-1', value])
+    expect([String(found?.record.key()), String(found?.record.value())]).toEqual(['o-1', value])
   })
 })
