@@ -25,6 +25,7 @@ export const FILE_GROUPS = {
       'development-security',
       'large-json-schemas',
       'local-cluster-service',
+      'local-clusters',
       'offset-failover',
       'postgres',
       'rest-proxy',

@@ -299,7 +299,7 @@ function listMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
       id: 'reset',
       label: 'Delete all data…',
       isDanger: true,
-      disabledReason: status.clusterId === null ? 'The cluster has no data.' : null,
+      disabledReason: status.clusterId === null ? 'Start the cluster first.' : null,
       onSelect: () => onOpen('reset'),
     },
     ...ifAdded({ id: 'delete', label: 'Delete cluster…', isDanger: true, onSelect: () => onOpen('delete') }),
