@@ -17,6 +17,7 @@ import { ksql } from './ksql.ts'
 import { localCluster } from './local-cluster.ts'
 import { messages } from './messages.ts'
 import { metrics } from './metrics.ts'
+import { mirror } from './mirror.ts'
 import { offsets } from './offsets.ts'
 import { producing } from './producing.ts'
 import { quotas } from './quotas.ts'
@@ -49,6 +50,7 @@ export const contract = {
   transactions,
   schemas,
   connect,
+  mirror,
   ksql,
   streamDebug,
   sql,

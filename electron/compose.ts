@@ -46,6 +46,8 @@ import { ReaderThread } from './services/messages/reader-thread.ts'
 import { Collector } from './services/metrics/collector.ts'
 import { MetricStore } from './services/metrics/metric-store.ts'
 import { createMetricsService } from './services/metrics/metrics-service.ts'
+import { createMirrorService } from './services/mirror/mirror-service.ts'
+import { workerContract as mirrorContract } from './services/mirror/worker-contract.ts'
 import { createOffsetsService } from './services/offsets/offsets-service.ts'
 import { SnapshotStore } from './services/offsets/snapshot-store.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
@@ -398,6 +400,7 @@ function createServices(
     users: createUsersService(connections),
     schemas: createSchemasService(connections, schemaThread),
     connect: createConnectService(connections),
+    mirror: createMirror(context, core, () => services),
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
       clock,
@@ -435,15 +438,41 @@ function createFlow(
       client: (id) => connections.client(id),
     }),
     readFormats: (connectionId, topic) => readTopicFormats(workspace, { connectionId, topic }),
-    listConnectUrls: (id) => {
-      if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
-      return clusters.get(id).host.isServiceRunning('connect') ? [undefined] : []
-    },
+    listConnectUrls: (id) => listConnectUrls({ connections, clusters }, id),
     isKsqlRunning: (id) =>
       isLocalId(id)
         ? clusters.get(id).host.isServiceRunning('ksql')
         : ksqlUse.has(id) || connections.ksqlEndpoint(id) !== null,
   })
+}
+
+function createMirror(
+  { clock, logger, resources }: AppContext,
+  core: CoreComponents,
+  services: () => AppServices,
+): AppServices['mirror'] {
+  const thread = new ServiceThread({
+    entry: APP_WORKERS.mirrorReader,
+    contract: mirrorContract,
+    logger: logger.child('mirror'),
+  })
+  resources.defer(() => thread.dispose())
+  return createMirrorService({
+    access: core.connections,
+    thread,
+    clock,
+    services,
+    listConnectUrls: (id) => listConnectUrls(core, id),
+  })
+}
+
+/** Undefined stands for the built-in runtime, if it runs. */
+function listConnectUrls(
+  { connections, clusters }: Pick<CoreComponents, 'connections' | 'clusters'>,
+  id: ConnectionId,
+) {
+  if (!isLocalId(id)) return splitConnectUrls(connections.profileOf(id).security.connectUrls)
+  return clusters.get(id).host.isServiceRunning('connect') ? [undefined] : []
 }
 
 async function openCommandEndpoint(

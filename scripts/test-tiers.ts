@@ -26,6 +26,7 @@ export const FILE_GROUPS = {
       'large-json-schemas',
       'local-cluster-service',
       'local-clusters',
+      'mirror-service',
       'offset-failover',
       'postgres',
       'rest-proxy',

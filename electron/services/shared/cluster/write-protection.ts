@@ -40,8 +40,11 @@ export function protectServices<Services extends Partial<AppServices>>(
   ) as AppServices
 }
 
-/** @throws AppError with code `read-only`, `confirmation-required` or `not-found`. */
-function checkWriteProtection(connections: Profiles, mutation: Mutation, input: ChangeInput): void {
+/**
+ * A service calls it only for the further clusters that a mutation reaches.
+ * @throws AppError with code `read-only`, `confirmation-required` or `not-found`.
+ */
+export function checkWriteProtection(connections: Profiles, mutation: Mutation, input: ChangeInput): void {
   const { connectionId = LOCAL_CONNECTION_ID, confirmation } = input
   const { guard, name } = connections.profileOf(connectionId)
   if (guard === 'open') return

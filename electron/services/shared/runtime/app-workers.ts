@@ -8,6 +8,11 @@ export const APP_WORKERS = {
     heap: 'reader',
   },
   copier: { bundle: 'copier', source: 'electron/services/copy/copy-worker.ts', heap: 'reader' },
+  mirrorReader: {
+    bundle: 'mirror-reader',
+    source: 'electron/services/mirror/mirror-worker.ts',
+    heap: 'large',
+  },
   schemaReader: { bundle: 'schema-reader', source: 'electron/services/schemas/schemas-worker.ts' },
   sqlEngine: { bundle: 'sql-engine', source: 'electron/services/sql/sql-worker.ts', heap: 'large' },
 } as const satisfies Record<string, WorkerEntry>

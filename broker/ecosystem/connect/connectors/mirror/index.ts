@@ -1,9 +1,7 @@
 /** What other code needs to create a mirror and to read its state. None of it does I/O. */
 export {
   findMirrorRole,
-  type MirrorCluster,
   type MirrorDefinition,
-  type MirrorRole,
   toMirrorConfigs,
 } from './mirror-configs.ts'
 export { HEARTBEATS_TOPIC, MirrorNames } from './mirror-names.ts'
@@ -15,7 +13,5 @@ export {
   encodeCheckpoint,
   encodeHeartbeat,
   encodeOffsetSync,
-  type Heartbeat,
-  type OffsetSync,
 } from './mirror-records.ts'
-export { OffsetTranslator, type Translation } from './offset-translator.ts'
+export { OffsetTranslator } from './offset-translator.ts'

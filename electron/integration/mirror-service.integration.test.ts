@@ -1,0 +1,298 @@
+/** Mirrors between two local clusters, through the services of the app. The tests build on each other. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { KafkaClient, systemRuntime } from '#broker'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
+import { ConnectionInput, NO_CONNECTION_SECURITY } from '#contract/connections'
+import type { MirrorSpec } from '#contract/mirror'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { App } from '../compose.ts'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+
+const POLL = { timeout: WAIT_TIMEOUT_MS }
+const fixture = createCommandFixture()
+const context = { signal: new AbortController().signal }
+const worker = { connectionId: LOCAL_CONNECTION_ID }
+const address = { ...worker, connector: 'dr-source' }
+let app: App
+let spec: MirrorSpec
+let east: Awaited<ReturnType<typeof openCluster>>
+let west: typeof east
+
+async function openCluster(connectionId: ConnectionId) {
+  const { bootstrapServers, schemaRegistry } = await app.services.localCluster.status(
+    { connectionId },
+    context,
+  )
+  const client = new KafkaClient({
+    bootstrapServers: [bootstrapServers],
+    clientId: 'test',
+    runtime: systemRuntime,
+  })
+  return {
+    connectionId,
+    bootstrapServers,
+    client,
+    admin: client.admin,
+    create: (name: string, partitionCount = 1, configs: Record<string, string> = {}) =>
+      client.admin.createTopics([
+        { name, partitionCount, replicationFactor: 1, configs: new Map(Object.entries(configs)) },
+      ]),
+    async write(topic: string, values: readonly (string | Buffer)[]) {
+      const producer = client.producer({})
+      await Promise.all(
+        values.map((value) => producer.send({ topic, partition: 0, key: null, value: Buffer.from(value) })),
+      )
+      await producer.close()
+    },
+    commit: (groupId: string, topic: string, offset: number) =>
+      client.admin.alterGroupOffsets(groupId, [{ topic, partition: 0, offset }]),
+    register: (type: string) =>
+      fetch(`${schemaRegistry}/subjects/s-value/versions`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ schema: JSON.stringify({ type }) }),
+      }),
+  }
+}
+
+async function saveRemote(name: string, fields: object) {
+  const input = {
+    name,
+    color: 1,
+    environment: 'staging',
+    guard: 'open',
+    security: NO_CONNECTION_SECURITY,
+    ...fields,
+  }
+  return ConnectionId.parse((await app.services.connections.save(ConnectionInput.parse(input), context)).id)
+}
+
+async function readLast<Item>(items: AsyncIterable<Item>): Promise<Item | undefined> {
+  let last: Item | undefined
+  for await (const item of items) last = item
+  return last
+}
+
+const range = (from: number, to: number) =>
+  Array.from({ length: to - from }, (_, index) => `order ${from + index}`)
+const plan = async (changes: Partial<MirrorSpec>, on = worker) =>
+  (await app.services.mirror.plan({ ...on, spec: { ...spec, ...changes } }, context)).findings
+    .map(({ level, text }) => `${level}: ${text}`)
+    .join('\n')
+const create = (changes: Partial<Parameters<App['services']['mirror']['create']>[0]>) =>
+  app.services.mirror.create({ ...worker, ...spec, acceptsPlainSecrets: false, ...changes }, context)
+const status = (input: object = {}) => app.services.mirror.status({ ...address, ...input }, context)
+const lag = async () => (await status()).topics[0]?.partitions[0]
+const verify = () => readLast(app.services.mirror.verify(address, context))
+
+async function stopConnectors(...names: string[]) {
+  const changes = names.map((connector) => ({
+    change: { type: 'connectorState', connector, state: 'STOPPED' } as const,
+  }))
+  await app.services.changes.apply({ ...worker, changes }, context)
+}
+
+beforeAll(async () => {
+  app = await fixture.startApp()
+  await app.startLocalCluster()
+  const settings = { name: 'east', brokerCount: 1, kafkaVersion: '4.1', isSecured: false } as const
+  const connectionId = ConnectionId.parse(
+    (await app.services.localCluster.create(settings, context)).connectionId,
+  )
+  await app.services.localCluster.start({ connectionId }, context)
+  ;[east, west] = await Promise.all([openCluster(connectionId), openCluster(LOCAL_CONNECTION_ID)])
+  spec = {
+    name: 'dr',
+    sourceId: east.connectionId,
+    targetId: west.connectionId,
+    sourceAlias: 'east',
+    targetAlias: 'west',
+    topics: 'orders',
+    groups: '',
+    keepsTopicNames: true,
+    isExactlyOnce: false,
+    syncsGroupOffsets: true,
+    readsSourceOnly: false,
+    settings:
+      'emit.checkpoints.interval.seconds=0\r\nsync.group.offsets.interval.seconds=0\r\nrefresh.groups.interval.seconds=0',
+  }
+  await east.create('orders', 2)
+  await east.write('orders', range(0, 100))
+  await east.admin.deleteRecords('orders', [{ partition: 0, offset: 10 }])
+  await east.commit('billing', 'orders', 60)
+})
+afterAll(async () => {
+  await Promise.all([east.client.close(), west.client.close()])
+  await app.dispose()
+  fixture.remove()
+})
+
+it('warns about fewer partitions, a smaller size limit and schema ids before the start', async () => {
+  await Promise.all([east.create('big', 3), west.create('big', 1, { 'max.message.bytes': '1000' })])
+  await Promise.all([
+    east.register('int'),
+    west.register('string'),
+    east.write('big', [Buffer.from([0, 0, 0, 0, 1, 2])]),
+  ])
+  const text = await plan({ topics: 'big' })
+  expect(text).toContain('warning: big has 1 of the 3 partitions')
+  expect(text).toContain('warning: big accepts 1000 bytes')
+  expect(text).toContain('has another schema with the id 1, which big uses')
+  expect(await plan({})).toBe('')
+  await expect(plan({ topics: '(' })).rejects.toMatchObject({ code: 'invalid-input' })
+})
+
+it('refuses a mirror onto itself, also through a second connection', async () => {
+  const sourceId = await saveRemote('again', { bootstrapServers: west.bootstrapServers })
+  await expect(create({ sourceId })).rejects.toThrow('onto itself')
+})
+
+it('applies the write protection of the target, and of a source that keeps the offset syncs', async () => {
+  const targetId = await saveRemote('typed', { bootstrapServers: west.bootstrapServers, guard: 'typed' })
+  await expect(create({ targetId })).rejects.toMatchObject({
+    code: 'confirmation-required',
+    detail: { objectName: 'dr' },
+  })
+  const sourceId = await saveRemote('locked', { bootstrapServers: east.bootstrapServers, guard: 'readOnly' })
+  await expect(create({ sourceId })).rejects.toMatchObject({ code: 'read-only' })
+  const settings = 'offset-syncs.topic.location=source'
+  await expect(create({ sourceId, readsSourceOnly: true, settings })).rejects.toMatchObject({
+    code: 'read-only',
+  })
+  expect(await plan({ sourceId, readsSourceOnly: true })).toBe('')
+  expect(await app.services.mirror.list(worker, context)).toEqual([])
+})
+
+it('keeps the login of a secured source out of the config, and asks before a remote worker gets it', async () => {
+  const settings = { name: 'secured', brokerCount: 1, kafkaVersion: '4.1', isSecured: true } as const
+  const sourceId = ConnectionId.parse(
+    (await app.services.localCluster.create(settings, context)).connectionId,
+  )
+  await app.services.localCluster.start({ connectionId: sourceId }, context)
+  const { url } = (await app.services.connect.list(worker, context)).worker
+  const security = { ...NO_CONNECTION_SECURITY, connectUrls: url }
+  const connectionId = await saveRemote('remote worker', {
+    bootstrapServers: west.bootstrapServers,
+    security,
+  })
+  const changes = { name: 'safe', sourceId, sourceAlias: 'safe', topics: 'none' }
+  await expect(create({ ...changes, connectionId })).rejects.toThrow(
+    'source.cluster.sasl.jaas.config as plain text',
+  )
+  await create(changes)
+  const config = await (await fetch(`${url}/connectors/safe-source/config`)).text()
+  expect(config).toMatch(/"source.cluster.sasl.jaas.config":"\$\{loupe:/)
+  expect(config).not.toContain('password')
+  await expect
+    .poll(async () => (await status({ connector: 'safe-source' })).heartbeatMs, POLL)
+    .toBeGreaterThan(0)
+  await stopConnectors('safe-source', 'safe-checkpoint', 'safe-heartbeat')
+  await app.services.localCluster.stop({ connectionId: sourceId }, context)
+})
+
+it('creates no connector if one of the three is refused', async () => {
+  await expect(create({ settings: 'emit.heartbeats.interval.seconds=often' })).rejects.toThrow(
+    'emit.heartbeats',
+  )
+  expect((await app.services.mirror.list(worker, context)).map(({ name }) => name)).toEqual(['safe'])
+})
+
+it('shows the lag and the positions of a group on both sides, and finds the sides equal', async () => {
+  expect(await create({})).toEqual({ connector: 'dr-source' })
+  await expect
+    .poll(async () => (await status()).groups[0]?.positions[0], POLL)
+    .toMatchObject({
+      committedOffset: 60,
+      translatedOffset: 50,
+      remoteCommittedOffset: 50,
+      translation: 'exact',
+    })
+  expect(await lag()).toMatchObject({ position: 100, remoteEndOffset: 90, lagRecords: 0, behindMs: 0 })
+  expect(await verify()).toMatchObject({
+    isDone: true,
+    topics: [{ equal: 90, missing: 0 }],
+    differences: [],
+    omissions: [],
+  })
+})
+
+it('refuses a loop, and a second copy of a topic', async () => {
+  const back = {
+    name: 'back',
+    sourceId: west.connectionId,
+    targetId: east.connectionId,
+    sourceAlias: 'west',
+    targetAlias: 'east',
+  }
+  expect(await plan(back)).toContain('error: orders would go round in a loop, because the mirror dr')
+  expect(await plan({ name: 'twin' })).toContain('error: The mirror dr already copies orders')
+})
+
+it('counts lost, repeated and skipped records in a drill, and changes nothing', async () => {
+  await stopConnectors('dr-source', 'dr-checkpoint')
+  await east.write('orders', range(100, 107))
+  await Promise.all([
+    east.commit('billing', 'orders', 103),
+    east.commit('hasty', 'orders', 20),
+    west.commit('hasty', 'orders', 15),
+    east.commit('unknown', 'orders', 20),
+  ])
+  expect(await lag()).toMatchObject({ lagRecords: 7, behindMs: expect.any(Number) })
+  const before = await status()
+  expect(before.groups.map(({ positions }) => positions[0]?.translation)).toEqual(['ahead', 'none', 'none'])
+  const drill = await readLast(app.services.mirror.drill(address, context))
+  expect(drill).toMatchObject({
+    isDone: true,
+    topics: [{ topic: 'orders', lostCount: 7, firstLost: { partition: 0, offset: 100 } }],
+    groups: [
+      { groupId: 'billing', lostCount: 4, repeatedCount: 40, skippedCount: 0 },
+      { groupId: 'hasty', lostCount: 7, repeatedCount: 0, skippedCount: 5 },
+      { groupId: 'unknown', lostCount: 7 },
+    ],
+    findings: [{ text: expect.stringContaining('unknown has no offset') }],
+    omissions: [],
+  })
+  expect((await status()).groups).toEqual(before.groups)
+})
+
+it('stops the source in a drill, and starts it again also after a cancel', async () => {
+  const sourceState = async () => (await app.services.localCluster.status(east, context)).state
+  const controller = new AbortController()
+  const cancelled = readLast(app.services.mirror.drill({ ...address, stopSeconds: 600 }, controller)).catch(
+    () => null,
+  )
+  await expect.poll(sourceState, POLL).toBe('stopped')
+  const blind = await status({ sourceId: east.connectionId })
+  expect(blind.findings[0]?.text).toContain('east is not running')
+  expect(blind.groups[0]?.positions[0]).toMatchObject({ committedOffset: null, translatedOffset: 50 })
+  controller.abort()
+  await cancelled
+  expect(await sourceState()).toBe('running')
+  const drill = await readLast(app.services.mirror.drill({ ...address, stopSeconds: 0 }, context))
+  expect(drill).toMatchObject({ hasStoppedSource: true, topics: [{ lostCount: 7 }], omissions: [] })
+  expect(drill?.groups[0]).toMatchObject({ groupId: 'billing', repeatedCount: 40 })
+})
+
+it('reports a gap, and lists records that only one side has', async () => {
+  await west.write('orders', ['stray'])
+  const offsets = [
+    { partition: '{"cluster":"east","partition":0,"topic":"orders"}', offset: '{"offset":101}' },
+  ]
+  await app.services.changes.apply(
+    { ...worker, changes: [{ change: { type: 'connectorOffsets', connector: 'dr-source', offsets } }] },
+    context,
+  )
+  expect(await verify()).toMatchObject({
+    topics: [{ equal: 90, missing: 2, extra: 1, pending: 5 }],
+    differences: [
+      { kind: 'missing', partition: 0, firstOffset: 100, lastOffset: 101, count: 2 },
+      { kind: 'extra', firstOffset: 90, count: 1 },
+    ],
+  })
+  await east.admin.deleteRecords('orders', [{ partition: 0, offset: 105 }])
+  const gap = { text: expect.stringContaining('Gap in orders-0: the offsets 102 to 104') }
+  expect((await status()).findings).toMatchObject([gap])
+  await app.services.mirror.resume({ ...address, sourceId: east.connectionId }, context)
+  await expect.poll(lag, POLL).toMatchObject({ position: 107, lagRecords: 0 })
+  expect((await status()).findings).toMatchObject([gap])
+})

@@ -1,0 +1,84 @@
+/** Writes a connection as the properties of a Java client, for the config of a connector. */
+import type { ClientAccess } from '#broker'
+import type { ConnectorConfig } from '#contract/connect'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+
+const SECURITY_PACKAGE = 'org.apache.kafka.common.security'
+
+/** `lacking` names a setting that the user must supply, and what it is for. */
+export function toClientProperties({ bootstrapServers, access }: ClusterAddress) {
+  const { sasl = null, tls = null } = access ?? {}
+  const properties: ConnectorConfig = {
+    'bootstrap.servers': bootstrapServers.join(','),
+    ...(sasl === null && tls === null
+      ? {}
+      : { 'security.protocol': `${sasl === null ? '' : 'SASL_'}${tls === null ? 'PLAINTEXT' : 'SSL'}` }),
+    ...(sasl === null ? {} : { 'sasl.mechanism': sasl.mechanism, ...toLogin(sasl) }),
+    ...(tls === null ? {} : toTls(tls)),
+  }
+  const lacking: { setting: string; what: string }[] = []
+  if (sasl?.mechanism === 'AWS_MSK_IAM')
+    lacking.push({ setting: 'sasl.jaas.config', what: 'AWS credentials' })
+  if (tls?.pkcs12 !== undefined)
+    lacking.push({ setting: 'ssl.keystore.location', what: 'PKCS #12 key store' })
+  return { properties, lacking }
+}
+
+function toLogin(login: NonNullable<ClientAccess['sasl']>): ConnectorConfig {
+  if (login.mechanism === 'AWS_MSK_IAM') return {}
+  if (login.mechanism === 'GSSAPI')
+    return {
+      'sasl.kerberos.service.name': login.serviceName,
+      'sasl.jaas.config': 'com.sun.security.auth.module.Krb5LoginModule required useTicketCache=true;',
+    }
+  if (login.mechanism !== 'OAUTHBEARER') {
+    const { username, password } = login
+    return toJaas(login.mechanism === 'PLAIN' ? 'plain.Plain' : 'scram.Scram', { username, password })
+  }
+  if ('token' in login.client) return {} // no connection has a fixed token
+  const { tokenUrl, clientId, clientSecret, scope } = login.client
+  const extensions = (login.extensions ?? []).map((pair) => `extension_${pair}`.split(/=(.*)/s, 2))
+  return {
+    'sasl.oauthbearer.token.endpoint.url': tokenUrl,
+    'sasl.login.callback.handler.class': `${SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginCallbackHandler`,
+    ...toJaas('oauthbearer.OAuthBearer', {
+      clientId,
+      clientSecret,
+      ...(scope ? { scope } : {}),
+      ...Object.fromEntries(extensions),
+    }),
+  }
+}
+
+function toJaas(module: string, options: Readonly<Record<string, string>>): ConnectorConfig {
+  // `$` is escaped too. Otherwise a password could look like a reference, which is neither stored nor masked.
+  const escape = (text: string) =>
+    text.replaceAll(/["\\$\r\n]/g, (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`)
+  const pairs = Object.entries(options).map(([name, value]) => `${name}="${escape(value)}"`)
+  return { 'sasl.jaas.config': `${SECURITY_PACKAGE}.${module}LoginModule required ${pairs.join(' ')};` }
+}
+
+function toTls({
+  pem,
+  password,
+  trustedCertificates,
+  checksHostName,
+}: NonNullable<ClientAccess['tls']>): ConnectorConfig {
+  const findBlocks = (type: string) =>
+    pem?.match(new RegExp(`-----BEGIN ${type}-----[^]*?-----END ${type}-----`, 'g'))?.join('\n') ?? ''
+  const key = findBlocks('[A-Z ]*PRIVATE KEY')
+  return {
+    ...(trustedCertificates === undefined
+      ? {}
+      : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.certificates': trustedCertificates }),
+    ...(key === ''
+      ? {}
+      : {
+          'ssl.keystore.type': 'PEM',
+          'ssl.keystore.key': key,
+          'ssl.keystore.certificate.chain': findBlocks('CERTIFICATE'),
+        }),
+    ...(password && key.includes('ENCRYPTED') ? { 'ssl.key.password': password } : {}),
+    ...(checksHostName === false ? { 'ssl.endpoint.identification.algorithm': '' } : {}),
+  }
+}

@@ -1,0 +1,101 @@
+/** Checks both clusters before a mirror starts. */
+import type { ClusterMetadata } from '#broker'
+import type { ServerFinding } from '#contract/connect'
+import type { MirrorPlan } from '#contract/mirror'
+import { checkSchemaIds } from './check-schema-ids.ts'
+import type { MirrorView } from './mirror-view.ts'
+import { readBounds, readTopicConfigs, readTopics, type SideTopics } from './read-sides.ts'
+
+const SIZE_LIMIT = 'max.message.bytes'
+/** The source of a config that the topic sets itself. A mirror copies only those. */
+const TOPIC_CONFIG = 1
+
+export async function inspectSides(view: MirrorView): Promise<Pick<MirrorPlan, 'findings' | 'topics'>> {
+  const { names, call } = view
+  const [source, target] = await Promise.all([readTopics(view, 'source'), readTopics(view, 'target')])
+  if (isSameCluster(source.metadata, target.metadata)) {
+    const text = `A cluster cannot be mirrored onto itself: ${call.source.name} and ${call.target.name} are the same cluster.`
+    return { topics: [], findings: [{ level: 'error', text }] }
+  }
+  const topics = [...source.counts].map(([topic, partitionCount]) => ({
+    topic,
+    remoteTopic: names.toRemoteTopic(topic),
+    partitionCount,
+  }))
+  const findings = await Promise.all([compareTopics(view, source, target), checkSchemaIds(view, source)])
+  const warnings = [
+    ...(topics.length === 0 ? [`No topic of ${call.source.name} matches yet.`] : []),
+    ...source.omissions,
+  ]
+  return {
+    topics,
+    findings: [...warnings.map((text) => ({ level: 'warning', text }) as const), ...findings.flat()],
+  }
+}
+
+async function compareTopics(
+  view: MirrorView,
+  source: SideTopics,
+  target: SideTopics,
+): Promise<ServerFinding[]> {
+  const topics = [...source.counts.keys()]
+  const remotePartitions = target.partitions.filter(({ topic }) => source.counts.has(topic))
+  const [configs, remoteConfigs, remoteBounds, brokerLimit] = await Promise.all([
+    readTopicConfigs(view, 'source', topics),
+    readTopicConfigs(
+      view,
+      'target',
+      topics.filter((topic) => target.counts.has(topic)),
+    ),
+    readBounds(view, 'target', remotePartitions),
+    readBrokerLimit(view, target.metadata),
+  ])
+  const filledTopics = new Set(
+    [...remoteBounds].flatMap(([key, { start, end }]) => (end > start ? key.split('/', 1) : [])),
+  )
+  const copiesConfigs = view.call.config['sync.topic.configs.enabled']?.trim().toLowerCase() !== 'false'
+  return [...source.counts].flatMap(([topic, count]) => {
+    const remoteTopic = view.names.toRemoteTopic(topic)
+    const findings: ServerFinding[] = []
+    const warn = (text: string, fix: string) => findings.push({ level: 'warning', text, fix })
+    const remoteCount = target.counts.get(topic) ?? count
+    if (remoteCount < count)
+      warn(
+        `${remoteTopic} has ${remoteCount} of the ${count} partitions of ${topic}.`,
+        'The mirror adds the others, so keys that were written there move to other partitions.',
+      )
+    const limit = configs.get(topic)?.get(SIZE_LIMIT)
+    const isCopied = limit?.sourceId === TOPIC_CONFIG && (copiesConfigs || !target.counts.has(topic))
+    const remoteLimit = Number(
+      remoteConfigs.get(topic)?.get(SIZE_LIMIT)?.value ?? (isCopied ? limit.value : brokerLimit),
+    )
+    if (remoteLimit < Number(limit?.value))
+      warn(
+        `${remoteTopic} accepts ${remoteLimit} bytes, but ${topic} accepts ${limit?.value}.`,
+        isCopied
+          ? `The mirror raises ${SIZE_LIMIT}.`
+          : `A larger record stops the mirror. Raise ${SIZE_LIMIT} on the target.`,
+      )
+    if (filledTopics.has(topic)) warn(`${remoteTopic} already contains records.`, 'The copies follow them.')
+    return findings
+  })
+}
+
+/** NaN if the user may not read the configs of brokers. */
+async function readBrokerLimit(view: MirrorView, { brokers }: ClusterMetadata): Promise<number> {
+  const resources = brokers
+    .slice(0, 1)
+    .map(({ brokerId }) => ({ type: 'broker', name: String(brokerId) }) as const)
+  const [result] = await view.client('target').admin.describeConfigs(resources, { signal: view.signal })
+  return Number(result?.configs.find(({ name }) => name === 'message.max.bytes')?.value ?? Number.NaN)
+}
+
+/** Clusters from one Compose tutorial share their id, so a broker or a topic id must be shared too. */
+function isSameCluster(source: ClusterMetadata, target: ClusterMetadata): boolean {
+  const listIdentities = ({ brokers, topics }: ClusterMetadata) => [
+    ...brokers.map(({ host, port }) => `${host}:${port}`),
+    ...[...topics.values()].flatMap(({ topicId }) => topicId ?? []),
+  ]
+  const identities = new Set(listIdentities(source))
+  return source.clusterId === target.clusterId && listIdentities(target).some((each) => identities.has(each))
+}

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { type Circumstances, findLost, judgeFailOver, judgeRecords } from './match-records.ts'
+
+/** `a1` has the key a and the time 1. A quote changes the value, and a minus makes it a tombstone. */
+const toRecords = (text: string, firstOffset = 0) =>
+  (text.match(/\S+/g) ?? []).map((word, index) => ({
+    offset: firstOffset + index,
+    key: word.charCodeAt(0),
+    identity: Number.parseInt(word, 36),
+    content: Number.parseInt(word, 36) * 10 + word.length,
+    isTombstone: word.endsWith('-'),
+  }))
+
+function judge(source: string, target: string, circumstances: Partial<Circumstances> = {}) {
+  const verdicts = judgeRecords(
+    { source: toRecords(source), target: toRecords(target, 100) },
+    { confirmedOffset: 99, isCompacted: false, isSourceCut: false, isTargetCut: false, ...circumstances },
+  )
+  return [verdicts.source.join(' '), verdicts.target.filter(Boolean).join(' ')]
+}
+
+it('tells missing, different, duplicate, extra and waiting records apart', () => {
+  expect(judge('a1 b1 c1 d1 e1', "a1 a1 c1' x1 d1", { confirmedOffset: 4 })).toEqual([
+    'equal missing different equal pending',
+    'duplicate extra',
+  ])
+})
+
+it('counts equal records', () => {
+  expect(judge('a1 a1 a1', 'a1 a1')).toEqual(['equal equal missing', ''])
+})
+
+it('blames retention only for records before the first pair', () => {
+  expect(judge('a1 b1 c1 d1', 'b1 d1', { isTargetCut: true })).toEqual(['expired equal missing equal', ''])
+  expect(judge('b1 d1', 'a1 b1 c1 d1', { isSourceCut: true })).toEqual(['equal equal', 'expired extra'])
+})
+
+it('accepts that the sides compact at different times, but not that the last value is missing', () => {
+  expect(judge('a1 a2 b2 c1 d1-', 'b1 a2 b2', { isCompacted: true })).toEqual([
+    'expired equal equal missing expired',
+    'expired',
+  ])
+})
+
+it('finds lost records although the stored position is old', () => {
+  const sides = { source: toRecords('a1 b1 c1'), target: toRecords('a1 b1') }
+  expect(findLost(sides, 0).map(({ offset }) => offset)).toEqual([2])
+})
+
+it.each([
+  ['c1 d1 e1', 'c1 d1', 0, 0],
+  ['c1 d1 e1', 'a1 b1 c1 d1 d1', 3, 0],
+  ['c1 d1 e1', 'd1', 0, 1],
+  ['c1 d1 e1', '', 0, 2],
+  ['', 'a1 b1', 2, 0],
+])('judges a group with %j to read, which would read %j', (source, target, repeatedCount, skippedCount) => {
+  const sides = { source: toRecords(source), target: toRecords(target) }
+  expect(judgeFailOver(sides, 2)).toEqual({ repeatedCount, skippedCount })
+})

@@ -1,0 +1,110 @@
+/** Pairs the records of a partition with their copies by content. It needs no offset syncs, so it trusts no mirror. */
+import type { Difference } from '#contract/mirror'
+
+/** The checksums of one record. */
+export interface Fingerprint {
+  readonly offset: number
+  readonly key: number
+  /** Of the key and the time. */
+  readonly identity: number
+  /** Of the key, the time, the value and the headers. */
+  readonly content: number
+  readonly isTombstone: boolean
+}
+
+export interface Sides {
+  readonly source: readonly Fingerprint[]
+  readonly target: readonly Fingerprint[]
+}
+
+export type Verdict = Difference['kind'] | 'equal' | 'pending' | 'expired'
+
+export interface Circumstances {
+  /** The mirror has said that it copied all records before this offset. */
+  readonly confirmedOffset: number
+  readonly isCompacted: boolean
+  /** Whether a side had records before those that were read. */
+  readonly isSourceCut: boolean
+  readonly isTargetCut: boolean
+}
+
+/** Returns a verdict for each record. A copy that shares the verdict of its original has null. */
+export function judgeRecords(sides: Sides, circumstances: Circumstances) {
+  const { confirmedOffset, isCompacted, isSourceCut, isTargetCut } = circumstances
+  const equal = pair(sides, 'content')
+  const isSuperseded = (records: readonly Fingerprint[]) => {
+    const lastOffsets = new Map(isCompacted ? records.map(({ key, offset }) => [key, offset]) : [])
+    return (record: Fingerprint) =>
+      isCompacted && (record.isTombstone || lastOffsets.get(record.key) !== record.offset)
+  }
+  const [isOldOnSource, isOldOnTarget] = [isSuperseded(sides.source), isSuperseded(sides.target)]
+  const contents = new Set(sides.source.map(({ content }) => content))
+  const changed = pair(
+    {
+      source: sides.source.filter((record) => !equal.has(record) && !isOldOnSource(record)),
+      target: sides.target.filter(
+        (record) => !equal.has(record) && !contents.has(record.content) && !isOldOnTarget(record),
+      ),
+    },
+    'identity',
+  )
+  const isPaired = (record: Fingerprint) => equal.has(record) || changed.has(record)
+  const firstOffset = (records: readonly Fingerprint[]) =>
+    records.find(isPaired)?.offset ?? Number.POSITIVE_INFINITY
+  const [firstOnSource, firstOnTarget] = [firstOffset(sides.source), firstOffset(sides.target)]
+  const pendingOffset = Math.max(confirmedOffset, (sides.source.findLast(isPaired)?.offset ?? -1) + 1)
+  return {
+    source: sides.source.map((record): Verdict => {
+      if (isPaired(record)) return equal.has(record) ? 'equal' : 'different'
+      if (record.offset >= pendingOffset) return 'pending'
+      return isOldOnSource(record) || (isTargetCut && record.offset < firstOnSource) ? 'expired' : 'missing'
+    }),
+    target: sides.target.map((record): Verdict | null => {
+      if (isPaired(record)) return null
+      if (contents.has(record.content)) return 'duplicate'
+      return isOldOnTarget(record) || (isSourceCut && record.offset < firstOnTarget) ? 'expired' : 'extra'
+    }),
+  }
+}
+
+/** Returns the records at the end of the source that have no copy. */
+export function findLost(sides: Sides, confirmedOffset: number): Fingerprint[] {
+  const paired = pair(sides, 'content')
+  const lastCopied = sides.source.findLast((record) => paired.has(record))?.offset ?? -1
+  return sides.source.filter(({ offset }) => offset > lastCopied && offset >= confirmedOffset)
+}
+
+/** `sides` has what a group has yet to read on the source, and what it would read on the target. */
+export function judgeFailOver(sides: Sides, firstLostOffset: number) {
+  const paired = pair(sides, 'content')
+  const contents = new Set(sides.source.map(({ content }) => content))
+  // Records in the middle can lack a partner because of compaction, so only those before the first pair count.
+  const [firstOnSource = firstLostOffset, firstOnTarget = Number.POSITIVE_INFINITY] = [
+    sides.source,
+    sides.target,
+  ].map((records) => records.find((record) => paired.has(record))?.offset)
+  return {
+    skippedCount: sides.source.filter(({ offset }) => offset < firstOnSource).length,
+    repeatedCount: sides.target.filter(
+      (record) => !paired.has(record) && (record.offset < firstOnTarget || contents.has(record.content)),
+    ).length,
+  }
+}
+
+/** Returns the records of both sides that have a partner. Among equal records, the earliest are paired. */
+function pair({ source, target }: Sides, field: 'content' | 'identity'): ReadonlySet<Fingerprint> {
+  const paired = new Set<Fingerprint>()
+  const addPartners = (records: readonly Fingerprint[], others: readonly Fingerprint[]) => {
+    const counts = new Map<number, number>()
+    for (const other of others) counts.set(other[field], (counts.get(other[field]) ?? 0) + 1)
+    for (const record of records) {
+      const count = counts.get(record[field]) ?? 0
+      if (count === 0) continue
+      counts.set(record[field], count - 1)
+      paired.add(record)
+    }
+  }
+  addPartners(source, target)
+  addPartners(target, source)
+  return paired
+}

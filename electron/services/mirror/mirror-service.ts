@@ -1,0 +1,330 @@
+/** The `mirror` service. It talks to Connect; a thread, which starts at the first use, reads the clusters. */
+import { z } from 'zod'
+import { type Clock, delay } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { type ClusterChange, getConfirmationText } from '#contract/changes'
+import type { ServerFinding } from '#contract/connect'
+import type { ConnectionProfile } from '#contract/connections'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import { maskSecrets } from '#contract/logic/connector-secrets'
+import {
+  type Drill,
+  type MirrorAddress,
+  type MirrorSide,
+  type MirrorSpec,
+  mirror as methods,
+} from '#contract/mirror'
+import { type ConnectionId, isLocalId } from '#contract/values'
+import { partitionKey } from '../shared/cluster/read-offsets.ts'
+import { checkWriteProtection } from '../shared/cluster/write-protection.ts'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import type { ServiceThread } from '../shared/runtime/service-thread.ts'
+import { withStep } from './drill-steps.ts'
+import { type FoundMirror, findMirrors } from './find-mirrors.ts'
+import { draftMirror, findConflicts, readNames } from './plan-mirror.ts'
+import type { MirrorCall, SideAddress, TargetNote, workerContract } from './worker-contract.ts'
+
+const MAX_FINDINGS = 50
+const LEVELS = ['error', 'warning', 'ok']
+/** The lines in the log of Loupe's source connector that tell of gaps and replaced topics. */
+const GAP_LOG_LINE = /^Gap in |was deleted (and created again )?on |was truncated or replaced/
+
+const StoredOffset = z.object({
+  partition: z.object({ cluster: z.string(), topic: z.string(), partition: z.number() }),
+  offset: z.object({ offset: z.number() }),
+})
+
+type Worker = Pick<MirrorAddress, 'connectionId' | 'connectUrl'>
+
+export interface MirrorDependencies {
+  readonly access: ClusterAndConnectAccess & {
+    profiles(): ConnectionProfile[]
+    profileOf(connectionId: ConnectionId): ConnectionProfile
+  }
+  readonly thread: ServiceThread<typeof workerContract>
+  readonly clock: Clock
+  readonly services: () => Pick<AppServices, 'connect' | 'changes' | 'localCluster'>
+  /** Leaves out a built-in runtime that does not run. */
+  readonly listConnectUrls: (connectionId: ConnectionId) => readonly (string | undefined)[]
+}
+
+export function createMirrorService(dependencies: MirrorDependencies): AppServices['mirror'] {
+  const { access, thread, services } = dependencies
+  return {
+    list: async (input, context) =>
+      (await listMirrors(dependencies, input, context)).mirrors.map(({ mirror }) => mirror),
+    describe: async (input, context) => (await findMirror(dependencies, input, context)).mirror,
+    plan: async ({ spec, ...worker }, context) => {
+      const plan = await planMirror(dependencies, { ...worker, ...spec }, context)
+      return { ...plan, configs: plan.configs.map(maskSecrets) }
+    },
+    create: async (input, context) => {
+      const { connectUrl, sourceId, targetId } = input
+      checkWriteProtection(access, methods.create, { ...input, connectionId: targetId })
+      const { configs, findings, plainSecrets, writesToSource } = await planMirror(
+        dependencies,
+        input,
+        context,
+      )
+      if (writesToSource) checkWriteProtection(access, methods.create, { ...input, connectionId: sourceId })
+      const problem = findings.find(({ level }) => level === 'error')
+      if (problem !== undefined)
+        throw new AppError('invalid-input', `${problem.text} ${problem.fix ?? ''}`.trim())
+      if (plainSecrets.length > 0 && !input.acceptsPlainSecrets)
+        throw new AppError(
+          'invalid-input',
+          `The worker would store ${plainSecrets.join(', ')} as plain text. Accept this, or replace them with references in the further settings.`,
+        )
+      const undoChanges: ClusterChange[] = []
+      try {
+        for (const config of configs) {
+          const connector = { connector: config['name'] ?? '', connectUrl }
+          await apply(dependencies, input, [
+            { type: 'saveConnector', ...connector, config, createAs: 'RUNNING' },
+          ])
+          undoChanges.push({ type: 'deleteConnector', ...connector })
+        }
+      } catch (error) {
+        if (undoChanges.length > 0)
+          await apply(dependencies, input, undoChanges).catch((cause: unknown) => {
+            const message = `${describeError(error)} A part of the mirror remains: ${describeError(cause)}`
+            throw new AppError('broker-error', message, { cause })
+          })
+        throw error
+      }
+      return { connector: configs[0]?.['name'] ?? '' }
+    },
+    resume: async (input, context) => {
+      const { mirror } = await findMirror(dependencies, input, context)
+      for (const { connectionId } of mirror.readsSourceOnly
+        ? [mirror.target]
+        : [mirror.target, mirror.source])
+        if (connectionId !== null) checkWriteProtection(access, methods.resume, { ...input, connectionId })
+      const changes = mirror.connectors.flatMap(({ name, state }): ClusterChange[] => {
+        const connector = { connector: name, connectUrl: input.connectUrl }
+        const resume = { type: 'connectorState', ...connector, state: 'RUNNING' } as const
+        return state === 'FAILED'
+          ? [resume, { type: 'restartConnector', ...connector, tasks: 'failed' }]
+          : [resume]
+      })
+      await apply(dependencies, input, changes)
+      return {}
+    },
+    status: async (input, context) => {
+      const { call, isLoupe } = await openMirror(dependencies, input, context)
+      const [status, details] = await Promise.all([
+        (await thread.client()).mirrors.status(call, context),
+        isLoupe ? services().connect.describe(input, context) : null,
+      ])
+      const gaps = (details?.tasks ?? []).flatMap(({ log }) =>
+        log.filter(({ text }) => GAP_LOG_LINE.test(text)),
+      )
+      const findings = [...status.findings, ...gaps.map(({ text }) => ({ level: 'warning', text }) as const)]
+      return { ...status, isLagExact: isLoupe, findings: limitFindings(findings) }
+    },
+    verify: async function* (input, context) {
+      const { call } = await openMirror(dependencies, input, context)
+      for await (const report of thread.stream(context, ({ mirrors }) => mirrors.verify(call, context)))
+        yield limitReport(report)
+    },
+    drill: async function* (input, context) {
+      for await (const report of runDrill(dependencies, input, context)) yield limitReport(report)
+    },
+  }
+}
+
+async function listMirrors(
+  { access, services }: MirrorDependencies,
+  input: Omit<MirrorAddress, 'connector'>,
+  context: CallContext,
+) {
+  const { worker, connectors } = await services().connect.list(input, context)
+  return { worker, connectors, mirrors: findMirrors(connectors, access.profiles(), input) }
+}
+
+async function findMirror(dependencies: MirrorDependencies, input: MirrorAddress, context: CallContext) {
+  const { worker, mirrors } = await listMirrors(dependencies, input, context)
+  const found = mirrors.find(({ mirror }) => mirror.connector === input.connector)
+  if (found === undefined) throw new AppError('not-found', `The mirror ${input.connector} does not exist.`)
+  return { ...found, isLoupe: worker.isLoupe }
+}
+
+async function openMirror(dependencies: MirrorDependencies, input: MirrorAddress, context: CallContext) {
+  const { mirror, config, isLoupe } = await findMirror(dependencies, input, context)
+  const { sourceAlias } = readNames(config)
+  // Before Kafka 3.5, a worker does not tell its offsets. The offset syncs then have to do.
+  const offsets = await dependencies
+    .services()
+    .connect.offsets(input, context)
+    .catch(() => [])
+  const positions = offsets.flatMap(({ partition, offset }) => {
+    const { data } = StoredOffset.safeParse({
+      partition: JSON.parse(partition),
+      offset: JSON.parse(offset ?? 'null'),
+    })
+    return data?.partition.cluster === sourceAlias
+      ? [[partitionKey(data.partition), data.offset.offset + 1]]
+      : []
+  })
+  const call: MirrorCall = {
+    source: toSideAddress(dependencies, mirror.source),
+    target: toSideAddress(dependencies, mirror.target),
+    config,
+    storedPositions: Object.fromEntries(positions),
+    syncsGroupOffsets: mirror.syncsGroupOffsets,
+  }
+  return { mirror, call, isLoupe }
+}
+
+function toSideAddress(
+  { access }: MirrorDependencies,
+  { alias, bootstrapServers, connectionId }: MirrorSide,
+): SideAddress {
+  if (connectionId === null)
+    return { name: alias, address: `No connection has the address of ${alias}, ${bootstrapServers}.` }
+  const { name } = access.profileOf(connectionId)
+  try {
+    return { name, address: access.address(connectionId) }
+  } catch (error) {
+    return { name, address: describeError(error) }
+  }
+}
+
+async function planMirror(
+  dependencies: MirrorDependencies,
+  input: Worker & MirrorSpec,
+  context: CallContext,
+) {
+  const { access, thread } = dependencies
+  const { connectionId, connectUrl, sourceId, targetId } = input
+  const toSide = (id: ConnectionId) => ({ name: access.profileOf(id).name, address: access.address(id) })
+  const sides = { source: toSide(sourceId), target: toSide(targetId) }
+  const worker = access.connect(connectionId).open(connectUrl, context.signal).endpoint
+  const { configs, config, names, findings, plainSecrets } = draftMirror(input, {
+    workerId: connectionId,
+    worker,
+    ...sides,
+  })
+  const call = {
+    ...sides,
+    config: maskSecrets(config),
+    storedPositions: {},
+    syncsGroupOffsets: input.syncsGroupOffsets,
+  }
+  const [inspection, own, others] = await Promise.all([
+    (await thread.client()).mirrors.inspect(call, context),
+    listMirrors(dependencies, { connectionId, connectUrl }, context),
+    listOtherMirrors(dependencies, input, context),
+  ])
+  const writesToSource = names.offsetSyncsSide === 'source'
+  const refuse = (text: string, fix: string) => findings.push({ level: 'error', text, fix })
+  for (const { name } of own.connectors.filter((each) =>
+    configs.some((other) => other['name'] === each.name),
+  ))
+    refuse(`The connector ${name} already exists.`, 'Choose another name.')
+  if (access.profileOf(targetId).guard === 'readOnly')
+    refuse(`${sides.target.name} is read-only.`, 'Edit the “Changes” setting of the connection.')
+  if (writesToSource && access.profileOf(sourceId).guard === 'readOnly')
+    refuse(
+      `${sides.source.name} is read-only, so it cannot keep the offset syncs.`,
+      'Choose “Only read from the source”.',
+    )
+  findings.push(
+    ...inspection.findings,
+    ...findConflicts(input, inspection.topics, [...own.mirrors, ...others]),
+  )
+  return {
+    topics: inspection.topics,
+    configs,
+    findings: limitFindings(findings),
+    plainSecrets,
+    writesToSource,
+  }
+}
+
+/** The mirrors on the workers of both sides. One that does not answer must not prevent a fail-back. */
+async function listOtherMirrors(
+  dependencies: MirrorDependencies,
+  spec: MirrorSpec,
+  context: CallContext,
+): Promise<FoundMirror[]> {
+  const lists = [spec.sourceId, spec.targetId].flatMap((connectionId) =>
+    dependencies.listConnectUrls(connectionId).map((connectUrl) =>
+      listMirrors(dependencies, { connectionId, connectUrl }, context).then(
+        ({ mirrors }) => mirrors,
+        () => [],
+      ),
+    ),
+  )
+  return (await Promise.all(lists)).flat()
+}
+
+/** The caller has checked the write protection. It cannot be cancelled, because half a mirror would remain. */
+async function apply(
+  { access, services }: MirrorDependencies,
+  { connectionId }: Worker,
+  changes: readonly ClusterChange[],
+) {
+  const confirmation = getConfirmationText(changes, access.profileOf(connectionId).name)
+  const input = { connectionId, confirmation, changes: changes.map((change) => ({ change })) }
+  const results = await services().changes.apply(input, { signal: new AbortController().signal })
+  const error = results.find((result) => result.error !== null)?.error
+  if (error) throw new AppError('broker-error', error)
+}
+
+async function* runDrill(
+  dependencies: MirrorDependencies,
+  { stopSeconds, ...input }: MirrorAddress & { readonly stopSeconds?: number | undefined },
+  context: CallContext,
+): AsyncGenerator<Drill> {
+  const { thread, clock, services } = dependencies
+  const { mirror, call } = await openMirror(dependencies, input, context)
+  let report: Drill = {
+    startMs: Math.floor(clock.nowMs()),
+    isDone: false,
+    hasStoppedSource: stopSeconds !== undefined,
+    progressRatio: 0,
+    steps: [],
+    topics: [],
+    groups: [],
+    findings: [],
+    omissions: [],
+  }
+  let note: TargetNote | null = null
+  if (stopSeconds !== undefined) {
+    const { connectionId } = mirror.source
+    if (connectionId === null || !isLocalId(connectionId) || !isLocalId(mirror.target.connectionId ?? ''))
+      throw new AppError('invalid-input', 'A drill can stop the source only between two local clusters.')
+    for (const { address } of [call.source, call.target])
+      if (typeof address === 'string') throw new AppError('not-connected', address)
+    const lasting = { signal: new AbortController().signal }
+    yield (report = withStep(report, `Stop ${call.source.name} for ${stopSeconds} s`))
+    try {
+      await services().localCluster.stop({ connectionId }, lasting)
+      await delay(clock, stopSeconds * 1_000, context.signal)
+      note = await (await thread.client()).mirrors.noteTarget(call, context)
+      yield (report = withStep(report, `Start ${call.source.name} again`))
+    } finally {
+      await services().localCluster.start({ connectionId }, lasting)
+    }
+  }
+  const drill = { ...call, source: toSideAddress(dependencies, mirror.source), note, report }
+  yield* thread.stream(context, ({ mirrors }) => mirrors.drill(drill, context))
+}
+
+/** Sorts the worst first. */
+function limitFindings(all: readonly ServerFinding[]): ServerFinding[] {
+  const findings = [...new Map(all.map((finding) => [finding.text, finding])).values()]
+  findings.sort((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level))
+  const restCount = findings.splice(MAX_FINDINGS).length
+  return restCount === 0
+    ? findings
+    : [...findings, { level: 'warning', text: `There are ${restCount} more findings.` }]
+}
+
+function limitReport<Report extends Pick<Drill, 'findings' | 'omissions'>>(report: Report): Report {
+  const omissions = limitFindings(report.omissions.map((text) => ({ level: 'warning', text })))
+  return { ...report, findings: limitFindings(report.findings), omissions: omissions.map(({ text }) => text) }
+}

@@ -1,0 +1,172 @@
+/** Reads the topics, offsets and groups that a mirror selects on one side. Results use the topic names of the source. */
+import {
+  type ClusterMetadata,
+  type PartitionRange,
+  pollRanges,
+  systemRuntime,
+  type TopicPartition,
+} from '#broker'
+import { SeededRandom } from '#broker/base/random'
+import { AppError } from '#contract/errors'
+import { toAppError } from '../shared/cluster/cluster-access.ts'
+import { EARLIEST, LATEST, partitionKey } from '../shared/cluster/read-offsets.ts'
+import type { MirrorView, SideName } from './mirror-view.ts'
+import type { GroupOffsets } from './worker-contract.ts'
+
+const REQUEST_TIMEOUT_MS = 8_000
+const FETCH_WAIT_MS = 100
+const MAX_OPEN_PARTITIONS = 32
+/** Further topics and groups are left out, and the result says so. */
+const MAX_PARTITIONS = 10_000
+const MAX_GROUPS = 500
+
+/** The committed records of a partition are from `start` to before `end`. */
+export interface Bounds {
+  readonly start: number
+  readonly end: number
+}
+
+export interface SideTopics {
+  readonly metadata: ClusterMetadata
+  /** The partition count of each topic, sorted by name. */
+  readonly counts: ReadonlyMap<string, number>
+  readonly partitions: readonly TopicPartition[]
+  readonly omissions: readonly string[]
+}
+
+/** Starts the message of an error with the name of the side. */
+export async function onSide<Result>(view: MirrorView, side: SideName, read: () => Promise<Result>) {
+  try {
+    return await read()
+  } catch (error) {
+    throw error instanceof AppError ? error : toAppError(error, `Reading ${view.call[side].name}`)
+  }
+}
+
+export function toSideTopic({ names }: MirrorView, side: SideName, topic: string): string {
+  return side === 'source' ? topic : names.toRemoteTopic(topic)
+}
+
+/** Leaves out heartbeats. */
+export async function readTopics(view: MirrorView, side: SideName): Promise<SideTopics> {
+  const { names, signal } = view
+  const metadata = await onSide(view, side, () =>
+    view.client(side).metadata({ fresh: true, signal, timeoutMs: REQUEST_TIMEOUT_MS }),
+  )
+  const counts = new Map<string, number>()
+  const partitions: TopicPartition[] = []
+  let omittedCount = 0
+  for (const { name, partitions: own } of [...metadata.topics.values()].sort((a, b) =>
+    a.name.localeCompare(b.name),
+  )) {
+    const topic = side === 'source' ? name : names.toSourceTopic(name)
+    if (topic === null || !names.copiesTopic(topic) || names.isHeartbeatsTopic(topic)) continue
+    if (partitions.length + own.length > MAX_PARTITIONS) omittedCount += 1
+    else {
+      counts.set(topic, own.length)
+      for (let partition = 0; partition < own.length; partition += 1) partitions.push({ topic, partition })
+    }
+  }
+  const omission = `${omittedCount} topics of ${view.call[side].name} are left out. Loupe reads at most ${MAX_PARTITIONS} partitions of a mirror.`
+  return { metadata, counts, partitions, omissions: omittedCount > 0 ? [omission] : [] }
+}
+
+/** By `partitionKey`. A partition whose leader does not answer is absent. */
+export async function readBounds(
+  view: MirrorView,
+  side: SideName,
+  partitions: readonly TopicPartition[],
+): Promise<ReadonlyMap<string, Bounds>> {
+  if (partitions.length === 0) return new Map()
+  const lookUp = (timestampMs: number) =>
+    view.client(side).admin.listOffsets(
+      partitions.map(({ topic, partition }) => ({
+        topic: toSideTopic(view, side, topic),
+        partition,
+        timestampMs,
+      })),
+      { signal: view.signal, timeoutMs: REQUEST_TIMEOUT_MS, isolation: 'readCommitted' },
+    )
+  const [starts, ends] = await onSide(view, side, () => Promise.all([lookUp(EARLIEST), lookUp(LATEST)]))
+  return new Map(
+    partitions.flatMap((partition, index) => {
+      const [start, end] = [starts[index], ends[index]]
+      return start?.error === null && end?.error === null
+        ? [[partitionKey(partition), { start: start.offset, end: end.offset }]]
+        : []
+    }),
+  )
+}
+
+/** Returns the groups that have offsets in the topics of the mirror. */
+export function readGroups(view: MirrorView, side: SideName) {
+  const { names, signal } = view
+  const options = { signal, timeoutMs: REQUEST_TIMEOUT_MS }
+  return onSide(view, side, async () => {
+    const { admin } = view.client(side)
+    const listing = await admin.listGroups(options)
+    const groups = listing.groups
+      .filter(
+        ({ groupId, protocolType }) =>
+          /^(consumer|streams|)$/.test(protocolType) && names.copiesGroup(groupId),
+      )
+      .sort((a, b) => a.groupId.localeCompare(b.groupId))
+    const results = await admin.listGroupOffsets(
+      groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId),
+      options,
+    )
+    const offsets: GroupOffsets = results.flatMap(({ groupId, partitions }) => {
+      const entries = partitions.flatMap(({ topic: name, partition, offset }) => {
+        const topic = side === 'source' ? name : names.toSourceTopic(name)
+        return topic === null || !names.copiesTopic(topic) || offset < 0
+          ? []
+          : [[partitionKey({ topic, partition }), Number(offset)] as const]
+      })
+      return entries.length === 0 ? [] : [[groupId, Object.fromEntries(entries)] as const]
+    })
+    const { name } = view.call[side]
+    const failedCount = results.filter(({ error }) => error !== null).length + listing.failedBrokers.length
+    return {
+      offsets,
+      activeGroupIds: groups
+        .filter(({ state }) => !/^(empty|dead|)$/i.test(state))
+        .map(({ groupId }) => groupId),
+      omissions: [
+        ...(groups.length > MAX_GROUPS ? [`Only the first ${MAX_GROUPS} groups of ${name} are read.`] : []),
+        ...(failedCount > 0 ? [`Some groups of ${name} cannot be read.`] : []),
+      ],
+    }
+  })
+}
+
+/** Fetches committed records. The ranges have the topic names of their side. */
+export function fetchRanges(view: MirrorView, side: SideName, ranges: readonly PartitionRange[]) {
+  return pollRanges(view.client(side), ranges, {
+    runtime: { clock: systemRuntime.clock, random: new SeededRandom(0) },
+    signal: view.signal,
+    isolation: 'readCommitted',
+    maxWaitMs: FETCH_WAIT_MS,
+    maxFailureMs: REQUEST_TIMEOUT_MS,
+    maxOpenPartitions: MAX_OPEN_PARTITIONS,
+    outOfRange: 'continue',
+    onFailure: (_partition, { error, isPermanent }) => (isPermanent ? error : 'retry'),
+  })
+}
+
+/** Returns the effective configs of topics. A topic whose configs cannot be read is absent. */
+export async function readTopicConfigs(view: MirrorView, side: SideName, topics: readonly string[]) {
+  const resources = topics.map((topic) => ({ type: 'topic', name: toSideTopic(view, side, topic) }) as const)
+  const results = await onSide(view, side, () =>
+    view
+      .client(side)
+      .admin.describeConfigs(resources, { signal: view.signal, timeoutMs: REQUEST_TIMEOUT_MS }),
+  )
+  return new Map(
+    topics.flatMap((topic, index) => {
+      const result = results[index]
+      return result?.error === null
+        ? [[topic, new Map(result.configs.map((entry) => [entry.name, entry]))]]
+        : []
+    }),
+  )
+}

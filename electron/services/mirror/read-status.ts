@@ -1,0 +1,247 @@
+/** Reads the lag of a mirror and the positions of its groups. What one side cannot tell is null. */
+import { systemRuntime, type TopicPartition } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { MINUTE_MS } from '#broker/base/units'
+import { decodeHeartbeat, HEARTBEATS_TOPIC } from '#broker/ecosystem/connect/connectors/mirror/index'
+import type { ServerFinding } from '#contract/connect'
+import type { GroupPosition, MirrorStatus, PartitionLag } from '#contract/mirror'
+import { partitionKey, readEndOffsets } from '../shared/cluster/read-offsets.ts'
+import { checkSchemaIds } from './check-schema-ids.ts'
+import type { MirrorView, SideName } from './mirror-view.ts'
+import {
+  type Bounds,
+  fetchRanges,
+  onSide,
+  readBounds,
+  readGroups,
+  readTopics,
+  type SideTopics,
+} from './read-sides.ts'
+
+/** One poll fetches the oldest waiting record of this many partitions: those with the highest lag. */
+const MAX_TIME_LOOKUPS = 64
+/** Other mirrors write to the same topic. */
+const HEARTBEAT_RECORDS = 200
+const SCHEMA_CHECK_INTERVAL_MS = MINUTE_MS
+
+type Side = Awaited<ReturnType<typeof readSide>>
+
+export async function readStatus(view: MirrorView): Promise<Omit<MirrorStatus, 'isLagExact'>> {
+  const findings: ServerFinding[] = []
+  const tolerate = <Result>(request: Promise<Result>) =>
+    request.catch((error: unknown) => {
+      view.signal.throwIfAborted()
+      findings.push({ level: 'error', text: describeError(error) })
+      return null
+    })
+  const [source, target] = await Promise.all([
+    tolerate(readSide(view, 'source')),
+    tolerate(readSide(view, 'target')),
+  ])
+  const { offsetSyncsSide } = view.names
+  const [heartbeatMs] = await Promise.all([
+    target && tolerate(onSide(view, 'target', () => readHeartbeat(view))),
+    target && tolerate(onSide(view, 'target', () => view.readCheckpoints())),
+    { source, target }[offsetSyncsSide] && tolerate(onSide(view, offsetSyncsSide, () => view.readSyncs())),
+  ])
+  const { counts = new Map<string, number>(), partitions = [] } = (source ?? target)?.topics ?? {}
+  const lags = new Map(
+    partitions.map((partition) => [partitionKey(partition), toLag(view, partition, { source, target })]),
+  )
+  if (source !== null) {
+    findings.push(...findGaps(view, source), ...getSchemaFindings(view, source.topics))
+    await tolerate(onSide(view, 'source', () => addAges(view, partitions, lags)))
+  }
+  for (const text of [source, target].flatMap((side) => side?.omissions ?? []))
+    findings.push({ level: 'warning', text })
+  return {
+    readAtMs: Math.floor(systemRuntime.clock.nowMs()),
+    heartbeatMs,
+    topics: [...counts].map(([topic, length]) => ({
+      topic,
+      remoteTopic: view.names.toRemoteTopic(topic),
+      partitions: Array.from({ length }).flatMap(
+        (_, partition) => lags.get(partitionKey({ topic, partition })) ?? [],
+      ),
+    })),
+    groups: toGroups(view, { source, target }, { partitions, lags }),
+    findings,
+  }
+}
+
+async function readSide(view: MirrorView, side: SideName) {
+  const topics = await readTopics(view, side)
+  const [bounds, groups] = await Promise.all([
+    readBounds(view, side, topics.partitions),
+    readGroups(view, side),
+  ])
+  const silentCount = topics.partitions.length - bounds.size
+  const silence =
+    silentCount > 0 ? [`${silentCount} partitions of ${view.call[side].name} do not answer.`] : []
+  return { topics, bounds, groups, omissions: [...topics.omissions, ...groups.omissions, ...silence] }
+}
+
+function toLag(
+  view: MirrorView,
+  partition: TopicPartition,
+  sides: Record<SideName, Side | null>,
+): PartitionLag {
+  const key = partitionKey(partition)
+  const bounds: Bounds | undefined = sides.source?.bounds.get(key)
+  const position = view.findPosition(partition)?.latest ?? bounds?.start ?? null
+  const lagRecords =
+    bounds === undefined ? null : Math.max(0, bounds.end - Math.max(position ?? 0, bounds.start))
+  return {
+    partition: partition.partition,
+    position,
+    endOffset: bounds?.end ?? null,
+    remoteEndOffset: sides.target?.bounds.get(key)?.end ?? null,
+    lagRecords,
+    behindMs: lagRecords === 0 ? 0 : null,
+  }
+}
+
+/** Sets `behindMs`. If only transaction markers and aborted records wait, the partition has no lag. */
+async function addAges(
+  view: MirrorView,
+  partitions: readonly TopicPartition[],
+  lags: Map<string, PartitionLag>,
+) {
+  const { oldestRecords } = view.memory
+  const waiting = partitions.flatMap((partition) => {
+    const lag = lags.get(partitionKey(partition))
+    if (!lag?.lagRecords || lag.endOffset === null) return []
+    return [
+      {
+        ...partition,
+        lag,
+        key: partitionKey(partition),
+        from: lag.endOffset - lag.lagRecords,
+        to: lag.endOffset,
+      },
+    ]
+  })
+  const lookups = new Map(
+    waiting
+      .filter(({ key, from }) => oldestRecords.get(key)?.position !== from)
+      .sort((a, b) => b.to - b.from - (a.to - a.from))
+      .slice(0, MAX_TIME_LOOKUPS)
+      .map((range) => [range.key, range]),
+  )
+  for await (const readers of fetchRanges(view, 'source', [...lookups.values()]))
+    for (const reader of readers)
+      reader.read(({ timestampMs }) => {
+        const key = partitionKey(reader)
+        oldestRecords.set(key, { position: lookups.get(key)?.from ?? -1, timeMs: Number(timestampMs) })
+        reader.seek({ offset: reader.endOffset, endOffset: reader.endOffset })
+        return false
+      })
+  const nowMs = systemRuntime.clock.nowMs()
+  for (const { key, from, lag } of waiting) {
+    const oldest = oldestRecords.get(key)
+    if (oldest?.position === from)
+      lags.set(key, {
+        ...lag,
+        behindMs: oldest.timeMs < 0 ? null : Math.max(0, Math.round(nowMs - oldest.timeMs)),
+      })
+    else if (lookups.has(key)) lags.set(key, { ...lag, lagRecords: 0, behindMs: 0 })
+  }
+}
+
+/** Returns the records that the source has deleted, although the mirror has not reached them, and replaced partitions. */
+export function findGaps(
+  view: MirrorView,
+  { topics, bounds }: Pick<Side, 'topics' | 'bounds'>,
+): ServerFinding[] {
+  return topics.partitions.flatMap((partition): ServerFinding[] => {
+    const position = view.findPosition(partition)?.latest
+    const { start = 0, end = Number.POSITIVE_INFINITY } = bounds.get(partitionKey(partition)) ?? {}
+    // The stored position was read before the end, so it cannot be newer.
+    const stored = view.call.storedPositions[partitionKey(partition)] ?? 0
+    if (stored > end) {
+      const text = `${partition.topic}-${partition.partition} ends at offset ${end}, but the mirror has reached ${stored}.`
+      return [
+        {
+          level: 'warning',
+          text,
+          fix: 'If the topic was created again, its lag is wrong until the mirror starts over.',
+        },
+      ]
+    }
+    if (position === undefined || position >= start) return []
+    const text = `Gap in ${partition.topic}-${partition.partition}: the offsets ${position} to ${start - 1} were deleted on ${view.call.source.name} before they were copied.`
+    return [{ level: 'error', text } as const]
+  })
+}
+
+/** The check runs in the background, so that a slow registry does not hold up the lag. */
+function getSchemaFindings(view: MirrorView, topics: SideTopics): readonly ServerFinding[] {
+  const { memory } = view
+  const atMs = systemRuntime.clock.monotonicMs()
+  if (memory.schemaCheck === null || atMs - memory.schemaCheck.atMs > SCHEMA_CHECK_INTERVAL_MS) {
+    const check = { atMs, findings: memory.schemaCheck?.findings ?? [] }
+    memory.schemaCheck = check
+    const lastingView = view.withSignal(AbortSignal.timeout(SCHEMA_CHECK_INTERVAL_MS))
+    void checkSchemaIds(lastingView, topics).then((findings) => (check.findings = findings))
+  }
+  return memory.schemaCheck.findings
+}
+
+async function readHeartbeat(view: MirrorView): Promise<number | null> {
+  const { sourceAlias, targetAlias } = view.names
+  const partition = { topic: HEARTBEATS_TOPIC, partition: 0 }
+  const [to = 0] = (await readEndOffsets(view.client('target'), [partition], view.signal)).values()
+  let timeMs: number | null = null
+  for await (const [reader] of fetchRanges(view, 'target', [
+    { ...partition, from: Math.max(0, to - HEARTBEAT_RECORDS), to },
+  ]))
+    reader?.read((record) => {
+      const heartbeat = decodeHeartbeat({ key: record.key(), value: record.value() })
+      if (heartbeat?.sourceAlias === sourceAlias && heartbeat.targetAlias === targetAlias)
+        timeMs = heartbeat.timestampMs
+      return true
+    })
+  return timeMs
+}
+
+function toGroups(
+  { memory, names }: MirrorView,
+  { source, target }: Record<SideName, Side | null>,
+  { partitions, lags }: { partitions: readonly TopicPartition[]; lags: ReadonlyMap<string, PartitionLag> },
+): MirrorStatus['groups'] {
+  const remoteOffsets = new Map(target?.groups.offsets)
+  // Without the source, the checkpoints tell which groups it had.
+  const groups =
+    source?.groups.offsets ?? [...memory.checkpoints.keys()].sort().map((groupId) => [groupId, null] as const)
+  return groups.flatMap(([groupId, offsets]) => {
+    let checkpointMs: number | null = null
+    const positions = partitions.flatMap(({ topic, partition }): GroupPosition[] => {
+      const key = partitionKey({ topic, partition })
+      const checkpoint = memory.checkpoints
+        .get(groupId)
+        ?.get(partitionKey({ topic: names.toRemoteTopic(topic), partition }))
+      const committedOffset = offsets?.[key] ?? null
+      if (committedOffset === null && (offsets !== null || checkpoint === undefined)) return []
+      if (checkpoint !== undefined) checkpointMs = Math.max(checkpointMs ?? 0, checkpoint.timeMs)
+      const position = {
+        topic,
+        partition,
+        committedOffset,
+        translatedOffset: checkpoint?.downstreamOffset ?? null,
+        remoteCommittedOffset: remoteOffsets.get(groupId)?.[key] ?? null,
+        maxRepeatedCount: 0,
+      }
+      if (checkpoint === undefined)
+        return [{ ...position, translation: target === null ? 'unknown' : 'none' }]
+      const lag = lags.get(key)
+      if (committedOffset !== null && lag?.lagRecords && committedOffset > (lag.position ?? 0))
+        return [{ ...position, translation: 'ahead' }]
+      const now = committedOffset === null ? null : memory.translator.translate(position, committedOffset)
+      if (now === null) return [{ ...position, translation: 'unknown' }]
+      const maxRepeatedCount = Math.max(0, now.offset + now.maxRepeatedCount - checkpoint.downstreamOffset)
+      return [{ ...position, maxRepeatedCount, translation: maxRepeatedCount === 0 ? 'exact' : 'repeats' }]
+    })
+    const hasRemoteMembers = target?.groups.activeGroupIds.includes(groupId) ?? false
+    return positions.length === 0 ? [] : [{ groupId, checkpointMs, hasRemoteMembers, positions }]
+  })
+}

@@ -1,0 +1,74 @@
+/** The methods of the thread that reads both sides of mirrors. It comes from the same build, so nothing is validated. */
+import { z } from 'zod'
+import type { ConnectorConfig } from '#contract/connect'
+import { query, stream } from '#contract/define'
+import type { Drill, MirrorPlan, MirrorStatus, Verification } from '#contract/mirror'
+import type { ClusterAddress } from '../shared/cluster/cluster-access.ts'
+
+export interface SideAddress {
+  /** The name of the connection. */
+  readonly name: string
+  /** A text says why the cluster cannot be reached. */
+  readonly address: ClusterAddress | string
+}
+
+export interface MirrorCall {
+  readonly source: SideAddress
+  readonly target: SideAddress
+  /** The config of the source connector, with the groups of the checkpoint connector. */
+  readonly config: ConnectorConfig
+  /** The next offset to copy that the worker has stored, by `partitionKey`. */
+  readonly storedPositions: Readonly<Record<string, number>>
+  readonly syncsGroupOffsets: boolean
+}
+
+/** The offsets of groups, by group id and `partitionKey`. The topics have their names on the source. */
+export type GroupOffsets = readonly (readonly [string, Readonly<Record<string, number>>])[]
+
+/** What a fail-over would find on the target. */
+export interface TargetNote {
+  /** By the `partitionKey` of the source. */
+  readonly endOffsets: Readonly<Record<string, number>>
+  readonly committed: GroupOffsets
+  readonly checkpoints: GroupOffsets
+  readonly activeGroupIds: readonly string[]
+  readonly omissions: readonly string[]
+}
+
+export interface DrillCall extends MirrorCall {
+  /** Null notes the target now. */
+  readonly note: TargetNote | null
+  readonly report: Drill
+}
+
+const Call = z.custom<MirrorCall>()
+
+export const workerContract = {
+  mirrors: {
+    inspect: query({
+      doc: 'Checks both clusters for a new mirror.',
+      input: Call,
+      output: z.custom<Pick<MirrorPlan, 'findings' | 'topics'>>(),
+      errors: [],
+    }),
+    status: query({
+      doc: 'Reads the lag and the groups.',
+      input: Call,
+      output: z.custom<Omit<MirrorStatus, 'isLagExact'>>(),
+      errors: [],
+    }),
+    noteTarget: query({
+      doc: 'Reads only the target.',
+      input: Call,
+      output: z.custom<TargetNote>(),
+      errors: [],
+    }),
+    verify: stream({ doc: 'Compares the records.', input: Call, item: z.custom<Verification>(), errors: [] }),
+    drill: stream({
+      doc: 'Runs a drill.',
+      input: z.custom<DrillCall>(),
+      item: z.custom<Drill>(),
+      errors: [],
+    }),
+  },
+} as const
