@@ -22,6 +22,8 @@ import { StatusBarText } from '../../ui/slots.tsx'
 import { linkToConnect, POLL_INTERVAL_MS, useConnectCluster } from './connect-cluster.ts'
 import { ConnectFailure, LastKnownState } from './connect-failure.tsx'
 import { ConnectorState, capitalize, shortClassName } from './connector-state.tsx'
+import { linkToMirror } from './mirror/mirror-links.ts'
+import { MirrorStrip } from './mirror/mirror-strip.tsx'
 import { useConnectorActions } from './use-connector-actions.tsx'
 
 const detailsOf = ({ failure, config }: Connector) =>
@@ -135,13 +137,16 @@ export function ConnectorsPage() {
       }
       actions={
         worker !== undefined && (
-          <Button
-            variant="primary"
-            disabledReason={readOnlyReason}
-            onClick={() => openPage(linkToConnect(cluster, 'create'))}
-          >
-            New connector
-          </Button>
+          <>
+            <Button onClick={() => openPage(linkToMirror(cluster))}>New mirror</Button>
+            <Button
+              variant="primary"
+              disabledReason={readOnlyReason}
+              onClick={() => openPage(linkToConnect(cluster, 'create'))}
+            >
+              New connector
+            </Button>
+          </>
         )
       }
       toolbar={
@@ -165,6 +170,9 @@ export function ConnectorsPage() {
       }
     >
       {worker !== undefined && <LastKnownState query={query} />}
+      {connectors?.some(({ config }) => config['connector.class']?.includes('MirrorSource')) && (
+        <MirrorStrip />
+      )}
       {worker === undefined && query.isError ? (
         <ConnectFailure what="Connectors" query={query} />
       ) : (

@@ -1,11 +1,15 @@
-import { Plug } from 'lucide-react'
+import { ArrowRightLeft, Plug } from 'lucide-react'
 import type { Feature } from '../../navigation/feature.ts'
 import { linkTo, pageRoutes } from '../../navigation/routes.ts'
 import { connectRoutes } from './connect-cluster.ts'
 import { ConnectorPage } from './connector-page.tsx'
 import { ConnectorsPage } from './connectors-page.tsx'
+import { mirrorRoutes } from './mirror/mirror-links.ts'
+import { MirrorPage } from './mirror/mirror-page.tsx'
+import { NewMirrorPage } from './mirror/new-mirror-page.tsx'
 import { NewConnectorPage } from './new-connector-page.tsx'
 import './connect.css'
+import './mirror/mirror.css'
 
 /** Kafka Connect. It has no badge and no palette targets, because any request would start the built-in runtime. */
 export const connectFeature: Feature = {
@@ -24,6 +28,19 @@ export const connectFeature: Feature = {
       icon: <Plug />,
       isDetailPage: true,
     },
+    {
+      route: mirrorRoutes.create,
+      component: NewMirrorPage,
+      title: () => 'New mirror',
+      icon: <ArrowRightLeft />,
+    },
+    {
+      route: mirrorRoutes.mirror,
+      component: MirrorPage,
+      title: ({ connector }) => connector?.replace(/-source$/, '') ?? '',
+      icon: <ArrowRightLeft />,
+      isDetailPage: true,
+    },
   ],
   navItem: {
     label: 'Connect',
@@ -38,6 +55,12 @@ export const connectFeature: Feature = {
       title: 'Create connector',
       keywords: 'debezium source sink jdbc',
       run: () => openPage(linkTo(connectRoutes.create, { connectionId })),
+    },
+    {
+      id: 'mirror.create',
+      title: 'Create mirror',
+      keywords: 'mirrormaker mm2 replicate fail-over',
+      run: () => openPage(linkTo(mirrorRoutes.create, { connectionId })),
     },
   ],
 }

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { ConnectorConfig } from '#contract/connect'
+import type { ConnectorConfig, ServerFinding } from '#contract/connect'
 import { useClient } from '../../bridge/client-context.tsx'
 import { contractQuery } from '../../bridge/contract-requests.ts'
 import { errorMessage } from '../../domain/requests/describe-error.tsx'
@@ -33,14 +33,18 @@ export function ServerFindings({ config }: { readonly config: ConnectorConfig })
           Check again
         </Button>
       </div>
-      {findings?.map(({ level, text, fix }) => (
-        <div key={text} className="connector-finding">
-          <StateDot tone={TONES[level]} label={level} isLabelHidden />
-          <span>
-            {text} <span className="secondary">{fix}</span>
-          </span>
-        </div>
-      ))}
+      <FindingList findings={findings ?? []} />
     </section>
   )
+}
+
+export function FindingList({ findings }: { readonly findings: readonly ServerFinding[] }) {
+  return findings.map(({ level, text, fix }) => (
+    <div key={text} className="connector-finding">
+      <StateDot tone={TONES[level]} label={level} isLabelHidden />
+      <span>
+        {text} <span className="secondary">{fix}</span>
+      </span>
+    </div>
+  ))
 }

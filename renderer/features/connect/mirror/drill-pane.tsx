@@ -1,0 +1,177 @@
+import { Check, Download, X } from 'lucide-react'
+import type { Drill, Mirror } from '#contract/mirror'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { Count, Duration, Timestamp } from '../../../domain/values/values.tsx'
+import { saveFile } from '../../../lib/save-file.ts'
+import { routes } from '../../../navigation/routes.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button, IconButton } from '../../../ui/button.tsx'
+import { Progress } from '../../../ui/progress.tsx'
+import { FindingList } from '../server-findings.tsx'
+import { linkToRecords } from './mirror-links.ts'
+import { Omissions, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'
+import { type Drills, sumDrill } from './use-drills.ts'
+
+export function DrillPane({ mirror, drills }: { readonly mirror: Mirror; readonly drills: Drills }) {
+  const { state, report, error } = drills.view
+  return (
+    <aside className="mirror-pane" aria-label="Fail-over drill">
+      <div className="mirror-heading">
+        <h2 className="fill">Fail-over drill</h2>
+        <IconButton label="Close the drill" isSmall icon={<X size={16} />} onClick={drills.close} />
+      </div>
+      <div className="mirror-main" tabIndex={0} role="group" aria-label="Report">
+        <div role="status">{report?.isDone === true && <Totals mirror={mirror} report={report} />}</div>
+        <div className="mirror-block">
+          {report?.steps.map(({ label, durationMs }) => (
+            <div key={label} className="row">
+              {durationMs === null ? (
+                <StateDot tone={state === 'running' ? 'busy' : 'bad'} label={state} isLabelHidden />
+              ) : (
+                <Check size={14} color="var(--good)" role="img" aria-label="done" />
+              )}
+              <span className="fill">{label}</span>
+              <span className="muted">{durationMs !== null && <Duration ms={durationMs} />}</span>
+            </div>
+          ))}
+          {state === 'running' && <Progress ratio={report?.progressRatio ?? 0} label="Partitions compared" />}
+          {state === 'cancelled' && <StateDot tone="notice" label="Cancelled. The result is incomplete." />}
+          {state === 'failed' && <FindingList findings={[{ level: 'error', text: errorMessage(error) }]} />}
+        </div>
+        <Omissions omissions={report?.omissions ?? []} />
+        {report !== null && report.topics.length > 0 && <Counts mirror={mirror} report={report} />}
+        {report !== null && report.findings.length > 0 && (
+          <div className="mirror-block">
+            <h3>Fix before a real fail-over</h3>
+            <FindingList findings={report.findings} />
+          </div>
+        )}
+        {report?.isDone === true && <FailOverSteps mirror={mirror} />}
+      </div>
+      <div className="mirror-heading">
+        {state === 'running' && <Button onClick={drills.cancel}>Cancel</Button>}
+        {state === 'done' && (
+          <Button
+            icon={<Download size={14} />}
+            onClick={() => saveFile(`${mirror.name}-drill.json`, JSON.stringify(report, null, 2))}
+          >
+            Export report
+          </Button>
+        )}
+      </div>
+    </aside>
+  )
+}
+
+interface ReportProps {
+  readonly mirror: Mirror
+  readonly report: Drill
+}
+
+function Totals({ mirror, report }: ReportProps) {
+  const { lostCount, repeatedCount, skippedCount } = sumDrill(report)
+  const figures = [
+    ['lost', lostCount, 'connector-warning'],
+    ['read twice', repeatedCount, undefined],
+    ['skipped', skippedCount, 'connector-error'],
+  ] as const
+  return (
+    <div className="mirror-block">
+      <h3>
+        If {useSideName(mirror.source)} had failed at <Timestamp ms={report.startMs} form="short" />
+      </h3>
+      <div className="connector-figures">
+        {figures.map(([label, count, className]) => (
+          <div key={label}>
+            <strong className={count > 0 ? className : undefined}>
+              <Count value={count} />
+            </strong>{' '}
+            <span className="secondary">{label}</span>
+          </div>
+        ))}
+      </div>
+      <p className="secondary">
+        Lost records had not reached the target yet.{' '}
+        {report.hasStoppedSource
+          ? 'The source was stopped, and runs again.'
+          : 'This was a rehearsal: no client, group or topic was changed.'}
+      </p>
+    </div>
+  )
+}
+
+function Counts({ mirror: { source }, report }: ReportProps) {
+  return (
+    <>
+      <Table label="Lost records" headers={['Topic', '#Lost']}>
+        <Rows items={report.topics.toSorted((a, b) => b.lostCount - a.lostCount)} noun="topic">
+          {({ topic, lostCount, firstLost }) => (
+            <tr key={topic}>
+              <td className="mono mirror-text">{topic}</td>
+              <td className="mirror-number">
+                {firstLost === null ? (
+                  0
+                ) : (
+                  <SideLink side={source} to={(id) => linkToRecords(id, { topic, ...firstLost })}>
+                    <Count value={lostCount} />
+                  </SideLink>
+                )}
+              </td>
+            </tr>
+          )}
+        </Rows>
+      </Table>
+      {report.groups.length > 0 && (
+        <Table
+          label="Groups after a fail-over"
+          headers={['Group', '#Lost unread', '#Read twice', '#Skipped']}
+        >
+          <Rows
+            items={report.groups.toSorted(
+              (a, b) => b.skippedCount - a.skippedCount || b.repeatedCount - a.repeatedCount,
+            )}
+            noun="group"
+          >
+            {({ groupId, ...counts }) => (
+              <tr key={groupId}>
+                <td className="mirror-text">
+                  <SideLink side={source} isName to={(id) => routes.group(id, groupId)}>
+                    {groupId}
+                  </SideLink>
+                </td>
+                {(['lostCount', 'repeatedCount', 'skippedCount'] as const).map((field) => (
+                  <td
+                    key={field}
+                    className="mirror-number"
+                    data-bad={field === 'skippedCount' && counts[field] > 0}
+                  >
+                    <Count value={counts[field]} />
+                  </td>
+                ))}
+              </tr>
+            )}
+          </Rows>
+        </Table>
+      )}
+    </>
+  )
+}
+
+function FailOverSteps({ mirror }: Pick<ReportProps, 'mirror'>) {
+  const [source, target] = [useSideName(mirror.source), useSideName(mirror.target)]
+  return (
+    <details className="mirror-block">
+      <summary>Show the fail-over steps</summary>
+      <ol className="mirror-steps">
+        <li>Stop the producers and consumers of {source}.</li>
+        <li>If {source} still answers, wait until the lag is 0 and each translation is exact.</li>
+        {!mirror.syncsGroupOffsets && (
+          <li>Commit the translated offsets of each group on {target}, with Reset offsets on its page.</li>
+        )}
+        <li>Pause the mirror, so that it writes no late records or offsets.</li>
+        <li>Start the consumers on {target}, with the topic names there.</li>
+        <li>Start the producers on {target}.</li>
+      </ol>
+    </details>
+  )
+}

@@ -1,0 +1,44 @@
+import { Count, Timestamp } from '../../../domain/values/values.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Table } from './mirror-parts.tsx'
+import { type Drills, sumDrill } from './use-drills.ts'
+
+export function DrillsTab({ drills }: { readonly drills: Drills }) {
+  if (drills.reports.length === 0)
+    return (
+      <EmptyState title="No drills yet">
+        A drill counts the records that would be lost and read twice if the source failed now. It only reads.
+      </EmptyState>
+    )
+  return (
+    <Table label="Drills" headers={['Time', 'Kind', '#Lost', '#Read twice', '#Skipped', '#Report']}>
+      {drills.reports.map((report) => (
+        <tr key={report.startMs}>
+          <td>
+            <Timestamp ms={report.startMs} form="short" />
+          </td>
+          <td>
+            {report.hasStoppedSource ? 'Stopped the source' : 'Only read'}
+            {report.omissions.length > 0 && ', incomplete'}
+          </td>
+          {Object.entries(sumDrill(report)).map(([name, count]) => (
+            <td key={name} className="mirror-number">
+              <Count value={count} />
+            </td>
+          ))}
+          <td className="mirror-number">
+            <Button
+              isSmall
+              variant="quiet"
+              disabledReason={drills.isRunning ? 'A drill is running.' : null}
+              onClick={() => drills.show(report)}
+            >
+              Show
+            </Button>
+          </td>
+        </tr>
+      ))}
+    </Table>
+  )
+}

@@ -1,0 +1,80 @@
+import { MirrorSpec } from '#contract/mirror'
+import { useConnections } from '../../../domain/connection/connection-context.tsx'
+import { SelectField } from '../../../ui/select-field.tsx'
+import { Checkbox, TextArea, TextField } from '../../../ui/text-field.tsx'
+
+interface MirrorFormProps {
+  readonly spec: MirrorSpec
+  readonly onChange: (changes: Partial<MirrorSpec>) => void
+}
+
+export function MirrorForm({ spec, onChange }: MirrorFormProps) {
+  const options = useConnections().profiles.map(({ id, name }) => ({ value: id, label: name }))
+  const text = (field: 'name' | 'sourceAlias' | 'targetAlias' | 'topics' | 'groups') => ({
+    isData: true,
+    value: spec[field],
+    error: MirrorSpec.shape[field].safeParse(spec[field]).error?.issues[0]?.message,
+    onChange: (value: string) => onChange({ [field]: value }),
+  })
+  const flag = (field: 'keepsTopicNames' | 'isExactlyOnce' | 'syncsGroupOffsets' | 'readsSourceOnly') => ({
+    isChecked: spec[field],
+    onChange: (value: boolean) => onChange({ [field]: value }),
+  })
+  return (
+    <div className="mirror-form">
+      <div className="mirror-pair">
+        <SelectField
+          label="Source"
+          value={spec.sourceId}
+          options={options}
+          onChange={(sourceId) => onChange({ sourceId })}
+        />
+        <SelectField
+          label="Target"
+          value={spec.targetId}
+          options={options}
+          onChange={(targetId) => onChange({ targetId })}
+        />
+        <TextField label="Alias of the source" {...text('sourceAlias')} />
+        <TextField label="Alias of the target" {...text('targetAlias')} />
+      </div>
+      <TextField label="Name" {...text('name')} />
+      <TextField
+        label="Topics"
+        placeholder="All"
+        help="Names or regular expressions, separated by commas."
+        {...text('topics')}
+      />
+      <TextField label="Groups" placeholder="All" {...text('groups')} />
+      <Checkbox
+        label="Keep topic names"
+        help={`Otherwise orders arrives as ${spec.sourceAlias}.orders, which also allows a mirror back.`}
+        {...flag('keepsTopicNames')}
+      />
+      <Checkbox
+        label="Write the group offsets to the target"
+        help="While a group has no members there."
+        {...flag('syncsGroupOffsets')}
+      />
+      <Checkbox
+        label="Only read from the source"
+        help="The target then keeps the topic with the offset syncs."
+        {...flag('readsSourceOnly')}
+      />
+      <Checkbox
+        label="Exactly-once"
+        help="Needs a worker on the target. Readers there need read_committed."
+        {...flag('isExactlyOnce')}
+      />
+      <TextArea
+        label="Further settings"
+        isData
+        rows={4}
+        placeholder={'tasks.max=4\nsource.cluster.bootstrap.servers=kafka:9092'}
+        help="Properties for all three connectors. They win over the form."
+        value={spec.settings}
+        onChange={(settings) => onChange({ settings })}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,150 @@
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { ServerFinding } from '#contract/connect'
+import type { Mirror, MirrorAddress, MirrorStatus } from '#contract/mirror'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useSettings } from '../../../domain/app-state/settings-context.tsx'
+import { Count } from '../../../domain/values/values.tsx'
+import { formatRate } from '../../../lib/format-bytes.ts'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
+import { Skeleton } from '../../../ui/skeleton.tsx'
+import { POLL_INTERVAL_MS } from '../connect-cluster.ts'
+import { ConnectFailure, LastKnownState } from '../connect-failure.tsx'
+import { FindingList } from '../server-findings.tsx'
+import { GroupTable } from './group-table.tsx'
+import { MirrorFlow, useSideName } from './mirror-parts.tsx'
+import { Behind, sumLag, TopicTable } from './topic-table.tsx'
+
+/** An hour of polls. */
+const MAX_POINTS = 1_800
+/** The rate is the average since the oldest of this many polls. */
+const RATE_SAMPLES = 6
+/** Older heartbeats are reported. Java writes one every second, as Loupe does. */
+const MAX_HEARTBEAT_AGE_MS = 30_000
+
+export function MirrorOverview({
+  mirror,
+  address,
+}: {
+  readonly mirror: Mirror
+  readonly address: MirrorAddress
+}) {
+  const query = useQuery({
+    ...contractQuery(useClient(), 'mirror.status', address),
+    refetchInterval: POLL_INTERVAL_MS,
+  })
+  const { timeZone } = useSettings().settings
+  const targetName = useSideName(mirror.target)
+  const status = query.data
+  const { points, rates } = useHistory(status)
+  if (status === undefined)
+    return (
+      <div className="mirror-block">
+        {query.isError ? <ConnectFailure what="The lag" query={query} /> : <Skeleton />}
+      </div>
+    )
+  const { lagRecords, behindMs } = sumLag(status.topics.flatMap(({ partitions }) => partitions))
+  const heartbeatAgeMs =
+    status.heartbeatMs === null ? null : Math.max(0, status.readAtMs - status.heartbeatMs)
+  const findings: ServerFinding[] = [
+    ...mirror.connectors.flatMap(({ name, failure }) =>
+      failure === null ? [] : ({ level: 'error', text: `${name}: ${failure}` } as const),
+    ),
+    ...status.findings,
+  ]
+  if (
+    heartbeatAgeMs !== null &&
+    heartbeatAgeMs > MAX_HEARTBEAT_AGE_MS &&
+    mirror.connectors.every(({ state }) => state === 'RUNNING')
+  )
+    findings.push({
+      level: 'warning',
+      text: `No heartbeat has reached ${targetName} for ${formatDuration(heartbeatAgeMs)}.`,
+    })
+  const rate = rates.size === 0 ? null : [...rates.values()].reduce((sum, each) => sum + each, 0)
+  return (
+    <>
+      <LastKnownState query={query} />
+      <div className="mirror-summary">
+        <div className="mirror-block">
+          <MirrorFlow {...mirror} />
+          <div className="connector-figures">
+            <div>
+              <strong>
+                <Behind ms={behindMs} />
+              </strong>{' '}
+              <span className="secondary">behind at most</span>
+            </div>
+            <div>
+              <strong>
+                <Count value={lagRecords} />
+              </strong>{' '}
+              <span className="secondary">{lagRecords === 1 ? 'record' : 'records'}</span>
+            </div>
+          </div>
+          <p className="secondary">
+            {rate !== null && `Copies ${formatRate(rate)}. `}
+            {heartbeatAgeMs === null
+              ? 'No heartbeat.'
+              : `Last heartbeat ${formatDuration(heartbeatAgeMs)} ago.`}
+            {!status.isLagExact &&
+              ' Java reports its position only now and then, so the real lag can be lower.'}
+          </p>
+        </div>
+        <div className="mirror-block">
+          <span className="muted">Slowest partition, seconds behind</span>
+          <TimeSeriesChart
+            label="Slowest partition, seconds behind"
+            data={{
+              timesMs: points.map(({ atMs }) => atMs),
+              series: [{ name: 'Behind', values: points.map(({ seconds }) => seconds) }],
+            }}
+            unit="s"
+            timeZone={timeZone}
+            gapMs={10 * POLL_INTERVAL_MS}
+            height={90}
+            emptyText="No lag is known."
+          />
+        </div>
+      </div>
+      {findings.length > 0 && (
+        <section className="mirror-block" aria-label="Problems">
+          <FindingList findings={findings} />
+        </section>
+      )}
+      <TopicTable mirror={mirror} topics={status.topics} rates={rates} />
+      <GroupTable mirror={mirror} status={status} />
+    </>
+  )
+}
+
+/** The lag since the page was opened, and the records per second that arrive in each topic of the target. */
+function useHistory(status: MirrorStatus | undefined) {
+  const [{ points, samples }, setHistory] = useState<{
+    readonly points: readonly { readonly atMs: number; readonly seconds: number | null }[]
+    readonly samples: readonly MirrorStatus[]
+  }>({ points: [], samples: [] })
+  if (status !== undefined && status !== samples.at(-1)) {
+    const { behindMs } = sumLag(status.topics.flatMap(({ partitions }) => partitions))
+    const point = { atMs: status.readAtMs, seconds: behindMs === null ? null : behindMs / 1_000 }
+    setHistory({
+      points: [...points, point].slice(-MAX_POINTS),
+      samples: [...samples, status].slice(-RATE_SAMPLES),
+    })
+  }
+  const [oldest] = samples
+  const seconds = ((status?.readAtMs ?? 0) - (oldest?.readAtMs ?? 0)) / 1_000
+  const oldTopics = new Map(oldest?.topics.map(({ topic, partitions }) => [topic, partitions]))
+  const rates = (seconds > 0 ? (status?.topics ?? []) : []).flatMap(({ topic, partitions }) => {
+    const counts = partitions.flatMap(({ remoteEndOffset }, index) => {
+      const before = oldTopics.get(topic)?.[index]?.remoteEndOffset ?? null
+      return remoteEndOffset === null || before === null ? [] : Math.max(0, remoteEndOffset - before)
+    })
+    return counts.length === 0
+      ? []
+      : [[topic, counts.reduce((sum, count) => sum + count, 0) / seconds] as const]
+  })
+  return { points, rates: new Map(rates) }
+}

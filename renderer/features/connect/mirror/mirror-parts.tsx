@@ -1,0 +1,142 @@
+/** The small parts that the pages of a mirror share. */
+import { ArrowRight, ChevronDown, ChevronRight } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import type { Mirror, MirrorSide } from '#contract/mirror'
+import type { ConnectionId } from '#contract/values'
+import { useConnections } from '../../../domain/connection/connection-context.tsx'
+import { connectionColor } from '../../../domain/connection/environment.ts'
+import { plural } from '../../../lib/format-number.ts'
+import { PageLink } from '../../../navigation/navigation.tsx'
+import type { Target } from '../../../navigation/routes.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { ConnectorState } from '../connector-state.tsx'
+import { FindingList } from '../server-findings.tsx'
+
+/** Each click on "more" adds this many rows. */
+const PAGE_ROWS = 48
+
+/** Returns the name of the connection, or the alias if there is none. */
+export function useSideName({ alias, connectionId }: MirrorSide): string {
+  return useConnections().profiles.find(({ id }) => id === connectionId)?.name ?? alias
+}
+
+export function MirrorFlow({ source, target }: Pick<Mirror, 'source' | 'target'>) {
+  return (
+    <span className="mirror-flow">
+      <SideChip {...source} />
+      <ArrowRight size={14} role="img" aria-label="to" />
+      <SideChip {...target} />
+    </span>
+  )
+}
+
+function SideChip(side: MirrorSide) {
+  const profile = useConnections().profiles.find(({ id }) => id === side.connectionId)
+  return (
+    <span>
+      <i style={{ background: profile === undefined ? 'var(--unknown)' : connectionColor(profile) }} />
+      {profile?.name ?? side.alias}
+    </span>
+  )
+}
+
+export function MirrorState({ connectors }: Pick<Mirror, 'connectors'>) {
+  const others = connectors.filter(({ state }) => state !== 'RUNNING')
+  const [worst] = [...others.filter(({ state }) => state === 'FAILED'), ...others]
+  if (worst === undefined)
+    return <StateDot tone="good" label={`${plural(connectors.length, 'connector')} running`} />
+  return <ConnectorState state={worst.state} />
+}
+
+/** A link into one of the two clusters. Plain text if it has no connection. */
+export function SideLink(props: {
+  readonly side: MirrorSide
+  readonly to: (connectionId: ConnectionId) => Target
+  readonly isName?: boolean
+  readonly children: ReactNode
+}) {
+  const { side, to, isName = false, children } = props
+  if (side.connectionId === null) return <span className={isName ? 'mono' : undefined}>{children}</span>
+  return (
+    <PageLink className={isName ? 'object-link mono' : 'mirror-link'} to={to(side.connectionId)}>
+      {children}
+    </PageLink>
+  )
+}
+
+export function Fold(props: {
+  readonly name: string
+  readonly isOpen: boolean
+  readonly onChange: (isOpen: boolean) => void
+}) {
+  const { name, isOpen, onChange } = props
+  return (
+    <button
+      type="button"
+      className="mirror-fold"
+      aria-label={`Partitions of ${name}`}
+      aria-expanded={isOpen}
+      onClick={() => onChange(!isOpen)}
+    >
+      {isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
+    </button>
+  )
+}
+
+/** The rows of a table. Of many, it shows the first, and a button for more. */
+export function Rows<Item>(props: {
+  readonly items: readonly Item[]
+  readonly noun: string
+  readonly children: (item: Item) => ReactNode
+}) {
+  const { items, noun, children } = props
+  const [count, setCount] = useState(PAGE_ROWS)
+  return (
+    <>
+      {items.slice(0, count).map(children)}
+      {items.length > count && (
+        <tr>
+          <td colSpan={3}>
+            <Button isSmall variant="quiet" onClick={() => setCount(count + PAGE_ROWS)}>
+              {plural(items.length - count, `more ${noun}`)}
+            </Button>
+          </td>
+        </tr>
+      )}
+    </>
+  )
+}
+
+/** A header that starts with `#` belongs to a column of numbers. */
+export function Table(props: {
+  readonly label: string
+  readonly headers: readonly string[]
+  readonly children: ReactNode
+}) {
+  return (
+    <table className="mirror-table" aria-label={props.label}>
+      <thead>
+        <tr>
+          {props.headers.map((header) => (
+            <th key={header} className={header.startsWith('#') ? 'mirror-number' : undefined}>
+              {header.replace(/^#/, '')}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>{props.children}</tbody>
+    </table>
+  )
+}
+
+/** Lists why a result is incomplete. */
+export function Omissions({ omissions }: { readonly omissions: readonly string[] }) {
+  if (omissions.length === 0) return null
+  return (
+    <div className="mirror-block">
+      <h3>The result is incomplete</h3>
+      <FindingList findings={omissions.map((text) => ({ level: 'warning', text }))} />
+    </div>
+  )
+}

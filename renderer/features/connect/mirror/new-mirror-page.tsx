@@ -1,0 +1,191 @@
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
+import { type MirrorPlan, MirrorSpec } from '#contract/mirror'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { contractQuery } from '../../../bridge/contract-requests.ts'
+import { useConnections } from '../../../domain/connection/connection-context.tsx'
+import { openConnectionDialog } from '../../../domain/connection/connection-dialog-store.ts'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { useOpenPage } from '../../../navigation/navigation.tsx'
+import { routes } from '../../../navigation/routes.ts'
+import { Button } from '../../../ui/button.tsx'
+import { CopyButton } from '../../../ui/copy-button.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Page } from '../../../ui/page.tsx'
+import { Skeleton } from '../../../ui/skeleton.tsx'
+import { Checkbox } from '../../../ui/text-field.tsx'
+import { useConnectCluster } from '../connect-cluster.ts'
+import { FindingList } from '../server-findings.tsx'
+import { MirrorForm } from './mirror-form.tsx'
+import { linkToMirror } from './mirror-links.ts'
+import { Rows, Table } from './mirror-parts.tsx'
+import { useMirrorDraft } from './use-mirror-draft.ts'
+import { useMirrorGuard } from './use-mirror-guard.ts'
+
+const CHECK_DELAY_MS = 400
+
+export function NewMirrorPage() {
+  const { connectionId, connectUrl } = useConnectCluster()
+  const { profiles, isLoaded } = useConnections()
+  const openPage = useOpenPage()
+  if (profiles.length > 1) return <NewMirror key={`${connectionId}/${connectUrl}`} />
+  const actions = (
+    <div className="row">
+      <Button variant="primary" onClick={() => openConnectionDialog(null)}>
+        Add a connection
+      </Button>
+      <Button onClick={() => openPage(routes.localCluster())}>Add a local cluster</Button>
+    </div>
+  )
+  return (
+    <Page title="New mirror">
+      {isLoaded && (
+        <EmptyState title="A mirror needs two clusters" action={actions}>
+          It keeps copying topics from one to the other, and translates the offsets of consumer groups.
+        </EmptyState>
+      )}
+    </Page>
+  )
+}
+
+function NewMirror() {
+  const client = useClient()
+  const cluster = useConnectCluster()
+  const openPage = useOpenPage()
+  const { spec, update, discard } = useMirrorDraft()
+  const specText = JSON.stringify(spec)
+  const [checkedText, setCheckedText] = useState(specText)
+  useEffect(() => {
+    const timer = setTimeout(() => setCheckedText(specText), CHECK_DELAY_MS)
+    return () => clearTimeout(timer)
+  }, [specText])
+  const checked = MirrorSpec.safeParse(JSON.parse(checkedText))
+  const plan = useQuery({
+    ...contractQuery(client, 'mirror.plan', { ...cluster, spec: checked.data ?? spec }),
+    enabled: checked.success,
+    placeholderData: keepPreviousData,
+    retry: false,
+    gcTime: 0,
+  })
+  const plainSecrets = plan.data?.plainSecrets.join(', ') ?? ''
+  // Consent covers only the passwords that the user saw named.
+  const consent = `${spec.sourceId} ${spec.targetId} ${plainSecrets}`
+  const [givenConsent, setGivenConsent] = useState('')
+  const acceptsPlainSecrets = plainSecrets !== '' && givenConsent === consent
+  const guard = useMirrorGuard(spec.readsSourceOnly ? [spec.targetId] : [spec.targetId, spec.sourceId])
+  const create = useMutation({
+    mutationFn: async () => {
+      const answer = await guard.confirm({
+        title: 'Create mirror',
+        description: `${spec.name} starts to copy ${plural(plan.data?.topics.length ?? 0, 'topic')} at once.`,
+        confirmLabel: 'Create',
+        objectName: spec.name.trim(),
+      })
+      if (answer === null) return
+      const { connector } = await client.mirror.create({
+        ...cluster,
+        ...spec,
+        acceptsPlainSecrets,
+        ...answer,
+      })
+      discard()
+      openPage(linkToMirror(cluster, connector), { replaces: true })
+    },
+  })
+  const isChecking = specText !== checkedText || plan.isFetching
+  const failure = checked.error?.issues[0]?.message ?? (plan.isError ? errorMessage(plan.error) : null)
+  const obstacle =
+    guard.readOnlyReason ??
+    (isChecking ? 'Loupe is checking both clusters.' : failure) ??
+    plan.data?.findings.find(({ level }) => level === 'error')?.text ??
+    (plainSecrets === '' || acceptsPlainSecrets ? null : 'The worker would store passwords as plain text.')
+  const problem = failure ?? (create.isError ? errorMessage(create.error) : null)
+  return (
+    <Page
+      title="New mirror"
+      summary={
+        <span className="secondary">Runs on {cluster.connectUrl ?? 'the built-in Connect runtime'}</span>
+      }
+      actions={
+        <Button
+          variant="primary"
+          isBusy={create.isPending}
+          disabledReason={obstacle}
+          onClick={() => create.mutate()}
+        >
+          Create mirror
+        </Button>
+      }
+    >
+      <div className="mirror-layout">
+        <MirrorForm
+          spec={spec}
+          onChange={(changes) => {
+            create.reset()
+            update(changes)
+          }}
+        />
+        <section className="mirror-main" aria-label="Checks" aria-busy={isChecking} tabIndex={0}>
+          <div className="mirror-block">
+            <div className="row">
+              <h2 className="fill">Checks</h2>
+              <Button isSmall isBusy={plan.isFetching} onClick={() => checked.success && void plan.refetch()}>
+                Check again
+              </Button>
+            </div>
+            {problem !== null && (
+              <div role="alert">
+                <FindingList findings={[{ level: 'error', text: problem }]} />
+              </div>
+            )}
+            {failure === null && plan.data === undefined && <Skeleton />}
+            {failure === null && plan.data !== undefined && (
+              <FindingList findings={plan.data.findings.length > 0 ? plan.data.findings : [ALL_CLEAR]} />
+            )}
+            {failure === null && plainSecrets !== '' && (
+              <Checkbox
+                label="Send the passwords to the worker as plain text"
+                help={`It stores ${plainSecrets} in its config topic, and shows them to all who may use its REST API. To avoid this, set them to references such as \${file:PATH:KEY} in the further settings.`}
+                isChecked={acceptsPlainSecrets}
+                onChange={(isChecked) => setGivenConsent(isChecked ? consent : '')}
+              />
+            )}
+          </div>
+          {failure === null && plan.data !== undefined && <PlanDetails {...plan.data} />}
+        </section>
+      </div>
+    </Page>
+  )
+}
+
+const ALL_CLEAR = {
+  level: 'ok',
+  text: 'Both clusters answer, and nothing on the target is in the way.',
+} as const
+
+function PlanDetails({ topics, configs }: MirrorPlan) {
+  const text = JSON.stringify(configs, null, 2)
+  return (
+    <>
+      {topics.length > 0 && (
+        <Table label="Topics to copy" headers={['On the source', 'On the target', '#Partitions']}>
+          <Rows items={topics} noun="topic">
+            {({ topic, remoteTopic, partitionCount }) => (
+              <tr key={topic}>
+                <td className="mono">{topic}</td>
+                <td className="mono">{remoteTopic}</td>
+                <td className="mirror-number">{partitionCount}</td>
+              </tr>
+            )}
+          </Rows>
+        </Table>
+      )}
+      <details className="mirror-block">
+        <summary>The configs of the three connectors</summary>
+        <CopyButton text={text} what="the configs" isSmall />
+        <pre className="connector-trace mono">{text}</pre>
+      </details>
+    </>
+  )
+}

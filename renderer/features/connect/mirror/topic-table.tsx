@@ -1,0 +1,154 @@
+import { useState } from 'react'
+import type { Mirror, MirrorStatus, PartitionLag } from '#contract/mirror'
+import { Count, MissingValue, OffsetText, Rate } from '../../../domain/values/values.tsx'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { routes } from '../../../navigation/routes.ts'
+import { linkToRecords } from './mirror-links.ts'
+import { Fold, Rows, SideLink, Table, useSideName } from './mirror-parts.tsx'
+
+/** A topic with more partitions shows those with the highest lag. */
+const MAX_BARS = 48
+/** A partition that is further behind is marked. */
+const SLOW_MS = 5_000
+
+type Topic = MirrorStatus['topics'][number]
+
+/** Each figure is null if no partition knows it. */
+export function sumLag(partitions: readonly PartitionLag[]) {
+  const lags = partitions.flatMap(({ lagRecords }) => lagRecords ?? [])
+  const ages = partitions.flatMap(({ behindMs }) => behindMs ?? [])
+  return {
+    lagRecords: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0),
+    behindMs: ages.length === 0 ? null : Math.max(...ages),
+  }
+}
+
+export function Behind({ ms }: { readonly ms: number | null }) {
+  if (ms === null) return <MissingValue />
+  return (
+    <span className={ms > SLOW_MS ? 'connector-warning' : undefined}>
+      {ms < 10_000 ? `${Math.round(ms / 100) / 10} s` : formatDuration(ms)}
+    </span>
+  )
+}
+
+export function TopicTable(props: {
+  readonly mirror: Mirror
+  readonly topics: readonly Topic[]
+  readonly rates: ReadonlyMap<string, number>
+}) {
+  const { mirror, topics, rates } = props
+  const headers = [
+    `On ${useSideName(mirror.source)}`,
+    `On ${useSideName(mirror.target)} `,
+    'Lag per partition',
+    '#Rate',
+    '#Lag',
+    '#Behind',
+  ]
+  // The order changes only when a topic becomes slow, so that rows do not jump with each poll.
+  const isSlow = ({ partitions }: Topic) => Number((sumLag(partitions).behindMs ?? 0) > SLOW_MS)
+  return (
+    <section>
+      <div className="mirror-heading">
+        <h2>Topics</h2>
+        <span className="muted truncate">
+          {topics.length} match <span className="mono">{mirror.topics}</span>
+        </span>
+      </div>
+      {topics.length > 0 && (
+        <Table label="Topics" headers={headers}>
+          <Rows items={topics.toSorted((a, b) => isSlow(b) - isSlow(a))} noun="topic">
+            {(topic) => (
+              <TopicRows key={topic.topic} mirror={mirror} rate={rates.get(topic.topic) ?? null} {...topic} />
+            )}
+          </Rows>
+        </Table>
+      )}
+    </section>
+  )
+}
+
+function TopicRows({
+  mirror,
+  rate,
+  topic,
+  remoteTopic,
+  partitions,
+}: Topic & { readonly mirror: Mirror; readonly rate: number | null }) {
+  const [isOpen, setIsOpen] = useState(false)
+  const { lagRecords, behindMs } = sumLag(partitions)
+  const sorted =
+    partitions.length > MAX_BARS
+      ? partitions.toSorted((a, b) => (b.lagRecords ?? 0) - (a.lagRecords ?? 0))
+      : partitions
+  const highestLag = Math.max(1, ...partitions.map((each) => each.lagRecords ?? 0))
+  return (
+    <>
+      <tr>
+        <td>
+          <Fold name={topic} isOpen={isOpen} onChange={setIsOpen} />
+          <SideLink side={mirror.source} isName to={(id) => routes.topic(id, topic)}>
+            {topic}
+          </SideLink>
+        </td>
+        <td>
+          <SideLink side={mirror.target} isName to={(id) => routes.topic(id, remoteTopic)}>
+            {remoteTopic}
+          </SideLink>
+        </td>
+        <td>
+          <span className="mirror-bars" aria-hidden>
+            {sorted.slice(0, MAX_BARS).map((each) => (
+              <i
+                key={each.partition}
+                title={`Partition ${each.partition}: ${each.lagRecords ?? 'unknown'}`}
+                data-slow={(each.behindMs ?? 0) > SLOW_MS}
+                style={{ height: `${(100 * (each.lagRecords ?? 0)) / highestLag}%` }}
+              />
+            ))}
+          </span>
+        </td>
+        <td className="mirror-number">
+          <Rate value={rate} />
+        </td>
+        <td className="mirror-number">
+          <Count value={lagRecords} />
+        </td>
+        <td className="mirror-number">
+          <Behind ms={behindMs} />
+        </td>
+      </tr>
+      {isOpen && (
+        <Rows items={sorted} noun="partition">
+          {({ partition, position, endOffset, remoteEndOffset, ...lag }) => (
+            <tr key={partition} className="mirror-detail">
+              <td>Partition {partition}</td>
+              <td>
+                ends at <OffsetText value={remoteEndOffset} />
+              </td>
+              <td colSpan={2}>
+                copied up to <OffsetText value={position} /> of <OffsetText value={endOffset} />
+              </td>
+              <td className="mirror-number">
+                {lag.lagRecords ? (
+                  <SideLink
+                    side={mirror.source}
+                    to={(id) => linkToRecords(id, { topic, partition, offset: position ?? 0 })}
+                  >
+                    <Count value={lag.lagRecords} />
+                  </SideLink>
+                ) : (
+                  <Count value={lag.lagRecords} />
+                )}
+              </td>
+              <td className="mirror-number">
+                <Behind ms={lag.behindMs} />
+              </td>
+            </tr>
+          )}
+        </Rows>
+      )}
+    </>
+  )
+}
