@@ -3,6 +3,7 @@
 import { apacheKafkaProgram } from './apache-kafka.ts'
 import type { Command } from './commands.ts'
 import { transformsProgram } from './connect/compare-transforms.ts'
+import { manageJavaMirrorProgram } from './connect/manage-java-mirror.ts'
 import { manageJavaWorkerProgram } from './connect/manage-java-worker.ts'
 import { mirrorPrograms } from './connect/mirroring.ts'
 import { takeoverProgram } from './connect/takeover.ts'
@@ -154,6 +155,7 @@ export const programs: readonly Program[] = [
   manageJavaWorkerProgram,
   takeoverProgram,
   ...mirrorPrograms,
+  manageJavaMirrorProgram,
   transformsProgram,
   compareStreamsProgram,
   streamsOnKafkaProgram,
