@@ -150,6 +150,12 @@ interface ConnectorDefinition extends PluginDefinition {
   taskConfigs?(settings: Settings, maxTasks: number): readonly Config[]
 }
 
+/** Another cluster than the worker's, to which a source writes. */
+export interface SourceTarget {
+  readonly client: KafkaClient
+  readonly offsetTopic: string
+}
+
 /** A connector that writes to Kafka. */
 export interface SourcePlugin extends ConnectorDefinition {
   readonly type: 'source'
@@ -157,8 +163,8 @@ export interface SourcePlugin extends ConnectorDefinition {
   readonly supportsExactlyOnce?: boolean
   /** Checks an offset that a user sets. @throws ConnectError. */
   checkOffset?(partition: OffsetFields, offset: OffsetFields): void
-  /** Returns the cluster for the records, or null for that of the worker. Only for built-in connectors. */
-  openTarget?(settings: Settings, context: PluginContext): Promise<KafkaClient | null>
+  /** Returns the cluster for records and offsets, or null for that of the worker. Only for built-in connectors. */
+  openTarget?(settings: Settings, context: PluginContext): Promise<SourceTarget | null>
   /** Yields batches until `context.signal` is aborted, or until there are no more records. */
   read(settings: Settings, context: SourceContext): AsyncIterable<SourceBatch>
 }

@@ -4,6 +4,7 @@ import { jsonReply } from '../../../http/http-reply.ts'
 import type { HttpRoute } from '../../../http/http-routes.ts'
 import { getJsonProperty, parseJsonNode } from '../../../serde/json-node.ts'
 import type { OffsetFields } from '../plugin.ts'
+import { withSourceStore } from '../runtime/source-store.ts'
 import type { ConnectWorker } from '../runtime/worker.ts'
 import { readOffsetFields, toOffsetKey, toPartitionId, writeOffsetFields } from '../tasks/offset-json.ts'
 import { findConnector } from '../tasks/pipeline.ts'
@@ -82,8 +83,13 @@ async function readOffsets(
   worker: ConnectWorker,
   name: string,
 ): Promise<(readonly [partition: string, offset: string])[]> {
-  const { client, topics } = worker.parts
-  if ((await typeOfConnector(worker, name)) !== 'sink') return topics.readOffsets(name)
+  const { client, plugins } = worker.parts
+  const type = await typeOfConnector(worker, name)
+  if (type !== 'sink') {
+    const config = worker.configOf(name)
+    const connector = type === 'source' ? findConnector((await plugins.load()).plugins, config) : null
+    return withSourceStore(worker.parts, { connector, config }, ({ topics }) => topics.readOffsets(name))
+  }
   const [group] = await client.admin.listGroupOffsets([sinkGroupId({ ...worker.configOf(name), name })])
   if (group?.error && group.error.errorName !== 'GROUP_ID_NOT_FOUND') throw group.error
   return (group?.partitions ?? [])
@@ -99,23 +105,26 @@ async function writeSourceOffsets(
   name: string,
   changes: readonly OffsetChange[],
 ): Promise<void> {
-  const { topics, plugins } = worker.parts
-  const connector = findConnector((await plugins.load()).plugins, worker.configOf(name))
+  const config = worker.configOf(name)
+  const connector = findConnector((await worker.parts.plugins.load()).plugins, config)
   for (const { partition, offset } of changes)
     if (offset !== null && connector.type === 'source') connector.checkOffset?.(partition, offset)
-  // A stored partition keeps its bytes, whatever the order of the fields in the request.
-  const storedPartitions = new Map(
-    (await topics.readOffsets(name)).map(([text]) => [
-      toPartitionId(readOffsetFields(parseJsonNode(text))),
-      text,
-    ]),
-  )
-  await topics.offsets.write(
-    changes.map(({ partition, offset }) => [
-      toOffsetKey(name, storedPartitions.get(toPartitionId(partition)) ?? writeOffsetFields(partition)),
-      offset && writeOffsetFields(offset),
-    ]),
-  )
+  await withSourceStore(worker.parts, { connector, config }, async ({ topics }) => {
+    await topics.createOffsetTopic()
+    // A stored partition keeps its bytes, whatever the order of the fields in the request.
+    const storedPartitions = new Map(
+      (await topics.readOffsets(name)).map(([text]) => [
+        toPartitionId(readOffsetFields(parseJsonNode(text))),
+        text,
+      ]),
+    )
+    await topics.offsets.write(
+      changes.map(({ partition, offset }) => [
+        toOffsetKey(name, storedPartitions.get(toPartitionId(partition)) ?? writeOffsetFields(partition)),
+        offset && writeOffsetFields(offset),
+      ]),
+    )
+  })
 }
 
 async function writeSinkOffsets(

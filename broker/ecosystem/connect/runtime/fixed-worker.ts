@@ -7,9 +7,10 @@ import { describeError } from '../../../base/logger.ts'
 import { HttpError } from '../../../http/http-error.ts'
 import type { Config } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'
-import { RunningConnector, type WorkerParts } from './running-connector.ts'
+import { RunningConnector } from './running-connector.ts'
 import type { TaskLogEntry, TaskRunner } from './task-runner.ts'
 import { WorkerGroup } from './worker-group.ts'
+import type { WorkerParts } from './worker-parts.ts'
 
 const CHECK_INTERVAL_MS = 200
 const RETRY_DELAY_MS = 2_000

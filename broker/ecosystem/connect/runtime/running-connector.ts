@@ -1,39 +1,23 @@
 /** One connector with one config and target state. A change of either replaces this object. */
-import type { Network } from '../../../base/network.ts'
-import type { KafkaClient } from '../../../client/index.ts'
 import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { commonSettingsFor } from '../common-settings.ts'
 import { CONNECT_VERSION } from '../find-plugin.ts'
+import type { ConnectorPlugin } from '../plugin.ts'
 import { type Config, Settings } from '../settings.ts'
-import type { OpenClient } from '../tasks/kafka-clients.ts'
 import { findConnector } from '../tasks/pipeline.ts'
 import { toFailure } from '../tasks/run-job.ts'
 import { isRetriable } from '../tasks/task-context.ts'
 import type { JobFailure, TaskJob } from '../tasks/task-messages.ts'
-import { readWorkerNames, type WorkerOptions } from '../worker-options.ts'
-import type { LogLevels } from './log-levels.ts'
-import type { PluginRegistry, PluginSet } from './plugin-registry.ts'
-import type { JobRunner } from './supervise-job.ts'
+import { readWorkerNames } from '../worker-options.ts'
+import type { PluginSet } from './plugin-registry.ts'
+import { type SourceStore, withSourceStore } from './source-store.ts'
 import { TaskRunner } from './task-runner.ts'
 import { isExactlyOnce, resolveConfig } from './validate-config.ts'
-import type { Status, TargetState, WorkerTopics } from './worker-topics.ts'
+import type { WorkerParts } from './worker-parts.ts'
+import type { Status, TargetState } from './worker-topics.ts'
 
 /** Each task has a thread or process of its own. */
 const MAX_TASKS_PER_CONNECTOR = 8
-
-/** The parts of the worker that its connectors use. */
-export interface WorkerParts extends JobRunner {
-  readonly client: KafkaClient
-  /** For plugins. */
-  readonly network: Network
-  readonly openClient: OpenClient
-  readonly topics: WorkerTopics
-  readonly plugins: PluginRegistry
-  readonly options: WorkerOptions
-  readonly logLevels: LogLevels
-  /** `host:port` of the REST API. */
-  readonly workerId: () => string
-}
 
 /** A paused connector runs no task, and so costs nothing. Its tasks continue at their committed offsets. */
 export class RunningConnector {
@@ -45,7 +29,7 @@ export class RunningConnector {
   readonly failure: JobFailure | null = null
   readonly #parts: WorkerParts
   readonly #name: string
-  readonly #className: string = ''
+  readonly #plugin: ConnectorPlugin | null = null
   readonly #version: string = CONNECT_VERSION
   readonly #settings: Settings | null = null
   readonly #isExactlyOnce: boolean = false
@@ -76,7 +60,7 @@ export class RunningConnector {
         connector.taskConfigs?.(settings, maxTasks) ??
         Array.from({ length: connector.type === 'sink' ? maxTasks : 1 }, () => ({}))
       this.#settings = settings
-      this.#className = connector.name
+      this.#plugin = connector
       this.#version = connector.version ?? CONNECT_VERSION
       this.#isExactlyOnce = isExactlyOnce(connector, resolved.config, parts.options)
     } catch (error) {
@@ -136,17 +120,20 @@ export class RunningConnector {
   }
 
   #startTask(taskId: number): void {
-    const { launch, clock, client, topics } = this.#parts
+    const { launch, clock, topics } = this.#parts
     const transactionalId = this.#isExactlyOnce ? this.#toTransactionalId(taskId) : null
     const runner = new TaskRunner({
       launch,
       clock,
       prepare: () => this.#prepareTask(taskId, transactionalId),
       cleanUp: async () =>
-        void (transactionalId === null || (await client.admin.fenceProducers([transactionalId]))),
+        void (
+          transactionalId === null ||
+          (await this.#withStore(({ client }) => client.admin.fenceProducers([transactionalId])))
+        ),
       retryTimeoutMs: this.#settings?.number('errors.retry.timeout') ?? 0,
       maxDelayMs: this.#settings?.number('errors.retry.delay.max.ms') ?? 0,
-      isLogged: (level) => this.#parts.logLevels.isEnabled(this.#className, level),
+      isLogged: (level) => this.#parts.logLevels.isEnabled(this.#plugin?.name ?? '', level),
       onStateChange: () => void this.publishStatus(),
       onTopic: (name) => {
         const topic = { name, connector: this.#name, task: taskId, discoverTimestamp: clock.nowMs() }
@@ -161,25 +148,15 @@ export class RunningConnector {
 
   /** Fences earlier tasks before it reads the offsets, so that none of them can still move an offset. */
   async #prepareTask(taskId: number, transactionalId: string | null): Promise<TaskJob> {
-    const { client, topics, plugins, options } = this.#parts
+    const { plugins, options } = this.#parts
     const pluginSet = await plugins.load()
     const { config, secrets } = resolveConfig({ ...this.config, name: this.#name }, options)
-    if (transactionalId !== null) {
-      const taskCount = this.taskConfigs.length
-      const removedIds = Array.from({ length: topics.fencedTaskCountOf(this.#name) }, (_, id) =>
-        this.#toTransactionalId(id),
-      ).slice(taskCount)
-      const { error = null } =
-        (await client.admin.fenceProducers([transactionalId, ...removedIds])).find(
-          (result) => result.error !== null,
-        ) ?? {}
-      if (error !== null)
-        throw isRetriable(error)
-          ? error
-          : new ConnectError(`Earlier tasks cannot be fenced: ${error.message}`, { cause: error })
-      await topics.saveFencedTaskCount(this.#name, taskCount)
-    }
     const isSource = findConnector(pluginSet.plugins, config).type === 'source'
+    const readOffsets = async ({ client, topics }: SourceStore) => {
+      if (transactionalId !== null) await this.#fence(client, transactionalId)
+      if (topics !== this.#parts.topics) await topics.createOffsetTopic()
+      return topics.readOffsets(this.#name)
+    }
     return {
       type: 'task',
       taskId,
@@ -188,8 +165,27 @@ export class RunningConnector {
       secrets,
       options: { ...options, environment: {}, secrets: {} },
       pluginFiles: pluginSet.filesOf(config),
-      offsets: isSource ? await topics.readOffsets(this.#name) : [],
+      offsets: isSource ? await this.#withStore(readOffsets) : [],
     }
+  }
+
+  async #fence({ admin }: SourceStore['client'], transactionalId: string): Promise<void> {
+    const { topics } = this.#parts
+    const taskCount = this.taskConfigs.length
+    const removedIds = Array.from({ length: topics.fencedTaskCountOf(this.#name) }, (_, id) =>
+      this.#toTransactionalId(id),
+    ).slice(taskCount)
+    const results = await admin.fenceProducers([transactionalId, ...removedIds])
+    const { error = null } = results.find((result) => result.error !== null) ?? {}
+    if (error !== null)
+      throw isRetriable(error)
+        ? error
+        : new ConnectError(`Earlier tasks cannot be fenced: ${error.message}`, { cause: error })
+    await topics.saveFencedTaskCount(this.#name, taskCount)
+  }
+
+  #withStore<Result>(use: (store: SourceStore) => Promise<Result>): Promise<Result> {
+    return withSourceStore(this.#parts, { connector: this.#plugin, config: this.config }, use)
   }
 
   #toTransactionalId(taskId: number): string {

@@ -96,23 +96,27 @@ export class WorkerTopics {
     this.statuses = new TopicMap(client, { topic: this.#names.statusTopic, producer })
   }
 
-  /** Java's defaults are 25 and 5 partitions for offsets and statuses. It accepts any number, and one is enough. */
   async create(): Promise<void> {
+    const { configTopic, offsetTopic, statusTopic } = this.#names
+    await Promise.all([configTopic, offsetTopic, statusTopic].map((name) => this.#createTopic(name)))
+  }
+
+  createOffsetTopic(): Promise<void> {
+    return this.#createTopic(this.#names.offsetTopic)
+  }
+
+  /** Java's defaults are 25 and 5 partitions for offsets and statuses. It accepts any number, and one is enough. */
+  #createTopic(name: string): Promise<void> {
     const configs = new Map([
       ['cleanup.policy', 'compact'],
       ['segment.bytes', String(SEGMENT_BYTES)],
     ])
-    const { configTopic, offsetTopic, statusTopic } = this.#names
-    await Promise.all(
-      [configTopic, offsetTopic, statusTopic].map((name) =>
-        ensureTopic(this.#client, {
-          name,
-          partitionCount: 1,
-          replicationFactor: REPLICATION_FACTOR,
-          configs,
-        }),
-      ),
-    )
+    return ensureTopic(this.#client, {
+      name,
+      partitionCount: 1,
+      replicationFactor: REPLICATION_FACTOR,
+      configs,
+    })
   }
 
   connectorNames(): string[] {

@@ -7,8 +7,9 @@ import { HttpError } from '../../../http/http-error.ts'
 import type { Config } from '../settings.ts'
 import { markConnectorsRun } from '../system/marker-file.ts'
 import { readWorkerNames } from '../worker-options.ts'
-import { RunningConnector, type WorkerParts } from './running-connector.ts'
+import { RunningConnector } from './running-connector.ts'
 import { WorkerGroup } from './worker-group.ts'
+import type { WorkerParts } from './worker-parts.ts'
 import type { TargetState } from './worker-topics.ts'
 
 const MAX_CONNECTORS = 100

@@ -2,13 +2,12 @@
 import {
   type BatchRecord,
   BatchSendError,
-  type KafkaClient,
   type Producer,
   type TransactionalProducer,
 } from '../../../client/index.ts'
 import { ConnectError } from '../../../serde/connect/data-error.ts'
 import { parseJsonNode } from '../../../serde/json-node.ts'
-import type { EncodedRecords, OffsetFields, SourceBatch, SourcePlugin } from '../plugin.ts'
+import type { EncodedRecords, OffsetFields, SourceBatch, SourcePlugin, SourceTarget } from '../plugin.ts'
 import { type Settings, withPrefix } from '../settings.ts'
 import { readWorkerNames } from '../worker-options.ts'
 import { transformEncoded } from './encoded-records.ts'
@@ -27,9 +26,10 @@ export async function runSourceTask(connector: SourcePlugin, context: TaskContex
   const { job, plugin } = context
   const failure = new AbortController()
   const signal = AbortSignal.any([plugin.signal, failure.signal])
-  const target = (await connector.openTarget?.(context.pipeline.settings, plugin)) ?? context.client
-  if (target !== context.client && job.transactionalId !== null)
-    throw new ConnectError('Exactly-once needs a worker on the cluster that receives the records.')
+  const target = (await connector.openTarget?.(context.pipeline.settings, plugin)) ?? {
+    client: context.client,
+    offsetTopic: readWorkerNames(job.options).offsetTopic,
+  }
   const writer = new SourceWriter(context, target, (error) => failure.abort(error))
   const offsets = new Map(
     job.offsets.map(([partition, offset]) => [
@@ -70,11 +70,9 @@ class SourceWriter {
   readonly commitListeners: ((offset: OffsetFields) => void)[] = []
   readonly prepareListeners: (() => Promise<void>)[] = []
   readonly #context: TaskContext
-  readonly #target: KafkaClient
+  readonly #target: SourceTarget
   readonly #onFailure: (error: unknown) => void
   readonly #producer: Producer | TransactionalProducer
-  /** The same producer, unless the records go to another cluster than the worker's. */
-  readonly #offsetProducer: Producer | TransactionalProducer
   readonly #commitDelayMs: number
   readonly #knownTopics = new Set<string>()
   /** By the JSON of their partition. */
@@ -87,8 +85,9 @@ class SourceWriter {
   /** Writes and commits take turns, so that a transaction contains whole batches. */
   #lastOperation: Promise<unknown> = Promise.resolve()
 
-  constructor(context: TaskContext, target: KafkaClient, onFailure: (error: unknown) => void) {
-    const { client, job, pipeline } = context
+  constructor(context: TaskContext, target: SourceTarget, onFailure: (error: unknown) => void) {
+    const { job, pipeline } = context
+    const { client } = target
     const { transactionalId } = job
     const options = readClientOptions(job, 'producer', pipeline.connector).producer
     this.#context = context
@@ -96,9 +95,8 @@ class SourceWriter {
     this.#onFailure = onFailure
     this.#producer =
       transactionalId === null
-        ? target.producer(options)
+        ? client.producer(options)
         : client.transactionalProducer({ ...options, transactionalId })
-    this.#offsetProducer = target === client ? this.#producer : client.producer(options)
     const isInterval = pipeline.settings.text('transaction.boundary') === 'interval'
     const transactionDelayMs = isInterval
       ? pipeline.settings.number('transaction.boundary.interval.ms')
@@ -136,14 +134,14 @@ class SourceWriter {
       await Promise.all(this.#pendingSends.splice(0))
       if (this.#sendError !== null) throw this.#sendError
       for (const listener of this.prepareListeners) await listener()
-      const { job, plugin } = this.#context
+      const { plugin } = this.#context
       const records = [...offsets].map(([partition, offset]) => ({
         key: Buffer.from(toOffsetKey(plugin.connectorName, partition)),
         value: Buffer.from(writeOffsetFields(offset)),
       }))
       if (records.length > 0) {
         await this.#begin()
-        await this.#offsetProducer.sendBatch(readWorkerNames(job.options).offsetTopic, records)
+        await this.#producer.sendBatch(this.#target.offsetTopic, records)
       }
       if (this.#isInTransaction && 'commit' in this.#producer) await this.#producer.commit()
       this.#isInTransaction = false
@@ -188,7 +186,7 @@ class SourceWriter {
 
   async #prepare(topic: string): Promise<void> {
     if (!this.#knownTopics.has(topic)) {
-      await ensureTopic(this.#target, describeNewTopic(this.#context.pipeline.settings, topic))
+      await ensureTopic(this.#target.client, describeNewTopic(this.#context.pipeline.settings, topic))
       this.#knownTopics.add(topic)
       this.#context.send({ type: 'topic', topic })
     }

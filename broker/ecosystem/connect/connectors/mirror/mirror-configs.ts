@@ -23,7 +23,6 @@ export interface MirrorDefinition {
   /** Names or patterns. Default: all. */
   readonly groups?: readonly string[]
   readonly keepsTopicNames?: boolean
-  /** Needs a worker on the target. */
   readonly isExactlyOnce?: boolean
   /** Whether the translated offsets are committed on the target. */
   readonly syncsGroupOffsets?: boolean

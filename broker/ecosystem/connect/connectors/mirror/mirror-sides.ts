@@ -10,7 +10,7 @@ import {
 } from '../../../../client/index.ts'
 import { ConnectError } from '../../../../serde/connect/data-error.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
-import type { PluginContext } from '../../plugin.ts'
+import type { PluginContext, SourceTarget } from '../../plugin.ts'
 import type { Config, Settings } from '../../settings.ts'
 import { ensureTopic, isRetriable } from '../../tasks/task-context.ts'
 import { MirrorNames } from './mirror-names.ts'
@@ -149,16 +149,20 @@ export async function readBothSides({ source, target }: Mirror) {
   return { sourceMetadata, targetMetadata }
 }
 
-/** Returns the client of the target, or null if the worker runs on the target. */
-export async function openTarget(settings: Settings, context: PluginContext): Promise<KafkaClient | null> {
+/** Returns null if the worker runs on the target. The offsets topic is that of a dedicated MirrorMaker 2. */
+export async function openTarget(settings: Settings, context: PluginContext): Promise<SourceTarget | null> {
   const target = new MirrorSide('target', settings, context)
   const { own } = context.kafka
   if (target.client === own) return null
   const ownMetadata = await own.metadata({ fresh: true, signal: context.signal })
-  return isSameCluster(ownMetadata, await target.readMetadata()) ? null : target.client
+  if (isSameCluster(ownMetadata, await target.readMetadata())) return null
+  return {
+    client: target.client,
+    offsetTopic: `mm2-offsets.${settings.text('source.cluster.alias')}.internal`,
+  }
 }
 
-/** Checks that the sides answer, and that the worker can keep the promise of exactly-once. @throws ConfigError. */
+/** Checks that the sides answer. @throws ConfigError. */
 export async function validateSides(mirror: Mirror, sides: readonly ('source' | 'target')[]): Promise<void> {
   await Promise.all(
     sides.map((side) =>
@@ -167,12 +171,6 @@ export async function validateSides(mirror: Mirror, sides: readonly ('source' | 
       }),
     ),
   )
-  const isExactlyOnce = mirror.settings.text('exactly.once.support') === 'required'
-  if (isExactlyOnce && (await openTarget(mirror.settings, mirror.context)) !== null)
-    throw new ConfigError(
-      'exactly.once.support',
-      `Exactly-once needs a worker on ${mirror.target.label}, because records and offsets share a transaction. Use a worker of that cluster, or loupe mirror.`,
-    )
 }
 
 /** The id is not enough, because many Compose files give all their clusters the id of one tutorial. */

@@ -7,7 +7,13 @@ import {
   readGroupOffset,
   readRecords,
 } from '../../testing/mirror-fixture.ts'
-import { decodeHeartbeat, type MirrorDefinition, toMirrorConfigs } from './index.ts'
+import {
+  decodeHeartbeat,
+  HEARTBEATS_TOPIC,
+  type MirrorCluster,
+  type MirrorDefinition,
+  toMirrorConfigs,
+} from './index.ts'
 
 const FAST = Object.fromEntries(
   ['refresh.topics', 'refresh.groups', 'sync.topic.configs', 'emit.checkpoints', 'sync.group.offsets'].map(
@@ -23,7 +29,7 @@ describe('mirroring', () => {
   })
   afterAll(() => Promise.all([east.close(), west.close()]))
 
-  const sideOf = (fixture: ConnectFixture) => ({
+  const sideOf = (fixture: ConnectFixture): MirrorCluster => ({
     alias: fixture === east ? 'east' : 'west',
     properties: { 'bootstrap.servers': fixture.cluster.bootstrap },
   })
@@ -87,7 +93,7 @@ describe('mirroring', () => {
     await expectCopy('plain')
     await expect.poll(() => configOf('east.plain', 'retention.bytes'), SOON).toBe('999999999')
     expect(await configOf('east.plain', 'segment.ms')).toBe('604800000')
-    const [beat] = await west.read('heartbeats')
+    const [beat] = await west.read(HEARTBEATS_TOPIC)
     expect(decodeHeartbeat({ key: Buffer.from(beat?.key ?? ''), value: beat?.bytes ?? null })).toMatchObject({
       sourceAlias: 'east',
       targetAlias: 'west',
@@ -161,19 +167,28 @@ describe('mirroring', () => {
     await stop()
   })
 
-  it('runs in both directions without a loop, also on a worker of the source', async () => {
+  it('runs in both directions without a loop, also exactly once on a worker of the source', async () => {
     await Promise.all([createTopic(east.client, 'both'), createTopic(west.client, 'both')])
     await send('both', 0, 2)
     await west.client.producer().sendBatch('both', numberedRecords(7, 2))
     const topics = ['.*both']
     const back = { topics, source: sideOf(west), target: sideOf(east), isWorkerOnTarget: false }
-    const exactBack = configsOf('back', { ...back, isExactlyOnce: true }).source
-    expect((await west.call('PUT /connectors/back-source/config', exactBack)).text).toContain(
-      'needs a worker on',
-    )
-    const stop = await start(west, configsOf('both', { topics }).source, configsOf('back', back).source)
+    const backConfig = configsOf('back', { ...back, isExactlyOnce: true }).source
+    const stop = await start(west, configsOf('both', { topics }).source, backConfig)
     await expectCopy('both')
     await expect.poll(() => valuesOf('west.both', east), SOON).toBe('7,8')
+    await west.call('POST /connectors/back-source/restart?includeTasks=true')
+    await west.client.producer().sendBatch('both', numberedRecords(9, 1))
+    await expect.poll(() => valuesOf('west.both', east), SOON).toBe('7,8,9')
+    await west.call('PUT /connectors/back-source/stop')
+    expect((await west.call('GET /connectors/back-source/offsets')).text).toContain('"offset":{"offset":2,')
+    expect(await east.read('mm2-offsets.west.internal')).not.toEqual([])
+    const partition = { topic: 'both', partition: 0, cluster: 'west' }
+    await west.call('PATCH /connectors/back-source/offsets', {
+      offsets: [{ partition, offset: { offset: 1 } }],
+    })
+    await west.call('PUT /connectors/back-source/resume')
+    await expect.poll(() => valuesOf('west.both', east), SOON).toBe('7,8,9,9')
     await createTopic(east.client, 'late-both')
     await expect
       .poll(async () => (await west.client.metadata({ fresh: true })).topics.has('east.late-both'), SOON)
