@@ -235,10 +235,10 @@ async function produceShopRecords(
     deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
   })
   let failure: { readonly error: unknown } | null = null
-  const send = (record: ShopRecord) => {
+  const send = (record: ShopRecord, nowMs = clock.nowMs()) => {
     const sentAtMs = clock.monotonicMs()
     status.sentAtMsByRecord.set(record, sentAtMs)
-    sendRecord(producer, record, { encode, nowMs: clock.nowMs() })
+    sendRecord(producer, record, { encode, nowMs })
       .then(
         () => {
           status.ackedThisSecond += 1
@@ -252,8 +252,12 @@ async function produceShopRecords(
       .finally(() => status.sentAtMsByRecord.delete(record))
   }
   try {
-    if (options.isNewShop) await producePast(producer, { shop, encode })
-    for (let index = 0; index < CUSTOMER_COUNT; index += 1) send(shop.nextCustomer(index, clock.nowMs()))
+    const startMs = clock.nowMs() - (options.isNewShop ? PAST.spanMs : 0)
+    if (options.isNewShop) await producePast(producer, { shop, encode, startMs })
+    // A join finds only the customers that are older than the order.
+    const customerMs = startMs - 1
+    for (let index = 0; index < CUSTOMER_COUNT; index += 1)
+      send(shop.nextCustomer(index, customerMs), customerMs)
     const dueEventCounts = { clicks: 0, purchases: 0, customers: 0 }
     while (!signal.aborted) {
       const nowMs = clock.nowMs()
@@ -287,9 +291,8 @@ async function produceShopRecords(
 
 async function producePast(
   producer: Producer,
-  { shop, encode }: { readonly shop: Shop; readonly encode: ShopEncoder },
+  { shop, encode, startMs }: { readonly shop: Shop; readonly encode: ShopEncoder; readonly startMs: number },
 ): Promise<void> {
-  const startMs = systemRuntime.clock.nowMs() - PAST.spanMs
   const sends = Array.from({ length: PAST.spanMs / PAST.clickIntervalMs }, (_, index) => {
     const nowMs = startMs + index * PAST.clickIntervalMs
     const purchase = index % PAST.clicksPerPurchase === 0 ? shop.nextPurchase(nowMs) : []
