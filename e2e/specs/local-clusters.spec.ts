@@ -40,7 +40,6 @@ test('creates a cluster, returns it to a snapshot, breaks it and deletes it', as
   await page.keyboard.press('Enter')
   await expect(page.getByText('The snapshot is saved.')).toBeVisible(START)
   await addTopic('later')
-  await page.getByRole('tab', { name: 'Snapshots' }).click()
   await expect(page.getByRole('button', { name: 'Restore clean' })).toBeVisible()
   await saveScreenshotVariants(page, 'local-clusters')
   await expectAccessible(page)

@@ -1,5 +1,5 @@
 import { Ellipsis, Play, Plug } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { ClusterEvent } from '#contract/cluster-map'
 import { type LocalClusterStatus, MAX_LOCAL_BROKERS } from '#contract/local-cluster'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
@@ -65,9 +65,14 @@ function ClusterPage() {
   )
   const [bottomTab, setBottomTab] = useState<BottomTab>('events')
   const failedAtMs = failure?.cause.timeMs
+  const isCleanStop = failure?.cause.kind === 'stopped'
+  const newestFailureMs = useRef(0)
   useEffect(() => {
-    if (failedAtMs !== undefined) setBottomTab('events')
-  }, [failedAtMs])
+    if (failedAtMs === undefined || failedAtMs <= newestFailureMs.current) return
+    newestFailureMs.current = failedAtMs
+    // A snapshot stops the cluster, and the first node that stops looks like a failure until the second follows.
+    setBottomTab((tab) => (tab === 'snapshots' && isCleanStop ? tab : 'events'))
+  }, [failedAtMs, isCleanStop])
   const nodes = useMemo(() => {
     const { brokers, controllers } = nodesByRole(status?.nodes ?? [])
     return [...brokers, ...controllers]
