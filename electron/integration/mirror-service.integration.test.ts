@@ -142,6 +142,12 @@ it('warns about fewer partitions, a smaller size limit and schema ids before the
   await expect(plan({ topics: '(' })).rejects.toMatchObject({ code: 'invalid-input' })
 })
 
+it('leaves out the topics of services, and warns if the user names one', async () => {
+  const { topics } = await app.services.mirror.plan({ ...worker, spec: { ...spec, topics: '' } }, context)
+  expect(topics.map(({ topic }) => topic)).toEqual(['big', 'orders'])
+  expect(await plan({ topics: '_schemas' })).toContain('warning: _schemas contains the state of a service')
+})
+
 it('refuses a mirror onto itself, also through a second connection', async () => {
   const sourceId = await saveRemote('again', { bootstrapServers: west.bootstrapServers })
   await expect(create({ sourceId })).rejects.toThrow('onto itself')
@@ -295,4 +301,50 @@ it('reports a gap, and lists records that only one side has', async () => {
   await app.services.mirror.resume({ ...address, sourceId: east.connectionId }, context)
   await expect.poll(lag, POLL).toMatchObject({ position: 107, lagRecords: 0 })
   expect((await status()).findings).toMatchObject([gap])
+})
+
+it('finds no difference and no loss in an exactly-once mirror of transactions, also while they are written', async () => {
+  await east.create('ledger', 1, { 'cleanup.policy': 'compact' })
+  const producer = east.client.transactionalProducer({ transactionalId: 'ledger' })
+  let count = 0
+  const write = async (end: 'commit' | 'abort') => {
+    await producer.begin()
+    const records = range(count, count + 10).map((text, index) => ({
+      key: Buffer.from(`key ${index}`),
+      value: Buffer.from(`${end} ${text}`),
+      headers: [{ key: 'h', value: Buffer.from(text) }],
+    }))
+    await producer.sendBatch('ledger', records)
+    await producer[end]()
+    if (end === 'commit') count += records.length
+  }
+  for (const end of ['commit', 'abort', 'commit'] as const) await write(end)
+  await east.commit('audit', 'ledger', 25)
+  const changes = {
+    name: 'tx',
+    sourceAlias: 'tx',
+    topics: 'ledger',
+    keepsTopicNames: false,
+    isExactlyOnce: true,
+  }
+  const tx = { ...worker, ...(await create(changes)) }
+  await expect
+    .poll(async () => (await status(tx)).groups[0]?.positions[0]?.remoteCommittedOffset ?? 0, POLL)
+    .toBeGreaterThan(0)
+  for (let round = 0; round < 5; round += 1) {
+    const writing = write('commit').then(() => write('abort'))
+    const [report, drill] = await Promise.all([
+      readLast(app.services.mirror.verify(tx, context)),
+      readLast(app.services.mirror.drill(tx, context)),
+      writing,
+    ])
+    expect(report).toMatchObject({ differences: [], omissions: [] })
+    expect(drill?.groups).toMatchObject([{ repeatedCount: 0, skippedCount: 0 }])
+  }
+  await producer.close()
+  await expect
+    .poll(() => readLast(app.services.mirror.verify(tx, context)), POLL)
+    .toMatchObject({ topics: [{ equal: count, pending: 0 }] })
+  expect((await status(tx)).topics[0]?.partitions[0]?.lagRecords).toBe(0)
+  expect((await readLast(app.services.mirror.drill(tx, context)))?.topics).toMatchObject([{ lostCount: 0 }])
 })

@@ -1,6 +1,6 @@
 /** Groups the connectors of a worker into mirrors, and finds the connections of their clusters. */
 import { findMirrorRole } from '#broker/ecosystem/connect/connectors/mirror/index'
-import type { Connector, ConnectorConfig } from '#contract/connect'
+import type { Connector, ConnectorConfig, ServerFinding } from '#contract/connect'
 import type { ConnectionProfile } from '#contract/connections'
 import type { Mirror, MirrorAddress, MirrorSide } from '#contract/mirror'
 
@@ -8,6 +8,8 @@ export interface FoundMirror {
   readonly mirror: Mirror
   /** The config of the source connector, with the groups of the checkpoint connector. */
   readonly config: ConnectorConfig
+  /** What is wrong between the connectors. */
+  readonly findings: readonly ServerFinding[]
 }
 
 type Place = Omit<MirrorAddress, 'connector'>
@@ -35,6 +37,7 @@ export function findMirrors(
     const { config } = source
     return {
       config: { ...config, ...Object.fromEntries(groupSettings) },
+      findings: compareTopics(source, checkpoint),
       mirror: {
         name: toStem(source.name) || source.name,
         connector: source.name,
@@ -51,6 +54,13 @@ export function findMirrors(
       },
     }
   })
+}
+
+function compareTopics(source: Connector, checkpoint: Connector | undefined): ServerFinding[] {
+  const topicsOf = ({ config }: Connector) => (config['topics'] ?? '.*').replaceAll(/\s/g, '')
+  if (checkpoint === undefined || ['.*', topicsOf(source)].includes(topicsOf(checkpoint))) return []
+  const text = `${checkpoint.name} selects other topics than ${source.name}, so some group offsets may not be translated.`
+  return [{ level: 'warning', text, fix: 'Give both the same setting topics.' }]
 }
 
 function aliasOf(config: ConnectorConfig, side: 'source' | 'target'): string {

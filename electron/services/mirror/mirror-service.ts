@@ -113,7 +113,7 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       return {}
     },
     status: async (input, context) => {
-      const { call, isLoupe } = await openMirror(dependencies, input, context)
+      const { call, isLoupe, findings: ofConnectors } = await openMirror(dependencies, input, context)
       const [status, details] = await Promise.all([
         (await thread.client()).mirrors.status(call, context),
         isLoupe ? services().connect.describe(input, context) : null,
@@ -121,7 +121,11 @@ export function createMirrorService(dependencies: MirrorDependencies): AppServic
       const gaps = (details?.tasks ?? []).flatMap(({ log }) =>
         log.filter(({ text }) => GAP_LOG_LINE.test(text)),
       )
-      const findings = [...status.findings, ...gaps.map(({ text }) => ({ level: 'warning', text }) as const)]
+      const findings = [
+        ...status.findings,
+        ...ofConnectors,
+        ...gaps.map(({ text }) => ({ level: 'warning', text }) as const),
+      ]
       return { ...status, isLagExact: isLoupe, findings: limitFindings(findings) }
     },
     verify: async function* (input, context) {
@@ -152,7 +156,7 @@ async function findMirror(dependencies: MirrorDependencies, input: MirrorAddress
 }
 
 async function openMirror(dependencies: MirrorDependencies, input: MirrorAddress, context: CallContext) {
-  const { mirror, config, isLoupe } = await findMirror(dependencies, input, context)
+  const { mirror, config, isLoupe, findings } = await findMirror(dependencies, input, context)
   const { sourceAlias } = readNames(config)
   // Before Kafka 3.5, a worker does not tell its offsets. The offset syncs then have to do.
   const offsets = await dependencies
@@ -175,7 +179,7 @@ async function openMirror(dependencies: MirrorDependencies, input: MirrorAddress
     storedPositions: Object.fromEntries(positions),
     syncsGroupOffsets: mirror.syncsGroupOffsets,
   }
-  return { mirror, call, isLoupe }
+  return { mirror, call, isLoupe, findings }
 }
 
 function toSideAddress(

@@ -13,6 +13,9 @@ import { toClientProperties } from './client-properties.ts'
 import type { FoundMirror } from './find-mirrors.ts'
 
 const LOOPBACK = /(^|\/\/|,)(localhost|127\.0\.0\.1|\[::1\])([:/]|$)/
+/** The registry, Connect and streaming SQL of the target would take copies of these topics for their own state. */
+const SERVICE_TOPICS = '_schemas,connect-(configs|offsets|status),_loupe-.*,_confluent.*'
+const DEFAULT_EXCLUDES = String.raw`mm2.*\.internal,.*\.replica,__.*`
 
 export interface Surroundings {
   readonly workerId: ConnectionId
@@ -62,7 +65,11 @@ export function draftMirror(spec: MirrorSpec, surroundings: Surroundings) {
     topics: toList(spec.topics || '.*'),
     groups: toList(spec.groups || '.*'),
     isWorkerOnTarget: spec.targetId === workerId,
-    settings: { ...(spec.readsSourceOnly ? { 'offset-syncs.topic.location': 'target' } : {}), ...settings },
+    settings: {
+      ...(spec.topics === '' ? { 'topics.exclude': `${DEFAULT_EXCLUDES},${SERVICE_TOPICS}` } : {}),
+      ...(spec.readsSourceOnly ? { 'offset-syncs.topic.location': 'target' } : {}),
+      ...settings,
+    },
   })
   const refuse = (text: string, fix: string) => findings.push({ level: 'error', text, fix })
   if (spec.sourceAlias === spec.targetAlias)
@@ -128,6 +135,7 @@ export function findConflicts(
         findRoute(other.source.connectionId, origin, rest) !== undefined
       )
     })?.name
+  const isServiceTopic = new RegExp(`^(${SERVICE_TOPICS.replaceAll(',', '|')})$`)
   return topics.flatMap(({ topic, remoteTopic }): ServerFinding[] => {
     const loop = findRoute(
       sourceId,
@@ -148,6 +156,14 @@ export function findConflicts(
         target.connectionId === targetId &&
         names.toSourceTopic(remoteTopic) === topic,
     )
+    if (twin === undefined && remoteTopic === topic && isServiceTopic.test(topic))
+      return [
+        {
+          level: 'warning',
+          text: `${topic} contains the state of a service. The same service on the target would take the copies for its own.`,
+          fix: 'Leave it out, unless that service is stopped.',
+        },
+      ]
     return twin === undefined
       ? []
       : [

@@ -106,7 +106,8 @@ async function comparePartition(
     readFingerprints(view, 'source', { ...comparison, from, to }),
     readFingerprints(view, 'target', { ...comparison, from: remoteFrom, to: comparison.target.end }),
   ])
-  if (from > start || remoteFrom > comparison.target.start)
+  const isLimited = from > start || remoteFrom > comparison.target.start
+  if (isLimited)
     report.omissions.push(
       `Of ${topic}-${partition}, only the newest ${MAX_COMPARED_OFFSETS} copied offsets are compared.`,
     )
@@ -124,7 +125,8 @@ async function comparePartition(
     let open: Difference | undefined
     for (const [index, { offset }] of records.entries()) {
       const kind = ofRecords[index] ?? null
-      if (kind !== null) counts[kind] += 1
+      // At the limit, a record before the first pair has not expired: its partner was not read.
+      if (kind !== null && !(isLimited && kind === 'expired')) counts[kind] += 1
       if (kind === null || kind === 'equal' || kind === 'pending' || kind === 'expired') open = undefined
       else if (open?.kind === kind) Object.assign(open, { lastOffset: offset, count: open.count + 1 })
       else if (report.differences.length < MAX_DIFFERENCES) {
