@@ -3,6 +3,7 @@
 import { acls } from './acls.ts'
 import { activity } from './activity.ts'
 
+import { balancer } from './balancer.ts'
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
 import { connect } from './connect.ts'
@@ -37,6 +38,7 @@ export const contract = {
   connections,
   localCluster,
   brokers,
+  balancer,
   topics,
   messages,
   producing,

@@ -18,6 +18,7 @@ import { createLocalAddressWriter } from './platform/local-address.ts'
 import type { Platform } from './platform/platform.ts'
 import { createAclsService } from './services/acls/acls-service.ts'
 import { ActivityLog } from './services/activity/activity.ts'
+import { BalancerService } from './services/balancer/balancer-service.ts'
 import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EventStore } from './services/brokers/event-store.ts'
@@ -128,6 +129,7 @@ interface CoreComponents extends Stores {
   readonly connections: Connections
   readonly jobs: JobManager
   readonly reader: ReaderThread
+  readonly balancer: BalancerService
 }
 
 export async function createApp(options: AppOptions): Promise<App> {
@@ -144,7 +146,22 @@ export async function createApp(options: AppOptions): Promise<App> {
   resources.defer(() => jobs.dispose())
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const { services, copies } = createServices(context, { ...stores, clusters, connections, jobs, reader })
+  const balancer = new BalancerService({
+    access: connections,
+    dataDirectory: options.platform.dataDirectory,
+    jobs,
+    clock: context.clock,
+    logger: logger.child('balancer'),
+  })
+  resources.defer(() => balancer.dispose())
+  const { services, copies } = createServices(context, {
+    ...stores,
+    clusters,
+    connections,
+    jobs,
+    reader,
+    balancer,
+  })
   const app: App = {
     services,
     openCommandEndpoint: () => openCommandEndpoint(context, clusters.get().host, services),
@@ -154,6 +171,7 @@ export async function createApp(options: AppOptions): Promise<App> {
       void clusters.deleteLeftovers()
       if (stores.settings.value.startsLocalCluster) await clusters.startWithApp()
       reader.prepare()
+      balancer.resumeInterrupted()
       await copies.resumeInterrupted()
     },
     dispose: () => resources.dispose(),
@@ -377,6 +395,7 @@ function createServices(
       connections.recordActivity,
     ),
     brokers: createBrokersService(connections, watches),
+    balancer: core.balancer,
     topics,
     messages,
     producing,

@@ -20,6 +20,7 @@ export const FILE_GROUPS = {
     pattern: '{broker,electron}/**/*.integration.test.ts',
     defaultTier: 'fast',
     exceptions: [
+      'balancer',
       'copy-commands',
       'databases',
       'development-security',

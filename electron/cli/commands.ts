@@ -3,6 +3,7 @@ import { UsageError } from '../options.ts'
 import { type Command, type CommandGroup, plainCommand } from './command.ts'
 import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
+import { balancer } from './commands/balancer.ts'
 import { connect } from './commands/connect.ts'
 import { connections } from './commands/connections.ts'
 import { connectors } from './commands/connectors.ts'
@@ -45,6 +46,7 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   acls,
   sql,
   ksql,
+  balancer,
   restProxy,
   connections,
   activity,

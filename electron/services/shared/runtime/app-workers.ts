@@ -7,6 +7,7 @@ export const APP_WORKERS = {
     source: 'electron/services/messages/reader-worker.ts',
     heap: 'reader',
   },
+  balancer: { bundle: 'balancer', source: 'electron/services/balancer/planner-worker.ts', heap: 'large' },
   copier: { bundle: 'copier', source: 'electron/services/copy/copy-worker.ts', heap: 'reader' },
   mirrorReader: {
     bundle: 'mirror-reader',

@@ -1,0 +1,174 @@
+/** Plans and runs the moves of replicas between brokers. */
+import { z } from 'zod'
+import { mutation, query } from './define.ts'
+import { Confirmation, ConnectionId, PartitionIndex } from './values.ts'
+
+/** The most partitions that one plan changes. */
+export const MAX_MOVES = 100_000
+/** The most replicas that one wave copies. */
+export const MAX_WAVE_REPLICAS = 1_000
+
+const BrokerIds = z.array(z.int().min(0)).max(1_000)
+const Place = z.object({ topic: z.string().max(249), partition: PartitionIndex })
+
+/** The replicas that a partition should have, with the preferred leader first. */
+export const Assignment = Place.extend({ replicas: BrokerIds.min(1) })
+export type Assignment = z.infer<typeof Assignment>
+
+/** The hard goals that a user can relax. */
+const Limits = z.object({
+  /** If true, a partition may end up in fewer racks. */
+  ignoresRacks: z.boolean().default(false),
+  /** No disk gets fuller than this, also while it has both old and new replicas. */
+  diskLimitPercent: z.int().min(1).max(100).default(85),
+})
+
+/** What a plan should achieve. */
+export const BalanceRequest = Limits.extend({
+  task: z.discriminatedUnion('type', [
+    z.object({ type: z.literal('balance') }),
+    z.object({ type: z.literal('drain'), brokerIds: BrokerIds.min(1) }),
+    z.object({ type: z.literal('replicationFactor'), count: z.int().min(1).max(1_000) }),
+    z.object({ type: z.literal('assign'), assignments: z.array(Assignment).min(1).max(MAX_MOVES) }),
+  ]),
+  /** The topics that may change. Empty for all. */
+  topics: z.array(z.string()).max(10_000).default([]),
+  /** The brokers that may receive replicas. Empty for all. */
+  ontoBrokerIds: BrokerIds.default([]),
+  /** Partitions that stay as they are. */
+  pinned: z.array(Place).max(10_000).default([]),
+  /** A broker is even if it is this close to the average. */
+  tolerancePercent: z.int().min(1).max(50).default(5),
+})
+export type BalanceRequest = z.infer<typeof BalanceRequest>
+
+/** The change of one partition. If both lists have the same brokers, only the preferred leader changes. */
+export const Move = Place.extend({
+  /** Null before Kafka 2.8. */
+  topicId: z.string().nullable(),
+  from: BrokerIds,
+  to: BrokerIds,
+  /** Of one replica. */
+  sizeBytes: z.number(),
+  reason: z.string(),
+})
+export type Move = z.infer<typeof Move>
+
+const Load = z.object({ sizeBytes: z.number(), replicaCount: z.int(), leaderCount: z.int() })
+
+/** A broker before and after a plan. Leaders are preferred leaders. */
+export const BrokerLoad = z.object({
+  id: z.int(),
+  rack: z.string().nullable(),
+  isUp: z.boolean(),
+  before: Load,
+  after: Load,
+})
+export type BrokerLoad = z.infer<typeof BrokerLoad>
+
+/** The moves for a request, and what they achieve. */
+export const BalancePlan = z.object({
+  moves: z.array(Move),
+  brokers: z.array(BrokerLoad),
+  /** In their order. A goal that is not met does not block the plan; `problems` do. */
+  goals: z.array(z.object({ name: z.string(), isMet: z.boolean(), text: z.string() })),
+  problems: z.array(z.string()),
+  notes: z.array(z.string()),
+})
+export type BalancePlan = z.infer<typeof BalancePlan>
+
+/** How fast a plan runs. The throttle applies to each broker, in each direction. */
+export const Pace = z.object({
+  bytesPerSecond: z.int().min(1_024),
+  waveReplicaCount: z.int().min(1).max(MAX_WAVE_REPLICAS),
+})
+export type Pace = z.infer<typeof Pace>
+
+/** The last plan that was started on a cluster. */
+export const BalanceRun = z.object({
+  title: z.string(),
+  /** `interrupted`: the process that ran it has ended. Its last wave goes on in Kafka, and stays throttled. */
+  state: z.enum(['running', 'pausing', 'cancelling', 'paused', 'interrupted', 'cancelled', 'done']),
+  /** What the run waits for, or why it has paused. */
+  message: z.string().nullable(),
+  pace: Pace,
+  brokers: z.array(BrokerLoad),
+  moveCount: z.int(),
+  /** Includes the skipped moves. */
+  finishedCount: z.int(),
+  totalBytes: z.number(),
+  copiedBytes: z.number(),
+  remainingMs: z.number(),
+  /** The moves of the current wave. */
+  wave: z.array(Move.extend({ fraction: z.number() })),
+  skippedCount: z.int(),
+  /** The reasons for the first 100 skipped moves. */
+  skipped: z.array(z.string()),
+})
+export type BalanceRun = z.infer<typeof BalanceRun>
+
+const OfConnection = z.object({ connectionId: ConnectionId })
+const ERRORS = [
+  'not-found',
+  'not-connected',
+  'timeout',
+  'broker-error',
+  'invalid-input',
+  'unsupported',
+] as const
+
+/** The `balancer` service. */
+export const balancer = {
+  plan: query({
+    doc: 'Reads the placement and the sizes of all replicas, and plans as few moves as it can. It changes nothing.',
+    input: OfConnection.extend({ request: BalanceRequest }),
+    output: BalancePlan,
+    errors: [...ERRORS],
+  }),
+  checkStop: query({
+    doc: 'The partitions that would go offline or below min.insync.replicas if a broker stopped now. Offline ones come first.',
+    input: OfConnection.extend({ brokerId: z.int() }),
+    output: z.array(
+      Place.extend({ isOffline: z.boolean(), inSyncReplicas: BrokerIds, minInSyncCount: z.int() }),
+    ),
+    errors: [...ERRORS],
+  }),
+  status: query({
+    doc: 'The last run on the cluster, and the reassignments that other tools have started.',
+    input: OfConnection,
+    output: z.object({
+      run: BalanceRun.nullable(),
+      others: z.array(Place.extend({ from: BrokerIds, to: BrokerIds })),
+    }),
+    errors: [...ERRORS],
+  }),
+  start: mutation({
+    doc: 'Checks the moves against the cluster again, and runs them in throttled waves. A cluster has one run at a time.',
+    effect: 'cluster-change',
+    input: OfConnection.extend({
+      title: z.string().max(200),
+      moves: z.array(Move).min(1).max(MAX_MOVES),
+      limits: Limits,
+      pace: Pace,
+      confirmation: Confirmation,
+    }),
+    label: (_input, connectionName) => ({ action: 'move replicas', objectName: connectionName }),
+    output: z.object({}),
+    errors: [...ERRORS, 'already-exists', 'read-only', 'confirmation-required'],
+  }),
+  control: mutation({
+    doc: 'Changes the last run. pause ends the run after its wave. cancel stops the wave. rollBack moves all partitions back. setPace also applies to the current wave. dismiss forgets a run that has ended.',
+    effect: 'cluster-change',
+    input: OfConnection.extend({
+      action: z.enum(['pause', 'resume', 'cancel', 'rollBack', 'setPace', 'dismiss']),
+      pace: Pace.optional(),
+      confirmation: Confirmation,
+    }),
+    label: (_input, connectionName) => ({
+      action: 'change the run of the balancer',
+      objectName: connectionName,
+    }),
+    output: z.object({}),
+    errors: [...ERRORS, 'already-exists', 'read-only', 'confirmation-required'],
+  }),
+} as const

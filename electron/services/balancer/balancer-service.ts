@@ -1,0 +1,281 @@
+/** The `balancer` service. It plans in a thread, and runs at most one plan on each cluster, as a job. */
+import type { Clock } from '#broker/base/clock'
+import type { Logger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import { BalanceRequest, type BalanceRun } from '#contract/balancer'
+import type { ConnectionProfile } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import { bytesToCopy, estimateMs } from '#contract/logic/reassignment'
+import type { ConnectionId } from '#contract/values'
+import { type ClusterAccess, withAppErrors } from '../shared/cluster/cluster-access.ts'
+import { APP_WORKERS } from '../shared/runtime/app-workers.ts'
+import type { JobContext, JobRunner } from '../shared/runtime/job-runner.ts'
+import { ServiceThread } from '../shared/runtime/service-thread.ts'
+import { nameOf } from './planner/placement.ts'
+import { plannerContract } from './planner-contract.ts'
+import {
+  folderOfRun,
+  isActive,
+  listRunFolders,
+  lockRun,
+  type Progress,
+  type StoredPlan,
+  StoredRun,
+} from './stored-run.ts'
+import { WaveRunner } from './wave-runner.ts'
+
+type Service = AppServices['balancer']
+
+interface BalancerParts {
+  readonly access: ClusterAccess & { profileOf(connectionId: ConnectionId): ConnectionProfile }
+  readonly dataDirectory: string
+  readonly jobs: JobRunner
+  readonly clock: Clock
+  readonly logger: Logger
+}
+
+/** A run of this process, which holds its lock. */
+interface OwnRun {
+  readonly stored: StoredRun
+  runner: WaveRunner | null
+}
+
+export class BalancerService implements Service {
+  readonly #parts: BalancerParts
+  readonly #thread: ServiceThread<typeof plannerContract>
+  /** By folder. */
+  readonly #runs = new Map<string, OwnRun>()
+  readonly #closing = new AbortController()
+
+  constructor(parts: BalancerParts) {
+    this.#parts = parts
+    this.#thread = new ServiceThread({
+      entry: APP_WORKERS.balancer,
+      contract: plannerContract,
+      logger: parts.logger,
+    })
+  }
+
+  readonly plan: Service['plan'] = async ({ connectionId, request }, options) =>
+    (await this.#thread.client()).planner.plan(
+      { address: this.#parts.access.address(connectionId), request },
+      options,
+    )
+
+  readonly checkStop: Service['checkStop'] = async ({ connectionId, brokerId }, options) =>
+    (await this.#thread.client()).planner.checkStop(
+      { address: this.#parts.access.address(connectionId), brokerId },
+      options,
+    )
+
+  readonly status: Service['status'] = async ({ connectionId }, { signal }) => {
+    const { folder } = await this.#findCluster(connectionId, signal)
+    const ongoing = await withAppErrors('Listing the reassignments', () =>
+      this.#parts.access.client(connectionId).admin.listReassignments({ signal }),
+    )
+    const own = this.#runs.get(folder)
+    const value = (own?.stored ?? new StoredRun(folder, this.#parts.logger)).value
+    let run = value && describeRun(value, own?.runner?.fractions)
+    if (run !== null && own === undefined && isActive(run.state)) {
+      const release = lockRun(folder)
+      release?.()
+      if (release !== null) run = { ...run, state: 'interrupted' }
+    }
+    const ownNames = new Set(run?.wave.map(nameOf))
+    const others = ongoing
+      .filter((item) => !ownNames.has(nameOf(item)))
+      .map(({ topic, partition, replicas, addingReplicas, removingReplicas }) => ({
+        topic,
+        partition,
+        from: replicas.filter((id) => !addingReplicas.includes(id)),
+        to: replicas.filter((id) => !removingReplicas.includes(id)),
+      }))
+    return { run, others }
+  }
+
+  readonly start: Service['start'] = async ({ connectionId, title, moves, limits, pace }, context) => {
+    const { folder, clusterId } = await this.#findCluster(connectionId, context.signal)
+    const assignments = moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }))
+    const request = BalanceRequest.parse({ ...limits, task: { type: 'assign', assignments } })
+    const checked = await this.plan({ connectionId, request }, context)
+    const current = new Map(checked.moves.map((move) => [nameOf(move), move]))
+    const stale = moves.find(
+      ({ from, topicId, ...place }) =>
+        current.get(nameOf(place))?.from.join() !== from.join() ||
+        current.get(nameOf(place))?.topicId !== topicId,
+    )
+    const problem =
+      checked.problems[0] ?? (stale && `The partition ${nameOf(stale)} has changed since the plan was made.`)
+    this.#change(folder, (stored) => {
+      const state = stored.value?.progress.state ?? 'done'
+      if (state !== 'done' && state !== 'cancelled')
+        throw new AppError(
+          'already-exists',
+          'The balancer has a run on this cluster. Let it finish, or cancel it.',
+        )
+      if (problem !== undefined)
+        throw new AppError('invalid-input', `${problem} Nothing was moved. Plan again.`)
+      stored.begin({ title, moves, brokers: checked.brokers }, { clusterId, connectionId, pace })
+    })
+    return {}
+  }
+
+  readonly control: Service['control'] = async ({ connectionId, action, pace }, { signal }) => {
+    const { folder } = await this.#findCluster(connectionId, signal)
+    this.#change(folder, (stored) => {
+      const state = stored.value?.progress.state
+      if (state === undefined) throw new AppError('not-found', 'The balancer has no run on this cluster.')
+      const hasEnded = state === 'done' || state === 'cancelled'
+      if (action === 'dismiss' && hasEnded) return stored.remove()
+      if (action === 'rollBack')
+        return stored.update({ connectionId, state: 'cancelling', rollsBack: true, ...(pace && { pace }) })
+      if (hasEnded || action === 'dismiss')
+        throw new AppError(
+          'invalid-input',
+          hasEnded ? 'The run has ended.' : 'The run has not ended. Cancel it first.',
+        )
+      const next = {
+        pause: state === 'paused' ? state : 'pausing',
+        resume: 'running',
+        cancel: 'cancelling',
+        setPace: state,
+      } as const
+      stored.update({
+        connectionId,
+        state: state === 'cancelling' ? state : next[action],
+        ...(pace && { pace }),
+      })
+    })
+    return {}
+  }
+
+  /** Continues the runs that were going on when the app ended, if their connections still exist. */
+  resumeInterrupted(): void {
+    for (const folder of listRunFolders(this.#parts.dataDirectory)) {
+      const progress = new StoredRun(folder, this.#parts.logger).value?.progress
+      try {
+        if (progress === undefined || !isActive(progress.state)) continue
+        this.#parts.access.profileOf(progress.connectionId)
+        this.#change(folder, () => {})
+      } catch (error) {
+        // The page of the balancer shows such a run as interrupted, or as that of the other process.
+        if (!(error instanceof AppError)) throw error
+      }
+    }
+  }
+
+  /** The current waves go on in Kafka. Call it before the jobs are stopped, which would cancel them. */
+  async dispose(): Promise<void> {
+    this.#closing.abort()
+    await this.#thread.dispose()
+  }
+
+  async #findCluster(connectionId: ConnectionId, signal: AbortSignal) {
+    const { access, dataDirectory } = this.#parts
+    const metadata = await withAppErrors('Reading the cluster', () =>
+      access.client(connectionId).metadata({ topics: [], signal }),
+    )
+    const clusterId = metadata.clusterId ?? ''
+    return { clusterId, folder: folderOfRun(dataDirectory, clusterId) }
+  }
+
+  /** Changes a run under its lock, and starts a job if the run is then active. */
+  #change(folder: string, change: (stored: StoredRun) => void): void {
+    const running = this.#runs.get(folder)
+    if (running !== undefined) return change(running.stored)
+    const release = lockRun(folder)
+    if (release === null)
+      throw new AppError(
+        'already-exists',
+        'Another Loupe process runs the balancer on this cluster. End that process first.',
+      )
+    const own: OwnRun = { stored: new StoredRun(folder, this.#parts.logger), runner: null }
+    const end = () => {
+      this.#runs.delete(folder)
+      release()
+    }
+    try {
+      change(own.stored)
+      const { value } = own.stored
+      if (value === null || !isActive(value.progress.state)) return end()
+      this.#parts.jobs.start({
+        connectionId: value.progress.connectionId,
+        title: `Reassign partitions: ${value.plan.title}`,
+        run: (context) => this.#run(own, context, end),
+      })
+      this.#runs.set(folder, own)
+    } catch (error) {
+      end()
+      throw error
+    }
+  }
+
+  async #run(own: OwnRun, { signal, report }: JobContext, end: () => void): Promise<string> {
+    const { access, clock } = this.#parts
+    const { stored } = own
+    const describe = () => stored.value && describeRun(stored.value, own.runner?.fractions)
+    const connectionId = () => stored.value?.progress.connectionId ?? unknownRun()
+    own.runner = new WaveRunner({
+      stored,
+      clock,
+      signal: this.#closing.signal,
+      client: () => access.client(connectionId()),
+      isReadOnly: () => access.profileOf(connectionId()).guard === 'readOnly',
+      onStep: () => {
+        const run = describe() ?? unknownRun()
+        if (signal.aborted && (run.state === 'running' || run.state === 'pausing'))
+          stored.update({ state: 'cancelling' })
+        report({ done: run.finishedCount, total: run.moveCount, unit: 'partitions', text: run.message })
+      },
+    })
+    try {
+      await own.runner.run()
+    } catch (error) {
+      if (!this.#closing.signal.aborted) throw error
+    } finally {
+      end()
+    }
+    const { state, finishedCount, moveCount, skippedCount } = describe() ?? unknownRun()
+    const outcome = isActive(state)
+      ? 'Interrupted'
+      : ({ done: 'Done', paused: 'Paused' }[String(state)] ?? 'Cancelled')
+    return `${outcome}: ${finishedCount - skippedCount} of ${moveCount} partitions are reassigned${skippedCount > 0 ? `, ${skippedCount} skipped` : ''}.`
+  }
+}
+
+function unknownRun(): never {
+  throw new AppError('not-found', 'The run was removed.')
+}
+
+function describeRun(
+  { plan, progress }: { readonly plan: StoredPlan; readonly progress: Progress },
+  fractions?: ReadonlyMap<string, number>,
+): BalanceRun {
+  const { title, moves, brokers } = plan
+  const { state, message, pace, waveStart, waveEnd, skipped, skippedCount } = progress
+  const wave = isActive(state)
+    ? moves
+        .slice(waveStart, waveEnd)
+        .map((move) => ({ ...move, fraction: fractions?.get(nameOf(move)) ?? 0 }))
+    : []
+  const remaining = [
+    ...wave.map((move) => ({ ...move, sizeBytes: move.sizeBytes * (1 - move.fraction) })),
+    ...moves.slice(waveStart + wave.length),
+  ]
+  const totalBytes = bytesToCopy(moves)
+  return {
+    title,
+    state,
+    message,
+    pace,
+    brokers,
+    wave,
+    skipped,
+    skippedCount,
+    moveCount: moves.length,
+    finishedCount: waveStart,
+    totalBytes,
+    copiedBytes: Math.round(totalBytes - bytesToCopy(remaining)),
+    remainingMs: estimateMs(remaining, pace),
+  }
+}

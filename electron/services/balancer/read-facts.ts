@@ -1,0 +1,108 @@
+/** Reads what the planner and the check of a stop need to know about a cluster. */
+import type { KafkaClient } from '#broker'
+import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
+import { type BrokerFacts, type ClusterFacts, nameOf } from './planner/placement.ts'
+
+/** @throws AppError if a running broker does not report its sizes, because the plan would then be wrong. */
+export async function readFacts({ admin }: KafkaClient, signal: AbortSignal): Promise<ClusterFacts> {
+  const { brokers, topics } = await admin.describePlacement({ broker: 'any', signal })
+  const upIds = brokers.filter(({ isFenced }) => !isFenced).map(({ brokerId }) => brokerId)
+  const [logDirs, reassignments] = await Promise.all([
+    admin.describeLogDirs(upIds, { signal }),
+    admin.listReassignments({ signal }),
+  ])
+  const sizes = new Map<string, number>()
+  const disks = new Map<number, BrokerFacts['disk']>()
+  for (const { brokerId, error, replicas, totalBytes, usableBytes } of logDirs) {
+    if (error !== null)
+      throw new AppError(
+        'broker-error',
+        `Broker ${brokerId} does not report the sizes of its replicas: ${error.message}`,
+      )
+    if (totalBytes > 0) disks.set(brokerId, { totalBytes, usedBytes: totalBytes - usableBytes })
+    for (const replica of replicas)
+      sizes.set(nameOf(replica), Math.max(replica.sizeBytes, sizes.get(nameOf(replica)) ?? 0))
+  }
+  const moving = new Set(reassignments.map(nameOf))
+  const partitions = [...topics.values()].flatMap(({ name: topic, topicId, partitions: items }) =>
+    items.map(({ partition, replicas, inSyncReplicas, leaderId }) => {
+      const name = nameOf({ topic, partition })
+      const obstacle = moving.has(name)
+        ? 'is already being reassigned'
+        : leaderId < 0
+          ? 'has no leader to copy from'
+          : null
+      return {
+        topic,
+        topicId,
+        partition,
+        replicas,
+        inSyncReplicas,
+        sizeBytes: sizes.get(name) ?? 0,
+        obstacle,
+      }
+    }),
+  )
+  // Before Kafka 4.0, a broker that is down appears only among the replicas.
+  const racks = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]))
+  const ids = new Set([...racks.keys(), ...partitions.flatMap(({ replicas }) => replicas)])
+  return {
+    brokers: [...ids]
+      .sort((first, second) => first - second)
+      .map((id) => ({
+        id,
+        rack: racks.get(id) ?? null,
+        isUp: upIds.includes(id),
+        disk: disks.get(id) ?? null,
+      })),
+    partitions,
+  }
+}
+
+/** Returns `min.insync.replicas` by topic. */
+export async function readMinInSyncCounts(
+  { admin }: KafkaClient,
+  topics: Iterable<string>,
+  signal: AbortSignal,
+): Promise<Map<string, number>> {
+  const queries = [...topics].map((name) => ({
+    type: 'topic' as const,
+    name,
+    keys: ['min.insync.replicas'],
+    omitsDetails: true,
+  }))
+  const counts = new Map<string, number>()
+  for (const { name, error, configs } of await admin.describeConfigs(queries, { signal })) {
+    if (error !== null && error.errorName !== 'UNKNOWN_TOPIC_OR_PARTITION') throw error
+    counts.set(name, Number(configs[0]?.value ?? 1))
+  }
+  return counts
+}
+
+export async function checkStop(
+  client: KafkaClient,
+  brokerId: number,
+  signal: AbortSignal,
+): ReturnType<AppServices['balancer']['checkStop']> {
+  const { brokers, topics } = await client.admin.describePlacement({ broker: 'any', signal })
+  if (brokers.every((broker) => broker.brokerId !== brokerId || broker.isFenced))
+    throw new AppError('not-found', `No running broker has the id ${brokerId}.`)
+  const held = [...topics.values()].flatMap(({ name: topic, partitions }) =>
+    partitions
+      .filter(({ inSyncReplicas }) => inSyncReplicas.includes(brokerId))
+      .map(({ partition, inSyncReplicas }) => ({ topic, partition, inSyncReplicas: [...inSyncReplicas] })),
+  )
+  const minCounts = await readMinInSyncCounts(client, new Set(held.map(({ topic }) => topic)), signal)
+  return held
+    .map((item) => ({
+      ...item,
+      isOffline: item.inSyncReplicas.length === 1,
+      minInSyncCount: minCounts.get(item.topic) ?? 1,
+    }))
+    .filter(({ inSyncReplicas, minInSyncCount }) => inSyncReplicas.length - 1 < minInSyncCount)
+    .sort(
+      (first, second) =>
+        Number(second.isOffline) - Number(first.isOffline) || first.topic.localeCompare(second.topic),
+    )
+}

@@ -1,0 +1,254 @@
+/**
+ * Runs a stored plan, wave by wave. Each step compares the plan with the cluster and does what is missing, so it can be
+ * repeated after any error or crash. A run never ends, pauses or is cancelled before it has restored the throttles.
+ */
+import type { KafkaClient } from '#broker'
+import { type Clock, delay } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import { KafkaError } from '#broker/wire/kafka-error'
+import type { Move } from '#contract/balancer'
+import { AppError } from '#contract/errors'
+import { addedBy, takeWave } from '#contract/logic/reassignment'
+import { nameOf } from './planner/placement.ts'
+import { isActive, type Progress, type StoredPlan, type StoredRun } from './stored-run.ts'
+
+const CHECK_INTERVAL_MS = 500
+const RETRY_MS = 3_000
+const MAX_SKIPPED_REASONS = 100
+/** Metadata can lag behind the controller, so a partition must differ from the plan for this many checks. */
+const MAX_UNEXPECTED_CHECKS = 10
+
+export interface RunnerParts {
+  readonly stored: StoredRun
+  readonly clock: Clock
+  /** Throws while the cluster is not connected. */
+  readonly client: () => KafkaClient
+  readonly isReadOnly: () => boolean
+  /** Ends the runner without a change to the cluster. */
+  readonly signal: AbortSignal
+  readonly onStep: () => void
+}
+
+type MoveState = 'deleted' | 'changed' | 'waiting' | 'moving' | 'done'
+
+export class WaveRunner {
+  /** How much of each move of the wave is copied, by the name of its partition. */
+  readonly fractions = new Map<string, number>()
+  readonly #parts: RunnerParts
+  /** The throttle that the brokers have, or null if that is not known. */
+  #appliedRate: number | null = null
+  #unexpectedCount = 0
+
+  constructor(parts: RunnerParts) {
+    this.#parts = parts
+  }
+
+  /** Resolves when the run is done, paused or cancelled. It waits for a cluster that fails. */
+  async run(): Promise<void> {
+    const { stored, clock, signal, onStep } = this.#parts
+    for (let run = stored.value; run !== null && isActive(run.progress.state); run = stored.value) {
+      let waitMs = RETRY_MS
+      try {
+        waitMs = (await this.#step(run.plan, run.progress)) === 'wait' ? CHECK_INTERVAL_MS : 0
+      } catch (error) {
+        signal.throwIfAborted()
+        if (!(error instanceof KafkaError || error instanceof AppError)) throw error
+        this.#say(`Waiting, and trying again: ${describeError(error)}`)
+      }
+      onStep()
+      await delay(clock, waitMs, signal)
+    }
+  }
+
+  async #step(plan: StoredPlan, progress: Progress): Promise<'wait' | void> {
+    const { stored, signal } = this.#parts
+    const { state, waveStart, waveEnd, pace } = progress
+    if (waveEnd === waveStart) return this.#betweenWaves(plan, progress)
+    const client = this.#parts.client()
+    const wave = plan.moves.slice(waveStart, waveEnd)
+    const { states, upIds } = await this.#readStates(client, wave, progress.clusterId)
+    const having = (...wanted: MoveState[]) =>
+      wave.filter((move) => wanted.includes(states.get(move) ?? 'deleted'))
+    const [waiting, moving] = [having('waiting'), having('moving')]
+    if (state === 'cancelling') {
+      if (moving.length === 0) return this.#endRun(plan, progress)
+      await alter(
+        client,
+        moving.map(({ topic, partition }) => ({ topic, partition, replicas: null })),
+        signal,
+      )
+      return 'wait'
+    }
+    const downId = [...waiting, ...moving].flatMap(addedBy).find((id) => !upIds.has(id))
+    if (downId !== undefined) {
+      this.#say(
+        `Broker ${downId} is down. The wave goes on when it is back. To do without it, cancel the run and plan again.`,
+      )
+      return 'wait'
+    }
+    if (progress.throttles === null && waiting.length > 0) {
+      const reassignments = waiting.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }))
+      const { throttled, previous } = await client.admin.planThrottles(
+        { reassignments, bytesPerSecond: pace.bytesPerSecond },
+        { signal },
+      )
+      return stored.update({ throttles: { throttled: [...throttled], previous: [...previous] } })
+    }
+    if (this.#appliedRate !== pace.bytesPerSecond && waiting.length + moving.length > 0) {
+      const settings = progress.throttles?.throttled.map((item) =>
+        item.resource.type === 'broker' ? { ...item, value: String(pace.bytesPerSecond) } : item,
+      )
+      await client.admin.setThrottles(settings ?? [], { signal })
+      this.#appliedRate = pace.bytesPerSecond
+    }
+    if (waiting.length > 0)
+      await alter(
+        client,
+        waiting.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })),
+        signal,
+      )
+    for (const move of having('done')) this.fractions.set(nameOf(move), 1)
+    this.#say(null)
+    if (waiting.length + moving.length > 0) {
+      await this.#measure(client, moving)
+      return 'wait'
+    }
+    this.#unexpectedCount += 1
+    if (having('changed').length > 0 && this.#unexpectedCount < MAX_UNEXPECTED_CHECKS) return 'wait'
+    // If the preferred replica is not in sync, the broker elects it later.
+    if (having('done').length > 0) await client.admin.electPreferredLeaders(having('done'), { signal })
+    await this.#restoreThrottles(progress)
+    const reasons = having('deleted', 'changed').map(
+      (move) =>
+        `${nameOf(move)} ${states.get(move) === 'deleted' ? 'was deleted' : 'was reassigned by somebody else'}.`,
+    )
+    stored.update({
+      waveStart: waveEnd,
+      throttles: null,
+      skippedCount: progress.skippedCount + reasons.length,
+      skipped: [...progress.skipped, ...reasons].slice(0, MAX_SKIPPED_REASONS),
+    })
+  }
+
+  async #betweenWaves(plan: StoredPlan, progress: Progress): Promise<void> {
+    const { stored, isReadOnly } = this.#parts
+    const { state, waveStart, pace } = progress
+    this.fractions.clear()
+    this.#appliedRate = null
+    this.#unexpectedCount = 0
+    if (state === 'cancelling') await this.#endRun(plan, progress)
+    else if (waveStart >= plan.moves.length) stored.update({ state: 'done', message: null })
+    else if (state === 'pausing') stored.update({ state: 'paused', message: null })
+    else if (isReadOnly()) stored.update({ state: 'paused', message: 'The connection has become read-only.' })
+    else stored.update({ waveEnd: waveStart + takeWave(plan.moves, waveStart, pace).length })
+  }
+
+  async #endRun(plan: StoredPlan, progress: Progress): Promise<void> {
+    const { stored } = this.#parts
+    await this.#restoreThrottles(progress)
+    stored.update({ state: 'cancelled', throttles: null, message: null })
+    // The user can have asked for this while the throttles were restored.
+    if (stored.value?.progress.rollsBack !== true) return
+    const moves = plan.moves
+      .slice(0, progress.waveEnd)
+      .map((move) => ({ ...move, from: move.to, to: move.from, reason: 'Rolls back' }))
+    const brokers = plan.brokers.map((broker) => ({ ...broker, before: broker.after, after: broker.before }))
+    stored.begin({ title: `Roll back: ${plan.title}`, moves: moves.toReversed(), brokers }, progress)
+  }
+
+  async #restoreThrottles({ throttles }: Progress): Promise<void> {
+    if (throttles === null) return
+    this.#appliedRate = null
+    await this.#parts
+      .client()
+      .admin.setThrottles(throttles.previous, { signal: this.#parts.signal })
+      .catch((cause: unknown) => {
+        throw new AppError(
+          'broker-error',
+          `The throttles are not all restored yet. ${describeError(cause)}`,
+          { cause },
+        )
+      })
+  }
+
+  async #readStates(client: KafkaClient, wave: readonly Move[], expectedClusterId: string) {
+    const { signal } = this.#parts
+    const ongoing = new Map(
+      (await client.admin.listReassignments({ signal })).map((item) => [nameOf(item), item]),
+    )
+    const { clusterId, topics, brokers } = await client.metadata({
+      topics: [...new Set(wave.map(({ topic }) => topic))],
+      fresh: true,
+      signal,
+    })
+    if ((clusterId ?? '') !== expectedClusterId)
+      throw new AppError('invalid-input', 'The connection leads to another cluster than the one of the plan.')
+    const stateOf = (move: Move): MoveState => {
+      const topic = topics.get(move.topic)
+      if (topic?.error && topic.error.errorName !== 'UNKNOWN_TOPIC_OR_PARTITION') throw topic.error
+      const replicas =
+        topic?.topicId === move.topicId ? topic.partitions[move.partition]?.replicas : undefined
+      if (replicas === undefined) return 'deleted'
+      const reassignment = ongoing.get(nameOf(move))
+      if (reassignment !== undefined)
+        return haveSameBrokers(
+          reassignment.replicas.filter((id) => !reassignment.removingReplicas.includes(id)),
+          move.to,
+        )
+          ? 'moving'
+          : 'changed'
+      if (replicas.join() === move.to.join()) return 'done'
+      // A cancelled reassignment can leave the old replicas in another order.
+      return haveSameBrokers(replicas, move.from) || haveSameBrokers(replicas, move.to)
+        ? 'waiting'
+        : 'changed'
+    }
+    return {
+      states: new Map(wave.map((move) => [move, stateOf(move)])),
+      upIds: new Set(brokers.map(({ brokerId }) => brokerId)),
+    }
+  }
+
+  async #measure({ admin }: KafkaClient, moves: readonly Move[]): Promise<void> {
+    if (moves.length === 0) return
+    const logDirs = await admin.describeLogDirs([...new Set(moves.flatMap(addedBy))], {
+      partitions: moves,
+      signal: this.#parts.signal,
+    })
+    const sizes = new Map(
+      logDirs.flatMap(({ brokerId, replicas }) =>
+        replicas.map((replica) => [`${brokerId} ${nameOf(replica)}`, replica.sizeBytes]),
+      ),
+    )
+    for (const move of moves) {
+      const copiedBytes = addedBy(move).reduce(
+        (total, id) => total + (sizes.get(`${id} ${nameOf(move)}`) ?? 0),
+        0,
+      )
+      // The partition may have grown since the plan.
+      this.fractions.set(
+        nameOf(move),
+        Math.min(0.99, copiedBytes / Math.max(1, move.sizeBytes * addedBy(move).length)),
+      )
+    }
+  }
+
+  #say(message: string | null): void {
+    if (this.#parts.stored.value?.progress.message !== message) this.#parts.stored.update({ message })
+  }
+}
+
+async function alter(
+  { admin }: KafkaClient,
+  reassignments: Parameters<KafkaClient['admin']['alterReassignments']>[0],
+  signal: AbortSignal,
+): Promise<void> {
+  // The next step sees that the topic is deleted, or that the move has ended.
+  const harmless = ['UNKNOWN_TOPIC_OR_PARTITION', 'NO_REASSIGNMENT_IN_PROGRESS']
+  for (const { error } of await admin.alterReassignments(reassignments, { signal }))
+    if (error !== null && !harmless.includes(error.errorName)) throw error
+}
+
+function haveSameBrokers(first: readonly number[], second: readonly number[]): boolean {
+  return first.length === second.length && first.every((id) => second.includes(id))
+}
