@@ -7,7 +7,7 @@ import { readTextFile } from './read-text-file.ts'
 
 /**
  * A button that opens a file picker and reads the selected text file. Shows the file name, a warning about its
- * encoding, or the reason why the file cannot be read.
+ * encoding, or the reason why the file cannot be read or why `onOpen` has refused it.
  */
 export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
   const [status, setStatus] = useState('')
@@ -15,13 +15,12 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
   const readFile = (file: File | null) => {
     resetInput.current?.() // reset, so that choosing the same file again fires a change event
     if (file === null) return
-    readTextFile(file).then(
-      ({ text, note }) => {
+    readTextFile(file)
+      .then(({ text, note }) => {
         setStatus(note ?? file.name)
         onOpen(text)
-      },
-      (error: unknown) => setStatus(errorMessage(error)),
-    )
+      })
+      .catch((error: unknown) => setStatus(errorMessage(error)))
   }
   return (
     <div className="row">

@@ -24,6 +24,7 @@ import { Page } from '../../ui/page.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { BalancerView } from './balancer/balancer-view.tsx'
 import { brokerColumns } from './columns.tsx'
 import { QuorumView } from './quorum-view.tsx'
 import { ReplicaMapView } from './replica-map-view.tsx'
@@ -33,7 +34,7 @@ import './brokers.css'
 
 const SearchParams = z.object({
   broker: z.number().int().optional().catch(undefined),
-  view: z.enum(['brokers', 'map', 'events', 'transactions', 'quorum']).catch('brokers'),
+  view: z.enum(['brokers', 'map', 'balancer', 'events', 'transactions', 'quorum']).catch('brokers'),
 })
 type View = z.infer<typeof SearchParams>['view']
 
@@ -82,6 +83,7 @@ export function BrokersPage() {
           options={[
             { value: 'brokers', label: 'Brokers' },
             { value: 'map', label: 'Replica map' },
+            { value: 'balancer', label: 'Balancer' },
             { value: 'events', label: 'Events' },
             { value: 'transactions', label: 'Transactions' },
             { value: 'quorum', label: 'Quorum' },
@@ -92,6 +94,7 @@ export function BrokersPage() {
       {actions.bannersAndDialogs}
       <TabPanel id="brokers" value={search.view}>
         {search.view === 'map' && <ReplicaMapView map={clusterMap} />}
+        {search.view === 'balancer' && <BalancerView />}
         {search.view === 'transactions' && <TransactionsView />}
         {search.view === 'quorum' && <QuorumView />}
         {search.view === 'events' && <EventFeed connectionId={connectionId} />}

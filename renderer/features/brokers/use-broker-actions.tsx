@@ -1,6 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { ElectionResult } from '#contract/cluster-map'
 import { useClient } from '../../bridge/client-context.tsx'
 import { connectionKey } from '../../bridge/contract-requests.ts'
@@ -15,8 +15,9 @@ import { errorMessage } from '../../domain/requests/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
+import { StopCheckDialog } from './balancer/stop-check-dialog.tsx'
 
-/** Returns the menu of cluster actions. For the local cluster, also provides menu entries for each broker. */
+/** Returns the menu of cluster actions. Also provides the menu entries for each broker. */
 export function useBrokerActions(): {
   readonly menu: ReactNode
   readonly brokerMenuEntries: (brokerId: number) => readonly MenuEntry[]
@@ -31,6 +32,7 @@ export function useBrokerActions(): {
   const { readOnlyReason, confirm } = useGuardedAction()
   const nodeActions = useNodeActions()
   const rollingRestart = useRollingRestart(localCluster)
+  const [checkedId, setCheckedId] = useState<number | null>(null)
   const elect = useMutation({
     mutationFn: (answer: { readonly confirmation?: string }) =>
       client.brokers.electPreferred({ connectionId, ...answer }),
@@ -57,7 +59,8 @@ export function useBrokerActions(): {
     ),
     brokerMenuEntries: (brokerId) => {
       const node = isLocal ? localCluster?.nodes.find(({ id }) => id === brokerId) : undefined
-      return node === undefined ? [] : ['divider', ...nodeActions.menuEntriesOf(node)]
+      const check = { id: 'check-stop', label: 'Is it safe to stop?', onSelect: () => setCheckedId(brokerId) }
+      return node === undefined ? [check] : [check, 'divider', ...nodeActions.menuEntriesOf(node)]
     },
     bannersAndDialogs: (
       <>
@@ -74,6 +77,7 @@ export function useBrokerActions(): {
         {isLocal && <ClusterBanners status={localCluster} />}
         {nodeActions.dialog}
         {rollingRestart.dialog}
+        {checkedId !== null && <StopCheckDialog brokerId={checkedId} onClose={() => setCheckedId(null)} />}
       </>
     ),
   }

@@ -1,0 +1,61 @@
+import type { BrokerLoad } from '#contract/balancer'
+import { BrokerChip, brokerColor } from '../../../domain/cluster/broker-chip.tsx'
+import { formatBytes } from '../../../lib/format-bytes.ts'
+import { formatInteger } from '../../../lib/format-number.ts'
+import { RatioBar } from '../../../ui/progress.tsx'
+
+const MEASURES = [
+  { field: 'sizeBytes', title: 'Size of the replicas', format: formatBytes },
+  { field: 'replicaCount', title: 'Replicas', format: formatInteger },
+  { field: 'leaderCount', title: 'Preferred leaders', format: formatInteger },
+] as const
+
+/** Each broker before (grey) and after (in its colour) a plan. */
+export function LoadTable({ brokers }: { readonly brokers: readonly BrokerLoad[] }) {
+  const measures = MEASURES.map((measure) => ({
+    ...measure,
+    most: Math.max(
+      1,
+      ...brokers.flatMap(({ before, after }) => [before[measure.field], after[measure.field]]),
+    ),
+  }))
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    <section className="balancer-load" aria-label="Load before and after" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Broker, rack</th>
+            {measures.map(({ title }) => (
+              <th scope="col" key={title}>
+                {title}, before → after
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {brokers.map(({ id, rack, isUp, before, after }) => (
+            <tr key={id}>
+              <th scope="row">
+                <span className="row">
+                  <BrokerChip id={id} state={isUp ? 'inSync' : 'offline'} />
+                  <span className="mono">{rack}</span>
+                </span>
+              </th>
+              {measures.map(({ field, format, most }) => (
+                <td key={field}>
+                  <span className="balancer-bars" aria-hidden="true">
+                    <RatioBar ratio={before[field] / most} color="var(--line-strong)" />
+                    <RatioBar ratio={after[field] / most} color={brokerColor(id)} />
+                  </span>
+                  <span className="secondary">{format(before[field])} → </span>
+                  {format(after[field])}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}

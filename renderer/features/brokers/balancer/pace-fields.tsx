@@ -1,0 +1,36 @@
+import { MAX_WAVE_REPLICAS, type Pace } from '#contract/balancer'
+import { NumberField } from '../../../ui/text-field.tsx'
+
+const MIB = 2 ** 20
+const MAX_MIB_PER_SECOND = 1_000_000
+
+export function PaceFields({
+  pace,
+  onChange,
+}: {
+  readonly pace: Pace
+  readonly onChange: (pace: Pace) => void
+}) {
+  return (
+    <div className="balancer-pace">
+      <NumberField
+        label="MiB/s per broker"
+        min={1}
+        max={MAX_MIB_PER_SECOND}
+        value={Math.ceil(pace.bytesPerSecond / MIB)}
+        onChange={(rate) =>
+          rate && onChange({ ...pace, bytesPerSecond: Math.min(MAX_MIB_PER_SECOND, rate) * MIB })
+        }
+      />
+      <NumberField
+        label="Replicas per wave"
+        min={1}
+        max={MAX_WAVE_REPLICAS}
+        value={pace.waveReplicaCount}
+        onChange={(count) =>
+          count && onChange({ ...pace, waveReplicaCount: Math.min(MAX_WAVE_REPLICAS, count) })
+        }
+      />
+    </div>
+  )
+}

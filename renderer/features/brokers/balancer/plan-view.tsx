@@ -1,0 +1,252 @@
+import { keepPreviousData, skipToken, useMutation, useQuery } from '@tanstack/react-query'
+import { useMemo } from 'react'
+import type { BalancePlan, BalanceRequest } from '#contract/balancer'
+import {
+  addedBy,
+  bytesToCopy,
+  estimateMs,
+  titleOf,
+  toWaves,
+  writeReassignmentFile,
+} from '#contract/logic/reassignment'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage, LoadFailure } from '../../../domain/requests/describe-error.tsx'
+import { formatBytes } from '../../../lib/format-bytes.ts'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { saveFile } from '../../../lib/save-file.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import { DataTable } from '../../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { MenuButton } from '../../../ui/menu.tsx'
+import { Checkbox, NumberField } from '../../../ui/text-field.tsx'
+import { type DraftProps, toRequest, useBalancerDraft } from './balancer-draft.ts'
+import { BalancerToolbar } from './balancer-toolbar.tsx'
+import { LoadTable } from './load-table.tsx'
+import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
+import { PaceFields } from './pace-fields.tsx'
+
+/** Plans again after every change of the draft. The old plan is dimmed meanwhile. */
+export function PlanView({ onStarted }: { readonly onStarted: () => unknown }) {
+  const client = useClient()
+  const { id: connectionId } = useConnection()
+  const props = useBalancerDraft()
+  const { draft, onChange } = props
+  const request = toRequest(draft)
+  // The key is not below that of the connection, so that a refresh elsewhere does not change the plan under review.
+  const {
+    data: plan,
+    error,
+    isFetching,
+    refetch,
+  } = useQuery({
+    queryKey: ['balancer-plan', connectionId, request],
+    queryFn:
+      typeof request === 'string'
+        ? skipToken
+        : ({ signal }) => client.balancer.plan({ connectionId, request }, { signal }),
+    placeholderData: keepPreviousData,
+    refetchOnWindowFocus: false,
+    retry: false,
+    gcTime: 0,
+  })
+  return (
+    <>
+      <BalancerToolbar {...props} knownIds={plan?.brokers.map(({ id }) => id) ?? []} />
+      {typeof request === 'string' ? (
+        <EmptyState title={request} />
+      ) : error ? (
+        <LoadFailure what="The plan" error={error} onRetry={() => void refetch()} />
+      ) : plan === undefined ? (
+        <EmptyState title="Planning…" />
+      ) : (
+        <div className="balancer-plan" aria-busy={isFetching}>
+          <Summary
+            plan={plan}
+            request={request}
+            draft={draft}
+            isStale={isFetching}
+            onStarted={onStarted}
+            onPlanAgain={() => void refetch()}
+          />
+          <LoadTable brokers={plan.brokers} />
+          <div className="balancer-body">
+            <DataTable
+              label="Moves"
+              storageKey="balancer-moves"
+              rows={plan.moves}
+              rowKey={moveKey}
+              columns={MOVE_COLUMNS}
+              rowMenu={({ topic, partition }) => [
+                {
+                  id: 'keep',
+                  label: 'Keep this partition in place',
+                  onSelect: () =>
+                    onChange(
+                      draft.mode === 'assign'
+                        ? {
+                            assignments: draft.assignments.filter(
+                              (item) => moveKey(item) !== moveKey({ topic, partition }),
+                            ),
+                          }
+                        : { pinned: [...draft.pinned, { topic, partition }] },
+                    ),
+                },
+              ]}
+              empty={<EmptyState title="No moves" />}
+            />
+            <Settings {...props} plan={plan} />
+          </div>
+        </div>
+      )}
+    </>
+  )
+}
+
+function Summary(
+  props: Pick<DraftProps, 'draft'> & {
+    readonly plan: BalancePlan
+    readonly request: BalanceRequest
+    readonly isStale: boolean
+    readonly onStarted: () => unknown
+    readonly onPlanAgain: () => void
+  },
+) {
+  const { plan, request, isStale, onStarted, onPlanAgain } = props
+  const { pace } = props.draft
+  const { moves, problems, notes, goals } = plan
+  const client = useClient()
+  const { id: connectionId, name: objectName } = useConnection()
+  const { confirm, readOnlyReason } = useGuardedAction()
+  const replicaCount = moves.reduce((total, move) => total + addedBy(move).length, 0)
+  const size = formatBytes(bytesToCopy(moves))
+  const time = useMemo(
+    () => formatDuration(Math.ceil(estimateMs(moves, pace) / 1_000) * 1_000),
+    [moves, pace],
+  )
+  const start = useMutation({
+    mutationFn: async () => {
+      const consent = await confirm({
+        title: `Reassign ${plural(moves.length, 'partition')}`,
+        description: [
+          `This copies ${size} in ${plural(toWaves(moves, pace).length, 'wave')}, which takes about ${time}. An old replica is deleted only when the new one is in sync. You can pause, cancel and roll back.`,
+          ...notes,
+        ].join(' '),
+        confirmLabel: 'Start',
+        objectName,
+        alwaysNeedsConfirmation: true,
+      })
+      if (consent === null) return
+      await client.balancer.start({
+        connectionId,
+        title: titleOf(request),
+        moves,
+        limits: request,
+        pace,
+        ...consent,
+      })
+      await onStarted()
+    },
+  })
+  const exportEntry = (side: 'from' | 'to', label: string, name: string) => ({
+    id: side,
+    label,
+    onSelect: () => saveFile(name, writeReassignmentFile(moves, side)),
+  })
+  const isEven = request.task.type === 'balance' && goals.every(({ isMet }) => isMet)
+  const problem = start.error ? errorMessage(start.error) : problems.join(' ')
+  return (
+    <div className="balancer-summary">
+      <div className="fill">
+        {moves.length > 0 ? (
+          <p role="status">
+            <b>{formatInteger(replicaCount)}</b> {replicaCount === 1 ? 'replica' : 'replicas'} to copy{' '}
+            <b>{size}</b> of data <b>≈ {time}</b> at {formatBytes(pace.bytesPerSecond)}/s per broker
+          </p>
+        ) : (
+          <p role="status">
+            <b>
+              {problems.length > 0
+                ? 'No plan is possible'
+                : isEven
+                  ? 'The cluster is even'
+                  : 'Nothing can or needs to move'}
+            </b>
+          </p>
+        )}
+        {problem !== '' && (
+          <p className="broker-bad" role="alert">
+            {problem}
+          </p>
+        )}
+        {notes.map((note) => (
+          <p key={note} className="broker-notice">
+            {note}
+          </p>
+        ))}
+      </div>
+      <Button isBusy={isStale} onClick={onPlanAgain}>
+        Plan again
+      </Button>
+      {moves.length > 0 && (
+        <>
+          <MenuButton
+            position="bottom-end"
+            label="Export plan"
+            entries={[
+              exportEntry('to', 'For kafka-reassign-partitions', 'reassignment.json'),
+              exportEntry('from', 'The current replicas, to roll back', 'rollback.json'),
+            ]}
+          >
+            <Button>Export plan</Button>
+          </MenuButton>
+          <Button
+            variant="primary"
+            isBusy={start.isPending}
+            disabledReason={isStale ? 'The plan is being made.' : readOnlyReason}
+            onClick={() => start.mutate()}
+          >
+            Review and start
+          </Button>
+        </>
+      )}
+    </div>
+  )
+}
+
+function Settings({ draft, onChange, plan }: DraftProps & { readonly plan: BalancePlan }) {
+  return (
+    <aside className="balancer-side stack" aria-label="Throttle and goals">
+      <h2>Throttle</h2>
+      <PaceFields pace={draft.pace} onChange={(pace) => onChange({ pace })} />
+      <h2>Goals, in this order</h2>
+      <ul>
+        {plan.goals.map(({ name, isMet, text }) => (
+          <li key={name} className="row">
+            <span className="fill">
+              <StateDot tone={isMet ? 'good' : 'notice'} label={name} />
+              {!isMet && <span className="visually-hidden">not reached</span>}
+            </span>
+            <span className="secondary">{text}</span>
+          </li>
+        ))}
+      </ul>
+      <Checkbox
+        label="Ignore racks"
+        isChecked={draft.ignoresRacks}
+        onChange={(ignoresRacks) => onChange({ ignoresRacks })}
+      />
+      <NumberField
+        label="Fill disks up to, in %"
+        width={150}
+        min={1}
+        max={100}
+        value={draft.diskLimitPercent}
+        onChange={(percent) => percent && onChange({ diskLimitPercent: Math.min(100, percent) })}
+      />
+    </aside>
+  )
+}

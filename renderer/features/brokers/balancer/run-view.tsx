@@ -1,0 +1,153 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { AppClient } from '#contract'
+import type { BalanceRun } from '#contract/balancer'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { useGuardedAction } from '../../../domain/changes/guarded-action.tsx'
+import { useConnection } from '../../../domain/connection/connection-context.tsx'
+import { errorMessage } from '../../../domain/requests/describe-error.tsx'
+import { formatBytes } from '../../../lib/format-bytes.ts'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { Button } from '../../../ui/button.tsx'
+import type { Column } from '../../../ui/data-table/columns.ts'
+import { DataTable } from '../../../ui/data-table/data-table.tsx'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { Progress } from '../../../ui/progress.tsx'
+import { LoadTable } from './load-table.tsx'
+import { MOVE_COLUMNS, moveKey } from './move-columns.tsx'
+import { PaceFields } from './pace-fields.tsx'
+
+type Action = Parameters<AppClient['balancer']['control']>[0]['action']
+
+const ACTIONS: Readonly<Record<Action, readonly [label: string, description: string]>> = {
+  pause: ['Pause', 'The current wave finishes, and the throttles are restored.'],
+  resume: ['Resume', 'The run continues with its next move.'],
+  cancel: ['Cancel the run', 'The current wave stops, and its copies are deleted. Finished moves stay.'],
+  rollBack: [
+    'Roll back',
+    'Every partition of this run moves back to its earlier brokers, which copies its data again.',
+  ],
+  setPace: ['Apply', 'The throttle changes at once, and the size of a wave with the next one.'],
+  dismiss: ['New plan', 'Loupe forgets this run, so it can no longer be rolled back.'],
+}
+const STATES: Readonly<Record<BalanceRun['state'], readonly [label: string, ...Action[]]>> = {
+  running: ['Running', 'pause', 'cancel', 'rollBack'],
+  pausing: ['Pausing after this wave', 'resume', 'cancel', 'rollBack'],
+  cancelling: ['Cancelling'],
+  paused: ['Paused', 'resume', 'cancel', 'rollBack'],
+  interrupted: ['Interrupted', 'resume', 'cancel', 'rollBack'],
+  cancelled: ['Cancelled', 'rollBack', 'dismiss'],
+  done: ['Done', 'rollBack', 'dismiss'],
+}
+const COLUMNS: readonly Column<BalanceRun['wave'][number]>[] = [
+  ...MOVE_COLUMNS.filter(({ id }) => id !== 'reason'),
+  {
+    id: 'fraction',
+    header: 'Copied',
+    width: 80,
+    isNumeric: true,
+    cell: ({ fraction }) => `${Math.floor(100 * fraction)} %`,
+  },
+]
+
+/** The progress of a run, or its result. */
+export function RunView({ run, onChanged }: { readonly run: BalanceRun; readonly onChanged: () => unknown }) {
+  const client = useClient()
+  const { id: connectionId, name: objectName } = useConnection()
+  const { confirm, readOnlyReason } = useGuardedAction()
+  const [pace, setPace] = useState(run.pace)
+  const control = useMutation({
+    mutationFn: async (action: Action) => {
+      const [title, description] = ACTIONS[action]
+      const consent = await confirm({
+        title,
+        description,
+        confirmLabel: title,
+        objectName,
+        alwaysNeedsConfirmation: action === 'cancel' || action === 'rollBack',
+      })
+      if (consent === null) return
+      await client.balancer.control({
+        connectionId,
+        action,
+        ...(action === 'setPace' && { pace }),
+        ...consent,
+      })
+      await onChanged()
+    },
+  })
+  const button = (action: Action) => (
+    <Button
+      key={action}
+      disabledReason={readOnlyReason}
+      isBusy={control.isPending && control.variables === action}
+      onClick={() => control.mutate(action)}
+    >
+      {ACTIONS[action][0]}
+    </Button>
+  )
+  const { state, finishedCount, moveCount, copiedBytes, totalBytes, skipped, skippedCount } = run
+  const [label, ...actions] = STATES[state]
+  const hasEnded = state === 'done' || state === 'cancelled'
+  const message =
+    state === 'interrupted'
+      ? 'The process that ran this plan has ended. Its last wave goes on in Kafka, and stays throttled.'
+      : run.message
+  return (
+    <div className="balancer-plan">
+      <div className="balancer-summary">
+        <div className="fill stack">
+          <p>
+            <b role="status">{label}</b> {run.title}
+            <b>{formatInteger(finishedCount - skippedCount)}</b> of {plural(moveCount, 'partition')}
+            <b>{formatBytes(copiedBytes)}</b> of {formatBytes(totalBytes)}
+            {!hasEnded && `, about ${formatDuration(Math.ceil(run.remainingMs / 1_000) * 1_000)} left`}
+          </p>
+          <Progress
+            label="Copied"
+            ratio={totalBytes === 0 ? finishedCount / moveCount : copiedBytes / totalBytes}
+          />
+          {message && (
+            <p className="broker-notice" role="alert">
+              {message}
+            </p>
+          )}
+          {skippedCount > 0 && (
+            <p className="broker-notice">
+              Skipped {plural(skippedCount, 'partition')}: {skipped.slice(0, 5).join(' ')}
+            </p>
+          )}
+          {control.error && (
+            <p className="broker-bad" role="alert">
+              {errorMessage(control.error)}
+            </p>
+          )}
+        </div>
+        {actions.map(button)}
+      </div>
+      <LoadTable brokers={run.brokers} />
+      <div className="balancer-body">
+        <DataTable
+          label="Moves of the current wave"
+          storageKey="balancer-wave"
+          rows={run.wave}
+          rowKey={moveKey}
+          columns={COLUMNS}
+          empty={<EmptyState title="No wave is running" />}
+        />
+        {!hasEnded && (
+          <aside className="balancer-side stack" aria-label="Throttle">
+            <h2>Throttle</h2>
+            <PaceFields pace={pace} onChange={setPace} />
+            <div>
+              {(pace.bytesPerSecond !== run.pace.bytesPerSecond ||
+                pace.waveReplicaCount !== run.pace.waveReplicaCount) &&
+                button('setPace')}
+            </div>
+          </aside>
+        )}
+      </div>
+    </div>
+  )
+}
