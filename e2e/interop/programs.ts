@@ -1,6 +1,7 @@
 /** All programs that `npm run interop` runs, in the order of the result table. */
 
 import { apacheKafkaProgram } from './apache-kafka.ts'
+import { balanceKafkaProgram } from './balance-kafka.ts'
 import type { Command } from './commands.ts'
 import { transformsProgram } from './connect/compare-transforms.ts'
 import { manageJavaMirrorProgram } from './connect/manage-java-mirror.ts'
@@ -163,6 +164,7 @@ export const programs: readonly Program[] = [
   ...mixedGroupPrograms,
   apacheKafkaProgram,
   killedCopyProgram,
+  balanceKafkaProgram,
   oldKafkaProgram,
   ...metricsPrograms,
   ...metricsAgentPrograms,
