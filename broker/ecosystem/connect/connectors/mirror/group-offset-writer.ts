@@ -27,7 +27,8 @@ export class GroupOffsetWriter {
   /** A group that fails gets a warning, and is tried again at the next call. */
   async write(checkpoints: readonly Checkpoint[]): Promise<void> {
     const { target, context, warn } = this.#mirror
-    const byGroup = Map.groupBy(checkpoints, ({ groupId }) => groupId)
+    const byGroup = new Map(checkpoints.map(({ groupId }): [string, Checkpoint[]] => [groupId, []]))
+    for (const checkpoint of checkpoints) byGroup.get(checkpoint.groupId)?.push(checkpoint)
     const groups = await target.explain(
       'cannot read the group offsets of',
       target.client.admin.listGroupOffsets([...byGroup.keys()], { signal: context.signal }),
