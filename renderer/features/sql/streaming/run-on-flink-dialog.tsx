@@ -10,7 +10,6 @@ import { errorMessage } from '../../../domain/requests/describe-error.tsx'
 import { useOpenPage } from '../../../navigation/navigation.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
-import type { TextRange } from '../../../ui/code-editor/code-editor-props.ts'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../../ui/dialog.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
@@ -26,8 +25,6 @@ interface RunOnFlinkDialogProps {
   readonly connectionId: ConnectionId
   /** A SELECT, a CREATE … AS SELECT or an INSERT INTO … SELECT, or a script that ends with one. */
   readonly sql: string
-  /** Default: all of `sql`. */
-  readonly range?: TextRange
   /** Default: `earliest`. */
   readonly startAt?: 'earliest' | 'latest'
   readonly onClose: () => void
@@ -37,7 +34,6 @@ interface RunOnFlinkDialogProps {
 export function RunOnFlinkDialog({
   connectionId,
   sql,
-  range,
   startAt = 'earliest',
   onClose,
 }: RunOnFlinkDialogProps) {
@@ -51,8 +47,8 @@ export function RunOnFlinkDialog({
     connectionId,
     targetId,
     text: sql,
-    start: range?.start ?? 0,
-    end: range?.end ?? sql.length,
+    start: 0,
+    end: sql.length,
     startAt,
   }
   const { data, error } = useQuery({

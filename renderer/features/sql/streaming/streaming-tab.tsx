@@ -45,7 +45,7 @@ function StreamingEditor({
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { startAt, topicToDeclare, runsAtOnce } = useQueryState()
-  const [flinkRange, setFlinkRange] = useState<TextRange>()
+  const [flinkScript, setFlinkScript] = useState<string>()
   const editor = useRef<CodeEditorHandle>(null)
   const [selection, setSelection] = useState<TextRange>({ start: 0, end: 0 })
   const latestSelection = useRef(selection) // a shortcut can fire before React has rendered the last edit
@@ -169,7 +169,7 @@ function StreamingEditor({
             </Button>
             <Button
               disabledReason={range === undefined ? 'Write a query first.' : null}
-              onClick={() => setFlinkRange(range)}
+              onClick={() => setFlinkScript(range && withSetup(text, range, sources))}
             >
               Run on Flink…
             </Button>
@@ -177,13 +177,12 @@ function StreamingEditor({
         )}
         {run?.state === 'running' && <Button onClick={stop}>Stop</Button>}
       </StreamingStrip>
-      {flinkRange !== undefined && (
+      {flinkScript !== undefined && (
         <RunOnFlinkDialog
           connectionId={connectionId}
-          sql={text}
-          range={flinkRange}
+          sql={flinkScript}
           startAt={startAt}
-          onClose={() => setFlinkRange(undefined)}
+          onClose={() => setFlinkScript(undefined)}
         />
       )}
     </QueryLayout>
