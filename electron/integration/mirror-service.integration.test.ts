@@ -276,7 +276,7 @@ it('stops the source in a drill, and starts it again also after a cancel', async
   expect(await sourceState()).toBe('running')
   const drill = await readLast(app.services.mirror.drill({ ...address, stopSeconds: 0 }, context))
   expect(drill).toMatchObject({ hasStoppedSource: true, topics: [{ lostCount: 7 }], omissions: [] })
-  expect(drill?.groups[0]).toMatchObject({ groupId: 'billing', repeatedCount: 40 })
+  expect(drill?.groups).toMatchObject([{ repeatedCount: 40 }, { skippedCount: 5 }, { groupId: 'unknown' }])
 })
 
 it('reports a gap, and lists records that only one side has', async () => {

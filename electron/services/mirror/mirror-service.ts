@@ -297,12 +297,15 @@ async function* runDrill(
     omissions: [],
   }
   let note: TargetNote | null = null
+  let groupIds: string[] = []
   if (stopSeconds !== undefined) {
     const { connectionId } = mirror.source
     if (connectionId === null || !isLocalId(connectionId) || !isLocalId(mirror.target.connectionId ?? ''))
       throw new AppError('invalid-input', 'A drill can stop the source only between two local clusters.')
     for (const { address } of [call.source, call.target])
       if (typeof address === 'string') throw new AppError('not-connected', address)
+    const { groups } = await (await thread.client()).mirrors.status(call, context)
+    groupIds = groups.map(({ groupId }) => groupId)
     const lasting = { signal: new AbortController().signal }
     yield (report = withStep(report, `Stop ${call.source.name} for ${stopSeconds} s`))
     try {
@@ -314,7 +317,7 @@ async function* runDrill(
       await services().localCluster.start({ connectionId }, lasting)
     }
   }
-  const drill = { ...call, source: toSideAddress(dependencies, mirror.source), note, report }
+  const drill = { ...call, source: toSideAddress(dependencies, mirror.source), note, groupIds, report }
   yield* thread.stream(context, ({ mirrors }) => mirrors.drill(drill, context))
 }
 

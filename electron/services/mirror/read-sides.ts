@@ -98,23 +98,21 @@ export async function readBounds(
   )
 }
 
-/** Returns the groups that have offsets in the topics of the mirror. */
-export function readGroups(view: MirrorView, side: SideName) {
+/**
+ * Returns the groups that have offsets in the topics of the mirror. A broker that has just started can list too few, so
+ * the offsets of `knownIds` are read in any case.
+ */
+export function readGroups(view: MirrorView, side: SideName, knownIds: readonly string[] = []) {
   const { names, signal } = view
   const options = { signal, timeoutMs: REQUEST_TIMEOUT_MS }
   return onSide(view, side, async () => {
     const { admin } = view.client(side)
     const listing = await admin.listGroups(options)
-    const groups = listing.groups
-      .filter(
-        ({ groupId, protocolType }) =>
-          /^(consumer|streams|)$/.test(protocolType) && names.copiesGroup(groupId),
-      )
-      .sort((a, b) => a.groupId.localeCompare(b.groupId))
-    const results = await admin.listGroupOffsets(
-      groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId),
-      options,
+    const groups = listing.groups.filter(
+      ({ groupId, protocolType }) => /^(consumer|streams|)$/.test(protocolType) && names.copiesGroup(groupId),
     )
+    const groupIds = [...new Set([...knownIds, ...groups.map(({ groupId }) => groupId)])].sort()
+    const results = await admin.listGroupOffsets(groupIds.slice(0, MAX_GROUPS), options)
     const offsets: GroupOffsets = results.flatMap(({ groupId, partitions }) => {
       const entries = partitions.flatMap(({ topic: name, partition, offset }) => {
         const topic = side === 'source' ? name : names.toSourceTopic(name)
@@ -132,11 +130,27 @@ export function readGroups(view: MirrorView, side: SideName) {
         .filter(({ state }) => !/^(empty|dead|)$/i.test(state))
         .map(({ groupId }) => groupId),
       omissions: [
-        ...(groups.length > MAX_GROUPS ? [`Only the first ${MAX_GROUPS} groups of ${name} are read.`] : []),
+        ...(groupIds.length > MAX_GROUPS ? [`Only the first ${MAX_GROUPS} groups of ${name} are read.`] : []),
         ...(failedCount > 0 ? [`Some groups of ${name} cannot be read.`] : []),
       ],
     }
   })
+}
+
+/** Waits for the leaders of `__consumer_offsets`. Until a broker leads a partition, it lists none of its groups. */
+export async function waitForCoordinators(
+  view: MirrorView,
+  side: SideName,
+  { metadata }: SideTopics,
+): Promise<void> {
+  const topic = '__consumer_offsets'
+  const queries = metadata.topics
+    .get(topic)
+    ?.partitions.map(({ partition }) => ({ topic, partition, timestampMs: LATEST }))
+  if (queries === undefined) return
+  await onSide(view, side, () =>
+    view.client(side).admin.listOffsets(queries, { signal: view.signal, timeoutMs: REQUEST_TIMEOUT_MS }),
+  )
 }
 
 /** Fetches committed records. The ranges have the topic names of their side. */

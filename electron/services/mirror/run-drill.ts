@@ -13,7 +13,7 @@ import { MAX_COMPARED_OFFSETS, readFingerprints, readTraits } from './fingerprin
 import { findLost, judgeFailOver } from './match-records.ts'
 import type { MirrorView } from './mirror-view.ts'
 import { createPace } from './pace.ts'
-import { type Bounds, onSide, readBounds, readGroups, readTopics } from './read-sides.ts'
+import { type Bounds, onSide, readBounds, readGroups, readTopics, waitForCoordinators } from './read-sides.ts'
 import { findGaps } from './read-status.ts'
 import type { DrillCall, GroupOffsets, TargetNote } from './worker-contract.ts'
 
@@ -54,12 +54,13 @@ export async function* runDrill(view: MirrorView, call: DrillCall): AsyncGenerat
   let report = withStep(call.report, 'Note the positions')
   yield report
   const topics = await readTopics(view, 'source')
+  await waitForCoordinators(view, 'source', topics)
   await onSide(view, view.names.offsetSyncsSide, () => view.readSyncs())
   // The target comes first, so that the source contains all that the target contains.
   const note = call.note ?? (await noteTarget(view))
   const [bounds, groups] = await Promise.all([
     readBounds(view, 'source', topics.partitions),
-    readGroups(view, 'source'),
+    readGroups(view, 'source', call.groupIds),
   ])
   report = withStep(report, 'Translate the committed offsets')
   const [committed, checkpoints] = [new Map(note.committed), new Map(note.checkpoints)]

@@ -38,6 +38,8 @@ export interface TargetNote {
 export interface DrillCall extends MirrorCall {
   /** Null notes the target now. */
   readonly note: TargetNote | null
+  /** The groups that the source had before it was stopped. */
+  readonly groupIds: readonly string[]
   readonly report: Drill
 }
 
