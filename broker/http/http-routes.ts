@@ -61,6 +61,9 @@ export function matchRoute(
  * they are decoded, so a value may contain `%2F`.
  */
 function matchPath(pattern: string, path: string): ReadonlyMap<string, string> | null {
+  // Most routes differ before their first parameter, and splitting them all would slow each request.
+  const fixedLength = pattern.search(/\/[{*]|$/)
+  if (!path.startsWith(pattern.slice(0, fixedLength))) return null
   const patternSegments = pattern.split('/')
   const segments = path.split('/')
   const hasWildcard = patternSegments.at(-1) === '*'
