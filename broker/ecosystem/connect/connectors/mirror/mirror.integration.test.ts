@@ -7,13 +7,8 @@ import {
   readGroupOffset,
   readRecords,
 } from '../../testing/mirror-fixture.ts'
-import {
-  decodeHeartbeat,
-  HEARTBEATS_TOPIC,
-  type MirrorCluster,
-  type MirrorDefinition,
-  toMirrorConfigs,
-} from './index.ts'
+import { decodeHeartbeat, HEARTBEATS_TOPIC, type MirrorDefinition, toMirrorConfigs } from './index.ts'
+import type { MirrorCluster } from './mirror-configs.ts'
 
 const FAST = Object.fromEntries(
   ['refresh.topics', 'refresh.groups', 'sync.topic.configs', 'emit.checkpoints', 'sync.group.offsets'].map(

@@ -64,7 +64,16 @@ describe('the converters with a registry', () => {
     const plugin = REGISTRY_CONVERTERS.find((each) => each.name.includes(name)) ?? expect.unreachable()
     const context = createPluginContext(
       { config: {}, options: {} },
-      { ...systemRuntime, signal: new AbortController().signal },
+      {
+        ...systemRuntime,
+        signal: new AbortController().signal,
+        kafka: {
+          get own() {
+            return expect.unreachable()
+          },
+          open: () => expect.unreachable(),
+        },
+      },
     )
     const settings = new Settings(plugin.config, {
       'schema.registry.url': connect.cluster.schemaRegistry ?? '',
