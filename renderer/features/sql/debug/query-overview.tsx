@@ -42,7 +42,7 @@ export function QueryOverview({ report, period, onPeriodChange }: QueryOverviewP
   const stage = stages.find(({ id }) => id === stageId)
   const select = (next: Stage | undefined) => {
     setStageId(next?.id ?? null)
-    setDropType((current) => (next && listDrops(next)[0]?.type) ?? current)
+    setDropType(null)
   }
   const explanation = explainNoOutput(stages, openWindows, useTimeText())
   const maskingKey = useMaskingKey()
@@ -73,7 +73,11 @@ export function QueryOverview({ report, period, onPeriodChange }: QueryOverviewP
         </p>
       )}
       <div className="debug-panels">
-        <DropsPanel report={report} type={dropType} onTypeChange={setDropType} />
+        <DropsPanel
+          report={report}
+          type={dropType ?? (stage && listDrops(stage)[0]?.type) ?? null}
+          onTypeChange={setDropType}
+        />
         {query.sink !== null && (
           <LiveOutput key={maskingKey} sink={query.sink} topic={stages.at(-1)?.detail ?? ''} />
         )}
