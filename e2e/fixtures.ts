@@ -13,7 +13,8 @@ export { expect }
 
 /** Each worker has its own ports, so that its cluster never takes the port of a broker that another worker has stopped. */
 const FIRST_CLUSTER_PORT = 19_100
-const PORTS_PER_WORKER = 100
+/** Each of the up to nine local clusters of an app takes 100 ports. */
+const PORTS_PER_WORKER = 1_000
 
 /** A file sets these options with `test.use`. The defaults are the cheapest app. */
 interface AppOptions {
