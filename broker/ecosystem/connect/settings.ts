@@ -125,7 +125,11 @@ export class Settings {
     try {
       return new RegExp(`^(?:${body})$`, isCaseless === undefined ? flags : 'i')
     } catch (cause) {
-      throw new ConfigError(name, `The setting ${name} is not a valid regular expression.`, { cause })
+      // Only the reason: the rest of the message repeats the value, which may come from a secret.
+      const reason = String(cause).split(': ').at(-1)?.toLowerCase()
+      throw new ConfigError(name, `The setting ${name} is not a valid regular expression: ${reason}.`, {
+        cause,
+      })
     }
   }
 }

@@ -94,7 +94,7 @@ it.each([
     'offset 7 of orders-2 failed in the transform t: "2024-02-29 13:14" cannot be cast to int8',
   ],
   ['Cast$Value', 'spec=at:date', 'Cast has no type date'],
-  ['RegexRouter', 'regex=(;replacement=x', 'not a valid regular expression'],
+  ['RegexRouter', 'regex=(;replacement=x', 'not a valid regular expression: unterminated group.'],
   ['RegexRouter', 'regex=(.*);replacement=$2', 'no group $2'],
   ['TimestampConverter$Value', 'field=id;target.type=string;format=yyyy', 'too far from 1970'],
   ['TimestampRouter', 'timestamp.format=ww', 'the letter w'],
