@@ -23,7 +23,7 @@ export async function checkSchemaIds(view: MirrorView, topics: SideTopics): Prom
   try {
     const [registry, remoteRegistry] = [new RegistryClient(from), to ? new RegistryClient(to) : null]
     const findings: ServerFinding[] = []
-    for (const [id, topic] of await sampleIds(view, topics)) {
+    for (const [id, topic] of [...(await sampleIds(view, topics))].sort(([a], [b]) => a - b)) {
       const schema = await nullIfNotFound(registry.schema(id))
       if (schema === null) continue
       const remote = remoteRegistry && (await nullIfNotFound(remoteRegistry.schema(id)))
