@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { roundUpAxisMax, timeTicks } from './axis.ts'
+import { formatValueTick, roundUpAxisMax, timeTicks } from './axis.ts'
 
 const tickLabels = (spanMs: number) => {
   const { ticksMs, format } = timeTicks({ fromMs: 1_234, toMs: 1_234 + spanMs }, 'utc')
@@ -28,5 +28,11 @@ describe('roundUpAxisMax', () => {
     [9_165, 10_000],
   ])('rounds %d up to %d', (value, expectedMax) => {
     expect(roundUpAxisMax(value)).toBe(expectedMax)
+  })
+})
+
+describe('formatValueTick', () => {
+  it('keeps halves and shortens large values', () => {
+    expect([0, 0.5, 12.5, 25_000_000].map(formatValueTick)).toEqual(['0', '0.5', '12.5', '25M'])
   })
 })

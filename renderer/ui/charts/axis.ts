@@ -1,4 +1,5 @@
 /** Calculates round tick values for the time axis and the value axis of a chart. */
+import { formatCompact } from '../../lib/format-number.ts'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
 
@@ -66,4 +67,9 @@ export function roundUpAxisMax(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value))
   const step = [1, 2, 2.5, 5, 10].find((factor) => factor * power >= value) ?? 10
   return Math.ceil(step * power)
+}
+
+/** Keeps the fraction of the middle tick, which is half of an odd maximum such as 1 or 5. */
+export function formatValueTick(value: number): string {
+  return Number.isInteger(value) ? formatCompact(value) : String(value)
 }

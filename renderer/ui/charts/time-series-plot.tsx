@@ -12,6 +12,7 @@ import { formatCompact } from '../../lib/format-number.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 import {
   findMaxValue,
+  formatValueTick,
   PLOT_TOP,
   roundUpAxisMax,
   TIME_AXIS_HEIGHT,
@@ -96,7 +97,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
             stackedAxis?.format(value) ??
             (value === axisMax
               ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}`
-              : formatCompact(value))
+              : formatValueTick(value))
           }
           tickSize={0}
           tickMargin={6}
