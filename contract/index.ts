@@ -6,6 +6,7 @@ import { activity } from './activity.ts'
 import { balancer } from './balancer.ts'
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
+import { configFiles } from './config-files.ts'
 import { connect } from './connect.ts'
 import { connections } from './connections.ts'
 import { copy } from './copy.ts'
@@ -60,6 +61,7 @@ export const contract = {
   users,
   quotas,
   changes,
+  configFiles,
   jobs,
   activity,
   settings,

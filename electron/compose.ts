@@ -23,6 +23,7 @@ import { createBrokersService } from './services/brokers/brokers-service.ts'
 import { ClusterWatches } from './services/brokers/cluster-watches.ts'
 import { EventStore } from './services/brokers/event-store.ts'
 import { createChangesService } from './services/changes/changes-service.ts'
+import { createConfigFilesService } from './services/config-files/config-files-service.ts'
 import { createConnectService } from './services/connect/connect-service.ts'
 import { Connections } from './services/connections/connections-service.ts'
 import { CopyService } from './services/copy/copy-service.ts'
@@ -423,6 +424,11 @@ function createServices(
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
       clock,
+    }),
+    configFiles: createConfigFilesService({
+      access: connections,
+      services: () => services,
+      hasConnect: (id) => listConnectUrls(core, id).length > 0,
     }),
     sql: sql.service,
     ksql: ksqlUse.watch(createKsqlService(connections, ksqlServers, remoteEngines)),

@@ -21,6 +21,7 @@ export const FILE_GROUPS = {
     defaultTier: 'fast',
     exceptions: [
       'balancer',
+      'config-commands',
       'copy-commands',
       'databases',
       'development-security',

@@ -4,6 +4,7 @@ import { type Command, type CommandGroup, plainCommand } from './command.ts'
 import { acls } from './commands/acls.ts'
 import { activity, undo } from './commands/activity.ts'
 import { balancer } from './commands/balancer.ts'
+import { apply, exportConfig, plan } from './commands/config-files.ts'
 import { connect } from './commands/connect.ts'
 import { connections } from './commands/connections.ts'
 import { connectors } from './commands/connectors.ts'
@@ -46,6 +47,9 @@ export const COMMANDS: readonly (Command | CommandGroup)[] = [
   acls,
   sql,
   ksql,
+  plan,
+  apply,
+  exportConfig,
   balancer,
   restProxy,
   connections,

@@ -20,7 +20,7 @@ Examples:
   loupe consume orders --last 10 --connection "Shop production"
 
 Exit codes: 0 done, 1 failed or incomplete, 2 invalid command line, 3 refused or not confirmed,
-130 interrupted, 141 output closed.`
+4 differences found by plan --exit-code, 130 interrupted, 141 output closed.`
 
 /** Returns the exit code. */
 export async function runCommandLine(args: readonly string[]): Promise<number> {

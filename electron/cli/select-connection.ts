@@ -45,7 +45,7 @@ export async function selectConnection(
     throw new UsageError('--ksql-url needs --bootstrap or --command-config.')
   if (address !== null) {
     const localServers = listServers(backend.localAddress?.bootstrapServers ?? '')
-    const connectUrls: unknown = Reflect.get(flags, 'connect-url') // only `loupe connectors` has this flag
+    const connectUrls: unknown = Reflect.get(flags, 'connect-url') // only the commands for connectors have this flag
     if (typeof ksqlUrl === 'string') return backend.client.connections.attach({ ...address, ksqlUrl })
     if (typeof connectUrls === 'string')
       return backend.client.connections.attach({ ...address, security: { ...address.security, connectUrls } })

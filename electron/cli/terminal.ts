@@ -5,7 +5,14 @@ import { onStopRequest } from '../lifetime.ts'
 /** One Ctrl-C arrives twice within this time, from the terminal and from npm. */
 const REPEATED_SIGNAL_MS = 1_000
 
-export const EXIT_CODES = { failed: 1, usage: 2, refused: 3, interrupted: 130, closedPipe: 141 } as const
+export const EXIT_CODES = {
+  failed: 1,
+  usage: 2,
+  refused: 3,
+  drift: 4,
+  interrupted: 130,
+  closedPipe: 141,
+} as const
 
 export class Terminal {
   readonly #abortController = new AbortController()

@@ -1,0 +1,125 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { createCommandFixture } from '../testing/command-fixture.ts'
+
+const GUIDE = fs.readFileSync(path.join(import.meta.dirname, '../../docs/guides/config-as-code.md'), 'utf8')
+const EXAMPLE = /```yaml\r?\n(.*?)```/s.exec(GUIDE)?.[1] ?? ''
+
+const loupe = createCommandFixture()
+let cluster: ReturnType<typeof loupe.start>
+const run = (line: string, input?: string) => loupe.run(line.split(' '), input)
+const resource = (kind: string, name: string, spec: object) =>
+  `---\n${JSON.stringify({ apiVersion: kind === 'Schema' ? 'loupe/v1' : 'kafka.strimzi.io/v1beta2', kind, metadata: { name }, spec })}\n`
+
+async function listActions(line: string, input: string): Promise<string[]> {
+  const { status, stdout, stderr } = await run(`${line} --format json`, input)
+  expect(status, stderr + stdout).toBe(0)
+  return JSON.parse(stdout).map(({ action, object }: Record<string, string>) => `${action} ${object}`)
+}
+
+beforeAll(async () => {
+  cluster = loupe.start([
+    'cluster',
+    '--brokers=1',
+    '--port=0',
+    '--security=sasl_plaintext',
+    '--no-rest-proxy',
+  ])
+  await vi.waitFor(() => expect(cluster.output.stdout).toContain('bootstrap'), 60_000)
+}, 70_000)
+afterAll(async () => {
+  cluster.child.kill()
+  await cluster.result
+  loupe.remove()
+})
+
+it('applies the example of the guide, after which neither it nor an export shows a change', async () => {
+  expect(await run('plan - --exit-code', EXAMPLE)).toMatchObject({ status: 4 })
+  expect(await run('apply - --yes', EXAMPLE)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('Set LOUPE_SECRET_BILLING_PASSWORD'),
+  })
+  expect(await listActions('apply - --yes --new-passwords new.env', EXAMPLE)).toEqual([
+    'Create topic orders',
+    'Change compatibility orders-value',
+    'Register schema orders-value',
+    'Add user billing',
+    'Create ACL User:billing',
+    'Create ACL User:billing',
+    'Set quota user billing',
+    'Create connector heartbeats',
+  ])
+  expect(fs.readFileSync(path.join(loupe.dataDirectory, 'new.env'), 'utf8')).toMatch(
+    /BILLING_PASSWORD=\S{32}/,
+  )
+  expect(await listActions('plan - --exit-code', EXAMPLE)).toEqual([])
+  const { stdout } = await run('export-config')
+  expect(stdout.match(/^kind: /gm)?.length).toBeGreaterThanOrEqual(4)
+  const scopes = '--prune topic:* --prune user:* --prune schema:* --prune connector:*'
+  expect(await listActions(`plan - --exit-code ${scopes}`, stdout)).toEqual([])
+}, 90_000)
+
+it('never exports the password of a connector, and keeps it when another setting changes', async () => {
+  const text = EXAMPLE.replace('alias: west', 'alias: west\n    source.cluster.ssl.key.password: hunter22')
+  const applied = await run('apply - --yes', text)
+  expect(applied).toMatchObject({ status: 0, stderr: expect.stringContaining('in plain text') })
+  const { stdout } = await run('export-config --only connector:*')
+  expect(applied.stdout + applied.stderr + stdout).not.toContain('hunter22')
+  expect(await listActions('apply - --yes', stdout.replace('east', 'north'))).toEqual([
+    'Change connector heartbeats',
+  ])
+  expect(await listActions('plan -', text.replace('east', 'north'))).toEqual([])
+}, 60_000)
+
+it('registers referenced schemas first, also when both subjects change', async () => {
+  const schemas = (extraFields: readonly object[]) =>
+    resource('Schema', 'price', {
+      references: [{ name: 'Money', subject: 'money' }],
+      schema: JSON.stringify({ type: 'record', name: 'Price', fields: [{ name: 'net', type: 'Money' }] }),
+    }) +
+    resource('Schema', 'money', {
+      schema: JSON.stringify({ type: 'record', name: 'Money', fields: extraFields }),
+    })
+  const second = schemas([{ name: 'cents', type: 'long', default: 0 }])
+  for (const text of [schemas([]), second])
+    expect(await listActions('apply - --yes', text)).toEqual([
+      'Register schema money',
+      'Register schema price',
+    ])
+  expect(await listActions('plan -', second)).toEqual([])
+}, 60_000)
+
+it('names the line of what the cluster refuses, and the command for other replicas', async () => {
+  const text = EXAMPLE.replace('partitions: 3', 'partitions: 2\n  replicas: 2').replace(
+    'retention.ms',
+    'retension.ms',
+  )
+  const { status, stderr } = await run('apply - --yes', text.replace('"long"', '"lung"'))
+  expect(status).toBe(1)
+  expect(stderr).toMatch(/stdin:6: orders has 3 partitions/)
+  expect(stderr).toMatch(/stdin:7: .*loupe balancer replication-factor 2 orders/)
+  expect(stderr).toMatch(/stdin:9: .*Did you mean retention\.ms\?/)
+  expect(stderr).toMatch(/stdin:17: The schema of orders-value is not valid/)
+})
+
+it('deletes only what is in a scope', async () => {
+  await listActions(
+    'apply - --yes',
+    resource('KafkaTopic', 'orders.old', {}) + resource('KafkaTopic', 'other', {}),
+  )
+  const text = resource('KafkaTopic', 'orders', {})
+  expect(await run('apply - --prune orders', text)).toMatchObject({ status: 2 })
+  expect(await run('apply - --yes --prune topic:*', '# empty')).toMatchObject({ status: 1 })
+  const scopes = '--prune topic:orders* --prune user:bill* --prune schema:* --prune connector:heart*'
+  expect(await listActions(`apply - --yes ${scopes}`, text)).toEqual([
+    'Reset config orders',
+    'Delete connector heartbeats',
+    ...Array.from({ length: 3 }, () => expect.stringMatching(/^Delete (subject|schema)/)),
+    'Delete ACL User:billing',
+    'Delete ACL User:billing',
+    'Remove quota user billing',
+    'Delete user billing',
+    'Delete topic orders.old',
+  ])
+}, 60_000)

@@ -1,0 +1,94 @@
+/** The configuration of a cluster, as files describe it or as the cluster reports it. */
+import type { Acl } from '#contract/acls'
+import type { ObjectKind, ObjectScope } from '#contract/config-files'
+import type { ConnectorConfig } from '#contract/connect'
+import type { EntityQuotas } from '#contract/quotas'
+import type { CompatibilityLevel, SchemaType } from '#contract/schemas'
+import type { ScramMechanism } from '#contract/users'
+
+/** Null leaves a value as it is, or to the default of the brokers. */
+export interface TopicState {
+  readonly partitionCount: number | null
+  readonly replicationFactor: number | null
+  readonly configs: Readonly<Record<string, string>>
+}
+
+export interface SchemaState {
+  readonly type: SchemaType
+  readonly text: string
+  /** A reference without a version means the latest. */
+  readonly references: readonly {
+    readonly name: string
+    readonly subject: string
+    readonly version?: number | undefined
+  }[]
+  /** Null if the subject uses the default of the registry. */
+  readonly compatibility: CompatibilityLevel | null
+  /** Only a cluster knows it. */
+  readonly version?: number
+}
+
+export interface UserState {
+  readonly mechanisms: readonly ScramMechanism[]
+  /** Only files know it. It is used only if the user has no password. */
+  readonly password?: string
+  readonly acls: readonly Acl[]
+  readonly quotas: EntityQuotas['values']
+}
+
+export interface ConnectorState {
+  /** Without `name`. */
+  readonly config: ConnectorConfig
+  /** With the passwords of the secret store instead of the references to them. */
+  readonly resolvedConfig?: ConnectorConfig
+  readonly state: 'RUNNING' | 'PAUSED' | 'STOPPED'
+}
+
+/** The objects by their names in Kafka. A user's name is the principal without `User:`. */
+export interface ClusterState {
+  readonly topic: Map<string, TopicState>
+  readonly schema: Map<string, SchemaState>
+  readonly user: Map<string, UserState>
+  readonly connector: Map<string, ConnectorState>
+}
+
+export type ObjectFilter = (kind: ObjectKind, name: string) => boolean
+
+/** Kafka, the registry, Connect, mirrors and streaming SQL own these topics. */
+const SERVICE_TOPIC =
+  /^(__|_schemas$|_loupe-|_confluent|mm2-.*\.internal$)|\.checkpoints\.internal$|(^|[._-])connect([._-].*)?[._-](configs?|offsets|status(es)?)$|ksql_processing_log$/
+
+export function createEmptyState(): ClusterState {
+  return { topic: new Map(), schema: new Map(), user: new Map(), connector: new Map() }
+}
+
+/** A topic of a service is in no scope. */
+export function toScopeFilter(scopes: readonly ObjectScope[]): ObjectFilter {
+  return (kind, name) =>
+    !(kind === 'topic' && SERVICE_TOPIC.test(name)) &&
+    scopes.some((scope) => scope.kind === kind && matchesParts(name, scope.pattern.split('*')))
+}
+
+/** True if the text consists of these parts, with any text between them. */
+export function matchesParts(text: string, [first = '', ...others]: readonly string[]): boolean {
+  const last = others.pop()
+  if (last === undefined) return text === first
+  let position = first.length
+  for (const part of others) {
+    const index = text.indexOf(part, position)
+    if (index < 0) return false
+    position = index + part.length
+  }
+  return text.startsWith(first) && text.slice(position).endsWith(last)
+}
+
+/** Returns the text that stands for one password of a Kubernetes Secret or of a connector. */
+export function toSecretPlaceholder({
+  owner,
+  key,
+}: {
+  readonly owner: string
+  readonly key: string
+}): string {
+  return `\${env:LOUPE_SECRET_${`${owner}_${key}`.replaceAll(/\W/g, '_').toUpperCase()}}`
+}

@@ -1,0 +1,216 @@
+/** Finds the changes that turn one state into another. It does no I/O, and either state can come from files or a cluster. */
+import { aclKey } from '#contract/acls'
+import type { ClusterChange } from '#contract/changes'
+import { type ObjectKind, SECRET_PLACEHOLDER } from '#contract/config-files'
+import { maskSecrets } from '#contract/logic/connector-secrets'
+import { QuotaName } from '#contract/quotas'
+import {
+  type ClusterState,
+  type ConnectorState,
+  matchesParts,
+  type ObjectFilter,
+  type SchemaState,
+  type TopicState,
+  toSecretPlaceholder,
+  type UserState,
+} from './cluster-state.ts'
+import type { FieldPath } from './read-documents.ts'
+
+/** `path` is the field of the resource's `spec` that causes it. */
+type Finding = { readonly path?: FieldPath } & (
+  | { readonly change: ClusterChange }
+  | { readonly problem: string }
+  | { readonly manualStep: string }
+)
+
+export type Difference = Finding & { readonly kind: ObjectKind; readonly name: string }
+
+interface Pair<State> {
+  readonly name: string
+  readonly wanted: State
+  readonly actual: State | undefined
+}
+
+const NO_USER: UserState = { mechanisms: [], acls: [], quotas: {} }
+
+/** Deletions come last. An object that only `actual` has is deleted if `isPruned` selects it. */
+export function diffStates(
+  { wanted, actual }: { readonly wanted: ClusterState; readonly actual: ClusterState },
+  { isPruned, connectUrl }: { readonly isPruned: ObjectFilter; readonly connectUrl?: string | undefined },
+): Difference[] {
+  const compare = <State>(
+    kind: ObjectKind,
+    select: (state: ClusterState) => Map<string, State>,
+    diff: (pair: Pair<State>) => Finding[],
+  ) =>
+    [...select(wanted)].flatMap(([name, state]) =>
+      diff({ name, wanted: state, actual: select(actual).get(name) }).map((finding) => ({
+        ...finding,
+        kind,
+        name,
+      })),
+    )
+  const prune = (
+    kind: ObjectKind,
+    remove: (name: string) => Finding[],
+    names = [...actual[kind].keys()].sort(),
+  ) =>
+    names
+      .filter((name) => !wanted[kind].has(name) && isPruned(kind, name))
+      .flatMap((name) => remove(name).map((finding) => ({ ...finding, kind, name })))
+  return [
+    ...compare('topic', ({ topic }) => topic, diffTopic),
+    ...compare('schema', ({ schema }) => schema, diffSchema),
+    ...compare('user', ({ user }) => user, diffUser),
+    ...compare(
+      'connector',
+      ({ connector }) => connector,
+      (pair) => diffConnector(pair, connectUrl),
+    ),
+    ...prune('connector', (connector) => [{ change: { type: 'deleteConnector', connector, connectUrl } }]),
+    ...prune(
+      'schema',
+      (subject) => [{ change: { type: 'deleteSchema', subject, version: null, isPermanent: false } }],
+      sortByReferences(actual.schema)
+        .map(([subject]) => subject)
+        .reverse(),
+    ),
+    ...prune('user', (user) => [
+      ...diffUser({ name: user, wanted: NO_USER, actual: actual.user.get(user) }),
+      ...(actual.user.get(user)?.mechanisms.length
+        ? [{ change: { type: 'deleteUser', user } } as const]
+        : []),
+    ]),
+    ...prune('topic', (topic) => [{ change: { type: 'deleteTopic', topic } }]),
+  ]
+}
+
+/** Puts each subject after those that it references. */
+export function sortByReferences(schemas: ClusterState['schema']): [string, SchemaState][] {
+  const visitedSubjects = new Set<string>()
+  const visit = (subject: string): [string, SchemaState][] => {
+    const schema = schemas.get(subject)
+    if (schema === undefined || visitedSubjects.has(subject)) return []
+    visitedSubjects.add(subject)
+    return [...schema.references.flatMap((reference) => visit(reference.subject)), [subject, schema]]
+  }
+  return [...schemas.keys()].flatMap(visit)
+}
+
+function diffTopic({ name: topic, wanted, actual }: Pair<TopicState>): Finding[] {
+  if (actual === undefined) return [{ change: { type: 'createTopic', topic, ...wanted } }]
+  const findings: Finding[] = []
+  const { partitionCount, replicationFactor } = wanted
+  if (partitionCount !== null && partitionCount !== actual.partitionCount)
+    findings.push({
+      path: ['partitions'],
+      ...(partitionCount > (actual.partitionCount ?? 0)
+        ? { change: { type: 'addPartitions', topic, partitionCount } }
+        : {
+            problem: `${topic} has ${actual.partitionCount} partitions, and Kafka cannot reduce them to ${partitionCount}.`,
+          }),
+    })
+  if (replicationFactor !== null && replicationFactor !== actual.replicationFactor)
+    findings.push({
+      path: ['replicas'],
+      manualStep: `${topic} has the replication factor ${actual.replicationFactor}, which apply does not change. Run: loupe balancer replication-factor ${replicationFactor} ${topic}`,
+    })
+  for (const config of Object.keys({ ...wanted.configs, ...actual.configs })) {
+    const value = wanted.configs[config] ?? null
+    if (normalize(value) !== normalize(actual.configs[config] ?? null))
+      findings.push({ path: ['config', config], change: { type: 'topicConfig', topic, config, value } })
+  }
+  return findings
+}
+
+/** Kafka reports a parsed value: `0.50` as `0.5`, `1` as `1.0`, and lists without spaces. */
+function normalize(value: string | null): string | null {
+  const text = value?.trim().replaceAll(/ ?, */g, ',') ?? null
+  if (text !== null && /^\d*\.\d+(e-?\d+)?$/i.test(text)) return String(Number(text))
+  return text?.replace(/^(true|false)$/i, (word) => word.toLowerCase()) ?? null
+}
+
+function diffSchema({ name: subject, wanted, actual }: Pair<SchemaState>): Finding[] {
+  const findings: Finding[] = []
+  if (wanted.compatibility !== (actual?.compatibility ?? null))
+    findings.push({
+      path: ['compatibility'],
+      change: { type: 'schemaCompatibility', subject, level: wanted.compatibility },
+    })
+  const toText = ({ type, text, references }: SchemaState) => ({
+    type,
+    text,
+    references: references.map((each) => ({
+      name: each.name,
+      subject: each.subject,
+      version: each.version ?? 1,
+    })),
+  })
+  if (actual === undefined || JSON.stringify(toText(wanted)) !== JSON.stringify(toText(actual)))
+    findings.push({ path: ['schema'], change: { type: 'registerSchema', subject, schema: toText(wanted) } })
+  return findings
+}
+
+function diffUser({ name: user, wanted, actual = NO_USER }: Pair<UserState>): Finding[] {
+  const { password = toSecretPlaceholder({ owner: user, key: 'password' }) } = wanted
+  const listMissingAcls = ({ from, to }: { readonly from: UserState; readonly to: UserState }) => {
+    const acls = new Map(from.acls.map((acl) => [aclKey(acl), acl]))
+    for (const acl of to.acls) acls.delete(aclKey(acl))
+    return [...acls.values()]
+  }
+  return [
+    ...wanted.mechanisms
+      .filter((mechanism) => !actual.mechanisms.includes(mechanism))
+      .map(
+        (mechanism): Finding => ({
+          path: ['authentication'],
+          change: { type: 'setPassword', user, mechanism, password },
+        }),
+      ),
+    ...listMissingAcls({ from: wanted, to: actual }).map(
+      (acl): Finding => ({ path: ['authorization'], change: { type: 'createAcl', acl } }),
+    ),
+    ...listMissingAcls({ from: actual, to: wanted }).map(
+      (acl): Finding => ({ path: ['authorization'], change: { type: 'deleteAcl', acl } }),
+    ),
+    ...QuotaName.options
+      .filter((quota) => wanted.quotas[quota] !== actual.quotas[quota])
+      .map(
+        (quota): Finding => ({
+          path: ['quotas'],
+          change: { type: 'quota', entity: { user }, quota, value: wanted.quotas[quota] ?? null },
+        }),
+      ),
+  ]
+}
+
+function diffConnector(
+  { name: connector, wanted, actual }: Pair<ConnectorState>,
+  connectUrl: string | undefined,
+): Finding[] {
+  const target = { connector, connectUrl }
+  if (actual === undefined)
+    return [{ change: { type: 'saveConnector', ...target, config: wanted.config, createAs: wanted.state } }]
+  // A placeholder matches any password.
+  const isSame = (setting: string) => {
+    const parts = wanted.config[setting]?.split(SECRET_PLACEHOLDER).filter((_, index) => index % 2 === 0)
+    return [actual.config[setting], actual.resolvedConfig?.[setting]].some(
+      (value) => value !== undefined && parts !== undefined && matchesParts(value, parts),
+    )
+  }
+  const findings: Finding[] = []
+  if (!Object.keys({ ...wanted.config, ...actual.config }).every(isSame)) {
+    const maskedConfig = maskSecrets(actual.config) // a mask keeps the password that the worker has
+    const entries = Object.entries(wanted.config).map(([name, value]) => [
+      name,
+      isSame(name) ? maskedConfig[name] : value,
+    ])
+    findings.push({
+      path: ['config'],
+      change: { type: 'saveConnector', ...target, config: Object.fromEntries(entries) },
+    })
+  }
+  if (wanted.state !== actual.state)
+    findings.push({ path: ['state'], change: { type: 'connectorState', ...target, state: wanted.state } })
+  return findings
+}

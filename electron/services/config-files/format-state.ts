@@ -1,0 +1,129 @@
+/** Writes a state as YAML. The order is fixed, so that two exports can be compared. It contains no password. */
+import { stringify } from 'yaml'
+import { type Acl, toKafkaCliName } from '#contract/acls'
+import { replaceSecrets, STORED_SECRET } from '#contract/logic/connector-secrets'
+import { groupBy } from '#contract/logic/group-by'
+import {
+  type ClusterState,
+  type ConnectorState,
+  type SchemaState,
+  type TopicState,
+  toSecretPlaceholder,
+  type UserState,
+} from './cluster-state.ts'
+import { LOUPE_VERSION, QUOTA_FIELDS, RESOURCE_TYPES, STRIMZI_VERSIONS } from './resource-kinds.ts'
+
+export function formatState(state: ClusterState): string {
+  const resources = [
+    ...sortByName(state.topic).map(([name, topic]) => toTopic(name, topic)),
+    ...sortByName(state.schema).map(([name, schema]) => toSchema(name, schema, state)),
+    ...sortByName(state.user).map(([name, user]) => toUser(name, user)),
+    ...sortByName(state.connector).map(([name, connector]) => toConnector(name, connector)),
+  ]
+  // Kubernetes reads YAML 1.1, in which words such as `no` need quotes.
+  return resources
+    .map((each) => stringify(each, { lineWidth: 0, compat: 'yaml-1.1', aliasDuplicateObjects: false }))
+    .join('---\n')
+}
+
+function sortByName<Value>(entries: Iterable<[string, Value]>): [string, Value][] {
+  return [...entries].sort(([a], [b]) => (a < b ? -1 : 1))
+}
+
+function toResource(kind: string, name: string, spec: object) {
+  return {
+    apiVersion: kind === 'Schema' ? LOUPE_VERSION : STRIMZI_VERSIONS[0],
+    kind,
+    metadata: { name },
+    spec,
+  }
+}
+
+function unlessEmpty<Value extends object>(value: Value): Value | undefined {
+  return Object.values(value).some((each) => each !== undefined) ? value : undefined
+}
+
+function toTopic(topicName: string, { partitionCount, replicationFactor, configs }: TopicState) {
+  // Kubernetes allows neither capitals nor underscores in a name.
+  const name =
+    topicName
+      .toLowerCase()
+      .replaceAll('_', '-')
+      .replaceAll(/^[.-]+|(?<![.-])[.-]+$/g, '') || 'topic'
+  return toResource('KafkaTopic', name, {
+    topicName: name === topicName ? undefined : topicName,
+    partitions: partitionCount,
+    replicas: replicationFactor,
+    config: unlessEmpty(configs),
+  })
+}
+
+function toSchema(
+  subject: string,
+  { type, text, references, compatibility }: SchemaState,
+  state: ClusterState,
+) {
+  // Another registry has other version numbers, so a reference to an exported version has none.
+  const portableReferences = references.map((reference) =>
+    state.schema.get(reference.subject)?.version === reference.version
+      ? { ...reference, version: undefined }
+      : reference,
+  )
+  return toResource('Schema', subject, {
+    type,
+    compatibility: compatibility ?? undefined,
+    references: unlessEmpty(portableReferences),
+    schema: text,
+  })
+}
+
+function toUser(name: string, { mechanisms, acls, quotas }: UserState) {
+  const commonName = mechanisms.length === 0 ? /^CN=([^,]+)$/.exec(name)?.[1] : undefined
+  const type =
+    commonName === undefined
+      ? mechanisms.find((each) => each === 'SCRAM-SHA-512')?.toLowerCase()
+      : 'tls-external'
+  const rules = [...groupBy(acls, (acl) => JSON.stringify(toRule(acl))).values()].flatMap((group) =>
+    group.slice(0, 1).map((acl) => ({
+      ...toRule(acl),
+      operations: group.map(({ operation }) => toKafkaCliName(operation)),
+    })),
+  )
+  return toResource('KafkaUser', commonName ?? name, {
+    authentication: unlessEmpty({ type }),
+    authorization: rules.length === 0 ? undefined : { type: 'simple', acls: rules },
+    quotas: unlessEmpty(Object.fromEntries(QUOTA_FIELDS.map(([field, quota]) => [field, quotas[quota]]))),
+  })
+}
+
+function toRule({ resourceType, resourceName, pattern, permission, host }: Acl) {
+  return {
+    resource: {
+      type: RESOURCE_TYPES.get(resourceType),
+      name: resourceType === 'CLUSTER' ? undefined : resourceName,
+      patternType: pattern === 'PREFIXED' ? 'prefix' : undefined,
+    },
+    type: permission === 'DENY' ? 'deny' : undefined,
+    host: host === '*' ? undefined : host,
+  }
+}
+
+function toConnector(owner: string, { config, state }: ConnectorState) {
+  const entries = Object.entries(replaceSecrets(config, (_, key) => toSecretPlaceholder({ owner, key }))).map(
+    ([key, value]): [string, string] => [
+      key,
+      value.replace(STORED_SECRET, () => toSecretPlaceholder({ owner, key })),
+    ],
+  )
+  const {
+    'connector.class': className,
+    'tasks.max': tasksMax,
+    ...settings
+  } = Object.fromEntries(sortByName(entries))
+  return toResource('KafkaConnector', owner, {
+    class: className,
+    tasksMax: tasksMax === undefined ? undefined : Number(tasksMax),
+    state: state === 'RUNNING' ? undefined : state.toLowerCase(),
+    config: unlessEmpty(settings),
+  })
+}

@@ -1,0 +1,191 @@
+/** Turns files into the state that they describe. It does no I/O. */
+import { z } from 'zod'
+import type { ObjectKind } from '#contract/config-files'
+import { replaceSecrets } from '#contract/logic/connector-secrets'
+import { TopicName } from '#contract/values'
+import { type ConnectorState, createEmptyState, toSecretPlaceholder } from './cluster-state.ts'
+import { type FieldPath, type Resource, readDocuments } from './read-documents.ts'
+import { describeUnknown } from './resource-fields.ts'
+import {
+  KafkaConnector,
+  KafkaTopic,
+  KafkaUser,
+  LOUPE_VERSION,
+  QUOTA_FIELDS,
+  Schema,
+  Secret,
+  STRIMZI_VERSIONS,
+  toConnectorState,
+} from './resource-kinds.ts'
+
+/** They describe servers, which Loupe does not deploy. */
+const SERVER_KINDS = [
+  'Kafka',
+  'KafkaNodePool',
+  'KafkaConnect',
+  'KafkaBridge',
+  'KafkaRebalance',
+  'KafkaMirrorMaker',
+  'KafkaMirrorMaker2',
+]
+
+const Header = z.object({ apiVersion: z.string(), kind: z.string() })
+
+export class ConfigFiles {
+  readonly state = createEmptyState()
+  readonly problems: string[] = []
+  readonly warnings: string[] = []
+  readonly #resources = new Map<string, Resource>()
+  readonly #secrets = new Map<string, string>()
+  readonly #readers = new Map<string, (resource: Resource) => void>([
+    ['KafkaTopic', (resource) => this.#readTopic(resource)],
+    ['KafkaUser', (resource) => this.#readUser(resource)],
+    ['KafkaConnector', (resource) => this.#readConnector(resource)],
+    ['Schema', (resource) => this.#readSchema(resource)],
+  ])
+
+  constructor(files: readonly { readonly name: string; readonly text: string }[]) {
+    const documents = files.map(readDocuments)
+    this.problems.push(...documents.flatMap(({ problems }) => problems))
+    const resources = documents.flatMap((document) => document.resources)
+    const isSecret = ({ value }: Resource) => Header.safeParse(value).data?.kind === 'Secret'
+    for (const resource of resources) if (isSecret(resource)) this.#readSecret(resource)
+    for (const resource of resources) if (!isSecret(resource)) this.#read(resource)
+    // With a scope to prune, an empty folder would delete everything.
+    if (this.#resources.size === 0 && this.problems.length === 0)
+      this.problems.push(`The files define none of ${[...this.#readers.keys()].join(', ')}.`)
+  }
+
+  /** Returns `FILE:LINE` of a field of `spec`, or null if no file defines the object. */
+  locate(kind: ObjectKind, name: string, path: FieldPath = []): string | null {
+    return this.#resources.get(`${kind} ${name}`)?.locate(path.length === 0 ? [] : ['spec', ...path]) ?? null
+  }
+
+  #read(resource: Resource): void {
+    const header = this.#parse(Header, resource)
+    if (header === null) return
+    const { apiVersion, kind } = header
+    const read = this.#readers.get(kind)
+    const versions: readonly string[] = kind === 'Schema' ? [LOUPE_VERSION] : STRIMZI_VERSIONS
+    const place = resource.locate(['kind'])
+    if (read !== undefined && versions.includes(apiVersion)) read(resource)
+    else if (read !== undefined)
+      this.problems.push(
+        `${resource.locate(['apiVersion'])}: ${kind} needs the apiVersion ${versions.join(' or ')}.`,
+      )
+    else if (/^(kafka\.strimzi\.io|loupe)\//.test(apiVersion) && !SERVER_KINDS.includes(kind))
+      this.problems.push(`${place}: ${describeUnknown(`kind ${kind}`, kind, [...this.#readers.keys()])}`)
+    else this.warnings.push(`${place}: Skipped, because Loupe does not apply the kind ${kind}.`)
+  }
+
+  #readSecret(resource: Resource): void {
+    const secret = this.#parse(Secret, resource)
+    if (secret === null) return
+    const decoded = Object.entries(secret.data).map(
+      ([key, text]) => [key, Buffer.from(text, 'base64').toString()] as const,
+    )
+    for (const [key, value] of [...decoded, ...Object.entries(secret.stringData)])
+      this.#secrets.set(`${secret.metadata.name}/${key}`, value)
+    this.warnings.push(
+      `${resource.locate([])}: The Secret ${secret.metadata.name} is not encrypted. Keep it out of version control.`,
+    )
+  }
+
+  #findSecret(reference: { readonly owner: string; readonly key: string }): string {
+    return this.#secrets.get(`${reference.owner}/${reference.key}`) || toSecretPlaceholder(reference)
+  }
+
+  #readTopic(resource: Resource): void {
+    const topic = this.#parse(KafkaTopic, resource)
+    if (topic === null) return
+    const { topicName: name = topic.metadata.name, partitions = null, replicas = null, config } = topic.spec
+    const [issue] = TopicName.safeParse(name).error?.issues ?? []
+    if (issue !== undefined)
+      this.problems.push(
+        `${resource.locate(['metadata', 'name'])}: ${name} is not a topic name. ${issue.message}`,
+      )
+    this.#define('topic', name, resource)
+    if (topic.metadata.annotations?.['strimzi.io/managed'] === 'false')
+      this.warnings.push(`${resource.locate([])}: Skipped, because the topic ${name} is not managed.`)
+    else
+      this.state.topic.set(name, { partitionCount: partitions, replicationFactor: replicas, configs: config })
+  }
+
+  #readUser(resource: Resource): void {
+    const user = this.#parse(KafkaUser, resource)
+    if (user === null) return
+    const { authentication, authorization, quotas } = user.spec
+    const name = `${authentication?.type.startsWith('tls') ? 'CN=' : ''}${user.metadata.name}`
+    // Strimzi keeps the password that it generates in a Secret with the name of the user.
+    const { name: owner = name, key = 'password' } = authentication?.password?.valueFrom.secretKeyRef ?? {}
+    this.#define('user', name, resource)
+    this.state.user.set(name, {
+      mechanisms: authentication?.type === 'scram-sha-512' ? ['SCRAM-SHA-512'] : [],
+      password: this.#findSecret({ owner, key }),
+      acls: (authorization?.acls ?? []).flat().map((acl) => ({ principal: `User:${name}`, ...acl })),
+      quotas: Object.fromEntries(
+        QUOTA_FIELDS.flatMap(([field, quota]) =>
+          quotas?.[field] === undefined ? [] : [[quota, quotas[field]]],
+        ),
+      ),
+    })
+  }
+
+  #readConnector(resource: Resource): void {
+    const connector = this.#parse(KafkaConnector, resource)
+    if (connector === null) return
+    const { metadata, spec } = connector
+    this.#addConnector(metadata.name, toConnectorState(spec, { 'connector.class': spec.class }), resource)
+  }
+
+  #addConnector(name: string, connector: ConnectorState, resource: Resource): void {
+    this.#define('connector', name, resource)
+    this.state.connector.set(name, connector)
+    replaceSecrets(connector.config, (secret, key) => {
+      const placeholder = toSecretPlaceholder({ owner: name, key })
+      this.warnings.push(
+        `${resource.locate(['spec', 'config', key])}: ${key} contains a password in plain text. Write ${placeholder} instead.`,
+      )
+      return secret
+    })
+  }
+
+  #readSchema(resource: Resource): void {
+    const schema = this.#parse(Schema, resource)
+    if (schema === null) return
+    const {
+      subject = schema.metadata.name,
+      type,
+      schema: text,
+      references,
+      compatibility = null,
+    } = schema.spec
+    this.#define('schema', subject, resource)
+    this.state.schema.set(subject, { type, text, references, compatibility })
+  }
+
+  #define(kind: ObjectKind, name: string, resource: Resource): void {
+    const firstPlace = this.locate(kind, name)
+    if (firstPlace === null) this.#resources.set(`${kind} ${name}`, resource)
+    else
+      this.problems.push(`${resource.locate([])}: The ${kind} ${name} is already defined at ${firstPlace}.`)
+  }
+
+  #parse<Format extends z.ZodType>(format: Format, resource: Resource): z.output<Format> | null {
+    const result = format.safeParse(resource.value, { error: describeWrongType })
+    for (const issue of result.error?.issues ?? []) {
+      const path =
+        issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path
+      const field = issue.path.length === 0 ? '' : `${z.core.toDotPath(issue.path)}: `
+      this.problems.push(`${resource.locate(path)}: ${field}${issue.message}`)
+    }
+    return result.data ?? null
+  }
+}
+
+function describeWrongType(issue: z.core.$ZodRawIssue): string | undefined {
+  if (issue.code !== 'invalid_type') return undefined
+  if (issue.input === undefined) return 'This field is missing.'
+  if (issue.expected === 'string') return 'Expected a single value.'
+  return issue.expected === 'array' ? 'Expected a list.' : 'Expected fields in the form "name: value".'
+}

@@ -1,0 +1,156 @@
+/** Reads the configuration of a cluster. If a part cannot be read, the call fails: a gap would look like a difference. */
+import { z } from 'zod'
+import type { AppServices } from '#contract'
+import type { ObjectKind } from '#contract/config-files'
+import { AppError } from '#contract/errors'
+import { groupBy } from '#contract/logic/group-by'
+import type { ConnectionId } from '#contract/values'
+import { formatItemError } from '../shared/cluster/cluster-access.ts'
+import { toConfigEntries } from '../shared/cluster/config-entries.ts'
+import type { ClusterAndConnectAccess } from '../shared/connect/connect-access.ts'
+import { RegistryClient } from '../shared/payloads/registry-client.ts'
+import { RegistryReader } from '../shared/payloads/registry-reader.ts'
+import { inParallel } from '../shared/runtime/in-parallel.ts'
+import { type ClusterState, createEmptyState, type ObjectFilter } from './cluster-state.ts'
+import { RESOURCE_TYPES } from './resource-kinds.ts'
+
+export const MAX_PARALLEL_REQUESTS = 8
+const MAX_TOPICS_PER_REQUEST = 500
+
+/** The balancer sets these while it moves replicas. */
+export const THROTTLE_CONFIG = /^(leader|follower)\.replication\.throttled\.replicas$/
+
+export interface LiveCluster {
+  readonly access: ClusterAndConnectAccess
+  readonly services: Pick<AppServices, 'topics' | 'acls' | 'users' | 'quotas' | 'schemas' | 'changes'>
+  readonly connectionId: ConnectionId
+  readonly connectUrl: string | undefined
+  readonly context: Parameters<AppServices['topics']['list']>[1]
+}
+
+export interface LiveState extends ClusterState {
+  hasAuthorizer: boolean
+  /** What the cluster has, but a state cannot express. */
+  readonly omissions: string[]
+}
+
+type Reader = (cluster: LiveCluster, state: LiveState, isSelected: (name: string) => boolean) => Promise<void>
+
+/** Contacts only the servers that `kinds` needs. */
+export async function readLiveState(
+  cluster: LiveCluster,
+  { kinds, filter }: { readonly kinds: readonly ObjectKind[]; readonly filter: ObjectFilter },
+): Promise<LiveState> {
+  const state: LiveState = { ...createEmptyState(), hasAuthorizer: true, omissions: [] }
+  const readers = { topic: readTopics, schema: readSchemas, user: readUsers, connector: readConnectors }
+  await Promise.all(kinds.map((kind) => readers[kind](cluster, state, (name) => filter(kind, name))))
+  return state
+}
+
+/** It has no cache from earlier calls. @throws AppError with code `unsupported`. */
+export function openRegistry({ access, connectionId }: LiveCluster): RegistryReader {
+  const { schemaRegistry } = access.address(connectionId)
+  if (schemaRegistry === null)
+    throw new AppError(
+      'unsupported',
+      'The connection has no schema registry. Add one in its settings, or pass --schema-registry with --bootstrap.',
+    )
+  return new RegistryReader(new RegistryClient(schemaRegistry), () => 0)
+}
+
+const readTopics: Reader = async ({ access, services, connectionId, context }, state, isSelected) => {
+  const topics = (await services.topics.list({ connectionId }, context)).filter(({ name }) =>
+    isSelected(name),
+  )
+  for (let start = 0; start < topics.length; start += MAX_TOPICS_PER_REQUEST) {
+    const batch = new Map(
+      topics.slice(start, start + MAX_TOPICS_PER_REQUEST).map((topic) => [topic.name, topic]),
+    )
+    const results = await access.client(connectionId).admin.describeConfigs(
+      [...batch.keys()].map((name) => ({ type: 'topic', name })),
+      { signal: context.signal },
+    )
+    for (const { name, error, configs } of results) {
+      if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') continue
+      if (error)
+        throw new AppError('broker-error', `The configs of ${name} cannot be read. ${formatItemError(error)}`)
+      const overrides = toConfigEntries(configs).flatMap((entry) =>
+        entry.source === 'topic' && entry.value !== null && !THROTTLE_CONFIG.test(entry.name)
+          ? [[entry.name, entry.value]]
+          : [],
+      )
+      const { partitionCount = null, replicationFactor = null } = batch.get(name) ?? {}
+      state.topic.set(name, { partitionCount, replicationFactor, configs: Object.fromEntries(overrides) })
+    }
+  }
+}
+
+const readSchemas: Reader = async (cluster, state, isSelected) => {
+  const registry = openRegistry(cluster)
+  const { signal } = cluster.context
+  const subjects = (await registry.subjects({ withDeleted: false, signal })).filter(isSelected)
+  await inParallel(subjects, MAX_PARALLEL_REQUESTS, async (subject) => {
+    const version = (await registry.versionNumbers(subject, { withDeleted: false, signal })).at(-1)
+    if (version === undefined) return
+    const { type, text, references } = await registry.version(subject, version)
+    const compatibility = await registry.explicitLevel(subject, signal)
+    state.schema.set(subject, { type, text, references, version, compatibility })
+  })
+}
+
+const readUsers: Reader = async ({ services, connectionId, context }, state, isSelected) => {
+  const [users, listing, quotas] = await Promise.all([
+    services.users.list({ connectionId }, context),
+    services.acls.list({ connectionId }, context),
+    services.quotas.list({ connectionId }, context),
+  ])
+  if (users === null || listing.state === 'denied')
+    throw new AppError(
+      'broker-error',
+      'Users and ACLs cannot be read. The connection needs the Describe permission on the cluster.',
+    )
+  state.hasAuthorizer = listing.state === 'listed'
+  const allAcls = listing.state === 'listed' ? listing.acls : []
+  const acls = allAcls.filter(
+    (acl) => acl.principal.startsWith('User:') && RESOURCE_TYPES.has(acl.resourceType),
+  )
+  const aclsByUser = groupBy(acls, ({ principal }) => principal.slice('User:'.length))
+  const quotasByUser = new Map(
+    quotas.flatMap(({ entity: { user, ...others }, values }) =>
+      typeof user === 'string' && Object.keys(others).length === 0 ? [[user, values] as const] : [],
+    ),
+  )
+  const mechanisms = new Map(users.map((user) => [user.name, user.mechanisms]))
+  for (const name of new Set([...mechanisms.keys(), ...aclsByUser.keys(), ...quotasByUser.keys()]))
+    if (isSelected(name))
+      state.user.set(name, {
+        mechanisms: mechanisms.get(name) ?? [],
+        acls: aclsByUser.get(name) ?? [],
+        quotas: quotasByUser.get(name) ?? {},
+      })
+  if (acls.length < allAcls.length)
+    state.omissions.push(
+      `ACLs that a KafkaUser cannot express are left out: ${allAcls.length - acls.length}.`,
+    )
+  if (quotasByUser.size < quotas.length)
+    state.omissions.push(
+      `Quotas of client ids, addresses and defaults are left out: ${quotas.length - quotasByUser.size}.`,
+    )
+}
+
+const readConnectors: Reader = async ({ access, connectionId, connectUrl, context }, state, isSelected) => {
+  const connect = access.connect(connectionId)
+  const rest = connect.open(connectUrl, context.signal)
+  const names = (await rest.request(z.array(z.string()), { path: 'connectors' })).filter(isSelected)
+  await inParallel(names, MAX_PARALLEL_REQUESTS, async (name) => {
+    const [values, status] = await Promise.all([rest.readConfig(name), rest.readStatus(name)])
+    if (values === null) return
+    const { name: _, ...config } = values
+    const reportedState = status?.connector.state
+    state.connector.set(name, {
+      config,
+      resolvedConfig: connect.resolve(config),
+      state: reportedState === 'PAUSED' || reportedState === 'STOPPED' ? reportedState : 'RUNNING',
+    })
+  })
+}
