@@ -45,10 +45,15 @@ function buildDeleteRequest({ subject, version, isPermanent }: DeleteSchema) {
 }
 
 async function describeVersions(
-  { subject, version, isPermanent }: DeleteSchema,
+  change: DeleteSchema,
   registry: RegistryReader,
-  { signal }: ChangeContext,
+  { changes, signal }: ChangeContext,
 ): Promise<Partial<ChangeDescription>> {
+  const { subject, version, isPermanent } = change
+  // An earlier deletion may remove the references. If it does not, the registry refuses this change.
+  const followsDeletion = changes
+    .slice(0, Math.max(0, changes.indexOf(change)))
+    .some((other) => other.type === 'deleteSchema' && other.subject !== subject)
   const [activeVersions, allVersions] = await Promise.all([
     registry.versionNumbers(subject, { withDeleted: false, signal }),
     registry.versionNumbers(subject, { withDeleted: true, signal }),
@@ -66,7 +71,7 @@ async function describeVersions(
     undo: canRestore ? { type: 'restoreSchema', subject, versions: [...versions] } : null,
     problem:
       checkVersionState({ subject, version, isPermanent }, { activeVersions, allVersions }) ??
-      (await checkNoReferences(registry, { subject, versions, signal })),
+      (followsDeletion ? null : await checkNoReferences(registry, { subject, versions, signal })),
   }
 }
 

@@ -90,16 +90,20 @@ async function validateRegistration(
   { changes, signal }: Pick<ChangeContext, 'changes' | 'signal'>,
 ): Promise<string | null> {
   const { subject, schema } = change
+  const earlierChanges = changes.slice(0, changes.indexOf(change))
+  // The registry cannot read the schema before an earlier change has added the version that it references.
+  const registersReference = (other: ClusterChange) =>
+    other.type === 'registerSchema' &&
+    schema.references.some((reference) => reference.subject === other.subject)
+  if (earlierChanges.some(registersReference)) return null
   const request = { method: 'POST', body: toSchemaRequestBody(schema), signal } as const
   const identicalVersion = await nullIfNotFound(
     client.request(VersionLookupResponse, { ...request, path: subjectPath(subject) }),
   )
   if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
-  const isLevelChanged = changes
-    .slice(0, changes.indexOf(change))
-    .some(
-      (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
-    )
+  const isLevelChanged = earlierChanges.some(
+    (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
+  )
   if (isLevelChanged) return null // skip the check, because the registry would use the current compatibility level, and an earlier change in this call replaces that level
   // Some registries lack the compatibility endpoint. Such a registry checks the schema only when the change is applied.
   const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
