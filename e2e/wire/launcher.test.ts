@@ -60,7 +60,8 @@ describe('loupe app', REQUIRES_LINUX, () => {
   )
 
   it('does not use the browser after Ctrl-C during the start', async () => {
-    const script = `sleep 60 & trap 'kill $!; exit 1' INT; echo started; wait`
+    // The signal arrives twice, from the terminal and from the launcher, so the trap can run twice.
+    const script = `sleep 60 & trap 'kill $! 2>/dev/null; exit 1' INT; echo started; wait`
     const app = startApp({ ELECTRON_OVERRIDE_DIST_PATH: writeRuntime('slow', script) })
     await app.waitFor(/started/)
     await app.stop()

@@ -23,6 +23,12 @@ export const LONG_RUNNING_NODE_FLAGS = ['--max-semi-space-size=16']
 const PARENT_CHECK_INTERVAL_MS = 400
 
 /**
+ * How long to wait for a signal after the program has failed. Ctrl-C reaches both processes, and Node can report the exit
+ * that it causes before the signal itself, because any thread may receive either.
+ */
+const LATE_SIGNAL_WAIT_MS = 500
+
+/**
  * Spawns `program` and exits with its exit code, unless `onExit` is given.
  * @param {string} program
  * @param {readonly string[]} args
@@ -34,7 +40,6 @@ const PARENT_CHECK_INTERVAL_MS = 400
  * }} options
  */
 export function runProgram(program, args, { cwd, env = process.env, onError, onExit }) {
-  const child = spawn(program, args, { cwd, env, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
   /** @type {Set<NodeJS.Signals>} */
   const forwardedSignals = new Set()
   /** @param {NodeJS.Signals} signal */
@@ -46,6 +51,8 @@ export function runProgram(program, args, { cwd, env = process.env, onError, onE
   }
   const onSignal = FORWARDED_SIGNALS.map((signal) => /** @type {const} */ ([signal, () => forward(signal)]))
   for (const [signal, listener] of onSignal) process.on(signal, listener)
+  // The listeners come first, because without them a signal ends this process and does not reach the program.
+  const child = spawn(program, args, { cwd, env, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
   const stopWatching = watchParents(() => forward('SIGTERM'))
   const removeListeners = () => {
     for (const [signal, listener] of onSignal) process.removeListener(signal, listener)
@@ -56,10 +63,15 @@ export function runProgram(program, args, { cwd, env = process.env, onError, onE
     onError(error)
   })
   child.once('exit', (code, signal) => {
-    removeListeners()
     const exitCode = code ?? 128 + (signal === null ? 1 : os.constants.signals[signal])
     if (onExit === undefined) process.exit(exitCode)
-    onExit(exitCode, signal, forwardedSignals.size > 0)
+    const report = () => {
+      removeListeners()
+      onExit(exitCode, signal, forwardedSignals.size > 0)
+    }
+    if (exitCode === 0 || forwardedSignals.size > 0) report()
+    // The event loop reads signals after it runs timers, and before it runs immediates.
+    else setTimeout(() => setImmediate(report), LATE_SIGNAL_WAIT_MS)
   })
 }
 
