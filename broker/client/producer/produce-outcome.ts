@@ -45,6 +45,15 @@ const OUTCOME_UNKNOWN_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ])
 
+/**
+ * A broker also returns these errors if it loses the leadership or its disk after the append. They are the usual answer
+ * to outdated metadata, so a batch without a sequence number is still resent, as in the Java client.
+ */
+const LATE_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
+  'NOT_LEADER_OR_FOLLOWER',
+  'KAFKA_STORAGE_ERROR',
+])
+
 /** Errors that the content of a batch causes. */
 const CONTENT_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'MESSAGE_TOO_LARGE',
@@ -67,7 +76,8 @@ const PRODUCER_STATE_LOST_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
 export function decideNextStep(batch: ProducerBatch, error: Error, state: AttemptState): NextStep {
   const errorName = error instanceof KafkaError ? error.errorName : 'UNKNOWN_SERVER_ERROR'
   const wasSent = !(error instanceof UnreachableError)
-  const isOutcomeUnknown = wasSent && OUTCOME_UNKNOWN_ERRORS.has(errorName)
+  const isOutcomeUnknown =
+    wasSent && (OUTCOME_UNKNOWN_ERRORS.has(errorName) || (state.isIdempotent && LATE_ERRORS.has(errorName)))
   const failureKind = classifyFailure(batch, error, { ...state, name: errorName, isOutcomeUnknown })
   switch (failureKind) {
     case 'fail':

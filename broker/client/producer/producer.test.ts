@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Int64 } from '../../base/int64.ts'
 import { CLOSE_CONNECTION, FakeBroker, NO_RESPONSE } from '../../testing/fake-broker.ts'
 import { initProducerId } from '../../wire/generated/init-producer-id.ts'
+import { metadata } from '../../wire/generated/metadata.ts'
 import { type ProduceRequest, produce } from '../../wire/generated/produce.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import { isCrcValid, splitBatches } from '../../wire/record-batch.ts'
@@ -208,19 +209,22 @@ describe('a producer', () => {
     await client.close()
   })
 
-  it('does not resend a batch under a new producer id if the batch may already have been written', async () => {
-    const leader = createFakeLeader((_batch, attempt) => {
-      if (attempt === 2) return CLOSE_CONNECTION
-      return attempt === 3 ? 'UNKNOWN_PRODUCER_ID' : null
-    })
-    const { producer, client, runWithClock } = createProducerFixture(leader)
-    await runWithClock(producer.send(createRecord('a')))
-    const outcomes = await runWithClock(Promise.allSettled([producer.send(createRecord('b'))]))
-    expect(outcomes.map(describeOutcome)).toEqual(['UNKNOWN_PRODUCER_ID'])
-    await runWithClock(producer.send(createRecord('c')))
-    expect(leader.log.get(0)).toEqual(['a', 'c'])
-    await client.close()
-  })
+  it.each<ErrorName | symbol>([CLOSE_CONNECTION, 'NOT_LEADER_OR_FOLLOWER', 'KAFKA_STORAGE_ERROR'])(
+    'does not resend a batch under a new producer id if it may have been written before %s',
+    async (failure) => {
+      const leader = createFakeLeader((_batch, attempt) => {
+        if (attempt === 2) return failure
+        return attempt === 3 ? 'UNKNOWN_PRODUCER_ID' : null
+      })
+      const { producer, client, runWithClock } = createProducerFixture(leader)
+      await runWithClock(producer.send(createRecord('a')))
+      const outcomes = await runWithClock(Promise.allSettled([producer.send(createRecord('b'))]))
+      expect(outcomes.map(describeOutcome)).toEqual(['UNKNOWN_PRODUCER_ID'])
+      await runWithClock(producer.send(createRecord('c')))
+      expect(leader.log.get(0)).toEqual(['a', 'c'])
+      await client.close()
+    },
+  )
 
   it('fails all records of a rejected batch, and still sends later batches', async () => {
     const leader = createFakeLeader((batch) => (batch.values.includes('bad') ? 'INVALID_RECORD' : null))
@@ -375,6 +379,18 @@ describe('a producer', () => {
     const outcomes = await runWithClock(Promise.allSettled([producer.send(createRecord('a'))]))
     expect(outcomes.map(describeOutcome)).toEqual(['BROKER_NOT_AVAILABLE'])
     expect(clock.monotonicMs()).toBe(startMs)
+    await client.close()
+  })
+
+  it('looks for the leader again when the broker closes the connection with acks=0', async () => {
+    const broker = new FakeBroker({ brokerId: 1 })
+    const leader = createFakeLeader(() => CLOSE_CONNECTION, { broker })
+    const { producer, client, runWithClock } = createProducerFixture(leader, { acks: 0 })
+    for (const requestCount of [1, 2]) {
+      await runWithClock(producer.send(createRecord('a')))
+      await runPendingWork()
+      expect(broker.requestsForApi(metadata)).toHaveLength(requestCount)
+    }
     await client.close()
   })
 

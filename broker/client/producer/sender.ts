@@ -9,6 +9,7 @@
 import type { CancelTimer } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
 import { MIB } from '../../base/units.ts'
+import type { ClientConnection } from '../../net/client-connection.ts'
 import type { CompressionName } from '../../wire/compression/codec.ts'
 import { produce } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -63,6 +64,7 @@ export class Sender {
   readonly #core: ClientCore
   readonly #options: SenderOptions
   readonly #connectionName: string
+  readonly #watchedConnections = new WeakSet<ClientConnection>()
   readonly #inFlightCountByBroker = new Map<number, number>()
   /** Becomes null if idempotence is optional and the cluster issues no producer id. */
   #producerIdSource: ProducerIdSource | null
@@ -240,6 +242,7 @@ export class Sender {
     if (acks === 0) {
       const { connection, versions } = await this.#core.open(leader, this.#connectionName, scope)
       const version = versions.selectVersion(produce, maxVersion)
+      this.#refreshMetadataOnClose(connection)
       connection.sendOneWay(produce, createRequest(version), version)
       return new Map(batches.map(({ batch }) => [batch, { baseOffset: -1, logAppendTimeMs: -1 }]))
     }
@@ -249,6 +252,15 @@ export class Sender {
       batches.map(({ batch }) => batch),
       topicIdByName,
     )
+  }
+
+  /** With acks=0, closing the connection is the only way in which a broker can say that it no longer leads. */
+  #refreshMetadataOnClose(connection: ClientConnection): void {
+    if (this.#watchedConnections.has(connection)) return
+    this.#watchedConnections.add(connection)
+    connection.onClose(() => {
+      this.#nextMetadataRefreshAtMs = this.#core.runtime.clock.monotonicMs()
+    })
   }
 
   #handleOutcome(queue: PartitionQueue, batch: ProducerBatch, outcome: ProduceOutcome | Error): void {

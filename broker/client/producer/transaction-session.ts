@@ -62,6 +62,8 @@ export class TransactionSession implements ProducerIdSource {
   #addedPartitions = new Set<string>()
   #partitionsToAdd = new Map<string, TopicPartition>()
   #hasOffsets = false
+  /** True if a transaction has ended without an epoch bump. Its markers may still be on their way. */
+  #isEpochUsed = false
   #isAddingPartitions = false
 
   constructor(core: ClientCore, options: { readonly transactionalId: string; readonly timeoutMs: number }) {
@@ -140,19 +142,25 @@ export class TransactionSession implements ProducerIdSource {
     return needsInit
   }
 
-  /** Begins a transaction. `init` must have been called first. On failure, rejects with KafkaError. */
-  async begin(scope: CallScope): Promise<void> {
+  /** Begins a transaction, after `init`. Returns true if the epoch has changed. On failure, rejects with KafkaError. */
+  async begin(scope: CallScope): Promise<boolean> {
     assert(!this.#isOpen, 'one transaction is open at a time')
     assert(!this.#needsInit, 'the producer id is initialized')
     this.#usesTransactionV2 = await this.#sendToCoordinator(scope, async (broker) => {
       const { versions } = await this.#core.open(broker, SHARED_CONNECTION, scope)
+      // A broker that is still starting knows no features yet.
+      if (versions.features.size === 0) return this.#usesTransactionV2
       return (versions.features.get('transaction.version') ?? 0) >= TRANSACTION_V2
     })
+    // With version 2, records do not wait for those markers, and would join the previous transaction.
+    if (this.#usesTransactionV2 && this.#isEpochUsed) this.#needsInit = true
+    const hasNewEpoch = await this.init(scope)
     this.#addedPartitions = new Set()
     this.#partitionsToAdd = new Map()
     this.#hasOffsets = false
     this.#abortableError = null
     this.#isOpen = true
+    return hasNewEpoch
   }
 
   /** Adds offsets of a group to the transaction. If this call rejects, the transaction can only be aborted. */
@@ -233,6 +241,7 @@ export class TransactionSession implements ProducerIdSource {
     }
     this.#isOpen = false
     this.#abortableError = null
+    if (!this.isEmpty) this.#isEpochUsed = !hasNewEpoch
     // A failed batch could still reach the broker, so bump the epoch before the next transaction.
     if (hadFailed && !hasNewEpoch) this.#needsInit = true
     return hasNewEpoch
@@ -287,6 +296,7 @@ export class TransactionSession implements ProducerIdSource {
       throw error
     }
     this.#needsInit = false
+    this.#isEpochUsed = false
   }
 
   #startAddingPartitions(onChange: () => void): void {

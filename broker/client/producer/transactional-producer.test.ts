@@ -1,10 +1,13 @@
 /** Tests the transactional producer against a complete cluster that runs in the test's own thread. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { systemClock } from '../../node/system-clock.ts'
 import { ClusterFixture } from '../../testing/cluster-fixture.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
+import { ClientCore } from '../client-core.ts'
+import { SHARED_CONNECTION } from '../connection-pool.ts'
 import { type ConsumerRecord, KafkaClient } from '../index.ts'
+import { KafkaTransactionalProducer } from './transactional-producer.ts'
 
 let cluster: ClusterFixture
 let client: KafkaClient
@@ -43,12 +46,14 @@ const createProducer = (transactionalId: string, producerClient = client) =>
 
 /**
  * Returns the committed values of a topic. First appends an `end` record to each partition, so that the consumer knows
- * when to stop reading.
+ * when to stop reading. A commit resolves before its markers are written, and the `end` records are readable only after
+ * them. The `end` records of an earlier call do not count.
  */
 async function readCommittedValues(topic: string, partitionCount = 2): Promise<string[]> {
   const producer = client.producer()
+  const endOffsets: number[] = []
   for (let partition = 0; partition < partitionCount; partition += 1)
-    await producer.send(createRecord(topic, 'end', partition))
+    endOffsets.push((await producer.send(createRecord(topic, 'end', partition))).offset)
   await producer.close()
   const consumer = client.consumer({ isolation: 'readCommitted' })
   consumer.assign(
@@ -59,7 +64,7 @@ async function readCommittedValues(topic: string, partitionCount = 2): Promise<s
     })),
   )
   const records: ConsumerRecord[] = []
-  while (records.filter(({ value }) => String(value) === 'end').length < partitionCount)
+  while (records.filter(({ partition, offset }) => offset === endOffsets[partition]).length < partitionCount)
     records.push(...(await consumer.poll({ maxWaitMs: 1_000 })))
   await consumer.close()
   return records.map(({ value }) => String(value)).filter((value) => value !== 'end')
@@ -104,6 +109,32 @@ describe('a transactional producer', () => {
     await producer.close()
     const values = await readCommittedValues(topic)
     expect(values.toSorted()).toEqual(['0', '0', '2', '2', '4', '4'])
+  })
+
+  it('starts a new epoch when it changes from transaction version 1 to 2', async () => {
+    const topic = await createTopic()
+    const core = new ClientCore({
+      bootstrapServers: [`127.0.0.1:${cluster.portOf(1)}`],
+      clientId: 'upgrade',
+      runtime: { clock: systemClock, network: cluster.network, random: new SeededRandom(7) },
+    })
+    const producer = new KafkaTransactionalProducer(core, { transactionalId: topic }, () => {})
+    await core.metadata({ topics: [topic] }, core.scope({}))
+    const epochs: (number | undefined)[] = []
+    for (const level of [1, 2]) {
+      for (const broker of [1, 2]) {
+        const { versions } = await core.open(broker, SHARED_CONNECTION, core.scope({}))
+        vi.spyOn(versions.features, 'get').mockReturnValue(level)
+      }
+      await producer.begin()
+      await producer.send(createRecord(topic, `${level}`))
+      const [partition] = await client.admin.describeProducers([{ topic, partition: 0 }])
+      epochs.push(partition?.producers[0]?.producerEpoch)
+      await producer.commit()
+    }
+    await producer.close()
+    core.close()
+    expect(epochs).toEqual([0, 1])
   })
 
   it('commits and aborts a transaction without records', async () => {

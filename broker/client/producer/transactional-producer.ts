@@ -61,7 +61,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
       if (this.#session.isOpen) throw new KafkaError('INVALID_TXN_STATE', 'A transaction is already open')
       const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
       await this.#init(scope)
-      await this.#session.begin(scope)
+      if (await this.#session.begin(scope)) this.#producer.restartSequences()
     })
   }
 
