@@ -5,7 +5,7 @@ import { systemRandom } from './node/system-random.ts'
 
 export { KAFKA_RELEASES, type KafkaRelease, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
 export * from './client/index.ts'
-export { MAX_DISK_LATENCY_MS } from './cluster/cluster-faults.ts'
+export { MAX_DISK_LATENCY_MS, MAX_RACK_DELAY_MS } from './cluster/cluster-faults.ts'
 export { DataDirectoryError, lockDirectory } from './cluster/directory-lock.ts'
 export { findPortRange } from './cluster/free-ports.ts'
 export { LocalCluster } from './cluster/local-cluster.ts'
@@ -55,3 +55,4 @@ export type { BatchHeader } from './wire/record-batch.ts'
 export const systemRuntime = { clock: systemClock, random: systemRandom, network: tcpNetwork } as const
 export type { KsqlOptions } from './ecosystem/ksql/server/server-options.ts'
 export type { RestProxyOptions } from './ecosystem/rest-proxy/proxy-options.ts'
+export { releaseStartupMemory } from './node/release-startup-memory.ts'

@@ -6,6 +6,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { assert } from './base/assert.ts'
 import { type KafkaRelease, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
 import type { LogLevel } from './base/logger.ts'
 import { checkDrain, drainBroker } from './client/admin/drain-broker.ts'
@@ -110,6 +111,11 @@ export interface StartClusterOptions {
    * `RunningCluster.containers`. Default: false.
    */
   readonly containers?: boolean | ContainerOptions
+  /**
+   * YAML files or folders with the topics, schemas, users and connectors that the cluster starts with. The services
+   * that they need start too. A Strimzi `Kafka` resource gives defaults for `brokers`, `kafkaVersion` and `configs`.
+   */
+  readonly apply?: string | readonly string[]
 }
 
 /** An additional listener, for example `{ name: 'EXTERNAL', protocol: 'SASL_SSL' }`. */
@@ -143,6 +149,8 @@ export interface RunningCluster {
   readonly restProxy: string | undefined
   /** The addresses to use in a container; undefined without the option `containers`. */
   readonly containers: ContainerAddresses | undefined
+  /** The file with the passwords that `apply` has generated, as lines of `VARIABLE=password`. */
+  readonly passwordsFile?: string | undefined
   /** Startup time in milliseconds, until all brokers were ready to serve requests. */
   readonly readyMs: number
   /**
@@ -319,6 +327,7 @@ function createRemovalSteps(bootstrapServers: readonly string[], { options }: Lo
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(options)
+  assert(options.apply === undefined, 'electron/library.ts has handled the option apply')
   checkEphemeral(options)
   const configs = stringifyConfigs(options.configs ?? {})
   planListeners({ ...options, configs }) // reports invalid listeners before any directory is created

@@ -41,6 +41,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'security',
   'listeners',
   'containers',
+  'apply',
 ])
 
 /** The security protocols that clients can use to connect to a secured cluster. */
@@ -90,6 +91,9 @@ export function checkStartOptions(options: unknown): void {
     }
   }
   checkNodeOptions(options)
+  const { apply = [] } = options
+  if (![apply].flat().every((each) => typeof each === 'string' && each !== ''))
+    throw invalidOptionError('apply must be the path of a file or folder, or a list of paths')
   const { dataDir = '.', ephemeral = false, configs = {}, logLevel = 'warn', racks = [] } = options
   if (typeof dataDir !== 'string' || dataDir === '')
     throw invalidOptionError('dataDir must be the path of a folder')

@@ -13,11 +13,12 @@ export const TIMER_PROFILES: readonly TimerProfile[] = ['kafka', 'fast']
 export const PROFILE_CONFIGS: Readonly<Record<TimerProfile, Readonly<Record<string, string>>>> = {
   kafka: {},
   fast: {
-    'broker.heartbeat.interval.ms': '300',
+    'broker.heartbeat.interval.ms': '600',
     'controller.quorum.election.timeout.ms': '400',
     'controller.quorum.fetch.timeout.ms': '800',
-    'broker.session.timeout.ms': '1500',
+    'broker.session.timeout.ms': '1900',
     'leader.imbalance.check.interval.seconds': '30',
+    'remote.log.manager.task.interval.ms': '1000',
     'replica.fetch.backoff.ms': '200',
     'replica.lag.time.max.ms': '3000',
   },

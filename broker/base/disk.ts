@@ -54,7 +54,7 @@ export interface Disk {
   open(path: string, options: { readonly create: boolean }): DiskFile
   /** Returns the content of a small file. */
   readFile(path: string): Uint8Array
-  /** Replaces the file atomically: after a crash it has either the old or the new content. */
+  /** Replaces the file atomically. Once the call has returned, the new content survives a power failure. */
   replaceFile(path: string, content: Uint8Array): void
   /**
    * Creates or overwrites a file without blocking the thread. The write is not atomic, and is not followed by an fsync.

@@ -14,6 +14,13 @@ export interface LogConfig {
   readonly retentionMs: number
   /** -1: no limit. */
   readonly retentionBytes: number
+  readonly isRemoteStorageEnabled: boolean
+  readonly isRemoteCopyDisabled: boolean
+  readonly deletesRemoteLogOnDisable: boolean
+  /** -1: no limit; -2: the same as `retentionMs`. */
+  readonly localRetentionMs: number
+  /** -1: no limit; -2: the same as `retentionBytes`. */
+  readonly localRetentionBytes: number
   readonly maxMessageBytes: number
   readonly messageTimestampType: 'CreateTime' | 'LogAppendTime'
   readonly messageTimestampBeforeMaxMs: number

@@ -1,6 +1,7 @@
 import type { Clock } from './clock.ts'
 import type { Disk } from './disk.ts'
 import type { Network } from './network.ts'
+import type { ObjectStore } from './object-store.ts'
 import type { Random } from './random.ts'
 
 /**
@@ -13,4 +14,6 @@ export interface Runtime {
   readonly random: Random
   readonly network: Network
   readonly disk: Disk
+  /** Replaces the remote tier that the broker configs describe. */
+  readonly objectStore?: ObjectStore | undefined
 }

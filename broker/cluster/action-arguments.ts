@@ -3,8 +3,8 @@
  * invalid values. Each function throws NodeStartError if its argument is invalid.
  */
 import { DAY_MS } from '../base/units.ts'
-import { MAX_DISK_LATENCY_MS } from './cluster-faults.ts'
-import { NodeStartError } from './node-handle.ts'
+import { MAX_DISK_LATENCY_MS, MAX_RACK_DELAY_MS } from './cluster-faults.ts'
+import { type NodeHandle, NodeStartError } from './node-handle.ts'
 
 /** Actions on a node. */
 export type NodeAction = 'start' | 'stop' | 'kill' | 'restart' | 'unfreeze'
@@ -61,6 +61,30 @@ export function checkNodeGroups(groups: unknown): void {
   if (groups.length > 0 && groups.filter((group) => group.length > 0).length < 2) {
     throw invalidGroupsError('A network partition needs at least two groups with nodes')
   }
+}
+
+/** Checks a simulated delay between the racks of `nodes`. @throws NodeStartError INVALID_LATENCY or NO_SUCH_RACK. */
+export function checkRackDelay(delayMs: unknown, nodes: readonly NodeHandle[]): void {
+  if (!(typeof delayMs === 'number' && delayMs >= 0 && delayMs <= MAX_RACK_DELAY_MS))
+    throw new NodeStartError(
+      'INVALID_LATENCY',
+      `The delay between racks must be from 0 (no delay) to ${MAX_RACK_DELAY_MS} ms, not ${describeValue(delayMs)}`,
+    )
+  if (delayMs > 0 && listRacks(nodes).length < 2)
+    throw new NodeStartError('NO_SUCH_RACK', 'A delay between racks needs brokers in at least two racks')
+}
+
+/** Returns the nodes in a rack. @throws NodeStartError NO_SUCH_RACK if there are none. */
+export function requireRack(rack: string, nodes: readonly NodeHandle[]): readonly NodeHandle[] {
+  const racks = listRacks(nodes)
+  if (racks.includes(rack)) return nodes.filter((node) => node.rack === rack)
+  const hint =
+    racks.length === 0 ? 'the cluster was started without racks' : `the racks are ${racks.join(', ')}`
+  throw new NodeStartError('NO_SUCH_RACK', `There is no rack ${describeValue(rack)}; ${hint}`)
+}
+
+function listRacks(nodes: readonly NodeHandle[]): readonly string[] {
+  return [...new Set(nodes.flatMap(({ rack }) => rack ?? []))]
 }
 
 function isNodeGroup(group: unknown): group is readonly number[] {

@@ -1,12 +1,14 @@
-/** The simulated faults of a cluster: network partitions and slow disks. */
+/** The simulated faults of a cluster: network partitions, slow disks and the delay between racks. */
+import type { FaultsMessage } from './control-messages.ts'
+import type { NodeHandle } from './node-handle.ts'
+
+/** Maximum simulated delay between racks, in milliseconds per direction. */
+export const MAX_RACK_DELAY_MS = 1_000
 
 /** Maximum simulated disk latency, in milliseconds per write and flush. */
 export const MAX_DISK_LATENCY_MS = 10_000
 
-/**
- * The network partitions and slow disks that the user has requested. `LocalCluster` applies them to the
- * nodes.
- */
+/** The faults that the user has requested. `LocalCluster` applies them to the nodes. */
 export class ClusterFaults {
   /**
    * The groups of nodes on each side of a network partition. Nodes in different groups cannot reach each other. A node
@@ -14,6 +16,28 @@ export class ClusterFaults {
    */
   #nodeGroups: readonly (readonly number[])[] = []
   readonly #diskLatencyMsByNode = new Map<number, number>()
+  #rackDelayMs = 0
+
+  /** The delay between racks in each direction, or 0. */
+  get rackDelayMs(): number {
+    return this.#rackDelayMs
+  }
+
+  setRackDelay(delayMs: number): void {
+    this.#rackDelayMs = delayMs
+  }
+
+  /** Returns the faults that one of the `nodes` must simulate. */
+  describeFor({ nodeId, rack }: NodeHandle, nodes: readonly NodeHandle[]): Omit<FaultsMessage, 'type'> {
+    const unreachableIds = this.getUnreachableNodeIds(nodeId)
+    const isDistant = (other: NodeHandle) => rack !== null && other.rack !== null && other.rack !== rack
+    return {
+      unreachablePorts: nodes.flatMap((other) => (unreachableIds.includes(other.nodeId) ? other.ports : [])),
+      distantPorts: nodes.filter(isDistant).flatMap(({ ports }) => ports),
+      rackDelayMs: this.#rackDelayMs,
+      diskLatencyMs: this.getDiskLatencyMs(nodeId),
+    }
+  }
 
   get groups(): readonly (readonly number[])[] {
     return this.#nodeGroups

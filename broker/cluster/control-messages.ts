@@ -89,6 +89,9 @@ export interface FaultsMessage {
   readonly type: 'faults'
   /** Ports of the nodes that this node cannot reach. */
   readonly unreachablePorts: readonly number[]
+  /** Ports of the nodes in other racks. Traffic with them takes `rackDelayMs` longer in each direction. */
+  readonly distantPorts: readonly number[]
+  readonly rackDelayMs: number
   /** Latency added to each write and flush, in milliseconds. */
   readonly diskLatencyMs: number
 }
@@ -151,12 +154,16 @@ export function asSupervisorMessage(value: unknown): SupervisorMessage {
   }
   if (message['type'] === 'freeze') return { type: 'freeze' }
   if (message['type'] === 'faults') {
-    const { unreachablePorts, diskLatencyMs } = message
+    const { unreachablePorts, distantPorts, rackDelayMs, diskLatencyMs } = message
+    assert(Array.isArray(distantPorts), 'a faults message lists the ports of other racks')
+    assert(typeof rackDelayMs === 'number', 'a faults message has the delay between racks')
     assert(Array.isArray(unreachablePorts), 'a faults message lists ports')
     assert(typeof diskLatencyMs === 'number', 'a faults message has the disk latency')
     return {
       type: 'faults',
       unreachablePorts: unreachablePorts.filter((port) => typeof port === 'number'),
+      distantPorts: distantPorts.filter((port) => typeof port === 'number'),
+      rackDelayMs,
       diskLatencyMs,
     }
   }

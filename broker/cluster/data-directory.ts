@@ -6,6 +6,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describeError } from '../base/logger.ts'
+import { REMOTE_STORAGE_FOLDER } from '../base/object-store.ts'
 import { DataDirectoryError, lockDirectory } from './directory-lock.ts'
 
 /** Version of the directory layout. A directory with another version is rejected. */
@@ -305,6 +306,7 @@ function isDataFile(name: string): boolean {
   return (
     NODE_DIRECTORY_PATTERN.test(name) ||
     ADDITIONAL_LOG_DIRECTORY_PATTERN.test(name) ||
+    name === REMOTE_STORAGE_FOLDER ||
     SERVICE_FILES.includes(name)
   )
 }

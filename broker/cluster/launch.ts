@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import v8 from 'node:v8'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
-import type { WorkerEntry } from './worker-entries.ts'
+import { CLUSTER_WORKERS, type WorkerEntry } from './worker-entries.ts'
 
 /** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
 const IS_SOURCE = import.meta.url.endsWith('.ts')
@@ -45,6 +45,22 @@ export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'trans
   readonly name: string
 }
 
+let preloadedNodeThread: Worker | null = null
+
+/** Starts the thread of the first node, so that it loads its code while this thread loads the supervisor. */
+export function preloadNodeThread(): void {
+  preloadedNodeThread = launchNodeThread('first-node')
+  preloadedNodeThread.unref() // the command may end without starting a node
+}
+
+/** Returns the preloaded thread, or starts one. */
+export function launchNodeThread(name: string): Worker {
+  const thread = preloadedNodeThread ?? launchThread(CLUSTER_WORKERS.node, { name })
+  preloadedNodeThread = null
+  thread.ref()
+  return thread
+}
+
 /**
  * Starts a thread for `entry`, or for the module at a URL. The thread uses the standard streams of this
  * process.
@@ -74,6 +90,8 @@ export function withReaderHeap(launch: () => Worker): Worker {
 
 /** Starts a Node.js process for `entry`. The IPC channel closes when the parent or the child exits. */
 export function launchProcess(entry: WorkerEntry, { name }: { readonly name: string }): ChildProcess {
+  void preloadedNodeThread?.terminate() // the nodes run in processes
+  preloadedNodeThread = null
   return fork(fileURLToPath(entryModuleUrl(entry)), [name], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     env: workerEnvironment(),

@@ -11,19 +11,22 @@ import {
   checkFreezeDuration,
   checkLatency,
   checkNodeGroups,
+  checkRackDelay,
   type NodeAction,
+  requireRack,
 } from './action-arguments.ts'
 import { type BrokerRemoval, removeBroker } from './broker-removal.ts'
 import { ClusterFaults } from './cluster-faults.ts'
 import { ClusterLog, type ClusterLogLine } from './cluster-log.ts'
-import type { NodeRole, StartMessage } from './control-messages.ts'
+import type { NodeRole } from './control-messages.ts'
 import { FIRST_CONTROLLER_ID, MAX_CONTROLLERS, resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory } from './data-directory.ts'
 import { findFreePorts, portsToTry } from './free-ports.ts'
 import type { LocalClusterOptions, OpenOptions } from './local-cluster-options.ts'
 import { NodeHandle, NodeStartError } from './node-handle.ts'
-import { listenerServersOf, withListenerPorts } from './node-security.ts'
+import { listenerServersOf } from './node-security.ts'
 import { findQuorumLeader, hasQuorum, noControllerError, type QuorumLeader } from './quorum.ts'
+import { createStartMessage } from './start-message.ts'
 
 /** Maximum number of brokers in a local cluster. */
 export const MAX_BROKERS = 9
@@ -307,7 +310,10 @@ export class LocalCluster {
     return this.cancellableRemovalId
   }
 
-  get faults(): Omit<ClusterFaults, 'setNetworkPartition' | 'setDiskLatency' | 'removeNode'> {
+  get faults(): Omit<
+    ClusterFaults,
+    'setNetworkPartition' | 'setDiskLatency' | 'setRackDelay' | 'removeNode'
+  > {
     return this.#faults
   }
 
@@ -339,6 +345,31 @@ export class LocalCluster {
     else this.#warn('disk latency added', { nodeId, latencyMs })
     node.applyFaults()
     this.#notifyChangeListeners()
+  }
+
+  /**
+   * Delays the traffic between nodes in different racks by `delayMs` in each direction. 0 removes the delay. Clients and
+   * dedicated controllers are in no rack. @throws NodeStartError INVALID_LATENCY or NO_SUCH_RACK.
+   */
+  delayRacks(delayMs: number): void {
+    checkRackDelay(delayMs, this.nodes)
+    this.#faults.setRackDelay(delayMs)
+    this.#warn('delay between racks changed', { delayMs })
+    this.#applyFaults()
+    this.#notifyChangeListeners()
+  }
+
+  /** Kills all nodes of a rack at once. Rejects with NodeStartError NO_SUCH_RACK. */
+  async loseRack(rack: string): Promise<void> {
+    await Promise.all(requireRack(rack, this.nodes).map((node) => node.kill())) // at most 9 brokers
+  }
+
+  /** Starts the nodes of a rack. Rejects with NodeStartError NO_SUCH_RACK, or like `act`. */
+  async restoreRack(rack: string): Promise<void> {
+    const nodes = requireRack(rack, this.nodes)
+    // The other brokers may need the rack's voters for a quorum.
+    await Promise.all(nodes.filter((node) => node.isController).map((node) => node.start())) // at most 5 controllers
+    for (const { nodeId } of nodes) await this.act(nodeId, 'start')
   }
 
   hasNode(nodeId: number): boolean {
@@ -519,64 +550,25 @@ export class LocalCluster {
   }
 
   #addNode(nodeId: number, role: NodeRole): NodeHandle {
+    const { racks } = this.options
     const node: NodeHandle = new NodeHandle({
       nodeId,
       role,
+      rack: role === 'controller' ? null : (racks[(nodeId - 1) % racks.length] ?? null),
       clock: this.options.clock,
-      createStartMessage: () => this.#createStartMessage(node),
+      createStartMessage: () => createStartMessage(node, this, this.#firstBrokerPort),
       isolation: this.options.isolation,
       isControllerUp: () => hasQuorum(this.controllers),
-      getFaults: () => ({
-        unreachablePorts: this.#faults
-          .getUnreachableNodeIds(nodeId)
-          .flatMap((id) => this.#nodes.get(id)?.ports ?? []),
-        diskLatencyMs: this.#faults.getDiskLatencyMs(nodeId),
-      }),
+      getFaults: () => this.#faults.describeFor(node, this.nodes),
       onChange: () => {
-        // The node might have a new port. The simulated network partition blocks traffic by port, so resend the list of
-        // blocked ports to all nodes.
-        if (this.#faults.groups.length > 0) this.#applyFaults()
+        // The node might have a new port, and the nodes block and delay traffic by port.
+        if (this.#faults.groups.length > 0 || this.#faults.rackDelayMs > 0) this.#applyFaults()
         this.#notifyChangeListeners()
       },
       onLog: (record) => this.#log.add(nodeId, record),
     })
     this.#nodes.set(nodeId, node)
     return node
-  }
-
-  /** Creates the start message for a node. A node keeps its port after a restart, so that clients can reconnect. */
-  #createStartMessage(node: NodeHandle): Omit<StartMessage, 'sharedMemory'> {
-    const { security, unsecuredListeners = [] } = this.options
-    const defaultPort =
-      node.role === 'controller' || this.#firstBrokerPort === 0 ? 0 : this.#firstBrokerPort + node.nodeId - 1
-    return {
-      type: 'start',
-      nodeId: node.nodeId,
-      role: node.role,
-      clusterId: this.clusterId,
-      host: this.options.host,
-      port: node.port > 0 ? node.port : defaultPort,
-      metricsPort: node.metricsPort,
-      otlp: this.options.otlp,
-      controllers: this.controllers.map(({ nodeId, quorumPort }) => ({
-        nodeId,
-        host: this.options.host,
-        port: quorumPort,
-      })),
-      dataDirectory: this.directory.nodeDirectory(node.nodeId),
-      logDirectories: this.directory.logDirectories(node.nodeId, this.options.logDirectoryCount),
-      rack: this.#selectRack(node),
-      release: this.options.release,
-      configs: this.options.configs,
-      security: security && { ...security, listeners: withListenerPorts(security.listeners, node) },
-      unsecuredListeners: withListenerPorts(unsecuredListeners, node),
-      logLevel: this.options.logLevel,
-    }
-  }
-
-  #selectRack(node: NodeHandle): string | null {
-    const { racks } = this.options
-    return node.role === 'controller' ? null : (racks[(node.nodeId - 1) % racks.length] ?? null)
   }
 
   #requireNode(nodeId: number): NodeHandle {

@@ -53,6 +53,7 @@ export class NodeStartError extends Error {
 export interface NodeHandleOptions {
   readonly nodeId: number
   readonly role: NodeRole
+  readonly rack: string | null
   readonly clock: Clock
   /**
    * Creates the start message. It is called for every start, because the controller's port might have changed since the
@@ -72,6 +73,8 @@ export interface NodeHandleOptions {
 export class NodeHandle {
   readonly nodeId: number
   readonly role: NodeRole
+  /** Null for a dedicated controller, and in a cluster without racks. */
+  readonly rack: string | null
   state: NodeState = 'stopped'
   stateChangedAtMs: number
   port = 0
@@ -100,6 +103,7 @@ export class NodeHandle {
     this.#options = options
     this.nodeId = options.nodeId
     this.role = options.role
+    this.rack = options.rack
     this.stateChangedAtMs = options.clock.nowMs()
   }
 

@@ -13,7 +13,7 @@ import {
   type StartMessage,
   type StopMessage,
 } from './control-messages.ts'
-import { launchProcess, launchThread } from './launch.ts'
+import { launchNodeThread, launchProcess } from './launch.ts'
 import { CLUSTER_WORKERS } from './worker-entries.ts'
 
 /**
@@ -37,7 +37,7 @@ export interface NodeHost {
   readonly pid: number
   start(message: Omit<StartMessage, 'sharedMemory'>): void
   stop(message: StopMessage): void
-  /** Sends the current simulated faults (unreachable ports and disk latency) to the node. */
+  /** Sends the current simulated faults to the node. */
   applyFaults(message: FaultsMessage): void
   /** Freezes the node. Connections stay open, but the node does not respond. */
   freeze(): void
@@ -57,7 +57,7 @@ class ThreadHost implements NodeHost {
   readonly #sharedValues = new Int32Array(new SharedArrayBuffer(SHARED_MEMORY_BYTES))
 
   constructor(name: string, events: NodeHostEvents) {
-    this.#worker = launchThread(CLUSTER_WORKERS.node, { name })
+    this.#worker = launchNodeThread(name)
     this.#worker.on('message', events.onMessage)
     this.#worker.on('error', events.onError)
     this.#worker.on('exit', events.onExit)

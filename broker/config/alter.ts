@@ -10,6 +10,7 @@ import {
   NO_BROKER_CONFIGS,
   resolveTopicConfig,
 } from './resolve.ts'
+import { findTieringProblem, type OverrideChange } from './tiering-rules.ts'
 import { findTopicConfigProblem, topicConfigs } from './topic-configs.ts'
 
 /**
@@ -88,7 +89,7 @@ export function applyIncrementalChanges(
     checkConfigValue(scope, operation.name, value)
     newOverrides.set(operation.name, value)
   }
-  checkCrossConfigRules(scope, newOverrides, brokerConfigSources)
+  checkCrossConfigRules(scope, { oldOverrides: currentOverrides, newOverrides }, brokerConfigSources)
   return newOverrides
 }
 
@@ -100,6 +101,7 @@ export function replaceOverrides(
   scope: ConfigScope,
   requestedConfigs: Iterable<readonly [string, string | null]>,
   brokerConfigSources: BrokerConfigSources = NO_BROKER_CONFIGS,
+  oldOverrides: ConfigValues = new Map(),
 ): Map<string, string> {
   const newOverrides = new Map<string, string>()
   for (const [name, value] of requestedConfigs) {
@@ -107,16 +109,19 @@ export function replaceOverrides(
     checkConfigValue(scope, name, value)
     newOverrides.set(name, value)
   }
-  checkCrossConfigRules(scope, newOverrides, brokerConfigSources)
+  checkCrossConfigRules(scope, { oldOverrides, newOverrides }, brokerConfigSources)
   return newOverrides
 }
 
 /** Validates the configs of a new topic. @throws KafkaError INVALID_CONFIG if a config is invalid. */
-export function validateTopicConfigs(configs: ReadonlyMap<string, string | null>): void {
+export function validateTopicConfigs(
+  configs: ReadonlyMap<string, string | null>,
+  brokerConfigSources: BrokerConfigSources = NO_BROKER_CONFIGS,
+): void {
   for (const [name, value] of configs) {
     if (value === null) throw invalidConfigError(`Null value not supported for topic configs: ${name}`)
   }
-  replaceOverrides('topic', configs)
+  replaceOverrides('topic', configs, brokerConfigSources)
 }
 
 /**
@@ -224,11 +229,13 @@ function applyOperation(
 
 function checkCrossConfigRules(
   scope: ConfigScope,
-  overrides: ConfigValues,
+  change: OverrideChange,
   brokerConfigSources: BrokerConfigSources,
 ): void {
+  const overrides = change.newOverrides
   if (scope === 'group') throwIfInvalid(findGroupConfigProblem(overrides, brokerConfigSources))
   if (scope !== 'topic') return
+  throwIfInvalid(findTieringProblem(change, brokerConfigSources))
   throwIfInvalid(findTopicConfigProblem((name) => resolveTopicConfig(name, overrides, brokerConfigSources)))
 }
 

@@ -296,7 +296,4 @@ export const brokerClusterConfigs = [
       firstRelease: '3.7',
     },
   ),
-  boolean('remote.log.storage.system.enable', false, 'Whether tiered storage is enabled.', {
-    firstRelease: '3.6',
-  }),
 ]

@@ -3,12 +3,17 @@ import { brokerCoordinatorConfigs } from './broker-coordinator-configs.ts'
 import { brokerLogConfigs } from './broker-log-configs.ts'
 import { brokerNetworkConfigs } from './broker-network-configs.ts'
 import { createCatalogue } from './definition.ts'
+import { tieredStorageConfigs } from './tiered-storage-configs.ts'
 
 /** All broker configs that DescribeConfigs returns, by name, as in Kafka 4.3. */
 export const brokerConfigs = createCatalogue(
-  [...brokerClusterConfigs, ...brokerCoordinatorConfigs, ...brokerLogConfigs, ...brokerNetworkConfigs].sort(
-    (a, b) => (a.name < b.name ? -1 : 1),
-  ),
+  [
+    ...brokerClusterConfigs,
+    ...brokerCoordinatorConfigs,
+    ...brokerLogConfigs,
+    ...brokerNetworkConfigs,
+    ...tieredStorageConfigs,
+  ].sort((a, b) => (a.name < b.name ? -1 : 1)),
 )
 
 /**

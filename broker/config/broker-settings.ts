@@ -28,6 +28,8 @@ export interface BrokerSettings {
   /** Per-IP connection limits. */
   readonly maxConnectionsPerIpOverrides: ReadonlyMap<string, number>
   readonly fetchMaxBytes: number
+  readonly remoteFetchMaxWaitMs: number
+  readonly remoteLogTaskIntervalMs: number
   readonly fetchSessionCacheSlots: number
   /** Maximum number of partitions in a response to DescribeTopicPartitions. */
   readonly maxDescribedPartitions: number
@@ -164,6 +166,8 @@ export function brokerSettingsFrom(sources: BrokerConfigSources): BrokerSettings
     maxConnectionsPerIpOverrides: new Map(
       listItems(readString('max.connections.per.ip.overrides')).map(parseConnectionLimit),
     ),
+    remoteFetchMaxWaitMs: readNumber('remote.fetch.max.wait.ms'),
+    remoteLogTaskIntervalMs: readNumber('remote.log.manager.task.interval.ms'),
     fetchMaxBytes: readNumber('fetch.max.bytes'),
     fetchSessionCacheSlots: readNumber('max.incremental.fetch.session.cache.slots'),
     maxDescribedPartitions: readNumber('max.request.partition.size.limit'),

@@ -96,7 +96,7 @@ describe('validateValue', () => {
       ['segment.bytes', '2147483648'],
       ['min.insync.replicas', '0'],
       ['leader.replication.throttled.replicas', '0-1'],
-      ['remote.storage.enable', 'true'],
+      ['remote.storage.enable', 'yes'],
       ['offsets.topic.replication.factor', '40000'],
       ['process.roles', 'reader'],
     ]

@@ -44,12 +44,6 @@ const REPLICA_LIST_RULE = {
   },
 }
 
-const NO_TIERED_STORAGE_RULE = {
-  validValues: 'false, because there is no tiered storage',
-  findProblem: (value: string) =>
-    /^false$/i.test(value.trim()) ? null : 'tiered storage is not available in this cluster',
-}
-
 const GZIP_LEVEL_RULE = {
   validValues: '-1, or 1 to 9',
   findProblem: (value: string) =>
@@ -251,19 +245,19 @@ export const topicConfigs = createCatalogue([
     'remote.log.copy.disable',
     false,
     'Whether the broker stops copying segments to tiered storage.',
-    dynamicOptions(null, { rule: NO_TIERED_STORAGE_RULE, firstRelease: '3.9' }),
+    dynamicOptions(null, { firstRelease: '3.9' }),
   ),
   boolean(
     'remote.log.delete.on.disable',
     false,
     'Whether data in tiered storage is deleted when tiered storage is disabled.',
-    dynamicOptions(null, { rule: NO_TIERED_STORAGE_RULE, firstRelease: '3.9' }),
+    dynamicOptions(null, { firstRelease: '3.9' }),
   ),
   boolean(
     'remote.storage.enable',
     false,
     'Whether old segments are copied to tiered storage.',
-    dynamicOptions(null, { rule: NO_TIERED_STORAGE_RULE, firstRelease: '3.6' }),
+    dynamicOptions(null, { firstRelease: '3.6' }),
   ),
   long(
     'retention.bytes',

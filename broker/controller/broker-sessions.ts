@@ -69,6 +69,13 @@ export class BrokerSessions {
     return [...this.#sessions].filter(([, session]) => this.#isExpired(session)).map(([brokerId]) => brokerId)
   }
 
+  /** The time until the next session can expire. */
+  msUntilNextExpiry(): number {
+    const nowMs = this.#clock.monotonicMs()
+    const agesMs = [...this.#sessions.values()].map(({ lastHeartbeatMs }) => nowMs - lastHeartbeatMs)
+    return this.#sessionTimeoutMs - Math.max(0, ...agesMs.filter((ageMs) => ageMs < this.#sessionTimeoutMs))
+  }
+
   #isExpired(session: BrokerSession): boolean {
     return this.#clock.monotonicMs() - session.lastHeartbeatMs >= this.#sessionTimeoutMs
   }

@@ -54,11 +54,12 @@ export function alterConfigs(
   request: AlterConfigsRequest,
   staticConfigs: ReadonlyMap<string, string>,
 ): Decision<readonly AlterResourceResult[]> {
-  return alterResources(image, request, (resource, _current, scope) =>
+  return alterResources(image, request, (resource, currentConfigs, scope) =>
     replaceOverrides(
       scope,
       resource.configs.map(({ name, value }) => [name, value] as const),
       brokerConfigSources(image, staticConfigs),
+      currentConfigs,
     ),
   )
 }

@@ -35,6 +35,9 @@ export const MAX_QUEUED_COMMANDS = 10_000
 /** Maximum interval between two checks for expired broker sessions, in milliseconds. */
 const MAX_SESSION_CHECK_INTERVAL_MS = SECOND_MS
 
+/** A timer can fire early, so the check runs this long after the expiry. */
+const SESSION_GRACE_MS = 5
+
 /** Interval between two checks for expired delegation tokens. */
 const TOKEN_CHECK_INTERVAL_MS = HOUR_MS
 
@@ -132,9 +135,8 @@ export class Controller implements QuorumListener {
       this.sessions.start(broker.brokerId, broker.brokerEpoch)
     }
     const { clock } = this.#runtime
-    const { brokerSessionTimeoutMs, leaderBalanceIntervalMs } = this.settings
-    const sessionCheckIntervalMs = Math.min(MAX_SESSION_CHECK_INTERVAL_MS, brokerSessionTimeoutMs / 4)
-    this.#cancelTimerFunctions.push(clock.every(sessionCheckIntervalMs, () => this.#fenceExpiredBrokers()))
+    const { leaderBalanceIntervalMs } = this.settings
+    this.#watchSessions()
     this.#cancelTimerFunctions.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
     if (leaderBalanceIntervalMs !== null) {
       this.#cancelTimerFunctions.push(clock.every(leaderBalanceIntervalMs, () => this.#balanceLeaders()))
@@ -236,6 +238,23 @@ export class Controller implements QuorumListener {
       }),
       'balancing leaders',
     )
+  }
+
+  /** Checks the sessions when the next one can expire, and often enough to retry a fencing that has failed. */
+  #watchSessions(): void {
+    const schedule = (): CancelTimer =>
+      this.#runtime.clock.after(
+        Math.min(
+          MAX_SESSION_CHECK_INTERVAL_MS,
+          Math.ceil(this.sessions.msUntilNextExpiry()) + SESSION_GRACE_MS,
+        ),
+        () => {
+          cancel = schedule()
+          this.#fenceExpiredBrokers()
+        },
+      )
+    let cancel = schedule()
+    this.#cancelTimerFunctions.push(() => cancel())
   }
 
   #fenceExpiredBrokers(): void {

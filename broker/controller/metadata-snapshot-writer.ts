@@ -10,6 +10,7 @@
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'
+import { KIB } from '../base/units.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
 import { encodeSnapshot, type SnapshotId } from '../metadata/snapshot-format.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -18,6 +19,9 @@ import type { SnapshotStore } from './snapshot-store.ts'
 
 /** Number of snapshots to keep. The log starts at the end offset of the oldest retained snapshot. */
 const RETAINED_SNAPSHOT_COUNT = 2
+
+/** Kafka writes no snapshot when it stops. Loupe does from this many bytes, because a local cluster restarts often. */
+const MIN_BYTES_AT_STOP = 256 * KIB
 
 /** A snapshot is written when one of these limits is reached. */
 export interface SnapshotLimits {
@@ -68,7 +72,8 @@ export class MetadataSnapshotWriter {
   }
 
   /** True if a snapshot must be written. */
-  isDue(nowMs: number): boolean {
+  isDue(nowMs: number, isStopping = false): boolean {
+    if (isStopping && this.#bytesSinceLastSnapshot >= MIN_BYTES_AT_STOP) return true
     const { maxBytesBetweenSnapshots, maxIntervalMs } = this.#options.limits
     if (this.#bytesSinceLastSnapshot === 0) return false
     if (this.#bytesSinceLastSnapshot >= maxBytesBetweenSnapshots) return true

@@ -195,6 +195,7 @@ export class QuorumDriver {
     this.#follower.wake()
     this.#waiters.completeAll()
     if (isLeader && this.#otherVoters.length > 0) await this.#sendEndQuorumEpoch(epoch)
+    this.#snapshotIfDue()
   }
 
   get nodeId(): number {
@@ -451,7 +452,8 @@ export class QuorumDriver {
 
   #snapshotIfDue(): void {
     const listener = this.#listener
-    if (listener === null || !this.#snapshotWriter.isDue(this.#nowMs)) return
+    if (listener === null || !this.#snapshotWriter.isDue(this.#nowMs, this.#stopController.signal.aborted))
+      return
     const { epoch, timestampMs } = this.#lastDeliveredRecord
     this.#snapshotWriter.takeSnapshot(
       listener.snapshotRecords(),
@@ -470,6 +472,7 @@ export class QuorumDriver {
   #scheduleNextTick(): void {
     this.#cancelTickTimer()
     if (this.#stopController.signal.aborted) return
+    if (this.isLeader && this.voters.length === 1) return // there is no other voter to watch
     const waitMs = Math.max(1, this.#raft.nextDeadlineMs - this.#nowMs)
     this.#cancelTickTimer = this.#options.runtime.clock.after(waitMs, () =>
       this.#runEffects(this.#raft.tick(this.#nowMs)),

@@ -162,6 +162,20 @@ describe('a controller with metadata snapshots', () => {
     expect((await createTopic(second, { name: 'another' }))[0]?.errorCode).toBe(0)
   })
 
+  it('writes a snapshot when it stops after many changes, and offers it to a starting broker', async () => {
+    const fixture = await openController()
+    const { quorum } = fixture.controller
+    await registerAndUnfenceBroker(fixture.controller, 1)
+    for (let index = 0; index < 100; index += 1)
+      await createTopic(fixture, { name: `t${index}`, partitions: 40 })
+    expect(listSnapshotFileNames(fixture.disk)).toEqual([])
+    await quorum.stop()
+    expect(quorum.checkFetchPosition({ fetchOffset: 0, lastFetchedEpoch: -1 })).toMatchObject({
+      type: 'snapshot',
+      endOffset: quorum.highWatermark,
+    })
+  })
+
   it('writes a snapshot after the maximum interval if the metadata log has changed', async () => {
     const { controller, clock, disk } = await openController({
       snapshots: { maxBytesBetweenSnapshots: 1e9, maxIntervalMs: 60_000 },

@@ -37,12 +37,14 @@ export class ShardLog {
   readonly #closeController = new AbortController()
   #cancelLoading: CancelTimer = () => {}
   #phase: ShardLogPhase = 'loading'
-  #lastAppendedOffset = -1
+  #lastAppendedOffset: number
 
   constructor(options: ShardLogOptions) {
     this.#options = options
     this.partition = options.partition
     this.leaderEpoch = options.partition.leaderEpoch
+    // The last records of the previous leader are loaded too, but the next election can still discard them.
+    this.#lastAppendedOffset = options.partition.log.logEndOffset - 1
   }
 
   /** Aborts when this broker no longer coordinates the partition. */

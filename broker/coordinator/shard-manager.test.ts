@@ -75,6 +75,18 @@ describe('the coordinator shards', () => {
     expect([shard.isClosed, shard.log.closeSignal.aborted]).toEqual([true, true])
   })
 
+  it('do not take the uncommitted records of an earlier leader epoch for committed', () => {
+    const { fixture, shards, setPartitionState } = setUpShards(false, [1, 2])
+    setPartitionState({})
+    shards
+      .require('key')
+      .append()
+      .catch(() => {}) // the election rejects it
+    setPartitionState({ leaderEpoch: 1 })
+    fixture.clock.advance(10)
+    expect(shards.require('key')).toMatchObject({ recordCount: 1, log: { isCommitted: false } })
+  })
+
   it('replay the stored records before they serve requests', async () => {
     const { fixture, shards, setPartitionState } = setUpShards()
     setPartitionState({})

@@ -118,6 +118,13 @@ describe('Fetch', () => {
       },
     )
 
+    it('repeats the high watermark after a response with a diverging epoch', async () => {
+      const partitions = [{ partition: 0, fetchOffset: 9, lastFetchedEpoch: 0, partitionMaxBytes: 1_000 }]
+      const { sessionId } = await sendFetch({ sessionEpoch: 0, topics: [{ topic: 't', partitions }] }, 12)
+      const { responses } = await sendFetch({ sessionId, sessionEpoch: 1, topics: createFetchTopics(5) }, 12)
+      expect(responses).toMatchObject([{ partitions: [{ highWatermark: 5 }] }])
+    })
+
     it('rejects an unexpected session epoch and an unknown session id', async () => {
       const { sessionId } = await sendFetch({ sessionEpoch: 0, topics: createFetchTopics(0) })
       const wrongEpochResponse = await sendFetch({ sessionId, sessionEpoch: 5 })

@@ -54,32 +54,40 @@ export const fetchHandler = brokerHandler({
     if (quotaResponse !== null) return quotaResponse
     const plan = context.services.fetchSessions.plan(request, context.version)
     const firstAttempt = attemptFetch(request, plan, context, { isFirst: true })
-    if (canRespond(request, firstAttempt.results)) return respond(plan, firstAttempt, context)
+    if (canRespond(request, plan, firstAttempt)) return respond(plan, firstAttempt, context)
     const watchedPartitions = firstAttempt.results.flatMap(({ partition }) =>
       partition === null ? [] : [partition],
     )
     const estimateAppendedBytes = trackAppendedBytes(watchedPartitions, isolationOf(request))
     const hasLeaderChanged = trackLeadership(watchedPartitions)
     const firstAttemptSizeBytes = totalSizeBytes(firstAttempt.results)
+    const readsRemote = firstAttempt.results.some(({ isRemote }) => isRemote)
+    const maxWaitMs = Math.max(
+      request.maxWaitMs,
+      readsRemote ? context.services.configs.broker.remoteFetchMaxWaitMs : 0,
+    )
     firstAttempt.lease.release()
     return new Promise<FetchResponseInput>((resolve) => {
       let readyAttempt: FetchAttempt | null = null
-      context.services.replicas.wait(
+      const endWait = context.services.replicas.wait(
         {
           canComplete: () => {
             const shouldRead =
-              firstAttemptSizeBytes + estimateAppendedBytes() >= request.minBytes || hasLeaderChanged()
+              readsRemote ||
+              firstAttemptSizeBytes + estimateAppendedBytes() >= request.minBytes ||
+              hasLeaderChanged()
             if (!shouldRead) return false
             const latestAttempt = attemptFetch(request, plan, context)
-            if (canRespond(request, latestAttempt.results)) readyAttempt = latestAttempt
+            if (canRespond(request, plan, latestAttempt)) readyAttempt = latestAttempt
             else latestAttempt.lease.release()
             return readyAttempt !== null
           },
           complete: () =>
             resolve(respond(plan, readyAttempt ?? attemptFetch(request, plan, context), context)),
         },
-        { partitions: watchedPartitions, maxWaitMs: request.maxWaitMs, signal: context.session.closed },
+        { partitions: watchedPartitions, maxWaitMs, signal: context.session.closed },
       )
+      plan.idlePartitions?.onResumed(endWait)
     })
   },
   fail: (error) => ({ errorCode: error.code, sessionId: NO_SESSION_ID, responses: [] }),
@@ -113,6 +121,7 @@ function throttledResponse(
  */
 interface FetchAttempt {
   readonly results: readonly PartitionReadResult[]
+  readonly hasPostponed: boolean
   readonly lease: BufferLease
   /** Null for a consumer. */
   readonly followerId: number | null
@@ -130,7 +139,7 @@ function attemptFetch(
     follower === null && services.quotas.isActive
       ? services.quotas.maxFetchBytes({ user: session.principal.name, clientId })
       : Number.POSITIVE_INFINITY
-  const results = readPartitions(
+  const { results, hasPostponed } = readPartitions(
     plan,
     {
       maxBytes: Math.min(
@@ -154,6 +163,7 @@ function attemptFetch(
       version < FIRST_VERSION_WITH_ZSTD
         ? results.map((result) => convertForOldClient(result, version))
         : results,
+    hasPostponed,
     lease,
     followerId: follower?.brokerId ?? null,
   }
@@ -177,18 +187,24 @@ function isolationOf(request: FetchRequest): IsolationLevel {
 
 /**
  * Returns true if the broker can respond immediately: `maxWaitMs` is 0; or `minBytes` are available; or a partition has
- * an error, a preferred read replica or a diverging epoch.
+ * an error, a preferred read replica or a diverging epoch. A fetch from the remote tier waits for any records, even
+ * after an error there, because clients would retry without a pause.
  */
-function canRespond(request: FetchRequest, results: readonly PartitionReadResult[]): boolean {
-  if (request.maxWaitMs <= 0 || results.length === 0) return true
+function canRespond(
+  request: FetchRequest,
+  plan: FetchPlan,
+  { results, hasPostponed }: FetchAttempt,
+): boolean {
+  if (hasPostponed || (results.length === 0 && (plan.idlePartitions?.isEmpty ?? true))) return true
   if (
     results.some(
-      ({ partitionResponse }) =>
-        partitionResponse.errorCode !== 0 || needsImmediateResponse(partitionResponse),
+      ({ partitionResponse, isRemote }) =>
+        (partitionResponse.errorCode !== 0 && isRemote !== true) || needsImmediateResponse(partitionResponse),
     )
   )
     return true
-  return totalSizeBytes(results) >= request.minBytes
+  if (results.some(({ isRemote }) => isRemote)) return totalSizeBytes(results) > 0
+  return request.maxWaitMs <= 0 || totalSizeBytes(results) >= request.minBytes
 }
 
 function totalSizeBytes(results: readonly PartitionReadResult[]): number {
@@ -237,7 +253,15 @@ function respond(
 ): FetchResponseInput {
   onSent(lease.release)
   const { metrics, leaderQuota } = services.replicas
-  for (const { partition, sizeBytes, partitionResponse } of results) {
+  for (const { fetchPartition, partition, sizeBytes, partitionResponse } of results) {
+    const isAtEnd = fetchPartition.request.fetchOffset === partition?.log.logEndOffset
+    if (
+      followerId !== null &&
+      isAtEnd &&
+      partitionResponse.errorCode === 0 &&
+      !needsImmediateResponse(partitionResponse)
+    )
+      plan.idlePartitions?.addIfIdle(fetchPartition, partition, followerId)
     const topic = partition?.topic ?? null
     metrics.topics.meters.TotalFetchRequests.mark(topic)
     if (FAILED_READ_ERRORS.has(partitionResponse.errorCode ?? 0))

@@ -37,28 +37,31 @@ const FIRST_VERSION_BY_SPECIAL_TIMESTAMP: ReadonlyMap<Int64, number> = new Map([
  * - -1: latest; the last stable offset for `read_committed`
  * - -2: earliest
  * - -3: the record with the highest timestamp
- * - -4: earliest local; the same as -2
- * - -5 and -6: offsets in tiered storage. This cluster has no tiered storage, so no offset is found.
+ * - -4: the first offset on the leader's disk
+ * - -5: the last offset in the remote tier, if there is one
+ * - -6: the first record of a tiered topic that is not copied, if there is one
+ *
+ * For -3 and -5, Kafka can return a deleted offset, and for -3 it ignores the remote tier. Loupe considers exactly the
+ * records that exist, because a client cannot fetch a deleted offset.
  *
  * If the request version does not support the special value, the broker returns UNSUPPORTED_VERSION.
  */
 export const listOffsetsHandler = brokerHandler({
   api: listOffsets,
   versions: { min: 1, max: 11 },
-  handle: (request, { services, session, version }) => ({
-    topics: request.topics.map((topic) => ({
-      name: topic.name,
-      partitions: topic.partitions.map((partition) =>
-        findOffset(services, {
-          session,
-          topic: topic.name,
-          partition,
-          isolation: isolationOf(request),
-          version,
-        }),
+  async handle(request, { services, session, version }) {
+    const isolation = isolationOf(request)
+    // The remote reader limits how many of these searches call the store at a time.
+    const topics = request.topics.map(async ({ name, partitions }) => ({
+      name,
+      partitions: await Promise.all(
+        partitions.map((partition) =>
+          findOffset(services, { session, topic: name, partition, isolation, version }),
+        ),
       ),
-    })),
-  }),
+    }))
+    return { topics: await Promise.all(topics) }
+  },
 })
 
 /** Returns the isolation level of the request. Followers read up to the log end offset. */
@@ -67,7 +70,7 @@ function isolationOf({ replicaId, isolationLevel }: ListOffsetsRequest): Isolati
   return isolationLevel === READ_COMMITTED ? 'readCommitted' : 'readUncommitted'
 }
 
-function findOffset(
+async function findOffset(
   services: BrokerServices,
   query: {
     readonly session: Session
@@ -88,7 +91,7 @@ function findOffset(
     }
     const partition = services.replicas.get(query.topic, partitionIndex)
     partition.checkLeadership(currentLeaderEpoch)
-    const match = partition.offsetForTimestamp(timestamp, query.isolation)
+    const match = await partition.findOffset(timestamp, query.isolation)
     return {
       partitionIndex,
       errorCode: 0,

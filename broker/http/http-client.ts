@@ -97,7 +97,8 @@ export class HttpClient {
       const { maxResponseBytes = MAX_RESPONSE_BYTES, followsRedirects = true } = request
       let text = ''
       const onText = (isOk ? request.onText : undefined) ?? ((chunk: string) => void (text += chunk))
-      await readText(response, maxResponseBytes, onText)
+      const decoder = new TextDecoder()
+      await readBody(response, maxResponseBytes, (chunk) => onText(decoder.decode(chunk, { stream: true })))
       const isRedirect =
         request.method === 'GET' ? status >= 300 && status < 400 : status === 307 || status === 308
       if (
@@ -109,6 +110,14 @@ export class HttpClient {
         return { status, isOk, headers, text }
       url = new URL(headers.location, url)
     }
+  }
+
+  /** Sends the request, and returns a binary response. Follows no redirect. */
+  async sendForBytes(request: OutgoingRequest): Promise<{ readonly status: number; readonly bytes: Buffer }> {
+    const response = await this.#sendOnce(this.#urlOf(request), request)
+    const chunks: Buffer[] = []
+    await readBody(response, request.maxResponseBytes ?? MAX_RESPONSE_BYTES, (chunk) => chunks.push(chunk))
+    return { status: response.statusCode ?? 0, bytes: Buffer.concat(chunks) }
   }
 
   /**
@@ -176,18 +185,17 @@ function withoutCredentials(
   }
 }
 
-async function readText(
+async function readBody(
   response: AsyncIterable<Buffer>,
   maxBytes: number,
-  onText: (text: string) => void,
+  onChunk: (chunk: Buffer) => void,
 ): Promise<void> {
-  const decoder = new TextDecoder()
   let sizeBytes = 0
   for await (const chunk of response) {
     sizeBytes += chunk.length
     if (sizeBytes > maxBytes)
       throw new NetworkError('OTHER', `The response has more than ${maxBytes / MIB} MiB`)
-    onText(decoder.decode(chunk, { stream: true }))
+    onChunk(chunk)
   }
 }
 

@@ -158,7 +158,8 @@ export function replaceWithoutSync(disk: Disk, path: string, content: string | U
 
 function parseRows(text: string, columnCount: number): string[][] | null {
   const lines = text.split(/\r?\n/)
-  if (lines[0] !== String(CHECKPOINT_VERSION)) return null
+  // Without the last line break, a power failure may have cut off digits.
+  if (lines[0] !== String(CHECKPOINT_VERSION) || lines.at(-1) !== '') return null
   const declaredRowCount = parseWholeNumber(lines[1])
   if (declaredRowCount === null || declaredRowCount > MAX_CHECKPOINT_LINES) return null
   const rows: string[][] = []

@@ -1,6 +1,7 @@
 import { type Disk, DiskError } from '../base/disk.ts'
 import type { Timer } from '../metrics/histogram.ts'
 import type { Segment } from './segment.ts'
+import { PARTITION_METADATA_FILE } from './segment-names.ts'
 
 /**
  * Combines concurrent flush requests into one fsync (a technique known as group commit). Only
@@ -61,6 +62,16 @@ export async function syncSegments(disk: Disk, segments: readonly Segment[]): Pr
       if (!(error instanceof DiskError) || error.code !== 'NOT_FOUND') throw error
     }
   }
+}
+
+/**
+ * Syncs `partition.metadata`, without which a later topic with the same name would adopt the records. Kafka does this
+ * before the first append. Loupe does it with the first flush, because an append must not block the thread.
+ * @throws DiskError.
+ */
+export async function syncTopicId(disk: Disk, directory: string): Promise<void> {
+  const path = disk.join(directory, PARTITION_METADATA_FILE)
+  if (disk.exists(path)) await syncFile(disk, path)
 }
 
 /** Syncs a file through its own handle, because `FileHandles` might close the cached handle during the sync. */

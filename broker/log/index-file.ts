@@ -4,6 +4,8 @@ import type { FileHandles } from './file-handles.ts'
 /** Initial capacity of an index in bytes. It doubles when the index is full. */
 const INITIAL_BYTES = 512
 
+const NO_BYTES = Buffer.alloc(0)
+
 /**
  * An in-memory copy of an index file, in the same binary format. An append changes only the in-memory copy.
  * `persist` writes the new entries. A crash before `persist` loses no data, because recovery can rebuild the
@@ -13,7 +15,7 @@ export class IndexFile {
   readonly path: string
   readonly entryBytes: number
   readonly #handles: FileHandles
-  #bytes: Buffer = Buffer.alloc(0)
+  #bytes: Buffer = NO_BYTES
   #sizeBytes = 0
   #persistedBytes = 0
   #isLoaded: boolean
@@ -98,7 +100,7 @@ export class IndexFile {
   unload(): void {
     if (!this.#isLoaded || this.#needsTruncate || this.#persistedBytes !== this.#sizeBytes) return
     this.#isLoaded = false
-    this.#bytes = Buffer.alloc(0)
+    this.#bytes = NO_BYTES
     this.#sizeBytes = 0
     this.#persistedBytes = 0
   }

@@ -25,12 +25,19 @@ export class LeaderEpochs {
   readonly #path: string
   readonly #logger: Logger
   #entries: EpochEntry[]
+  #isLatestUnsaved = false
 
-  constructor(options: { readonly disk: Disk; readonly directory: string; readonly logger: Logger }) {
+  constructor(options: {
+    readonly disk: Disk
+    readonly directory: string
+    readonly logger: Logger
+    /** True if the caller knows that there is no checkpoint file. */
+    readonly isMissing?: boolean
+  }) {
     this.#disk = options.disk
     this.#path = options.disk.join(options.directory, LEADER_EPOCH_FILE)
     this.#logger = options.logger
-    const text = readTextIfExists(options.disk, this.#path)
+    const text = options.isMissing === true ? null : readTextIfExists(options.disk, this.#path)
     const entries = text === null ? [] : parseEpochCheckpoint(text)
     if (entries === null)
       options.logger.warn('ignored a corrupt leader epoch checkpoint', { path: this.#path })
@@ -65,12 +72,21 @@ export class LeaderEpochs {
    * epoch or a later epoch.
    */
   assign(epoch: number, startOffset: number): void {
+    this.begin(epoch, startOffset)
+    if (this.#isLatestUnsaved) this.#save()
+  }
+
+  /**
+   * Like `assign`, for an epoch that has no record yet. Kafka writes the file at once. Loupe leaves that to the `assign`
+   * of the first record, because opening a log drops such an epoch anyway, and an election can affect thousands of logs.
+   */
+  begin(epoch: number, startOffset: number): void {
     if (epoch < 0 || epoch <= this.latestEpoch) return
     // Earlier epochs that start at or after `startOffset` have no records, so drop them.
     this.#entries = this.#entries.filter((entry) => entry.startOffset < startOffset)
     this.#entries.push({ epoch, startOffset })
     if (this.#entries.length > MAX_LEADER_EPOCHS) this.#entries.shift()
-    this.#save()
+    this.#isLatestUnsaved = true
   }
 
   /**
@@ -115,6 +131,16 @@ export class LeaderEpochs {
     this.#save()
   }
 
+  /** Replaces the epochs that begin below `offset`. */
+  replaceBelow(offset: number, entries: readonly EpochEntry[]): void {
+    const lastEpoch = entries.at(-1)?.epoch ?? -1
+    const laterEntries = this.#entries.filter(
+      ({ epoch, startOffset }) => startOffset >= offset && epoch > lastEpoch,
+    )
+    this.#entries = [...entries, ...laterEntries]
+    this.#save()
+  }
+
   clear(): void {
     if (this.#entries.length === 0) return
     this.#entries = []
@@ -122,6 +148,7 @@ export class LeaderEpochs {
   }
 
   #save(): void {
+    this.#isLatestUnsaved = false
     for (let index = 1; index < this.#entries.length; index += 1) {
       const [previousEntry, currentEntry] = [this.#entries[index - 1], this.#entries[index]]
       assert(

@@ -25,11 +25,15 @@ const openRequest = {
   directoryId: ZERO_UUID,
 }
 
-function openDirectories(disk: MemoryDisk, clock = new ManualClock()): LogDirectories {
+function openDirectories(
+  disk: MemoryDisk,
+  clock = new ManualClock(),
+  problemOfB: string | null = null,
+): LogDirectories {
   return LogDirectories.open({
     directories: [
       { path: '/a', directoryId: DIRECTORY_A_ID, problem: null },
-      { path: '/b', directoryId: DIRECTORY_B_ID, problem: null },
+      { path: '/b', directoryId: DIRECTORY_B_ID, problem: problemOfB },
     ],
     runtime: { disk, clock, random: new SeededRandom(3) },
     logger: silentLogger,
@@ -121,6 +125,31 @@ describe('LogDirectories', () => {
     disk.freeBytes = 1_000_000
     append(log, 'x')
     expect(logs.online.length).toBe(2)
+  })
+
+  describe('with a replica in a failed directory that the metadata does not name', () => {
+    async function restartWithoutB() {
+      const disk = new MemoryDisk()
+      const before = openDirectories(disk)
+      append(before.open({ ...openRequest, directoryId: DIRECTORY_B_ID }), 'old')
+      append(before.open({ ...openRequest, partition: 1, directoryId: DIRECTORY_A_ID }), 'online')
+      await before.close()
+      return { disk, logs: openDirectories(disk, new ManualClock(), 'input/output error') }
+    }
+
+    it('creates no empty log for a replica that the controller relies on', async () => {
+      const { logs } = await restartWithoutB()
+      expect(() => logs.open({ ...openRequest, isLastResort: true })).toThrow(/directory that has failed/)
+      expect(logs.open({ ...openRequest, partition: 1, isLastResort: true }).logEndOffset).toBe(1)
+    })
+
+    it('keeps the newer log of any other replica when the directory returns', async () => {
+      const { disk, logs } = await restartWithoutB()
+      const log = logs.open(openRequest)
+      for (const value of ['old', 'new']) append(log, value)
+      await logs.close()
+      expect(openDirectories(disk).open(openRequest).logEndOffset).toBe(2)
+    })
   })
 
   it('takes a full directory offline in `failFullDirectory`, unless it is the last online directory', () => {

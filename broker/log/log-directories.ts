@@ -9,7 +9,6 @@
 
 import { assert } from '../base/assert.ts'
 import type { DiskError } from '../base/disk.ts'
-import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB } from '../base/units.ts'
@@ -58,12 +57,7 @@ export interface FailedDirectory {
 }
 
 /** Identifies and configures the partition log to open. */
-interface ReplicaRequest {
-  readonly topic: string
-  readonly partition: number
-  readonly topicId: Uuid
-  readonly config: LogConfig
-}
+type ReplicaRequest = Parameters<LogManager['open']>[0]
 
 /** Manages the log directories of one broker. */
 export class LogDirectories {
@@ -158,16 +152,18 @@ export class LogDirectories {
     request: ReplicaRequest & {
       /** The log directory that the cluster metadata assigns to this replica. */
       readonly directoryId: Uuid
+      /** True if the controller may elect this replica before it has caught up. */
+      readonly isLastResort?: boolean
     },
   ): PartitionLog {
-    const { topic, partition, topicId, config, directoryId } = request
+    const { topic, partition, topicId, directoryId } = request
     const name = partitionDirectoryName(topic, partition)
     const assignedDirectory = this.online.find((directory) => directory.directoryId === directoryId)
     if (assignedDirectory === undefined && this.#mightBeFailedDirectory(directoryId)) {
       throw new KafkaError('KAFKA_STORAGE_ERROR', `${name} is in a log directory that has failed`)
     }
     const topicIdMatches =
-      this.online.length === 1
+      this.#directories.length === 1
         ? []
         : this.online.map((directory) => ({
             directory,
@@ -176,6 +172,10 @@ export class LogDirectories {
     const existingDirectory =
       topicIdMatches.find(({ idMatch }) => idMatch === 'same')?.directory ??
       topicIdMatches.find(({ idMatch }) => idMatch === 'unknown')?.directory
+    // The metadata lags behind the disk, so a failed directory can contain a log that was never reported there.
+    const mayBeOffline = existingDirectory === undefined && this.online.length < this.#directories.length
+    if (mayBeOffline && request.isLastResort)
+      throw new KafkaError('KAFKA_STORAGE_ERROR', `${name} may be in a log directory that has failed`)
     const requestedDirectory = this.online.find(({ path }) => path === this.#requestedDirectories.get(name))
     this.#requestedDirectories.delete(name)
     const { manager } =
@@ -186,7 +186,10 @@ export class LogDirectories {
     for (const { directory, idMatch } of topicIdMatches) {
       if (directory.manager !== manager && idMatch !== 'none') directory.manager.delete(topic, partition)
     }
-    return manager.open({ topic, partition, topicId, config })
+    const log = manager.open(request)
+    // If the directory returns with another copy, the higher move count marks this one as the newer.
+    if (mayBeOffline) manager.writeMoveCount(log, 1)
+    return log
   }
 
   /** Deletes a partition and its future replica. @throws KafkaError KAFKA_STORAGE_ERROR. */

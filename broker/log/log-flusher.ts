@@ -17,6 +17,8 @@ export class LogFlusher {
   readonly #options: LogFlusherOptions
   readonly #coalescer: FlushCoalescer
   #recoveryPoint: number
+  /** The end of the records that the running sync covers. */
+  #syncEndOffset = 0
   #lastFlushMs: number
 
   constructor(options: LogFlusherOptions) {
@@ -39,6 +41,8 @@ export class LogFlusher {
   /** Lowers the recovery point to `offset`. Does nothing if the recovery point is already lower. */
   lowerRecoveryPoint(offset: number): void {
     this.#recoveryPoint = Math.min(this.#recoveryPoint, offset)
+    // A running sync covers neither the records that replace truncated ones, nor the indexes of a segment that closes.
+    this.#syncEndOffset = Math.min(this.#syncEndOffset, offset)
   }
 
   /** Syncs all records that were appended before the call. @throws KafkaError KAFKA_STORAGE_ERROR. */
@@ -48,19 +52,13 @@ export class LogFlusher {
 
   async #flushOnce(): Promise<void> {
     const { logName, runtime, segmentStore, getLogEndOffset } = this.#options
-    let newRecoveryPoint = getLogEndOffset()
-    const { activeBaseOffset } = segmentStore
+    this.#syncEndOffset = getLogEndOffset()
     try {
       await segmentStore.sync(this.#recoveryPoint)
     } catch (error) {
       throw toStorageError(`Syncing ${logName}`, error)
     }
-    // If a segment was closed during the sync, its indexes are not synced. Keep the recovery point inside that segment,
-    // so that the next sync includes it.
-    if (segmentStore.activeBaseOffset !== activeBaseOffset)
-      newRecoveryPoint = Math.max(0, newRecoveryPoint - 1)
-    // A truncation during the sync may have lowered the log end offset.
-    this.#recoveryPoint = Math.max(this.#recoveryPoint, Math.min(newRecoveryPoint, getLogEndOffset()))
+    this.#recoveryPoint = Math.max(this.#recoveryPoint, this.#syncEndOffset)
     this.#lastFlushMs = runtime.clock.nowMs()
   }
 }

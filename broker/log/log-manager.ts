@@ -5,20 +5,13 @@ import { DiskError, type DiskSpace } from '../base/disk.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
-import {
-  CLEAN_SHUTDOWN_FILE,
-  CLEANER_OFFSET_FILE,
-  HIGH_WATERMARK_FILE,
-  LOG_START_OFFSET_FILE,
-  RECOVERY_POINT_FILE,
-  readPartitionMetadata,
-  readTextIfExists,
-  writePartitionMetadata,
-} from './checkpoint.ts'
+import { readPartitionMetadata, readTextIfExists, writePartitionMetadata } from './checkpoint.ts'
 import { CheckpointFiles } from './checkpoint-files.ts'
+import { markCleanShutdown, takeCleanShutdownMark } from './clean-shutdown.ts'
 import { FileHandles } from './file-handles.ts'
 import { FolderRemover } from './folder-remover.ts'
 import { FutureLogs } from './future-logs.ts'
+import { type CheckpointKind, LogCheckpoints } from './log-checkpoints.ts'
 import { LogCleaner } from './log-cleaner.ts'
 import { DEFAULT_LOG_MANAGER_SETTINGS, type LogManagerSettings } from './log-manager-settings.ts'
 import type { LogRuntime, OpenLogOptions } from './log-types.ts'
@@ -31,8 +24,6 @@ import { wrapDiskErrors } from './storage-error.ts'
  * The log manager owns all logs in one log directory. It opens, creates and deletes partitions, runs retention and
  * compaction, and writes the checkpoints and the clean shutdown file. The caller decides which partitions exist, and
  * provides the settings of each partition.
- *
- * Invariant: the clean shutdown file exists only between a complete `close` and the next `open`.
  */
 
 /** Options of `LogManager.open`. */
@@ -78,12 +69,8 @@ export class LogManager {
   /** Future replicas in this directory. */
   readonly futureLogs: FutureLogs
   readonly #logs = new Map<string, PartitionLog>()
-  readonly #recoveryPoints: Map<string, number>
-  readonly #logStartOffsets: Map<string, number>
-  readonly #highWatermarks: Map<string, number>
-  readonly #cleanedOffsets: Map<string, number>
   readonly cleaner: LogCleaner
-  readonly #checkpoints: CheckpointFiles
+  readonly #checkpoints: LogCheckpoints
   readonly #timers = new Set<CancelTimer>()
   readonly #folderRemover: FolderRemover
   #isRetentionRunning = false
@@ -112,22 +99,20 @@ export class LogManager {
     )
     this.futureLogs = new FutureLogs({ ...options, handles: this.#handles })
     disk.makeDirectory(options.directory)
-    for (const entry of disk.list(options.directory)) {
+    const entries = disk.list(options.directory)
+    for (const entry of entries) {
       if (entry.isDirectory && entry.name.endsWith(DELETE_SUFFIX)) {
         disk.removeTree(disk.join(options.directory, entry.name))
       }
     }
-    this.#folders.list()
-    this.#checkpoints = new CheckpointFiles({
+    this.#folders.list(entries)
+    const files = new CheckpointFiles({
       disk,
       directory: options.directory,
       logger: options.logger,
       checkDirectory: () => this.#requirePartitionFolders(),
     })
-    this.#recoveryPoints = this.#checkpoints.read(RECOVERY_POINT_FILE)
-    this.#logStartOffsets = this.#checkpoints.read(LOG_START_OFFSET_FILE)
-    this.#highWatermarks = this.#checkpoints.read(HIGH_WATERMARK_FILE)
-    this.#cleanedOffsets = this.#checkpoints.read(CLEANER_OFFSET_FILE)
+    this.#checkpoints = new LogCheckpoints(files, this.#logs)
     this.cleaner = new LogCleaner({
       clock: options.runtime.clock,
       logger: options.logger,
@@ -136,9 +121,7 @@ export class LogManager {
       randomBytes: (byteCount) => options.runtime.random.bytes(byteCount),
       onCleaned: (log) => this.#afterCleaning(log),
     })
-    const cleanShutdownPath = disk.join(options.directory, CLEAN_SHUTDOWN_FILE)
-    this.hadCleanShutdown = disk.exists(cleanShutdownPath)
-    disk.removeFile(cleanShutdownPath)
+    this.hadCleanShutdown = takeCleanShutdownMark(disk, options.directory)
   }
 
   /** Starts the periodic tasks: retention, compaction, flushing (`flush.ms`) and checkpoints. */
@@ -168,7 +151,9 @@ export class LogManager {
       for (const entry of this.#accessDirectory(() => disk.list(this.directory))) {
         const topicPartition = entry.isDirectory ? parsePartitionDirectoryName(entry.name) : null
         if (topicPartition === null) continue
-        const topicId = readPartitionMetadata(disk, disk.join(this.directory, entry.name))
+        const topicId =
+          this.#logs.get(entry.name)?.topicId ??
+          readPartitionMetadata(disk, disk.join(this.directory, entry.name))
         storedPartitions.push({ ...topicPartition, topicId })
       }
       return storedPartitions
@@ -214,6 +199,8 @@ export class LogManager {
     readonly partition: number
     readonly topicId: string
     readonly config: LogConfig
+    /** True if a leader has all committed records. A folder that has lost its topic id is then deleted too. */
+    readonly canRefetch?: boolean
   }): PartitionLog {
     assert(!this.#isClosed, 'the log manager is open')
     const { topic, partition, topicId, config } = request
@@ -224,7 +211,7 @@ export class LogManager {
       return openLog
     }
     if (openLog !== undefined) this.delete(topic, partition)
-    wrapDiskErrors(`Preparing ${name}`, () => this.#preparePartitionFolder(name, topicId, config))
+    wrapDiskErrors(`Preparing ${name}`, () => this.#preparePartitionFolder(name, request))
     return this.#openLog(name, { ...request, hadCleanShutdown: this.hadCleanShutdown })
   }
 
@@ -244,12 +231,11 @@ export class LogManager {
     const folder = this.futureLogs.release(topic, partition)
     wrapDiskErrors(`Moving ${name} to ${this.directory}`, () => {
       this.#scheduleDeletion(name, config.fileDeleteDelayMs)
-      this.#recoveryPoints.set(name, syncedOffset)
-      this.#logStartOffsets.set(name, currentLog.logStartOffset)
-      this.#highWatermarks.set(name, currentLog.highWatermark)
-      this.#cleanedOffsets.delete(name) // the copy can contain records that compaction has removed from `currentLog`
-      this.#writeLogStartOffsets()
-      this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#highWatermarks)
+      // No cleaned offset: the copy can contain records that compaction has removed from `currentLog`.
+      const { logStartOffset, highWatermark } = currentLog
+      this.#checkpoints.set(name, { recoveryPoint: syncedOffset, logStartOffset, highWatermark })
+      this.#writeCheckpoints('logStartOffset', 'highWatermark')
+      this.#checkpoints.correct(name)
       disk.replaceFile(disk.join(folder, MOVE_COUNT_FILE), Buffer.from(`${moveCount}\n`))
       this.#folders.create(name, (path) => disk.rename(folder, path))
     })
@@ -287,23 +273,24 @@ export class LogManager {
       'topic' | 'partition' | 'topicId' | 'config' | 'hadCleanShutdown' | 'syncedOffset'
     >,
   ): PartitionLog {
+    const correctCheckpoints = () =>
+      this.#runAndLogErrors('checkpoint', () => this.#checkpoints.correct(name))
     const log = PartitionLog.open({
       ...request,
       directory: this.#folders.pathOf(name),
       runtime: this.#runtime,
       logger: this.#logger,
-      recoveryPoint: this.#recoveryPoints.get(name) ?? 0,
-      logStartOffset: this.#logStartOffsets.get(name) ?? 0,
-      highWatermark: this.#highWatermarks.get(name) ?? 0,
-      cleanedOffset: this.#cleanedOffsets.get(name) ?? 0,
+      ...this.#checkpoints.get(name),
       handles: this.#handles,
       isStrict: this.#settings.isStrict,
+      onTruncated: correctCheckpoints,
       onLogStartOffsetMoved: () => {
         this.#hasUnsavedStartOffsets = true
         if (!this.#isStartOffsetCheckpointDeferred) this.#writeStartOffsetsIfChanged()
       },
     })
     this.#logs.set(name, log)
+    correctCheckpoints() // recovery may have truncated the log
     return log
   }
 
@@ -317,7 +304,7 @@ export class LogManager {
     const log = this.#logs.get(name)
     log?.closeWithoutWriting()
     this.#logs.delete(name)
-    this.#removeCheckpointEntries(name)
+    this.#checkpoints.set(name, {})
     const delayMs = log?.config.fileDeleteDelayMs ?? 0
     wrapDiskErrors(`Deleting ${name}`, () => this.#scheduleDeletion(name, delayMs))
   }
@@ -349,10 +336,7 @@ export class LogManager {
 
   /** Writes the recovery points and log start offsets. @throws KafkaError KAFKA_STORAGE_ERROR. */
   checkpoint(): void {
-    for (const [name, log] of this.#logs) this.#recoveryPoints.set(name, log.recoveryPoint)
-    this.#writeCheckpoint(RECOVERY_POINT_FILE, this.#recoveryPoints)
-    this.#writeLogStartOffsets()
-    this.#writeCleanedOffsets()
+    this.#writeCheckpoints('recoveryPoint', 'logStartOffset', 'cleanedOffset')
   }
 
   /** Returns the total and the free space of the disk, in bytes. @throws KafkaError KAFKA_STORAGE_ERROR. */
@@ -385,14 +369,11 @@ export class LogManager {
     this.#handles.closeAll()
     this.#folderRemover.removeAll()
     isClean = this.#runAndLogErrors('checkpoint', () => this.checkpoint()) && isClean
-    const writeHighWatermarks = () =>
-      this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
+    const writeHighWatermarks = () => this.#writeCheckpoints('highWatermark')
     isClean = this.#runAndLogErrors('high watermark checkpoint', writeHighWatermarks) && isClean
-    const cleanShutdownPath = this.#runtime.disk.join(this.directory, CLEAN_SHUTDOWN_FILE)
-    const content = Buffer.from('{"version":0}')
     if (isClean)
       this.#runAndLogErrors('clean shutdown marker', () =>
-        this.#runtime.disk.replaceFile(cleanShutdownPath, content),
+        markCleanShutdown(this.#runtime.disk, this.directory),
       )
     this.#isClosed = true
   }
@@ -424,30 +405,34 @@ export class LogManager {
   #writeStartOffsetsIfChanged(): void {
     if (!this.#hasUnsavedStartOffsets) return
     this.#hasUnsavedStartOffsets = false
-    this.#runAndLogErrors('log start checkpoint', () => this.#writeLogStartOffsets())
+    this.#runAndLogErrors('log start checkpoint', () => this.#writeCheckpoints('logStartOffset'))
   }
 
   #afterCleaning(log: PartitionLog): void {
     if (this.#logs.get(logName(log)) !== log) return
-    this.#runAndLogErrors('cleaner checkpoint', () => this.#writeCleanedOffsets())
+    this.#runAndLogErrors('cleaner checkpoint', () => this.#writeCheckpoints('cleanedOffset'))
     this.#applyRetention(log)
   }
 
-  #preparePartitionFolder(name: string, topicId: string, config: LogConfig): void {
+  #preparePartitionFolder(
+    name: string,
+    { topicId, config, canRefetch }: Parameters<LogManager['open']>[0],
+  ): void {
     const { disk } = this.#runtime
     const storedFolder = this.#folders.pathOf(name)
     if (disk.exists(storedFolder)) {
       const storedId = readPartitionMetadata(disk, storedFolder)
       if (storedId === topicId) return
-      if (storedId !== null) {
-        this.#logger.warn('directory belongs to another topic with the same name', { log: name, storedId })
-        this.#removeCheckpointEntries(name)
+      if (storedId !== null || canRefetch) {
+        this.#logger.warn('directory does not have the id of its topic', { log: name, storedId })
         this.#scheduleDeletion(name, config.fileDeleteDelayMs)
       }
     }
     const folder = this.#accessDirectory(() => {
       // Do not re-create a log directory that was deleted: an empty directory would hide the loss of its data.
       if (!disk.exists(this.directory)) throw missingDirectoryError(this.directory)
+      if (!disk.exists(storedFolder)) this.#checkpoints.set(name, {})
+      this.#checkpoints.correct(name)
       return this.#folders.create(name, (path) => disk.makeDirectory(path))
     })
     writePartitionMetadata(disk, folder, topicId)
@@ -465,13 +450,6 @@ export class LogManager {
     this.#folderRemover.removeAfter(delayMs, deletedPath)
   }
 
-  #removeCheckpointEntries(name: string): void {
-    this.#recoveryPoints.delete(name)
-    this.#logStartOffsets.delete(name)
-    this.#highWatermarks.delete(name)
-    this.#cleanedOffsets.delete(name)
-  }
-
   #flushDueLogs(): void {
     const nowMs = this.#runtime.clock.nowMs()
     for (const log of this.#logs.values()) {
@@ -482,45 +460,22 @@ export class LogManager {
     }
   }
 
-  #writeLogStartOffsets(): void {
-    for (const [name, log] of this.#logs) this.#logStartOffsets.set(name, log.logStartOffset)
-    this.#writeCheckpoint(LOG_START_OFFSET_FILE, this.#logStartOffsets)
-  }
-
-  /** As in Kafka, the checkpoint contains only logs that were compacted. */
-  #writeCleanedOffsets(): void {
-    for (const [name, { compaction }] of this.#logs) {
-      if (compaction.cleanedOffset > 0) this.#cleanedOffsets.set(name, compaction.cleanedOffset)
-      else this.#cleanedOffsets.delete(name)
-    }
-    if (this.#cleanedOffsets.size === 0 && !this.#checkpoints.wasReadOrWritten(CLEANER_OFFSET_FILE)) return
-    this.#writeCheckpoint(CLEANER_OFFSET_FILE, this.#cleanedOffsets)
-  }
-
   /**
    * Writes the high watermark checkpoint in the background. High watermarks change with every produce request, so this
    * checkpoint is written much more often than the others.
    */
   #checkpointHighWatermarksInBackground(): void {
-    this.#checkpoints
-      .writeInBackground(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
-      .catch((error: unknown) => {
-        if (!(error instanceof DiskError)) throw error
-        if (this.#isClosed) return // the directory may have been removed after this manager was closed
-        this.#reportFault(error)
-        this.#logger.error('high watermark checkpoint failed', { reason: describeError(error) })
-      })
+    this.#checkpoints.writeInBackground('highWatermark').catch((error: unknown) => {
+      if (!(error instanceof DiskError)) throw error
+      if (this.#isClosed) return // the directory may have been removed after this manager was closed
+      this.#reportFault(error)
+      this.#logger.error('high watermark checkpoint failed', { reason: describeError(error) })
+    })
   }
 
-  #currentHighWatermarks(): ReadonlyMap<string, number> {
-    for (const [name, log] of this.#logs) this.#highWatermarks.set(name, log.highWatermark)
-    return this.#highWatermarks
-  }
-
-  #writeCheckpoint(file: string, offsets: ReadonlyMap<string, number>): void {
-    wrapDiskErrors(`Writing ${file}`, () =>
-      this.#accessDirectory(() => this.#checkpoints.write(file, offsets)),
-    )
+  #writeCheckpoints(...kinds: readonly CheckpointKind[]): void {
+    for (const kind of kinds)
+      wrapDiskErrors('Writing a checkpoint', () => this.#accessDirectory(() => this.#checkpoints.write(kind)))
   }
 
   /**
@@ -554,7 +509,7 @@ export class LogManager {
   #stopTimers(): void {
     this.#runAndLogErrors('stopping compaction', () => this.cleaner.stop())
     this.#cancelRetention()
-    this.#checkpoints.cancelBackgroundWrites()
+    this.#checkpoints.files.cancelBackgroundWrites()
     for (const cancel of this.#timers) cancel()
     this.#timers.clear()
   }

@@ -18,6 +18,11 @@ export const DEFAULT_LOG_CONFIG: LogConfig = {
   indexIntervalBytes: 4096,
   retentionMs: 7 * DAY_MS,
   retentionBytes: -1,
+  isRemoteStorageEnabled: false,
+  isRemoteCopyDisabled: false,
+  deletesRemoteLogOnDisable: false,
+  localRetentionMs: -2,
+  localRetentionBytes: -2,
   maxMessageBytes: MIB + 12,
   messageTimestampType: 'CreateTime',
   messageTimestampBeforeMaxMs: Number.POSITIVE_INFINITY,
@@ -42,6 +47,17 @@ export interface LogRuntime {
   readonly flushTimer?: Timer
   readonly disk: Disk
   readonly clock: Clock
+}
+
+/** The members of a `PartitionLog` that its parts use. */
+export interface OwningLog extends Pick<OpenLogOptions, 'topic' | 'partition' | 'directory' | 'config'> {
+  readonly logStartOffset: number
+  readonly lastStableOffset: number
+  readonly highWatermark: number
+  readonly logEndOffset: number
+  read(options: ReadOptions): ReadResult
+  flush(): Promise<void>
+  closeWithoutWriting(): void
 }
 
 /** Options of `PartitionLog.open`. The directory must exist. */
@@ -71,6 +87,8 @@ export interface OpenLogOptions {
   readonly highWatermark?: number
   /** All records below this offset are compacted. */
   readonly cleanedOffset?: number
+  /** Called after each truncation, before the next append. */
+  readonly onTruncated?: () => void
   readonly handles?: FileHandles
   /**
    * If true, validates every record of every produced batch, as Kafka does. This takes additional time for each record.
@@ -135,6 +153,8 @@ export interface ReadResult {
    * offset if compaction has removed records.
    */
   readonly firstOffset: number
+  /** The aborted transactions in `records`. Set only for records from the remote tier. */
+  readonly abortedTransactions?: readonly { readonly producerId: Int64; readonly firstOffset: number }[]
 }
 
 /** The result of a search by timestamp. */

@@ -50,8 +50,7 @@ export class PartitionFolders {
   }
 
   /** Reads the folder names from the disk. @throws DiskError. */
-  list(): void {
-    const entries = this.#disk.list(this.#directory)
+  list(entries = this.#disk.list(this.#directory)): void {
     this.#paths.clear()
     for (const { name } of entries) {
       const parsedName = parsePartitionDirectoryName(name)

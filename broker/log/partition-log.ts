@@ -5,7 +5,7 @@ import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { decodeMarker } from '../wire/control-record.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import type { BatchHeader } from '../wire/record-batch.ts'
+import { type BatchHeader, tryReadBatchHeader } from '../wire/record-batch.ts'
 import { createAppendResult, createDuplicateResult } from './append-result.ts'
 import {
   assignBatchOffsets,
@@ -14,10 +14,10 @@ import {
   validateForAppend,
 } from './batch-preparation.ts'
 import { replaceWithoutSync } from './checkpoint.ts'
-import type { CleanedSegment } from './cleaned-segment.ts'
+import { createCompaction } from './create-compaction.ts'
 import { FileHandles } from './file-handles.ts'
 import { LeaderEpochs } from './leader-epochs.ts'
-import { LogCompaction } from './log-compaction.ts'
+import type { LogCompaction } from './log-compaction.ts'
 import { LogFlusher } from './log-flusher.ts'
 import type {
   AppendAsLeaderOptions,
@@ -34,10 +34,12 @@ import { checkDeleteOffset, checkFetchOffset } from './offset-checks.ts'
 import { checkProducedBatches } from './producer-checks.ts'
 import { encodeProducerSnapshot } from './producer-snapshot.ts'
 import { type ProducerChecks, ProducerStates } from './producer-state.ts'
+import { recoverEpochs } from './recover-epochs.ts'
 import { initialRecoveryPoint, loadSegments, removeSnapshots, restoreProducers } from './recovery.ts'
-import type { Segment } from './segment.ts'
+import { LogTiers } from './remote/log-tiers.ts'
+import { type RemoteCheckpoint, recoverRemoteCheckpoint } from './remote/remote-checkpoint.ts'
 import { splitIntoSegmentChunks } from './segment-chunks.ts'
-import { segmentFileName } from './segment-names.ts'
+import { LEADER_EPOCH_FILE, segmentFileName } from './segment-names.ts'
 import { EMPTY_READ_RESULT } from './segment-reads.ts'
 import { SegmentStore } from './segment-store.ts'
 import { toStorageError, wrapDiskErrors } from './storage-error.ts'
@@ -58,10 +60,12 @@ export class PartitionLog {
   readonly directory: string
   /** The compaction state of this log. `LogCleaner` runs the compaction passes. */
   readonly compaction: LogCompaction
+  readonly tiers: LogTiers
   readonly #runtime: LogRuntime
   readonly #logger: Logger
   readonly #isStrict: boolean
   readonly #onLogStartOffsetMoved: () => void
+  readonly #onTruncated: () => void
   readonly #producers = new ProducerStates()
   readonly #epochs: LeaderEpochs
   readonly #transactionIndex: TransactionIndex
@@ -90,20 +94,28 @@ export class PartitionLog {
     const handles = options.handles ?? new FileHandles(runtime.disk)
     this.#isStrict = options.isStrict ?? false
     this.#onLogStartOffsetMoved = options.onLogStartOffsetMoved ?? (() => {})
-    this.#epochs = new LeaderEpochs({ disk: runtime.disk, directory, logger })
-    this.#transactionIndex = new TransactionIndex({ disk: runtime.disk, directory, handles })
-    const segments = loadSegments({
+    this.#onTruncated = options.onTruncated ?? (() => {})
+    const files = runtime.disk.list(directory)
+    const isMissing = !files.some(({ name }) => name === LEADER_EPOCH_FILE)
+    this.#epochs = new LeaderEpochs({ disk: runtime.disk, directory, logger, isMissing })
+    this.#transactionIndex = new TransactionIndex({ disk: runtime.disk, directory, handles, files })
+    const parts = {
       directory,
       disk: runtime.disk,
       handles,
-      config,
-      nowMs: runtime.clock.nowMs(),
       logger,
-      recoveryPoint: options.recoveryPoint ?? 0,
-      hadCleanShutdown: options.hadCleanShutdown ?? false,
       producers: this.#producers,
       transactions: this.#transactionIndex,
       epochs: this.#epochs,
+    }
+    const remotePart = recoverRemoteCheckpoint(parts)
+    const segments = loadSegments({
+      ...parts,
+      files: remotePart === null ? files : runtime.disk.list(directory), // its recovery changes files
+      config,
+      nowMs: runtime.clock.nowMs(),
+      recoveryPoint: options.recoveryPoint ?? 0,
+      hadCleanShutdown: options.hadCleanShutdown ?? false,
     })
     const startOffset = options.logStartOffset ?? 0
     this.#segmentStore = new SegmentStore({
@@ -116,8 +128,10 @@ export class PartitionLog {
       startOffset,
     })
     this.#logEndOffset = this.#segmentStore.nextOffset
-    this.compaction = this.#createCompaction(handles, options.cleanedOffset ?? 0)
-    this.#logStartOffset = Math.max(startOffset, this.#segmentStore.startOffset)
+    const allParts = { ...parts, log: this, segmentStore: this.#segmentStore }
+    this.tiers = new LogTiers(allParts, remotePart)
+    this.compaction = createCompaction(allParts, options.cleanedOffset ?? 0)
+    this.#logStartOffset = Math.max(startOffset, remotePart?.logStartOffset ?? this.#segmentStore.startOffset)
     this.#highWatermark = 0
     this.#flusher = new LogFlusher({
       logName: this.#name,
@@ -127,9 +141,10 @@ export class PartitionLog {
       recoveryPoint: initialRecoveryPoint(options, this.#logEndOffset),
     })
     this.#epochs.truncateFromEnd(this.#logEndOffset)
+    recoverEpochs(this.#epochs, segments, this.tiers.localStartOffset)
     if (this.#logStartOffset > this.#logEndOffset) this.truncateFullyAndStartAt(this.#logStartOffset)
     this.#highWatermark = Math.min(
-      Math.max(options.highWatermark ?? 0, this.#logStartOffset),
+      Math.max(options.highWatermark ?? 0, this.tiers.localStartOffset),
       this.#logEndOffset,
     )
     this.#producers.removeReplicatedTransactions(this.#highWatermark)
@@ -137,6 +152,10 @@ export class PartitionLog {
 
   get config(): LogConfig {
     return this.#config
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed
   }
 
   get logStartOffset(): number {
@@ -214,7 +233,7 @@ export class PartitionLog {
 
   /** Starts a leader epoch at the log end offset. Called when the replica becomes the leader. */
   assignLeaderEpoch(epoch: number): void {
-    this.#epochs.assign(epoch, this.#logEndOffset)
+    this.#epochs.begin(epoch, this.#logEndOffset)
   }
 
   /** Raises the high watermark. Returns false when it is already at or above `offset`. */
@@ -266,6 +285,10 @@ export class PartitionLog {
    */
   appendAsFollower(records: Buffer): AppendResult {
     this.#requireOpen()
+    // DeleteRecords can put the leader's log start offset, at which an empty follower starts, inside a batch.
+    const first = this.#logStartOffset === this.#logEndOffset ? tryReadBatchHeader(records) : null
+    if (first !== null && first.baseOffset < this.#logEndOffset && first.lastOffset >= this.#logEndOffset)
+      this.truncateFullyAndStartAt(first.baseOffset)
     const headers = checkFetchedBatches(records, this.#logEndOffset)
     for (const chunk of splitIntoSegmentChunks(records, headers, this.#config.segmentBytes))
       this.#write(chunk.bytes, chunk.headers)
@@ -275,12 +298,13 @@ export class PartitionLog {
   /**
    * Reads batches up to `upperBoundOffset`. Starts with the batch that contains `fetchOffset`.
    * @throws KafkaError OFFSET_OUT_OF_RANGE if `fetchOffset` is outside [logStartOffset, logEndOffset],
-   * KAFKA_STORAGE_ERROR.
+   * OFFSET_MOVED_TO_TIERED_STORAGE, KAFKA_STORAGE_ERROR.
    */
   read(options: ReadOptions): ReadResult {
     this.#requireOpen()
     const { fetchOffset } = options
     checkFetchOffset(fetchOffset, this)
+    if (this.tiers.isRemote(fetchOffset)) throw new KafkaError('OFFSET_MOVED_TO_TIERED_STORAGE')
     if (fetchOffset >= Math.min(options.upperBoundOffset, this.#logEndOffset)) return EMPTY_READ_RESULT
     return wrapDiskErrors(`Reading ${this.#name}`, () => this.#segmentStore.read(options))
   }
@@ -320,7 +344,8 @@ export class PartitionLog {
       return
     }
     if (offset < this.#segmentStore.startOffset) {
-      this.truncateFullyAndStartAt(offset)
+      // Inside the remote part, the follower starts over, and rebuilds that part from its leader.
+      this.truncateFullyAndStartAt(Math.min(offset, this.#logStartOffset))
       return
     }
     wrapDiskErrors(`Truncating ${this.#name}`, () => {
@@ -337,6 +362,7 @@ export class PartitionLog {
   truncateFullyAndStartAt(offset: number): void {
     wrapDiskErrors(`Truncating ${this.#name}`, () => {
       this.compaction.interrupt()
+      this.tiers.prepareToClear(offset)
       this.#segmentStore.clearAndStartAt(offset)
       this.#logStartOffset = offset
       this.#epochs.clear()
@@ -345,6 +371,21 @@ export class PartitionLog {
       this.#highWatermark = offset
     })
     this.#onLogStartOffsetMoved()
+  }
+
+  /** Deletes all local records, and continues after a remote part. @throws KafkaError KAFKA_STORAGE_ERROR. */
+  restartAfterRemotePart(remotePart: RemoteCheckpoint): void {
+    this.truncateFullyAndStartAt(remotePart.logStartOffset)
+    wrapDiskErrors(`Restarting ${this.#name}`, () => {
+      this.tiers.attach(remotePart)
+      this.#afterTruncation()
+      this.#highWatermark = this.#logEndOffset
+    })
+  }
+
+  /** Closes the active segment, which must contain records. @throws KafkaError KAFKA_STORAGE_ERROR. */
+  roll(): void {
+    wrapDiskErrors(`Rolling ${this.#name}`, () => this.#roll([]))
   }
 
   /**
@@ -375,12 +416,13 @@ export class PartitionLog {
     this.#requireOpen()
     return wrapDiskErrors(`Retention of ${this.#name}`, () => {
       const expiredCount = this.#segmentStore.countExpired({
-        config: this.#config,
+        config: this.tiers.isTiered ? { ...this.#config, retentionMs: -1, retentionBytes: -1 } : this.#config,
         nowMs,
         highWatermark: this.#highWatermark,
         logStartOffset: this.#logStartOffset,
       })
       if (expiredCount === 0) return 0
+      this.tiers.forgetRemotePart()
       this.compaction.interrupt()
       if (expiredCount === this.#segmentStore.count) this.#roll([])
       this.#segmentStore.removeOldest(expiredCount, this.#config.fileDeleteDelayMs)
@@ -463,51 +505,6 @@ export class PartitionLog {
     return `${this.topic}-${this.partition}`
   }
 
-  #createCompaction(handles: FileHandles, cleanedOffset: number): LogCompaction {
-    const owner = {
-      disk: this.#runtime.disk,
-      handles,
-      directory: this.directory,
-      abortedTransactions: (from: number, to: number) =>
-        this.#transactionIndex.collectAborted(this.#segmentStore.fromOffset(from), from, to),
-      hasTransactionIndex: (segments: readonly Segment[]) => this.#transactionIndex.hasIndexFile(segments),
-      isLastBatchOfProducer: (header: BatchHeader) => this.#producers.isLastBatchOfProducer(header),
-      removeSnapshotsBefore: (endOffset: number) =>
-        removeSnapshots(this.#runtime.disk, this.directory, (offset) => offset < endOffset),
-      swap: (oldSegments: readonly Segment[], cleanedSegment: CleanedSegment) =>
-        this.#swap(oldSegments, cleanedSegment),
-      logger: this.#logger,
-      flush: () => this.flush(),
-      state: () => ({
-        config: this.#config,
-        closedSegments: this.#segmentStore.closedSegments(),
-        logStartOffset: this.#logStartOffset,
-        stableOffset: this.lastStableOffset,
-      }),
-    }
-    return new LogCompaction(owner, Math.min(cleanedOffset, this.#logEndOffset))
-  }
-
-  /** Replaces old segments with a cleaned segment. Later reads return only the cleaned records. */
-  #swap(oldSegments: readonly Segment[], cleanedSegment: CleanedSegment): void {
-    const hadTransactionIndex = this.#transactionIndex.hasIndexFile(oldSegments)
-    try {
-      this.#segmentStore.swap(oldSegments, cleanedSegment, this.#config.fileDeleteDelayMs)
-    } catch (error) {
-      if (this.#segmentStore.hasIncompleteSwap) {
-        // The segment swap is incomplete, so the log cannot be read. Recovery completes the swap at the next broker
-        // start.
-        this.#logger.error('failed to replace segments with a cleaned segment', {
-          log: this.#name,
-          reason: describeError(error),
-        })
-        this.closeWithoutWriting()
-      }
-      throw error
-    }
-    if (hadTransactionIndex) this.#transactionIndex.registerFile(cleanedSegment.baseOffset)
-  }
-
   #requireOpen(): void {
     if (this.#isClosed) throw new KafkaError('KAFKA_STORAGE_ERROR', `The log of ${this.#name} is closed`)
   }
@@ -526,9 +523,7 @@ export class PartitionLog {
     this.#logEndOffset = lastHeader.lastOffset + 1
     for (const header of headers) {
       this.#updateProducerState(bytes, header)
-      if (header.partitionLeaderEpoch > this.#epochs.latestEpoch) {
-        this.#epochs.assign(header.partitionLeaderEpoch, header.baseOffset)
-      }
+      this.#epochs.assign(header.partitionLeaderEpoch, header.baseOffset)
     }
     assert(this.#highWatermark <= this.#logEndOffset, 'the high watermark is within the log')
   }
@@ -584,6 +579,7 @@ export class PartitionLog {
   #afterTruncation(): void {
     this.#logEndOffset = this.#segmentStore.nextOffset
     this.compaction.truncateTo(this.#logEndOffset)
+    if (this.tiers.copiedEndOffset > this.#logEndOffset) this.tiers.confirm([])
     this.#flusher.lowerRecoveryPoint(this.#logEndOffset)
     this.#logStartOffset = Math.min(this.#logStartOffset, this.#logEndOffset)
     this.#highWatermark = Math.min(this.#highWatermark, this.#logEndOffset)
@@ -594,5 +590,6 @@ export class PartitionLog {
     const options = { disk, directory: this.directory, producers: this.#producers, logger: this.#logger }
     restoreProducers(options, this.#segmentStore.all(), this.#logEndOffset)
     this.#producers.removeReplicatedTransactions(this.#highWatermark)
+    this.#onTruncated()
   }
 }

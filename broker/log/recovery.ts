@@ -5,7 +5,6 @@ import type { Logger } from '../base/logger.ts'
 import { decodeMarker, type TransactionMarker } from '../wire/control-record.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 import type { FileHandles } from './file-handles.ts'
-import type { LeaderEpochs } from './leader-epochs.ts'
 import type { OpenLogOptions } from './log-types.ts'
 import { OFFSET_INDEX_ENTRY_BYTES } from './offset-index.ts'
 import { decodeProducerSnapshot } from './producer-snapshot.ts'
@@ -32,6 +31,8 @@ import type { TransactionIndex } from './transaction-index.ts'
 /** Options for recovering a partition directory. */
 export interface RecoveryOptions {
   readonly directory: string
+  /** The listing of the directory. */
+  readonly files: ReturnType<Disk['list']>
   readonly disk: Disk
   readonly handles: FileHandles
   readonly config: LogConfig
@@ -41,7 +42,6 @@ export interface RecoveryOptions {
   readonly hadCleanShutdown: boolean
   readonly producers: ProducerStates
   readonly transactions: TransactionIndex
-  readonly epochs: LeaderEpochs
 }
 
 /**
@@ -57,6 +57,9 @@ const UNFINISHED_FILE_SUFFIXES = [DELETED_SUFFIX, '.tmp', CLEANED_SUFFIX, SWAP_S
  */
 export function loadSegments(options: RecoveryOptions): Segment[] {
   const fileSizes = removeUnfinishedFiles(options)
+  const snapshotOffsets = [...fileSizes.keys()].flatMap(
+    (name) => parseSegmentFileName(name, 'snapshot') ?? [],
+  )
   const segments = buildSegments(options, fileSizes)
   const syncedSegmentCount = options.hadCleanShutdown
     ? segments.length
@@ -69,14 +72,13 @@ export function loadSegments(options: RecoveryOptions): Segment[] {
   }
   const syncedSegments = segments.slice(0, syncedSegmentCount)
   const syncedEndOffset = segments[syncedSegmentCount]?.baseOffset ?? syncedSegments.at(-1)?.nextOffset ?? 0
-  restoreProducers(options, syncedSegments, syncedEndOffset)
+  restoreProducers({ ...options, snapshotOffsets }, syncedSegments, syncedEndOffset)
   const recoveredSegments = recoverUnsyncedSegments(options, segments.slice(syncedSegmentCount))
   const allSegments = [...syncedSegments, ...recoveredSegments]
   const endOffset = allSegments.at(-1)?.nextOffset ?? 0
   const baseOffsets = new Set(allSegments.map((segment) => segment.baseOffset))
-  removeSnapshots(options.disk, options.directory, (offset) => {
-    return offset > endOffset || (offset !== endOffset && !baseOffsets.has(offset))
-  })
+  const isStale = (offset: number) => offset > endOffset || (offset !== endOffset && !baseOffsets.has(offset))
+  if (snapshotOffsets.some(isStale)) removeSnapshots(options.disk, options.directory, isStale)
   return allSegments
 }
 
@@ -106,14 +108,16 @@ export function removeSnapshots(disk: Disk, directory: string, isStale: (offset:
  * @throws DiskError.
  */
 export function restoreProducers(
-  options: Pick<RecoveryOptions, 'disk' | 'directory' | 'producers' | 'logger'>,
+  options: Pick<RecoveryOptions, 'disk' | 'directory' | 'producers' | 'logger'> & {
+    readonly snapshotOffsets?: readonly number[]
+  },
   segments: readonly Segment[],
   endOffset: number,
 ): void {
-  const { disk, directory, producers } = options
+  const { disk, directory, producers, snapshotOffsets = listSnapshots(disk, directory) } = options
   producers.clear()
   let startOffset = 0
-  for (const offset of listSnapshots(disk, directory).reverse()) {
+  for (const offset of snapshotOffsets.toReversed()) {
     if (offset > endOffset) continue
     const path = disk.join(directory, segmentFileName(offset, 'snapshot'))
     const entries = decodeProducerSnapshot(Buffer.from(disk.readFile(path)))
@@ -141,9 +145,10 @@ function readMarker(segment: Segment, header: BatchHeader, position: number): Tr
 }
 
 function removeUnfinishedFiles(options: RecoveryOptions): Map<string, number> {
-  completeInterruptedSwaps(options.disk, options.directory, options.logger)
+  const hasSwap = options.files.some(({ name }) => name.endsWith(SWAP_SUFFIX))
+  if (hasSwap) completeInterruptedSwaps(options.disk, options.directory, options.logger)
   const fileSizes = new Map<string, number>()
-  for (const entry of options.disk.list(options.directory)) {
+  for (const entry of hasSwap ? options.disk.list(options.directory) : options.files) {
     if (UNFINISHED_FILE_SUFFIXES.some((suffix) => entry.name.endsWith(suffix))) {
       options.disk.removeFile(options.disk.join(options.directory, entry.name))
     } else if (!entry.isDirectory) {
@@ -163,9 +168,12 @@ function buildSegments(options: RecoveryOptions, fileSizes: ReadonlyMap<string, 
   const segments: Segment[] = []
   for (const [index, { baseOffset, sizeBytes }] of logFiles.entries()) {
     const { directory, disk, handles, nowMs } = options
-    const isLast = index === logFiles.length - 1
-    // An empty segment is needed only at the end of the log, where it defines the log end offset.
-    if (sizeBytes === 0 && !isLast) disk.removeFile(disk.join(directory, segmentFileName(baseOffset, 'log')))
+    const endOffset = logFiles[index + 1]?.baseOffset
+    // An empty segment at the end defines the log end offset. An unsynced one has lost its records in a power failure,
+    // and must stay so that recovery finds the gap.
+    const isSynced =
+      endOffset !== undefined && (options.hadCleanShutdown || endOffset <= options.recoveryPoint)
+    if (sizeBytes === 0 && isSynced) disk.removeFile(disk.join(directory, segmentFileName(baseOffset, 'log')))
     else segments.push(new Segment({ directory, baseOffset, disk, handles, createdMs: nowMs, sizeBytes }))
   }
   return segments
@@ -233,7 +241,6 @@ function recoverUnsyncedSegments(options: RecoveryOptions, segments: readonly Se
         const lastStableOffset = options.producers.lastStableOffsetAfter(endedTransaction)
         options.transactions.add(segment.baseOffset, { ...endedTransaction, lastStableOffset })
       }
-      options.epochs.assign(header.partitionLeaderEpoch, header.baseOffset)
     })
     if (index < segments.length - 1) segment.finishTimeIndex()
     foundCorruption = truncatedBytes > 0

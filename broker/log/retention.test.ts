@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LogConfig } from '../base/log-config.ts'
 import { appendKeyed, COMPACTED_LOG_CONFIG } from '../testing/compaction-fixture.ts'
-import { append, openTestLog } from '../testing/log-fixture.ts'
+import { append, encodeTestBatch, openTestLog, readAll } from '../testing/log-fixture.ts'
 import { DEFAULT_LOG_CONFIG } from './log-types.ts'
 import { countExpiredSegments, type RetentionInput, type RetentionSegment } from './retention.ts'
 
@@ -114,5 +114,14 @@ describe('PartitionLog with compaction', () => {
     append(deletePolicyLog, ['a'], { timestampMs: NOW_MS })
     append(deletePolicyLog, ['a'], { timestampMs: NOW_MS + 5_000 })
     expect(deletePolicyLog.segmentCount).toBe(1)
+  })
+})
+
+describe('a new follower', () => {
+  it('accepts the batch that contains the log start offset of its leader', () => {
+    const { log } = openTestLog()
+    log.truncateFullyAndStartAt(2)
+    log.appendAsFollower(encodeTestBatch(['a', 'b', 'c']))
+    expect(readAll(log, 2)).toEqual([{ offset: 2, value: 'c' }])
   })
 })

@@ -53,6 +53,18 @@ export function findRecordByTimestamp(
   }
 }
 
+/** Returns the largest timestamp from `fromOffset` to the end of its batch, or -1. @throws DiskError, KafkaError. */
+export function maxTimestampInRestOfBatch(segment: Segment, fromOffset: number): Int64 {
+  const batch = segment.locateOffset(fromOffset)
+  if (batch === null) return -1
+  let maxMs: Int64 = -1
+  findInBatch(segment, batch, (timestampMs, offset) => {
+    if (offset >= fromOffset && timestampMs > maxMs) maxMs = timestampMs
+    return false
+  })
+  return maxMs
+}
+
 /**
  * Returns the position of the first batch whose last offset is at or above `upperBoundOffset`, or the segment size if
  * there is no such batch.

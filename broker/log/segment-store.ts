@@ -7,13 +7,18 @@ import type { BatchHeader } from '../wire/record-batch.ts'
 import type { CleanedSegment } from './cleaned-segment.ts'
 import type { FileHandles } from './file-handles.ts'
 import { FileRemover } from './file-remover.ts'
-import { syncSegments } from './flush-coalescer.ts'
+import { syncSegments, syncTopicId } from './flush-coalescer.ts'
 import type { LogRuntime, ReadOptions, ReadResult, TimestampedOffset } from './log-types.ts'
 import { countExpiredSegments } from './retention.ts'
 import { mustRoll } from './roll-policy.ts'
 import { MAX_RELATIVE_OFFSET, Segment } from './segment.ts'
 import { SegmentList } from './segment-list.ts'
-import { EMPTY_READ_RESULT, findRecordByTimestamp, readSegment } from './segment-reads.ts'
+import {
+  EMPTY_READ_RESULT,
+  findRecordByTimestamp,
+  maxTimestampInRestOfBatch,
+  readSegment,
+} from './segment-reads.ts'
 import { completeSwap } from './segment-swap.ts'
 
 /** Maximum number of closed segments per log that keep their indexes in memory. */
@@ -173,13 +178,13 @@ export class SegmentStore {
    * a batch, the whole batch is removed.
    */
   truncateTo(offset: number): void {
-    for (const segment of this.#segmentList.removeAbove(offset)) this.#removeNow(segment)
+    this.#removeNow(this.#segmentList.removeAbove(offset))
     this.#segmentList.activeSegment.truncateTo(offset)
   }
 
   /** Deletes all segments and creates an empty segment at `offset`. */
   clearAndStartAt(offset: number): void {
-    for (const segment of this.#segmentList.all()) this.#removeNow(segment)
+    this.#removeNow(this.#segmentList.all())
     this.#segmentList.replaceAll(this.#createSegment(offset))
   }
 
@@ -190,12 +195,7 @@ export class SegmentStore {
     readonly highWatermark: number
     readonly logStartOffset: number
   }): number {
-    const segments = this.#segmentList.all().map((segment) => ({
-      sizeBytes: segment.sizeBytes,
-      nextOffset: segment.nextOffset,
-      latestTimestampMs: segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs,
-    }))
-    return countExpiredSegments({ segments, ...logState })
+    return countExpiredSegments({ segments: this.#segmentList.all(), ...logState })
   }
 
   /** Removes the oldest segments from the log. As in Kafka, the files are deleted after `delayMs`. */
@@ -238,8 +238,10 @@ export class SegmentStore {
   }
 
   /** Syncs all batches at or after `fromOffset`. */
-  sync(fromOffset: number): Promise<void> {
-    return syncSegments(this.#options.runtime.disk, this.#segmentList.fromOffset(fromOffset))
+  async sync(fromOffset: number): Promise<void> {
+    const { runtime, directory } = this.#options
+    await syncSegments(runtime.disk, this.#segmentList.fromOffset(fromOffset))
+    if (fromOffset === 0 && this.sizeBytes > 0) await syncTopicId(runtime.disk, directory)
   }
 
   /** Writes all index files for a clean shutdown. */
@@ -260,13 +262,17 @@ export class SegmentStore {
 
   /**
    * Finds the record with the largest timestamp by scanning all batches. `findMaxTimestamp` needs this fallback because
-   * compaction may have removed all records from the batch that has the largest timestamp.
+   * compaction or DeleteRecords may have removed the record whose timestamp a batch header names.
    */
   #scanForMaxTimestamp(fromOffset: number): TimestampedOffset | null {
     let maxSoFar: { readonly segment: Segment; readonly timestampMs: Int64 } | null = null
     for (const segment of this.#segmentList.fromOffset(fromOffset)) {
-      segment.walkHeadersFrom({ fromOffset }, ({ recordCount, lastOffset, maxTimestampMs }) => {
-        if (recordCount === 0 || lastOffset < fromOffset) return
+      if (segment.baseOffset < fromOffset) {
+        const timestampMs = maxTimestampInRestOfBatch(segment, fromOffset)
+        if (timestampMs >= 0) maxSoFar = { segment, timestampMs }
+      }
+      segment.walkHeadersFrom({ fromOffset }, ({ recordCount, baseOffset, maxTimestampMs }) => {
+        if (recordCount === 0 || baseOffset < fromOffset) return
         if (maxTimestampMs > (maxSoFar?.timestampMs ?? -1))
           maxSoFar = { segment, timestampMs: maxTimestampMs }
       })
@@ -285,8 +291,11 @@ export class SegmentStore {
     return new Segment({ directory, baseOffset, disk: runtime.disk, handles, createdMs, sizeBytes: 0 })
   }
 
-  #removeNow(segment: Segment): void {
-    for (const path of segment.renameFilesForDeletion()) this.#options.runtime.disk.removeFile(path)
+  /** Starts with the newest segment, so that a crash leaves a log without a gap and with its start. */
+  #removeNow(segments: readonly Segment[]): void {
+    for (const segment of segments.toSorted((a, b) => b.baseOffset - a.baseOffset)) {
+      for (const path of segment.renameFilesForDeletion()) this.#options.runtime.disk.removeFile(path)
+    }
   }
 
   #limitLoadedIndexes(segment: Segment): void {

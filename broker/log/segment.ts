@@ -98,6 +98,11 @@ export class Segment {
     return this.#maxTimestampMs
   }
 
+  /** The time from which retention measures the age of the segment. @throws DiskError. */
+  get latestTimestampMs(): Int64 {
+    return this.maxTimestampMs < 0 ? this.createdMs : this.maxTimestampMs
+  }
+
   /**
    * Timestamp of the first batch, or null when the segment is empty. `segment.ms` is measured from this timestamp.
    */

@@ -31,11 +31,17 @@ export class TransactionIndex {
   readonly #indexedBaseOffsets = new Set<number>()
 
   /** @throws DiskError. */
-  constructor(options: { readonly disk: Disk; readonly directory: string; readonly handles: FileHandles }) {
+  constructor(options: {
+    readonly disk: Disk
+    readonly directory: string
+    readonly handles: FileHandles
+    /** The listing of the directory, if the caller has it. */
+    readonly files?: ReturnType<Disk['list']>
+  }) {
     this.#disk = options.disk
     this.#directory = options.directory
     this.#handles = options.handles
-    for (const { name } of options.disk.list(options.directory)) {
+    for (const { name } of options.files ?? options.disk.list(options.directory)) {
       const baseOffset = parseSegmentFileName(name, 'txnindex')
       if (baseOffset !== null) this.#indexedBaseOffsets.add(baseOffset)
     }

@@ -100,3 +100,15 @@ export class TopicsImage {
     this.#byId.delete(topic.topicId)
   }
 }
+
+/**
+ * Returns true if the controller may elect the replica of a restarted broker before it has caught up. A restart changes
+ * the leader epoch, which tells the last member of an ISR from the only replica of a partition that was just created.
+ */
+export function isLastResortReplica(partition: PartitionImage, brokerId: number): boolean {
+  const { inSyncReplicas, leaderEpoch } = partition
+  const lastInSync = leaderEpoch > 0 && inSyncReplicas.length === 1 ? inSyncReplicas : []
+  return [lastInSync, partition.eligibleLeaderReplicas, partition.lastKnownLeaders].some((ids) =>
+    ids.includes(brokerId),
+  )
+}

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { SLICE_MS } from '../base/background-work.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import { ManualClock } from '../base/clock.ts'
 import { deferred } from '../base/deferred.ts'
@@ -58,7 +59,7 @@ class ManualConnection implements NetworkConnection {
  * Opens a connection. The test sends the responses with `respond`. Requests that start with `p` can be
  * pipelined.
  */
-function openConnection() {
+function openConnection(msPerRequest = 0) {
   const peer = new ManualConnection()
   const pendingResponses = new Map<string, ReturnType<typeof deferred<Response>>>()
   const sentResponses: string[] = []
@@ -76,6 +77,7 @@ function openConnection() {
     processor: {
       isPipelined: (frame) => frame.toString().startsWith('p'),
       process: (frame) => {
+        if (msPerRequest > 0) clock.advance(msPerRequest)
         const respond = deferred<Response>()
         pendingResponses.set(frame.toString(), respond)
         return respond.promise
@@ -232,4 +234,14 @@ it('resumes processing requests after the throttle time, even if the timer fires
   expect(startedRequests()).toEqual([])
   clock.advance(100)
   expect(startedRequests()).toEqual(['a'])
+})
+
+it('gives way to other connections when its requests have used a time slice', async () => {
+  const { sendRequests, respond, startedRequests, clock } = openConnection(SLICE_MS / 2)
+  sendRequests('a', 'b', 'c')
+  await respond('a')
+  await respond('b')
+  expect(startedRequests()).toEqual(['a', 'b'])
+  clock.advance(0)
+  expect(startedRequests()).toEqual(['a', 'b', 'c'])
 })

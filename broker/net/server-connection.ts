@@ -6,6 +6,7 @@
  * size of unsent responses are limited. If a limit is exceeded, the broker stops reading from the socket.
  */
 import { assert } from '../base/assert.ts'
+import { SLICE_MS } from '../base/background-work.ts'
 import { BoundedQueue } from '../base/bounded-queue.ts'
 import { type BufferPool, MIN_POOLED_BYTES } from '../base/buffer-pool.ts'
 import type { Clock } from '../base/clock.ts'
@@ -103,6 +104,9 @@ export class ServerConnection {
    */
   #cancelMute: (() => void) | null = null
   readonly #overflowFrames: Frame[] = []
+  /** Milliseconds spent on requests since this connection last gave way to the others. */
+  #usedMs = 0
+  #isYielding = false
 
   constructor(options: {
     readonly id: number
@@ -244,9 +248,22 @@ export class ServerConnection {
       const frame = this.#waitingFrames.shift()
       if (frame === undefined) break
       this.#moveOverflowToQueue()
+      const startedMs = this.#clock.monotonicMs()
       this.#start(frame)
+      this.#usedMs += this.#clock.monotonicMs() - startedMs
+      if (this.#usedMs >= SLICE_MS) this.#yield()
     }
     this.#updatePause()
+  }
+
+  /** Lets the event loop serve the other connections, so that a client with a long pipeline does not delay them. */
+  #yield(): void {
+    this.#usedMs = 0
+    this.#isYielding = true
+    this.#clock.after(0, () => {
+      this.#isYielding = false
+      this.#startWaitingRequests()
+    })
   }
 
   #moveOverflowToQueue(): void {
@@ -260,6 +277,8 @@ export class ServerConnection {
     const frame = this.#waitingFrames.peek()
     if (frame === undefined) return false
     if (this.#cancelMute !== null) return false
+    // A Produce request must not wait: with acks=0, the client may close the connection right after it.
+    if (this.#isYielding && !this.#processor.isPipelined(frame.bytes)) return false
     if (this.#connection.queuedBytes > MAX_UNSENT_BYTES) return false
     if (this.#inFlightRequests.length === 0) return true
     if (this.#inFlightRequests.length >= MAX_IN_FLIGHT_REQUESTS) return false

@@ -84,6 +84,7 @@ export class BrokerLifecycle {
     this.#identity = options.identity
     this.#heartbeatIntervalMs = options.heartbeatIntervalMs
     this.#metadataOffset = options.metadataOffset
+    this.#stopAbortController.signal.addEventListener('abort', () => this.#wakeHeartbeatLoop())
   }
 
   get brokerEpoch(): number {
@@ -164,11 +165,14 @@ export class BrokerLifecycle {
     this.#wakeHeartbeatLoop()
   }
 
-  async #waitUntilHeartbeatIsDue(): Promise<void> {
-    const wakeUpAbortController = new AbortController()
-    this.#wakeHeartbeatLoop = () => wakeUpAbortController.abort()
-    const signal = AbortSignal.any([wakeUpAbortController.signal, this.#stopAbortController.signal])
-    await delay(this.#clock, this.#heartbeatIntervalMs, signal).catch(() => {}) // The delay is aborted when a heartbeat is requested, or when the broker stops.
+  #waitUntilHeartbeatIsDue(): Promise<void> {
+    return new Promise((resolve) => {
+      const cancel = this.#clock.after(this.#heartbeatIntervalMs, resolve)
+      this.#wakeHeartbeatLoop = () => {
+        cancel()
+        resolve()
+      }
+    })
   }
 
   /**

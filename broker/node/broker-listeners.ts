@@ -3,6 +3,7 @@
  * traffic uses the first one, `PLAINTEXT`. With security, it uses any of them, or the listener `INTERNAL`.
  */
 
+import { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -55,6 +56,8 @@ interface OpenListener {
 
 /** Opens and closes the listeners. */
 export class BrokerListeners {
+  /** The buffers of unsent fetch responses, one pool per listener. */
+  readonly responsePools: BufferPool[] = []
   readonly #options: BrokerListenersOptions
   #openListeners: OpenListener[] = []
 
@@ -169,7 +172,10 @@ export class BrokerListeners {
     const logger = this.#options.logger.child('listener')
     const isInternal = settings.name === INTERNAL_LISTENER
     const { socketRequestMaxBytes, connectionsMaxIdleMs } = configs()
+    const buffers = new BufferPool()
+    this.responsePools.push(buffers)
     const processor = new RequestLoop<BrokerServices>({
+      buffers,
       handlers: brokerHandlerTable,
       listener: settings.name,
       security: createSessionSecurity(settings, this.#securityContext),

@@ -1,6 +1,6 @@
 /**
- * A node with the broker role. It opens its logs and its listeners, replays the metadata log and registers with
- * the controller. The broker starts serving clients when the controller unfences it. This file creates and wires all
+ * A node with the broker role. It opens its logs and its listeners, registers with the controller and replays
+ * the metadata log. The broker starts serving clients when the controller unfences it. This file creates and wires all
  * components of a broker.
  */
 
@@ -14,11 +14,14 @@ import type { BrokerSettings } from '../config/broker-settings.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
 import { GroupCoordinator } from '../group/coordinator.ts'
 import { FetchSessionCache } from '../handlers/fetch/sessions.ts'
+import { isInternalTopic } from '../handlers/internal-topics.ts'
 import { RejectedFirstBatches } from '../handlers/produce/rejected-first-batches.ts'
 import { ProducerIdManager } from '../handlers/producer-id-manager.ts'
 import type { BrokerServices } from '../handlers/services.ts'
 import { brokerHandlerTable } from '../handlers/table.ts'
 import { type FailedDirectory, LogDirectories } from '../log/log-directories.ts'
+import { RemoteLogManager } from '../log/remote/remote-log-manager.ts'
+import { RemoteStore } from '../log/remote/remote-store.ts'
 import { ClusterConfigs } from '../metadata/cluster-configs.ts'
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
@@ -41,6 +44,7 @@ import { AutoTopicCreator } from './auto-topic-creator.ts'
 import { BrokerLifecycle } from './broker-lifecycle.ts'
 import { BrokerListeners } from './broker-listeners.ts'
 import { BROKER_STATE, registerBrokerMBeans } from './broker-mbeans.ts'
+import { ConfiguredStore } from './configured-store.ts'
 import { TcpControllerChannel } from './controller-channel.ts'
 import { createAccessControl } from './listener-security.ts'
 import { tryClaimLogDirectory } from './log-directory.ts'
@@ -49,6 +53,7 @@ import { newUuid } from './new-uuid.ts'
 import { withCredentials } from './node-credentials.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
 import { QuorumLeaderTracker } from './quorum-leader-tracker.ts'
+import { registerRemoteLogMBeans } from './remote-log-mbeans.ts'
 import { SchemaCache } from './schema-cache.ts'
 import { createShareGroupComponents, type ShareGroupComponents } from './share-groups.ts'
 
@@ -91,6 +96,8 @@ class BrokerNode implements RunningNode {
   readonly #configs: ClusterConfigs
   readonly #controllerChannel: TcpControllerChannel
   readonly #logs: LogDirectories
+  readonly #objectStore: ConfiguredStore
+  readonly #remoteLogs: RemoteLogManager
   readonly #replicas: ReplicaManager
   readonly #groupCoordinator: GroupCoordinator
   readonly #transactionCoordinator: TransactionCoordinator
@@ -143,6 +150,8 @@ class BrokerNode implements RunningNode {
     })
     this.#resources.defer(() => this.#logs.close())
     this.#logs.start()
+    this.#objectStore = new ConfiguredStore(baseRuntime, options, this.#configs)
+    this.#remoteLogs = this.#createRemoteLogManager()
     this.#replicas = this.#createReplicaManager()
     this.#logs.onFailed((failedDirectory) => this.#onDirectoryFailed(failedDirectory))
     this.#autoTopicCreator = new AutoTopicCreator(
@@ -168,6 +177,7 @@ class BrokerNode implements RunningNode {
     this.#resources.defer(() => this.#schemaCache.stop())
     this.#accessControl = this.#createAccessControl()
     this.#listeners = this.#createListeners()
+    options.onCreated?.({ replicas: this.#replicas, image, responsePools: this.#listeners.responsePools })
   }
 
   get port(): number {
@@ -182,8 +192,6 @@ class BrokerNode implements RunningNode {
     this.#resources.defer(() => this.#listeners.close())
     await this.#listeners.open()
     for (const [name, value] of this.#listeners.configs) this.#staticConfigs.set(name, value)
-    this.#runInBackground(this.#metadataFollower.run())
-    this.#resources.defer(() => this.#metadataFollower.stop())
     const lifecycle = new BrokerLifecycle({
       clock: this.#runtime.clock,
       channel: this.#controllerChannel,
@@ -202,11 +210,12 @@ class BrokerNode implements RunningNode {
     })
     this.#lifecycle = lifecycle
     await lifecycle.register()
-    await this.#waitForMetadata(
-      () => this.#metadataFollower.image.lastOffset >= lifecycle.brokerEpoch && this.#hasAppliedMetadata,
-    )
+    this.#runInBackground(this.#metadataFollower.run(lifecycle.brokerEpoch))
+    this.#resources.defer(() => this.#metadataFollower.stop())
+    await this.#waitForMetadata(() => this.#hasAppliedMetadata)
     await this.#replicas.whenUpToDate()
     this.#replicas.removeStrayReplicas()
+    this.#remoteLogs.removeDeletedTopics()
     await lifecycle.waitUntilUnfenced()
     await this.#waitForMetadata(
       () => this.#metadataFollower.image.brokers.get(this.#options.nodeId)?.isFenced === false,
@@ -291,10 +300,12 @@ class BrokerNode implements RunningNode {
       this.#replicas.metrics.topics.removeTopic(topic.name)
     }
     this.#replicas.apply(changes)
+    if (changes.removedTopics.size > 0) this.#remoteLogs.removeDeletedTopics()
   }
 
   /** Reapplies the settings of all local topics, because topic configs inherit from broker configs. */
   #applyBrokerConfigs(): void {
+    if (this.#objectStore.dropIfChanged()) this.#remoteLogs.reset()
     const topics = new Set([...this.#replicas.partitions()].map((partition) => partition.topic)).values()
     runInSlices(this.#runtime.clock, () => {
       const { value: topic } = topics.next()
@@ -303,14 +314,39 @@ class BrokerNode implements RunningNode {
     })
   }
 
+  #createRemoteLogManager(): RemoteLogManager {
+    const { clusterId, dataDirectory, onFatal } = this.#options
+    const remoteLogs = new RemoteLogManager({
+      runtime: this.#runtime,
+      store: new RemoteStore(this.#runtime.clock, `${clusterId}/`, () => this.#objectStore.open()),
+      image: this.#metadataFollower.image,
+      usageFile: this.#runtime.disk.join(dataDirectory, '.remote-storage-used'),
+      intervalMs: this.#brokerSettings.remoteLogTaskIntervalMs,
+      logger: this.#logger.child('remote'),
+      onReadable: ({ topic, partition, isClosed }) => {
+        const replica = isClosed ? undefined : this.#replicas.find(topic, partition)
+        if (replica !== undefined) this.#replicas.wake(replica)
+      },
+      onFatal,
+    })
+    this.#resources.defer(() => remoteLogs.stop())
+    return remoteLogs
+  }
+
   #createReplicaManager(): ReplicaManager {
     const replicas = new ReplicaManager({
       brokerId: this.#options.nodeId,
       logs: this.#logs,
+      remoteLogs: this.#remoteLogs,
       logger: this.#logger.child('replicas'),
       runtime: this.#runtime,
       image: this.#metadataFollower.image,
-      topicSettings: (topic) => this.#configs.topic(topic),
+      topicSettings: (topic) => {
+        const settings = this.#configs.topic(topic)
+        if (!isInternalTopic(topic)) return settings
+        // Coordinators load their partitions from the local disk.
+        return { ...settings, logConfig: { ...settings.logConfig, isRemoteStorageEnabled: false } }
+      },
       settings: () => this.#configs.broker,
       brokerEpoch: () => this.#lifecycle?.brokerEpoch ?? -1,
       alterPartition: (request) => this.#controllerChannel.send(alterPartition, request),
@@ -417,6 +453,7 @@ class BrokerNode implements RunningNode {
   #createListeners(): BrokerListeners {
     const { host, port, security, unsecuredListeners = [], mbeans, release, onFatal } = this.#options
     const services = this.#createServices()
+    if (mbeans !== undefined) registerRemoteLogMBeans(mbeans.registry, this.#remoteLogs)
     if (mbeans !== undefined)
       registerBrokerMBeans(mbeans, services, { follower: this.#metadataFollower, state: () => this.#state })
     return new BrokerListeners({

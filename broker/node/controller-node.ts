@@ -13,6 +13,7 @@ import { CONTROLLER_LISTENER, usesSasl } from '../cluster/node-security.ts'
 import { validateTopicConfigs } from '../config/alter.ts'
 import { type BrokerSettings, brokerSettingsFrom } from '../config/broker-settings.ts'
 import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/security-settings.ts'
+import { brokerConfigSources } from '../controller/config-commands.ts'
 import { Controller } from '../controller/controller.ts'
 import { QuorumDriver } from '../controller/quorum-driver.ts'
 import { TcpQuorumPeers } from '../controller/quorum-peers.ts'
@@ -101,6 +102,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
     logger: logger.child('controller'),
   })
   resources.defer(() => controller.stop())
+  options.onCreated?.({ controller })
   let ownPort = options.port
   const services = createServices(controller, configs, {
     runtime,
@@ -274,7 +276,8 @@ function createServices(
       defaultReplicationFactor: configs.defaultReplicationFactor,
       random: runtime.random,
       newTopicId: () => newUuid(runtime.random),
-      checkConfigs: validateTopicConfigs,
+      checkConfigs: (topicConfigs) =>
+        validateTopicConfigs(topicConfigs, brokerConfigSources(controller.image, staticConfigs)),
       staticConfigs,
     },
     handlers: () => controllerHandlerTable,

@@ -1,8 +1,8 @@
 /**
  * Keeps the metadata image of a broker up to date. It fetches the metadata log, replays the records and reports
  * the changes. If the next record was already deleted from the log, it loads a snapshot. It reports no changes until
- * the image reaches the high watermark that the first fetch returned. This keeps a starting broker from acting on
- * outdated metadata.
+ * the image contains the registration of this broker. In older metadata, a broker that has lost records in a power
+ * failure can still be the leader or in the ISR.
  */
 
 import { collectInSlices } from '../base/background-work.ts'
@@ -62,7 +62,7 @@ export class MetadataFollower {
   /** The timestamp of the last applied record, and its age when it was applied. */
   lastApplied = { timestampMs: 0, lagMs: 0 }
   #unreportedChanges = new ImageChanges()
-  #initialHighWatermark: number | null = null
+  #registrationOffset = Number.POSITIVE_INFINITY
   #stopAbortController = new AbortController()
 
   constructor(options: {
@@ -82,13 +82,14 @@ export class MetadataFollower {
     this.#onChange = options.onChange
   }
 
-  /** True once the image has reached the high watermark that the first fetch returned. */
+  /** True once the image contains the registration of this broker. */
   get isCaughtUp(): boolean {
-    return this.#initialHighWatermark !== null && this.image.lastOffset + 1 >= this.#initialHighWatermark
+    return this.image.lastOffset >= this.#registrationOffset
   }
 
   /** Replays the metadata log until `stop` is called. The promise rejects only because of a bug. */
-  async run(): Promise<void> {
+  async run(registrationOffset: number): Promise<void> {
+    this.#registrationOffset = registrationOffset
     while (!this.#stopAbortController.signal.aborted) {
       try {
         await this.#fetchOnce()
@@ -133,7 +134,6 @@ export class MetadataFollower {
     }
     if (code !== 0 || partition === undefined)
       throw new KafkaError(errorNameOf(code), 'Metadata fetch rejected')
-    this.#initialHighWatermark ??= partition.highWatermark
     const { snapshotId } = partition
     if (snapshotId.endOffset >= 0) await this.#loadSnapshot(snapshotId)
     const records = await collectInSlices(

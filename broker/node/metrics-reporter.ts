@@ -1,6 +1,7 @@
 /** Calculates per-second rates from the counters of a node, and reports them to the supervisor. */
 import { performance } from 'node:perf_hooks'
-import type { Clock } from '../base/clock.ts'
+import v8 from 'node:v8'
+import type { CancelTimer, Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { NodeMetrics } from '../cluster/control-messages.ts'
 import type { RunningNode } from './node-options.ts'
@@ -9,7 +10,7 @@ const REPORT_INTERVAL_MS = SECOND_MS
 
 /**
  * How often the record count is sampled. The samples reveal short gaps in the traffic, for example after a broker
- * failure.
+ * failure. A node without traffic takes one sample per report.
  */
 const SAMPLE_INTERVAL_MS = 300
 
@@ -29,20 +30,29 @@ export function reportMetrics(
   let previousReportMs = clock.monotonicMs()
   let previousUtilization = performance.eventLoopUtilization()
   let recordCounts: NodeMetrics['recordCounts'] = []
-  const stopSampling = clock.every(SAMPLE_INTERVAL_MS, () => {
-    const sample = { atMs: clock.nowMs(), total: node.recordsIn() }
-    recordCounts = [...recordCounts, sample].slice(-MAX_COUNT_SAMPLES)
-  })
+  const sample = () => {
+    recordCounts = [...recordCounts, { atMs: clock.nowMs(), total: node.recordsIn() }].slice(
+      -MAX_COUNT_SAMPLES,
+    )
+  }
+  let stopSampling: CancelTimer | null = null
   const stopReporting = clock.every(REPORT_INTERVAL_MS, () => {
     const snapshot = node.metricsSnapshot()
+    if (stopSampling === null) sample()
+    if (snapshot.recordsIn !== (recordCounts[0]?.total ?? 0))
+      stopSampling ??= clock.every(SAMPLE_INTERVAL_MS, sample)
+    else {
+      stopSampling?.()
+      stopSampling = null
+    }
     const nowMs = clock.monotonicMs()
     const elapsedSeconds = Math.max(0.001, (nowMs - previousReportMs) / SECOND_MS)
-    const memory = process.memoryUsage()
+    const memory = v8.getHeapStatistics()
     report({
       atMs: clock.nowMs(),
       diskBytes: snapshot.diskBytes,
-      heapBytes: memory.heapUsed,
-      externalBytes: memory.external,
+      heapBytes: memory.used_heap_size,
+      externalBytes: memory.external_memory,
       partitionCount: snapshot.partitionCount,
       leaderCount: snapshot.leaderCount,
       connectionCount: snapshot.connectionCount,
@@ -58,7 +68,7 @@ export function reportMetrics(
     previousUtilization = performance.eventLoopUtilization()
   })
   return () => {
-    stopSampling()
+    stopSampling?.()
     stopReporting()
   }
 }

@@ -37,6 +37,15 @@ describe('createNodeDisk', () => {
     })
   }
 
+  it('syncs the directory of a replaced file, so that a power failure cannot undo a vote', () => {
+    const syncedDirectories: boolean[] = []
+    vi.spyOn(fs, 'fsyncSync').mockImplementation(
+      (descriptor) => void syncedDirectories.push(fs.fstatSync(descriptor).isDirectory()),
+    )
+    disk.replaceFile(path.join(root, 'quorum-state'), Buffer.from('1'))
+    expect(syncedDirectories).toEqual(process.platform === 'win32' ? [] : [true])
+  })
+
   it('waits on Windows for a virus scanner that holds a file for a second', () => {
     const windowsDisk = createNodeDisk('win32')
     const file = path.join(root, 'checkpoint')

@@ -32,6 +32,8 @@ export function createNodeDisk(platform: NodeJS.Platform = process.platform): Di
       // Only the failed step is repeated, because each write would start another scan.
       whenReleased(filePath, () => writeDurably(`${filePath}.tmp`, content))
       whenReleased(filePath, () => fs.renameSync(`${filePath}.tmp`, filePath))
+      // Windows cannot sync a directory.
+      if (platform !== 'win32') withDiskErrors(filePath, () => syncDirectory(path.dirname(filePath)))
     },
     writeFile: (filePath, content) =>
       fs.promises.writeFile(filePath, content, { mode: 0o644 }).catch((error: unknown) => {
@@ -155,6 +157,18 @@ function writeDurably(filePath: string, content: Uint8Array): void {
   }
 }
 
+function syncDirectory(directory: string): void {
+  const descriptor = fs.openSync(directory, 'r')
+  try {
+    fs.fsyncSync(descriptor)
+  } catch (error) {
+    // Some network and shared file systems cannot sync a directory.
+    if (!['EINVAL', 'ENOTSUP', 'EPERM'].includes(systemErrorCodeOf(error))) throw error
+  } finally {
+    fs.closeSync(descriptor)
+  }
+}
+
 /** Blocks the node's thread between attempts, as a slow disk would. A failure would take the log directory offline. */
 function retryWhileHeld<T>(operation: () => T, maxWaitMs: number): T {
   for (let waitedMs = 0; ; waitedMs += HELD_FILE_RETRY_MS) {
@@ -175,7 +189,7 @@ function listDirectory(directory: string): { name: string; isDirectory: boolean;
   const names = fs.readdirSync(directory).sort()
   const entries: { name: string; isDirectory: boolean; sizeBytes: number }[] = []
   for (const name of names) {
-    const stat = fs.statSync(path.join(directory, name), { throwIfNoEntry: false })
+    const stat = fs.statSync(directory + path.sep + name, { throwIfNoEntry: false })
     if (stat === undefined) continue
     entries.push({ name, isDirectory: stat.isDirectory(), sizeBytes: stat.size })
   }

@@ -1,8 +1,12 @@
 /** The start options of a node, and the interface of a running node. */
 
+import type { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
+import type { Controller } from '../controller/controller.ts'
+import type { ClusterImage } from '../metadata/cluster-image.ts'
+import type { ReplicaManager } from '../replication/replica-manager.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
 import type { NodeMBeans } from './node-mbeans.ts'
 
@@ -11,6 +15,14 @@ export interface ControllerAddress {
   readonly nodeId: number
   readonly host: string
   readonly port: number
+}
+
+/** The components that hold the state of a node. A broker has all but `controller`. */
+export interface NodeParts {
+  readonly controller?: Controller
+  readonly replicas?: ReplicaManager
+  readonly image?: ClusterImage
+  readonly responsePools?: readonly BufferPool[]
 }
 
 /** The options of brokers and controllers. */
@@ -36,6 +48,8 @@ export interface NodeOptions {
   readonly unsecuredListeners?: readonly ListenerSettings[] | undefined
   /** Static configs by name. */
   readonly configs: ReadonlyMap<string, string>
+  /** Receives the components of each role before they start, so that the simulation can check their state. */
+  readonly onCreated?: (parts: NodeParts) => void
   /** Called after an unexpected error (a bug). The node cannot continue. */
   readonly onFatal: (error: unknown) => void
   /** Called when all log directories of a broker have failed. The node cannot continue. */

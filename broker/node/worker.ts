@@ -23,12 +23,15 @@ import { BlockableNetwork } from './blockable-network.ts'
 import { startBrokerNode } from './broker-node.ts'
 import { startCombinedNode } from './combined-node.ts'
 import { startControllerNode } from './controller-node.ts'
+import { DelayedNetwork } from './delayed-network.ts'
 import { openMetricsEndpoint, startOtlpPush } from './metrics-endpoint.ts'
 import { reportMetrics } from './metrics-reporter.ts'
 import { createNodeDisk } from './node-disk.ts'
 import { NodeMBeans } from './node-mbeans.ts'
 import { tcpNetwork } from './node-network.ts'
 import type { RunningNode } from './node-options.ts'
+import { releaseStartupMemory } from './release-startup-memory.ts'
+import { createSharedTickClock } from './shared-tick-clock.ts'
 import { createSlowDisk } from './slow-disk.ts'
 import { processChannel, threadChannel } from './supervisor-channel.ts'
 import { systemClock } from './system-clock.ts'
@@ -42,17 +45,19 @@ const LAUNCHERS = {
 
 const channel = parentPort === null ? processChannel() : threadChannel(parentPort)
 
-const network = new BlockableNetwork(tcpNetwork, systemClock)
+const clock = createSharedTickClock(systemClock)
+const delayedNetwork = new DelayedNetwork(tcpNetwork, clock)
+const network = new BlockableNetwork(delayedNetwork, clock)
 /** If the node runs as a thread, this memory is shared with the supervisor. */
 let sharedMemory = new Int32Array(new SharedArrayBuffer(SHARED_MEMORY_BYTES))
 const disk = createSlowDisk({
   disk: createNodeDisk(),
-  clock: systemClock,
+  clock,
   latencyMs: () => Atomics.load(sharedMemory, SHARED_INDEX.diskLatencyMs),
   // Waits for `ms` milliseconds, or until the latency changes.
   blockThread: (ms) => void Atomics.wait(sharedMemory, SHARED_INDEX.diskLatencyMs, ms, ms),
 })
-const runtime: Runtime = { clock: systemClock, random: systemRandom, network, disk }
+const runtime: Runtime = { clock, random: systemRandom, network, disk }
 const send = (message: WorkerMessage) => channel.send(message)
 
 let node: RunningNode | null = null
@@ -72,22 +77,23 @@ function freeze(): void {
   Atomics.wait(sharedMemory, SHARED_INDEX.freeze, FROZEN)
 }
 
-function applyFaults({ unreachablePorts, diskLatencyMs }: FaultsMessage): void {
+function applyFaults({ unreachablePorts, distantPorts, rackDelayMs, diskLatencyMs }: FaultsMessage): void {
+  delayedNetwork.setDelay(distantPorts, rackDelayMs)
   network.setBlockedPorts(new Set(unreachablePorts))
   Atomics.store(sharedMemory, SHARED_INDEX.diskLatencyMs, diskLatencyMs)
 }
 
 async function start(message: StartMessage): Promise<void> {
-  const startedAtMs = systemClock.monotonicMs()
+  const startedAtMs = clock.monotonicMs()
   if (message.sharedMemory !== null) sharedMemory = new Int32Array(message.sharedMemory)
   const logger = createLogger({
     source: `${message.role}-${message.nodeId}`,
     level: message.logLevel,
-    nowMs: () => systemClock.nowMs(),
+    nowMs: () => clock.nowMs(),
     sink: (record) => send({ type: 'log', record }),
   })
   const launch = LAUNCHERS[message.role]
-  const mbeans = new NodeMBeans(systemClock, message)
+  const mbeans = new NodeMBeans(clock, message)
   try {
     node = await launch(
       runtime,
@@ -124,7 +130,7 @@ async function start(message: StartMessage): Promise<void> {
   }
   const metricsDependencies = {
     registry: mbeans.registry,
-    clock: systemClock,
+    clock,
     logger: logger.child('metrics'),
   }
   const { port: metricsPort } = await openMetricsEndpoint(metricsDependencies, {
@@ -136,10 +142,11 @@ async function start(message: StartMessage): Promise<void> {
       'service.name': 'kafka',
       'service.instance.id': String(message.nodeId),
     })
-  const durationMs = Math.round(systemClock.monotonicMs() - startedAtMs)
+  const durationMs = Math.round(clock.monotonicMs() - startedAtMs)
   logger.info('serving', { port: node.port, durationMs })
   send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, metricsPort, durationMs })
-  stopMetricsReporter = reportMetrics(systemClock, node, (metrics) => send({ type: 'metrics', metrics }))
+  releaseStartupMemory(clock)
+  stopMetricsReporter = reportMetrics(clock, node, (metrics) => send({ type: 'metrics', metrics }))
 }
 
 async function stop({ isControllerUp }: StopMessage): Promise<void> {

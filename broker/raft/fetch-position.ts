@@ -43,7 +43,10 @@ export type FetchPositionCheck =
 export function checkFetchPosition(log: LogState, position: FetchPosition): FetchPositionCheck {
   const { fetchOffset, lastFetchedEpoch } = position
   const { earliestSnapshot, latestSnapshot } = log
-  if (latestSnapshot !== null && fetchOffset < log.startOffset) return { type: 'snapshot', ...latestSnapshot }
+  // A starting broker has no metadata, and loads a snapshot faster than it replays the log.
+  const isEmpty = fetchOffset === 0 && lastFetchedEpoch < 0
+  if (latestSnapshot !== null && (isEmpty || fetchOffset < log.startOffset))
+    return { type: 'snapshot', ...latestSnapshot }
   if (fetchOffset < log.startOffset) return { type: 'outOfRange' }
   if (lastFetchedEpoch < 0) return fetchOffset > log.endOffset ? { type: 'outOfRange' } : { type: 'valid' }
   if (latestSnapshot !== null && earliestSnapshot !== null && log.startOffset > 0) {

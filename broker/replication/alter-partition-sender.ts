@@ -12,6 +12,7 @@ import type {
 } from '../wire/generated/alter-partition.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
+import type { ErrorName } from '../wire/schema/errors.ts'
 import type { IsrProposal, Partition } from './partition.ts'
 
 /** Backoff after a failed request. */
@@ -19,6 +20,13 @@ const RETRY_DELAY_MS = 100
 
 /** Maximum number of partitions per request. The remaining partitions are sent in the next request. */
 const MAX_PARTITIONS_PER_REQUEST = 1_000
+
+/** The partition has changed since the proposal. INVALID_REQUEST means that it has another leader. */
+const OUTDATED_ERRORS: ReadonlySet<ErrorName> = new Set([
+  'INVALID_UPDATE_VERSION',
+  'FENCED_LEADER_EPOCH',
+  'INVALID_REQUEST',
+])
 
 interface PendingProposal {
   readonly partition: Partition
@@ -141,7 +149,7 @@ export class AlterPartitionSender {
         partition: partition.partition,
         error,
       })
-      partition.handleRejectedIsrProposal(proposal)
+      partition.handleRejectedIsrProposal(proposal, { isOutdated: OUTDATED_ERRORS.has(error) })
     }
   }
 }

@@ -22,6 +22,8 @@ export interface FetchPosition {
   readonly partitionMaxBytes: number
 }
 
+type PartitionId = Pick<FetchPosition, 'topicId' | 'partition'>
+
 const NO_SESSION = 0
 const INITIAL_EPOCH = 0
 const MAX_EPOCH = 0x7fff_ffff
@@ -36,24 +38,35 @@ export class FollowerFetchSession {
   #sessionEpoch = INITIAL_EPOCH
   readonly #lastPositions = new Map<string, FetchPosition>()
 
-  /**
-   * Returns the session fields of the next request. The first request contains all partitions. Later requests contain
-   * only changes.
-   */
+  /** The partitions that the next request removes from the session. */
+  readonly #removedPositions = new Map<string, FetchPosition>()
+
+  /** False if the next request must contain all partitions. */
+  get isOpen(): boolean {
+    return this.#sessionId !== NO_SESSION
+  }
+
+  remove(partition: PartitionId): void {
+    const key = partitionKey(partition)
+    const position = this.#lastPositions.get(key)
+    if (position !== undefined) this.#removedPositions.set(key, position)
+    this.#lastPositions.delete(key)
+  }
+
+  /** Returns the session fields of the next request. Partitions without a position keep their previous one. */
   nextRequestFields(positions: Iterable<FetchPosition>): SessionFields {
-    const isFullFetch = this.#sessionId === NO_SESSION
-    if (isFullFetch) this.#lastPositions.clear()
-    const removedPositions = new Map(this.#lastPositions)
+    if (!this.isOpen) this.reset()
     const changedPositions: FetchPosition[] = []
     for (const position of positions) {
       const key = partitionKey(position)
-      const lastPosition = removedPositions.get(key)
-      removedPositions.delete(key)
+      const lastPosition = this.#lastPositions.get(key)
+      this.#removedPositions.delete(key)
       if (lastPosition === undefined || !isSamePosition(lastPosition, position))
         changedPositions.push(position)
       this.#lastPositions.set(key, position)
     }
-    for (const key of removedPositions.keys()) this.#lastPositions.delete(key)
+    const removedPositions = [...this.#removedPositions.values()]
+    this.#removedPositions.clear()
     return {
       sessionId: this.#sessionId,
       sessionEpoch: this.#sessionEpoch,
@@ -63,7 +76,7 @@ export class FollowerFetchSession {
           partitions: partitions.map(toRequestPartition),
         }),
       ),
-      forgottenTopicsData: groupByTopic([...removedPositions.values()]).map(
+      forgottenTopicsData: groupByTopic(removedPositions).map(
         ([topicId, partitions]): FetchRequestForgottenTopicInput => ({
           topicId,
           partitions: partitions.map(({ partition }) => partition),
@@ -91,10 +104,12 @@ export class FollowerFetchSession {
     this.#sessionId = NO_SESSION
     this.#sessionEpoch = INITIAL_EPOCH
     this.#lastPositions.clear()
+    this.#removedPositions.clear()
   }
 }
 
-function partitionKey({ topicId, partition }: FetchPosition): string {
+/** Identifies a partition in a map. */
+export function partitionKey({ topicId, partition }: PartitionId): string {
   return `${topicId}/${partition}`
 }
 

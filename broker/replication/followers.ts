@@ -3,6 +3,7 @@
  * last caught up. `Partition` uses this state to decide on ISR and high watermark changes. All times are monotonic
  * milliseconds.
  */
+import { assert } from '../base/assert.ts'
 
 /** A fetch request from a follower. */
 export interface FollowerFetch {
@@ -22,7 +23,15 @@ interface FollowerProgress {
   /** The leader's log end offset at the last fetch. */
   lastFetchLeaderEndOffset: number
   lastCaughtUpMs: number
+  /** Set while the follower's fetches skip this partition. Returns the time of the last such fetch. */
+  onIdleEnd: (() => number) | null
 }
+
+/**
+ * Each side of a fetch session checks one idle partition per this interval, on average. This finds the changes that
+ * nothing announces, such as a log start offset that retention has moved.
+ */
+export const IDLE_RECHECK_MS = 50
 
 /** The placeholder for the offsets of a follower that has not fetched in this leader epoch. */
 export const UNKNOWN_OFFSET = -1
@@ -59,6 +68,7 @@ export class Followers {
   updateFromFetch(fetch: FollowerFetch, leaderEndOffset: number, nowMs: number): void {
     const progress = this.#progress.get(fetch.brokerId)
     if (progress === undefined) return
+    endIdle(progress)
     if (fetch.fetchOffset >= leaderEndOffset) {
       progress.lastCaughtUpMs = nowMs
     } else if (
@@ -74,6 +84,20 @@ export class Followers {
     progress.logStartOffset = fetch.logStartOffset
     progress.lastFetchMs = nowMs
     progress.lastFetchLeaderEndOffset = leaderEndOffset
+  }
+
+  /** Notes that the fetches of a caught-up follower skip this partition. Returns a function that ends this state. */
+  beginIdle(brokerId: number, onIdleEnd: () => number): () => void {
+    const progress = this.#progress.get(brokerId)
+    assert(progress !== undefined, 'only a follower can be idle')
+    endIdle(progress)
+    progress.onIdleEnd = onIdleEnd
+    return () => endIdle(progress)
+  }
+
+  /** Makes the fetches of all followers read this partition again. Call this before the partition changes. */
+  endAllIdle(): void {
+    for (const progress of this.#progress.values()) endIdle(progress)
   }
 
   /** The log end offset of the follower, or `UNKNOWN_OFFSET`. */
@@ -112,6 +136,16 @@ export class Followers {
       lastFetchMs: Number.NEGATIVE_INFINITY,
       lastFetchLeaderEndOffset: UNKNOWN_OFFSET,
       lastCaughtUpMs,
+      onIdleEnd: null,
     })
   }
+}
+
+function endIdle(progress: FollowerProgress): void {
+  const { onIdleEnd } = progress
+  if (onIdleEnd === null) return
+  progress.onIdleEnd = null
+  // The follower was caught up at each fetch that skipped the partition.
+  progress.lastFetchMs = Math.max(progress.lastFetchMs, onIdleEnd())
+  progress.lastCaughtUpMs = progress.lastFetchMs
 }

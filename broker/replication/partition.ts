@@ -12,6 +12,7 @@ import type { Clock } from '../base/clock.ts'
 import type { Int64 } from '../base/int64.ts'
 import type { AppendOrigin, AppendResult, ReadResult, TimestampedOffset } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
+import type { RemoteReader } from '../log/remote/remote-reader.ts'
 import { type BrokerImage, isEligibleBroker } from '../metadata/brokers.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -67,6 +68,7 @@ export interface PartitionSettings {
 /** The broker services that a partition uses. */
 export interface PartitionServices {
   readonly metrics?: ReplicaMetrics
+  readonly remoteReader?: RemoteReader | undefined
   readonly clock: Clock
   /** replica.lag.time.max.ms */
   readonly maxLagTimeMs: () => number
@@ -92,6 +94,7 @@ export class Partition {
   readonly #brokerId: number
   readonly #services: PartitionServices
   readonly #followers = new Followers()
+  readonly idleFollowers: Pick<Followers, 'beginIdle' | 'endAllIdle'> = this.#followers
   #log: PartitionLog
   /** True after the log directory has failed. */
   #isOffline = false
@@ -191,6 +194,7 @@ export class Partition {
     assert(image.partition === this.partition, 'the image belongs to this partition')
     assert(image.partitionEpoch >= this.#image.partitionEpoch, 'the partition epoch never decreases')
     assert(image.leaderEpoch >= this.#image.leaderEpoch, 'the leader epoch never decreases')
+    this.#followers.endAllIdle()
     const wasLeaderInEpoch = this.isLeader && this.#image.leaderEpoch === image.leaderEpoch
     if (this.#proposal !== null && image.partitionEpoch > this.#proposal.partitionEpoch) this.#proposal = null
     if (this.isLeader && image.leaderId === this.#brokerId)
@@ -277,6 +281,7 @@ export class Partition {
         `The ISR size ${this.#image.inSyncReplicas.length} is below min.insync.replicas=${this.#settings.minInSyncReplicas}`,
       )
     }
+    this.#followers.endAllIdle()
     const result = this.log.appendAsLeader(records, { leaderEpoch: this.leaderEpoch, origin: options.origin })
     this.#advanceHighWatermark()
     return result
@@ -330,6 +335,12 @@ export class Partition {
     return this.#advanceHighWatermark() || hasNewLogStartOffset
   }
 
+  /** True if this leader has committed all its records, and the follower is in sync and has them. */
+  isIdleFor(brokerId: number): boolean {
+    if (!this.isLeader || this.highWatermark < this.log.logEndOffset) return false
+    return this.isInSync(brokerId) && this.#followers.endOffsetOf(brokerId) === this.highWatermark
+  }
+
   /** Proposes a smaller ISR without the followers that have fallen behind. */
   shrinkIsr(): void {
     if (!this.isLeader || !this.#canPropose) return
@@ -341,11 +352,12 @@ export class Partition {
 
   /**
    * Discards a proposal that the controller has rejected. An accepted proposal remains active until the
-   * metadata log contains the change.
+   * metadata log contains the change. So does an outdated one: an earlier attempt whose response was lost may have added
+   * a replica to the ISR.
    */
-  handleRejectedIsrProposal(proposal: IsrProposal): void {
+  handleRejectedIsrProposal(proposal: IsrProposal, { isOutdated } = { isOutdated: false }): void {
     this.#services.metrics?.failedIsrUpdates.mark()
-    if (this.#proposal !== proposal) return
+    if (this.#proposal !== proposal || isOutdated) return
     this.#proposal = null
     this.#nextProposalAtMs = this.#services.clock.monotonicMs() + REJECTED_ISR_BACKOFF_MS
   }
@@ -394,7 +406,8 @@ export class Partition {
 
   /**
    * Reads batches from `fetchOffset` up to the offset that the isolation level allows. `maxBytes` can cut off the last
-   * batch. `allocate` provides the buffer for the batches.
+   * batch. `allocate` provides the buffer for the batches. From the remote part, a consumer gets no records until they
+   * are loaded, which wakes the waiting requests.
    * @throws KafkaError OFFSET_OUT_OF_RANGE, KAFKA_STORAGE_ERROR.
    */
   read(options: {
@@ -404,13 +417,17 @@ export class Partition {
     readonly isolation: IsolationLevel
     readonly allocate?: Allocate
   }): ReadResult {
-    return this.log.read({
+    const readOptions = {
       allocate: options.allocate,
       fetchOffset: options.fetchOffset,
       maxBytes: options.maxBytes,
       minOneMessage: options.minOneMessage,
       upperBoundOffset: this.visibleEndOffset(options.isolation),
-    })
+    }
+    const isRemote = options.isolation !== 'logEnd' && this.log.tiers.isRemote(options.fetchOffset)
+    return (
+      (isRemote && this.#services.remoteReader?.read(this.log, readOptions)) || this.log.read(readOptions)
+    )
   }
 
   /** Returns the first offset that a fetch with this isolation level cannot read. */
@@ -419,8 +436,22 @@ export class Partition {
     return isolation === 'readCommitted' ? this.log.lastStableOffset : this.highWatermark
   }
 
+  /** Like `offsetForTimestamp`, for both tiers. */
+  async findOffset(timestampMs: Int64, isolation: IsolationLevel): Promise<TimestampedOffset | null> {
+    const localMatch = this.offsetForTimestamp(timestampMs, isolation)
+    const reader = this.#services.remoteReader
+    const isSearch = timestampMs >= 0 || timestampMs === MAX_TIMESTAMP
+    if (reader === undefined || !isSearch || !this.log.tiers.hasRemotePart) return localMatch
+    const endOffset = this.visibleEndOffset(isolation)
+    const match =
+      timestampMs === MAX_TIMESTAMP
+        ? await reader.findMaxTimestamp(this.log, this.log.findMaxTimestamp()?.timestampMs ?? 0)
+        : await reader.findByTimestamp(this.log, timestampMs)
+    return match !== null && match.offset < endOffset ? match : localMatch
+  }
+
   /**
-   * Returns the ListOffsets result for this partition. Returns null if no record matches `timestampMs`.
+   * Returns the ListOffsets result, but searches only the local part. Returns null if no record matches `timestampMs`.
    * @throws KafkaError UNSUPPORTED_VERSION for an unknown special timestamp; OFFSET_NOT_AVAILABLE for
    * `LATEST_TIMESTAMP` after an election, until the high watermark reaches the start offset of the new leader epoch.
    */
@@ -432,14 +463,18 @@ export class Partition {
         }
         return this.#resultWithoutTimestamp(this.visibleEndOffset(isolation), this.leaderEpoch)
       case EARLIEST_TIMESTAMP:
+        return this.#resultWithoutTimestamp(this.log.logStartOffset)
       case EARLIEST_LOCAL_TIMESTAMP:
-        return this.#resultWithoutTimestamp(
-          this.log.logStartOffset,
-          this.log.leaderEpochOf(this.log.logStartOffset),
-        )
-      case LATEST_TIERED_TIMESTAMP:
-      case EARLIEST_PENDING_UPLOAD_TIMESTAMP:
-        return null
+        return this.#resultWithoutTimestamp(this.log.tiers.localStartOffset)
+      case LATEST_TIERED_TIMESTAMP: {
+        const offset = this.log.tiers.copiedEndOffset - 1
+        return offset < this.log.logStartOffset ? null : this.#resultWithoutTimestamp(offset)
+      }
+      case EARLIEST_PENDING_UPLOAD_TIMESTAMP: {
+        const { isTiered, copiedEndOffset } = this.log.tiers
+        if (!isTiered || copiedEndOffset >= this.visibleEndOffset(isolation)) return null
+        return this.#resultWithoutTimestamp(copiedEndOffset)
+      }
       case MAX_TIMESTAMP: {
         const newestRecord = this.log.findMaxTimestamp()
         return newestRecord !== null && newestRecord.offset < this.visibleEndOffset(isolation)
@@ -473,6 +508,7 @@ export class Partition {
         `Offset ${newStartOffset} is above the high watermark ${this.highWatermark}`,
       )
     }
+    this.#followers.endAllIdle()
     if (newStartOffset > this.log.logStartOffset) this.log.deleteRecordsBefore(newStartOffset)
     return this.log.logStartOffset
   }
@@ -481,7 +517,7 @@ export class Partition {
     return Math.min(this.#settings.minInSyncReplicas, this.#image.replicas.length)
   }
 
-  #resultWithoutTimestamp(offset: number, leaderEpoch: number): TimestampedOffset {
+  #resultWithoutTimestamp(offset: number, leaderEpoch = this.log.leaderEpochOf(offset)): TimestampedOffset {
     return { offset, timestampMs: -1, leaderEpoch }
   }
 

@@ -101,3 +101,24 @@ describe('the purgatory', () => {
     expect([secondOperation.state.outcome, purgatory.waitingCount]).toEqual([[false], 0])
   })
 })
+
+describe('an operation whose check wakes its own partition', () => {
+  it.each([
+    { results: [true], events: ['begin', 'end', 'complete'] },
+    { results: [false, true], events: ['begin', 'end', 'begin', 'end', 'complete'] },
+    { results: [false, false], events: ['begin', 'end', 'begin', 'end'] },
+  ])('is checked again only after that check has ended: $results', ({ results, events }) => {
+    const purgatory = new Purgatory(new ManualClock())
+    const list = new WatchList()
+    const seenEvents: string[] = []
+    const canComplete = () => {
+      if (seenEvents.push('begin') === 1) purgatory.wake(list)
+      seenEvents.push('end')
+      return results.shift() === true
+    }
+    const complete = () => void seenEvents.push('complete')
+    purgatory.wait({ canComplete, complete }, { watchLists: [list], maxWaitMs: 500 })
+    purgatory.wake(list)
+    expect(seenEvents).toEqual(events)
+  })
+})

@@ -25,6 +25,8 @@ interface WaitingEntry {
   readonly watchLists: readonly WatchList[]
   cleanup: () => void
   isDone: boolean
+  isChecking: boolean
+  needsCheck: boolean
 }
 
 /** The operations that wait for one partition. */
@@ -51,7 +53,7 @@ export class Purgatory {
 
   /**
    * Adds `operation` to the watch lists for at most `maxWaitMs`. If `signal` aborts, the operation completes as timed
-   * out.
+   * out. Returns a function that ends the wait in the same way.
    */
   wait(
     operation: WaitingOperation,
@@ -60,16 +62,18 @@ export class Purgatory {
       readonly maxWaitMs: number
       readonly signal?: AbortSignal
     },
-  ): void {
+  ): () => void {
     if (options.maxWaitMs <= 0 || this.#waitingCount >= MAX_WAITING_OPERATIONS || options.signal?.aborted) {
       operation.complete(true)
-      return
+      return () => {}
     }
     const entry: WaitingEntry = {
       operation,
       watchLists: options.watchLists,
       cleanup: () => {},
       isDone: false,
+      isChecking: false,
+      needsCheck: false,
     }
     this.#waitingCount += 1
     for (const list of options.watchLists) list.entries.add(entry)
@@ -80,13 +84,30 @@ export class Purgatory {
       cancelTimeout()
       options.signal?.removeEventListener('abort', onAbort)
     }
+    return onAbort
   }
 
   /** Checks all operations on `list` again, and completes those that are ready. */
   wake(list: WatchList): void {
     if (list.isEmpty) return
-    for (const entry of Array.from(list.entries)) {
-      if (!entry.isDone && entry.operation.canComplete()) this.#finish(entry, false)
+    for (const entry of Array.from(list.entries)) this.#check(entry)
+  }
+
+  /**
+   * A check can wake its own operation, because reading a partition applies its pending metadata change. A nested check
+   * could complete a fetch while the outer one still holds buffers, so the second check follows the first.
+   */
+  #check(entry: WaitingEntry): void {
+    entry.needsCheck = true
+    if (entry.isChecking) return
+    entry.isChecking = true
+    try {
+      while (entry.needsCheck && !entry.isDone) {
+        entry.needsCheck = false
+        if (entry.operation.canComplete()) this.#finish(entry, false)
+      }
+    } finally {
+      entry.isChecking = false
     }
   }
 

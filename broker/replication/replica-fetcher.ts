@@ -12,14 +12,22 @@ import { describeError, type Logger } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
+import type { LeaderTiers } from '../log/remote/rebuild-checkpoint.ts'
 import { Meter } from '../metrics/meter.ts'
 import { ClientConnection } from '../net/client-connection.ts'
 import { type FetchResponse, type FetchResponsePartition, fetch } from '../wire/generated/fetch.ts'
 import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
-import { type FetchPosition, FollowerFetchSession } from './fetch-session.ts'
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, type Partition } from './partition.ts'
+import { type FetchPosition, FollowerFetchSession, partitionKey } from './fetch-session.ts'
+import { IDLE_RECHECK_MS } from './followers.ts'
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIERED_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  type Partition,
+} from './partition.ts'
 import type { ReplicationQuota } from './replication-quota.ts'
 
 const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
@@ -81,6 +89,8 @@ export interface ReplicaFetcherOptions {
   readonly logger: Logger
   /** Called when consumers of a partition may be able to read more records. */
   readonly onRecordsAvailable: (partition: Partition) => void
+  /** Called after each fetch that starts below the local part of the leader, until the log has been rebuilt. */
+  readonly onMovedToRemote: (partition: Partition, leader: LeaderTiers) => void
   /** Called after an unexpected error, which is a bug. */
   readonly onFatal: (error: unknown) => void
 }
@@ -91,6 +101,8 @@ interface FollowedPartition {
   notBeforeMs: number
   /** True if the last fetch brought the replica up to the leader's high watermark. Source: KIP-73. */
   hasCaughtUp: boolean
+  /** The leader epoch in the fetch session; null before the first request. */
+  requestedEpoch: number | null
 }
 
 /** Fetches partitions from one leader. */
@@ -98,12 +110,15 @@ export class ReplicaFetcher {
   readonly fetchMeter: Meter
   readonly #options: ReplicaFetcherOptions
   readonly #followedPartitions = new Map<string, FollowedPartition>()
+  /** The partitions that are new, paused, throttled or in the last response. The session has the position of all others. */
+  readonly #duePartitions = new Set<FollowedPartition>()
+  #recheckedAtMs = 0
   readonly #session = new FollowerFetchSession()
   readonly #buffers = new BufferPool(RESPONSE_POOL_BYTES)
   readonly #stopController = new AbortController()
   #connection: ClientConnection | null = null
   #wake: () => void = () => {}
-  /** True if `follow` was called after the last `refresh`. */
+  /** True if `follow` was called after the last `refresh`, and the current fetch may lack that partition. */
   #needsRefresh = false
   /** True if `refresh` or `stop` closed the connection on purpose. */
   #isInterrupted = false
@@ -120,11 +135,15 @@ export class ReplicaFetcher {
 
   /** Starts to replicate a partition. Call this method again when the leader epoch of the partition changes. */
   follow(partition: Partition): void {
-    this.#followedPartitions.set(partitionKey(partition), {
+    this.remove(partition)
+    const followedPartition = {
       partition,
       notBeforeMs: Number.NEGATIVE_INFINITY,
       hasCaughtUp: false,
-    })
+      requestedEpoch: null,
+    }
+    this.#followedPartitions.set(partitionKey(partition), followedPartition)
+    this.#duePartitions.add(followedPartition)
     this.#needsRefresh = true
     // Start fetching as soon as there is one partition. Opening the logs of the other partitions can take a long time.
     // Later fetches include those partitions.
@@ -132,7 +151,11 @@ export class ReplicaFetcher {
   }
 
   remove(partition: Partition): void {
+    const followedPartition = this.#followedPartitions.get(partitionKey(partition))
+    if (followedPartition === undefined) return
     this.#followedPartitions.delete(partitionKey(partition))
+    this.#duePartitions.delete(followedPartition)
+    this.#session.remove(partition)
   }
 
   /** Cancels the current long poll if `follow` was called after the last `refresh`. The next fetch starts immediately. */
@@ -146,6 +169,7 @@ export class ReplicaFetcher {
   stop(): void {
     this.#stopController.abort()
     this.#followedPartitions.clear()
+    this.#duePartitions.clear()
     this.#disconnect()
     this.#wake()
   }
@@ -185,14 +209,22 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Returns the partitions for the next fetch. While the replication quota is exceeded, pauses the throttled replicas
+   * Returns the partitions whose position is due. While the replication quota is exceeded, pauses the throttled replicas
    * that have not caught up.
    */
   #partitionsToFetch(): FollowedPartition[] {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     const { isExceeded } = this.#options.quota
     const fetchablePartitions: FollowedPartition[] = []
-    for (const followedPartition of this.#followedPartitions.values()) {
+    if (
+      !this.#session.isOpen ||
+      nowMs >= this.#recheckedAtMs + this.#followedPartitions.size * IDLE_RECHECK_MS
+    ) {
+      this.#recheckedAtMs = nowMs
+      for (const followedPartition of this.#followedPartitions.values())
+        this.#duePartitions.add(followedPartition)
+    }
+    for (const followedPartition of this.#duePartitions) {
       if (followedPartition.notBeforeMs > nowMs) continue
       if (isExceeded && followedPartition.partition.isThrottledAsFollower && !followedPartition.hasCaughtUp) {
         this.#pause(followedPartition, THROTTLED_BACKOFF_MS)
@@ -203,9 +235,9 @@ export class ReplicaFetcher {
 
   /** The time until the next partition can be fetched, or null if there is no partition. */
   #msUntilReady(): number | null {
+    if (this.#duePartitions.size < this.#followedPartitions.size) return 0
     let earliestMs = Number.POSITIVE_INFINITY
-    for (const { notBeforeMs } of this.#followedPartitions.values())
-      earliestMs = Math.min(earliestMs, notBeforeMs)
+    for (const { notBeforeMs } of this.#duePartitions) earliestMs = Math.min(earliestMs, notBeforeMs)
     if (earliestMs === Number.POSITIVE_INFINITY) return null
     return Math.max(0, earliestMs - this.#options.runtime.clock.monotonicMs())
   }
@@ -227,13 +259,13 @@ export class ReplicaFetcher {
     const settings = this.#options.settings()
     const connection = await this.#connect()
     const followedPartitions = await this.#flushAndSelectPartitions()
-    if (followedPartitions.length === 0) return
-    const requestedPartitions = new Map(
-      followedPartitions.map((followedPartition) => [
-        partitionKey(followedPartition.partition),
-        { followedPartition, epoch: followedPartition.partition.leaderEpoch },
-      ]),
-    )
+    if (this.#msUntilReady() !== 0 || (followedPartitions.length === 0 && !this.#session.isOpen)) return
+    for (const followedPartition of followedPartitions) {
+      const { partition, hasCaughtUp } = followedPartition
+      followedPartition.requestedEpoch = partition.leaderEpoch
+      if (hasCaughtUp || !partition.isThrottledAsFollower) this.#duePartitions.delete(followedPartition)
+    }
+    if (this.#duePartitions.size === 0) this.#needsRefresh = false
     const response = await connection.send(
       fetch,
       {
@@ -259,7 +291,7 @@ export class ReplicaFetcher {
       if (!SESSION_ERRORS.has(errorName)) await this.#sleep(settings.replicaFetchBackoffMs)
       return
     }
-    await this.#applyResponse(response, requestedPartitions)
+    await this.#applyResponse(response)
   }
 
   /**
@@ -269,19 +301,13 @@ export class ReplicaFetcher {
   #msUntilFirstPauseEnds(): number {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     let ms = Number.POSITIVE_INFINITY
-    for (const { notBeforeMs } of this.#followedPartitions.values()) {
+    for (const { notBeforeMs } of this.#duePartitions) {
       if (notBeforeMs > nowMs) ms = Math.min(ms, Math.ceil(notBeforeMs - nowMs))
     }
     return ms
   }
 
-  async #applyResponse(
-    response: FetchResponse,
-    requestedPartitions: ReadonlyMap<
-      string,
-      { readonly followedPartition: FollowedPartition; readonly epoch: number }
-    >,
-  ): Promise<void> {
+  async #applyResponse(response: FetchResponse): Promise<void> {
     const errors: {
       readonly followedPartition: FollowedPartition
       readonly epoch: number
@@ -291,20 +317,21 @@ export class ReplicaFetcher {
     // that holds the records.
     for (const topic of response.responses) {
       for (const partitionResponse of topic.partitions) {
-        const requestedPartition = requestedPartitions.get(
-          `${topic.topicId}/${partitionResponse.partitionIndex}`,
-        )
-        if (
-          requestedPartition === undefined ||
-          !this.#isFollowingInEpoch(requestedPartition.followedPartition, requestedPartition.epoch)
-        )
+        const { partitionIndex, errorCode } = partitionResponse
+        const id = { topicId: topic.topicId, partition: partitionIndex }
+        const followedPartition = this.#followedPartitions.get(partitionKey(id))
+        if (followedPartition === undefined) {
+          this.#session.remove(id)
           continue
+        }
+        this.#duePartitions.add(followedPartition)
+        const epoch = followedPartition.requestedEpoch
+        if (epoch === null || !this.#isFollowingInEpoch(followedPartition, epoch)) continue
         try {
-          if (partitionResponse.errorCode === 0)
-            this.#append(requestedPartition.followedPartition, partitionResponse)
-          else errors.push({ ...requestedPartition, errorCode: partitionResponse.errorCode })
+          if (errorCode === 0) this.#append(followedPartition, partitionResponse)
+          else errors.push({ followedPartition, epoch, errorCode })
         } catch (error) {
-          this.#backOffAfterError(error, requestedPartition.followedPartition)
+          this.#backOffAfterError(error, followedPartition)
         }
       }
     }
@@ -381,6 +408,7 @@ export class ReplicaFetcher {
       await this.#resetOffset(followedPartition)
       return
     }
+    if (errorName === 'OFFSET_MOVED_TO_TIERED_STORAGE') return this.#skipRemotePart(followedPartition)
     const isTransient = TRANSIENT_ERRORS.has(errorName)
     this.#pause(
       followedPartition,
@@ -396,7 +424,7 @@ export class ReplicaFetcher {
   async #resetOffset(followedPartition: FollowedPartition): Promise<void> {
     const { partition } = followedPartition
     const leaderEpoch = partition.leaderEpoch
-    const [leaderStartOffset, leaderEndOffset] = await Promise.all([
+    const [{ offset: leaderStartOffset }, { offset: leaderEndOffset }] = await Promise.all([
       this.#fetchLeaderOffset(partition, EARLIEST_TIMESTAMP),
       this.#fetchLeaderOffset(partition, LATEST_TIMESTAMP),
     ])
@@ -411,7 +439,22 @@ export class ReplicaFetcher {
     })
   }
 
-  async #fetchLeaderOffset(partition: Partition, timestamp: number): Promise<number> {
+  /** Does not wait for the remote tier, which would delay the other partitions. */
+  async #skipRemotePart(followedPartition: FollowedPartition): Promise<void> {
+    const { partition } = followedPartition
+    const { leaderEpoch } = partition
+    const { offset: logStartOffset } = await this.#fetchLeaderOffset(partition, EARLIEST_TIMESTAMP)
+    const { offset: localStartOffset } = await this.#fetchLeaderOffset(partition, EARLIEST_LOCAL_TIMESTAMP)
+    const lastTiered = await this.#fetchLeaderOffset(partition, LATEST_TIERED_TIMESTAMP)
+    if (!this.#isFollowingInEpoch(followedPartition, leaderEpoch)) return
+    this.#pause(followedPartition, this.#options.settings().replicaFetchBackoffMs)
+    this.#options.onMovedToRemote(partition, { logStartOffset, localStartOffset, lastTiered })
+  }
+
+  async #fetchLeaderOffset(
+    partition: Partition,
+    timestamp: number,
+  ): Promise<{ offset: number; leaderEpoch: number }> {
     const connection = await this.#connect()
     const response = await connection.send(
       listOffsets,
@@ -437,11 +480,12 @@ export class ReplicaFetcher {
     if (partitionResponse === undefined || partitionResponse.errorCode !== 0) {
       throw new KafkaError(errorNameOf(partitionResponse?.errorCode ?? -1), 'The leader returned no offset')
     }
-    return partitionResponse.offset
+    return partitionResponse
   }
 
   #pause(followedPartition: FollowedPartition, ms: number): void {
     followedPartition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + ms
+    if (this.#duePartitions.has(followedPartition)) this.#session.remove(followedPartition.partition)
   }
 
   async #connect(): Promise<ClientConnection> {
@@ -473,10 +517,6 @@ export class ReplicaFetcher {
 }
 
 const NO_RECORDS = Buffer.alloc(0)
-
-function partitionKey(partition: Partition): string {
-  return `${partition.topicId}/${partition.partition}`
-}
 
 function currentFetchPosition(partition: Partition, settings: FetcherSettings): FetchPosition {
   const { log } = partition

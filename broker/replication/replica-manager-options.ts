@@ -2,6 +2,7 @@ import type { LogConfig } from '../base/log-config.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import type { LogDirectories } from '../log/log-directories.ts'
+import type { RemoteLogManager } from '../log/remote/remote-log-manager.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { AlterPartitionRequestInput, AlterPartitionResponse } from '../wire/generated/alter-partition.ts'
 import type {
@@ -18,6 +19,7 @@ export interface ReplicaManagerOptions {
   readonly brokerId: number
   readonly runtime: Pick<Runtime, 'clock' | 'network'>
   readonly logs: LogDirectories
+  readonly remoteLogs?: RemoteLogManager
   readonly logger: Logger
   readonly image: ClusterImage
   readonly topicSettings: (topic: string) => TopicSettings

@@ -11,16 +11,17 @@ import { deferred } from '../base/deferred.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { FailedDirectory, LogDirectories } from '../log/log-directories.ts'
 import type { AppendOrigin, AppendResult } from '../log/log-types.ts'
-import { partitionDirectoryName } from '../log/segment-names.ts'
 import { findFullDiskError } from '../log/storage-error.ts'
+import { isDirectoryOnline } from '../metadata/brokers.ts'
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
-import { directoryOf, type PartitionImage, type TopicImage } from '../metadata/topics.ts'
+import { directoryOf, isLastResortReplica, type PartitionImage, type TopicImage } from '../metadata/topics.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { AlterPartitionSender } from './alter-partition-sender.ts'
 import { DirectoryAssignments, type UnreportedReplica } from './directory-assignments.ts'
 import type { FollowerFetch } from './followers.ts'
 import { type BacklogItem, ImageBacklog } from './image-backlog.ts'
+import { OfflineReplicas } from './offline-replicas.ts'
 import { type CommitState, Partition, type PartitionServices, type PartitionSettings } from './partition.ts'
 import { Purgatory, type WaitingOperation } from './purgatory.ts'
 import { ReplicaFetcherManager } from './replica-fetcher-manager.ts'
@@ -32,6 +33,8 @@ import { quotaLimitsOf } from './replication-settings.ts'
 
 /** Minimum interval between the checks that remove lagging followers from the ISR. */
 const MIN_ISR_CHECK_INTERVAL_MS = 100
+
+const FLUSH_RETRY_MS = 1_000
 
 /** Receives leadership changes. Coordinators use them to load and unload their partitions. */
 export interface LeadershipListener {
@@ -50,21 +53,13 @@ export interface PendingCommit {
   readonly lastOffset: number
 }
 
-/** An offline replica: its log directory has failed, or its log could not be opened. */
-interface OfflineReplica {
-  readonly topicId: Uuid
-  readonly topic: string
-  readonly partition: number
-  /** Null if the directory is unknown. */
-  readonly directoryId: Uuid | null
-}
-
 /** Creates, updates and deletes the replicas of this broker. */
 export class ReplicaManager {
   readonly metrics: ReplicaMetrics
   readonly brokerId: number
   readonly #clock: Clock
   readonly #logs: LogDirectories
+  readonly #remoteLogs: ReplicaManagerOptions['remoteLogs']
   readonly #moves: ReplicaMoves
   readonly #assignments: DirectoryAssignments
   readonly #logger: Logger
@@ -79,8 +74,7 @@ export class ReplicaManager {
    */
   readonly leaderQuota: ReplicationQuota
   readonly #replicasByTopic = new Map<string, Map<number, Partition>>()
-  /** Offline replicas by the name of their partition directory, for example `orders-3`. */
-  readonly #offlineReplicas = new Map<string, OfflineReplica>()
+  readonly #offlineReplicas: OfflineReplicas
   readonly #flushingPartitions = new Set<Partition>()
   readonly #backlog: ImageBacklog
   #isApplyingBacklog = false
@@ -96,9 +90,11 @@ export class ReplicaManager {
     const { brokerId, runtime, image, logger, settings, brokerEpoch, onFatal } = options
     this.brokerId = brokerId
     this.#logs = options.logs
+    this.#remoteLogs = options.remoteLogs
     this.#logger = logger
     this.#image = image
     this.#clock = runtime.clock
+    this.#offlineReplicas = new OfflineReplicas(runtime.clock, (changes) => this.apply(changes))
     this.#backlog = new ImageBacklog(image)
     this.#topicSettings = options.topicSettings
     this.#purgatory = new Purgatory(runtime.clock)
@@ -122,6 +118,7 @@ export class ReplicaManager {
       image,
       settings,
       logger,
+      onMovedToRemote: (partition, leader) => this.#remoteLogs?.rebuildFollower(partition, leader),
       onRecordsAvailable: (partition) => this.#purgatory.wake(partition.watchers),
       onFatal,
     })
@@ -151,6 +148,7 @@ export class ReplicaManager {
     this.metrics = new ReplicaMetrics(runtime.clock)
     this.#services = {
       metrics: this.metrics,
+      remoteReader: options.remoteLogs?.reader,
       clock: runtime.clock,
       maxLagTimeMs: () => settings().replicaLagTimeMaxMs,
       getBroker: (id) => image.brokers.get(id),
@@ -171,6 +169,7 @@ export class ReplicaManager {
     this.#upToDate.resolve()
     this.#fetchers.stop()
     this.#alterPartitionSender.stop()
+    this.#offlineReplicas.stop()
     this.#moves.stop()
     this.#assignments.stop()
   }
@@ -218,7 +217,7 @@ export class ReplicaManager {
   get(topic: string, partition: number): Partition {
     const replica = this.find(topic, partition)
     if (replica !== undefined) return replica
-    if (this.#offlineReplicas.has(partitionDirectoryName(topic, partition))) {
+    if (this.#offlineReplicas.get(topic, partition) !== undefined) {
       throw new KafkaError('KAFKA_STORAGE_ERROR', 'The log directory of the replica is offline')
     }
     if (this.#image.topics.get(topic)?.partitions[partition] === undefined) {
@@ -237,6 +236,10 @@ export class ReplicaManager {
     this.#isApplyingBacklog = true
     this.#upToDate = deferred()
     this.#cancelBacklogTask = runInSlices(this.#clock, () => this.#applyBacklogStep())
+  }
+
+  get isUpToDate(): boolean {
+    return !this.#isApplyingBacklog
   }
 
   /** Resolves when all replicas match the metadata image, or when the broker stops. */
@@ -268,9 +271,7 @@ export class ReplicaManager {
       this.#deleteReplica(partition)
       return
     }
-    for (const [directoryName, offlineReplica] of this.#offlineReplicas) {
-      if (offlineReplica.topicId === topic.topicId) this.#offlineReplicas.delete(directoryName)
-    }
+    this.#offlineReplicas.deleteTopic(topic.topicId)
     this.#backlog.markRemoved(topic)
   }
 
@@ -314,6 +315,7 @@ export class ReplicaManager {
     for (const partition of partitions.values()) {
       partition.log.applyConfig(settings.logConfig)
       partition.applySettings(this.#partitionSettings(settings, partition.partition))
+      this.#remoteLogs?.update(partition)
     }
   }
 
@@ -387,6 +389,10 @@ export class ReplicaManager {
         error: describeError(error),
       })
       partition.handleFsyncResult(false)
+      // Without another append, the high watermark would stay behind after a full disk.
+      this.#clock.after(FLUSH_RETRY_MS, () => {
+        if (!partition.log.isClosed) this.#flushIfDue(partition).catch(this.#onFatal)
+      })
       this.#purgatory.wake(partition.watchers)
     } finally {
       this.#flushingPartitions.delete(partition)
@@ -413,7 +419,7 @@ export class ReplicaManager {
 
   /**
    * Puts `operation` into the purgatory. The purgatory checks the operation again whenever one of `partitions` changes.
-   * The wait ends when the operation completes or times out, or when `signal` aborts.
+   * The wait ends when the operation completes or times out, when `signal` aborts, or by the returned function.
    */
   wait(
     operation: WaitingOperation,
@@ -422,8 +428,8 @@ export class ReplicaManager {
       readonly maxWaitMs: number
       readonly signal?: AbortSignal
     },
-  ): void {
-    this.#purgatory.wait(operation, {
+  ): () => void {
+    return this.#purgatory.wait(operation, {
       watchLists: options.partitions.map((partition) => partition.watchers),
       maxWaitMs: options.maxWaitMs,
       ...(options.signal === undefined ? {} : { signal: options.signal }),
@@ -434,10 +440,10 @@ export class ReplicaManager {
     const existingReplica = this.#findOpenReplica(topic.name, image.partition)
     if (!image.replicas.includes(this.brokerId)) {
       if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
-      this.#offlineReplicas.delete(partitionDirectoryName(topic.name, image.partition))
+      this.#offlineReplicas.delete(topic.name, image.partition)
       return
     }
-    if (this.#isOffline(topic, image.partition)) return
+    if (this.#offlineReplicas.get(topic.name, image.partition)?.topicId === topic.topicId) return
     if (existingReplica === undefined || existingReplica.topicId !== topic.topicId)
       this.#openReplica(topic, image)
     else this.#applyPartitionImage(existingReplica, image)
@@ -447,7 +453,8 @@ export class ReplicaManager {
     const wasLeader = partition.isLeader
     if (partition.image === image) return
     const hasBecomeLeader = partition.update(image)
-    if (hasBecomeLeader) for (const listener of this.#listeners) listener.onLeader(partition)
+    if (hasBecomeLeader) this.#startLeading(partition)
+    if (hasBecomeLeader) this.#remoteLogs?.update(partition)
     if (wasLeader && !partition.isLeader) this.#notifyNotLeader(partition)
     this.#fetchers.update(partition)
     this.#purgatory.wake(partition.watchers)
@@ -456,8 +463,9 @@ export class ReplicaManager {
   #openReplica(topic: TopicImage, image: PartitionImage): void {
     const existingReplica = this.#findOpenReplica(topic.name, image.partition)
     if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
-    this.#offlineReplicas.delete(partitionDirectoryName(topic.name, image.partition))
+    this.#offlineReplicas.delete(topic.name, image.partition)
     const settings = this.#topicSettings(topic.name)
+    const isLastResort = isLastResortReplica(image, this.brokerId)
     let partition: Partition
     try {
       const log = this.#logs.open({
@@ -466,6 +474,8 @@ export class ReplicaManager {
         topicId: topic.topicId,
         config: settings.logConfig,
         directoryId: directoryOf(image, this.brokerId),
+        isLastResort,
+        canRefetch: image.leaderId >= 0 && !isLastResort && !image.inSyncReplicas.includes(this.brokerId),
       })
       partition = new Partition({
         topic: topic.name,
@@ -483,19 +493,23 @@ export class ReplicaManager {
         partition: image.partition,
         error: describeError(error),
       })
-      this.#markOffline({
+      const isDiskFull = findFullDiskError(error) !== null
+      this.#offlineReplicas.add({
         topic: topic.name,
         topicId: topic.topicId,
         partition: image.partition,
-        directoryId: null,
+        // The controller does not elect a replica that is reported in a failed directory.
+        directoryId: isLastResort && !isDiskFull ? (this.#logs.failedIds[0] ?? null) : null,
+        isDiskFull,
       })
       return
     }
     const partitions = this.#replicasByTopic.get(topic.name) ?? new Map<number, Partition>()
     partitions.set(image.partition, partition)
     this.#replicasByTopic.set(topic.name, partitions)
+    this.#remoteLogs?.update(partition)
     if (this.#logs.all.length > 1) this.#moves.resume(partition)
-    if (partition.isLeader) for (const listener of this.#listeners) listener.onLeader(partition)
+    if (partition.isLeader) this.#startLeading(partition)
     this.#fetchers.update(partition)
   }
 
@@ -511,6 +525,8 @@ export class ReplicaManager {
     partitions.delete(partition.partition)
     if (partitions.size === 0) this.#replicasByTopic.delete(partition.topic)
     this.#fetchers.remove(partition)
+    partition.idleFollowers.endAllIdle()
+    this.#remoteLogs?.remove(partition)
     this.#notifyNotLeader(partition)
     this.#purgatory.wake(partition.watchers)
   }
@@ -521,7 +537,7 @@ export class ReplicaManager {
     this.#moves.cancelAfterDirectoryFailure((partition) => failedPartitions.includes(partition))
     for (const partition of failedPartitions) {
       const { topic, topicId } = partition
-      this.#markOffline({ topic, topicId, partition: partition.partition, directoryId })
+      this.#offlineReplicas.add({ topic, topicId, partition: partition.partition, directoryId })
       partition.markOffline()
       this.#closeReplica(partition)
     }
@@ -533,21 +549,15 @@ export class ReplicaManager {
     })
   }
 
-  #markOffline(replica: OfflineReplica): void {
-    this.#offlineReplicas.set(partitionDirectoryName(replica.topic, replica.partition), replica)
-  }
-
-  #isOffline(topic: TopicImage, partition: number): boolean {
-    return this.#offlineReplicas.get(partitionDirectoryName(topic.name, partition))?.topicId === topic.topicId
-  }
-
   /**
-   * Yields the replicas whose log directory has not been reported to the controller. Yields nothing if the broker has
-   * only one log directory.
+   * Yields the replicas whose log directory has not been reported to the controller. With only one log directory,
+   * the controller needs a report only after the disk was replaced, because it takes the old directory for offline.
    */
   *#unreportedReplicas(): Generator<UnreportedReplica> {
-    if (this.#logs.all.length === 1) return
+    const broker = this.#image.brokers.get(this.brokerId)
     for (const { topicId, partition, image, log } of this.partitions()) {
+      if (this.#logs.all.length === 1 && isDirectoryOnline(broker, directoryOf(image, this.brokerId)))
+        continue
       const directoryId = this.#logs.directoryOf(log)?.directoryId ?? null
       if (directoryId === null || directoryOf(image, this.brokerId) === directoryId) continue
       yield { topicId, partition, directoryId }
@@ -557,6 +567,12 @@ export class ReplicaManager {
       if (image === undefined || directoryId === null || !image.replicas.includes(this.brokerId)) continue
       if (directoryOf(image, this.brokerId) !== directoryId) yield { topicId, partition, directoryId }
     }
+  }
+
+  #startLeading(partition: Partition): void {
+    // Recovered records count as unsynced, so `flush.messages` would hide them until the next append.
+    if (partition.log.isFlushDueByMessageCount) this.#flushIfDue(partition).catch(this.#onFatal)
+    for (const listener of this.#listeners) listener.onLeader(partition)
   }
 
   #notifyNotLeader(partition: Partition): void {

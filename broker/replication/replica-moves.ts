@@ -13,6 +13,7 @@ import { KIB, MIB } from '../base/units.ts'
 import type { LogDirectories } from '../log/log-directories.ts'
 import type { LogManager } from '../log/log-manager.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
+import { wrapDiskErrors } from '../log/storage-error.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 import type { Partition } from './partition.ts'
@@ -251,6 +252,11 @@ function alignWithOriginal(log: PartitionLog, futureLog: PartitionLog): void {
       futureLog.truncateTo(Math.max(commonEndOffset, futureLog.logStartOffset))
   }
   if (futureLog.logEndOffset > log.logEndOffset) futureLog.truncateTo(log.logEndOffset)
+  const { hasRemotePart, localStartOffset } = log.tiers
+  if (hasRemotePart && futureLog.logEndOffset < localStartOffset)
+    futureLog.restartAfterRemotePart(
+      wrapDiskErrors('Reading the producer state', () => log.tiers.checkpointAt(localStartOffset)),
+    )
   if (futureLog.logEndOffset < log.logStartOffset) {
     const firstBatchOffset = batchBaseOffsetAt(log, log.logStartOffset)
     if (futureLog.logEndOffset !== firstBatchOffset) futureLog.truncateFullyAndStartAt(firstBatchOffset)

@@ -1,7 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest'
+import { SeededRandom } from '../base/random.ts'
+import { claimLogDirectory } from '../node/log-directory.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
+import { MemoryDisk } from '../testing/memory-disk.ts'
 import { alterPartitionReassignments } from '../wire/generated/alter-partition-reassignments.ts'
 import { deleteRecords } from '../wire/generated/delete-records.ts'
+import { describeCluster } from '../wire/generated/describe-cluster.ts'
 import { electLeaders } from '../wire/generated/elect-leaders.ts'
 import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { listPartitionReassignments } from '../wire/generated/list-partition-reassignments.ts'
@@ -18,6 +22,9 @@ const SHORT_TIMEOUTS = {
   'replica.fetch.wait.max.ms': '100',
   'replica.fetch.backoff.ms': '50',
 }
+
+/** For tests in which no broker may leave the ISR, even if a busy machine pauses the process. */
+const LONG_TIMEOUTS = { 'replica.lag.time.max.ms': '60000', 'broker.session.timeout.ms': '60000' }
 
 let cluster: ClusterFixture | null = null
 
@@ -53,7 +60,7 @@ const fetchSortedIsr = async (fixture: ClusterFixture, broker: number) =>
 
 describe('replication', () => {
   it('starts with all replicas in the ISR and replicates records to the followers', async () => {
-    const fixture = await startCluster()
+    const fixture = await startCluster(LONG_TIMEOUTS)
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
     expect(await fetchSortedIsr(fixture, 1)).toEqual([1, 2, 3])
     for (const value of ['a', 'b', 'c']) {
@@ -67,10 +74,7 @@ describe('replication', () => {
   })
 
   it('returns records to consumers only after all in-sync replicas have them', async () => {
-    const fixture = await startCluster({
-      'replica.lag.time.max.ms': '60000',
-      'broker.session.timeout.ms': '60000',
-    })
+    const fixture = await startCluster(LONG_TIMEOUTS)
     await fixture.topic('orders', { assignment: [[1, 2]] })
     await fixture.produce('orders', batchWithValue('seen'))
     fixture.isolate(2)
@@ -208,7 +212,7 @@ describe('replication', () => {
   })
 
   it('reassigns a partition to other brokers without losing records', async () => {
-    const fixture = await startCluster()
+    const fixture = await startCluster(LONG_TIMEOUTS)
     await fixture.topic('orders', { assignment: [[1, 2]] })
     for (const value of ['a', 'b']) await fixture.produce('orders', batchWithValue(value))
     const reassign = async (replicas: number[] | null) => {
@@ -237,7 +241,7 @@ describe('replication', () => {
   })
 
   it('deletes records on every replica before it responds to DeleteRecords', async () => {
-    const fixture = await startCluster()
+    const fixture = await startCluster(LONG_TIMEOUTS)
     await fixture.topic('orders', { assignment: [[1, 2, 3]], configs: { 'retention.ms': '-1' } })
     for (const value of ['a', 'b', 'c']) await fixture.produce('orders', batchWithValue(value))
     await fixture.until(async () => (await fetchValuesFromBroker(fixture, 3)).length === 3)
@@ -251,6 +255,29 @@ describe('replication', () => {
       const { errorCode } = await fixture.fetch('orders', 0, { broker })
       expect(errorNameOf(errorCode)).toBe('OFFSET_OUT_OF_RANGE')
     }
+  })
+
+  it('refills a broker whose only disk was replaced, and adds it to the ISR again', async () => {
+    const fixture = await startCluster({ 'broker.session.timeout.ms': '2000' })
+    await fixture.topic('orders', { assignment: [[1, 2, 3]] })
+    await fixture.produce('orders', batchWithValue('kept'))
+    fixture.isolate(3)
+    await fixture.until(async () => (await fetchSortedIsr(fixture, 1)).join() === '1,2')
+    // The fixture's own random numbers would give the new directory the id of the old one.
+    const disk = new MemoryDisk()
+    const { clusterId } = await fixture.call(
+      describeCluster,
+      { includeClusterAuthorizedOperations: false },
+      { version: 0 },
+    )
+    claimLogDirectory(
+      { disk, random: new SeededRandom(99) },
+      { dataDirectory: '/node-3', clusterId, nodeId: 3 },
+    )
+    fixture.disks.set(3, disk)
+    await fixture.restart(3)
+    await fixture.until(async () => (await fetchSortedIsr(fixture, 1)).join() === '1,2,3')
+    expect(await fetchValuesFromBroker(fixture, 3)).toEqual(['kept'])
   })
 
   it('loses no record when all brokers are restarted one after another', async () => {

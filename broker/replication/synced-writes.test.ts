@@ -56,6 +56,39 @@ const batchWithValue = (value: string) => ({
 const sleepBriefly = () => new Promise((resolve) => setTimeout(resolve, 50))
 
 describe('a producer to a topic with flush.messages=1', () => {
+  it('has its records committed without another append, once a full disk has space again', async () => {
+    const fixture = await startCluster(1)
+    await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
+    const disk = fixture.disks.get(1) ?? expect.unreachable()
+    disk.delaySync = (path) => Promise.reject(new DiskError('DISK_FULL', path, 'no space left'))
+    expect(errorNameOf((await fixture.produce('orders', batchWithValue('a'))).errorCode)).toBe(
+      'KAFKA_STORAGE_ERROR',
+    )
+    disk.delaySync = () => null
+    await expect.poll(() => fixture.fetch('orders', 0)).toMatchObject({ highWatermark: 1 })
+  })
+
+  it('can write to a topic that was created on a full disk, once there is space again', async () => {
+    const fixture = await startCluster(1)
+    const disk = fixture.disks.get(1) ?? expect.unreachable()
+    disk.isFullAt = () => true
+    await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE, waitForBrokers: [] })
+    const produce = async () => errorNameOf((await fixture.produce('orders', batchWithValue('a'))).errorCode)
+    await expect.poll(produce).toBe('KAFKA_STORAGE_ERROR')
+    disk.isFullAt = () => false
+    await expect.poll(produce).toBe('NONE')
+  })
+
+  it('finds its records readable after an unclean shutdown, without another append', async () => {
+    const fixture = await startCluster(1)
+    await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
+    await fixture.produce('orders', batchWithValue('a'))
+    const disk = fixture.disks.get(1) ?? expect.unreachable()
+    disk.isFullAt = (path) => path.includes('checkpoint')
+    await fixture.restart(1)
+    await expect.poll(() => fixture.fetch('orders', 0)).toMatchObject({ highWatermark: 1 })
+  })
+
   for (const acks of [1, -1]) {
     it(`receives the response with acks=${acks} only after the sync, and the records stay invisible until then`, async () => {
       const fixture = await startCluster(1)

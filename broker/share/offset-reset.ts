@@ -4,11 +4,11 @@ import type { AutoOffsetReset } from './group-config.ts'
 /**
  * Returns the offset at which a new share group starts to read a partition. Source: KIP-932, share.auto.offset.reset.
  */
-export function resolveStartOffset(
+export async function resolveStartOffset(
   autoOffsetReset: AutoOffsetReset,
   partition: Partition,
   options: { readonly isolation: IsolationLevel; readonly nowMs: number },
-): number {
+): Promise<number> {
   const endOffset = partition.visibleEndOffset(options.isolation)
   switch (autoOffsetReset.kind) {
     case 'earliest':
@@ -17,9 +17,11 @@ export function resolveStartOffset(
       return endOffset
     case 'by_duration':
       return (
-        partition.offsetForTimestamp(
-          Math.max(0, options.nowMs - autoOffsetReset.durationMs),
-          options.isolation,
+        (
+          await partition.findOffset(
+            Math.max(0, options.nowMs - autoOffsetReset.durationMs),
+            options.isolation,
+          )
         )?.offset ?? endOffset
       )
   }

@@ -7,6 +7,7 @@
 import type { Allocate } from '../base/buffer-pool.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
+import type { ReadResult } from '../log/log-types.ts'
 import type { Partition } from '../replication/partition.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
@@ -117,7 +118,14 @@ export class SharePartition {
 
   /** True if a read can return records. */
   get canAcquire(): boolean {
-    return this.#nextOffset() !== null
+    const offset = this.#nextOffset()
+    if (offset === null || !this.partition.log.tiers.isRemote(offset)) return offset !== null
+    try {
+      return this.readableSizeBytes(1) > 0 // 0 while the records load
+    } catch (error) {
+      if (!(error instanceof KafkaError)) throw error
+      return false // the client receives the error when its wait ends
+    }
   }
 
   /**
@@ -126,7 +134,7 @@ export class SharePartition {
    */
   readableSizeBytes(maxBytes: number): number {
     const offset = this.#nextOffset()
-    return offset === null ? 0 : this.#readAt(offset, { maxBytes, minOneMessage: true }).length
+    return offset === null ? 0 : this.#readAt(offset, { maxBytes, minOneMessage: true }).records.length
   }
 
   /** Reads and acquires records. @throws KafkaError. */
@@ -135,7 +143,8 @@ export class SharePartition {
       const offset = this.#nextOffset()
       if (offset === null) return NO_RECORDS
       const inFlight = this.#activeInFlight
-      const records = this.#readAt(offset, request)
+      const readResult = this.#readAt(offset, request)
+      const { records } = readResult
       const spans = findBatchSpans(records, offset)
       if (spans.length === 0) return NO_RECORDS
       const { clock, config } = this.#options
@@ -147,7 +156,7 @@ export class SharePartition {
         lockUntilMs: clock.monotonicMs() + config().recordLockDurationMs,
         spans,
       })
-      const visibleRanges = this.#excludeAbortedRecords(records, offset, acquiredRanges)
+      const visibleRanges = this.#excludeAbortedRecords(readResult, offset, acquiredRanges)
       this.#scheduleLockExpiry()
       if (visibleRanges.length > 0)
         return { records: sliceAcquiredBatches(records, visibleRanges), acquiredRanges: visibleRanges }
@@ -211,11 +220,12 @@ export class SharePartition {
       this.#stateEpoch = state.stateEpoch
       const initialOffset =
         state.startOffset === NO_START_OFFSET
-          ? resolveStartOffset(config().autoOffsetReset, this.partition, {
+          ? await resolveStartOffset(config().autoOffsetReset, this.partition, {
               isolation: this.#isolation,
               nowMs: clock.nowMs(),
             })
           : state.startOffset
+      if (this.#phase !== 'loading') return
       // After an unclean leader election, the log may end before the stored start offset.
       const startOffset = Math.min(initialOffset, log.logEndOffset)
       const batches = state.batches.filter(({ lastOffset }) => lastOffset < log.logEndOffset)
@@ -236,25 +246,29 @@ export class SharePartition {
   #readAt(
     fetchOffset: number,
     request: Pick<AcquireRequest, 'maxBytes' | 'minOneMessage' | 'allocate'>,
-  ): Buffer {
+  ): ReadResult {
     return this.partition.read({
       fetchOffset,
       maxBytes: request.maxBytes,
       minOneMessage: request.minOneMessage,
       isolation: this.#isolation,
       ...(request.allocate === undefined ? {} : { allocate: request.allocate }),
-    }).records
+    })
   }
 
   /** With `read_committed`, archives aborted records and returns the acquired ranges without them. */
   #excludeAbortedRecords(
-    records: Buffer,
+    { records, abortedTransactions }: ReadResult,
     fetchOffset: number,
     acquiredRanges: readonly AcquiredRange[],
   ): readonly AcquiredRange[] {
     const { log } = this.partition
-    if (this.#isolation !== 'readCommitted' || !log.hasAbortedTransactions) return acquiredRanges
-    const abortedSpans = findAbortedRanges(records, (end) => log.abortedTransactions(fetchOffset, end))
+    if (this.#isolation !== 'readCommitted') return acquiredRanges
+    if (abortedTransactions === undefined && !log.hasAbortedTransactions) return acquiredRanges
+    const abortedSpans = findAbortedRanges(
+      records,
+      (end) => abortedTransactions ?? log.abortedTransactions(fetchOffset, end),
+    )
     if (abortedSpans.length === 0) return acquiredRanges
     const inFlight = this.#activeInFlight
     for (const { first, last } of abortedSpans) inFlight.archive(first, last)

@@ -26,6 +26,7 @@ import type { Uuid } from '../wire/reader.ts'
 import { type BatchInput, encodeBatch } from '../wire/record-batch-records.ts'
 import { MemoryDisk } from './memory-disk.ts'
 import { MemoryNetwork, type NetworkView } from './memory-network.ts'
+import { MemoryObjectStore } from './memory-object-store.ts'
 import { WAIT_TIMEOUT_MS } from './time-limits.ts'
 
 const CLUSTER_ID = 'memory-cluster-000000A'
@@ -65,6 +66,7 @@ export interface CallOptions {
 /** A running test cluster. */
 export class ClusterFixture {
   readonly network = new MemoryNetwork()
+  readonly objectStore = new MemoryObjectStore()
   /** The disk of each node, by node id. Controller ids start at 101. */
   readonly disks = new Map<number, MemoryDisk>()
   /** The application log entries that the nodes have written. */
@@ -393,6 +395,7 @@ export class ClusterFixture {
       random: new SeededRandom(nodeId),
       network: view,
       disk,
+      objectStore: this.objectStore,
     }
     const logger = createLogger({
       source: `node-${nodeId}`,

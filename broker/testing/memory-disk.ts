@@ -106,6 +106,7 @@ export class MemoryDisk implements Disk {
     this.commitJournal()
     this.#journalChange(path, [path])
     this.#files.set(path, durableContent(Buffer.from(content)))
+    this.commitJournal()
   }
 
   async writeFile(path: string, content: Uint8Array): Promise<void> {

@@ -400,7 +400,7 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * Retries `operation` on COORDINATOR_NOT_AVAILABLE, until it succeeds or this broker loses leadership of the shard's
+   * Retries `operation` after temporary errors, until it succeeds or this broker loses leadership of the shard's
    * partition.
    */
   async #retryWhileUnavailable(shard: TransactionShard, operation: () => Promise<void>): Promise<void> {
@@ -408,7 +408,11 @@ export class TransactionCoordinator implements LeadershipListener {
       try {
         return await operation()
       } catch (error) {
-        if (!(error instanceof KafkaError) || error.errorName !== 'COORDINATOR_NOT_AVAILABLE') throw error
+        // A full disk gives NOT_COORDINATOR, although no other broker takes over.
+        const isTemporary =
+          error instanceof KafkaError &&
+          ['COORDINATOR_NOT_AVAILABLE', 'NOT_COORDINATOR'].includes(error.errorName)
+        if (!isTemporary) throw error
         await delay(this.#options.runtime.clock, STORE_RETRY_BACKOFF_MS, shard.log.closeSignal)
       }
     }

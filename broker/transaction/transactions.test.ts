@@ -62,6 +62,20 @@ async function sendEndTxn(
 }
 
 describe('a transaction', () => {
+  it('completes when the full disk of its coordinator has space again', async () => {
+    const fixture = await startCluster()
+    await fixture.topic('orders')
+    const producer = await initProducer(fixture)
+    await addPartitionToTxn(fixture, producer)
+    const disk = fixture.disks.get(1) ?? expect.unreachable()
+    // The first write prepares the commit, and the second one completes it.
+    let writeCount = 0
+    disk.isFullAt = (path) => path.includes(TRANSACTIONS_TOPIC) && ++writeCount === 2
+    expect(await endTransaction(fixture, producer, true)).toMatchObject({ error: 'NONE' })
+    expect(await addPartitionToTxn(fixture, producer)).toBe('NONE')
+    expect(writeCount).toBeGreaterThan(2)
+  })
+
   it('makes records visible after a commit, and hides them after an abort', async () => {
     const fixture = await startCluster()
     await fixture.topic('orders')

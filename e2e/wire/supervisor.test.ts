@@ -27,8 +27,8 @@ vi.mock('#broker/cluster/launch', async (importActual) => {
   const actual = await importActual<typeof launching>()
   return {
     ...actual,
-    launchThread: (...args: Parameters<typeof actual.launchThread>) => {
-      const thread = actual.launchThread(...args)
+    launchNodeThread: (...args: Parameters<typeof actual.launchNodeThread>) => {
+      const thread = actual.launchNodeThread(...args)
       threads.push(thread)
       return thread
     },

@@ -14,7 +14,12 @@ export const EARLIEST_TIMESTAMP = -2
 export const LATEST_TIMESTAMP = -1
 /** This timestamp requests the record with the highest timestamp (Kafka 3.0 and later). */
 const MAX_TIMESTAMP = -3
-const FIRST_VERSION_WITH_MAX_TIMESTAMP = 7
+/** An older broker would take these special timestamps for a time, and return a wrong offset. */
+const NEWER_TIMESTAMPS = [
+  { timestamp: MAX_TIMESTAMP, firstVersion: 7, what: 'the highest timestamp', release: '3.0' },
+  { timestamp: -4, firstVersion: 8, what: 'the first local offset', release: '3.5' },
+  { timestamp: -5, firstVersion: 9, what: 'the last remote offset', release: '3.9' },
+] as const
 /** First ListOffsets version with the field `timeoutMs`. */
 const FIRST_VERSION_WITH_TIMEOUT = 10
 
@@ -38,12 +43,9 @@ export async function listOffsets(
     const response = await core.request(
       listOffsetsApi,
       (version) => {
-        const needsMaxTimestamp = items.some(({ timestampMs }) => timestampMs === MAX_TIMESTAMP)
-        if (needsMaxTimestamp && version < FIRST_VERSION_WITH_MAX_TIMESTAMP) {
-          throw new KafkaError(
-            'UNSUPPORTED_VERSION',
-            'Finding the highest timestamp requires Kafka 3.0 or later',
-          )
+        for (const { timestamp, firstVersion, what, release } of NEWER_TIMESTAMPS) {
+          if (version < firstVersion && items.some(({ timestampMs }) => timestampMs === timestamp))
+            throw new KafkaError('UNSUPPORTED_VERSION', `Finding ${what} requires Kafka ${release} or later`)
         }
         return {
           replicaId: -1,

@@ -26,7 +26,7 @@ export async function planThrottles(
       `The throttle must be a positive whole number of bytes per second, not ${bytesPerSecond}`,
     )
   const reassignmentsByTopic = groupByTopic(reassignments)
-  const { topics } = await core.metadata(
+  const { topics, brokers } = await core.metadata(
     { topics: reassignmentsByTopic.map(([name]) => name), fresh: true },
     scope,
   )
@@ -59,7 +59,9 @@ export async function planThrottles(
       name,
       value: String(bytesPerSecond),
     })
-  for (const brokerId of brokerIds) for (const name of RATE_CONFIGS) addRate(brokerId, name)
+  // A broker that is down copies nothing, and its configs can be neither read nor changed.
+  const upIds = [...brokerIds].filter((id) => brokers.some(({ brokerId }) => brokerId === id))
+  for (const brokerId of upIds) for (const name of RATE_CONFIGS) addRate(brokerId, name)
   for (const brokerId of new Set(logDirMoves.map((move) => move.brokerId)))
     addRate(brokerId, LOG_DIR_RATE_CONFIG)
   const previous = await readSettings(core, settings, scope)

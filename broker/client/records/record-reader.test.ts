@@ -12,6 +12,7 @@ import type { CallOptions, ClusterMetadata, FetchedPartition } from '../client-t
 import type { FetchQuery } from '../fetch-batches.ts'
 import type { PartitionReader } from './partition-reader.ts'
 import {
+  type ReadFailure,
   RecordReader,
   type RecordReaderOptions,
   type RecordSource,
@@ -126,6 +127,36 @@ function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOpt
 }
 
 describe('a record reader', () => {
+  it.each([
+    ['CORRUPT_MESSAGE', true],
+    ['KAFKA_STORAGE_ERROR', false],
+  ] as const)(
+    'gives up after %s, even with empty responses in between',
+    async (errorName, isPermanentAtOnce) => {
+      const cluster = new ScriptedCluster()
+      const fetchBatches = cluster.fetchBatches.bind(cluster)
+      cluster.fetchBatches = async (query) => {
+        const error = cluster.fetches.length % 2 === 0 ? new KafkaError(errorName) : null
+        return (await fetchBatches(query)).map((response) => ({
+          ...response,
+          error,
+          records: Buffer.alloc(0),
+        }))
+      }
+      const failures: ReadFailure[] = []
+      const { reader, readValues } = createReader(cluster, {
+        maxFailureMs: 500,
+        onFailure: (_partition, failure) => failures.push(failure),
+      })
+      await readValues(reader.open({ topic: 't', partition: 0 }, { offset: 3 }), 1)
+      expect(failures[0]?.isPermanent).toBe(isPermanentAtOnce)
+      expect(failures.at(-1)).toMatchObject({
+        isPermanent: true,
+        error: { errorName, message: expect.stringMatching(/offset 3 .* remote tier/) },
+      })
+    },
+  )
+
   it('reads an offset range and does not fetch beyond the end of the range', async () => {
     const cluster = new ScriptedCluster()
     const { reader, readValues } = createReader(cluster)

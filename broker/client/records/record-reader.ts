@@ -333,7 +333,7 @@ export class RecordReader {
         const isOutOfRange = response.error.errorName === 'OFFSET_OUT_OF_RANGE'
         if (isOutOfRange && this.#options.outOfRange === 'continue')
           void this.#seekToNearestOffset(fetch, sentAtMs)
-        else this.#failFetch(fetch, { error: response.error, sentAtMs })
+        else this.#failFetch(fetch, { error: explainFetchError(response.error, fetch.offset), sentAtMs })
       } else if (fetch === fetches[0] && this.#endsBeforeRequestedOffset(fetch, response)) {
         const message = `The partition ends before offset ${fetch.offset}`
         this.#failFetch(fetch, { error: new KafkaError('OFFSET_NOT_AVAILABLE', message), sentAtMs })
@@ -396,7 +396,9 @@ export class RecordReader {
       const isolation = this.#fetchIsolationFor(partition)
       const { markAbortedRecords = false } = this.#options
       const batches = new FetchedBatches(response, { offset, isolation, markAbortedRecords })
-      partition.failingSinceMs = null
+      // A broker answers without records while it tries its remote tier again. That is no recovery.
+      if (response.records.length > 0 || offset >= partition.readableEndOffset)
+        partition.failingSinceMs = null
       if (response.records.length === 0) {
         partition.isBeyondStableOffset = markAbortedRecords && response.highWatermark > offset
         return
@@ -435,6 +437,8 @@ export class RecordReader {
 
   #isPermanent(error: KafkaError, failingForMs: number): boolean {
     if (error instanceof TopicReplacedError) return true
+    // This error is retriable only for producers. The Java consumer also throws it.
+    if (error.errorName === 'CORRUPT_MESSAGE') return true
     if (!error.isRetriable && error.errorName !== 'BROKER_NOT_AVAILABLE') return true
     const { maxFailureMs = Number.POSITIVE_INFINITY } = this.#options
     // A topic that does not exist was probably deleted, so stop retrying sooner.
@@ -512,4 +516,16 @@ export class RecordReader {
     const waitMs = Math.max(1, wakeUpAtMs - runtime.clock.monotonicMs())
     this.#cancelTimer = runtime.clock.after(waitMs, () => this.#options.onChange())
   }
+}
+
+/** A fetch response contains only an error code, whose usual text does not fit the remote tier. */
+function explainFetchError(cause: KafkaError, offset: number): KafkaError {
+  const explain = (problem: string) =>
+    new KafkaError(
+      cause.errorName,
+      `The records from offset ${offset} ${problem} the disk of the broker or its remote tier`,
+      { cause },
+    )
+  if (cause.errorName === 'CORRUPT_MESSAGE') return explain('are damaged or missing on')
+  return cause.errorName === 'KAFKA_STORAGE_ERROR' ? explain('cannot be read from') : cause
 }

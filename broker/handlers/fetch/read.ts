@@ -1,5 +1,8 @@
 /** Reads the partitions of a fetch plan within the byte limits, and creates the response. */
+
+import { SLICE_MS } from '../../base/background-work.ts'
 import type { Allocate } from '../../base/buffer-pool.ts'
+import { EMPTY_READ_RESULT } from '../../log/segment-reads.ts'
 import type { FollowerFetch } from '../../replication/followers.ts'
 import type { IsolationLevel, Partition } from '../../replication/partition.ts'
 import { CLUSTER_RESOURCE_NAME } from '../../security/acl.ts'
@@ -9,7 +12,7 @@ import { splitBatches } from '../../wire/record-batch.ts'
 import { endpointOf } from '../03-metadata.ts'
 import type { BrokerServices } from '../services.ts'
 import type { Session } from '../session.ts'
-import type { FetchPartition, FetchPlan } from './sessions.ts'
+import { type FetchPartition, type FetchPlan, NO_SESSION_ID } from './sessions.ts'
 
 /** The limits of a fetch request, and information about the consumer or follower that sent it. */
 export interface ReadOptions {
@@ -45,19 +48,33 @@ export interface PartitionReadResult {
   readonly partition: Partition | null
   readonly partitionResponse: FetchResponsePartitionInput
   readonly sizeBytes: number
+  /** True if a consumer reads from the remote tier. */
+  readonly isRemote?: boolean
 }
 
 /**
  * Reads the partitions of the plan in order. After `maxBytes` is reached, the remaining partitions return no records.
+ * While the broker is opening replicas, each new partition of a follower can take long. Those that exceed one time slice
+ * are postponed to the next fetch of the session.
  */
 export function readPartitions(
   plan: FetchPlan,
   options: ReadOptions,
   services: BrokerServices,
-): PartitionReadResult[] {
+): { readonly results: PartitionReadResult[]; readonly hasPostponed: boolean } {
   let remainingBytes = options.maxBytes
   let hasRecords = false
-  return plan.fetchPartitions.map((fetchPartition) => {
+  let hasPostponed = false
+  const mayPostpone =
+    options.follower !== null && plan.sessionId !== NO_SESSION_ID && !services.replicas.isUpToDate
+  let deadlineMs: number | null = null
+  const results: PartitionReadResult[] = []
+  for (const fetchPartition of Array.from(plan.fetchPartitions)) {
+    if (mayPostpone && fetchPartition.lastHighWatermark < 0) {
+      deadlineMs ??= services.runtime.clock.monotonicMs() + SLICE_MS
+      hasPostponed ||= services.runtime.clock.monotonicMs() > deadlineMs
+      if (hasPostponed) continue
+    }
     const result = readPartition(fetchPartition, services, {
       options,
       maxBytes: Math.max(0, Math.min(remainingBytes, fetchPartition.request.partitionMaxBytes)),
@@ -65,8 +82,9 @@ export function readPartitions(
     })
     remainingBytes -= result.sizeBytes
     hasRecords ||= result.sizeBytes > 0
-    return result
-  })
+    results.push(result)
+  }
+  return { results, hasPostponed }
 }
 
 function readPartition(
@@ -75,6 +93,7 @@ function readPartition(
   { options, maxBytes, minOneMessage }: PartitionReadOptions,
 ): PartitionReadResult {
   const { request } = fetchPartition
+  let isRemote = false
   try {
     const topic = resolveTopicName(fetchPartition, services)
     requireReadPermission(topic, options)
@@ -106,26 +125,28 @@ function readPartition(
       !partition.isInSync(options.follower.brokerId) &&
       services.replicas.leaderQuota.isExceeded
     const mayRead = !isThrottled && (maxBytes > 0 || minOneMessage)
-    const records = mayRead
+    isRemote = options.follower === null && partition.log.tiers.isRemote(request.fetchOffset)
+    const { records, abortedTransactions: remoteAborted } = mayRead
       ? partition.read({
           fetchOffset: request.fetchOffset,
           maxBytes,
           minOneMessage,
           isolation: options.isolation,
           allocate: options.allocate,
-        }).records
-      : NO_RECORDS
+        })
+      : EMPTY_READ_RESULT
     const isReadCommitted = options.isolation === 'readCommitted'
     const abortedTransactions = isReadCommitted
-      ? abortedTransactionsIn(partition, request.fetchOffset, records)
+      ? (remoteAborted ?? abortedTransactionsIn(partition, request.fetchOffset, records))
       : null
     const partitionResponse = successResponse(partition, records, abortedTransactions)
-    return { fetchPartition, partition, sizeBytes: records.length, partitionResponse }
+    return { fetchPartition, partition, sizeBytes: records.length, partitionResponse, isRemote }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return {
       fetchPartition,
       partition: null,
+      isRemote,
       sizeBytes: 0,
       partitionResponse: errorResponse(fetchPartition, error, services),
     }
@@ -276,7 +297,9 @@ function mustIncludeInResponse(
 }
 
 function storeSentState({ fetchPartition, partitionResponse }: PartitionReadResult): void {
-  fetchPartition.lastHighWatermark = partitionResponse.highWatermark
+  // A follower that must truncate ignores the high watermark, so the next response has to repeat it.
+  fetchPartition.lastHighWatermark =
+    partitionResponse.divergingEpoch === undefined ? partitionResponse.highWatermark : -1
   fetchPartition.lastLogStartOffset = partitionResponse.logStartOffset ?? -1
   fetchPartition.lastErrorCode = partitionResponse.errorCode
 }

@@ -10,6 +10,7 @@ import { MINUTE_MS } from '../../base/units.ts'
 import type { FetchRequest, FetchRequestPartition } from '../../wire/generated/fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Uuid } from '../../wire/reader.ts'
+import { IdlePartitions } from './idle-partitions.ts'
 
 /** Maximum number of partitions per session. The broker creates no session for a request with more partitions. */
 export const MAX_SESSION_PARTITIONS = 100_000
@@ -43,7 +44,10 @@ export interface FetchPlan {
   readonly sessionId: number
   /** True if the response contains only changed partitions. */
   readonly isIncremental: boolean
-  readonly fetchPartitions: readonly FetchPartition[]
+  /** In read order, without the idle partitions. */
+  readonly fetchPartitions: Iterable<FetchPartition>
+  /** Null without a session. */
+  readonly idlePartitions: IdlePartitions<FetchPartition> | null
   /**
    * Moves a partition to the end of the session's read order. If not all partitions fit in a response, the next
    * response starts with those that were left out.
@@ -55,6 +59,8 @@ class FetchSession {
   readonly id: number
   readonly usesTopicIds: boolean
   readonly fetchPartitions = new Map<string, FetchPartition>()
+  readonly activePartitions = new Set<FetchPartition>()
+  readonly idlePartitions = new IdlePartitions(this.activePartitions)
   nextEpoch = 1
   lastUsedMs: number
 
@@ -67,19 +73,29 @@ class FetchSession {
   /** Adds, changes and removes partitions as the request specifies. */
   update(request: FetchRequest): void {
     for (const topic of request.forgottenTopicsData) {
-      for (const partition of topic.partitions) this.fetchPartitions.delete(partitionKey(topic, partition))
+      for (const partition of topic.partitions) this.#remove(partitionKey(topic, partition))
     }
     for (const fetchPartition of requestedPartitions(request)) {
       const key = partitionKey(fetchPartition, fetchPartition.request.partition)
-      const existingPartition = this.fetchPartitions.get(key)
-      if (existingPartition === undefined) this.fetchPartitions.set(key, fetchPartition)
-      else existingPartition.request = fetchPartition.request
+      const entry = this.fetchPartitions.get(key) ?? fetchPartition
+      entry.request = fetchPartition.request
+      this.fetchPartitions.set(key, entry)
+      this.idlePartitions.resume(entry)
+      this.activePartitions.add(entry)
     }
+    this.idlePartitions.beginFetch(request.replicaState.replicaEpoch, this.lastUsedMs)
   }
 
   moveToEnd(fetchPartition: FetchPartition): void {
-    const key = partitionKey(fetchPartition, fetchPartition.request.partition)
-    if (this.fetchPartitions.delete(key)) this.fetchPartitions.set(key, fetchPartition)
+    if (this.activePartitions.delete(fetchPartition)) this.activePartitions.add(fetchPartition)
+  }
+
+  #remove(key: string): void {
+    const entry = this.fetchPartitions.get(key)
+    if (entry === undefined) return
+    this.idlePartitions.resume(entry)
+    this.activePartitions.delete(entry)
+    this.fetchPartitions.delete(key)
   }
 }
 
@@ -169,6 +185,7 @@ function planWithoutSession(request: FetchRequest): FetchPlan {
     sessionId: NO_SESSION_ID,
     isIncremental: false,
     fetchPartitions: requestedPartitions(request),
+    idlePartitions: null,
     moveToEnd: () => {},
   }
 }
@@ -177,7 +194,8 @@ function planWithSession(session: FetchSession, isIncremental: boolean): FetchPl
   return {
     sessionId: session.id,
     isIncremental,
-    fetchPartitions: [...session.fetchPartitions.values()],
+    fetchPartitions: session.activePartitions,
+    idlePartitions: session.idlePartitions,
     moveToEnd: (fetchPartition) => session.moveToEnd(fetchPartition),
   }
 }

@@ -1,46 +1,12 @@
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { AwsClient } from 'aws4fetch'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { openPortRelay } from '../../../http/port-relay.ts'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { skipUnless } from '../../../testing/requirements.ts'
+import { freePort, SERVER_START, SERVERS, startMinio, startServer } from '../../../testing/storage-servers.ts'
 import { type ConnectFixture, callConnect, openConnectFixture, SOON } from '../testing/connect-fixture.ts'
 
-/** A conda environment with `minio-server` and `opensearch`. */
-const SERVERS = process.env['LOUPE_STORAGE_SERVERS']
 const PLAIN_JSON = { 'key.converter': 'StringConverter', 'value.converter.schemas.enable': 'false' }
-const SERVER_START = { timeout: 180_000, interval: 500 }
-
-async function freePort(): Promise<number> {
-  const relay = await openPortRelay(0, async () => null)
-  await relay.stop()
-  return relay.port
-}
-
-/** OpenSearch refuses to run as root. */
-function startServer(
-  program: string,
-  prepare: (folder: string) => { args: string[]; env: Record<string, string> },
-): void {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), `loupe-${program}-`))
-  const { args, env } = prepare(folder)
-  const owner = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : null
-  if (owner !== null) spawnSync('chown', ['-R', `${owner.uid}`, folder])
-  const child = spawn(path.join(SERVERS ?? '', 'bin', program), args, {
-    ...owner,
-    cwd: folder,
-    env: { PATH: process.env['PATH'], HOME: folder, ...env },
-    stdio: 'ignore',
-  })
-  onTestFinished(async () => {
-    if (child.kill('SIGKILL')) await once(child, 'exit')
-    fs.rmSync(folder, { recursive: true, force: true })
-  })
-}
 
 describe(
   'the sinks for real servers',
@@ -53,21 +19,7 @@ describe(
     afterAll(() => connect.close())
 
     it('writes to S3, also with odd names, and reports a wrong secret', async () => {
-      const url = `http://127.0.0.1:${await freePort()}`
-      const login = { accessKeyId: 'loupe', secretAccessKey: 's3-secret-1' }
-      startServer('minio', (folder) => ({
-        args: ['server', folder, `--address=${new URL(url).host}`],
-        env: {
-          MINIO_ROOT_USER: login.accessKeyId,
-          MINIO_ROOT_PASSWORD: login.secretAccessKey,
-          MINIO_BROWSER: 'off',
-          MINIO_UPDATE: 'off',
-        },
-      }))
-      const s3 = new AwsClient({ ...login, service: 's3', retries: 0 })
-      await expect
-        .poll(async () => (await s3.fetch(`${url}/lake`, { method: 'PUT' })).status, SERVER_START)
-        .toBe(200)
+      const { url, login, s3 } = await startMinio()
       const value = `{"city":"São Paulo (it's) 5%","id":9007199254740993}`
       await connect.produce('cities', [{ value }, { value }])
       const config = {

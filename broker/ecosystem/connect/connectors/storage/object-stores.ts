@@ -1,8 +1,9 @@
 /** The places where the storage sinks put their files. */
-import { createHash } from 'node:crypto'
+
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import { describeError } from '../../../../base/logger.ts'
+import { awsS3Url, signS3Request } from '../../../../http/s3-request.ts'
 import { ConfigError, RetriableError } from '../../errors.ts'
 import type { PluginContext } from '../../plugin.ts'
 import type { Settings } from '../../settings.ts'
@@ -31,29 +32,20 @@ export function openFolder(settings: Settings, context: PluginContext): PutObjec
 
 /** @throws ConfigError. */
 export function openBucket(settings: Settings, context: PluginContext): PutObject {
-  const [bucket, region] = [settings.text('s3.bucket.name'), settings.text('s3.region')]
+  const region = settings.text('s3.region')
   for (const name of ['s3.bucket.name', 's3.region'])
     if (!/^[a-z\d][\w.-]*$/i.test(settings.text(name)))
       throw new ConfigError(name, `The setting ${name} is not a valid name.`)
-  const { url } = toEndpoint('store.url', settings.text('store.url') || `https://s3.${region}.amazonaws.com`)
+  const { url } = toEndpoint('store.url', settings.text('store.url') || awsS3Url(region))
   const server = new HttpService('S3', { url, authorization: null }, context)
-  const encode = (part: string) =>
-    encodeURIComponent(part).replace(
-      /[!'()*]/g,
-      (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
-    )
+  const bucket = {
+    url,
+    region,
+    name: settings.text('s3.bucket.name'),
+    accessKeyId: settings.text('aws.access.key.id'),
+    secretAccessKey: settings.text('aws.secret.access.key'),
+  }
   return async (key, body) => {
-    const { AwsV4Signer } = await import('aws4fetch')
-    const objectPath = [bucket, ...key.split('/')].map(encode).join('/')
-    const { headers } = await new AwsV4Signer({
-      method: 'PUT',
-      url: `${url.replace(/\/+$/, '')}/${objectPath}`,
-      headers: { 'x-amz-content-sha256': createHash('sha256').update(body).digest('hex') },
-      accessKeyId: settings.text('aws.access.key.id'),
-      secretAccessKey: settings.text('aws.secret.access.key'),
-      service: 's3',
-      region,
-    }).sign()
-    await server.send({ method: 'PUT', path: objectPath, headers: Object.fromEntries(headers), body })
+    await server.send(await signS3Request(bucket, { method: 'PUT', key, body }))
   }
 }

@@ -1,0 +1,193 @@
+import { describe, expect, it } from 'vitest'
+import { ManualClock } from '../../base/clock.ts'
+import { DiskError } from '../../base/disk.ts'
+import { SeededRandom } from '../../base/random.ts'
+import { DAY_MS } from '../../base/units.ts'
+import { append, openTestLog, readAll } from '../../testing/log-fixture.ts'
+import { MemoryDisk } from '../../testing/memory-disk.ts'
+import { MemoryObjectStore } from '../../testing/memory-object-store.ts'
+import { KafkaError } from '../../wire/kafka-error.ts'
+import { splitBatches } from '../../wire/record-batch.ts'
+import { decodeRecords } from '../../wire/record-batch-records.ts'
+import type { PartitionLog } from '../partition-log.ts'
+import { rebuildCheckpoint } from './rebuild-checkpoint.ts'
+import { RemoteReader } from './remote-reader.ts'
+import { RemoteStore } from './remote-store.ts'
+import { listSegments } from './stored-segments.ts'
+import { StoredTopics } from './stored-topics.ts'
+import { TieringTask } from './tiering-task.ts'
+
+/** Two batches fill a segment, and the last one or two stay local. */
+const CONFIG = { isRemoteStorageEnabled: true, retentionMs: -1, localRetentionBytes: 1, segmentBytes: 150 }
+
+const nextTurn = () => new Promise((resolve) => setImmediate(resolve))
+
+function createTier() {
+  const [clock, objects, random] = [new ManualClock(), new MemoryObjectStore(), new SeededRandom(1)]
+  const store = new RemoteStore(clock, '', async () => objects)
+  const topics = new StoredTopics(store, { lastOffset: 5, topics: { getById: () => ({}) } })
+  const reader = new RemoteReader({
+    clock,
+    store,
+    onLoad() {},
+    onReadable() {},
+    onFatal: (error) => expect.unreachable(String(error)),
+  })
+  const open = (disk = new MemoryDisk(), letters = '') => {
+    const { log } = openTestLog({ disk, clock, config: CONFIG })
+    for (const letter of letters)
+      append(log, [letter], { producerId: log.logEndOffset, producerEpoch: 0, baseSequence: 0 })
+    log.advanceHighWatermark(log.logEndOffset)
+    return log
+  }
+  const runPass = (log: PartitionLog, { isLeader = true, leaderEpoch = 0 } = {}) =>
+    new TieringTask({ log, isLeader, leaderEpoch }, { clock, random, store, topics, onCopied() {} }).runPass()
+  const read = async (log: PartitionLog) => {
+    let text = ''
+    while (log.tiers.isRemote(log.logStartOffset + text.length)) {
+      const fetchOffset = log.logStartOffset + text.length
+      const { records } = reader.read(log, {
+        fetchOffset,
+        maxBytes: 999,
+        minOneMessage: true,
+        upperBoundOffset: 99,
+      })
+      for (const batch of splitBatches(records, 'strict'))
+        text += String(decodeRecords(records, batch)[0]?.value)
+      await nextTurn()
+    }
+    return (
+      text +
+      readAll(log, log.tiers.localStartOffset)
+        .map(({ value }) => value)
+        .join('')
+    )
+  }
+  const follow = async (leader: PartitionLog, log: PartitionLog) => {
+    const { localStartOffset, copiedEndOffset } = leader.tiers
+    const offsets = {
+      logStartOffset: 0,
+      localStartOffset,
+      lastTiered: { offset: copiedEndOffset - 1, leaderEpoch: 0 },
+    }
+    const { segments } = await listSegments(store, log)
+    log.restartAfterRemotePart(
+      await rebuildCheckpoint(offsets, segments, (segment) => reader.loadManifest(log, segment)),
+    )
+    return log
+  }
+  return { clock, objects, store, open, runPass, read, follow }
+}
+
+function ignoreKill(error: unknown): void {
+  if (!(error instanceof DiskError || error instanceof KafkaError)) throw error
+}
+
+describe('a power failure at any file change', () => {
+  it('of the local retention loses no record, producer or epoch', async () => {
+    for (let seed = 0; seed < 100; seed += 1) {
+      const { open, runPass, read } = createTier()
+      const disk = new MemoryDisk()
+      const log = open(disk, 'abcdefg')
+      await log.flush()
+      disk.fileChangesUntilKill = seed % 20
+      await runPass(log).catch(ignoreKill)
+      const recovered = open(disk.afterPowerLoss(new SeededRandom(seed)))
+      expect(
+        [await read(recovered), recovered.producerStates().length, recovered.leaderEpochOf(0)],
+        `seed ${seed}`,
+      ).toEqual(['abcdefg', 7, 0])
+    }
+  })
+
+  it('of a rebuild leaves the follower with the start of the log', async () => {
+    const { open, runPass, read, follow } = createTier()
+    const leader = open(undefined, 'abcdefg')
+    await runPass(leader)
+    for (let seed = 0; seed < 200; seed += 1) {
+      const disk = new MemoryDisk()
+      const log = open(disk, 'abc')
+      if (seed >= 100) await runPass(log, { isLeader: false })
+      await log.flush()
+      disk.fileChangesUntilKill = seed % 25
+      await follow(leader, log).catch(ignoreKill)
+      const recovered = open(disk.afterPowerLoss(new SeededRandom(seed)))
+      expect(await read(recovered), `seed ${seed}`).toBe('abcdef'.slice(0, recovered.logEndOffset))
+      expect(recovered.producerStates()).toHaveLength(recovered.logEndOffset)
+    }
+  })
+})
+
+describe('a follower whose local part begins inside a copy', () => {
+  it('can lead after a power failure, because it still has the end of that copy', async () => {
+    for (let seed = 0; seed < 10; seed += 1) {
+      const { open, runPass, read, follow } = createTier()
+      await runPass(open(undefined, 'abc'))
+      const disk = new MemoryDisk()
+      const log = open(disk, 'a')
+      log.roll()
+      await log.flush()
+      append(log, ['b'], { producerId: 1, producerEpoch: 0, baseSequence: 0 })
+      log.advanceHighWatermark(2)
+      await runPass(log, { isLeader: false })
+      expect(log.tiers.localStartOffset).toBe(1)
+      const leader = open(disk.afterPowerLoss(new SeededRandom(seed)))
+      await runPass(leader)
+      expect(await read(await follow(leader, open()))).toBe('ab')
+    }
+  })
+})
+
+describe('a shared store', () => {
+  it('keeps apart two histories with the same offsets and epochs, as after a restored snapshot', async () => {
+    const { open, runPass, read, follow, clock } = createTier()
+    const [first, second] = [open(undefined, 'abcdefg'), open(undefined, 'abcWXYZ')]
+    await runPass(first)
+    clock.advance(1)
+    await runPass(second)
+    expect([await read(first), await read(second), second.tiers.localStartOffset]).toEqual([
+      'abcdefg',
+      'abcWXYZ',
+      6,
+    ])
+    expect(await read(await follow(second, open()))).toBe('abcWXY')
+  })
+
+  it('tells the next leader which segments have expired', async () => {
+    const { open, runPass, read } = createTier()
+    const [first, second] = [open(undefined, 'abcdefg'), open(undefined, 'abcdefg')]
+    await runPass(first)
+    await runPass(second, { isLeader: false })
+    first.deleteRecordsBefore(4)
+    await runPass(first)
+    await runPass(second, { leaderEpoch: 1 })
+    expect(await read(second)).toBe('efg')
+  })
+
+  it('is safe from a former leader, and from a broker with old metadata', async () => {
+    const { open, runPass, read, store } = createTier()
+    const [former, leader] = [open(undefined, 'abc'), open(undefined, 'abcde')]
+    await runPass(leader, { leaderEpoch: 1 })
+    former.applyConfig({ ...former.config, isRemoteStorageEnabled: false, deletesRemoteLogOnDisable: true })
+    await runPass(former)
+    await new StoredTopics(store, {
+      lastOffset: 4,
+      topics: { getById: () => undefined },
+    }).removeDeletedTopics()
+    expect([await read(leader), leader.tiers.localStartOffset]).toEqual(['abcde', 4])
+  })
+
+  it('that does not answer for a day costs no local record', async () => {
+    const { open, runPass, clock, objects } = createTier()
+    const log = open(undefined, 'abcde')
+    log.applyConfig({ ...log.config, retentionMs: 1000 })
+    objects.intercept = (apply, method) =>
+      method === 'put' ? new Promise(() => {}) : Promise.resolve(apply())
+    const pass = runPass(log)
+    await nextTurn()
+    clock.advance(DAY_MS)
+    await expect(pass).rejects.toThrow('no answer in 20 s')
+    log.applyRetention(clock.nowMs())
+    expect(readAll(log, 0)).toHaveLength(5)
+  })
+})
